@@ -17,7 +17,8 @@ import paxoslab.trace.TraceEvent.Timeout;
 import paxoslab.wire.Messages;
 
 /**
- * What has become of one call.
+ * The outcome of one remote call in a recorded run: answered, rejected, timed out or still in
+ * flight.
  *
  * @param reply the reply that arrived, or else the first that was sent; null if none was
  * @param end the reply's arrival or the timeout; null while the call is in flight
@@ -35,6 +36,7 @@ public record CallOutcome(
     LATE("timed out before the reply"),
     UNANSWERED("delivered, timed out without a reply");
 
+    /** The outcome as a report prints it. */
     final String text;
 
     Kind(String text) {
@@ -42,13 +44,14 @@ public record CallOutcome(
     }
   }
 
+  /** Determines the outcome of a request from the run's later events. */
   public static CallOutcome of(Send request, RunIndex run) {
     DeliverReply arrival = run.about(request, DeliverReply.class).findFirst().orElse(null);
     if (arrival != null) {
       Reply reply = run.reply(arrival).orElseThrow();
-      boolean noVote = Messages.ballot(request.msg()) >= 0 && !Messages.isYes(reply.msg());
+      boolean rejectsBallot = Messages.ballot(request.msg()) >= 0 && !Messages.isYes(reply.msg());
       return new CallOutcome(
-          request, noVote || rejects(reply) ? Kind.REJECTED : Kind.ANSWERED, reply, arrival);
+          request, rejectsBallot || rejects(reply) ? Kind.REJECTED : Kind.ANSWERED, reply, arrival);
     }
     Reply reply = run.about(request, Reply.class).findFirst().orElse(null);
     Timeout timeout = run.about(request, Timeout.class).findFirst().orElse(null);
@@ -67,7 +70,7 @@ public record CallOutcome(
     return new CallOutcome(request, kind, reply, timeout);
   }
 
-  /** Such as {@code 3 rejected; 2 lost, timed out}. */
+  /** Counts the calls by outcome, as in {@code 3 rejected; 2 lost, timed out}. */
   public static String counted(List<CallOutcome> calls) {
     Map<Kind, Integer> counts = new EnumMap<>(Kind.class);
     calls.forEach(call -> counts.merge(call.kind, 1, Integer::sum));

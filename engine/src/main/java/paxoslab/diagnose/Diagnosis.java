@@ -13,11 +13,11 @@ import paxoslab.trace.TraceEvent;
  * @param cause the kind of problem
  * @param text a clause that describes it with the run's names and numbers
  * @param peer the peer at fault
- * @param evidence ids of the events that show the problem, ascending; it becomes visible at the
- *     last
- * @param where the student's line, or null
+ * @param evidence the ids of the events that show the problem, ascending. The report points to the
+ *     last one.
+ * @param where the responsible line of the student's code, or null if it is unknown
  * @param steps the explanation as steps for a diagram; empty if there is only the text
- * @param headline a short title that replaces the cause's own, or ""
+ * @param headline a short title, or null to use the standard title of the cause
  */
 public record Diagnosis(
     Cause cause,
@@ -26,18 +26,18 @@ public record Diagnosis(
     List<Integer> evidence,
     @Nullable String where,
     List<Finding.Step> steps,
-    String headline) {
+    @Nullable String headline) {
   public Diagnosis(
       Cause cause, String text, int peer, List<Integer> evidence, @Nullable String where) {
-    this(cause, text, peer, evidence, where, List.of(), "");
+    this(cause, text, peer, evidence, where, List.of(), null);
   }
 
   public Diagnosis with(Finding.Step... proof) {
     return new Diagnosis(cause, text, peer, evidence, where, List.of(proof), headline);
   }
 
-  public Diagnosis headed(String words) {
-    return new Diagnosis(cause, text, peer, evidence, where, steps, words);
+  public Diagnosis headed(String newHeadline) {
+    return new Diagnosis(cause, text, peer, evidence, where, steps, newHeadline);
   }
 
   /** Creates a diagnosis from events in any order, ignoring duplicates. */

@@ -11,13 +11,14 @@ import paxoslab.wire.Place;
 public enum Hints {
   /** Only the sentence that describes the violation. */
   NONE,
-  /** Also the rule with its source, and the line. */
+  /** The sentence, the violated rule with its citation, and the line of the student's code. */
   RULE,
   /**
-   * Like {@link #RULE}, but each {@code ./lab why} reveals one more hint: a question, the run, …
+   * Starts like {@link #RULE}. Each {@code ./lab why} then reveals one more hint: a guiding
+   * question, the run's events, and how to replay the run.
    */
   STEPS,
-  /** Also the run, the quorums, and a guiding question. */
+  /** Everything: the rule, the line, the run's events, the quorums and a guiding question. */
   FULL;
 
   /** The names of all levels, for use in messages. */
@@ -38,9 +39,9 @@ public enum Hints {
    * unimplemented or forbidden code.
    */
   public String permitted(String rule, String sentence) {
-    boolean puzzle =
+    boolean mayHideLines =
         !rule.equals(HostRules.NOT_IMPLEMENTED.id()) && !rule.equals(HostRules.REFUSED.id());
-    return this == NONE && puzzle ? Place.replaceAll(sentence, "[line hidden]") : sentence;
+    return this == NONE && mayHideLines ? Place.replaceAll(sentence, "[line hidden]") : sentence;
   }
 
   /** Returns the name used on the command line. */

@@ -14,32 +14,36 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Call;
 
-/** Selects the events that a report lists when the whole run is too long. */
+/**
+ * Selects the events that a failure report lists when the whole run is too long to print. It starts
+ * from the violation's <i>evidence</i>, the events that prove the violation, and adds the latest
+ * crashes, restarts and delays of the nodes involved.
+ */
 final class KeyEvents {
-  private static final int MOST_EVIDENCE = 12;
+  private static final int MAX_EVIDENCE = 12;
   private static final int MAX_CRASHES = 4;
   private static final int MAX_DELAYS = 2;
 
   private KeyEvents() {}
 
   /**
-   * Returns up to {@link #MOST_EVIDENCE} evidence events, plus the calls of the results among them
-   * and the crashes and restarts of the nodes involved, in event order.
+   * Returns the selected events in the order of the run. Each selected result comes with the call
+   * that it answers.
    */
   static List<TraceEvent> of(Finding finding, List<TraceEvent> evidence, Trace trace) {
     return Stream.of(
-            fitting(finding, evidence),
-            crashes(finding, evidence, trace),
-            delays(finding, evidence, trace))
+            limitEvidence(finding, evidence),
+            latestCrashes(finding, evidence, trace),
+            latestDelays(finding, evidence, trace))
         .flatMap(events -> events)
-        .flatMap(event -> Stream.concat(call(event, trace).stream(), Stream.of(event)))
+        .flatMap(event -> Stream.concat(callOf(event, trace).stream(), Stream.of(event)))
         .distinct()
         .sorted(Comparator.comparingInt(TraceEvent::id))
         .toList();
   }
 
   /** Finds a result's call, because the result's row shows neither arguments nor start time. */
-  private static Optional<Call> call(TraceEvent event, Trace trace) {
+  private static Optional<Call> callOf(TraceEvent event, Trace trace) {
     return event instanceof TraceEvent.Result result
         ? RunIndex.all(trace.events(), Call.class)
             .filter(call -> call.id() < result.id() && call.peer() == result.peer())
@@ -49,11 +53,11 @@ final class KeyEvents {
   }
 
   /**
-   * Limits the evidence to {@link #MOST_EVIDENCE} events. The events that the violation's sentence
+   * Limits the evidence to {@link #MAX_EVIDENCE} events. The events that the violation's sentence
    * is about stay. Of the others, sends are dropped first, then events in the middle, because the
    * two ends show how the problem began and what went wrong.
    */
-  private static Stream<TraceEvent> fitting(Finding finding, List<TraceEvent> evidence) {
+  private static Stream<TraceEvent> limitEvidence(Finding finding, List<TraceEvent> evidence) {
     int last = evidence.size() - 1;
     return evidence.stream()
         .sorted(
@@ -64,10 +68,13 @@ final class KeyEvents {
                 .thenComparing(event -> event instanceof TraceEvent.Send)
                 .thenComparing(
                     event -> Math.min(evidence.indexOf(event), last - evidence.indexOf(event))))
-        .limit(MOST_EVIDENCE);
+        .limit(MAX_EVIDENCE);
   }
 
-  /** A crash or a disk write is evidence only if the sentence mentions it. */
+  /**
+   * True if the violation's description mentions this evidence. It mentions every crash and disk
+   * event in the evidence.
+   */
   private static boolean isCited(TraceEvent event, Finding finding) {
     return event instanceof TraceEvent.Kill
         || event instanceof TraceEvent.Disk
@@ -77,47 +84,59 @@ final class KeyEvents {
   /** Returns the table's heading, which counts the omitted evidence and crashes. */
   static String heading(Finding finding, List<TraceEvent> evidence, Trace trace) {
     List<TraceEvent> shown = of(finding, evidence, trace);
-    long others = evidence.stream().filter(event -> !shown.contains(event)).distinct().count();
-    long crashes =
+    long omittedEvidence =
+        evidence.stream().filter(event -> !shown.contains(event)).distinct().count();
+    long omittedCrashes =
         allCrashes(finding, evidence, trace).stream()
-            .filter(event -> event instanceof TraceEvent.Kill && !isOneStep(finding))
+            .filter(event -> event instanceof TraceEvent.Kill && !concernsSingleStep(finding))
             .filter(event -> !shown.contains(event) && !evidence.contains(event))
             .count();
     List<String> omitted = new ArrayList<>();
-    if (others > 0) {
-      omitted.add("%d other%s".formatted(others, others == 1 ? "" : "s"));
+    if (omittedEvidence > 0) {
+      omitted.add("%d other%s".formatted(omittedEvidence, omittedEvidence == 1 ? "" : "s"));
     }
-    if (crashes > 0) {
-      omitted.add("at least %d more crash%s".formatted(crashes, crashes == 1 ? "" : "es"));
+    if (omittedCrashes > 0) {
+      omitted.add(
+          "at least %d more crash%s".formatted(omittedCrashes, omittedCrashes == 1 ? "" : "es"));
     }
     return "Key events" + (omitted.isEmpty() ? "" : " (without " + Names.listed(omitted) + ")");
   }
 
-  /** True if the evidence is a single step, so only its node's last restart is relevant. */
-  private static boolean isOneStep(Finding finding) {
+  /**
+   * True for a failed assertion or an uncaught exception. For these, only the latest crash or
+   * restart is relevant.
+   */
+  private static boolean concernsSingleStep(Finding finding) {
     return finding.kind() == Finding.Kind.EXPECTATION
         || finding.rule().equals(HostRules.EXCEPTION_ESCAPED.id());
   }
 
-  private static Stream<TraceEvent> crashes(
+  private static Stream<TraceEvent> latestCrashes(
       Finding finding, List<TraceEvent> evidence, Trace trace) {
-    List<TraceEvent> all = allCrashes(finding, evidence, trace);
-    return all.stream().skip(Math.max(0, all.size() - (isOneStep(finding) ? 1 : MAX_CRASHES)));
+    List<TraceEvent> crashes = allCrashes(finding, evidence, trace);
+    return crashes.stream()
+        .skip(Math.max(0, crashes.size() - (concernsSingleStep(finding) ? 1 : MAX_CRASHES)));
   }
 
-  /** The latest pauses and slow syncs at the nodes of the evidence. */
-  private static Stream<TraceEvent> delays(
+  /**
+   * The latest pauses and slow disk syncs at the nodes of the evidence. A trace records each as a
+   * note.
+   */
+  private static Stream<TraceEvent> latestDelays(
       Finding finding, List<TraceEvent> evidence, Trace trace) {
-    List<TraceEvent.Note> all =
+    List<TraceEvent.Note> delays =
         RunIndex.all(trace.events(), TraceEvent.Note.class)
             .filter(note -> note.peer() != TraceEvent.NONE && note.id() < finding.at())
-            .filter(note -> evidence.stream().anyMatch(one -> isRelevant(note, one, trace)))
+            .filter(note -> evidence.stream().anyMatch(event -> delayAffects(note, event, trace)))
             .toList();
-    return all.stream().skip(Math.max(0, all.size() - MAX_DELAYS)).map(note -> note);
+    return delays.stream().skip(Math.max(0, delays.size() - MAX_DELAYS)).map(note -> note);
   }
 
-  /** True if the note follows this evidence at its node, or is about a sync that lasts until it. */
-  private static boolean isRelevant(TraceEvent note, TraceEvent evidence, Trace trace) {
+  /**
+   * True if the delay is at the same node as the evidence, and either comes later or is a disk sync
+   * that is still in progress at the evidence.
+   */
+  private static boolean delayAffects(TraceEvent note, TraceEvent evidence, Trace trace) {
     if (note.peer() != evidence.peer()) {
       return false;
     } else if (note.id() > evidence.id()) {
@@ -138,12 +157,17 @@ final class KeyEvents {
     return syncing;
   }
 
+  /**
+   * The crashes and restarts of the nodes in the evidence that may have contributed to the
+   * violation.
+   */
   private static List<TraceEvent> allCrashes(
       Finding finding, List<TraceEvent> evidence, Trace trace) {
     Set<Integer> nodes = new HashSet<>();
     evidence.forEach(event -> nodes.add(event.peer()));
 
-    int first = isOneStep(finding) || evidence.isEmpty() ? TraceEvent.NONE : evidence.get(0).id();
+    int first =
+        concernsSingleStep(finding) || evidence.isEmpty() ? TraceEvent.NONE : evidence.get(0).id();
     return trace.events().stream()
         .filter(e -> e instanceof TraceEvent.Kill || e instanceof TraceEvent.Restart)
         .filter(e -> nodes.contains(e.peer()) && e.id() > first && e.id() < finding.at())

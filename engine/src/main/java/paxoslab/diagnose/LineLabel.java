@@ -8,7 +8,10 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 
-/** The label before a violation's source line, which says how certain the attribution is. */
+/**
+ * The label that a report prints before a line of the student's code. It says how certain it is
+ * that the line caused the violation.
+ */
 public enum LineLabel {
   /** A replay that changed this line avoided the violation, and the line is unedited since. */
   CAUSE("Cause"),
@@ -31,28 +34,40 @@ public enum LineLabel {
     } else if (finding.origin().proved()) {
       return CAUSE;
     }
-    // A missed deadline or budget has no line of its own, a write was correct until its instance
-    // was forgotten, and a delivery doesn't happen at the line where its handler later returns.
-    boolean ofEvent =
-        finding.facts().waited() == 0
-            && !finding.rule().equals(Rules.VALUES_RELEASED.id())
-            && (finding.law() != null || finding.severity() != Severity.BOUND)
-            && !(run.event(finding.at()).orElse(null) instanceof TraceEvent.Deliver)
-            && finding.evidence().contains(finding.at())
-            && run.eventOfLine(finding) == finding.at()
-            && Stream.concat(run.event(finding.at()).stream(), run.answer(finding.at()).stream())
-                .flatMap(event -> Stream.ofNullable(event.at()))
-                .anyMatch(line::endsWith);
-    return isOfTask(finding) || ofEvent ? DETECTED : RELATED;
+    return isOfTask(finding) || violationHappenedAt(line, finding, run) ? DETECTED : RELATED;
   }
 
-  /** True if a task failed or waits at the line. */
+  /** True if the violating event, or the reply to it, was produced by this line. */
+  private static boolean violationHappenedAt(String line, Finding finding, RunIndex run) {
+    boolean missedLimit =
+        finding.facts().waited() != 0
+            || (finding.law() == null && finding.severity() == Severity.BOUND);
+    if (missedLimit) {
+      return false; // A deadline or budget isn't missed at any particular line.
+    }
+    if (finding.rule().equals(Rules.VALUES_RELEASED.id())) {
+      return false; // The line stored a value, which was correct until the instance was forgotten.
+    }
+    if (run.event(finding.at()).orElse(null) instanceof TraceEvent.Deliver) {
+      return false; // The line is where the handler returned, which is after the delivery.
+    }
+    return finding.evidence().contains(finding.at())
+        && run.eventOfLine(finding) == finding.at()
+        && Stream.concat(run.event(finding.at()).stream(), run.answer(finding.at()).stream())
+            .flatMap(event -> Stream.ofNullable(event.at()))
+            .anyMatch(line::endsWith);
+  }
+
+  /**
+   * True if the violation is about how a task of the student's code ran, such as an exception or an
+   * endless wait.
+   */
   public static boolean isOfTask(Finding finding) {
     return finding.law() == null
         && HostRules.ALL.stream().anyMatch(rule -> rule.id().equals(finding.rule()));
   }
 
-  /** Such as {@code Detected at PaxosPeer.java:41}. */
+  /** Puts this label before a line, as in {@code Detected at PaxosPeer.java:41}. */
   public String before(String line) {
     return words + (this == DETECTED ? " " : ": ") + line;
   }

@@ -10,7 +10,8 @@ import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
 
 /**
- * Formats a violation's source line with its event, such as {@code Peer.java:41, at event 39}.
+ * Formats the location of a violation for a report: a line of the student's code and an event of
+ * the run, such as {@code Peer.java:41, at event 39}.
  *
  * <p>The text ties a line to an event only if the trace or a replay recorded when the line ran.
  * Many lines come from a search or from a waiting task, and ran long before or after the violation.
@@ -18,18 +19,21 @@ import paxoslab.trace.TraceEvent.Send;
 record LineText(Finding finding, TraceIndex index) {
   /** How a line relates to an event. */
   private enum Link {
+    /** The line ran at the event. */
     RAN(" (event %d)"),
+    /** The line ran at or before the event, and led to it. */
     LEADS(" (leading to event %d)"),
     /** The line concerns the event, but it is unknown when it ran. */
     CONCERNS(" (see also event %d)");
 
-    final String words;
+    final String template;
 
-    Link(String words) {
-      this.words = words;
+    Link(String template) {
+      this.template = template;
     }
   }
 
+  /** The id of the event to which the line is tied, and how they relate. */
   private record Anchor(Link link, int event) {}
 
   /** Returns the text, which is empty if the violation has neither a line nor an event. */
@@ -41,22 +45,23 @@ record LineText(Finding finding, TraceIndex index) {
       return Objects.requireNonNullElse(line, "");
     } else if (line == null) {
       String check = Explanation.isAssertion(finding) ? "the test," : "the check";
-      if (isEvidence() && isBound()) {
-        return check + " after event " + last();
+      if (violationEventIsEvidence() && isMissedLimit()) {
+        return check + " after event " + lastEventId();
       }
-      return (isEvidence() ? "event " : check + " after event ") + finding.at();
+      return (violationEventIsEvidence() ? "event " : check + " after event ") + finding.at();
     }
-    String text = line + anchor(line).map(this::dated).orElseGet(this::undated);
+    String text =
+        line + findAnchor(line).map(this::suffixWithAnchor).orElseGet(this::suffixWithoutAnchor);
     return label == LineLabel.CAUSE
         ? text + ". In a replay, changing this line avoids the violation."
         : text;
   }
 
-  private Optional<Anchor> anchor(String line) {
+  private Optional<Anchor> findAnchor(String line) {
     int event = index.eventOfLine(finding);
     if (finding.blamed().isPresent()) {
       return Optional.of(new Anchor(link(finding.blamed().get(), line), event));
-    } else if (hasLine(event, line) || isReplayed(event)) {
+    } else if (hasLine(event, line) || wasFoundByReplay(event)) {
       return Optional.of(new Anchor(Link.RAN, event));
     }
     // A wrong result appears at the client, but its line is that of a server's reply.
@@ -67,9 +72,9 @@ record LineText(Finding finding, TraceIndex index) {
   }
 
   /**
-   * A step has its own line only if a replay ran that line. For a send or a write, the line may
-   * have run in an earlier {@linkplain paxoslab.host.Host turn} of the task; a delivery has only
-   * one turn.
+   * Relates the line to the step of the explanation that is blamed for the violation. The step has
+   * a line only if a replay saw that line run. If the step is a send or a write, the task may have
+   * run the line earlier and then waited.
    */
   private Link link(Finding.Step blamed, String line) {
     if (hasLine(blamed.event(), line)) {
@@ -81,17 +86,18 @@ record LineText(Finding finding, TraceIndex index) {
   }
 
   /**
-   * True if a replay found this event. A {@code Law}'s violation takes it from its text instead.
+   * True if a replay found that the line ran at this event. For a lab's own invariant ({@code
+   * Law}), the event comes from the violation's text instead.
    */
-  private boolean isReplayed(int event) {
+  private boolean wasFoundByReplay(int event) {
     return finding.law() == null && finding.origin().event() == event;
   }
 
-  private String dated(Anchor anchor) {
+  private String suffixWithAnchor(Anchor anchor) {
     if (anchor.event != finding.at()) {
-      return anchor.link.words.formatted(anchor.event) + shows();
-    } else if (anchor.link == Link.CONCERNS || !isEvidence() || failsAfterOutput()) {
-      return undated();
+      return anchor.link.template.formatted(anchor.event) + violationEventSuffix();
+    } else if (anchor.link == Link.CONCERNS || !violationEventIsEvidence() || failsAfterOutput()) {
+      return suffixWithoutAnchor();
     }
     return (anchor.link == Link.RAN ? ", at event " : ", leading to event ") + finding.at();
   }
@@ -101,50 +107,59 @@ record LineText(Finding finding, TraceIndex index) {
     return LineLabel.isOfTask(finding) && isOutput(finding.at());
   }
 
-  private String undated() {
+  private String suffixWithoutAnchor() {
     if (LineLabel.isOfTask(finding) && finding.rule().equals(HostRules.TASK_LEAK.id())) {
       // The tasks are counted at the end, whichever event explains them.
-      return ", after event " + last();
+      return ", after event " + lastEventId();
     } else if (LineLabel.isOfTask(finding)) {
       // A task's failure is not an event, so the violation refers to an earlier one.
       boolean thrown = finding.rule().equals(HostRules.EXCEPTION_ESCAPED.id());
-      boolean handling = thrown && isEvidence() && !isElsewhere() && !isOutput(finding.at());
+      boolean handling =
+          thrown && violationEventIsEvidence() && !appearsAtOtherNode() && !isOutput(finding.at());
       return (handling ? ", at event " : ", after event ") + finding.at();
-    } else if (!isEvidence()) {
-      return shows();
+    } else if (!violationEventIsEvidence()) {
+      return violationEventSuffix();
     }
-    String node = isElsewhere() ? ", in " + index.name(finding.peer()) : "";
-    if (isBound()) {
-      return node + Link.CONCERNS.words.formatted(finding.at());
+    String node = appearsAtOtherNode() ? ", in " + index.name(finding.peer()) : "";
+    if (isMissedLimit()) {
+      return node + Link.CONCERNS.template.formatted(finding.at());
     }
-    return node + (finding.origin().proved() ? ", leading to event " + finding.at() : shows());
+    return node
+        + (finding.origin().proved()
+            ? ", leading to event " + finding.at()
+            : violationEventSuffix());
   }
 
-  private String shows() {
-    if (!isEvidence()) {
+  private String violationEventSuffix() {
+    if (!violationEventIsEvidence()) {
       return "; the violation shows after event " + finding.at(); // It is only the latest event.
     }
-    return isBound() ? "" : "; the violation shows at event " + finding.at();
+    return isMissedLimit() ? "" : "; the violation shows at event " + finding.at();
   }
 
   /** True for a missed deadline or budget, whose event only explains the violation. */
-  private boolean isBound() {
+  private boolean isMissedLimit() {
     return finding.severity() == Severity.BOUND || finding.facts().waited() > 0;
   }
 
   /** The id of the run's last event, which may be missing from a truncated trace. */
-  private int last() {
+  private int lastEventId() {
     return Math.max(finding.at(), index.lastEvent());
   }
 
-  private boolean isEvidence() {
+  /**
+   * True if the violation's event helps to prove it, and isn't merely the latest event of the run.
+   */
+  private boolean violationEventIsEvidence() {
     return finding.evidence().contains(finding.at());
   }
 
   /** True if the violation appears at a node other than the blamed one, such as a client. */
-  private boolean isElsewhere() {
-    int shows = index.event(finding.at()).map(TraceEvent::peer).orElse(TraceEvent.NONE);
-    return finding.peer() != TraceEvent.NONE && shows != TraceEvent.NONE && shows != finding.peer();
+  private boolean appearsAtOtherNode() {
+    int eventNode = index.event(finding.at()).map(TraceEvent::peer).orElse(TraceEvent.NONE);
+    return finding.peer() != TraceEvent.NONE
+        && eventNode != TraceEvent.NONE
+        && eventNode != finding.peer();
   }
 
   private boolean hasLine(int event, String line) {
@@ -152,10 +167,10 @@ record LineText(Finding finding, TraceIndex index) {
   }
 
   /** True for an action of the student's code, as opposed to an input that made it run. */
-  private boolean isOutput(int event) {
+  private boolean isOutput(int eventId) {
     return index
-        .event(event)
-        .filter(one -> one.at() != null || one instanceof Send || one instanceof Reply)
+        .event(eventId)
+        .filter(event -> event.at() != null || event instanceof Send || event instanceof Reply)
         .isPresent();
   }
 }

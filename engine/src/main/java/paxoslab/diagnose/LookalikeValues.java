@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import paxoslab.trace.TraceEvent;
@@ -11,53 +12,65 @@ import paxoslab.wire.Brief;
 import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 
-/** Adds to a report's rows what tells apart the values that look equal once they are shortened. */
+/**
+ * Keeps different values distinguishable in a report. Reports shorten long values with an ellipsis,
+ * so two values may look equal. This class finds such values in a table, and appends their
+ * difference to each text that shows one.
+ */
 final class LookalikeValues {
   private final Map<String, Set<Value>> byShortForm = new HashMap<>();
 
-  /** Collects the values of one table. */
+  /** Indexes the values of one table, and the values nested in them. */
   LookalikeValues(Stream<Value> values) {
-    values
-        .flatMap(LookalikeValues::withParts)
-        .forEach(
-            value ->
-                byShortForm
-                    .computeIfAbsent(shortForm(value), text -> new LinkedHashSet<>())
-                    .add(value));
+    for (Value value : values.flatMap(LookalikeValues::withParts).toList()) {
+      shortForm(value)
+          .ifPresent(
+              text -> byShortForm.computeIfAbsent(text, key -> new LinkedHashSet<>()).add(value));
+    }
   }
 
+  /** Returns the rows with the differences between lookalike values appended. */
   static List<Step> distinguish(List<Step> rows, TraceIndex index) {
-    LookalikeValues all = new LookalikeValues(rows.stream().flatMap(row -> valuesOf(row, index)));
+    LookalikeValues lookalikes =
+        new LookalikeValues(rows.stream().flatMap(row -> valuesOf(row, index)));
     return rows.stream()
         .map(
             row ->
                 new Step(
                     row.id(),
                     row.who(),
-                    all.distinguish(row.what(), valuesOf(row, index)),
-                    all.distinguish(row.outcome(), valuesOf(row, index)),
+                    lookalikes.distinguish(row.what(), valuesOf(row, index)),
+                    lookalikes.distinguish(row.outcome(), valuesOf(row, index)),
                     row.line(),
                     row.proves()))
         .toList();
   }
 
-  /** The text, followed by the differences of those of its values that it shows shortened. */
+  /**
+   * Appends to the text, for each of these values that it shows shortened, how that value differs
+   * from its lookalikes.
+   */
   String distinguish(String text, Stream<Value> values) {
-    return values
-        .flatMap(LookalikeValues::withParts)
-        .distinct()
-        .filter(value -> !shortForm(value).isEmpty() && text.contains(shortForm(value)))
-        .map(value -> Brief.difference(value, byShortForm.getOrDefault(shortForm(value), Set.of())))
-        .reduce(text, String::concat);
+    StringBuilder result = new StringBuilder(text);
+    for (Value value : values.flatMap(LookalikeValues::withParts).distinct().toList()) {
+      shortForm(value)
+          .filter(text::contains)
+          .map(shortened -> Brief.difference(value, byShortForm.getOrDefault(shortened, Set.of())))
+          .ifPresent(result::append);
+    }
+    return result.toString();
   }
 
-  /** Without quotes, because keys have none; empty for a value that isn't shortened. */
-  private static String shortForm(Value value) {
+  /**
+   * The shortened text of a value; empty if reports show it in full. A string loses its quotes,
+   * because keys are printed without them.
+   */
+  private static Optional<String> shortForm(Value value) {
     String text = Brief.of(value);
     if (!text.contains("…")) {
-      return "";
+      return Optional.empty();
     }
-    return value instanceof Value.Text ? text.substring(1, text.length() - 1) : text;
+    return Optional.of(value instanceof Value.Text ? text.substring(1, text.length() - 1) : text);
   }
 
   private static Stream<Value> withParts(Value value) {

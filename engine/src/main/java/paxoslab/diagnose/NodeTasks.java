@@ -22,44 +22,52 @@ import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.VirtualTime;
 import paxoslab.wire.Messages;
 
-/** Joins a node's tasks with their calls in the trace, and ranks them by their part in a stall. */
+/**
+ * Ranks the tasks of one node by their relevance to a stall, which is a test that waited in vain
+ * for progress. A task is a thread of the student's code. The <i>awaited work</i> is what the test
+ * waited for, such as the decision of one instance.
+ *
+ * <p>A task's snapshot says where it waits and which calls it made, and the trace says how those
+ * calls ended. Tasks that wait at the same place share one entry.
+ */
 public final class NodeTasks {
   private final int node;
   private final TraceIndex index;
   private final Predicate<Send> isAwaited;
 
-  /** The node's calls since it last started, by their numbers. */
+  /** The node's calls since it last started. A task's snapshot refers to them by index. */
   private final List<Send> sent = new ArrayList<>();
 
   /** The clients' requests that the node has received, by their type and time of arrival. */
   private final Map<List<Object>, Send> received = new HashMap<>();
 
   /** The time of the node's latest call for the awaited work, or else the time when that began. */
-  private long lastWork;
+  private long lastWorkMicros;
 
   /**
    * Reads a node's part of a run.
    *
    * @param isAwaited selects the calls for the work that the test waits for
-   * @param began when the node was given that work; {@code Long.MAX_VALUE} if that is unknown
+   * @param workBeganMicros when the node was given that work; {@code Long.MAX_VALUE} if that is
+   *     unknown
    */
-  public NodeTasks(int node, TraceIndex index, Predicate<Send> isAwaited, long began) {
+  public NodeTasks(int node, TraceIndex index, Predicate<Send> isAwaited, long workBeganMicros) {
     this.node = node;
     this.index = index;
     this.isAwaited = isAwaited;
-    this.lastWork = began;
+    this.lastWorkMicros = workBeganMicros;
     index
         .before(Integer.MAX_VALUE, TraceEvent.class)
         .filter(event -> event.peer() == node)
-        .forEach(this::see);
+        .forEach(this::recordEvent);
   }
 
-  private void see(TraceEvent event) {
+  private void recordEvent(TraceEvent event) {
     if (event instanceof TraceEvent.Restart) {
       sent.clear();
     } else if (event instanceof Send send) {
       sent.add(send);
-      lastWork = isAwaited.test(send) ? send.t() : lastWork;
+      lastWorkMicros = isAwaited.test(send) ? send.t() : lastWorkMicros;
     } else if (event instanceof TraceEvent.Deliver) {
       index
           .request(event)
@@ -71,30 +79,33 @@ public final class NodeTasks {
 
   /** The entries for these tasks of the node, the most relevant first. */
   public List<StalledTask> ranked(List<TaskSnapshot> tasks) {
-    Map<List<Object>, List<TaskSnapshot>> alike = new LinkedHashMap<>();
-    Set<Integer> listed = new HashSet<>();
-    Set<Integer> latest = lastToEachReceiver();
-    Set<String> occupied =
+    Map<List<Object>, List<TaskSnapshot>> groups = new LinkedHashMap<>();
+    Set<Integer> listedCalls = new HashSet<>();
+    Set<Integer> latestCalls = lastToEachReceiver();
+    Set<String> occupiedLines =
         tasks.stream()
             .filter(task -> task.state() != State.ENDED)
             .flatMap(task -> task.stack().stream())
             .collect(Collectors.toSet());
     for (TaskSnapshot task : tasks) {
-      // A task of a provided base has no lines.
+      // The stack is empty for a task that runs none of the student's code.
       if (!task.stack().isEmpty()
-          && (task.state() != State.ENDED || isNotableEnd(task, occupied, latest))) {
-        alike
+          && (task.state() != State.ENDED || isNotableEnd(task, occupiedLines, latestCalls))) {
+        groups
             .computeIfAbsent(
                 List.of(relevance(task), task.state(), task.stack()), key -> new ArrayList<>())
             .add(task);
-        callsOf(task).forEach(call -> listed.add(call.id()));
+        callsOf(task).forEach(call -> listedCalls.add(call.id()));
       }
     }
     List<StalledTask> entries = new ArrayList<>();
-    alike.values().forEach(group -> entries.add(entry(group)));
+    groups.values().forEach(group -> entries.add(entry(group)));
+    // The latest awaited calls may come from callbacks or from tasks that have no entry.
     List<List<CallOutcome>> unlisted =
-        series(sent.stream().filter(call -> isAwaited.test(call) && !listed.contains(call.id())));
-    unlisted.removeIf(series -> !latest.contains(series.get(series.size() - 1).request().id()));
+        latestSeriesPerReceiver(
+            sent.stream().filter(call -> isAwaited.test(call) && !listedCalls.contains(call.id())));
+    unlisted.removeIf(
+        series -> !latestCalls.contains(series.get(series.size() - 1).request().id()));
     if (!unlisted.isEmpty()) {
       entries.add(new StalledTask(node, Relevance.WORKED, null, 1, unlisted));
     }
@@ -110,7 +121,10 @@ public final class NodeTasks {
     return Set.copyOf(last.values());
   }
 
-  /** Most tasks end rightly, so an end matters only if no other task has taken over. */
+  /**
+   * True if an ended task is worth reporting. It is normal for tasks to end, so this holds only if
+   * no other task has taken over its work.
+   */
   private boolean isNotableEnd(
       TaskSnapshot ended, Set<String> occupiedLines, Set<Integer> latestCalls) {
     if (!ended.calls().isEmpty()) {
@@ -137,18 +151,23 @@ public final class NodeTasks {
     return task.calls().isEmpty() ? Relevance.UNKNOWN : Relevance.OTHER;
   }
 
+  /** True if this time is shortly after the node's latest action for the awaited work. */
   private boolean followsWork(long time) {
-    return time >= lastWork && !VirtualTime.isLongAgo(lastWork, time);
+    return time >= lastWorkMicros && !VirtualTime.isLongAgo(lastWorkMicros, time);
   }
 
   private StalledTask entry(List<TaskSnapshot> group) {
     TaskSnapshot oldest = group.get(0);
     List<Send> calls =
         group.stream().flatMap(this::callsOf).sorted(Comparator.comparingInt(Send::id)).toList();
-    return new StalledTask(node, relevance(oldest), oldest, group.size(), series(calls.stream()));
+    return new StalledTask(
+        node, relevance(oldest), oldest, group.size(), latestSeriesPerReceiver(calls.stream()));
   }
 
-  /** The numbers may come from a sandboxed process, so they are checked. */
+  /**
+   * The calls that a task made from the student's code. Their indices may come from a sandboxed
+   * process, so they are checked.
+   */
   private Stream<Send> callsOf(TaskSnapshot task) {
     return task.calls().stream()
         .filter(call -> call >= 0 && call < sent.size())
@@ -156,9 +175,11 @@ public final class NodeTasks {
         .filter(call -> call.at() != null);
   }
 
-  /** As {@link StalledTask#calls}. */
-  private List<List<CallOutcome>> series(Stream<Send> calls) {
-    List<List<CallOutcome>> all = new ArrayList<>();
+  /**
+   * Returns the latest series of calls to each receiver, as {@link StalledTask#calls} defines it.
+   */
+  private List<List<CallOutcome>> latestSeriesPerReceiver(Stream<Send> calls) {
+    List<List<CallOutcome>> allSeries = new ArrayList<>();
     for (List<Send> toReceiver :
         calls
             .collect(Collectors.groupingBy(Send::to, TreeMap::new, Collectors.toList()))
@@ -166,17 +187,17 @@ public final class NodeTasks {
       Deque<CallOutcome> series = new ArrayDeque<>();
       for (int i = toReceiver.size() - 1; i >= 0; i--) {
         CallOutcome call = CallOutcome.of(toReceiver.get(i), index);
-        if (!series.isEmpty() && !continues(call, series.getFirst())) {
+        if (!series.isEmpty() && !isSameSeries(call, series.getFirst())) {
           break;
         }
         series.addFirst(call);
       }
-      all.add(List.copyOf(series));
+      allSeries.add(List.copyOf(series));
     }
-    return all;
+    return allSeries;
   }
 
-  private static boolean continues(CallOutcome call, CallOutcome next) {
+  private static boolean isSameSeries(CallOutcome call, CallOutcome next) {
     return Messages.name(call.request().msg()).equals(Messages.name(next.request().msg()))
         && (next.end() == null || next.kind() == call.kind());
   }

@@ -11,8 +11,13 @@ import paxoslab.wire.Brief;
 import paxoslab.wire.Value;
 
 /**
- * Lists each instance that chose a store's operation in the evidence, in the order of the log. A
- * trace shows that a server has applied an instance only by its call of done.
+ * Formats the "History" section of a report on the Paxos-based store. It has a row for each
+ * instance that chose one of the client operations involved in the violation, and says when a
+ * server applied that instance. The only sign of that in a trace is the server's call of {@code
+ * done}.
+ *
+ * @param evidence the events that prove the violation
+ * @param past all events up to the violation
  */
 record OperationHistory(List<TraceEvent> evidence, List<TraceEvent> past, TraceIndex index) {
   String text() {
@@ -24,18 +29,22 @@ record OperationHistory(List<TraceEvent> evidence, List<TraceEvent> past, TraceI
     return Block.history("where each operation was chosen, and applied (done)", rows);
   }
 
-  /** Looks at the server that replied last in the evidence, or else at any. */
-  private String row(StoreChecks.LogEntry entry, List<StoreChecks.LogEntry> all) {
-    Optional<Reply> answer = RunIndex.all(evidence, Reply.class).reduce((earlier, later) -> later);
+  /**
+   * Formats one instance. It shows the {@code done} call of the server that sent the last reply in
+   * the evidence, or of any server if there is no reply.
+   */
+  private String row(StoreChecks.LogEntry entry, List<StoreChecks.LogEntry> entries) {
+    Optional<Reply> lastReply =
+        RunIndex.all(evidence, Reply.class).reduce((earlier, later) -> later);
     String applied =
         RunIndex.all(past, Call.class)
             .filter(call -> call.op().equals("done") && call.seq() >= entry.seq())
-            .filter(done -> answer.isEmpty() || done.peer() == answer.get().from())
+            .filter(done -> lastReply.isEmpty() || done.peer() == lastReply.get().from())
             .findFirst()
             .map(done -> "%s done at event %d".formatted(index.name(done.peer()), done.id()))
-            .orElse(answer.map(reply -> index.name(reply.from()) + " ").orElse("") + "not done");
-    List<Value> copies =
-        all.stream()
+            .orElse(lastReply.map(reply -> index.name(reply.from()) + " ").orElse("") + "not done");
+    List<Value> lookalikes =
+        entries.stream()
             .filter(other -> other.operation().equals(entry.operation()))
             .map(StoreChecks.LogEntry::value)
             .filter(value -> Brief.of(value).equals(Brief.of(entry.value())))
@@ -45,7 +54,7 @@ record OperationHistory(List<TraceEvent> evidence, List<TraceEvent> past, TraceI
     String operation =
         entry.operation()
             + (entry.again() ? " again" : "")
-            + Brief.difference(entry.value(), copies);
+            + Brief.difference(entry.value(), lookalikes);
     return "instance %-3d %-38s %s".formatted(entry.seq(), operation, applied);
   }
 }

@@ -19,31 +19,36 @@ public record Output(Trace trace) {
     return lines(logs()).toList();
   }
 
-  /** The lines up to a violation: those of its node, or of all nodes if that printed nothing. */
+  /**
+   * The lines that the blamed node printed up to a violation, or those of all nodes if it printed
+   * nothing.
+   */
   List<String> before(Finding violation) {
-    // A missed deadline is also about what came after its evidence.
-    long end =
+    // For a missed deadline or a truncated trace, include the output up to the end of the run.
+    long endMicros =
         new RunIndex(trace.events())
             .event(Story.end(violation))
             .filter(
                 last -> violation.severity() == Severity.HARD && !TruncatedTrace.isTruncated(trace))
             .map(TraceEvent::t)
             .orElse(Long.MAX_VALUE);
-    // Claims would bury the printed lines.
-    List<Log> printed = logs().filter(log -> !log.isClaim() && log.t() <= end).toList();
-    List<String> own =
+    // Skip claims, which are log events meant for the invariant checks. They are too numerous.
+    List<Log> printed = logs().filter(log -> !log.isClaim() && log.t() <= endMicros).toList();
+    List<String> ofBlamedNode =
         lines(printed.stream().filter(log -> log.peer() == violation.peer())).toList();
-    return own.isEmpty() ? lines(printed.stream()).toList() : own;
+    return ofBlamedNode.isEmpty() ? lines(printed.stream()).toList() : ofBlamedNode;
   }
 
   /** Returns all lines, marking with "+" those that an earlier recording of the run lacks. */
   public List<String> comparedWith(Trace recorded) {
-    Map<String, Integer> old = new HashMap<>();
-    new Output(recorded).lines().forEach(line -> old.merge(line, 1, Integer::sum));
+    Map<String, Integer> unmatchedCounts = new HashMap<>();
+    new Output(recorded).lines().forEach(line -> unmatchedCounts.merge(line, 1, Integer::sum));
     // If the recording is truncated, it is unknown which lines are new.
-    String added = recorded.header().omitted().events() > 0 ? " " : "+";
+    String newLineMarker = recorded.header().omitted().events() > 0 ? " " : "+";
     return lines(logs())
-        .map(line -> (old.merge(line, -1, Integer::sum) < 0 ? added : " ") + line)
+        .map(
+            line ->
+                (unmatchedCounts.merge(line, -1, Integer::sum) < 0 ? newLineMarker : " ") + line)
         .toList();
   }
 

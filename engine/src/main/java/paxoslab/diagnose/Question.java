@@ -19,13 +19,18 @@ public final class Question {
     return of(finding, index, place(finding));
   }
 
-  /** A {@code Law} may share its id with a Paxos rule, so its own question takes precedence. */
-  private static String template(Finding finding, boolean ofStore) {
+  /**
+   * The question with its placeholders. A lab's own invariant ({@code Law}) may have the id of a
+   * Paxos rule, so its question takes precedence.
+   */
+  private static String template(Finding finding, boolean isStoreRun) {
     if (Cause.SERVER_SILENT.id().equals(finding.cause())) {
       return "What does the server's handler wait for, and which code should end that wait?";
     }
-    String own = finding.law() == null ? "" : finding.law().question();
-    return own.isEmpty() ? Cause.question(finding.ruleInWords(ofStore), finding.cause()) : own;
+    String lawQuestion = finding.law() == null ? "" : finding.law().question();
+    return lawQuestion.isEmpty()
+        ? Cause.question(finding.ruleInWords(isStoreRun), finding.cause())
+        : lawQuestion;
   }
 
   /** Returns the violation's line, such as {@code MyServer.java:47}, or else its event. */
@@ -39,15 +44,15 @@ public final class Question {
 
   /** Returns the question with another name for the violation's line, such as {@code step 2}. */
   public static String of(Finding finding, TraceIndex index, String place) {
-    TraceEvent at = index.event(finding.at()).orElse(null);
+    TraceEvent event = index.event(finding.at()).orElse(null);
     String ballot = "n";
     String instance = "it";
-    if (at != null && index.request(at).isPresent()) {
-      var request = index.request(at).get().msg();
+    if (event != null && index.request(event).isPresent()) {
+      var request = index.request(event).get().msg();
       ballot = Messages.ballot(request) < 0 ? ballot : String.valueOf(Messages.ballot(request));
       instance = String.valueOf(Messages.seq(request));
-    } else if (at instanceof TraceEvent.Result r) {
-      instance = String.valueOf(r.seq());
+    } else if (event instanceof TraceEvent.Result result) {
+      instance = String.valueOf(result.seq());
     }
     String peer = finding.peer() < 0 ? "the peer" : index.name(finding.peer());
     return template(finding, StoreChecks.isFor(index.header))

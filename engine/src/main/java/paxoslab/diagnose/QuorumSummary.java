@@ -26,12 +26,13 @@ import paxoslab.wire.Brief;
 import paxoslab.wire.Messages;
 
 /**
- * Describes the votes in a violation's instance, up to the violating event: the quorums, and the
- * acceptors that two of them share ("Paxos Made Simple", section 2.2: any two majorities have a
- * member in common).
+ * Formats the "Quorums" section of a Paxos failure report. It describes the promises and
+ * acceptances in the violation's instance, up to the violating event: the quorum of each recent
+ * ballot, and the acceptors that two of them share ("Paxos Made Simple", section 2.2: any two
+ * majorities have a member in common).
  */
 record QuorumSummary(EventText eventText, int majority) {
-  private static final Set<String> WHERE_QUORUMS_MATTER =
+  private static final Set<String> QUORUM_RULES =
       Set.of(
           Rules.QUORUM_BEFORE_ACCEPT.id(),
           Rules.VALUE_ADOPTED.id(),
@@ -40,7 +41,7 @@ record QuorumSummary(EventText eventText, int majority) {
           Rules.AGREEMENT.id(),
           Rules.STABLE.id());
   private static final int MAX_BALLOTS = 5;
-  private static final int MAX_SHARED = 2;
+  private static final int MAX_SHARED_ACCEPTORS = 2;
 
   /**
    * The votes for one proposer's ballot, as a map from each acceptor to its reply. Another proposer
@@ -49,10 +50,10 @@ record QuorumSummary(EventText eventText, int majority) {
   private record Votes(
       int ballot, Round round, Map<Integer, Reply> promised, Map<Integer, Reply> accepted) {
     /** The acceptors whose promises reached the proposer. */
-    Set<Integer> heard() {
-      Set<Integer> heard = new TreeSet<>(promised.keySet());
-      heard.retainAll(round.promisers());
-      return heard;
+    Set<Integer> receivedPromises() {
+      Set<Integer> acceptors = new TreeSet<>(promised.keySet());
+      acceptors.retainAll(round.promisers());
+      return acceptors;
     }
   }
 
@@ -62,13 +63,13 @@ record QuorumSummary(EventText eventText, int majority) {
    */
   static List<String> of(Finding finding, Trace trace, EventText eventText) {
     TraceIndex index = eventText.index;
-    Optional<TraceEvent> at = index.event(finding.at());
-    if (!WHERE_QUORUMS_MATTER.contains(finding.rule()) || at.isEmpty()) {
+    Optional<TraceEvent> violatingEvent = index.event(finding.at());
+    if (!QUORUM_RULES.contains(finding.rule()) || violatingEvent.isEmpty()) {
       return List.of();
     }
     BallotBook book = new BallotBook(trace.header());
     trace.events().stream().filter(event -> event.id() <= finding.at()).forEach(book::see);
-    InstanceRecord instance = book.instance(instance(at.get(), index));
+    InstanceRecord instance = book.instance(instance(violatingEvent.get(), index));
     return instance == null
         ? List.of()
         : new QuorumSummary(eventText, book.majority())
@@ -76,10 +77,10 @@ record QuorumSummary(EventText eventText, int majority) {
   }
 
   private static int instance(TraceEvent event, TraceIndex index) {
-    if (event instanceof TraceEvent.Result r) {
-      return r.seq();
+    if (event instanceof TraceEvent.Result result) {
+      return result.seq();
     }
-    return index.request(event).map(s -> Messages.seq(s.msg())).orElse(TraceEvent.NONE);
+    return index.request(event).map(send -> Messages.seq(send.msg())).orElse(TraceEvent.NONE);
   }
 
   private static Votes votes(int ballot, Round round) {
@@ -87,9 +88,9 @@ record QuorumSummary(EventText eventText, int majority) {
     Map<Integer, Reply> accepted = new TreeMap<>();
 
     for (Reply reply : round.replies()) {
-      if (reply.msg() instanceof AcceptReply a && a.ok()) {
+      if (reply.msg() instanceof AcceptReply acceptance && acceptance.ok()) {
         accepted.putIfAbsent(reply.from(), reply);
-      } else if (reply.msg() instanceof PrepareReply p && p.ok()) {
+      } else if (reply.msg() instanceof PrepareReply promise && promise.ok()) {
         promised.putIfAbsent(reply.from(), reply);
       }
     }
@@ -100,7 +101,7 @@ record QuorumSummary(EventText eventText, int majority) {
     List<Votes> all =
         ballots.stream()
             .flatMap(ballot -> ballot.rounds().stream().map(round -> votes(ballot.number, round)))
-            .filter(votes -> !votes.heard().isEmpty() || !votes.accepted.isEmpty())
+            .filter(votes -> !votes.receivedPromises().isEmpty() || !votes.accepted.isEmpty())
             .sorted(Comparator.comparingInt(Votes::ballot))
             .toList();
     List<Votes> shown = all.subList(Math.max(0, all.size() - MAX_BALLOTS), all.size());
@@ -110,46 +111,49 @@ record QuorumSummary(EventText eventText, int majority) {
             shown.stream().flatMap(votes -> Stream.ofNullable(votes.round.value())));
     shown.forEach(
         votes ->
-            lines.add(values.distinguish(line(votes), Stream.ofNullable(votes.round.value()))));
+            lines.add(
+                values.distinguish(describeVotes(votes), Stream.ofNullable(votes.round.value()))));
     if (!lines.isEmpty()) {
       lines.add("a majority is %d of %d".formatted(majority, peers));
-      lines.addAll(shared(shown));
+      lines.addAll(describeOverlap(shown));
     }
     return lines;
   }
 
-  private String line(Votes votes) {
+  private String describeVotes(Votes votes) {
     Round round = votes.round;
     String proposer = name(round.proposer);
     // If a proposer calls its own handler directly, the trace doesn't show that reply.
-    boolean unseen = !round.asksItself();
+    boolean ownReplyUnknown = !round.asksItself();
     String promised =
         "%s's ballot %d: %s promised"
             .formatted(
                 proposer,
                 votes.ballot,
-                unseen && votes.promised.isEmpty()
+                ownReplyUnknown && votes.promised.isEmpty()
                     ? "no other peer"
                     : names(votes.promised.keySet()));
-    Set<Integer> unheard = new TreeSet<>(votes.promised.keySet());
-    unheard.removeAll(votes.heard());
+    Set<Integer> undelivered = new TreeSet<>(votes.promised.keySet());
+    undelivered.removeAll(votes.receivedPromises());
     promised +=
-        unheard.isEmpty()
+        undelivered.isEmpty()
             ? ""
-            : " (%s has no promise from %s yet)".formatted(proposer, names(unheard));
+            : " (%s has no promise from %s yet)".formatted(proposer, names(undelivered));
     String accepted =
         "; %s accepted %s".formatted(names(votes.accepted.keySet()), Brief.of(round.value()));
-    String own = "; " + proposer + "'s reply to itself is unknown";
-    return promised + (votes.accepted.isEmpty() ? "" : accepted) + (unseen ? own : "");
+    String ownReplyNote = "; " + proposer + "'s reply to itself is unknown";
+    return promised
+        + (votes.accepted.isEmpty() ? "" : accepted)
+        + (ownReplyUnknown ? ownReplyNote : "");
   }
 
   /**
    * Describes the overlap of the last two ballots with majorities, and those acceptors' replies.
    */
-  private List<String> shared(List<Votes> shown) {
+  private List<String> describeOverlap(List<Votes> shown) {
     for (int high = shown.size() - 1; high > 0; high--) {
       for (int low = high - 1; low >= 0; low--) {
-        List<String> lines = shared(shown.get(low), shown.get(high));
+        List<String> lines = describeOverlap(shown.get(low), shown.get(high));
         if (!lines.isEmpty()) {
           return lines;
         }
@@ -158,15 +162,16 @@ record QuorumSummary(EventText eventText, int majority) {
     return List.of();
   }
 
-  private List<String> shared(Votes earlier, Votes later) {
-    Set<Integer> first = earlier.accepted.keySet();
-    boolean accepts = later.accepted.size() >= majority;
-    Set<Integer> second = accepts ? later.accepted.keySet() : later.heard();
-    if (first.size() < majority || second.size() < majority) {
+  private List<String> describeOverlap(Votes earlier, Votes later) {
+    Set<Integer> earlierQuorum = earlier.accepted.keySet();
+    boolean laterWasAccepted = later.accepted.size() >= majority;
+    Set<Integer> laterQuorum =
+        laterWasAccepted ? later.accepted.keySet() : later.receivedPromises();
+    if (earlierQuorum.size() < majority || laterQuorum.size() < majority) {
       return List.of();
     }
-    Set<Integer> both = new TreeSet<>(second);
-    both.retainAll(first);
+    Set<Integer> both = new TreeSet<>(laterQuorum);
+    both.retainAll(earlierQuorum);
     List<String> lines = new ArrayList<>();
     lines.add(
         "%s %s in the majorities of both ballots, %d of %s and %d of %s"
@@ -177,7 +182,9 @@ record QuorumSummary(EventText eventText, int majority) {
                 name(earlier.round.proposer),
                 later.ballot,
                 name(later.round.proposer)));
-    both.stream().limit(MAX_SHARED).forEach(a -> lines.add(describeReplies(a, earlier, later)));
+    both.stream()
+        .limit(MAX_SHARED_ACCEPTORS)
+        .forEach(acceptor -> lines.add(describeReplies(acceptor, earlier, later)));
     return lines;
   }
 
@@ -189,8 +196,8 @@ record QuorumSummary(EventText eventText, int majority) {
         .collect(Collectors.joining("; "));
   }
 
-  private String names(Set<Integer> votes) {
-    return votes.isEmpty() ? "nobody" : Names.listed(votes.stream().map(this::name).toList());
+  private String names(Set<Integer> peers) {
+    return peers.isEmpty() ? "nobody" : Names.listed(peers.stream().map(this::name).toList());
   }
 
   private String name(int peer) {

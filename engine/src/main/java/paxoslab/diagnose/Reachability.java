@@ -60,14 +60,14 @@ public final class Reachability {
    * True if no partition separates two nodes. A peer that the partition doesn't list is isolated,
    * and an unlisted client reaches every node.
    */
-  public boolean join(int one, int other) {
-    int here = sides.groupOf(one);
-    int there = sides.groupOf(other);
+  public boolean join(int node, int other) {
+    int nodeSide = sides.groupOf(node);
+    int otherSide = sides.groupOf(other);
     return partition == null
-        || one == other
-        || (one >= peers && here < 0)
-        || (other >= peers && there < 0)
-        || (here >= 0 && here == there);
+        || node == other
+        || (node >= peers && nodeSide < 0)
+        || (other >= peers && otherSide < 0)
+        || (nodeSide >= 0 && nodeSide == otherSide);
   }
 
   /** Returns the kill or partition that keeps a client from reaching a server, or null. */

@@ -11,7 +11,13 @@ import paxoslab.trace.TraceEvent.Disk;
 import paxoslab.trace.TraceEvent.DiskOp;
 import paxoslab.trace.TraceEvent.Kill;
 
-/** Lists the changes of each disk record in the evidence, with their syncs and the crashes. */
+/**
+ * Formats the "History" section of a report for the disk records involved in a violation. It lists
+ * each record's writes and deletions, whether they were synced or lost, and the node's crashes.
+ *
+ * @param evidence the events that prove the violation
+ * @param past all events up to the violation
+ */
 record RecordHistory(List<TraceEvent> evidence, List<TraceEvent> past, TraceIndex index) {
   private static final int MAX_RECORDS = 2;
 
@@ -27,47 +33,53 @@ record RecordHistory(List<TraceEvent> evidence, List<TraceEvent> past, TraceInde
   }
 
   private String text(Key record) {
-    List<TraceEvent> own = past.stream().filter(event -> event.peer() == record.node).toList();
-    List<TraceEvent> all =
-        own.stream()
+    List<TraceEvent> nodeEvents =
+        past.stream().filter(event -> event.peer() == record.node).toList();
+    List<TraceEvent> changesAndCrashes =
+        nodeEvents.stream()
             .filter(e -> e instanceof Kill || (e instanceof Disk d && record.name.equals(d.name())))
             .filter(e -> !(e instanceof Disk d && d.op() == DiskOp.LOST))
             .dropWhile(Kill.class::isInstance)
             .toList();
-    Set<Integer> lost =
-        RunIndex.all(own, Disk.class)
+    Set<Integer> lostWrites =
+        RunIndex.all(nodeEvents, Disk.class)
             .filter(disk -> disk.op() == DiskOp.LOST)
             .map(Disk::cause)
             .collect(Collectors.toSet());
     List<String> rows = new ArrayList<>();
-    for (int i = 0; i < all.size(); i++) {
-      TraceEvent event = all.get(i);
-      // Of a series of writes, a restart finds the last that survives. One crash stands for
-      // several.
+    for (int i = 0; i < changesAndCrashes.size(); i++) {
+      TraceEvent event = changesAndCrashes.get(i);
+      // A long history shows only the last of consecutive crashes. It also omits a write that is
+      // directly followed by another one that survives, because no restart reads it.
       boolean superseded =
-          i + 1 < all.size()
-              && all.get(i + 1).getClass() == event.getClass()
-              && !lost.contains(all.get(i + 1).id());
-      if (all.size() <= Block.MOST_HISTORY || !superseded || evidence.contains(event)) {
-        String what = event instanceof Disk disk ? change(disk, own, lost) : "crash";
-        rows.add("%-5d %s".formatted(event.id(), what));
+          i + 1 < changesAndCrashes.size()
+              && changesAndCrashes.get(i + 1).getClass() == event.getClass()
+              && !lostWrites.contains(changesAndCrashes.get(i + 1).id());
+      if (changesAndCrashes.size() <= Block.MOST_HISTORY
+          || !superseded
+          || evidence.contains(event)) {
+        String description =
+            event instanceof Disk disk ? describeChange(disk, nodeEvents, lostWrites) : "crash";
+        rows.add("%-5d %s".formatted(event.id(), description));
       }
     }
-    String part =
-        rows.size() < all.size() ? " (%d of %d events)".formatted(rows.size(), all.size()) : "";
+    String omissionNote =
+        rows.size() < changesAndCrashes.size()
+            ? " (%d of %d events)".formatted(rows.size(), changesAndCrashes.size())
+            : "";
     return Block.history(
-        "%s's record %s%s".formatted(index.name(record.node), record.name, part), rows);
+        "%s's record %s%s".formatted(index.name(record.node), record.name, omissionNote), rows);
   }
 
-  private String change(Disk change, List<TraceEvent> own, Set<Integer> lost) {
+  private String describeChange(Disk change, List<TraceEvent> nodeEvents, Set<Integer> lostWrites) {
     String fate =
-        own.stream()
+        nodeEvents.stream()
             .filter(event -> event.id() > change.id())
             .takeWhile(event -> !(event instanceof Kill))
             .filter(e -> e instanceof Disk d && d.op() == DiskOp.SYNCED && d.cause() > change.id())
             .findFirst()
             .map(sync -> "synced at " + sync.id())
-            .orElse(lost.contains(change.id()) ? "lost in the crash" : "not synced");
+            .orElse(lostWrites.contains(change.id()) ? "lost in the crash" : "not synced");
     String line = change.at() == null ? "" : " at " + change.at();
     return change.op() == DiskOp.DELETE
         ? "deletion%s, %s".formatted(line, fate)

@@ -11,56 +11,68 @@ import paxoslab.trace.TraceEvent.Drop;
 import paxoslab.trace.TraceEvent.Kill;
 import paxoslab.trace.TraceEvent.Note;
 
-/** Lists the faults of a run, because its key events show only those at a few nodes. */
+/**
+ * Summarizes the faults that a test injected into a run: crashes, partitions, pauses, and lost or
+ * duplicated messages. A report needs this when its table shows only a few of the run's events.
+ */
 public final class RunFaults {
   /** With more faults of one kind, only their number is given. */
   private static final int MAX_NAMED = 3;
 
   private RunFaults() {}
 
-  /** Such as {@code the crash of s1 (event 12) and 3 lost messages}; "" if the rows show all. */
+  /**
+   * Describes the faults of the explained run, or returns "" if the explanation already lists the
+   * whole run.
+   */
   public static String besideTheRowsOf(Explanation explanation) {
     return explanation.whole ? "" : of(explanation.trace);
   }
 
+  /** Describes all faults, as in {@code the crash of s1 (event 12) and 3 lost messages}. */
   static String of(Trace trace) {
     List<TraceEvent> events = trace.events();
-    Function<TraceEvent, String> node = event -> trace.header().nodes().get(event.peer()).name();
+    Function<TraceEvent, String> nodeName =
+        event -> trace.header().nodes().get(event.peer()).name();
     List<String> faults = new ArrayList<>();
 
     List<Kill> crashes = RunIndex.all(events, Kill.class).toList();
-    faults.addAll(named(crashes, crash -> "the crash of " + node.apply(crash), "crashes"));
+    faults.addAll(
+        nameOrCount(crashes, crash -> "the crash of " + nodeName.apply(crash), "crashes"));
     List<TraceEvent> cuts = events.stream().filter(RunFaults::cutsLinks).toList();
-    faults.addAll(named(cuts, cut -> "a partition", "partitions"));
+    faults.addAll(nameOrCount(cuts, cut -> "a partition", "partitions"));
 
     List<String> delayed =
         RunIndex.all(events, Note.class)
             .filter(note -> note.peer() != TraceEvent.NONE)
-            .map(node)
+            .map(nodeName)
             .distinct()
             .sorted()
             .toList();
     if (!delayed.isEmpty()) {
       faults.add("pauses or slow syncs (" + String.join(", ", delayed) + ")");
     }
-    faults.addAll(ofMessages(events));
+    faults.addAll(describeMessageFaults(events));
     return Names.listed(faults);
   }
 
-  /** The faults that a run has not ended. A network rule shows only in the messages that it hit. */
+  /**
+   * Describes the crashes and network cuts that are still in force at the end of a run, and counts
+   * the lost and duplicated messages.
+   */
   public static String inForce(Trace trace) {
-    List<TraceEvent> open = new ArrayList<>();
+    List<TraceEvent> active = new ArrayList<>();
     for (TraceEvent event : trace.events()) {
-      open.removeIf(fault -> ends(event, fault));
+      active.removeIf(fault -> ends(event, fault));
       if (cutsLinks(event) || event instanceof Kill) {
-        open.add(event);
+        active.add(event);
       }
     }
-    EventText words = new EventText(new TraceIndex(trace));
+    EventText eventText = new EventText(new TraceIndex(trace));
     List<String> faults =
-        new ArrayList<>(open.stream().limit(MAX_NAMED).map(words::sentence).toList());
-    faults.addAll(counted(open.size() - faults.size(), "more fault"));
-    ofMessages(trace.events()).forEach(count -> faults.add(count + " so far"));
+        new ArrayList<>(active.stream().limit(MAX_NAMED).map(eventText::sentence).toList());
+    faults.addAll(countUnlessZero(active.size() - faults.size(), "more fault"));
+    describeMessageFaults(trace.events()).forEach(count -> faults.add(count + " so far"));
     return faults.isEmpty() ? "none" : String.join("; ", faults);
   }
 
@@ -74,11 +86,12 @@ public final class RunFaults {
         || (event instanceof TraceEvent.Deaf && event.peer() == fault.peer());
   }
 
-  private static List<String> ofMessages(List<TraceEvent> events) {
+  private static List<String> describeMessageFaults(List<TraceEvent> events) {
     long lost =
         RunIndex.all(events, Drop.class).filter(drop -> drop.why() == TraceEvent.Why.LOSS).count();
-    List<String> faults = new ArrayList<>(counted(lost, "lost message"));
-    faults.addAll(counted(RunIndex.all(events, TraceEvent.Duplicate.class).count(), "duplicate"));
+    List<String> faults = new ArrayList<>(countUnlessZero(lost, "lost message"));
+    faults.addAll(
+        countUnlessZero(RunIndex.all(events, TraceEvent.Duplicate.class).count(), "duplicate"));
     return faults;
   }
 
@@ -87,14 +100,16 @@ public final class RunFaults {
         || (event instanceof TraceEvent.Deaf deaf && deaf.deaf());
   }
 
-  private static List<String> named(
-      List<? extends TraceEvent> faults, Function<TraceEvent, String> words, String plural) {
+  private static List<String> nameOrCount(
+      List<? extends TraceEvent> faults, Function<TraceEvent, String> describe, String plural) {
     return faults.size() > MAX_NAMED
         ? List.of(faults.size() + " " + plural)
-        : faults.stream().map(one -> words.apply(one) + " (event " + one.id() + ")").toList();
+        : faults.stream()
+            .map(fault -> describe.apply(fault) + " (event " + fault.id() + ")")
+            .toList();
   }
 
-  private static List<String> counted(long number, String noun) {
+  private static List<String> countUnlessZero(long number, String noun) {
     return number == 0 ? List.of() : List.of(number + " " + noun + (number == 1 ? "" : "s"));
   }
 }

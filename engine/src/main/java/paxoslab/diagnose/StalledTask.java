@@ -18,12 +18,15 @@ import paxoslab.wire.Brief;
 import paxoslab.wire.Place;
 
 /**
- * One entry of a stall's report: the tasks of a node that wait at the same place, or one that has
- * ended.
+ * One entry of the "Tasks" section in the report on a run that stopped making progress. It stands
+ * for the tasks (threads of the student's code) of one node that wait at the same place, or that
+ * ended there. It says what they wait for and how their latest calls ended.
  *
- * @param task the oldest of them; null if only the calls of ended tasks and callbacks are known
- * @param calls for each receiver, the latest calls of one type that ended alike, and then those in
- *     flight
+ * @param task the oldest of these tasks; null if the entry only lists calls whose task or callback
+ *     has ended
+ * @param count the number of these tasks
+ * @param calls one series for each receiver. A series consists of the latest consecutive calls with
+ *     the same request type and outcome, followed by those still in flight.
  */
 public record StalledTask(
     int node,
@@ -32,18 +35,18 @@ public record StalledTask(
     int count,
     List<List<CallOutcome>> calls) {
   private static final int MAX_FRAMES = 3;
-  private static final int LONGEST_MESSAGE = 110;
+  private static final int MAX_MESSAGE_LENGTH = 110;
 
   /** An older call is shown with its time, because the task has stopped making it. */
   private static final long STALE_MICROS = 5_000_000;
 
-  /** How a task relates to what the test waits for, the closest first. */
+  /** How a task relates to the work that the test waits for, from most to least relevant. */
   public enum Relevance {
     /** It handles a client's request. */
     SERVES,
     /** It made calls for the awaited work, or began to wait right after them. */
     WORKS,
-    /** It did the same, and has ended. */
+    /** Like {@link #WORKS}, but the task has ended. */
     WORKED,
     /** It made no calls, so it may be waiting for its turn. */
     UNKNOWN,
@@ -73,7 +76,8 @@ public record StalledTask(
   }
 
   public boolean hasOnlySucceeded() {
-    return calls.stream().allMatch(series -> shown(series).kind() == CallOutcome.Kind.ANSWERED);
+    return calls.stream()
+        .allMatch(series -> representativeCall(series).kind() == CallOutcome.Kind.ANSWERED);
   }
 
   /**
@@ -83,7 +87,7 @@ public record StalledTask(
   public List<TraceEvent> evidence(RunIndex run) {
     List<TraceEvent> events = new ArrayList<>();
     for (List<CallOutcome> series : calls) {
-      CallOutcome call = shown(series);
+      CallOutcome call = representativeCall(series);
       if (call.end() instanceof TraceEvent.Timeout) {
         events.addAll(List.of(call.request(), call.end()));
       } else {
@@ -103,29 +107,33 @@ public record StalledTask(
     return events;
   }
 
-  /** The sentence, and a line for the calls to each receiver. */
-  public String text(EventText words) {
-    Map<List<String>, List<String>> receivers = new LinkedHashMap<>();
+  /**
+   * Returns the {@link #sentence} and a line for each series of calls. Receivers with the same
+   * request and outcome share a line.
+   */
+  public String text(EventText eventText) {
+    record CallText(String request, String outcome) {}
+    Map<CallText, List<String>> receivers = new LinkedHashMap<>();
     for (List<CallOutcome> series : calls) {
-      Send last = shown(series).request();
+      Send last = representativeCall(series).request();
+      String request = Brief.fitWords(Step.label(last, eventText), MAX_MESSAGE_LENGTH);
       receivers
           .computeIfAbsent(
-              List.of(
-                  Brief.fitWords(Step.label(last, words), LONGEST_MESSAGE), outcome(series, words)),
-              row -> new ArrayList<>())
-          .add(words.index.name(last.to()));
+              new CallText(request, describeOutcome(series, eventText)), key -> new ArrayList<>())
+          .add(eventText.index.name(last.to()));
     }
-    StringBuilder text = new StringBuilder(sentence(words));
+    StringBuilder text = new StringBuilder(sentence(eventText));
     receivers.forEach(
-        (row, names) ->
+        (call, names) ->
             text.append(
-                "\n→ %s  %s: %s".formatted(String.join(" ", names), row.get(0), row.get(1))));
+                "\n→ %s  %s: %s"
+                    .formatted(String.join(" ", names), call.request(), call.outcome())));
     return text.toString();
   }
 
   /** Says where the task waits, since when and for what; without a full stop. */
-  public String sentence(EventText words) {
-    String name = words.index.name(node);
+  public String sentence(EventText eventText) {
+    String name = eventText.index.name(node);
     if (task == null) {
       return "%s's task or callback ended after its call at %s, made at %s"
           .formatted(name, lastCall().at(), VirtualTime.of(lastCall().t()));
@@ -142,9 +150,9 @@ public record StalledTask(
           case GROUP -> "waits for its replica group";
           case ENDED -> "ended at " + since + "; its last wait was";
         };
-    String who = task.handles() == null ? "task" : "handler of " + task.handles();
+    String subject = task.handles() == null ? "task" : "handler of " + task.handles();
     String text =
-        "%s's %s %s at %s".formatted(name, who, action, place(task.stack()))
+        "%s's %s %s at %s".formatted(name, subject, action, formatStack(task.stack()))
             + (task.state() == State.ENDED ? "" : ", since " + since);
     if (task.waits() > 1 && task.state() != State.GROUP) {
       text +=
@@ -158,7 +166,7 @@ public record StalledTask(
   }
 
   /** A line with its callers, as {@code ./lab vars} writes it: {@code Peer.java:27 from 20}. */
-  private static String place(List<String> stack) {
+  private static String formatStack(List<String> stack) {
     StringJoiner text = new StringJoiner(" from ");
     String file = null;
     for (Place frame :
@@ -169,26 +177,29 @@ public record StalledTask(
     return text.toString();
   }
 
-  /** The latest finished call, because it says more than one in flight. */
-  private static CallOutcome shown(List<CallOutcome> series) {
+  /**
+   * The call that stands for a series: the latest finished one, or the latest of all if none has
+   * finished.
+   */
+  private static CallOutcome representativeCall(List<CallOutcome> series) {
     return series.stream()
         .reduce((earlier, later) -> later.kind() == earlier.kind() ? later : earlier)
         .orElseThrow();
   }
 
-  private String outcome(List<CallOutcome> series, EventText words) {
-    CallOutcome call = shown(series);
+  private String describeOutcome(List<CallOutcome> series, EventText eventText) {
+    CallOutcome call = representativeCall(series);
     String text = call.kind().text;
     if (call.reply() != null && call.end() instanceof TraceEvent.DeliverReply) {
-      text = Brief.fitWords(Step.label(call.reply(), words), LONGEST_MESSAGE);
+      text = Brief.fitWords(Step.label(call.reply(), eventText), MAX_MESSAGE_LENGTH);
     }
-    long alike = series.stream().filter(other -> other.kind() == call.kind()).count();
+    long sameOutcomeCount = series.stream().filter(other -> other.kind() == call.kind()).count();
     if (task != null && task.since() - call.request().t() > STALE_MICROS) {
       text += ", back at " + VirtualTime.of(call.request().t());
     }
-    if (alike > 1) {
-      text += String.format(Locale.ROOT, " (%,d such calls)", alike);
+    if (sameOutcomeCount > 1) {
+      text += String.format(Locale.ROOT, " (%,d such calls)", sameOutcomeCount);
     }
-    return alike < series.size() ? text + "; the next is in flight" : text;
+    return sameOutcomeCount < series.size() ? text + "; the next is in flight" : text;
   }
 }

@@ -23,7 +23,11 @@ import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 import paxoslab.wire.Words;
 
-/** Formats client calls and client-server messages briefly, such as {@code append(k, "a")}. */
+/**
+ * Formats client calls and client-server messages briefly, such as {@code append(k, "a")}. The
+ * Paxos lab's key-value store has fixed message types. Other labs define their own, which arrive
+ * here wrapped in {@link LabRequest} and {@link LabReply}.
+ */
 public final class StoreText {
   /** Fields of a lab's messages that are shown in another way, or not at all. */
   private static final Set<String> HIDDEN_FIELDS = Set.of("opId", "clientId", "ok");
@@ -32,12 +36,13 @@ public final class StoreText {
 
   /** Formats a request with its client's operation number: {@code append(k, "a") #3}. */
   public static String request(Request<?> msg) {
-    if (msg instanceof PutArgs p) {
-      return "put(%s, %s) #%d".formatted(brief(p.key()), quoted(p.value()), p.opId());
-    } else if (msg instanceof AppendArgs a) {
-      return "append(%s, %s) #%d".formatted(brief(a.key()), quoted(a.value()), a.opId());
-    } else if (msg instanceof GetArgs g) {
-      return "get(%s) #%d".formatted(brief(g.key()), g.opId());
+    if (msg instanceof PutArgs put) {
+      return "put(%s, %s) #%d".formatted(formatKey(put.key()), quoted(put.value()), put.opId());
+    } else if (msg instanceof AppendArgs append) {
+      return "append(%s, %s) #%d"
+          .formatted(formatKey(append.key()), quoted(append.value()), append.opId());
+    } else if (msg instanceof GetArgs get) {
+      return "get(%s) #%d".formatted(formatKey(get.key()), get.opId());
     }
     Value.Struct body = ((LabRequest) msg).body();
     return FieldLabel.of(msg)
@@ -54,13 +59,13 @@ public final class StoreText {
     String type = Value.shortType(body.type()).replaceAll("^.*\\$|(?<=[^$])Args$", "");
     String number =
         body.fields().stream()
-            .filter(part -> part.name().equals("opId"))
-            .map(part -> " #" + part.value())
+            .filter(field -> field.name().equals("opId"))
+            .map(field -> " #" + field.value())
             .findFirst()
             .orElse("");
     return type.substring(0, 1).toLowerCase(Locale.ROOT)
         + type.substring(1)
-        + parts(body).stream().collect(Collectors.joining(", ", "(", ")"))
+        + visibleFields(body).stream().collect(Collectors.joining(", ", "(", ")"))
         + number;
   }
 
@@ -69,14 +74,14 @@ public final class StoreText {
     return msg instanceof LabRequest lab
         ? Words.of(lab.body()).isEmpty()
             && Words.inReports(lab.body()).isEmpty()
-            && lab.body().fields().stream().anyMatch(part -> part.name().equals("opId"))
+            && lab.body().fields().stream().anyMatch(field -> field.name().equals("opId"))
         : Messages.isOfStore(msg);
   }
 
-  private static List<String> parts(Value.Struct body) {
+  private static List<String> visibleFields(Value.Struct body) {
     return body.fields().stream()
-        .filter(part -> !HIDDEN_FIELDS.contains(part.name()))
-        .map(part -> Brief.ofField(part.value()))
+        .filter(field -> !HIDDEN_FIELDS.contains(field.name()))
+        .map(field -> Brief.ofField(field.value()))
         .toList();
   }
 
@@ -95,35 +100,35 @@ public final class StoreText {
 
   /** Formats a server's reply: {@code done}, {@code retry}, or the value that was read. */
   public static String outcome(Record msg) {
-    if (msg instanceof GetReply g) {
-      return g.result() == KvResult.DONE ? quoted(g.value()) : resultName(g.result());
-    } else if (msg instanceof PutReply p) {
-      return resultName(p.result());
+    if (msg instanceof GetReply get) {
+      return get.result() == KvResult.DONE ? quoted(get.value()) : resultName(get.result());
+    } else if (msg instanceof PutReply put) {
+      return resultName(put.result());
     } else if (msg instanceof LabReply reply && reply.own()) {
       return FieldLabel.of(reply).orElseThrow().text();
     } else if (msg instanceof LabReply reply) {
       if (reply.isRefusal() && !Words.hasRejectionLabel(reply.body())) {
-        return "rejected" + numbers(reply.body());
+        return "rejected" + rejectionNumbers(reply.body());
       }
-      List<String> parts = parts(reply.body());
+      List<String> fields = visibleFields(reply.body());
       return Words.of(reply.body())
-          .orElseGet(() -> parts.isEmpty() ? "done" : String.join(", ", parts));
+          .orElseGet(() -> fields.isEmpty() ? "done" : String.join(", ", fields));
     }
     return resultName(((AppendReply) msg).result());
   }
 
   /** Formats the positive numbers that a rejection gives as its reason: {@code (term 11)}. */
-  private static String numbers(Value.Struct body) {
-    String all =
+  private static String rejectionNumbers(Value.Struct body) {
+    String numbers =
         body.fields().stream()
             .filter(
-                part ->
-                    part.value() instanceof Value.Scalar s
+                field ->
+                    field.value() instanceof Value.Scalar s
                         && s.boxed() instanceof Number n
                         && n.longValue() > 0)
-            .map(part -> part.name() + " " + part.value())
+            .map(field -> field.name() + " " + field.value())
             .collect(Collectors.joining(", "));
-    return all.isEmpty() ? "" : " (" + all + ")";
+    return numbers.isEmpty() ? "" : " (" + numbers + ")";
   }
 
   /** Formats an application's call to a client: {@code append(k, "a")}. */
@@ -132,7 +137,7 @@ public final class StoreText {
     boolean hasKey = call.arguments().size() > 1 || call.op().equals("get");
     String key = hasKey && call.key() != null ? call.key() : "";
     return Stream.concat(
-            Stream.of(key).filter(text -> !text.isEmpty()).map(StoreText::brief),
+            Stream.of(key).filter(text -> !text.isEmpty()).map(StoreText::formatKey),
             call.arguments().stream().skip(key.isEmpty() ? 0 : 1).map(Brief::of))
         .collect(Collectors.joining(", ", call.op() + "(", ")"));
   }
@@ -146,7 +151,7 @@ public final class StoreText {
   }
 
   /** Formats a key, in quotation marks only if it contains a space. */
-  private static String brief(String key) {
+  private static String formatKey(String key) {
     String quoted = Brief.of(new Value.Text(key));
     return key.contains(" ") ? quoted : quoted.substring(1, quoted.length() - 1);
   }

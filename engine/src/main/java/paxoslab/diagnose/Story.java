@@ -20,91 +20,111 @@ import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.TraceEvent.Timeout;
 
 /**
- * Turns a run into the rows of a report: one for each handled request with its reply, each
- * application call, decision, fault and client timeout.
+ * Turns the events of a run into the table rows of a failure report, called its <i>story</i>. Each
+ * {@link Step} is one row: a handled request with its reply, a call by the application, a decision,
+ * a fault, or a client's timeout. The violation's <i>evidence</i>, the events that prove it, is
+ * always represented.
  *
- * <p>A reply's arrival gets a separate row if its receiver did something else while it was in
- * flight. So does a request's arrival if its receiver sent something before replying.
+ * <p>To keep the table short, a request and its reply normally share one row, at the position where
+ * the reply was sent. Extra rows appear where that would hide the order of events. A reply's
+ * arrival gets a row if its receiver did something else while it was in flight. A request's arrival
+ * gets a row if its receiver sent something before replying.
  */
 final class Story {
   private final Finding finding;
   private final EventText eventText;
+
+  /** The ids of the events that must be represented in the table. */
   private final Set<Integer> evidence;
-  private final int last;
-  private final List<Step> steps = new ArrayList<>();
+
+  /** The id of the last event that the table covers. */
+  private final int lastEventId;
+
+  private final List<Step> rows = new ArrayList<>();
 
   /** Maps a reply's id to the index of its row. */
-  private final Map<Integer, Integer> lineOf = new HashMap<>();
+  private final Map<Integer, Integer> rowByReply = new HashMap<>();
 
-  /** The arrivals of requests whose receivers sent something before they replied. */
-  private final Set<Integer> busy = new HashSet<>();
+  /**
+   * The ids of request arrivals that need their own row, because the receiver did something visible
+   * before it replied.
+   */
+  private final Set<Integer> busyArrivals = new HashSet<>();
 
   /** The index of each peer's last row. */
-  private final Map<Integer, Integer> lastAt = new HashMap<>();
+  private final Map<Integer, Integer> lastRowByNode = new HashMap<>();
 
-  /** The active network faults: the deaf nodes, and NONE for a partition. */
-  private final Set<Integer> faults = new HashSet<>();
+  /** The nodes that the test currently keeps from receiving requests. */
+  private final Set<Integer> deafNodes = new HashSet<>();
 
-  private Story(Finding finding, EventText eventText, int last, List<Integer> evidence) {
+  private boolean partitioned;
+
+  private Story(Finding finding, EventText eventText, int lastEventId, List<Integer> evidence) {
     this.finding = finding;
     this.eventText = eventText;
     this.evidence = new HashSet<>(evidence);
-    this.last = last;
+    this.lastEventId = lastEventId;
   }
 
-  /** Returns the rows up to the violating event. */
+  /** Returns the rows from the start of the run to the violation and its last evidence. */
   static List<Step> of(Finding finding, Trace trace, EventText eventText) {
     return upTo(end(finding), finding, trace, eventText);
   }
 
   /**
-   * Returns a row for each given event. As in the full story, a row says if its message was lost.
+   * Returns rows for the given events only, for a run that is too long to show in full. A row says
+   * if its message was lost or overtaken.
    */
   static List<Step> ofKeyEvents(Finding finding, List<TraceEvent> events, EventText eventText) {
     // A missed deadline also concerns the events after the last evidence.
-    int last = finding.facts().waited() > 0 ? Integer.MAX_VALUE : end(finding);
-    Story story = new Story(finding, eventText, last, events.stream().map(TraceEvent::id).toList());
+    int lastEventId = finding.facts().waited() > 0 ? Integer.MAX_VALUE : end(finding);
+    Story story =
+        new Story(finding, eventText, lastEventId, events.stream().map(TraceEvent::id).toList());
     for (TraceEvent event : events) {
       if (event instanceof TraceEvent.Reply reply) {
-        story.lineOf.put(reply.id(), story.steps.size());
-        story.steps.add(story.replyRow(reply));
+        story.rowByReply.put(reply.id(), story.rows.size());
+        story.rows.add(story.replyRow(reply));
       } else if (!story.isShownWithItsReply(event)) {
-        story.steps.add(story.withLoss(event));
+        story.rows.add(story.rowNotingLoss(event));
       }
     }
-    story.lineOf.values().forEach(line -> story.markOvertaken(line, events));
-    return story.steps;
+    story.rowByReply.values().forEach(rowIndex -> story.markIfOvertaken(rowIndex, events));
+    return story.rows;
   }
 
   /**
    * Marks a reply as in flight if later rows precede its arrival. Otherwise a reader would assume
    * that the receiver already had it.
    */
-  private void markOvertaken(int line, List<TraceEvent> rows) {
-    int id = steps.get(line).id();
-    eventText
-        .index
-        .event(id)
-        .flatMap(eventText.index::reply)
-        .flatMap(reply -> fateOf(reply, DeliverReply.class))
-        .filter(
-            arrival ->
-                rows.stream()
-                    .anyMatch(
-                        row ->
-                            row.id() > id
-                                && row.id() < arrival.id()
-                                && (row.peer() == arrival.to() || rows.contains(arrival))))
-        .ifPresent(arrival -> markInFlight(line, arrival));
+  private void markIfOvertaken(int rowIndex, List<TraceEvent> shownEvents) {
+    int replyId = rows.get(rowIndex).id();
+    TraceIndex index = eventText.index;
+    DeliverReply arrival =
+        index
+            .event(replyId)
+            .flatMap(index::reply)
+            .flatMap(reply -> findOutcome(reply, DeliverReply.class))
+            .orElse(null);
+    if (arrival == null) {
+      return;
+    }
+    for (TraceEvent event : shownEvents) {
+      boolean whileInFlight = event.id() > replyId && event.id() < arrival.id();
+      if (whileInFlight && (event.peer() == arrival.to() || shownEvents.contains(arrival))) {
+        markInFlight(rowIndex, arrival);
+        return;
+      }
+    }
   }
 
-  private void markInFlight(int line, DeliverReply arrival) {
-    Step reply = steps.get(line);
-    steps.set(
-        line,
+  private void markInFlight(int rowIndex, DeliverReply arrival) {
+    Step reply = rows.get(rowIndex);
+    rows.set(
+        rowIndex,
         reply.saying("%s (in flight until event %d)".formatted(reply.outcome(), arrival.id())));
   }
 
+  /** The id of the violating event or of the last evidence, whichever is later. */
   static int end(Finding finding) {
     return finding.evidence().stream().reduce(finding.at(), Math::max);
   }
@@ -114,115 +134,133 @@ final class Story {
     return upTo(Integer.MAX_VALUE, finding, trace, eventText);
   }
 
-  private static List<Step> upTo(int last, Finding finding, Trace trace, EventText eventText) {
-    Story story = new Story(finding, eventText, last, finding.evidence());
-    Predicate<TraceEvent> replicates = withinGroups(eventText.index);
+  private static List<Step> upTo(
+      int lastEventId, Finding finding, Trace trace, EventText eventText) {
+    Story story = new Story(finding, eventText, lastEventId, finding.evidence());
+    Predicate<TraceEvent> isReplication = replicationFilter(eventText.index);
     // Replication traffic would fill the page, so it is shown only if the evidence includes it.
-    boolean matters =
+    boolean showsReplication =
         finding.at() == TraceEvent.NONE
             || finding.evidence().stream()
                 .flatMap(id -> eventText.index.event(id).stream())
-                .anyMatch(replicates);
+                .anyMatch(isReplication);
     List<TraceEvent> shown =
         trace.events().stream()
-            .filter(event -> story.isIncluded(event) && (matters || !replicates.test(event)))
+            .filter(
+                event ->
+                    story.isIncluded(event) && (showsReplication || !isReplication.test(event)))
             .toList();
-    story.findBusyHandlers(shown);
+    story.findBusyArrivals(shown);
     shown.forEach(story::addEvent);
-    return story.steps;
+    return story.rows;
   }
 
   /** Selects the events of messages between the servers of one replica group. */
-  private static Predicate<TraceEvent> withinGroups(TraceIndex index) {
+  private static Predicate<TraceEvent> replicationFilter(TraceIndex index) {
     List<List<Integer>> groups = index.header.groups().stream().map(Header.Group::nodes).toList();
-    return event ->
-        !groups.isEmpty()
-            && index
-                .request(event)
-                .filter(
-                    send ->
-                        groups.stream()
-                            .anyMatch(its -> its.contains(send.from()) && its.contains(send.to())))
-                .isPresent();
+    Predicate<Send> staysInGroup =
+        send ->
+            groups.stream()
+                .anyMatch(group -> group.contains(send.from()) && group.contains(send.to()));
+    return event -> !groups.isEmpty() && index.request(event).filter(staysInGroup).isPresent();
   }
 
-  private void findBusyHandlers(List<TraceEvent> events) {
+  private void findBusyArrivals(List<TraceEvent> events) {
     Map<Integer, Set<Integer>> unanswered = new HashMap<>();
     for (TraceEvent event : events) {
-      Set<Integer> open = unanswered.computeIfAbsent(event.peer(), node -> new HashSet<>());
+      Set<Integer> unansweredHere =
+          unanswered.computeIfAbsent(event.peer(), node -> new HashSet<>());
       if (event instanceof TraceEvent.Deliver) {
-        open.add(event.id());
+        unansweredHere.add(event.id());
       } else if (event instanceof TraceEvent.Reply) {
-        open.remove(event.cause());
+        unansweredHere.remove(event.cause());
       } else if (event instanceof Send
           || event instanceof TraceEvent.Call
           || (event instanceof TraceEvent.Disk && evidence.contains(event.id()))) {
-        busy.addAll(open);
-        open.clear();
+        busyArrivals.addAll(unansweredHere);
+        unansweredHere.clear();
       } else if (event instanceof TraceEvent.Kill) {
-        open.clear();
+        unansweredHere.clear();
       }
     }
   }
 
   private void addEvent(TraceEvent event) {
-    boolean proves = evidence.contains(event.id());
-    boolean changes = changesFaults(event);
+    boolean isEvidence = evidence.contains(event.id());
+    boolean changesFaults = trackFaults(event);
     if (event instanceof TraceEvent.Reply reply) {
-      add(replyRow(reply), event);
-      lineOf.put(reply.id(), steps.size() - 1);
+      addRow(replyRow(reply), event);
+      rowByReply.put(reply.id(), rows.size() - 1);
     } else if (event instanceof DeliverReply arrival) {
-      arrives(arrival, proves);
-    } else if (proves && isShownWithItsReply(event)) {
-      int line = requireNonNull(lineOf.get(event.send()));
-      steps.set(line, steps.get(line).proving());
-    } else if (proves
-        || busy.contains(event.id())
-        || (event instanceof TraceEvent.Call call && !isIdle(call))
-        || (event instanceof TraceEvent.Result r && (r.value() != null || r.isStores()))
-        || (event instanceof Timeout && event.peer() >= eventText.index.header.peers())
-        || changes) {
-      add(withLoss(event), event);
+      addReplyArrival(arrival);
+    } else if (isEvidence && isShownWithItsReply(event)) {
+      markAsEvidence(requireNonNull(rowByReply.get(event.send())));
+    } else if (isEvidence
+        || changesFaults
+        || busyArrivals.contains(event.id())
+        || isApplicationEvent(event)) {
+      addRow(rowNotingLoss(event), event);
     }
+  }
+
+  /** True for a call by the application, a decision, or a client's result or timeout. */
+  private boolean isApplicationEvent(TraceEvent event) {
+    if (event instanceof TraceEvent.Call call) {
+      return !hasNoEffect(call);
+    } else if (event instanceof TraceEvent.Result result) {
+      return result.value() != null || result.isStores();
+    }
+    boolean atClient = event.peer() >= eventText.index.header.peers();
+    return event instanceof Timeout && atClient;
+  }
+
+  private void markAsEvidence(int rowIndex) {
+    rows.set(rowIndex, rows.get(rowIndex).proving());
   }
 
   /** Returns an event's row, which notes a lost request unless the loss has its own row. */
-  private Step withLoss(TraceEvent event) {
-    Step step = Step.of(event, eventText);
+  private Step rowNotingLoss(TraceEvent event) {
+    Step row = Step.of(event, eventText);
     if (!(event instanceof Send || event instanceof Timeout)
-        || eventText.index.request(event).filter(this::isLostWithoutLine).isEmpty()) {
-      return step;
+        || eventText.index.request(event).filter(this::isLostWithoutOwnRow).isEmpty()) {
+      return row;
     }
-    return step.saying(step.outcome() + (event instanceof Send ? " (lost)" : " (request lost)"));
+    return row.saying(row.outcome() + (event instanceof Send ? " (lost)" : " (request lost)"));
   }
 
-  private boolean isLostWithoutLine(Send request) {
+  /**
+   * True if the request and all its duplicates were dropped, and no row shows one of those drops.
+   */
+  private boolean isLostWithoutOwnRow(Send request) {
     List<Drop> drops =
         eventText
             .index
             .about(request, Drop.class)
-            .filter(drop -> drop.send() == request.id() && isKnown(drop))
+            .filter(drop -> drop.send() == request.id() && isKnownByLastRow(drop))
             .toList();
     return drops.size() > eventText.index.about(request, TraceEvent.Duplicate.class).count()
         && drops.stream().noneMatch(drop -> evidence.contains(drop.id()));
   }
 
-  /** True for the loss of a reply whose line already says so, unless the report cites the loss. */
+  /**
+   * True for the drop of a reply whose row already mentions it, unless the report refers to the
+   * drop itself.
+   */
   private boolean isShownWithItsReply(TraceEvent event) {
     return event instanceof Drop drop
-        && lineOf.containsKey(drop.send())
+        && rowByReply.containsKey(drop.send())
         && drop.send() != finding.at()
         && !isCited(drop);
   }
 
   /** Returns a reply's row, which says what happened to the reply if it didn't arrive. */
   private Step replyRow(TraceEvent.Reply reply) {
-    Step step = Step.of(reply, eventText);
-    if (reply.id() == finding.at() || fateOf(reply, DeliverReply.class).isPresent()) {
-      return step;
+    Step row = Step.of(reply, eventText);
+    if (reply.id() == finding.at() || findOutcome(reply, DeliverReply.class).isPresent()) {
+      return row;
     }
     String fate =
-        fateOf(reply, Drop.class)
+        findOutcome(reply, Drop.class)
             .map(
                 drop ->
                     switch (drop.why()) {
@@ -231,73 +269,87 @@ final class Story {
                       case LOSS, PARTITION -> "reply lost";
                     })
             .orElse("reply in flight");
-    return step.saying("%s (%s)".formatted(step.outcome(), fate));
+    return row.saying("%s (%s)".formatted(row.outcome(), fate));
   }
 
-  private <E extends TraceEvent> Optional<E> fateOf(TraceEvent.Reply reply, Class<E> end) {
+  /**
+   * Finds the delivery or the drop of a reply, within the part of the run that the table covers.
+   */
+  private <E extends TraceEvent> Optional<E> findOutcome(TraceEvent.Reply reply, Class<E> type) {
     return eventText.index.request(reply).stream()
-        .flatMap(send -> eventText.index.about(send, end))
-        .filter(event -> event.send() == reply.id() && isKnown(event))
+        .flatMap(send -> eventText.index.about(send, type))
+        .filter(event -> event.send() == reply.id() && isKnownByLastRow(event))
         .findFirst();
   }
 
-  /** A message that is dropped when it is sent was never in flight, even in the last row. */
-  private boolean isKnown(TraceEvent fate) {
-    return isIncluded(fate) || (fate instanceof Drop && fate.id() == fate.send() + 1);
+  /**
+   * True if the table covers this delivery or drop. A drop directly after the send counts even
+   * beyond the last row, because that message was never in flight.
+   */
+  private boolean isKnownByLastRow(TraceEvent outcome) {
+    return isIncluded(outcome) || (outcome instanceof Drop && outcome.id() == outcome.send() + 1);
   }
 
   /** True for events up to the end of the evidence; later ones had no part in the violation. */
   private boolean isIncluded(TraceEvent event) {
-    return finding.at() == TraceEvent.NONE || event.id() <= last;
+    return finding.at() == TraceEvent.NONE || event.id() <= lastEventId;
   }
 
   /**
    * Handles a reply's arrival, which gets a row only if the receiver did something while the reply
    * was in flight, or if the report cites the arrival.
    */
-  private void arrives(DeliverReply event, boolean proves) {
-    Integer line = lineOf.get(event.send());
-    if (line == null) {
-      add(Step.of(event, eventText), event);
-    } else if (lastAt.getOrDefault(event.to(), -1) > line
-        || (isCited(event) && (line < steps.size() - 1 || LineLabel.isOfTask(finding)))) {
-      markInFlight(line, event);
-      add(Step.of(event, eventText), event);
+  private void addReplyArrival(DeliverReply arrival) {
+    Integer replyRow = rowByReply.get(arrival.send());
+    if (replyRow == null) {
+      addRow(Step.of(arrival, eventText), arrival);
+      return;
+    }
+    boolean receiverActedMeanwhile = lastRowByNode.getOrDefault(arrival.to(), -1) > replyRow;
+    boolean otherRowsFollow = replyRow < rows.size() - 1;
+    if (receiverActedMeanwhile
+        || (isCited(arrival) && (otherRowsFollow || LineLabel.isOfTask(finding)))) {
+      markInFlight(replyRow, arrival);
+      addRow(Step.of(arrival, eventText), arrival);
     } else {
-      lastAt.put(event.to(), line);
-      if (proves) {
-        steps.set(line, steps.get(line).proving());
+      lastRowByNode.put(arrival.to(), replyRow);
+      if (evidence.contains(arrival.id())) {
+        markAsEvidence(replyRow);
       }
     }
   }
 
+  /** True if the report names this event as the violation, or as the step that caused it. */
   private boolean isCited(TraceEvent event) {
     return event.id() == finding.at()
         || finding.blamed().filter(step -> step.event() == event.id()).isPresent();
   }
 
-  private void add(Step step, TraceEvent event) {
-    steps.add(evidence.contains(event.id()) ? step.proving() : step);
-    lastAt.put(event.peer(), steps.size() - 1);
+  private void addRow(Step row, TraceEvent event) {
+    rows.add(evidence.contains(event.id()) ? row.proving() : row);
+    lastRowByNode.put(event.peer(), rows.size() - 1);
   }
 
   /** True for a call such as the done(-1) of a starting server, which has no effect. */
-  private static boolean isIdle(TraceEvent.Call call) {
+  private static boolean hasNoEffect(TraceEvent.Call call) {
     return !call.isStores() && call.seq() < 0;
   }
 
   /**
-   * True if the event starts or ends a fault. Tracks the active network faults, because a shrunk
-   * run may end one that never began.
+   * Updates the active network faults, and returns true if the event starts or ends a fault. A run
+   * that was shortened for the report may heal a fault that never began, and that gets no row.
    */
-  private boolean changesFaults(TraceEvent event) {
+  private boolean trackFaults(TraceEvent event) {
     if (event instanceof TraceEvent.Partition) {
-      faults.add(TraceEvent.NONE);
+      partitioned = true;
       return true;
     } else if (event instanceof TraceEvent.Heal) {
-      return faults.removeIf(any -> true);
+      boolean hadFault = partitioned || !deafNodes.isEmpty();
+      partitioned = false;
+      deafNodes.clear();
+      return hadFault;
     } else if (event instanceof TraceEvent.Deaf deaf) {
-      return deaf.deaf() ? faults.add(deaf.peer()) : faults.remove(deaf.peer());
+      return deaf.deaf() ? deafNodes.add(deaf.peer()) : deafNodes.remove(deaf.peer());
     } else if (event instanceof TraceEvent.Note) {
       return event.peer() != TraceEvent.NONE; // A pause or a slow sync.
     }

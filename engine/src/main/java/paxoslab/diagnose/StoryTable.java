@@ -7,7 +7,9 @@ import java.util.stream.Collectors;
 import paxoslab.wire.Brief;
 
 /**
- * Lays the steps of a run out in columns. A long step continues on further lines.
+ * Lays out the steps of a run as the table in a failure report. The columns are the event id, the
+ * nodes, the message and its outcome. A star marks the evidence, which are the steps that prove the
+ * violation. A long step continues on further lines.
  *
  * @param pointer a remark on the last step, or empty
  */
@@ -16,13 +18,14 @@ record StoryTable(List<Step> steps, String pointer) {
   static final int WIDTH = Block.WIDTH - INDENT.length();
 
   private static final String GAP = "  ";
-  private static final int MAX_WHAT = 36;
-  private static final int MAX_OUTCOME = 20;
+  private static final int MAX_MESSAGE_WIDTH = 36;
+  private static final int MAX_OUTCOME_WIDTH = 20;
 
-  /** Line limits for a step's message or outcome: for evidence, and for other steps. */
-  private static final int OF_EVIDENCE = 4;
+  /** The most lines for the message, and for the outcome, of a step that is evidence. */
+  private static final int MAX_EVIDENCE_LINES = 4;
 
-  private static final int OF_OTHERS = 2;
+  /** The same limit for all other steps. */
+  private static final int MAX_OTHER_LINES = 2;
 
   /** True if evidence is starred. The last step is the violation, so it alone needs no star. */
   boolean hasStars() {
@@ -39,50 +42,55 @@ record StoryTable(List<Step> steps, String pointer) {
         .collect(Collectors.joining());
   }
 
-  private List<String> rows(Step step, boolean last) {
-    String head = head(step);
-    String below = " ".repeat(head.length());
+  private List<String> rows(Step step, boolean isLast) {
+    String head = leadingColumns(step);
+    String indent = " ".repeat(head.length());
     // Where no step has a star, all of them are evidence.
-    int most = step.proves() || !hasStars() ? OF_EVIDENCE : OF_OTHERS;
+    int maxLines = step.proves() || !hasStars() ? MAX_EVIDENCE_LINES : MAX_OTHER_LINES;
     List<String> rows = new ArrayList<>();
-    for (String part : wrapped(step.what(), WIDTH - head.length(), most)) {
-      rows.add((rows.isEmpty() ? head : below) + part);
+    for (String part : wrap(step.what(), WIDTH - head.length(), maxLines)) {
+      rows.add((rows.isEmpty() ? head : indent) + part);
     }
-    int column = Math.min(MAX_WHAT, widest(one -> one.who().isEmpty() ? "" : one.what()));
+    int column =
+        Math.min(MAX_MESSAGE_WIDTH, widest(other -> other.who().isEmpty() ? "" : other.what()));
     String outcome = GAP + step.outcome();
+    // Put the outcome in its column if it fits, else right after the message, else below it.
     if (!outcome.isBlank()
-        && !append(rows, head.length() + column, outcome)
-        && !append(rows, 0, outcome)) {
-      wrapped(step.outcome(), WIDTH - below.length() - GAP.length(), most)
-          .forEach(part -> rows.add(below + GAP + part));
+        && !tryAppend(rows, head.length() + column, outcome)
+        && !tryAppend(rows, 0, outcome)) {
+      wrap(step.outcome(), WIDTH - indent.length() - GAP.length(), maxLines)
+          .forEach(part -> rows.add(indent + GAP + part));
     }
-    if (last && !pointer.isEmpty()) {
+    if (isLast && !pointer.isEmpty()) {
       String remark = "   ← " + pointer;
       int end =
-          head.length() + column + GAP.length() + Math.min(MAX_OUTCOME, widest(Step::outcome));
-      if (!append(rows, end, remark) && !append(rows, 0, remark)) {
+          head.length()
+              + column
+              + GAP.length()
+              + Math.min(MAX_OUTCOME_WIDTH, widest(Step::outcome));
+      if (!tryAppend(rows, end, remark) && !tryAppend(rows, 0, remark)) {
         rows.add(" ".repeat(Math.max(0, WIDTH - remark.length())) + remark);
       }
     }
     if (step.proves() && !step.line().isEmpty()) {
-      append(rows, 0, "   " + step.line());
+      tryAppend(rows, 0, "   " + step.line());
     }
     return rows;
   }
 
-  private String head(Step step) {
+  private String leadingColumns(Step step) {
     String star = "";
     if (hasStars()) {
       star = step.proves() ? "* " : GAP;
     }
     String id = String.valueOf(step.id());
     return star
-        + " ".repeat(widest(one -> String.valueOf(one.id())) - id.length())
+        + " ".repeat(widest(other -> String.valueOf(other.id())) - id.length())
         + String.join(GAP, id, Block.pad(step.who(), widest(Step::who)), "");
   }
 
   /** Appends text to the last row, at or after a column. Returns false if it doesn't fit. */
-  private static boolean append(List<String> rows, int column, String text) {
+  private static boolean tryAppend(List<String> rows, int column, String text) {
     String longer = Block.pad(rows.get(rows.size() - 1).stripTrailing(), column) + text;
     if (longer.length() <= WIDTH) {
       rows.set(rows.size() - 1, longer);
@@ -91,17 +99,17 @@ record StoryTable(List<Step> steps, String pointer) {
   }
 
   /**
-   * Wraps text to at most {@code most} lines by cutting its middle, because a list often ends with
-   * the newest item.
+   * Wraps text to at most {@code maxLines} lines by cutting its middle, because a list often ends
+   * with the newest item.
    */
-  private static List<String> wrapped(String text, int width, int most) {
-    List<String> all = Block.wrap(text, width).toList();
-    if (all.size() <= most) {
-      return all.isEmpty() ? List.of("") : all;
+  private static List<String> wrap(String text, int width, int maxLines) {
+    List<String> lines = Block.wrap(text, width).toList();
+    if (lines.size() <= maxLines) {
+      return lines.isEmpty() ? List.of("") : lines;
     }
-    List<String> kept = new ArrayList<>(all.subList(0, most - 2));
-    kept.add(Brief.fitWords(all.get(most - 2) + " " + all.get(most - 1), width));
-    kept.add(all.get(all.size() - 1));
+    List<String> kept = new ArrayList<>(lines.subList(0, maxLines - 2));
+    kept.add(Brief.fitWords(lines.get(maxLines - 2) + " " + lines.get(maxLines - 1), width));
+    kept.add(lines.get(lines.size() - 1));
     return kept;
   }
 

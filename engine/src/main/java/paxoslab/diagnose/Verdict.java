@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import paxoslab.check.store.StoreChecks;
 import paxoslab.rules.Cause;
 import paxoslab.trace.Anomaly;
@@ -20,17 +19,25 @@ import paxoslab.wire.Brief;
 import paxoslab.wire.Value;
 
 /**
- * Summarizes a violation in a short headline for slides, diagrams and reports. The violation's own
- * sentence adds the ballots, values and times.
+ * Chooses a short headline for a violation, such as "p1 broke its promise", for slides, diagrams
+ * and reports. The violation's full sentence adds the ballots, values and times.
+ *
+ * <p>A violation ({@link Finding}) names the rule that was broken and, if the run shows it, a
+ * {@link Cause}. The check that reported it may also have supplied a summary. {@link
+ * #chooseHeadline} takes the most specific text that is available and short enough.
+ *
+ * <p>The tables are keyed by the ids of rules and causes, which are stable because traces store
+ * them. In a template, <code>{p}</code> stands for the name of the blamed node.
  */
 public final class Verdict {
   /** The most characters that can be read at a glance from the back of a classroom. */
   public static final int LONGEST = Summary.BRIEF;
 
   /** The number of characters that fit in two lines of a small window, and usually in one. */
-  private static final int WIDE = 110;
+  private static final int MAX_WIDE_LENGTH = 110;
 
-  private static final Map<String, String> BY_RULE =
+  /** Headlines for the rules whose name already says what went wrong, whatever the cause. */
+  private static final Map<String, String> PREFERRED_BY_RULE =
       Map.ofEntries(
           Map.entry("ballot-fresh", "{p} reused a ballot"),
           Map.entry("ballot-unique", "Two proposers used the same ballot"),
@@ -53,9 +60,10 @@ public final class Verdict {
           Map.entry("task-leak", "{p}'s tasks pile up"));
 
   /**
-   * Headlines by cause, for causes whose sentence begins with background or with what went right.
+   * Headlines for causes. The full sentence is unsuitable for these, because it begins with
+   * background instead of the bug.
    */
-  private static final Map<String, String> CAUSES =
+  private static final Map<String, String> BY_CAUSE =
       Map.ofEntries(
           Map.entry(Cause.GAVE_UP.id(), "{p}'s proposal has stalled"),
           Map.entry(Cause.NO_PREPARE.id(), "{p} sends no prepare for an instance that it started"),
@@ -95,10 +103,8 @@ public final class Verdict {
           Map.entry(
               Cause.DONE_OVERWRITTEN.id(), "{p}'s min() didn't rise after a lower done number"));
 
-  /**
-   * Headlines by rule, used if the violation's sentence is too long. Each negates a rule's title.
-   */
-  private static final Map<String, String> SHORT =
+  /** General headlines for the other rules, used if nothing more specific is short enough. */
+  private static final Map<String, String> FALLBACK_BY_RULE =
       Map.ofEntries(
           Map.entry("rounds-after-decision", "{p} keeps proposing after the decision"),
           Map.entry("quiet-when-done", "{p} causes messages that nobody needs"),
@@ -139,113 +145,149 @@ public final class Verdict {
           Map.entry("kv-progress", "A client's operation didn't complete"),
           Map.entry("progress", "A client's operation didn't complete"));
 
-  /** Overrides {@link #SHORT} when a store's server violates a Paxos rule. */
-  private static final Map<String, String> SHORT_OF_STORE =
+  /** Overrides {@link #FALLBACK_BY_RULE} when a store's server violates a Paxos rule. */
+  private static final Map<String, String> STORE_FALLBACK_BY_RULE =
       Map.of("values-released", "{p} still holds a value after a later put to its key");
 
-  /** Causes that open the violation's sentence and explain more than the wrong result does. */
-  private static final Set<String> MISTAKEN =
+  /**
+   * Causes in which two operations were confused. They make a better headline than the wrong result
+   * that followed.
+   */
+  private static final Set<String> ID_MIXUP_CAUSES =
       Set.of(Cause.NUMBER_REUSED.id(), Cause.TAKEN_FOR_ANOTHER.id());
 
   private Verdict() {}
 
   /** Returns the headline for a violation, on one line and without a full stop. */
   public static String of(Finding finding, Trace trace) {
-    return Brief.oneLine(verdict(finding, trace));
+    return Brief.oneLine(chooseHeadline(finding, trace));
   }
 
   /**
-   * Returns the headline for a wide line. A single clause or a rule's title may not say what is
-   * wrong, so the full description replaces it if it fits.
+   * Returns the headline for a place with more room. If the short headline is only an abridged
+   * summary or the rule's title, the check's unabridged summary replaces it, provided that it fits.
    */
   public static String inFull(Finding finding, Trace trace) {
     String brief = of(finding, trace);
     String full = Brief.oneLine(finding.summary().headline());
     boolean abridged =
-        brief.equals(finding.summary().brief()) || title(finding).equals(Optional.of(brief));
-    return abridged && !full.isEmpty() && full.length() <= WIDE ? full : brief;
+        brief.equals(finding.summary().brief()) || ruleTitle(finding).equals(Optional.of(brief));
+    return abridged && !full.isEmpty() && full.length() <= MAX_WIDE_LENGTH ? full : brief;
   }
 
   /**
-   * Returns the part of the violation's text that {@link #inFull} doesn't cover, without asides or
-   * a full stop; "" if there is none.
+   * Returns the part of the violation's text that {@link #inFull} doesn't cover, without remarks
+   * such as "(event 12)" and without a full stop; "" if nothing remains.
    */
   public static String detail(Finding finding, Trace trace) {
     return Sentence.of(finding.summary().after(inFull(finding, trace), finding.text())).words();
   }
 
-  private static String verdict(Finding finding, Trace trace) {
+  private static String chooseHeadline(Finding finding, Trace trace) {
     TraceIndex index = new TraceIndex(trace);
-    // A lab's Law may have the same id as a Paxos rule.
-    String rule = finding.law() == null ? finding.rule() : null;
-    Optional<String> brief = Optional.of(finding.summary().brief()).filter(not(String::isEmpty));
-    // The cause may be the violation of another rule.
-    String cause = rule == null ? null : finding.cause();
-    Optional<String> byCause =
-        words(CAUSES, finding.cause(), finding, index)
-            .or(() -> words(BY_RULE, cause, finding, index));
-    Anomaly anomaly = finding.facts().anomaly();
-    String symptom = Sentence.of(finding.symptom()).words();
-    return words(BY_RULE, rule, finding, index)
-        .map(brief::orElse)
-        .or(
-            () ->
-                wrongResult(finding, index)
-                    .map(anomaly::before)
-                    .filter(words -> words.length() <= LONGEST))
-        .or(() -> byCause)
-        .or(() -> brief)
-        .or(
-            () ->
-                Optional.of(symptom)
-                    .filter(words -> words.length() <= LONGEST && finding.facts().waited() == 0))
-        .or(
-            () ->
-                words(SHORT_OF_STORE, rule, finding, index)
-                    .filter(any -> StoreChecks.isFor(trace.header())))
-        .or(() -> words(SHORT, rule, finding, index))
-        .or(() -> title(finding).filter(title -> title.length() <= LONGEST))
-        .or(() -> Optional.of(finding.summary().headline()).filter(not(String::isEmpty)))
-        .orElse(symptom);
+    Optional<String> briefSummary =
+        Optional.of(finding.summary().brief()).filter(not(String::isEmpty));
+    Optional<String> preferred = lookUpRule(PREFERRED_BY_RULE, finding.rule(), finding, index);
+    if (preferred.isPresent()) {
+      return briefSummary.orElse(preferred.get());
+    }
+    return describeWrongResult(finding, index)
+        .filter(Verdict::fits)
+        .or(() -> describeCause(finding, index))
+        .or(() -> briefSummary)
+        .orElseGet(() -> fallbackHeadline(finding, index));
   }
 
-  private static Optional<String> title(Finding finding) {
+  private static Optional<String> describeCause(Finding finding, TraceIndex index) {
+    String cause = finding.cause();
+    if (cause == null) {
+      return Optional.empty();
+    }
+    // The cause may also be the id of another rule that was violated earlier.
+    return lookUp(BY_CAUSE, cause, finding, index)
+        .or(() -> lookUpRule(PREFERRED_BY_RULE, cause, finding, index));
+  }
+
+  /**
+   * Returns the violation's own sentence if it is short, or else a general text about the rule. As
+   * a last resort, the result exceeds {@link #LONGEST}.
+   */
+  private static String fallbackHeadline(Finding finding, TraceIndex index) {
+    String symptom = Sentence.of(finding.symptom()).words();
+    boolean missedDeadline = finding.facts().waited() != 0;
+    if (fits(symptom) && !missedDeadline) {
+      return symptom;
+    }
+    String fullSummary = finding.summary().headline();
+    return describeRule(finding, index).orElse(fullSummary.isEmpty() ? symptom : fullSummary);
+  }
+
+  private static Optional<String> describeRule(Finding finding, TraceIndex index) {
+    Optional<String> forStore = lookUpRule(STORE_FALLBACK_BY_RULE, finding.rule(), finding, index);
+    if (forStore.isPresent() && StoreChecks.isFor(index.header)) {
+      return forStore;
+    }
+    return lookUpRule(FALLBACK_BY_RULE, finding.rule(), finding, index)
+        .or(() -> ruleTitle(finding).filter(Verdict::fits));
+  }
+
+  private static boolean fits(String headline) {
+    return headline.length() <= LONGEST;
+  }
+
+  /** The title of the violated rule; empty for an unknown rule or a test's own assertion. */
+  private static Optional<String> ruleTitle(Finding finding) {
     return finding
         .ruleInWords()
         .filter(rule -> finding.kind() != Kind.EXPECTATION)
         .map(rule -> "Violated: " + rule.title());
   }
 
-  private static Optional<String> words(
-      Map<String, String> of, @Nullable String id, Finding finding, TraceIndex index) {
-    return Optional.ofNullable(id)
-        .map(of::get)
-        .filter(words -> finding.peer() >= 0 || !words.contains("{p}"))
-        .map(words -> words.replace("{p}", index.name(finding.peer())));
+  /**
+   * Looks up a built-in rule. A lab's own invariant ({@code Law}) never matches, even if it has the
+   * same id.
+   */
+  private static Optional<String> lookUpRule(
+      Map<String, String> templates, String ruleId, Finding finding, TraceIndex index) {
+    return finding.law() == null ? lookUp(templates, ruleId, finding, index) : Optional.empty();
   }
 
-  /** Describes a non-linearizable result, with the correct ones if the text names them. */
-  private static Optional<String> wrongResult(Finding finding, TraceIndex index) {
+  /**
+   * Fills in the template with this id; empty if there is none, or if it needs a node and the
+   * violation blames none.
+   */
+  private static Optional<String> lookUp(
+      Map<String, String> templates, String id, Finding finding, TraceIndex index) {
+    return Optional.ofNullable(templates.get(id))
+        .filter(template -> finding.peer() >= 0 || !template.contains("{p}"))
+        .map(template -> template.replace("{p}", index.name(finding.peer())));
+  }
+
+  /**
+   * Describes a non-linearizable result, as in {@code c0 read "a" instead of "ab"}; empty for other
+   * violations.
+   */
+  private static Optional<String> describeWrongResult(Finding finding, TraceIndex index) {
     if (finding.kind() != Kind.WRONG_ANSWER
-        || (finding.cause() != null && MISTAKEN.contains(finding.cause()))
+        || (finding.cause() != null && ID_MIXUP_CAUSES.contains(finding.cause()))
         || !(index.event(finding.at()).orElse(null) instanceof Result wrong)) {
       return Optional.empty();
     }
-    Value answer = wrong.value();
-    if (answer == null) {
+    Value actual = wrong.value();
+    if (actual == null) {
       return Optional.empty();
     }
-    List<String> right = finding.facts().expected();
-    String got =
-        index.name(wrong.peer()) + (wrong.op().equals("get") ? " read " : " got ") + words(answer);
-    return Optional.of(
-        got
-            + (right.isEmpty()
-                ? ", which isn't linearizable"
-                : " instead of " + String.join(" or ", right)));
+    List<String> expected = finding.facts().expected();
+    String verb = wrong.op().equals("get") ? " read " : " got ";
+    String contrast =
+        expected.isEmpty()
+            ? ", which isn't linearizable"
+            : " instead of " + String.join(" or ", expected);
+    Anomaly anomaly = finding.facts().anomaly();
+    return Optional.of(anomaly.before(index.name(wrong.peer()) + verb + format(actual) + contrast));
   }
 
-  private static String words(Value value) {
+  private static String format(Value value) {
     return value instanceof Value.Text text ? '"' + text.text() + '"' : value.toString();
   }
 }

@@ -13,24 +13,28 @@ import paxoslab.wire.Value;
 /** Formats the record in a disk write. For a long record, it shows only the changed fields. */
 final class WrittenValue {
   /** The longest record that is shown in full: one line of a report. */
-  private static final int SHORT = 80;
+  private static final int MAX_FULL_LENGTH = 80;
 
   private WrittenValue() {}
 
-  static String of(Disk write, Value.Struct now, RunIndex run) {
-    String whole = Brief.allParts(now);
-    Value.Struct before = whole.length() <= SHORT ? null : replaced(write, now, run).orElse(null);
-    if (before == null || before.equals(now)) {
+  static String of(Disk write, Value.Struct written, RunIndex run) {
+    String whole = Brief.allParts(written);
+    Value.Struct before =
+        whole.length() <= MAX_FULL_LENGTH ? null : previousRecord(write, written, run).orElse(null);
+    if (before == null || before.equals(written)) {
       return whole;
     }
     List<Value.Field> changed =
-        now.fields().stream().filter(field -> !before.fields().contains(field)).toList();
-    return changed.stream().map(field -> change(field, before)).collect(Collectors.joining(", "))
-        + (changed.size() < now.fields().size() ? " (the rest is unchanged)" : "");
+        written.fields().stream().filter(field -> !before.fields().contains(field)).toList();
+    return changed.stream()
+            .map(field -> describeChange(field, before))
+            .collect(Collectors.joining(", "))
+        + (changed.size() < written.fields().size() ? " (the rest is unchanged)" : "");
   }
 
   /** Returns the record that a write replaces; empty also after a deletion or a lost write. */
-  private static Optional<Value.Struct> replaced(Disk write, Value.Struct now, RunIndex run) {
+  private static Optional<Value.Struct> previousRecord(
+      Disk write, Value.Struct written, RunIndex run) {
     return run.before(write.id(), Disk.class)
         .filter(other -> other.peer() == write.peer() && Objects.equals(other.name(), write.name()))
         .reduce((earlier, later) -> later)
@@ -38,33 +42,34 @@ final class WrittenValue {
         .map(Disk::value)
         .filter(Value.Struct.class::isInstance)
         .map(Value.Struct.class::cast)
-        .filter(old -> old.type().equals(now.type()));
+        .filter(old -> old.type().equals(written.type()));
   }
 
   /** Formats a changed field. For a list of records, omits the unchanged prefix. */
-  private static String change(Value.Field field, Value.Struct before) {
+  private static String describeChange(Value.Field field, Value.Struct before) {
     Value old =
         before.fields().stream()
-            .filter(its -> its.name().equals(field.name()))
+            .filter(oldField -> oldField.name().equals(field.name()))
             .map(Value.Field::value)
             .findFirst()
             .orElse(null);
-    if (!(field.value() instanceof Value.Sequence list && old instanceof Value.Sequence was)) {
+    if (!(field.value() instanceof Value.Sequence list && old instanceof Value.Sequence oldList)) {
       return text(field);
     }
     List<Value> items = list.items();
-    int kept = 0;
-    while (kept < Math.min(items.size(), was.items().size())
-        && items.get(kept) instanceof Value.Struct
-        && items.get(kept).equals(was.items().get(kept))) {
-      kept++;
+    int commonPrefix = 0;
+    while (commonPrefix < Math.min(items.size(), oldList.items().size())
+        && items.get(commonPrefix) instanceof Value.Struct
+        && items.get(commonPrefix).equals(oldList.items().get(commonPrefix))) {
+      commonPrefix++;
     }
-    if (kept == 0) {
+    if (commonPrefix == 0) {
       return text(field);
     }
-    Value rest = new Value.Sequence(items.subList(kept, items.size()));
-    String first = kept == 1 ? "its first item" : "its first %d items".formatted(kept);
-    return kept == items.size()
+    Value rest = new Value.Sequence(items.subList(commonPrefix, items.size()));
+    String first =
+        commonPrefix == 1 ? "its first item" : "its first %d items".formatted(commonPrefix);
+    return commonPrefix == items.size()
         ? field.name() + " cut to " + first
         : text(new Value.Field(field.name(), rest)) + " after " + first;
   }

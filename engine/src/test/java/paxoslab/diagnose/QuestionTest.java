@@ -18,7 +18,7 @@ import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 
-/** What a student is asked about a finding. */
+/** Tests the guiding question that a report asks about a violation. */
 class QuestionTest {
   private final TraceBuilder run = TraceBuilder.peers(3).start(0, "a").prepare(0, 1, 3);
 
@@ -28,7 +28,7 @@ class QuestionTest {
 
   @ParameterizedTest
   @MethodSource("rules")
-  void eachRuleHasOneWithTheNamesOfTheRun(RuleEntry rule) {
+  void everyRuleHasAQuestionThatUsesTheRunsNames(RuleEntry rule) {
     assertThat(question(rule, run.last(), null)).contains("?").doesNotContain("{", "}");
     assertThat(question(rule, -1, null)).contains("?").doesNotContain("{", "}");
   }
@@ -43,25 +43,25 @@ class QuestionTest {
 
   @ParameterizedTest
   @EnumSource(names = {"EQUAL_BALLOT", "WRITTEN_LATE", "STATE_LOST"})
-  void suspectedBugLeavesTheQuestionOfTheRule(Cause cause) {
+  void causeThatOnlySuspectsABugUsesTheRulesQuestion(Cause cause) {
     assertThat(question(Rules.PROMISE_RISES, run.last(), cause.id()))
         .isEqualTo(question(Rules.PROMISE_RISES, run.last(), null));
   }
 
   @Test
-  void brokenRuleThatIsTheCauseIsAskedAbout() {
+  void causeThatIsAnotherRuleUsesThatRulesQuestion() {
     assertThat(question(Rules.DECIDES_AFTER_HEAL, run.last(), Rules.REFUSES_FRESH_BALLOT.id()))
         .isEqualTo(question(Rules.REFUSES_FRESH_BALLOT, run.last(), null));
   }
 
   @Test
-  void causeOfALaterVersionLeavesTheQuestionOfTheRule() {
+  void unknownCauseUsesTheRulesQuestion() {
     assertThat(question(Rules.AGREEMENT, run.last(), "not-known-yet"))
         .isEqualTo(question(Rules.AGREEMENT, run.last(), null));
   }
 
   @Test
-  void storeThatKeepsAnOldValueIsNotToldAsAPeerThatKeepsAnInstance() {
+  void retainedValueInAStoreGetsTheStoresWordingNotThePeers() {
     List<Header.Node> nodes =
         List.of(
             new Header.Node("s0", Header.Node.SERVER), new Header.Node("c0", Header.Node.CLIENT));

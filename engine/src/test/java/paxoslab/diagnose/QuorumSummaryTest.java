@@ -59,7 +59,7 @@ class QuorumSummaryTest {
   }
 
   @Test
-  void whereThereIsNoMajorityNoneIsShared() {
+  void noSharedAcceptorIsNamedWithoutAMajority() {
     TraceBuilder run = TraceBuilder.peers(3).start(0, "a");
     run.prepare(0, 0, 3).prepare(0, 1, 3).accept(0, 0, 3, "a");
     assertThat(lines("choose-earned", run))
@@ -68,7 +68,7 @@ class QuorumSummaryTest {
   }
 
   @Test
-  void promiseThatHasNotArrivedIsStillOne() {
+  void promiseThatHasNotArrivedIsStillListed() {
     TraceBuilder run = TraceBuilder.peers(3).start(0, "a").prepare(0, 0, 3);
     int prepare = run.sendPrepare(0, 1, 3);
     run.deliver(prepare).promise(prepare, -1, null).sendAccept(0, 0, 3, "a");
@@ -78,7 +78,7 @@ class QuorumSummaryTest {
   }
 
   @Test
-  void rulesThatAreNotAboutQuorumsTellNone() {
+  void rulesThatAreNotAboutQuorumsGetNoSummary() {
     assertThat(lines("promise-kept", twoMajorities())).isEmpty();
   }
 }

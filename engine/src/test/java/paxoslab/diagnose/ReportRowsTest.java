@@ -64,7 +64,7 @@ class ReportRowsTest {
   }
 
   @Test
-  void lastRowThatIsLostAsItLeavesIsNotInFlight() {
+  void messageDroppedOnSendingInTheLastRowIsNotShownAsInFlight() {
     int prepare = run.sendPrepare(0, 1, 3);
     int arrival = run.deliver(prepare).last();
     int reply = run.promise(prepare, -1, null).last();
@@ -88,7 +88,7 @@ class ReportRowsTest {
   }
 
   @Test
-  void replyThatItsReceiverActsWithoutNamesItsArrival() {
+  void replyNamesItsArrivalIfTheReceiverActsBeforeIt() {
     int prepare = run.sendPrepare(0, 1, 3);
     int reply = run.deliver(prepare).promise(prepare, -1, null).last();
     int start = run.start(0, "b").last();
@@ -100,7 +100,7 @@ class ReportRowsTest {
   }
 
   @Test
-  void replyWhoseArrivalIsCitedLaterNamesIt() {
+  void replyNamesItsArrivalIfALaterRowCitesIt() {
     int prepare = run.sendPrepare(0, 1, 3);
     run.deliver(prepare).promise(prepare, -1, null).start(2, "b");
     int arrival = run.receive(prepare).last();
@@ -129,7 +129,7 @@ class ReportRowsTest {
   }
 
   @Test
-  void lostRequestSaysSoOnce() {
+  void lossOfARequestIsShownOnce() {
     int prepare = run.sendPrepare(0, 1, 3);
     int send = run.last();
     int loss = run.lose(prepare).last();
@@ -147,7 +147,7 @@ class ReportRowsTest {
   }
 
   @Test
-  void requestIsNotLostWhileACopyOfItMayArrive() {
+  void requestIsNotShownAsLostWhileADuplicateMayArrive() {
     int prepare = run.sendPrepare(0, 1, 3);
     int send = run.last();
     run.duplicate(prepare).lose(prepare).tick(0);
@@ -174,7 +174,7 @@ class ReportRowsTest {
   }
 
   @Test
-  void messagesWithinAReplicaGroupAreToldOnlyIfOneIsEvidence() {
+  void messagesWithinAReplicaGroupAreShownOnlyIfOneIsEvidence() {
     int within = run.prepare(0, 1, 3).last() - 1;
     int outside = run.prepare(2, 1, 5).last() - 1;
     List<Header.Node> nodes = run.trace().header().nodes();
@@ -196,7 +196,7 @@ class ReportRowsTest {
   }
 
   @Test
-  void neitherADeadlineNorAnArrivalIsDetectedAtAReplysLine() {
+  void replyLineIsNotLabelledDetectedForADeadlineOrAnArrival() {
     int prepare = run.sendPrepare(0, 1, 3);
     int arrival = run.deliver(prepare).last();
     int reply = run.promise(prepare, -1, null).last();
@@ -280,7 +280,7 @@ class ReportRowsTest {
   }
 
   @Test
-  void exceptionIsNotDatedToASendThatSucceededAtItsLine() {
+  void exceptionIsNotPlacedAtAnEarlierSendFromTheSameLine() {
     run.sendPrepare(1, 0, 4);
     int sent = run.last();
     String line = new RunIndex(run.trace().events()).event(sent).orElseThrow().at();
@@ -316,7 +316,7 @@ class ReportRowsTest {
   }
 
   @Test
-  void replyToARetryIsNotTakenForThatOfTheRequestAbove() {
+  void replyToARetryIsDistinguishedFromAReplyToTheOriginalRequest() {
     run.sendPrepare(0, 1, 3);
     int first = run.last();
     int retry = run.sendPrepare(0, 1, 3);

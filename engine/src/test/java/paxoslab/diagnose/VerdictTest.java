@@ -35,7 +35,7 @@ class VerdictTest {
   }
 
   @Test
-  void aLongSentenceGivesItsFirstClause() {
+  void headlineOfALongSentenceIsItsFirstClause() {
     assertThat(verdict("s1 refused its vote to s2, whose log ends with entry 1 of term 2."))
         .isEqualTo("s1 refused its vote to s2");
   }
@@ -48,7 +48,7 @@ class VerdictTest {
   }
 
   @Test
-  void aLawWithALongFaultLeavesItsReasonsOut() {
+  void headlineOfALongLabViolationOmitsItsReasons() {
     String fault = "s2 started an election only 59 ms after it had heard its leader in term 1";
     assertThat(verdict(fault + ": that must reset its timer.")).isEqualTo(fault);
   }
@@ -73,7 +73,7 @@ class VerdictTest {
   }
 
   @Test
-  void aValueIsNotTakenApart() {
+  void headlineDoesNotSplitAValue() {
     assertThat(verdict("s1 lost \"a: b, and c\"; s2 still has it."))
         .isEqualTo("s1 lost \"a: b, and c\"");
   }
@@ -105,7 +105,8 @@ class VerdictTest {
         "no-prepare,       p2 was asked to start instance 4 at 2 ms but,       p2 sends no prepare",
         "choose-lost,      |p2 was sent choose once, by p0 at 2 ms, but|,      A peer still lacks the"
       })
-  void whatWentRightIsNoVerdict(String cause, String reason, String verdict) {
+  void headlineNamesTheBugIfTheSentenceBeginsWithWhatWentRight(
+      String cause, String reason, String verdict) {
     Finding late =
         new Finding(
             "decides-after-heal",
@@ -128,7 +129,7 @@ class VerdictTest {
   }
 
   @Test
-  void aLabsLawMayHaveTheIdOfARuleOfPaxos() {
+  void labInvariantWithAPaxosRuleIdDoesNotGetThePaxosHeadline() {
     Trace trace = TraceBuilder.peers(3).trace();
     Finding finding =
         new Finding("promise-kept", Severity.HARD, 0, 1, "s1 voted twice.", List.of(), null);
@@ -139,25 +140,25 @@ class VerdictTest {
   }
 
   @Test
-  void aVerdictIsOneLine() {
+  void headlineIsOneLine() {
     assertThat(verdict("IllegalStateException (a\nb) escaped from a task"))
         .isEqualTo("IllegalStateException (a b) escaped from a task");
   }
 
   @Test
-  void aShortSentenceIsItsOwnVerdict() {
+  void shortSentenceIsItsOwnHeadline() {
     assertThat(verdict("s1 voted twice.")).isEqualTo("s1 voted twice");
   }
 
   @Test
-  void aSentenceOfOneLongClauseHasNoFullStop() {
+  void headlineOfOneLongClauseHasNoFullStop() {
     String words = "server s2 stood for election 59 ms after it had heard its leader, s1";
 
     assertThat(verdict(words + ".")).isEqualTo(words);
   }
 
   @Test
-  void aNumberAloneIsNoVerdict() {
+  void headlineSaysWhatIsWrongInsteadOfOnlyANumber() {
     String text = "p2 returns max() = 5, but it has started or heard of no instance above 4.";
     Finding finding = new Finding("max-law", Severity.HARD, 0, 2, text, List.of(), null);
 
@@ -166,7 +167,7 @@ class VerdictTest {
   }
 
   @Test
-  void aPromiseMayReportTooMuchOrTooLittle() {
+  void headlineDistinguishesPromisesThatReportTooMuchOrTooLittle() {
     Finding tooMuch =
         new Finding(
             "promise-honest",
@@ -192,7 +193,7 @@ class VerdictTest {
   }
 
   @Test
-  void aHeadlineOutlivesAnAdditionButNotANewText() {
+  void headlineIsKeptIfTheTextIsExtendedAndDroppedIfItIsReplaced() {
     Finding lost = ofLaw("keeps", "s1 lost its vote: it voted again.");
     assertThat(Verdict.of(lost.saying(lost.text() + " It crashed."), TRACE))
         .isEqualTo("s1 lost its vote");
@@ -202,7 +203,7 @@ class VerdictTest {
   }
 
   @Test
-  void aWideLineHasTheWholeFaultWhereItsFirstClauseNamesNone() {
+  void wideHeadlineUsesTheFullSummaryInsteadOfItsFirstClause() {
     String fault = "s0 led again in term 3, and still counted the entries of term 1";
     Finding finding = adapted(Finding.of(Rules.LESSON, fault + ": it answered too soon."));
     var trace = TraceBuilder.peers(3).trace();

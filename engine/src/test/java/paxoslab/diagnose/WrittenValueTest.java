@@ -45,7 +45,7 @@ class WrittenValueTest {
   }
 
   @Test
-  void lostWriteIsNotWhatTheNextOneChanges() {
+  void writeIsNotComparedWithAnEarlierLostWrite() {
     assertThat(text(DiskOp.LOST, 40, 41)).contains("s1", "w1");
   }
 }

@@ -2,6 +2,7 @@ package paxoslab.diagnose.paxos;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -24,40 +25,56 @@ import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Messages;
 
-/** One proposer's round with one ballot in one instance, reconstructed from its messages. */
+/**
+ * One Paxos round: a proposer's attempt to decide one instance with one ballot. It is reconstructed
+ * from a trace, to explain why the instance stays undecided.
+ *
+ * <p>A round has a prepare {@link Phase} and an accept phase. Each lists its requests with their
+ * replies. A <i>vote</i> is an ok reply in either phase, and counts only if it reached the
+ * proposer.
+ */
 final class BallotAttempt {
   final int proposer;
   final int ballot;
   final Phase prepare = new Phase("prepare", "promised");
   final Phase accept = new Phase("accept", "accepted");
 
-  /** The acceptors that were sent a prepare. A buggy peer may send each one thousands. */
-  private final Set<Integer> prepared = new HashSet<>();
+  /**
+   * The acceptors that were sent a prepare. This set avoids scanning the requests, of which a buggy
+   * peer may send thousands.
+   */
+  private final Set<Integer> preparedAcceptors = new HashSet<>();
 
-  /** Maps an acceptor that rejected a prepare to the event at which the proposer first heard so. */
-  private final Map<Integer, Integer> rejected = new HashMap<>();
+  /**
+   * For each acceptor that rejected a prepare, the id of the event at which its first rejection
+   * reached the proposer.
+   */
+  private final Map<Integer, Integer> firstRejectionByAcceptor = new HashMap<>();
 
   BallotAttempt(int proposer, int ballot) {
     this.proposer = proposer;
     this.ballot = ballot;
   }
 
-  /** True if another prepare to this acceptor begins a new round, though the ballot is the same. */
+  /**
+   * True if this prepare begins a new round although it has the same ballot. That is so if its
+   * acceptor has already rejected the ballot, or is asked again after the accept phase began.
+   */
   boolean isOver(Send next) {
-    return rejected.getOrDefault(next.to(), next.id()) < next.id()
-        || (!accept.asked.isEmpty() && prepared.contains(next.to()));
+    return firstRejectionByAcceptor.getOrDefault(next.to(), next.id()) < next.id()
+        || (!accept.asked.isEmpty() && preparedAcceptors.contains(next.to()));
   }
 
   /** Records a request that the proposer sent with this ballot. */
-  void ask(Exchange one) {
-    if (one.send.msg() instanceof PrepareArgs) {
-      prepare.asked.add(one);
-      prepared.add(one.send.to());
-      if (one.heard != null && !isYes(one.reply)) {
-        rejected.merge(one.send.to(), one.heard.id(), Math::min);
+  void ask(Exchange exchange) {
+    if (exchange.send.msg() instanceof PrepareArgs) {
+      prepare.asked.add(exchange);
+      preparedAcceptors.add(exchange.send.to());
+      if (exchange.heard != null && !isYes(exchange.reply)) {
+        firstRejectionByAcceptor.merge(exchange.send.to(), exchange.heard.id(), Math::min);
       }
     } else {
-      accept.asked.add(one);
+      accept.asked.add(exchange);
     }
   }
 
@@ -77,30 +94,34 @@ final class BallotAttempt {
   }
 
   /** Creates a diagnosis whose evidence is the latest phase's messages up to the given request. */
-  Diagnosis diagnosis(Cause cause, String text, Send shows) {
-    Stream<TraceEvent> asked =
-        latest().asked.stream().map(one -> one.reply() == null ? one.send() : one.reply());
+  Diagnosis diagnosis(Cause cause, String text, Send lastRequest) {
+    Stream<TraceEvent> messages =
+        latest().asked.stream()
+            .map(exchange -> exchange.reply() == null ? exchange.send() : exchange.reply());
     return Diagnosis.of(
         cause,
         text,
         proposer,
-        shows.at(),
-        Stream.concat(asked.filter(event -> event.id() <= shows.id()), Stream.of(shows)));
+        lastRequest.at(),
+        Stream.concat(
+            messages.filter(event -> event.id() <= lastRequest.id()), Stream.of(lastRequest)));
   }
 
   /**
-   * Creates a diagnosis for an unused majority, ending at the reply that completed the majority.
+   * Creates a diagnosis for a proposer that didn't act on a majority in its latest phase. The
+   * evidence is the arrivals of the votes that formed the majority.
    */
   Diagnosis unusedMajority(Cause cause, String text, int majority) {
     Phase phase = latest();
-    return Diagnosis.of(cause, text, proposer, phase.last().at(), phase.arrivals().limit(majority));
+    return Diagnosis.of(
+        cause, text, proposer, phase.last().at(), phase.voteArrivals().limit(majority));
   }
 
   /** The rejections that reached the proposer. */
   List<Exchange> rejections() {
     return Stream.of(prepare, accept)
         .flatMap(phase -> phase.asked.stream())
-        .filter(one -> one.heard != null && !isYes(one.reply))
+        .filter(exchange -> exchange.heard != null && !isYes(exchange.reply))
         .toList();
   }
 
@@ -150,13 +171,24 @@ final class BallotAttempt {
   static final class Phase {
     private static final Comparator<DeliverReply> BY_ID = Comparator.comparingInt(DeliverReply::id);
 
-    final List<Exchange> asked = new ArrayList<>();
-    private final String name;
-    private final String done;
+    /** What the proposer knows about an acceptor, in the order in which a summary lists them. */
+    private enum Response {
+      VOTED,
+      REJECTED,
+      NONE
+    }
 
-    private Phase(String name, String done) {
+    /** The phase's requests with their replies, in the order in which they were sent. */
+    final List<Exchange> asked = new ArrayList<>();
+
+    private final String name;
+
+    /** The verb for a vote in this phase: "promised" or "accepted". */
+    private final String voteVerb;
+
+    private Phase(String name, String voteVerb) {
       this.name = name;
-      this.done = done;
+      this.voteVerb = voteVerb;
     }
 
     Send last() {
@@ -165,52 +197,62 @@ final class BallotAttempt {
 
     /** The acceptors whose ok reply reached the proposer. */
     Set<Integer> yes() {
-      return firstYes().keySet();
+      return firstVoteByAcceptor().keySet();
     }
 
     /** The arrival of the ok reply that completed a majority. */
     DeliverReply won(int majority) {
-      return arrivals().toList().get(majority - 1);
+      return voteArrivals().toList().get(majority - 1);
     }
 
-    private Stream<DeliverReply> arrivals() {
-      return firstYes().values().stream().sorted(BY_ID);
+    private Stream<DeliverReply> voteArrivals() {
+      return firstVoteByAcceptor().values().stream().sorted(BY_ID);
     }
 
-    private Map<Integer, DeliverReply> firstYes() {
-      Map<Integer, DeliverReply> yes = new TreeMap<>();
-      for (Exchange one : asked) {
-        if (one.heard != null && isYes(one.reply)) {
-          yes.merge(one.send.to(), one.heard, BinaryOperator.minBy(BY_ID));
+    private Map<Integer, DeliverReply> firstVoteByAcceptor() {
+      Map<Integer, DeliverReply> votes = new TreeMap<>();
+      for (Exchange exchange : asked) {
+        if (exchange.heard != null && isYes(exchange.reply)) {
+          votes.merge(exchange.send.to(), exchange.heard, BinaryOperator.minBy(BY_ID));
         }
       }
-      return yes;
+      return votes;
     }
 
     /** Summarizes the replies, such as {@code p0 promised, p1 rejected, no reply from p2}. */
     String outcome(InstanceLog log) {
-      Map<Integer, String> answers = new TreeMap<>();
-      for (Exchange one : asked) {
-        String answer = "";
-        if (one.heard != null) {
-          answer = isYes(one.reply) ? done : "rejected";
-        }
-        // An acceptor may reply differently to a retry, but can't take back its vote.
-        answers.merge(
-            one.send.to(),
-            answer,
-            (before, now) -> now.isEmpty() || before.equals(done) ? before : now);
-      }
-      return Stream.of(done, "rejected", "")
-          .filter(answers::containsValue)
-          .map(answer -> outcome(answers, answer, log))
+      Map<Response, List<Integer>> acceptorsByResponse = new EnumMap<>(Response.class);
+      responseByAcceptor()
+          .forEach(
+              (acceptor, response) ->
+                  acceptorsByResponse
+                      .computeIfAbsent(response, key -> new ArrayList<>())
+                      .add(acceptor));
+      return acceptorsByResponse.entrySet().stream()
+          .map(group -> describe(group.getKey(), log.names(group.getValue())))
           .collect(Collectors.joining(", "));
     }
 
-    private static String outcome(Map<Integer, String> answers, String answer, InstanceLog log) {
-      String peers =
-          log.names(answers.keySet().stream().filter(p -> answer.equals(answers.get(p))).toList());
-      return answer.isEmpty() ? "no reply from " + peers : peers + " " + answer;
+    private Map<Integer, Response> responseByAcceptor() {
+      Map<Integer, Response> responses = new TreeMap<>();
+      for (Exchange exchange : asked) {
+        int acceptor = exchange.send.to();
+        if (exchange.heard == null) {
+          responses.putIfAbsent(acceptor, Response.NONE);
+        } else if (responses.get(acceptor) != Response.VOTED) {
+          // An acceptor may reply differently to a retry, but can't take back its vote.
+          responses.put(acceptor, isYes(exchange.reply) ? Response.VOTED : Response.REJECTED);
+        }
+      }
+      return responses;
+    }
+
+    private String describe(Response response, String acceptors) {
+      return switch (response) {
+        case VOTED -> acceptors + " " + voteVerb;
+        case REJECTED -> acceptors + " rejected";
+        case NONE -> "no reply from " + acceptors;
+      };
     }
 
     @Override

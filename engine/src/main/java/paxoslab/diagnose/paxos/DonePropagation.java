@@ -23,12 +23,20 @@ import paxoslab.trace.VirtualTime;
 import paxoslab.wire.Messages;
 
 /**
- * Explains why min() doesn't rise at a peer, by following the done numbers that peers exchange. A
- * peer needs a number from every other peer, and only {@code updateDoneSeqs} carries them.
+ * Explains why {@code min()} doesn't rise at a Paxos peer.
+ *
+ * <p>An application calls {@code done(seq)} when it no longer needs the instances up to {@code
+ * seq}. Peers send each other that <i>done number</i> in {@link SeqArgs} messages, and a peer's
+ * {@code min()} should be one more than the lowest done number of all peers. This class follows the
+ * numbers through the trace and reports the step that failed: done was never called, or the number
+ * was never sent, was lost, was overwritten by an older one, or was received but not used.
  */
 public final class DonePropagation {
-  /** A peer that retries within this time can't have missed a deadline because of its pauses. */
-  private static final long PAUSE_MICROS = 2_000_000;
+  /**
+   * A sender that hasn't retried for this long is reported as silent. A shorter pause can't explain
+   * a missed deadline.
+   */
+  private static final long MIN_SILENCE_MICROS = 2_000_000;
 
   /** A message that carries its sender's done number. */
   private record DoneMessage(Send send, SeqArgs args) {
@@ -51,41 +59,46 @@ public final class DonePropagation {
   }
 
   private final List<TraceEvent> events;
+
+  /** The names of the peers, by index. */
   private final List<String> names;
-  private final long now;
+
+  /** The virtual time at which the run stopped. */
+  private final long nowMicros;
 
   private final RunIndex run;
 
-  public DonePropagation(List<TraceEvent> events, List<String> names, long now) {
-    this.now = now;
+  public DonePropagation(List<TraceEvent> events, List<String> names, long nowMicros) {
+    this.nowMicros = nowMicros;
     this.events = events;
     this.names = List.copyOf(names);
     this.run = new RunIndex(events);
   }
 
-  /** Explains why a peer may not know that all peers are done up to an instance. */
+  /** Explains why a peer's {@code min()} has not risen above the instance {@code seq}. */
   public Diagnosis missingAt(int peer, int seq) {
-    List<Deliver> heard = new ArrayList<>();
+    List<Deliver> arrivals = new ArrayList<>();
     for (int other = 0; other < names.size(); other++) {
       if (other != peer) {
         int sender = other;
         Optional<ReceivedDone> first =
-            heard(peer).filter(one -> one.message.covers(sender, seq)).findFirst();
+            receivedBy(peer).filter(received -> received.message.covers(sender, seq)).findFirst();
         if (first.isEmpty()) {
-          return notReceived(peer, other, seq);
+          return diagnoseNotReceived(peer, other, seq);
         }
-        heard.add(first.get().event);
+        arrivals.add(first.get().event);
       }
     }
-    Call own = doneCall(peer, seq).orElse(null);
-    if (own == null) {
-      return uncalled(peer, seq);
+    Call ownDone = firstDoneCovering(peer, seq).orElse(null);
+    if (ownDone == null) {
+      return diagnoseDoneNotCalled(peer, seq);
     }
-    int complete = heard.stream().mapToInt(Deliver::id).reduce(own.id(), Math::max);
-    return olderAfter(peer, seq, complete).orElseGet(() -> unused(peer, seq, heard, own));
+    int fullyInformedAt = arrivals.stream().mapToInt(Deliver::id).reduce(ownDone.id(), Math::max);
+    return diagnoseOverwritten(peer, seq, fullyInformedAt)
+        .orElseGet(() -> diagnoseUnused(peer, seq, arrivals, ownDone));
   }
 
-  private Stream<ReceivedDone> heard(int peer) {
+  private Stream<ReceivedDone> receivedBy(int peer) {
     return TraceIndex.all(events, Deliver.class)
         .filter(arrival -> arrival.to() == peer)
         .flatMap(
@@ -95,78 +108,94 @@ public final class DonePropagation {
                     .map(message -> new ReceivedDone(arrival, message)));
   }
 
-  private Diagnosis unused(int peer, int seq, List<Deliver> heard, Call own) {
+  /**
+   * Blames a peer that had all the done numbers it needs: the other peers' arrivals, and its own
+   * call.
+   */
+  private Diagnosis diagnoseUnused(int peer, int seq, List<Deliver> arrivals, Call ownDone) {
     String name = names.get(peer);
-    if (heard.isEmpty()) {
+    if (arrivals.isEmpty()) {
       String text = name + " has no other peer to wait for";
       return Diagnosis.of(Cause.DONE_UNUSED, text, peer, null, Stream.of());
     }
-    Deliver last = heard.stream().max(Comparator.comparingInt(Deliver::id)).orElseThrow();
+    Deliver last = arrivals.stream().max(Comparator.comparingInt(Deliver::id)).orElseThrow();
     boolean exactly =
-        heard.stream()
-            .flatMap(one -> run.request(one).stream())
+        arrivals.stream()
+            .flatMap(arrival -> run.request(arrival).stream())
             .allMatch(send -> Messages.seq(send.msg()) == seq);
     String text =
         "by event %d, %s had received a done number of %s%d from every other peer"
             .formatted(last.id(), name, exactly ? "" : "at least ", seq);
-    if (own.id() < last.id()) {
-      return Diagnosis.of(Cause.DONE_UNUSED, text, peer, handledAt(last), heard.stream());
+    if (ownDone.id() < last.id()) {
+      return Diagnosis.of(Cause.DONE_UNUSED, text, peer, handlerLine(last), arrivals.stream());
     }
     // Until its own done, a peer is right not to raise min().
-    text += ", and its own done(%d) followed at event %d".formatted(own.seq(), own.id());
+    text += ", and its own done(%d) followed at event %d".formatted(ownDone.seq(), ownDone.id());
     return Diagnosis.of(
-        Cause.DONE_UNUSED, text, peer, own.at(), Stream.concat(heard.stream(), Stream.of(own)));
+        Cause.DONE_UNUSED,
+        text,
+        peer,
+        ownDone.at(),
+        Stream.concat(arrivals.stream(), Stream.of(ownDone)));
   }
 
   /**
    * Detects a lower done number that arrived after a higher one. A peer that keeps the latest
    * number loses the higher one.
    *
-   * @param complete the event from which the peer had every number that it needs
+   * @param fullyInformedAt the id of the event from which the peer had every number that it needs
    */
-  private Optional<Diagnosis> olderAfter(int peer, int seq, int complete) {
-    List<ReceivedDone> all = heard(peer).toList();
-    Map<Integer, ReceivedDone> newer = new HashMap<>();
-    all.stream()
-        .filter(one -> one.number() >= seq)
-        .forEach(one -> newer.put(one.message.args.sender(), one));
-    for (ReceivedDone one : all) {
-      ReceivedDone before = newer.get(one.message.args.sender());
-      if (before != null && before.event.id() < one.event.id() && mayHoldBack(one, seq, complete)) {
-        String text =
-            "%1$s received %3$s's done number %4$d at event %2$d, and then the lower number %5$d at"
-                + " event %6$d";
-        text =
-            text.formatted(
-                names.get(peer),
-                before.event.id(),
-                names.get(one.message.args.sender()),
-                before.number(),
-                one.number(),
-                one.event.id());
-        return Optional.of(
-            Diagnosis.of(
-                Cause.DONE_OVERWRITTEN,
-                text,
-                peer,
-                handledAt(one.event),
-                Stream.of(before.event, one.event)));
+  private Optional<Diagnosis> diagnoseOverwritten(int peer, int seq, int fullyInformedAt) {
+    List<ReceivedDone> allReceived = receivedBy(peer).toList();
+    Map<Integer, ReceivedDone> lastSufficientBySender = new HashMap<>();
+    for (ReceivedDone received : allReceived) {
+      if (received.number() >= seq) {
+        lastSufficientBySender.put(received.message.args.sender(), received);
+      }
+    }
+    for (ReceivedDone received : allReceived) {
+      ReceivedDone higher = lastSufficientBySender.get(received.message.args.sender());
+      if (higher != null
+          && higher.event.id() < received.event.id()
+          && explainsLowMin(received, seq, fullyInformedAt)) {
+        return Optional.of(describeOverwrite(peer, higher, received));
       }
     }
     return Optional.empty();
   }
 
-  /**
-   * True if min() wasn't too low already when an older number arrived, and ends as if the peer had
-   * kept that number: just above it, or unchanged if it was higher than that.
-   */
-  private boolean mayHoldBack(ReceivedDone older, int seq, int complete) {
-    int before = minBefore(older.event.to(), older.event.id());
-    int last = minBefore(older.event.to(), Integer.MAX_VALUE);
-    boolean wasRight = older.event.id() < complete || before > seq;
-    return wasRight && (last == older.number() + 1 || (last == before && last > older.number()));
+  private Diagnosis describeOverwrite(int peer, ReceivedDone higher, ReceivedDone lower) {
+    String text =
+        "%s received %s's done number %d at event %d, and then the lower number %d at event %d"
+            .formatted(
+                names.get(peer),
+                names.get(lower.message.args.sender()),
+                higher.number(),
+                higher.event.id(),
+                lower.number(),
+                lower.event.id());
+    return Diagnosis.of(
+        Cause.DONE_OVERWRITTEN,
+        text,
+        peer,
+        handlerLine(lower.event),
+        Stream.of(higher.event, lower.event));
   }
 
+  /**
+   * True if the peer's {@code min()} was correct until the lower number arrived, and then behaved
+   * as if the peer had kept that number.
+   */
+  private boolean explainsLowMin(ReceivedDone lower, int seq, int fullyInformedAt) {
+    int minAtArrival = minBefore(lower.event.to(), lower.event.id());
+    int finalMin = minBefore(lower.event.to(), Integer.MAX_VALUE);
+    boolean wasCorrect = lower.event.id() < fullyInformedAt || minAtArrival > seq;
+    boolean followsLowerNumber = finalMin == lower.number() + 1;
+    boolean stoppedRising = finalMin == minAtArrival && finalMin > lower.number();
+    return wasCorrect && (followsLowerNumber || stoppedRising);
+  }
+
+  /** The peer's last result of {@code min()} before an event, or 0 if there is none. */
   private int minBefore(int peer, int event) {
     return TraceIndex.all(events, TraceEvent.Result.class)
         .filter(min -> min.peer() == peer && min.op().equals("min") && min.id() < event)
@@ -175,70 +204,76 @@ public final class DonePropagation {
   }
 
   /** Explains why a peer lacks another's done number: it was never sent, or never arrived. */
-  private Diagnosis notReceived(int peer, int other, int seq) {
-    List<DoneMessage> all =
+  private Diagnosis diagnoseNotReceived(int peer, int sender, int seq) {
+    List<DoneMessage> sentToAnyone =
         TraceIndex.all(events, Send.class)
             .flatMap(DoneMessage::of)
-            .filter(one -> one.send().from() == other && one.covers(other, seq))
+            .filter(message -> message.send().from() == sender && message.covers(sender, seq))
             .toList();
-    List<DoneMessage> sent = all.stream().filter(one -> one.send().to() == peer).toList();
-    if (!sent.isEmpty()) {
-      return lost(peer, other, sent);
+    List<DoneMessage> sentToPeer =
+        sentToAnyone.stream().filter(message -> message.send().to() == peer).toList();
+    if (!sentToPeer.isEmpty()) {
+      return diagnoseLost(peer, sender, sentToPeer);
     }
-    Call called = doneCall(other, seq).orElse(null);
+    Call called = firstDoneCovering(sender, seq).orElse(null);
     if (called == null) {
-      return uncalled(other, seq);
+      return diagnoseDoneNotCalled(sender, seq);
     }
-    String whom = all.isEmpty() ? "any other peer" : names.get(peer);
+    String receivers = sentToAnyone.isEmpty() ? "any other peer" : names.get(peer);
     String text =
-        "%s never reported its done(%d) to %s".formatted(names.get(other), called.seq(), whom);
+        "%s never reported its done(%d) to %s"
+            .formatted(names.get(sender), called.seq(), receivers);
 
-    return Diagnosis.of(Cause.DONE_UNSENT, text, other, null, Stream.of(called));
+    return Diagnosis.of(Cause.DONE_UNSENT, text, sender, null, Stream.of(called));
   }
 
-  private Diagnosis lost(int peer, int other, List<DoneMessage> all) {
-    DoneMessage last = all.get(all.size() - 1);
-    List<DoneMessage> sent = all.stream().filter(one -> one.args().equals(last.args())).toList();
-    long silent = now - last.send().t();
+  private Diagnosis diagnoseLost(int peer, int sender, List<DoneMessage> sentToPeer) {
+    DoneMessage last = sentToPeer.get(sentToPeer.size() - 1);
+    List<DoneMessage> sent =
+        sentToPeer.stream().filter(message -> message.args().equals(last.args())).toList();
+    long silenceMicros = nowMicros - last.send().t();
     boolean once = sent.size() == 1;
     String text =
         "%s never heard of %s's done(%d), which %s sent to it %s event %d%s"
             .formatted(
                 names.get(peer),
-                names.get(other),
+                names.get(sender),
                 last.args().seq(),
-                names.get(other),
+                names.get(sender),
                 once ? "only once, at" : sent.size() + " times, most recently at",
                 last.send().id(),
-                silent < PAUSE_MICROS ? "" : ", and not again for " + VirtualTime.of(silent));
+                silenceMicros < MIN_SILENCE_MICROS
+                    ? ""
+                    : ", and not again for " + VirtualTime.of(silenceMicros));
     return Diagnosis.of(
-        once && silent >= PAUSE_MICROS ? Cause.DONE_TOLD_ONCE : Cause.DONE_LOST,
+        once && silenceMicros >= MIN_SILENCE_MICROS ? Cause.DONE_TOLD_ONCE : Cause.DONE_LOST,
         text,
-        other,
+        sender,
         last.send().at(),
         Stream.of(last.send()));
   }
 
   /**
-   * Explains a missing done call. Only a store's server can omit it, because a Paxos test calls
-   * done at each peer before it waits.
+   * Explains a missing done call. This happens only in the key-value store, whose servers call done
+   * themselves. In a test of Paxos alone, the test calls it at each peer.
    */
-  private Diagnosis uncalled(int server, int seq) {
-    Optional<Call> last = dones(server).max(Comparator.comparingInt(Call::seq));
-    if (last.isEmpty() && !isAsked(server)) {
-      // This server may call done only on a client's request, so prefer one that got requests.
-      OptionalInt asked =
+  private Diagnosis diagnoseDoneNotCalled(int server, int seq) {
+    Optional<Call> last = doneCalls(server).max(Comparator.comparingInt(Call::seq));
+    if (last.isEmpty() && !hasClientRequests(server)) {
+      // The student's servers may call done only when they handle a client's request. A server
+      // that got requests and still never called done shows the bug more clearly.
+      OptionalInt serverWithRequests =
           IntStream.range(0, names.size())
-              .filter(other -> isAsked(other) && dones(other).findAny().isEmpty())
+              .filter(other -> hasClientRequests(other) && doneCalls(other).findAny().isEmpty())
               .findFirst();
-      if (asked.isPresent()) {
-        return uncalled(asked.getAsInt(), seq);
+      if (serverWithRequests.isPresent()) {
+        return diagnoseDoneNotCalled(serverWithRequests.getAsInt(), seq);
       }
     }
     String text =
         last.map(call -> "has called done only up to %d, not up to %d".formatted(call.seq(), seq))
             .orElse(
-                isAsked(server)
+                hasClientRequests(server)
                     ? "never called done, although it received client requests"
                     : "never called done: no client's request reached it, but a server must"
                         + " still learn and apply every decision");
@@ -251,7 +286,7 @@ public final class DonePropagation {
   }
 
   /** True if a client's request has reached this server. */
-  private boolean isAsked(int server) {
+  private boolean hasClientRequests(int server) {
     return TraceIndex.all(events, Deliver.class)
         .filter(arrival -> arrival.to() == server)
         .flatMap(arrival -> run.request(arrival).stream())
@@ -259,17 +294,17 @@ public final class DonePropagation {
   }
 
   /** A peer's first done call that covers this instance. */
-  private Optional<Call> doneCall(int peer, int seq) {
-    return dones(peer).filter(call -> call.seq() >= seq).findFirst();
+  private Optional<Call> firstDoneCovering(int peer, int seq) {
+    return doneCalls(peer).filter(call -> call.seq() >= seq).findFirst();
   }
 
-  private Stream<Call> dones(int peer) {
+  private Stream<Call> doneCalls(int peer) {
     return TraceIndex.all(events, Call.class)
         .filter(call -> call.peer() == peer && call.op().equals("done"));
   }
 
   /** The line at which this message's handler replied, or began to wait for its disk. */
-  private @Nullable String handledAt(Deliver arrival) {
+  private @Nullable String handlerLine(Deliver arrival) {
     return events.stream()
         .filter(event -> event instanceof TraceEvent.Reply || event instanceof TraceEvent.Disk)
         .filter(event -> event.cause() == arrival.id() && event.t() == arrival.t())

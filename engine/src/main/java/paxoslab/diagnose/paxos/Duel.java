@@ -29,7 +29,7 @@ import paxoslab.wire.Messages;
  */
 public final class Duel {
   /** Lost rounds per proposer that count as a duel. Random backoff ends one much earlier. */
-  private static final int MANY = 8;
+  private static final int MIN_LOST_ROUNDS = 8;
 
   private final int seq;
   private final RunIndex run;
@@ -38,12 +38,16 @@ public final class Duel {
   private final Map<Integer, Send> promised = new HashMap<>();
 
   /** Each proposer's ballots that were rejected because of another proposer's higher one. */
-  private final Map<Integer, TreeSet<Integer>> lost = new TreeMap<>();
+  private final Map<Integer, TreeSet<Integer>> lostBallots = new TreeMap<>();
 
-  private final Set<Integer> overtook = new HashSet<>();
-  private long since;
-  private @Nullable Send lastOvertaker;
-  private @Nullable Reply lastRefusal;
+  /** The proposers whose prepare caused another proposer's rejection. */
+  private final Set<Integer> preemptors = new HashSet<>();
+
+  /** The time of the last crash or network change, from which rounds are counted. */
+  private long sinceMicros;
+
+  private @Nullable Send lastPreemptingPrepare;
+  private @Nullable Reply lastRejection;
 
   private Duel(List<TraceEvent> events, int seq) {
     this.run = new RunIndex(events);
@@ -59,17 +63,17 @@ public final class Duel {
           || event instanceof TraceEvent.Partition
           || event instanceof TraceEvent.Kill) {
         // Rounds before a network change or a crash say nothing about the current duel.
-        duel.lost.clear();
-        duel.overtook.clear();
-        duel.since = event.t();
+        duel.lostBallots.clear();
+        duel.preemptors.clear();
+        duel.sinceMicros = event.t();
       } else if (event instanceof Reply reply) {
-        duel.answered(reply);
+        duel.recordReply(reply);
       }
     }
-    return duel.cause(now, names);
+    return duel.diagnose(now, names);
   }
 
-  private void answered(Reply reply) {
+  private void recordReply(Reply reply) {
     Send request = run.request(reply).orElse(null);
     if (request == null
         || Messages.ballot(request.msg()) < 0
@@ -77,47 +81,48 @@ public final class Duel {
       return;
     }
     boolean ok = BallotAttempt.isYes(reply);
-    Send before = promised.get(reply.from());
+    Send highestPromise = promised.get(reply.from());
     int ballot = Messages.ballot(request.msg());
     if (ok && request.msg() instanceof PrepareArgs) {
-      if (before == null || ballot > Messages.ballot(before.msg())) {
+      if (highestPromise == null || ballot > Messages.ballot(highestPromise.msg())) {
         promised.put(reply.from(), request);
       }
     } else if (!ok
-        && before != null
-        && before.from() != request.from()
-        && Messages.ballot(before.msg()) > ballot) {
-      lost.computeIfAbsent(request.from(), p -> new TreeSet<>()).add(ballot);
-      overtook.add(before.from());
-      lastOvertaker = before;
-      lastRefusal = reply;
+        && highestPromise != null
+        && highestPromise.from() != request.from()
+        && Messages.ballot(highestPromise.msg()) > ballot) {
+      lostBallots.computeIfAbsent(request.from(), p -> new TreeSet<>()).add(ballot);
+      preemptors.add(highestPromise.from());
+      lastPreemptingPrepare = highestPromise;
+      lastRejection = reply;
     }
   }
 
-  private Optional<Diagnosis> cause(long now, IntFunction<String> names) {
+  private Optional<Diagnosis> diagnose(long now, IntFunction<String> names) {
     List<String> losers = new ArrayList<>();
     List<Integer> ballots = new ArrayList<>();
-    lost.forEach(
-        (proposer, refused) -> {
-          if (refused.size() >= MANY && overtook.contains(proposer)) {
+    lostBallots.forEach(
+        (proposer, rejected) -> {
+          if (rejected.size() >= MIN_LOST_ROUNDS && preemptors.contains(proposer)) {
             losers.add(names.apply(proposer));
-            ballots.addAll(refused);
+            ballots.addAll(rejected);
           }
         });
     if (losers.size() < 2
-        || lastOvertaker == null
-        || lastRefusal == null
-        || VirtualTime.isLongAgo(lastRefusal.t(), now)) {
+        || lastPreemptingPrepare == null
+        || lastRejection == null
+        || VirtualTime.isLongAgo(lastRejection.t(), now)) {
       return Optional.empty();
     }
     String text =
         ("%s keep preempting each other (a livelock): %s%,d of their ballots were rejected after another proposer had prepared a higher ballot")
             .formatted(
                 Names.listed(losers),
-                since == 0 ? "" : "since " + VirtualTime.of(since) + ", ",
+                sinceMicros == 0 ? "" : "since " + VirtualTime.of(sinceMicros) + ", ",
                 ballots.size());
-    Stream<TraceEvent> evidence = Stream.of(lastOvertaker, lastRefusal);
+    Stream<TraceEvent> evidence = Stream.of(lastPreemptingPrepare, lastRejection);
     return Optional.of(
-        Diagnosis.of(Cause.DUEL, text, lastOvertaker.from(), lastOvertaker.at(), evidence));
+        Diagnosis.of(
+            Cause.DUEL, text, lastPreemptingPrepare.from(), lastPreemptingPrepare.at(), evidence));
   }
 }

@@ -19,8 +19,12 @@ import paxoslab.trace.VirtualTime;
 import paxoslab.wire.Messages;
 
 /**
- * Detects bugs that make every round of a proposer fail, regardless of competing proposers. The bug
- * may be in the proposer or in an acceptor.
+ * Detects bugs that make every Paxos round of a proposer fail, regardless of competing proposers.
+ * The bug may be in the proposer or in an acceptor.
+ *
+ * <p>An object holds one proposer's rounds for an undecided instance. Each public instance method
+ * is a detector for one bug, which {@link #in} applies to every proposer. A single failed round is
+ * normal, so a detector requires the same pattern in several rounds.
  */
 public final class FailedRounds {
   /** Consecutive rounds that must fail in the same way to count as a bug. */
@@ -28,15 +32,16 @@ public final class FailedRounds {
 
   private final InstanceLog log;
 
-  private final List<BallotAttempt> all;
+  /** The proposer's rounds since its last restart, oldest first. */
+  private final List<BallotAttempt> allRounds;
 
-  /** The latest rounds of one proposer; the last is still in progress. */
-  private final List<BallotAttempt> rounds;
+  /** The last {@link #ALIKE} finished rounds, followed by the round that is still in progress. */
+  private final List<BallotAttempt> recentRounds;
 
-  private FailedRounds(InstanceLog log, List<BallotAttempt> all) {
+  private FailedRounds(InstanceLog log, List<BallotAttempt> allRounds) {
     this.log = log;
-    this.all = all;
-    this.rounds = all.subList(all.size() - 1 - ALIKE, all.size());
+    this.allRounds = allRounds;
+    this.recentRounds = allRounds.subList(allRounds.size() - 1 - ALIKE, allRounds.size());
   }
 
   /** Applies a detector to each proposer with enough rounds, and returns the first diagnosis. */
@@ -47,98 +52,111 @@ public final class FailedRounds {
         .distinct()
         .filter(log::isAble)
         .map(log::attemptsOf)
-        .filter(all -> all.size() > ALIKE)
-        .flatMap(all -> detector.apply(new FailedRounds(log, all)).stream())
+        .filter(allRounds -> allRounds.size() > ALIKE)
+        .flatMap(allRounds -> detector.apply(new FailedRounds(log, allRounds)).stream())
         .findFirst();
   }
 
   /** Detects rounds that are lost because another proposer uses the same ballots. */
   public Optional<Diagnosis> sharedBallot() {
-    return new SharedBallot(log).in(rounds);
+    return new SharedBallot(log).in(recentRounds);
   }
 
   /** Detects rounds that send prepare to too few peers to get a majority. */
   public Optional<Diagnosis> tooFewAsked() {
-    BallotAttempt last = rounds.get(rounds.size() - 1);
+    BallotAttempt last = currentRound();
     Set<Integer> asked = new TreeSet<>();
-    rounds.forEach(round -> round.prepare.asked.forEach(one -> asked.add(one.send().to())));
+    recentRounds.forEach(
+        round -> round.prepare.asked.forEach(exchange -> asked.add(exchange.send().to())));
     // The proposer may ask itself without a message.
     asked.remove(last.proposer);
+    boolean askedMajority = asked.size() + 1 >= log.majority();
     // A proposer that asks peers in sequence may stop at the first rejection.
-    if (asked.size() + 1 >= log.majority() || inEachRound((round, rejection) -> true).isPresent()) {
+    if (askedMajority || rejectionInEveryRound((round, rejection) -> true).isPresent()) {
       return Optional.empty();
     }
     String text =
-        ("%s, but sent prepare to %s in the last %d of them;" + " a majority is %d of %d")
+        "%s, but sent prepare to %s in the last %d of them; a majority is %d of %d"
             .formatted(
-                begun(),
+                describeRoundCount(),
                 asked.isEmpty() ? "no other peer" : "no other peer than " + log.names(asked),
-                rounds.size(),
+                recentRounds.size(),
                 log.majority(),
                 log.peers);
     return Optional.of(last.diagnosis(Cause.TOO_FEW_ASKED, text, last.latest().last()));
   }
 
   /**
-   * Detects rounds that were abandoned although they got a majority, early or late. Ignores the
-   * last two rounds, which may still get one.
+   * Detects a proposer that abandons rounds which get a majority. It may ignore the majority, or
+   * give up before the votes arrive.
    */
   public Optional<Diagnosis> majorityUnused() {
-    List<BallotAttempt> over = rounds.subList(0, rounds.size() - 2);
-    if (over.stream().allMatch(round -> log.isMajority(round.latest()))) {
-      return givenUp(over.get(over.size() - 1));
+    // The votes for the last two rounds may still be in flight.
+    List<BallotAttempt> settled = recentRounds.subList(0, recentRounds.size() - 2);
+    if (settled.stream().allMatch(round -> log.isMajority(round.latest()))) {
+      return diagnoseAbandonedMajority(settled.get(settled.size() - 1));
     }
-    // Rejections in the latest rounds don't explain why earlier rounds failed without any.
-    List<BallotAttempt> won =
-        all.subList(0, all.size() - 1).stream()
+    // Otherwise, look for a proposer that never sends accept, although several of its rounds had
+    // a majority of promises and no rejection.
+    List<BallotAttempt> unopposed =
+        allRounds.subList(0, allRounds.size() - 1).stream()
             .filter(round -> log.isMajority(round.prepare) && round.rejections().isEmpty())
             .toList();
-    boolean neverAccepts = all.stream().allMatch(round -> round.accept.asked.isEmpty());
-    return neverAccepts && won.size() >= ALIKE ? givenUp(won.get(0)) : Optional.empty();
+    boolean neverAccepts = allRounds.stream().allMatch(round -> round.accept.asked.isEmpty());
+    return neverAccepts && unopposed.size() >= ALIKE
+        ? diagnoseAbandonedMajority(unopposed.get(0))
+        : Optional.empty();
   }
 
-  private Optional<Diagnosis> givenUp(BallotAttempt lost) {
-    if (log.chosen.containsKey(lost.proposer)) {
+  /**
+   * Explains a round that had a majority in vain; empty if its proposer knows the decision anyway.
+   */
+  private Optional<Diagnosis> diagnoseAbandonedMajority(BallotAttempt round) {
+    if (log.chosen.containsKey(round.proposer)) {
       return Optional.empty();
     }
-    BallotAttempt next = all.get(all.indexOf(lost) + 1);
-    Phase phase = lost.latest();
-    Send other = lost.accept.asked.isEmpty() ? acceptOfAnother(lost, next).orElse(null) : null;
-    String instead = lost.accept.asked.isEmpty() ? "sent no accept" : "did not report CHOSEN";
-    if (other != null) {
-      instead = "sent accept %d instead".formatted(Messages.ballot(other.msg()));
+    BallotAttempt next = allRounds.get(allRounds.indexOf(round) + 1);
+    boolean sentAccept = !round.accept.asked.isEmpty();
+    Send wrongAccept = sentAccept ? null : findAcceptWithOtherBallot(round, next).orElse(null);
+    if (wrongAccept != null) {
+      String reaction = "sent accept %d instead".formatted(Messages.ballot(wrongAccept.msg()));
+      String text = describeAbandonedMajority(round, reaction, next);
+      return Optional.of(round.diagnosis(Cause.ANOTHER_PREPARED, text, wrongAccept));
     }
-    long asked = phase.asked.get(0).send().t();
-    String text = "%s: %s %d had a majority after %s (%s), but it %s and began ballot %d after %s";
-    text =
-        text.formatted(
-            begun(),
-            phase,
-            lost.ballot,
-            VirtualTime.of(phase.won(log.majority()).t() - asked),
-            phase.outcome(log),
-            instead,
-            next.ballot,
-            VirtualTime.of(next.first().t() - asked));
-    if (other != null) {
-      return Optional.of(lost.diagnosis(Cause.ANOTHER_PREPARED, text, other));
-    }
-    boolean waited = phase.won(log.majority()).id() < next.first().id();
+    String reaction = sentAccept ? "did not report CHOSEN" : "sent no accept";
+    String text = describeAbandonedMajority(round, reaction, next);
+    boolean hadMajorityBeforeRetry = round.latest().won(log.majority()).id() < next.first().id();
     return Optional.of(
-        waited
-            ? lost.unusedMajority(Cause.MAJORITY_UNUSED, text, log.majority())
-            : lost.diagnosis(Cause.MAJORITY_UNUSED, text, next.first()));
+        hadMajorityBeforeRetry
+            ? round.unusedMajority(Cause.MAJORITY_UNUSED, text, log.majority())
+            : round.diagnosis(Cause.MAJORITY_UNUSED, text, next.first()));
   }
 
-  /** Says "has begun" and not "keeps starting", because the last round may be long ago. */
-  private String begun() {
-    int proposer = all.get(0).proposer;
+  private String describeAbandonedMajority(
+      BallotAttempt round, String reaction, BallotAttempt next) {
+    Phase phase = round.latest();
+    long phaseStartMicros = phase.asked.get(0).send().t();
+    return "%s: %s %d had a majority after %s (%s), but it %s and began ballot %d after %s"
+        .formatted(
+            describeRoundCount(),
+            phase,
+            round.ballot,
+            VirtualTime.of(phase.won(log.majority()).t() - phaseStartMicros),
+            phase.outcome(log),
+            reaction,
+            next.ballot,
+            VirtualTime.of(next.first().t() - phaseStartMicros));
+  }
+
+  /** Returns a clause such as {@code p0 has begun 7 rounds}. */
+  private String describeRoundCount() {
+    int proposer = allRounds.get(0).proposer;
     return "%s has begun %d rounds%s"
-        .formatted(log.name(proposer), all.size(), log.sinceRestart(proposer));
+        .formatted(log.name(proposer), allRounds.size(), log.sinceRestart(proposer));
   }
 
   /** Finds an accept with a different ballot that the proposer sent between these two rounds. */
-  private Optional<Send> acceptOfAnother(BallotAttempt promised, BallotAttempt next) {
+  private Optional<Send> findAcceptWithOtherBallot(BallotAttempt promised, BallotAttempt next) {
     return log.attempts.stream()
         .filter(other -> other.proposer == promised.proposer && other.ballot != promised.ballot)
         .flatMap(other -> other.accept.asked.stream())
@@ -149,91 +167,101 @@ public final class FailedRounds {
 
   /** Detects rejections that don't report the ballot to beat. */
   public Optional<Diagnosis> unclearRefusals() {
-    int latest = rounds.get(rounds.size() - 1).ballot;
-    return inEachRound(
-            (round, rejection) ->
-                promisedBefore(rejection) > latest
-                    && round.rejections().stream()
-                        .noneMatch(r -> r.reportedBallot() > round.ballot))
-        .map(
-            rejection -> {
-              BallotAttempt lost = rounds.get(rounds.size() - 2);
-              String text =
-                  "%s rejected %s's ballot %d with n = %d, although it had replied ok to"
-                      + " ballot %d";
-              int rejecter = rejection.send().to();
-              return diagnosis(
-                  Cause.REFUSAL_UNCLEAR,
-                  text.formatted(
-                      log.name(rejecter),
-                      log.name(lost.proposer),
-                      lost.ballot,
-                      rejection.reportedBallot(),
-                      promisedBefore(rejection)),
-                  rejecter,
-                  rejection);
-            });
+    return rejectionInEveryRound(this::hidesPromisedBallot).map(this::describeUnclearRejection);
+  }
+
+  /**
+   * True if the acceptor's promise exceeds even the current ballot, but no rejection in the round
+   * reported a ballot above the round's own.
+   */
+  private boolean hidesPromisedBallot(BallotAttempt round, Exchange rejection) {
+    return promisedBefore(rejection) > currentRound().ballot
+        && round.rejections().stream().noneMatch(other -> other.reportedBallot() > round.ballot);
+  }
+
+  private Diagnosis describeUnclearRejection(Exchange rejection) {
+    BallotAttempt round = lastFinishedRound();
+    int acceptor = rejection.send().to();
+    String text =
+        "%s rejected %s's ballot %d with n = %d, although it had replied ok to ballot %d"
+            .formatted(
+                log.name(acceptor),
+                log.name(round.proposer),
+                round.ballot,
+                rejection.reportedBallot(),
+                promisedBefore(rejection));
+    return blameRejection(Cause.REFUSAL_UNCLEAR, text, acceptor, rejection);
   }
 
   /** Detects a proposer that ignores the ballot reported in rejections. */
   public Optional<Diagnosis> unheededRefusals() {
-    BallotAttempt lost = rounds.get(rounds.size() - 2);
-    BallotAttempt latest = rounds.get(rounds.size() - 1);
-    String text =
+    return rejectionInEveryRound(this::isIgnoredByNextRound).map(this::describeIgnoredRejection);
+  }
+
+  private boolean isIgnoredByNextRound(BallotAttempt round, Exchange rejection) {
+    BallotAttempt next = recentRounds.get(recentRounds.indexOf(round) + 1);
+    boolean arrivedInTime = rejection.heard() != null && rejection.heard().id() < next.first().id();
+    return arrivedInTime && rejection.reportedBallot() >= next.ballot;
+  }
+
+  private Diagnosis describeIgnoredRejection(Exchange rejection) {
+    BallotAttempt round = lastFinishedRound();
+    String template =
         "%1$s repeatedly chose a ballot that was too low: %2$s rejected ballot %3$d with n ="
             + " %4$d, but %1$s's next ballot was %5$d (handout §4.1)";
-    return inEachRound(
-            (round, rejection) -> {
-              BallotAttempt next = rounds.get(rounds.indexOf(round) + 1);
-              boolean heard =
-                  rejection.heard() != null && rejection.heard().id() < next.first().id();
-              return heard && rejection.reportedBallot() >= next.ballot;
-            })
-        .map(
-            rejection ->
-                text.formatted(
-                    log.name(lost.proposer),
-                    log.name(rejection.send().to()),
-                    lost.ballot,
-                    rejection.reportedBallot(),
-                    latest.ballot))
-        .map(why -> lost.diagnosis(Cause.REFUSAL_UNHEEDED, why, latest.first()));
+    String text =
+        template.formatted(
+            log.name(round.proposer),
+            log.name(rejection.send().to()),
+            round.ballot,
+            rejection.reportedBallot(),
+            currentRound().ballot);
+    return round.diagnosis(Cause.REFUSAL_UNHEEDED, text, currentRound().first());
   }
 
   /** Detects a peer that rejects its own requests although it has promised no higher ballot. */
   public Optional<Diagnosis> refusalsOfItsOwn() {
-    BallotAttempt lost = rounds.get(rounds.size() - 2);
-    String text =
+    return rejectionInEveryRound(this::isUnjustifiedSelfRejection).map(this::describeSelfRejection);
+  }
+
+  private boolean isUnjustifiedSelfRejection(BallotAttempt round, Exchange rejection) {
+    if (rejection.send().to() != round.proposer) {
+      return false;
+    }
+    // A prepare must exceed the promised ballot, while an accept may equal it.
+    int lowestBlockingPromise =
+        rejection.send().msg() instanceof PrepareArgs ? round.ballot : round.ballot + 1;
+    return promisedBefore(rejection) < lowestBlockingPromise;
+  }
+
+  private Diagnosis describeSelfRejection(Exchange rejection) {
+    BallotAttempt round = lastFinishedRound();
+    Phase phase = rejection.send().msg() instanceof PrepareArgs ? round.prepare : round.accept;
+    String template =
         "%s rejected its own request in %d rounds in a row, such as %s %d, although it had replied"
             + " ok to no higher ballot";
-    return inEachRound(
-            (round, rejection) ->
-                rejection.send().to() == round.proposer
-                    && promisedBefore(rejection)
-                        < round.ballot + (rejection.send().msg() instanceof PrepareArgs ? 0 : 1))
-        .map(
-            rejection ->
-                diagnosis(
-                    Cause.REFUSES_ITSELF,
-                    text.formatted(
-                        log.name(lost.proposer),
-                        ALIKE,
-                        rejection.send().msg() instanceof PrepareArgs ? lost.prepare : lost.accept,
-                        lost.ballot),
-                    lost.proposer,
-                    rejection));
+    String text = template.formatted(log.name(round.proposer), ALIKE, phase, round.ballot);
+    return blameRejection(Cause.REFUSES_ITSELF, text, round.proposer, rejection);
+  }
+
+  private BallotAttempt currentRound() {
+    return recentRounds.get(recentRounds.size() - 1);
+  }
+
+  private BallotAttempt lastFinishedRound() {
+    return recentRounds.get(recentRounds.size() - 2);
   }
 
   /**
-   * If every finished round has a matching rejection, returns that of the last finished round.
-   * Prefers a rejection by another peer, which is more informative than the proposer's own.
+   * If every recent finished round has a matching rejection, returns that of the last finished
+   * round. Prefers a rejection by another peer, which is more informative than the proposer's own.
    */
-  private Optional<Exchange> inEachRound(BiPredicate<BallotAttempt, Exchange> kind) {
+  private Optional<Exchange> rejectionInEveryRound(BiPredicate<BallotAttempt, Exchange> matches) {
     Optional<Exchange> found = Optional.empty();
-    for (BallotAttempt round : rounds.subList(0, rounds.size() - 1)) {
+    for (BallotAttempt round : recentRounds.subList(0, recentRounds.size() - 1)) {
       found =
           round.rejections().stream()
-              .filter(rejection -> kind.test(round, rejection))
+              .filter(rejection -> matches.test(round, rejection))
               .min(Comparator.comparing(rejection -> rejection.send().to() == round.proposer));
       if (found.isEmpty()) {
         return found;
@@ -247,7 +275,8 @@ public final class FailedRounds {
     return log.yesBefore(rejection).mapToInt(Exchange::ballot).max().orElse(-1);
   }
 
-  private static Diagnosis diagnosis(Cause cause, String text, int peer, Exchange rejection) {
+  /** Creates a diagnosis that points to the line which sent the rejection. */
+  private static Diagnosis blameRejection(Cause cause, String text, int peer, Exchange rejection) {
     TraceEvent.Reply reply = rejection.reply();
     String where = reply == null ? null : reply.at();
     return Diagnosis.of(

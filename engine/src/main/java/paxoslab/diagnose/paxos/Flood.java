@@ -27,14 +27,14 @@ public final class Flood {
    * Diagnoses the sender of the most requests of one type.
    *
    * @param since the index of the first event to count
-   * @param counts selects the requests to count
+   * @param isCounted selects the requests to count
    * @param names maps a node's index to its name
    */
   public static Optional<Diagnosis> in(
-      List<TraceEvent> events, int since, Predicate<Send> counts, IntFunction<String> names) {
+      List<TraceEvent> events, int since, Predicate<Send> isCounted, IntFunction<String> names) {
     List<TraceEvent> counted = events.subList(Math.min(since, events.size()), events.size());
     return TraceIndex.all(counted, Send.class)
-        .filter(counts)
+        .filter(isCounted)
         .collect(Collectors.groupingBy(send -> List.of(send.from(), Messages.name(send.msg()))))
         .values()
         .stream()
@@ -42,7 +42,7 @@ public final class Flood {
             Comparator.<List<Send>>comparingInt(List::size).thenComparing(sent -> -last(sent).id()))
         .map(
             sent ->
-                rivals(events, last(sent), names)
+                diagnoseRivalProposers(events, last(sent), names)
                     .orElseGet(() -> diagnosis(events, sent, since > 0, names)));
   }
 
@@ -50,30 +50,34 @@ public final class Flood {
     return sent.get(sent.size() - 1);
   }
 
-  private static Optional<Diagnosis> rivals(
-      List<TraceEvent> events, Send vote, IntFunction<String> names) {
-    return Messages.ballot(vote.msg()) < 0
+  private static Optional<Diagnosis> diagnoseRivalProposers(
+      List<TraceEvent> events, Send request, IntFunction<String> names) {
+    return Messages.ballot(request.msg()) < 0
         ? Optional.empty()
-        : RivalProposers.in(events, vote.from(), names);
+        : RivalProposers.in(events, request.from(), names);
   }
 
   private static Diagnosis diagnosis(
-      List<TraceEvent> events, List<Send> sent, boolean partial, IntFunction<String> names) {
+      List<TraceEvent> events,
+      List<Send> sent,
+      boolean skipsEarlyEvents,
+      IntFunction<String> names) {
     Send last = last(sent);
     Set<List<?>> seen =
         TraceIndex.all(events, Send.class)
             .filter(send -> send.from() == last.from() && send.id() < sent.get(0).id())
             .map(send -> List.of(send.to(), send.msg()))
             .collect(Collectors.toCollection(HashSet::new));
-    long again = sent.stream().filter(send -> !seen.add(List.of(send.to(), send.msg()))).count();
-    String before =
-        again == 0
+    long repeats = sent.stream().filter(send -> !seen.add(List.of(send.to(), send.msg()))).count();
+    String repeatClause =
+        repeats == 0
             ? "none of which it had sent to the same peer before"
-            : "%,d of which it had sent to the same peer before".formatted(again);
+            : "%,d of which it had sent to the same peer before".formatted(repeats);
     String name = names.apply(last.from());
     String kind = Messages.name(last.msg());
-    String span = partial ? " from event %d on".formatted(sent.get(0).id()) : "";
-    String text = "%s sent %,d %s requests%s, %s".formatted(name, sent.size(), kind, span, before);
+    String span = skipsEarlyEvents ? " from event %d on".formatted(sent.get(0).id()) : "";
+    String text =
+        "%s sent %,d %s requests%s, %s".formatted(name, sent.size(), kind, span, repeatClause);
     return Diagnosis.of(Cause.FLOOD, text, last.from(), last.at(), Stream.of(last));
   }
 }

@@ -25,60 +25,79 @@ import paxoslab.trace.VirtualTime;
 import paxoslab.wire.Messages;
 
 /**
- * Collects from a trace the peers' attempts to decide one instance and spread the decision.
+ * Collects from a trace everything that the peers did for one Paxos instance: their start calls,
+ * their rounds, the choose messages that announce the decision, and who knows the decision. The
+ * other classes of this package query it to explain why the instance isn't decided everywhere.
  *
- * <p>The reason for a lack of progress often shows in unanswered or repeated requests. The
- * invariant checks' {@link paxoslab.check.ballots.BallotBook} would grow too large if it kept
- * those.
+ * <p>The invariant checks have a similar record, {@link paxoslab.check.ballots.BallotBook}, but it
+ * omits unanswered and repeated requests to stay small. Those requests often explain a lack of
+ * progress, so this class keeps them.
  */
 public final class InstanceLog {
+  private record ProposerBallot(int proposer, int ballot) {}
+
+  /** The number of the instance. */
   final int seq;
+
+  /** The number of peers. */
   final int peers;
 
-  /** Each peer's first start call for this instance. */
+  /** Each peer's first start call for this instance since it last restarted. */
   final Map<Integer, TraceEvent.Call> starts = new TreeMap<>();
 
-  /** In the order of their first requests. */
+  /** The rounds of all proposers, in the order of their first requests. */
   final List<BallotAttempt> attempts = new ArrayList<>();
 
   final List<Send> chooseRequests = new ArrayList<>();
 
-  /** Each peer's first CHOSEN status. */
+  /**
+   * For each peer, the event at which its {@code status} first returned CHOSEN since it last
+   * restarted.
+   */
   final Map<Integer, TraceEvent.Result> chosen = new LinkedHashMap<>();
 
   final RunIndex run;
+
+  /** The crashes and the partition in force after the last event. */
   final Reachability network;
+
+  /** The peers that have reported the instance as chosen or forgotten. */
   private final Set<Integer> settled = new HashSet<>();
 
-  /** The peers that the test scripts, which aren't expected to decide. */
+  /**
+   * The peers that the test controls. They don't run the student's code, and aren't expected to
+   * decide.
+   */
   private final Set<Integer> scripted = new HashSet<>();
 
-  private final Map<List<Integer>, BallotAttempt> byBallot = new HashMap<>();
+  /** The latest round with each ballot, to which further requests with that ballot are added. */
+  private final Map<ProposerBallot, BallotAttempt> byBallot = new HashMap<>();
 
   /** The event at which each peer last restarted, forgetting its start calls. */
   private final Map<Integer, Integer> restarts = new HashMap<>();
 
-  private final long now;
+  private final long nowMicros;
   private final IntFunction<String> names;
 
   /**
    * Collects the attempts for one instance.
    *
-   * @param now virtual time, in microseconds; the last event may be long ago
+   * @param nowMicros the virtual time at which the run stopped, which may be long after the last
+   *     event
    * @param names maps a peer's index to its name
    */
   public InstanceLog(
-      List<TraceEvent> events, int seq, int peers, long now, IntFunction<String> names) {
+      List<TraceEvent> events, int seq, int peers, long nowMicros, IntFunction<String> names) {
     this.seq = seq;
     this.peers = peers;
-    this.now = now;
+    this.nowMicros = nowMicros;
     this.names = names;
     this.network = new Reachability(peers);
     this.run = new RunIndex(events);
-    events.forEach(this::see);
+    events.forEach(this::recordEvent);
   }
 
-  private void see(TraceEvent event) {
+  private void recordEvent(TraceEvent event) {
     network.see(event);
     if (TraceEvent.PLAYED.equals(event.at())) {
       scripted.add(event.peer());
@@ -89,7 +108,7 @@ public final class InstanceLog {
       }
     } else if (event instanceof Send send) {
       if (!Messages.isOfStore(send.msg()) && Messages.seq(send.msg()) == seq) {
-        sent(send);
+        recordRequest(send);
       }
     } else if (event instanceof TraceEvent.Result result && result.seq() == seq) {
       if (result.isChosen()) {
@@ -99,7 +118,7 @@ public final class InstanceLog {
         settled.add(result.peer());
       }
     } else if (event instanceof TraceEvent.Restart restart && !restart.memory()) {
-      crashed(restart.peer(), restart.id());
+      recordRestart(restart.peer(), restart.id());
     }
   }
 
@@ -107,23 +126,22 @@ public final class InstanceLog {
    * Resets a restarted peer: the application calls start again, and the peer may have to relearn
    * the decision.
    */
-  private void crashed(int peer, int restart) {
+  private void recordRestart(int peer, int restart) {
     restarts.put(peer, restart);
-    byBallot.keySet().removeIf(key -> key.get(0) == peer);
+    byBallot.keySet().removeIf(key -> key.proposer() == peer);
     starts.remove(peer);
     chosen.remove(peer);
     settled.remove(peer);
   }
 
-  private void sent(Send send) {
+  private void recordRequest(Send send) {
     int ballot = Messages.ballot(send.msg());
     if (send.msg() instanceof ChooseArgs) {
       chooseRequests.add(send);
     } else if (ballot >= 0) {
-      boolean first = send.msg() instanceof PrepareArgs;
-      List<Integer> key = List.of(send.from(), ballot);
+      ProposerBallot key = new ProposerBallot(send.from(), ballot);
       BallotAttempt attempt = byBallot.get(key);
-      if (attempt == null || (first && attempt.isOver(send))) {
+      if (attempt == null || (send.msg() instanceof PrepareArgs && attempt.isOver(send))) {
         attempt = new BallotAttempt(send.from(), ballot);
         attempts.add(attempt);
         byBallot.put(key, attempt);
@@ -148,7 +166,10 @@ public final class InstanceLog {
         .toList();
   }
 
-  /** Returns a phrase that limits a statement to {@link #attemptsOf}, or "" without a restart. */
+  /**
+   * Returns the words to append to a sentence about a peer's rounds if the peer has restarted, or
+   * else "".
+   */
   String sinceRestart(int peer) {
     return restarts.containsKey(peer) ? " since it restarted" : "";
   }
@@ -172,14 +193,14 @@ public final class InstanceLog {
     return attempts.stream()
         .flatMap(attempt -> Stream.of(attempt.prepare, attempt.accept))
         .flatMap(phase -> phase.asked.stream())
-        .filter(one -> one.send().to() == rejection.send().to())
-        // A duplicate may get a different reply from the one that its sender received.
+        .filter(exchange -> exchange.send().to() == rejection.send().to())
+        // Consider every reply, because a duplicated request may be answered twice, differently.
         .flatMap(
-            one ->
-                run.about(one.send(), TraceEvent.Reply.class)
-                    .map(reply -> new Exchange(one.send(), reply, null)))
-        .filter(one -> BallotAttempt.isYes(one.reply()))
-        .filter(one -> one.answeredAt() < rejection.answeredAt());
+            exchange ->
+                run.about(exchange.send(), TraceEvent.Reply.class)
+                    .map(reply -> new Exchange(exchange.send(), reply, null)))
+        .filter(exchange -> BallotAttempt.isYes(exchange.reply()))
+        .filter(exchange -> exchange.answeredAt() < rejection.answeredAt());
   }
 
   String name(int peer) {
@@ -187,15 +208,16 @@ public final class InstanceLog {
   }
 
   /** Returns a list such as {@code p0, p1 and p4}. */
-  String names(Collection<Integer> some) {
-    return Names.listed(some.stream().map(this::name).toList());
+  String names(Collection<Integer> peerIndices) {
+    return Names.listed(peerIndices.stream().map(this::name).toList());
   }
 
   boolean isPast(long micros) {
-    return micros < now;
+    return micros < nowMicros;
   }
 
+  /** True if the event is so long ago that every call made at that time has ended. */
   boolean isOld(TraceEvent event) {
-    return VirtualTime.isLongAgo(event.t(), now);
+    return VirtualTime.isLongAgo(event.t(), nowMicros);
   }
 }

@@ -12,7 +12,8 @@ import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.VirtualTime;
 
 /**
- * Explains why a decision that some peers know hasn't reached another, from the choose messages.
+ * Explains why a peer lacks a decision that other peers know. A choose message announces the
+ * decision, and it was either never sent to that peer, or sent without effect.
  */
 public final class MissingChoose {
 
@@ -27,7 +28,7 @@ public final class MissingChoose {
     return log.behind().stream()
         .filter(peer -> informedPeers(peer).findAny().isPresent())
         .min(Comparator.comparing(peer -> !choosesTo(peer).isEmpty()))
-        .map(peer -> choosesTo(peer).isEmpty() ? neverSent(peer) : lost(peer));
+        .map(peer -> choosesTo(peer).isEmpty() ? diagnoseNeverSent(peer) : diagnoseLost(peer));
   }
 
   /** The first CHOSEN status of each peer that no partition separates from this one. */
@@ -39,7 +40,7 @@ public final class MissingChoose {
     return log.chooseRequests.stream().filter(send -> send.to() == peer).toList();
   }
 
-  private Diagnosis lost(int peer) {
+  private Diagnosis diagnoseLost(int peer) {
     List<Send> sent = choosesTo(peer);
     Send last = sent.get(sent.size() - 1);
     String times = sent.size() == 1 ? "once," : sent.size() + " times, most recently";
@@ -49,21 +50,21 @@ public final class MissingChoose {
     return Diagnosis.of(Cause.CHOOSE_LOST, text, last.from(), last.at(), Stream.of(last));
   }
 
-  private Diagnosis neverSent(int peer) {
+  private Diagnosis diagnoseNeverSent(int peer) {
     Result first = informedPeers(peer).findFirst().orElseThrow();
-    String known =
+    String text =
         "%s reported the decision at %s, but nobody has sent %s a choose"
             .formatted(log.name(first.peer()), VirtualTime.of(first.t()), log.name(peer));
     if (log.chooseRequests.stream().allMatch(send -> send.from() == send.to())) {
       return Diagnosis.of(
-          Cause.CHOOSE_UNSENT, known, first.peer(), accepts(first.peer()), Stream.of(first));
+          Cause.CHOOSE_UNSENT, text, first.peer(), lastAcceptLine(first.peer()), Stream.of(first));
     }
     Send last = log.chooseRequests.get(log.chooseRequests.size() - 1);
-    return Diagnosis.of(Cause.CHOOSE_UNSENT, known, last.from(), last.at(), Stream.of(first, last));
+    return Diagnosis.of(Cause.CHOOSE_UNSENT, text, last.from(), last.at(), Stream.of(first, last));
   }
 
   /** The line of a peer's last accept request. The code after it should announce the decision. */
-  private @Nullable String accepts(int peer) {
+  private @Nullable String lastAcceptLine(int peer) {
     return log.attempts.stream()
         .filter(attempt -> attempt.proposer == peer && !attempt.accept.asked.isEmpty())
         .map(attempt -> attempt.accept.last().at())

@@ -47,7 +47,7 @@ final class RivalProposers {
   /** Maps an event and an instance to the start call made while the peer handled that event. */
   private final Map<List<Integer>, Call> starts = new HashMap<>();
 
-  /** By instance, then by the id of the start. */
+  /** The peer's proposers, by instance and then by the event id of their start call. */
   private final Map<Integer, Map<Integer, Proposer>> proposers = new TreeMap<>();
 
   private RivalProposers(List<TraceEvent> events, int peer) {
@@ -58,27 +58,27 @@ final class RivalProposers {
   /** Diagnoses the largest set of concurrent proposers for one instance, if it has at least two. */
   static Optional<Diagnosis> in(List<TraceEvent> events, int peer, IntFunction<String> names) {
     RivalProposers rivals = new RivalProposers(events, peer);
-    events.forEach(rivals::see);
+    events.forEach(rivals::recordEvent);
     return rivals.proposers.values().stream()
         .map(RivalProposers::largestOverlap)
-        .filter(together -> together.size() > 1)
+        .filter(concurrent -> concurrent.size() > 1)
         .max(Comparator.comparingInt(List::size))
-        .map(together -> diagnosis(together, names.apply(peer)));
+        .map(concurrent -> diagnosis(concurrent, names.apply(peer)));
   }
 
-  private void see(TraceEvent event) {
+  private void recordEvent(TraceEvent event) {
     if (event instanceof Call call && call.peer() == peer && call.op().equals("start")) {
-      int turn = call.cause() == TraceEvent.NONE ? call.id() : call.cause();
-      starts.put(List.of(turn, call.seq()), call);
+      int trigger = call.cause() == TraceEvent.NONE ? call.id() : call.cause();
+      starts.put(List.of(trigger, call.seq()), call);
     } else if (event instanceof Send send
         && send.from() == peer
         && send.to() != peer
         && Messages.ballot(send.msg()) >= 0) {
-      asked(send);
+      recordRequest(send);
     }
   }
 
-  private void asked(Send send) {
+  private void recordRequest(Send send) {
     int seq = Messages.seq(send.msg());
     Call start = startOf(send, seq);
     if (start != null) {
@@ -94,8 +94,10 @@ final class RivalProposers {
    * Returns the start call from which a request descends, or null. Caches it for later requests.
    */
   private @Nullable Call startOf(Send send, int seq) {
-    for (int turn = send.cause(); turn != TraceEvent.NONE; turn = before(turn)) {
-      Call start = starts.get(List.of(turn, seq));
+    for (int trigger = send.cause();
+        trigger != TraceEvent.NONE;
+        trigger = previousTrigger(trigger)) {
+      Call start = starts.get(List.of(trigger, seq));
       if (start != null) {
         starts.put(List.of(send.cause(), seq), start);
         return start;
@@ -105,8 +107,8 @@ final class RivalProposers {
   }
 
   /** The event that the peer was handling when it began to wait for this one, or NONE. */
-  private int before(int turn) {
-    return run.event(turn)
+  private int previousTrigger(int trigger) {
+    return run.event(trigger)
         .flatMap(
             event ->
                 event instanceof TraceEvent.DeliverReply || event instanceof TraceEvent.Timeout
@@ -117,18 +119,22 @@ final class RivalProposers {
   }
 
   /** The largest subset of these proposers that are active at the same time. */
-  private static List<Proposer> largestOverlap(Map<Integer, Proposer> all) {
-    return all.values().stream()
-        .map(one -> all.values().stream().filter(o -> o.isActiveAt(one.first())).toList())
+  private static List<Proposer> largestOverlap(Map<Integer, Proposer> proposersByStart) {
+    return proposersByStart.values().stream()
+        .map(
+            proposer ->
+                proposersByStart.values().stream()
+                    .filter(other -> other.isActiveAt(proposer.first()))
+                    .toList())
         .max(Comparator.comparingInt(List::size))
         .orElse(List.of());
   }
 
-  private static Diagnosis diagnosis(List<Proposer> together, String name) {
-    Proposer earliest = together.get(0);
-    Proposer latest = together.get(together.size() - 1);
+  private static Diagnosis diagnosis(List<Proposer> concurrent, String name) {
+    Proposer earliest = concurrent.get(0);
+    Proposer latest = concurrent.get(concurrent.size() - 1);
     List<String> lines =
-        together.stream()
+        concurrent.stream()
             .flatMap(proposer -> Stream.ofNullable(proposer.start.at()))
             .distinct()
             .toList();
@@ -137,20 +143,20 @@ final class RivalProposers {
                 + " least %2$d calls of start%4$s overlap in time")
             .formatted(
                 name,
-                together.size(),
+                concurrent.size(),
                 latest.start.seq(),
                 lines.isEmpty() ? "" : " at " + Names.listed(lines));
     String start = "start(%d) is called at %s".formatted(latest.start.seq(), name);
     String overlap =
         "The requests that follow from at least %d such calls overlap in time"
-            .formatted(together.size());
+            .formatted(concurrent.size());
     return Diagnosis.of(
             Cause.RIVAL_PROPOSERS,
             text,
             latest.start.peer(),
             latest.start.at() == null ? latest.first().at() : latest.start.at(),
             Stream.concat(
-                together.stream().map(proposer -> proposer.start), Stream.of(latest.first())))
+                concurrent.stream().map(proposer -> proposer.start), Stream.of(latest.first())))
         .with(
             new Step(earliest.start.id(), start),
             new Step(latest.start.id(), start),

@@ -18,14 +18,17 @@ record SharedBallot(InstanceLog log) {
    * Ignores the last round, which is still in progress.
    */
   Optional<Diagnosis> in(List<BallotAttempt> rounds) {
-    List<BallotAttempt> over = rounds.subList(0, rounds.size() - 1);
-    if (!over.stream().allMatch(this::wouldHaveWon)) {
+    List<BallotAttempt> finished = rounds.subList(0, rounds.size() - 1);
+    if (!finished.stream().allMatch(this::wouldHaveWon)) {
       return Optional.empty();
     }
-    BallotAttempt lost = over.get(over.size() - 1);
+    BallotAttempt lost = finished.get(finished.size() - 1);
     Exchange rejection =
-        lost.rejections().stream().filter(r -> taken(r).isPresent()).findFirst().orElseThrow();
-    Exchange first = taken(rejection).orElseThrow();
+        lost.rejections().stream()
+            .filter(candidate -> rivalVote(candidate).isPresent())
+            .findFirst()
+            .orElseThrow();
+    Exchange vote = rivalVote(rejection).orElseThrow();
     String text =
         "%s both use ballot %d, and an acceptor that has promised it to one of them rejects the"
             + " other";
@@ -33,29 +36,30 @@ record SharedBallot(InstanceLog log) {
         Diagnosis.of(
             Cause.SHARED_BALLOT,
             text.formatted(
-                log.names(new TreeSet<>(List.of(first.send().from(), lost.proposer))), lost.ballot),
+                log.names(new TreeSet<>(List.of(vote.send().from(), lost.proposer))), lost.ballot),
             lost.proposer,
             rejection.send().at(),
-            Stream.of(first.send(), first.reply(), rejection.send(), rejection.reply())));
+            Stream.of(vote.send(), vote.reply(), rejection.send(), rejection.reply())));
   }
 
   private boolean wouldHaveWon(BallotAttempt round) {
     TreeSet<Integer> promised = new TreeSet<>(round.prepare.yes());
-    boolean had = promised.size() >= log.majority();
+    boolean hadMajority = promised.size() >= log.majority();
     round.rejections().stream()
-        .filter(rejection -> taken(rejection).isPresent())
+        .filter(rejection -> rivalVote(rejection).isPresent())
         .forEach(rejection -> promised.add(rejection.send().to()));
-    return !had && promised.size() >= log.majority();
+    return !hadMajority && promised.size() >= log.majority();
   }
 
   /** Finds the acceptor's earlier vote for the same ballot from another proposer. */
-  private Optional<Exchange> taken(Exchange rejection) {
+  private Optional<Exchange> rivalVote(Exchange rejection) {
     int ballot = rejection.ballot();
     // Only earlier promises bind the acceptor, and a higher one would also justify the rejection.
-    return log.yesBefore(rejection).anyMatch(one -> one.ballot() > ballot)
+    return log.yesBefore(rejection).anyMatch(vote -> vote.ballot() > ballot)
         ? Optional.empty()
         : log.yesBefore(rejection)
-            .filter(one -> one.ballot() == ballot && one.send().from() != rejection.send().from())
+            .filter(
+                vote -> vote.ballot() == ballot && vote.send().from() != rejection.send().from())
             .findFirst();
   }
 }

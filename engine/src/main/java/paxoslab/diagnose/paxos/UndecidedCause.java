@@ -24,25 +24,26 @@ public record UndecidedCause(InstanceLog log) {
     if (!log.chosen.isEmpty()) {
       return Optional.empty();
     }
-    List<BallotAttempt> able =
+    List<BallotAttempt> attempts =
         IntStream.range(0, log.peers)
             .filter(log::isAble)
             .mapToObj(log::attemptsOf)
             .flatMap(List::stream)
             .toList();
-    BallotAttempt last = latest(able).orElse(null);
-    Optional<Call> idle =
+    BallotAttempt last = latest(attempts).orElse(null);
+    Optional<Call> startWithoutPrepare =
         log.starts.values().stream()
             .filter(start -> log.isAble(start.peer()) && log.peers > 1)
-            .filter(start -> able.stream().noneMatch(a -> a.proposer == start.peer()))
+            .filter(
+                start -> attempts.stream().noneMatch(attempt -> attempt.proposer == start.peer()))
             .filter(start -> last == null || last.last().id() < start.id())
             .max(Comparator.comparingInt(Call::id));
-    if (idle.isPresent() || last == null) {
-      return idle.map(this::idle);
+    if (startWithoutPrepare.isPresent() || last == null) {
+      return startWithoutPrepare.map(this::diagnoseNoPrepare);
     } else if (log.isMajority(last.accept)) {
-      return Optional.of(unreported(last));
+      return Optional.of(diagnoseUnreportedDecision(last));
     }
-    return Optional.of(log.isOld(last.last()) ? silent(last) : retrying(last));
+    return Optional.of(log.isOld(last.last()) ? diagnoseGaveUp(last) : diagnoseRetrying(last));
   }
 
   /**
@@ -60,19 +61,19 @@ public record UndecidedCause(InstanceLog log) {
 
   private Optional<Diagnosis> ofBehind(int peer) {
     Call start = Objects.requireNonNull(log.starts.get(peer));
-    List<BallotAttempt> own = log.attemptsOf(peer);
-    if (own.isEmpty()) {
-      return Optional.of(start).filter(log::isOld).map(this::idle);
+    List<BallotAttempt> rounds = log.attemptsOf(peer);
+    if (rounds.isEmpty()) {
+      return Optional.of(start).filter(log::isOld).map(this::diagnoseNoPrepare);
     }
-    return latest(own).filter(one -> log.isOld(one.last())).map(this::silent);
+    return latest(rounds).filter(attempt -> log.isOld(attempt.last())).map(this::diagnoseGaveUp);
   }
 
   /** Returns the attempt with the latest request, because rounds may overlap. */
   private static Optional<BallotAttempt> latest(List<BallotAttempt> attempts) {
-    return attempts.stream().max(Comparator.comparingInt(one -> one.last().id()));
+    return attempts.stream().max(Comparator.comparingInt(attempt -> attempt.last().id()));
   }
 
-  private Diagnosis idle(Call start) {
+  private Diagnosis diagnoseNoPrepare(Call start) {
     String text =
         "%s was asked to start instance %d at %s but has sent no prepare for it%s"
             .formatted(
@@ -83,15 +84,15 @@ public record UndecidedCause(InstanceLog log) {
     return Diagnosis.of(Cause.NO_PREPARE, text, start.peer(), null, Stream.of(start));
   }
 
-  private Diagnosis unreported(BallotAttempt last) {
+  private Diagnosis diagnoseUnreportedDecision(BallotAttempt last) {
     String text = "%s sent %s but does not report CHOSEN";
-    text = text.formatted(log.name(last.proposer), text(last));
+    text = text.formatted(log.name(last.proposer), describeLastRequest(last));
     return last.unusedMajority(Cause.DECISION_UNREPORTED, text, log.majority());
   }
 
-  private Diagnosis silent(BallotAttempt last) {
+  private Diagnosis diagnoseGaveUp(BallotAttempt last) {
     String text = "%s sent %s and has sent no prepare or accept for instance %d since";
-    text = text.formatted(log.name(last.proposer), text(last), log.seq);
+    text = text.formatted(log.name(last.proposer), describeLastRequest(last), log.seq);
     Phase phase = last.latest();
     return log.isMajority(phase) && phase.won(log.majority()).id() > last.last().id()
         ? last.unusedMajority(Cause.GAVE_UP, text, log.majority())
@@ -99,44 +100,48 @@ public record UndecidedCause(InstanceLog log) {
   }
 
   /** Diagnoses a proposer whose current attempt is in progress and whose earlier ones failed. */
-  private Diagnosis retrying(BallotAttempt current) {
-    List<BallotAttempt> all = log.attemptsOf(current.proposer);
-    String who = log.name(current.proposer);
+  private Diagnosis diagnoseRetrying(BallotAttempt current) {
+    List<BallotAttempt> rounds = log.attemptsOf(current.proposer);
+    String proposerName = log.name(current.proposer);
     Phase phase = current.latest();
-    boolean many = all.size() > FailedRounds.ALIKE;
-    if (!many && log.isMajority(phase) && log.isPast(phase.won(log.majority()).t())) {
+    boolean hasManyRounds = rounds.size() > FailedRounds.ALIKE;
+    if (!hasManyRounds && log.isMajority(phase) && log.isPast(phase.won(log.majority()).t())) {
       String text = "%s has had a majority for %s %d since %s (%s), but has sent no accept %3$d";
       String since = VirtualTime.of(phase.won(log.majority()).t());
-      text = text.formatted(who, phase, current.ballot, since, phase.outcome(log));
+      text = text.formatted(proposerName, phase, current.ballot, since, phase.outcome(log));
       return current.unusedMajority(Cause.MAJORITY_WAITS, text, log.majority());
     }
-    long times =
-        all.stream()
+    long timesSent =
+        rounds.stream()
             .flatMap(
                 round -> Stream.concat(round.prepare.asked.stream(), round.accept.asked.stream()))
             .map(BallotAttempt.Exchange::send)
             .filter(send -> send.to() == phase.last().to() && send.msg().equals(phase.last().msg()))
             .count();
-    if (times >= FailedRounds.ALIKE) {
+    if (timesSent >= FailedRounds.ALIKE) {
       String text = "%s has sent %s the same request %d times%s, most recently %s";
       text =
           text.formatted(
-              who,
+              proposerName,
               log.name(phase.last().to()),
-              times,
+              timesSent,
               log.sinceRestart(current.proposer),
-              text(current));
+              describeLastRequest(current));
       return current.diagnosis(Cause.SAME_BALLOT, text, phase.last());
     }
     String text =
         "%s is in round %d%s, and last sent %s"
-            .formatted(who, all.size(), log.sinceRestart(current.proposer), text(current));
+            .formatted(
+                proposerName,
+                rounds.size(),
+                log.sinceRestart(current.proposer),
+                describeLastRequest(current));
     return current.diagnosis(
-        many ? Cause.ROUNDS_ALIKE : Cause.UNFINISHED_ROUND, text, phase.last());
+        hasManyRounds ? Cause.ROUNDS_ALIKE : Cause.UNFINISHED_ROUND, text, phase.last());
   }
 
   /** Returns text such as {@code prepare 3 at 40 ms (a majority: p0 and p1 promised)}. */
-  private String text(BallotAttempt attempt) {
+  private String describeLastRequest(BallotAttempt attempt) {
     Phase phase = attempt.latest();
     String majority = log.isMajority(phase) ? "a majority: " : "";
     String text =

@@ -25,18 +25,22 @@ public final class NeedlessProposals {
   private final int servers;
 
   /** The clients that wait for an operation. */
-  private final Set<Integer> busy = new HashSet<>();
+  private final Set<Integer> waitingClients = new HashSet<>();
 
-  private final Set<Integer> begun = new HashSet<>();
-  private final Set<Integer> decided = new HashSet<>();
+  private final Set<Integer> startedInstances = new HashSet<>();
+  private final Set<Integer> decidedInstances = new HashSet<>();
 
   /** Maps a server and a value to the last instance in which that server proposed it. */
   private final Map<List<Object>, Integer> proposed = new HashMap<>();
 
-  private final List<Call> idle = new ArrayList<>();
-  private final List<Call> doubled = new ArrayList<>();
-  private int starts;
-  private boolean wasCalled;
+  /** The start calls that opened a new instance while no client was waiting. */
+  private final List<Call> idleProposals = new ArrayList<>();
+
+  /** The start calls that repeated a value whose previous instance was still undecided. */
+  private final List<Call> duplicateProposals = new ArrayList<>();
+
+  private int proposalCount;
+  private boolean anyClientCalled;
 
   private NeedlessProposals(int servers) {
     this.servers = servers;
@@ -45,61 +49,68 @@ public final class NeedlessProposals {
   /**
    * Blames the server and line of the last unnecessary proposal, if several were made while no
    * client waited, or if several duplicates make up at least half of all proposals. The store is
-   * suspected before its Paxos peers, because those have passed part A.
+   * suspected before its Paxos peers, because students build it on a Paxos that passes its own
+   * tests.
    */
   public static Optional<Diagnosis> in(List<TraceEvent> events, Header header) {
     if (!StoreChecks.isFor(header) || !header.lab().isEmpty()) {
       return Optional.empty();
     }
     NeedlessProposals run = new NeedlessProposals(header.peers());
-    events.forEach(run::see);
-    if (run.idle.size() > 1) {
+    events.forEach(run::recordEvent);
+    if (run.idleProposals.size() > 1) {
       String text =
           "%s was the first to start %d instance%s "
-              + (run.wasCalled
+              + (run.anyClientCalled
                   ? "after the last client operation had completed"
                   : "although no client had called an operation");
-      return Optional.of(diagnosis(run.idle, header, text));
-    } else if (run.doubled.size() > 1 && 2 * run.doubled.size() >= run.starts) {
+      return Optional.of(diagnosis(run.idleProposals, header, text));
+    } else if (run.duplicateProposals.size() > 1
+        && 2 * run.duplicateProposals.size() >= run.proposalCount) {
       String text =
           "%s proposed a value again in a new instance %d time%s, before any server knew the"
               + " decision of the previous attempt";
-      return Optional.of(diagnosis(run.doubled, header, text));
+      return Optional.of(diagnosis(run.duplicateProposals, header, text));
     }
     return Optional.empty();
   }
 
-  private void see(TraceEvent event) {
+  private void recordEvent(TraceEvent event) {
     if (event instanceof Call call && call.isStores()) {
-      busy.add(call.peer());
-      wasCalled = true;
-      idle.clear(); // Earlier proposals may have served clients that were waiting then.
+      waitingClients.add(call.peer());
+      anyClientCalled = true;
+      idleProposals.clear(); // Earlier proposals may have served clients that were waiting then.
     } else if (event instanceof Result result && result.isStores()) {
-      busy.remove(result.peer());
+      waitingClients.remove(result.peer());
     } else if (event instanceof Result result && result.isChosen()) {
-      decided.add(result.seq());
+      decidedInstances.add(result.seq());
     } else if (event instanceof Call call && call.op().equals("start") && call.peer() < servers) {
-      starts++;
-      List<Object> which = List.of(call.peer(), String.valueOf(call.value()));
-      Integer before = proposed.put(which, call.seq());
-      if (begun.add(call.seq()) && busy.isEmpty()) {
-        idle.add(call);
+      proposalCount++;
+      List<Object> serverAndValue = List.of(call.peer(), String.valueOf(call.value()));
+      Integer previousInstance = proposed.put(serverAndValue, call.seq());
+      if (startedInstances.add(call.seq()) && waitingClients.isEmpty()) {
+        idleProposals.add(call);
       }
-      if (before != null && before < call.seq() && !decided.contains(before)) {
-        doubled.add(call);
+      if (previousInstance != null
+          && previousInstance < call.seq()
+          && !decidedInstances.contains(previousInstance)) {
+        duplicateProposals.add(call);
       }
     }
   }
 
-  private static Diagnosis diagnosis(List<Call> needless, Header header, String text) {
+  private static Diagnosis diagnosis(List<Call> needless, Header header, String template) {
     Call last = needless.get(needless.size() - 1);
-    List<Call> its = needless.stream().filter(call -> call.peer() == last.peer()).toList();
+    List<Call> byBlamedServer =
+        needless.stream().filter(call -> call.peer() == last.peer()).toList();
     return Diagnosis.of(
         Cause.NEEDLESS_PROPOSAL,
-        text.formatted(
-            header.nodes().get(last.peer()).name(), its.size(), its.size() == 1 ? "" : "s"),
+        template.formatted(
+            header.nodes().get(last.peer()).name(),
+            byBlamedServer.size(),
+            byBlamedServer.size() == 1 ? "" : "s"),
         last.peer(),
         last.at(),
-        Stream.of(its.get(0), last));
+        Stream.of(byBlamedServer.get(0), last));
   }
 }

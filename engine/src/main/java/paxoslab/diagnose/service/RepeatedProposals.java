@@ -25,7 +25,7 @@ import paxoslab.wire.Messages;
  */
 public final class RepeatedProposals {
   /** Instances for one operation that count as a bug. Each lost race legitimately adds one. */
-  private static final int MANY = 21;
+  private static final int MIN_INSTANCES = 21;
 
   private RepeatedProposals() {}
 
@@ -38,25 +38,25 @@ public final class RepeatedProposals {
         .values()
         .stream()
         .max(
-            Comparator.comparingLong(RepeatedProposals::instances)
+            Comparator.comparingLong(RepeatedProposals::countInstances)
                 .thenComparing(starts -> -last(starts).id()))
-        .filter(starts -> instances(starts) >= MANY)
+        .filter(starts -> countInstances(starts) >= MIN_INSTANCES)
         .flatMap(starts -> diagnosis(events, starts, header));
   }
 
   private static Optional<Diagnosis> diagnosis(
       List<TraceEvent> events, List<Call> starts, Header header) {
     Call last = last(starts);
-    @Nullable Send asked =
+    @Nullable Send clientRequest =
         RunIndex.all(events, Send.class)
             .filter(send -> send.from() >= header.peers() && Messages.isOfStore(send.msg()))
             .filter(send -> OperationMatcher.in(last.value(), OperationMatcher.parts(send.msg())))
             .findFirst()
             .orElse(null);
-    if (asked == null) {
+    if (clientRequest == null) {
       return Optional.empty();
     }
-    long chosen =
+    long timesChosen =
         RunIndex.all(events, Result.class)
             .filter(result -> result.isChosen() && Objects.equals(result.value(), last.value()))
             .filter(result -> result.id() < last.id())
@@ -67,10 +67,10 @@ public final class RepeatedProposals {
         ("the servers have proposed %s's %s in at least %,d instances; %s%s proposed it once"
                 + " more in instance %d")
             .formatted(
-                header.nodes().get(asked.from()).name(),
-                StoreText.request(asked.msg()),
-                instances(starts),
-                chosen == 0 ? "" : "at least %,d had chosen it when ".formatted(chosen),
+                header.nodes().get(clientRequest.from()).name(),
+                StoreText.request(clientRequest.msg()),
+                countInstances(starts),
+                timesChosen == 0 ? "" : "at least %,d had chosen it when ".formatted(timesChosen),
                 header.nodes().get(last.peer()).name(),
                 last.seq());
     return Optional.of(
@@ -79,10 +79,10 @@ public final class RepeatedProposals {
             text,
             last.peer(),
             last.at(),
-            Stream.of(asked, starts.get(0), last)));
+            Stream.of(clientRequest, starts.get(0), last)));
   }
 
-  private static long instances(List<Call> starts) {
+  private static long countInstances(List<Call> starts) {
     return starts.stream().mapToInt(Call::seq).distinct().count();
   }
 

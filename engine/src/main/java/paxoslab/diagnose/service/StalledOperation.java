@@ -26,29 +26,42 @@ import paxoslab.wire.LabReply;
 import paxoslab.wire.Messages;
 
 /**
- * Finds the node that holds up a client's operation, in any service, from the outcomes of the
- * client's calls.
+ * Explains why a client's operation on a replicated service hasn't completed when the test stops
+ * waiting. It looks only at the outcomes of the client's calls to the servers, so it works for any
+ * lab.
+ *
+ * <p>The client is blamed if it has stopped sending, retries a request that succeeded, or keeps
+ * asking servers that can't serve it. A server is blamed if it keeps ignoring or rejecting the
+ * requests.
  */
 public final class StalledOperation {
   /** The number of requests that a correct server may still be handling when the run ends. */
   private static final int MAX_PENDING = 2;
 
   private final Header header;
+
+  /** The event at which the application called the client. */
   private final Call operation;
-  private final String client;
-  private final long now;
+
+  private final String clientName;
+  private final long nowMicros;
   private final RunIndex run;
   private final Reachability network;
+
+  /** The calls that the client has made since the operation began. */
   private final List<CallOutcome> calls;
 
-  /** The finished calls of the second half of the wait. Earlier ones may have met other faults. */
-  private final List<CallOutcome> recent;
+  /**
+   * The finished calls that were sent in the second half of the wait. Earlier ones may have failed
+   * because of faults that have since ended.
+   */
+  private final List<CallOutcome> recentCalls;
 
-  private StalledOperation(List<TraceEvent> events, Call operation, Header header, long now) {
+  private StalledOperation(List<TraceEvent> events, Call operation, Header header, long nowMicros) {
     this.header = header;
     this.operation = operation;
-    this.now = now;
-    client = name(operation.peer());
+    this.nowMicros = nowMicros;
+    clientName = name(operation.peer());
     run = new RunIndex(events);
     network = Reachability.after(events, header.peers());
     calls =
@@ -56,24 +69,25 @@ public final class StalledOperation {
             .filter(send -> send.from() == operation.peer() && send.id() > operation.id())
             .map(send -> CallOutcome.of(send, run))
             .toList();
-    recent =
+    recentCalls =
         calls.stream()
-            .filter(call -> call.end() != null && 2 * call.request().t() >= operation.t() + now)
+            .filter(
+                call -> call.end() != null && 2 * call.request().t() >= operation.t() + nowMicros)
             .toList();
   }
 
-  /** A node's open operation at this virtual time; empty unless it is a client that has one. */
+  /** Returns a node's unfinished operation; empty if it has none, or isn't a client. */
   public static Optional<StalledOperation> of(
-      List<TraceEvent> events, int node, Header header, long now) {
+      List<TraceEvent> events, int node, Header header, long nowMicros) {
     return events.stream()
         .filter(
-            e ->
+            event ->
                 node >= header.peers()
-                    && e.peer() == node
-                    && (e instanceof Call || e instanceof Result))
+                    && event.peer() == node
+                    && (event instanceof Call || event instanceof Result))
         .reduce((earlier, later) -> later)
         .filter(Call.class::isInstance)
-        .map(call -> new StalledOperation(events, (Call) call, header, now));
+        .map(call -> new StalledOperation(events, (Call) call, header, nowMicros));
   }
 
   public Call call() {
@@ -82,113 +96,126 @@ public final class StalledOperation {
 
   /** The outcomes of the recent calls, such as {@code 3 rejected; 2 lost, timed out}. */
   public String outcomes() {
-    return recent.isEmpty() ? "none" : CallOutcome.counted(recent);
+    return recentCalls.isEmpty() ? "none" : CallOutcome.counted(recentCalls);
   }
 
   /** True if the client keeps asking, although it gets a reply each time. */
   public boolean isServed() {
-    return !recent.isEmpty() && recent.stream().allMatch(call -> call.kind() == Kind.ANSWERED);
-  }
-
-  /** Checks the client first, because servers may be right to reject a buggy client. */
-  public Optional<Diagnosis> diagnosis() {
-    return idle()
-        .or(this::repeatedAfterOk)
-        .or(this::staysCutOff)
-        .or(this::unanswered)
-        .or(this::rejected);
+    return !recentCalls.isEmpty()
+        && recentCalls.stream().allMatch(call -> call.kind() == Kind.ANSWERED);
   }
 
   /**
-   * The live server that has kept the recent calls waiting longest without success, preferably one
-   * with a majority.
+   * Returns the first explanation that fits. It checks the client first, because servers may be
+   * right to reject a buggy client.
    */
-  public Optional<Integer> slowestServer() {
-    Map<Integer, Long> held = new TreeMap<>();
-    for (CallOutcome call : recent) {
-      long end = call.reply() == null ? now : call.reply().t();
-      arrival(call)
-          .filter(
-              arrival ->
-                  call.kind() != Kind.ANSWERED
-                      && arrival.t() < end
-                      && !network.isDead(arrival.to()))
-          .ifPresent(arrival -> held.merge(arrival.to(), end - arrival.t(), Long::sum));
-    }
-    return held.keySet().stream()
-        .max(Comparator.comparing(this::hasMajority).thenComparing(held::get));
+  public Optional<Diagnosis> diagnosis() {
+    return diagnoseIdleClient()
+        .or(this::diagnoseRetryAfterSuccess)
+        .or(this::diagnoseCutOffServer)
+        .or(this::diagnoseSilentServer)
+        .or(this::diagnoseRejections);
   }
 
-  private Optional<Diagnosis> idle() {
+  /**
+   * The live server that spent the most time on the recent unsuccessful calls. Servers that can
+   * reach a majority take precedence, because the others have a reason to wait.
+   */
+  public Optional<Integer> slowestServer() {
+    Map<Integer, Long> handlingMicros = new TreeMap<>();
+    for (CallOutcome call : recentCalls) {
+      TraceEvent.Deliver arrival = arrival(call).orElse(null);
+      if (arrival == null || call.kind() == Kind.ANSWERED || network.isDead(arrival.to())) {
+        continue;
+      }
+      long endMicros = call.reply() == null ? nowMicros : call.reply().t();
+      if (arrival.t() < endMicros) {
+        handlingMicros.merge(arrival.to(), endMicros - arrival.t(), Long::sum);
+      }
+    }
+    return handlingMicros.keySet().stream()
+        .max(Comparator.comparing(this::hasMajority).thenComparing(handlingMicros::get));
+  }
+
+  private Optional<Diagnosis> diagnoseIdleClient() {
     TraceEvent last = calls.isEmpty() ? operation : last(calls).request();
-    String text = "%s has asked no server since %s".formatted(client, VirtualTime.of(last.t()));
-    return VirtualTime.isLongAgo(last.t(), now)
+    String text = "%s has asked no server since %s".formatted(clientName, VirtualTime.of(last.t()));
+    return VirtualTime.isLongAgo(last.t(), nowMicros)
         ? blame(Cause.CLIENT_IDLE, text, last)
         : Optional.empty();
   }
 
-  /** Ignores requests without an opId, which may be queries that the client has to repeat. */
-  private Optional<Diagnosis> repeatedAfterOk() {
+  /**
+   * Detects a client that repeats a request long after it succeeded. Requests without an opId are
+   * ignored, because they may be queries that the client has to repeat.
+   */
+  private Optional<Diagnosis> diagnoseRetryAfterSuccess() {
     Send retry =
-        recent.stream()
+        recentCalls.stream()
             .map(CallOutcome::request)
-            .filter(
-                send ->
-                    Messages.body(send.msg()).fields().stream()
-                        .anyMatch(field -> field.name().equals("opId")))
+            .filter(StalledOperation::hasOpId)
             .reduce((earlier, later) -> later)
             .orElse(null);
+    if (retry == null) {
+      return Optional.empty();
+    }
     for (CallOutcome call : calls) {
-      if (retry != null
-          && call.request().msg().equals(retry.msg())
+      if (call.request().msg().equals(retry.msg())
           && call.end() instanceof TraceEvent.DeliverReply ok
           && isOk(run.reply(ok).orElseThrow())
           && VirtualTime.isLongAgo(ok.t(), retry.t())) {
         String text =
             "%s repeats a request that %s acknowledged at %s"
-                .formatted(client, name(ok.from()), VirtualTime.of(ok.t()));
+                .formatted(clientName, name(ok.from()), VirtualTime.of(ok.t()));
         return blame(Cause.DONE_IGNORED, text, retry, ok);
       }
     }
     return Optional.empty();
   }
 
+  private static boolean hasOpId(Send request) {
+    return Messages.body(request.msg()).fields().stream()
+        .anyMatch(field -> field.name().equals("opId"));
+  }
+
   /** Detects a client that asks only one server, which is unreachable or has no majority. */
-  private Optional<Diagnosis> staysCutOff() {
-    if (recent.size() < 2 || receivers(recent).size() > 1) {
+  private Optional<Diagnosis> diagnoseCutOffServer() {
+    if (recentCalls.size() < 2 || receiverNames(recentCalls).size() > 1) {
       return Optional.empty();
     }
-    Send last = last(recent).request();
+    Send last = last(recentCalls).request();
     TraceEvent fault = network.parted(last.from(), last.to());
     String reason = "it can't reach";
-    // A lab's server that still replies may not need a majority to do so.
-    if (fault == null
-        && !hasMajority(last.to())
-        && (header.lab().isEmpty() || last(recent).reply() == null)) {
+    // In other labs, a server that still replies may be able to serve without a majority.
+    boolean needsMajority = isPaxosStore() || last(recentCalls).reply() == null;
+    if (fault == null && needsMajority && !hasMajority(last.to())) {
       fault = network.partition();
       reason = "is cut off from a majority";
     }
-    String text = "%s keeps asking %s, which %s".formatted(client, name(last.to()), reason);
-    return fault != null && VirtualTime.isLongAgo(fault.t(), now)
+    String text = "%s keeps asking %s, which %s".formatted(clientName, name(last.to()), reason);
+    return fault != null && VirtualTime.isLongAgo(fault.t(), nowMicros)
         ? blame(Cause.REQUESTS_LOST, text, last, fault)
         : Optional.empty();
   }
 
-  /** A server that is cut off from a majority is right to wait. */
-  private Optional<Diagnosis> unanswered() {
+  /**
+   * Detects a server that receives requests but doesn't reply in time, although it can reach a
+   * majority.
+   */
+  private Optional<Diagnosis> diagnoseSilentServer() {
     int server = slowestServer().filter(this::hasMajority).orElse(TraceEvent.NONE);
-    List<CallOutcome> open =
+    List<CallOutcome> timedOut =
         calls.stream()
             .filter(call -> call.request().to() == server && timedOutInHandler(call))
             .toList();
-    if (open.size() <= MAX_PENDING || !recent.contains(last(open))) {
+    if (timedOut.size() <= MAX_PENDING || !recentCalls.contains(last(timedOut))) {
       return Optional.empty();
     }
     String text =
         "%s has not replied in time to %d of %s's requests"
-            .formatted(name(server), open.size(), client);
+            .formatted(name(server), timedOut.size(), clientName);
     return blame(
-        Cause.SERVER_SILENT, text, arrival(last(open)).orElseThrow(), last(open).request());
+        Cause.SERVER_SILENT, text, arrival(last(timedOut)).orElseThrow(), last(timedOut).request());
   }
 
   private boolean timedOutInHandler(CallOutcome call) {
@@ -197,36 +224,54 @@ public final class StalledOperation {
         && (call.reply() == null || call.reply().id() > timeout.id());
   }
 
-  private Optional<Diagnosis> rejected() {
+  /**
+   * Explains repeated rejections. Blames the client if it never tries the other servers, and
+   * otherwise a server that rejects.
+   */
+  private Optional<Diagnosis> diagnoseRejections() {
     List<CallOutcome> rejected =
         calls.stream()
             .filter(call -> call.reply() != null && CallOutcome.rejects(call.reply()))
             .toList();
-    List<Reply> replies = recent.stream().flatMap(call -> Stream.ofNullable(call.reply())).toList();
+    List<Reply> replies =
+        recentCalls.stream().flatMap(call -> Stream.ofNullable(call.reply())).toList();
     if (rejected.size() < 2 || replies.stream().noneMatch(CallOutcome::rejects)) {
       return Optional.empty();
     }
-    List<String> servers = receivers(rejected);
-    // Part B's store has no leader, so every server that reaches a majority must serve a client.
-    if (!header.lab().isEmpty()
-        && servers.equals(receivers(calls))
-        && servers.size() < header.peers()
-        && replies.stream().allMatch(CallOutcome::rejects)) {
+    List<String> servers = receiverNames(rejected);
+    boolean skipsOtherServers =
+        servers.equals(receiverNames(calls)) && servers.size() < header.peers();
+    // The Paxos store has no leader to search for: any server with a majority must serve a client.
+    if (!isPaxosStore() && skipsOtherServers && replies.stream().allMatch(CallOutcome::rejects)) {
       return blame(
           Cause.REQUESTS_LOST,
-          "%s asks only %s, without success".formatted(client, Names.listed(servers)),
+          "%s asks only %s, without success".formatted(clientName, Names.listed(servers)),
           last(rejected).request());
     }
     String text =
         "%s rejected %s's %s %d times"
-            .formatted(Names.listed(servers), client, operation.op(), rejected.size());
+            .formatted(Names.listed(servers), clientName, operation.op(), rejected.size());
+    return rejectionToBlame(replies)
+        .flatMap(
+            reply -> blame(Cause.SERVER_REFUSES, text, reply, run.request(reply).orElseThrow()));
+  }
+
+  /**
+   * The latest rejection, preferably by the slowest server. Replies that the test scripted are
+   * excluded.
+   */
+  private Optional<Reply> rejectionToBlame(List<Reply> replies) {
     int slowest = slowestServer().orElse(TraceEvent.NONE);
     return replies.stream()
         .filter(reply -> CallOutcome.rejects(reply) && !TraceEvent.PLAYED.equals(reply.at()))
         .max(
-            Comparator.comparing((Reply reply) -> reply.from() == slowest).thenComparing(Reply::id))
-        .flatMap(
-            reply -> blame(Cause.SERVER_REFUSES, text, reply, run.request(reply).orElseThrow()));
+            Comparator.comparing((Reply reply) -> reply.from() == slowest)
+                .thenComparing(Reply::id));
+  }
+
+  /** True for the key-value store of the built-in Paxos lab, whose traces have no lab name. */
+  private boolean isPaxosStore() {
+    return header.lab().isEmpty();
   }
 
   /** Blames the node and the line of an event. */
@@ -259,12 +304,12 @@ public final class StalledOperation {
         : Messages.result(reply.msg()) == KvResult.DONE;
   }
 
-  private List<String> receivers(List<CallOutcome> some) {
-    return some.stream().map(call -> name(call.request().to())).distinct().sorted().toList();
+  private List<String> receiverNames(List<CallOutcome> outcomes) {
+    return outcomes.stream().map(call -> name(call.request().to())).distinct().sorted().toList();
   }
 
-  private static CallOutcome last(List<CallOutcome> some) {
-    return some.get(some.size() - 1);
+  private static CallOutcome last(List<CallOutcome> outcomes) {
+    return outcomes.get(outcomes.size() - 1);
   }
 
   private String name(int node) {

@@ -14,24 +14,28 @@ import paxoslab.trace.TraceEvent.Result;
 import paxoslab.trace.VirtualTime;
 
 /**
- * The first instance after a server's last call of done whose decision its Paxos peer lacks. The
- * server can apply nothing from there on.
+ * The Paxos instance that blocks a store's server. It is the first instance above the server's
+ * highest {@code done} call whose decision the server's peer doesn't know. The server can't apply
+ * any later instance either.
  *
- * @param text a sentence without a full stop
- * @param evidence the calls that the text names, and the next decision that it has
+ * @param text a description for the report, without a final full stop
+ * @param evidence the calls that the text names, and the event at which the server learned the next
+ *     higher instance
  */
 public record UndecidedInstance(int seq, String text, List<TraceEvent> evidence) {
+  /** Finds and describes the instance that blocks this server at the end of a run. */
   public static UndecidedInstance at(int server, TraceIndex run) {
+    // All four maps are keyed by instance.
     TreeMap<Integer, TraceEvent> learned = new TreeMap<>();
     TreeMap<Integer, TraceEvent> dones = new TreeMap<>();
     TreeMap<Integer, TraceEvent> starts = new TreeMap<>();
-    Map<Integer, Integer> deciders = new HashMap<>();
+    Map<Integer, Integer> otherPeerThatKnows = new HashMap<>();
     for (TraceEvent event : run.before(Integer.MAX_VALUE, TraceEvent.class).toList()) {
-      int decided = decidedAt(event, run);
+      int decided = instanceLearnedAt(event, run);
       if (decided != TraceEvent.NONE && event.peer() == server) {
         learned.putIfAbsent(decided, event);
       } else if (decided != TraceEvent.NONE) {
-        deciders.putIfAbsent(decided, event.peer());
+        otherPeerThatKnows.putIfAbsent(decided, event.peer());
       } else if (event instanceof Call call && call.peer() == server && call.seq() >= 0) {
         (call.op().equals("done") ? dones : starts).putIfAbsent(call.seq(), call);
       }
@@ -49,26 +53,26 @@ public record UndecidedInstance(int seq, String text, List<TraceEvent> evidence)
       text += "started at " + VirtualTime.of(start.t());
       evidence.add(start);
     }
-    if (deciders.containsKey(seq)) {
-      text += " and %s knows as chosen".formatted(run.name(deciders.get(seq)));
+    if (otherPeerThatKnows.containsKey(seq)) {
+      text += " and %s knows as chosen".formatted(run.name(otherPeerThatKnows.get(seq)));
     }
     if (learned.higherKey(seq) != null) {
       text += "; that is a hole, because it knows later ones up to " + learned.lastKey();
       evidence.add(learned.higherEntry(seq).getValue());
     }
-    List<String> highest = new ArrayList<>();
+    List<String> highestCalls = new ArrayList<>();
     for (TreeMap<Integer, TraceEvent> calls : List.of(starts, dones)) {
       if (!calls.isEmpty() && calls.lastEntry().getValue() instanceof Call call) {
-        highest.add("%s(%d) at %s".formatted(call.op(), call.seq(), VirtualTime.of(call.t())));
+        highestCalls.add("%s(%d) at %s".formatted(call.op(), call.seq(), VirtualTime.of(call.t())));
         evidence.add(call);
       }
     }
-    text += highest.isEmpty() ? "" : ". It got as far as " + Names.listed(highest);
+    text += highestCalls.isEmpty() ? "" : ". It got as far as " + Names.listed(highestCalls);
     return new UndecidedInstance(seq, text, evidence);
   }
 
-  /** The instance whose decision the event's node has from then on, or NONE. */
-  private static int decidedAt(TraceEvent event, TraceIndex run) {
+  /** The instance whose decision a node receives or reports at this event, or NONE. */
+  private static int instanceLearnedAt(TraceEvent event, TraceIndex run) {
     if (event instanceof TraceEvent.Deliver
         && run.request(event).orElseThrow().msg() instanceof ChooseArgs choose) {
       return choose.seq();

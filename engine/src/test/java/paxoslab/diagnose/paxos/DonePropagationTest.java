@@ -12,12 +12,15 @@ import paxoslab.diagnose.Diagnosis;
 import paxoslab.rules.Cause;
 import paxoslab.trace.TraceEvent;
 
-/** Who tells its done too seldom is told from who tells it in vain. */
+/**
+ * Tests the diagnoses for a min() that does not rise, such as an unsent, lost or overwritten done
+ * number.
+ */
 class DonePropagationTest {
   private final List<TraceEvent> events = new ArrayList<>();
 
   @Test
-  void lineOfAHandlerThatWaitsForItsDiskIsOneThatRanAtTheArrival() {
+  void handlerThatWaitsForItsDiskIsReportedAtALineBeforeTheWait() {
     List<TraceEvent> waits =
         List.of(
             new TraceEvent.Call(0, 0, 0, "done", 0, null),
@@ -45,7 +48,7 @@ class DonePropagationTest {
 
   @Test
   void longPauseAfterTheLastTryIsNamed() {
-    tell(3_000_000);
+    sendDone(3_000_000);
 
     assertThat(missing(18_000_000))
         .isEqualTo(
@@ -54,9 +57,9 @@ class DonePropagationTest {
   }
 
   @Test
-  void whoTriesAllTheTimeMakesNoPause() {
-    tell(3_000_000);
-    tell(4_000_000);
+  void peerThatKeepsRetryingIsNotReportedAsSilent() {
+    sendDone(3_000_000);
+    sendDone(4_000_000);
 
     assertThat(missing(5_000_000))
         .endsWith("which p1 sent to it 2 times, most recently at event 1");
@@ -64,8 +67,8 @@ class DonePropagationTest {
 
   @Test
   void serverThatNeverCalledDoneIsNamed() {
-    arrive(0, 4);
-    ask(0);
+    deliverDone(0, 4);
+    deliverClientRequest(0);
 
     assertThat(missing(9_000_000))
         .isEqualTo("p0 never called done, although it received client requests");
@@ -75,8 +78,8 @@ class DonePropagationTest {
   }
 
   @Test
-  void serverThatNobodyAskedIsToldToApplyAllTheSame() {
-    ask(0);
+  void serverWithoutClientRequestsIsStillRequiredToApplyDecisions() {
+    deliverClientRequest(0);
     done(0, 4);
 
     assertThat(missing(9_000_000))
@@ -86,25 +89,25 @@ class DonePropagationTest {
   }
 
   @Test
-  void serverThatNoRequestReachedWasNotAsked() {
-    ask(0);
+  void undeliveredRequestDoesNotCountAsReachingTheServer() {
+    deliverClientRequest(0);
     done(0, 4);
-    ask(1);
+    deliverClientRequest(1);
     events.remove(events.size() - 1);
 
     assertThat(missing(9_000_000)).startsWith("p1 never called done: no client's request");
   }
 
   @Test
-  void serverThatNobodyAskedIsInnocentIfTheOthersAreNotDoneEither() {
-    ask(0);
+  void serverWithoutRequestsIsNotBlamedIfOneWithRequestsNeverCalledDone() {
+    deliverClientRequest(0);
 
     assertThat(missing(9_000_000))
         .isEqualTo("p0 never called done, although it received client requests");
   }
 
   @Test
-  void serverThatHadNothingToTellIsNamed() {
+  void otherServerThatNeverCalledDoneIsBlamed() {
     done(0, 4);
 
     Diagnosis why = new DonePropagation(events, List.of("p0", "p1"), 9_000_000).missingAt(0, 4);
@@ -114,9 +117,9 @@ class DonePropagationTest {
   }
 
   @Test
-  void olderNewsThatCameAfterTheNewerIsNamed() {
-    arrive(0, 4);
-    arrive(0, 1);
+  void lowerDoneNumberThatArrivesAfterAHigherOneIsBlamed() {
+    deliverDone(0, 4);
+    deliverDone(0, 1);
     done(0, 4);
     min(2);
 
@@ -126,40 +129,40 @@ class DonePropagationTest {
   }
 
   @Test
-  void olderNewsIsNotBlamedIfMinWasTooLowBeforeIt() {
+  void lowerDoneNumberIsNotBlamedIfMinWasAlreadyTooLow() {
     done(0, 4);
-    arrive(0, 4);
+    deliverDone(0, 4);
     min(4);
-    arrive(0, 1);
+    deliverDone(0, 1);
 
     assertThat(cause()).isEqualTo(Cause.DONE_UNUSED);
   }
 
   @Test
-  void olderNewsIsBlamedIfMinFellAfterIt() {
+  void lowerDoneNumberIsBlamedIfMinFellAfterIt() {
     done(0, 4);
-    arrive(0, 4);
+    deliverDone(0, 4);
     min(5);
-    arrive(0, 1);
+    deliverDone(0, 1);
     min(2);
 
     assertThat(cause()).isEqualTo(Cause.DONE_OVERWRITTEN);
   }
 
   @Test
-  void olderNewsIsNotBlamedIfMinStaysEvenBelowIt() {
-    arrive(0, 4);
-    arrive(0, 1);
+  void lowerDoneNumberIsNotBlamedIfMinStaysBelowIt() {
+    deliverDone(0, 4);
+    deliverDone(0, 1);
     done(0, 4);
 
     assertThat(cause()).isEqualTo(Cause.DONE_UNUSED);
   }
 
   @Test
-  void olderNewsIsNotBlamedIfTheNewerArrivesAgain() {
-    arrive(0, 4);
-    arrive(0, 1);
-    arrive(0, 4);
+  void lowerDoneNumberIsNotBlamedIfTheHigherOneArrivesAgain() {
+    deliverDone(0, 4);
+    deliverDone(0, 1);
+    deliverDone(0, 4);
     done(0, 4);
     min(2);
 
@@ -167,16 +170,16 @@ class DonePropagationTest {
   }
 
   @Test
-  void peerThatReportsToNobodyIsNotSaidToSkipJustOne() {
+  void peerThatNeverSendsItsDoneNumberIsSaidToSkipAllPeers() {
     done(1, 4);
 
     assertThat(missing(9_000_000)).doesNotContain("p0");
   }
 
   @Test
-  void olderNewsIsNotBlamedIfMinRisesBeyondItAfterwards() {
-    arrive(0, 4);
-    arrive(0, 1);
+  void lowerDoneNumberIsNotBlamedIfMinLaterRisesBeyondIt() {
+    deliverDone(0, 4);
+    deliverDone(0, 1);
     done(0, 4);
     min(4);
 
@@ -195,24 +198,24 @@ class DonePropagationTest {
     events.add(new TraceEvent.Call(events.size(), 0, peer, "done", seq, null));
   }
 
-  private void ask(int server) {
+  private void deliverClientRequest(int server) {
     int id = events.size();
     GetArgs get = new GetArgs("k", "c0", 1);
     events.add(new TraceEvent.Send(id, 0, id, 2, server, get, TraceEvent.NONE, null));
     events.add(new TraceEvent.Deliver(id + 1, 0, id, 2, server, id));
   }
 
-  private void arrive(int to, int seq) {
+  private void deliverDone(int to, int seq) {
     int id = events.size();
     events.add(new TraceEvent.Send(id, 0, id, 1, to, new SeqArgs(1, seq), TraceEvent.NONE, null));
     events.add(new TraceEvent.Deliver(id + 1, 0, id, 1, to, id));
   }
 
-  private void tell(long at) {
-    tell(0, at);
+  private void sendDone(long at) {
+    sendDone(0, at);
   }
 
-  private void tell(int to, long at) {
+  private void sendDone(int to, long at) {
     int id = events.size();
     events.add(new TraceEvent.Send(id, at, id, 1, to, new SeqArgs(1, 4), TraceEvent.NONE, null));
   }

@@ -14,7 +14,7 @@ import paxoslab.rules.Cause;
 import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Value;
 
-/** A livelock is told from other reasons why nothing is decided. */
+/** Tests that a livelock is distinguished from other reasons why nothing is decided. */
 class DuelTest {
   private static final int ACCEPTOR = 2;
 
@@ -58,7 +58,7 @@ class DuelTest {
   }
 
   @Test
-  void anAcceptorThatRefusesForNoReasonMakesNoLivelock() {
+  void unjustifiedRejectionsAreNotALivelock() {
     for (int n = 0; n < 40; n++) {
       prepare(n % 2, n, false);
     }
@@ -67,7 +67,7 @@ class DuelTest {
   }
 
   @Test
-  void anOldPromiseThatIsSentAgainHidesNoLivelock() {
+  void livelockIsDetectedDespiteAResentOldPromise() {
     prepare(0, 0, true);
     for (int n = 0; n < 20; n++) {
       prepare(1 - n % 2, n + 1, true);

@@ -15,12 +15,14 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.wire.LabRequest;
 import paxoslab.wire.Value;
 
-/** Of a run with too many messages the most frequent kind is named. */
+/**
+ * Tests that the diagnosis of a run with too many messages names the most frequent request type.
+ */
 class FloodTest {
   private final List<TraceEvent> events = new ArrayList<>();
 
   @Test
-  void mostFrequentRequestsAreCountedAndWhatIsRepeatedToo() {
+  void mostFrequentRequestTypeIsCountedWithItsRepeats() {
     send(0, new SeqArgs(0, 1));
     for (int i = 0; i < 6; i++) {
       send(1, new PrepareArgs(i / 2, 3));
@@ -39,7 +41,7 @@ class FloodTest {
   }
 
   @Test
-  void requestRepeatsOneFromBeforeTheCountBegan() {
+  void requestCountsAsARepeatOfOneSentBeforeTheCountedRange() {
     send(0, new SeqArgs(0, 1));
     send(0, new SeqArgs(0, 1));
 
@@ -48,7 +50,7 @@ class FloodTest {
   }
 
   @Test
-  void equalRequestsToSeveralPeersAreNeitherRepeatsNorDifferent() {
+  void equalRequestsToDifferentPeersAreNotRepeats() {
     for (int to = 0; to < 3; to++) {
       events.add(new TraceEvent.Send(to, 0, to, 0, to, new SeqArgs(0, 1), TraceEvent.NONE, null));
     }
@@ -59,7 +61,7 @@ class FloodTest {
   }
 
   @Test
-  void kindsOfRequestsInALabAreCountedApart() {
+  void requestTypesOfALabAreCountedSeparately() {
     for (int i = 0; i < 6; i++) {
       String type = i % 3 == 2 ? "VoteArgs" : "EntriesArgs";
       send(0, new LabRequest(new Value.Struct(type, List.of())));
@@ -70,7 +72,7 @@ class FloodTest {
   }
 
   @Test
-  void proposersThatEachStartBeginsAreCounted() {
+  void concurrentProposersFromRepeatedStartsAreCounted() {
     int turn = 0;
     for (int i = 0; i < 3; i++) {
       events.add(new TraceEvent.Timer(events.size(), 0, 0, TraceEvent.NONE));
@@ -78,7 +80,7 @@ class FloodTest {
       events.add(start(4, turn, "KvServer.java:77"));
       send(0, new PrepareArgs(4, 3 * i), turn);
     }
-    // The first one goes on after a pause of its own; instance 5 has one proposer at a time.
+    // The first proposer continues after a sleep; instance 5 has one proposer at a time.
     events.add(new TraceEvent.Timer(events.size(), 0, 0, 0));
     send(0, new PrepareArgs(4, 12), events.size() - 1);
     events.add(start(5, turn, "KvServer.java:80"));
@@ -133,7 +135,7 @@ class FloodTest {
   }
 
   @Test
-  void startThatIsRepeatedForOneProposerMakesNoCrowd() {
+  void repeatedStartsWithOneProposerAreNotReportedAsRivals() {
     for (int i = 0; i < 3; i++) {
       events.add(new TraceEvent.Timer(events.size(), 0, 0, TraceEvent.NONE));
       events.add(start(4, events.size() - 1, "KvServer.java:77"));

@@ -21,7 +21,10 @@ import paxoslab.rules.Cause;
 import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Value;
 
-/** Three peers and instance 0: why it isn't decided everywhere, told by what the trace shows. */
+/**
+ * Tests the diagnoses for an undecided instance, on constructed traces of three peers and instance
+ * 0.
+ */
 class InstanceLogTest {
   private static final int NONE = TraceEvent.NONE;
   private static final Value V = new Value.Text("v");
@@ -31,11 +34,11 @@ class InstanceLogTest {
   private long now;
 
   @Test
-  void proposerThatFellSilentIsNamedWithWhatItGot() {
+  void silentProposerIsNamedWithTheRepliesItReceived() {
     start(0);
     promise(0, 0, 3);
     ask(0, 1, new PrepareArgs(0, 3));
-    refuse(0, 2, 3, 7);
+    reject(0, 2, 3, 7);
     after(5_000);
 
     expect(
@@ -69,7 +72,7 @@ class InstanceLogTest {
   }
 
   @Test
-  void proposerThatIsStillAtItIsNotCalledSilent() {
+  void activeProposerIsNotCalledSilent() {
     start(0);
     promise(0, 0, 3);
     after(900);
@@ -92,7 +95,7 @@ class InstanceLogTest {
   }
 
   @Test
-  void proposerThatReachesNoMajorityHasNoFault() {
+  void proposerThatCannotReachAMajorityIsNotBlamed() {
     start(0);
     promise(0, 0, 3);
     add(new TraceEvent.Partition(id(), now, "0 | 1 2"));
@@ -102,7 +105,7 @@ class InstanceLogTest {
   }
 
   @Test
-  void peerThatAPartitionDoesNotNameIsAlone() {
+  void peerThatAPartitionDoesNotListIsIsolated() {
     start(0);
     promise(0, 1, 3);
     start(2);
@@ -115,7 +118,7 @@ class InstanceLogTest {
   }
 
   @Test
-  void crashEndsAStartAndItsRounds() {
+  void startAndRoundsBeforeACrashAreIgnored() {
     start(0);
     promise(0, 1, 3);
     start(1);
@@ -131,7 +134,7 @@ class InstanceLogTest {
   }
 
   @Test
-  void decisionThatACrashEndedIsNotKnownAnyMore() {
+  void peerNoLongerCountsAsKnowingTheDecisionAfterACrash() {
     start(0);
     promise(0, 1, 3);
     chosen(2);
@@ -142,7 +145,7 @@ class InstanceLogTest {
   }
 
   @Test
-  void serversHaveTheNamesOfTheirRun() {
+  void diagnosisUsesTheRunsServerNames() {
     names = server -> "s" + server;
     start(0);
     promise(0, 1, 3);
@@ -152,7 +155,7 @@ class InstanceLogTest {
   }
 
   @Test
-  void majorityOfAcceptsThatIsNotBelievedIsNamed() {
+  void majorityOfAcceptsWithoutAReportedDecisionIsNamed() {
     start(0);
     promise(0, 0, 3);
     promise(0, 1, 3);
@@ -177,11 +180,11 @@ class InstanceLogTest {
   }
 
   @Test
-  void refusalsThatHideThePromiseAreTheirAcceptorsFault() {
+  void rejectionsThatHideThePromiseAreBlamedOnTheAcceptor() {
     promise(1, 2, 3001);
     add(new TraceEvent.Kill(id(), now, 1));
     for (int n = 0; n < 15; n += 3) {
-      refuse(0, 2, n, n);
+      reject(0, 2, n, n);
     }
 
     expect(
@@ -197,9 +200,9 @@ class InstanceLogTest {
       promise(0, 0, n);
       promise(2, 2, n);
       promise(0, 1, n);
-      refuse(2, 1, n, n);
-      refuse(2, 0, n, n);
-      refuse(0, 2, n, n);
+      reject(2, 1, n, n);
+      reject(2, 0, n, n);
+      reject(0, 2, n, n);
     }
     add(new TraceEvent.Kill(id(), now, 0));
 
@@ -210,29 +213,29 @@ class InstanceLogTest {
   }
 
   @Test
-  void refusalsThatAreNotHeededAreTheProposersFault() {
+  void ignoredRejectionsAreBlamedOnTheProposer() {
     for (int n = 0; n < 15; n += 3) {
-      refuse(0, 2, n, 3001);
+      reject(0, 2, n, 3001);
     }
     expect(
         Cause.REFUSAL_UNHEEDED,
         "p0 repeatedly chose a ballot that was too low: p2 rejected ballot 9 with n = 3001, but"
             + " p0's next ballot was 12 (handout §4.1)");
 
-    refuse(0, 2, 3003, 3001);
+    reject(0, 2, 3003, 3001);
     expect(Cause.ROUNDS_ALIKE, "p0 is in round 6, and last sent prepare 3003 at 0 s (p2 rejected)");
   }
 
   @Test
   void ballotThatAnAcceptorHasPromisedAlreadyIsTooLow() {
     for (int n = 0; n < 15; n += 3) {
-      refuse(0, 2, n, n + 3);
+      reject(0, 2, n, n + 3);
     }
     assertThat(mistakes()).extracting(Diagnosis::cause).containsExactly(Cause.REFUSAL_UNHEEDED);
   }
 
   @Test
-  void whoCanTellTheDecisionIsNamedRatherThanWhoIsCutOff() {
+  void unsentDecisionIsBlamedOnAReachablePeerNotAPartitionedOne() {
     chosen(0);
     chosen(1);
     add(new TraceEvent.Partition(id(), now, "0 | 1 2"));
@@ -255,7 +258,7 @@ class InstanceLogTest {
   @Test
   void proposerThatStopsAtARejectionIsNotBlamedForAskingTooFew() {
     for (int n = 0; n < 15; n += 3) {
-      refuse(0, 0, n, n);
+      reject(0, 0, n, n);
     }
     assertThat(mistakes()).extracting(Diagnosis::cause).containsExactly(Cause.REFUSES_ITSELF);
   }
@@ -289,7 +292,7 @@ class InstanceLogTest {
   void ballotThatIsSentAgainAndAgainIsNamedWithItsLastAnswers() {
     promise(0, 1, 3);
     for (int i = 0; i < 4; i++) {
-      refuse(0, 1, 3, 3);
+      reject(0, 1, 3, 3);
     }
     expect(
         Cause.SAME_BALLOT,
@@ -314,9 +317,9 @@ class InstanceLogTest {
   }
 
   @Test
-  void proposerThatRefusesItselfIsNamed() {
+  void proposerThatRejectsItsOwnRequestsIsNamed() {
     for (int n = 0; n < 15; n += 3) {
-      refuse(0, 0, n, n);
+      reject(0, 0, n, n);
       promise(0, 1, n);
     }
     expect(
@@ -333,14 +336,14 @@ class InstanceLogTest {
     add(new TraceEvent.Reply(id(), now, send, 0, 1, promise, id() - 1, null));
     answer(1, 0, send, new PrepareReply(false, 100, -1, null));
     for (int n = 0; n < 15; n += 3) {
-      refuse(0, 0, n, 100);
+      reject(0, 0, n, 100);
       promise(0, 1, n);
     }
     assertThat(mistakes()).extracting(Diagnosis::cause).doesNotContain(Cause.REFUSES_ITSELF);
   }
 
   @Test
-  void whoWasNeverToldTheDecisionIsNamed() {
+  void peerThatWasNeverSentTheDecisionIsNamed() {
     chosen(0);
     ask(0, 1, new ChooseArgs(0, V));
     after(5_000);
@@ -356,9 +359,9 @@ class InstanceLogTest {
   }
 
   @Test
-  void whoStartedTheInstanceHasToFindOutByItself() {
+  void peerThatStartedTheInstanceIsBlamedForNotLearningTheDecision() {
     start(2);
-    refuse(2, 1, 2, 3);
+    reject(2, 1, 2, 3);
     after(2_000);
     chosen(0);
     ask(0, 1, new ChooseArgs(0, V));
@@ -369,24 +372,24 @@ class InstanceLogTest {
   }
 
   @Test
-  void roundsThatOthersOvertakeHaveNoFlawOfTheirOwn() {
+  void preemptedRoundsAreNotDiagnosedAsABug() {
     for (int n = 0; n < 30; n += 6) {
-      refuse(0, 2, n, n + 1);
-      refuse(1, 2, n + 1, n + 6);
+      reject(0, 2, n, n + 1);
+      reject(1, 2, n + 1, n + 6);
     }
     assertThat(mistakes()).isEmpty();
 
     for (int n = 31; n < 60; n += 3) {
-      refuse(1, 2, n, 3001);
+      reject(1, 2, n, 3001);
     }
     assertThat(mistakes()).extracting(Diagnosis::cause).containsExactly(Cause.REFUSAL_UNHEEDED);
   }
 
   @Test
-  void refusalByAnotherPeerIsToldBeforeTheProposersOwn() {
+  void rejectionByAnotherPeerIsPreferredToTheProposersOwn() {
     for (int n = 0; n < 15; n += 3) {
-      refuse(0, 0, n, 3001);
-      refuse(0, 2, n, 3001);
+      reject(0, 0, n, 3001);
+      reject(0, 2, n, 3001);
     }
     expect(
         Cause.REFUSAL_UNHEEDED,
@@ -402,7 +405,7 @@ class InstanceLogTest {
       if (round <= 3) {
         promise(0, 1, 3 * round);
       } else {
-        refuse(0, 1, 3 * round, 3 * round + 1);
+        reject(0, 1, 3 * round, 3 * round + 1);
       }
       after(100);
     }
@@ -410,7 +413,7 @@ class InstanceLogTest {
     assertThat(mistakes()).extracting(Diagnosis::cause).containsExactly(Cause.MAJORITY_UNUSED);
   }
 
-  /** What proposers do wrong in each of their rounds. */
+  /** Applies the detectors for bugs that affect every round of a proposer. */
   private List<Diagnosis> mistakes() {
     InstanceLog log = new InstanceLog(events, 0, 3, now, names);
     return Stream.<Function<FailedRounds, Optional<Diagnosis>>>of(
@@ -424,7 +427,7 @@ class InstanceLogTest {
         .toList();
   }
 
-  /** All that may explain why the instance isn't decided everywhere. */
+  /** Applies all detectors that may explain why the instance isn't decided everywhere. */
   private Stream<Diagnosis> diagnoses() {
     InstanceLog log = new InstanceLog(events, 0, 3, now, names);
     UndecidedCause undecided = new UndecidedCause(log);
@@ -478,8 +481,8 @@ class InstanceLogTest {
     exchange(from, to, new PrepareArgs(0, n), new PrepareReply(true, n, -1, null));
   }
 
-  private void refuse(int from, int to, int n, int told) {
-    exchange(from, to, new PrepareArgs(0, n), new PrepareReply(false, told, -1, null));
+  private void reject(int from, int to, int n, int reportedBallot) {
+    exchange(from, to, new PrepareArgs(0, n), new PrepareReply(false, reportedBallot, -1, null));
   }
 
   private void accept(int from, int to, int n) {

@@ -35,7 +35,7 @@ class NeedlessProposalsTest {
   }
 
   @Test
-  void aRunWithoutOperationsHasNoLastOne() {
+  void runWithoutOperationsIsDescribedWithoutALastOperation() {
     start(0, 0);
     start(0, 1);
     assertThat(text()).contains("2 instances").doesNotContain("completed");

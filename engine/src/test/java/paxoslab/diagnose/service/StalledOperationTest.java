@@ -23,7 +23,10 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Value;
 
-/** Three servers, one client; what a run doesn't prove isn't said. */
+/**
+ * Tests the diagnoses for a stalled operation, on constructed traces of three servers and one
+ * client.
+ */
 class StalledOperationTest {
   private static final int C0 = 3;
   private static final int NONE = TraceEvent.NONE;
@@ -33,7 +36,7 @@ class StalledOperationTest {
   private long now;
   private Header header = HEADER;
 
-  /** Of a run whose clients have names that begin with a c. */
+  /** The header of a run in which the nodes whose names begin with c are clients. */
   static Header header(String lab, String... names) {
     List<Header.Node> nodes =
         Stream.of(names)
@@ -44,7 +47,7 @@ class StalledOperationTest {
   }
 
   @Test
-  void operationThatServersProposeAgainAndAgainFillsARun() {
+  void operationProposedInManyInstancesIsDiagnosed() {
     calls();
     for (int seq = 0; seq < 20; seq++) {
       asks(seq % 3);
@@ -69,7 +72,7 @@ class StalledOperationTest {
   }
 
   @Test
-  void nothingIsSaidOfDeadServersNorOfWhatIsGoingOn() {
+  void deadServersAndCallsInProgressAreNotBlamed() {
     calls();
     asks(0);
     start(0, 4);
