@@ -10,6 +10,7 @@ import paxoslab.host.Effect;
 import paxoslab.host.IsolatedPeer;
 import paxoslab.host.Stimulus;
 import paxoslab.localize.replay.FailedRun;
+import paxoslab.localize.replay.InversionSearch;
 import paxoslab.localize.replay.PeerReplay;
 import paxoslab.solution.LineNames;
 import paxoslab.solution.Solution;
@@ -18,9 +19,13 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Place;
 
 /**
- * Finds the line of the step that a {@code Law} blames. A run records only the line that sent a
- * message or returned a result, which is usually correct. So the step's node is replayed alone, and
- * the {@code Law}'s clue selects among the lines that run in that step.
+ * Finds the line of the student's code behind a violation of a lab's own invariant ({@code Law}).
+ * The invariant blames one step of the run, and gives a <i>clue</i>: names that the wrong line
+ * probably contains, and whether it is a condition.
+ *
+ * <p>A trace records only the line that sent a message or returned a result, which is usually
+ * correct. So this class replays the step's node alone, and uses the clue to select among the lines
+ * that run in that step.
  */
 final class BlamedLine {
   /**
@@ -40,7 +45,10 @@ final class BlamedLine {
   private final Finding.Clue clue;
   private final LineNames names;
 
-  /** A step has several turns if its task waits. */
+  /**
+   * The turns in which the step ran. A turn handles one input, so there are several if the step's
+   * task waited.
+   */
   private final List<Integer> turns;
 
   private BlamedLine(FailedRun run, Finding.Step step, Solution solution) {
@@ -48,9 +56,11 @@ final class BlamedLine {
     this.node = run.replay(event.peer());
     this.clue = step.clue();
     this.names = new LineNames(solution);
-    Stream<Integer> began = causes(event, run, MAX_CAUSES).map(node::turn);
-    Stream<Integer> all = Stream.concat(began, Stream.of(node.turnBefore(event.id() + 1)));
-    this.turns = all.filter(turn -> turn >= 0 && turn <= LATEST_TURN).distinct().sorted().toList();
+    Stream<Integer> causingTurns = causes(event, run, MAX_CAUSES).map(node::turn);
+    Stream<Integer> candidates =
+        Stream.concat(causingTurns, Stream.of(node.turnBefore(event.id() + 1)));
+    this.turns =
+        candidates.filter(turn -> turn >= 0 && turn <= LATEST_TURN).distinct().sorted().toList();
   }
 
   /** Returns the run's violation, adding a line to its blamed step if one matches the clue. */
@@ -66,14 +76,15 @@ final class BlamedLine {
   }
 
   /** The ids of an event and of its causes, back to the one that woke its node. */
-  private static Stream<Integer> causes(TraceEvent event, FailedRun run, int most) {
-    boolean isOwn =
+  private static Stream<Integer> causes(TraceEvent event, FailedRun run, int maxDepth) {
+    boolean isNodesAction =
         event instanceof TraceEvent.Send
             || event instanceof TraceEvent.Reply
             || event instanceof TraceEvent.Disk;
     Stream<TraceEvent> cause =
-        run.index.event(event.cause()).filter(any -> isOwn && most > 0).stream();
-    return Stream.concat(Stream.of(event.id()), cause.flatMap(one -> causes(one, run, most - 1)));
+        run.index.event(event.cause()).filter(any -> isNodesAction && maxDepth > 0).stream();
+    return Stream.concat(
+        Stream.of(event.id()), cause.flatMap(earlier -> causes(earlier, run, maxDepth - 1)));
   }
 
   private Optional<String> line() {
@@ -82,14 +93,14 @@ final class BlamedLine {
     }
     // Search the latest turn first, because code that ran before a wait is less relevant.
     Stream<Integer> backwards = turns.stream().sorted(Comparator.reverseOrder());
-    Optional<String> condition = clue.decides() ? condition() : Optional.empty();
+    Optional<String> condition = clue.decides() ? decidingCondition() : Optional.empty();
     if (clue.decides() && event instanceof TraceEvent.Reply && turns.size() == 1) {
-      return condition; // All conditions were tried, and no other one changes this reply.
+      return condition; // Only a condition in this one turn could have changed the reply.
     }
-    return condition.or(() -> named(backwards.flatMap(node::eachLine)));
+    return condition.or(() -> firstMatchingClue(backwards.flatMap(node::eachLine)));
   }
 
-  private Optional<String> named(Stream<String> lines) {
+  private Optional<String> firstMatchingClue(Stream<String> lines) {
     return lines
         .map(Place::withoutMethod)
         .filter(line -> clue.names().stream().anyMatch(name -> names.has(line, name)))
@@ -98,23 +109,24 @@ final class BlamedLine {
 
   /**
    * Of the conditions that affect the step's outcome, returns the first that matches the clue. If
-   * none does, a comparison is missing and belongs beside the last one.
+   * none does, the student probably omitted a comparison, and the last of them is the closest line.
    */
-  private Optional<String> condition() {
+  private Optional<String> decidingCondition() {
     int first = turns.get(0);
-    List<?> wrong = outcome(untilSynced(node.upTo(first)));
+    List<?> originalOutcome = outcome(effectsUntilSynced(node.upTo(first)));
     List<Effect.Located> deciding =
-        node.conditions(first, first)
-            .filter(trial -> differs(untilSynced(trial.turns()), wrong))
-            .map(PeerReplay.Trial::here)
+        node.inversions()
+            .conditions(first, first)
+            .filter(trial -> differs(effectsUntilSynced(trial.turns()), originalOutcome))
+            .map(InversionSearch.Trial::here)
             .toList();
     Optional<Effect.Located> last = deciding.stream().reduce((earlier, later) -> later);
-    return named(deciding.stream().flatMap(here -> here.stack().stream()))
+    return firstMatchingClue(deciding.stream().flatMap(location -> location.stack().stream()))
         .or(() -> last.map(Effect.Located::at).map(Place::withoutMethod));
   }
 
   /** The effects of the last turn, and of the turns that complete its disk syncs. */
-  private List<Effect> untilSynced(List<IsolatedPeer.Turn> before) {
+  private List<Effect> effectsUntilSynced(List<IsolatedPeer.Turn> before) {
     List<IsolatedPeer.Turn> turns = new ArrayList<>(before);
     long now = turns.get(turns.size() - 1).nowMicros();
     List<Effect> effects = new ArrayList<>(node.last(turns));
@@ -127,26 +139,26 @@ final class BlamedLine {
     return effects;
   }
 
-  private boolean differs(List<Effect> effects, List<?> wrong) {
-    List<?> other = outcome(effects);
+  private boolean differs(List<Effect> effects, List<?> originalOutcome) {
+    List<?> newOutcome = outcome(effects);
     return effects.stream().noneMatch(Effect.Fault.class::isInstance)
-        && !other.isEmpty()
-        && !other.equals(wrong);
+        && !newOutcome.isEmpty()
+        && !newOutcome.equals(originalOutcome);
   }
 
   /** For a reply, whether it is a rejection; for any other step, the values that it writes. */
   private List<?> outcome(List<Effect> effects) {
     if (event instanceof TraceEvent.Reply
-        && node.heard(turns.get(0)).stimulus() instanceof Stimulus.Deliver asked) {
-      return all(effects, Effect.SendReply.class)
-          .filter(reply -> reply.delivery() == asked.delivery())
+        && node.heard(turns.get(0)).stimulus() instanceof Stimulus.Deliver request) {
+      return ofType(effects, Effect.SendReply.class)
+          .filter(reply -> reply.delivery() == request.delivery())
           .map(reply -> StoreText.isRefusal(reply.reply()))
           .toList();
     }
-    return all(effects, Effect.DiskWrite.class).map(Effect.DiskWrite::value).distinct().toList();
+    return ofType(effects, Effect.DiskWrite.class).map(Effect.DiskWrite::value).distinct().toList();
   }
 
-  private static <E extends Effect> Stream<E> all(List<Effect> effects, Class<E> kind) {
+  private static <E extends Effect> Stream<E> ofType(List<Effect> effects, Class<E> kind) {
     return effects.stream().filter(kind::isInstance).map(kind::cast);
   }
 }

@@ -13,7 +13,7 @@ import paxoslab.wire.Place;
 /** Computes a key that groups violations caused by the same bug. */
 public final class BugKey {
   /** The causes of a store's server not completing an operation. */
-  private static final Set<String> OF_SERVERS =
+  private static final Set<String> SERVER_STALL_CAUSES =
       Stream.of(
               Cause.SERVER_DONE_EARLY,
               Cause.NEEDLESS_PROPOSAL,
@@ -38,7 +38,7 @@ public final class BugKey {
         || Cause.ANSWERED_EARLY.id().equals(finding.cause())) {
       return List.of(finding.rule(), finding.cause());
     }
-    if (OF_SERVERS.contains(String.valueOf(finding.cause()))) {
+    if (SERVER_STALL_CAUSES.contains(String.valueOf(finding.cause()))) {
       // The same bug misses a deadline in one test, and leaks tasks in another.
       return List.of(finding.cause());
     }
@@ -55,7 +55,7 @@ public final class BugKey {
     if (finding.law() != null
         && finding.kind() != Finding.Kind.EXPECTATION
         && !finding.facts().key().equals(finding.rule())) {
-      // The Law has named the bug, and a shrunk run must still show the same one.
+      // The lab's invariant supplied a key that identifies the bug more exactly than its rule.
       return List.of(finding.rule(), finding.facts().key());
     }
     if (finding.kind() == Finding.Kind.EXPECTATION) {

@@ -12,13 +12,18 @@ import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.TraceEvent.Timer;
 import paxoslab.trace.VirtualTime;
 
-/** Counts the action that a run's busiest node repeats: sending requests, or waking from timers. */
+/**
+ * The node that contributes most to a run with too many events. It counts the node's two kinds of
+ * action, sent requests and fired timers, so that the report can name the dominant one.
+ */
 final class BusiestNode {
-  final int node;
-  private int sent;
+  /** A node with up to this many timers per request is mainly sending, and sleeps in between. */
+  private static final int MAX_TIMERS_PER_SEND = 4;
 
-  private int woken;
-  private @Nullable String sentAt;
+  final int node;
+  private int sendCount;
+  private int timerCount;
+  private @Nullable String lastSendLine;
   private int lastSend = TraceEvent.NONE;
   private int lastTimer = TraceEvent.NONE;
 
@@ -32,17 +37,19 @@ final class BusiestNode {
     for (TraceEvent event : events) {
       if (event instanceof Send send) {
         BusiestNode sender = nodes.computeIfAbsent(send.from(), BusiestNode::new);
-        sender.sent++;
-        sender.sentAt = send.at();
+        sender.sendCount++;
+        sender.lastSendLine = send.at();
         sender.lastSend = send.id();
       } else if (event instanceof Timer timer) {
         BusiestNode sleeper = nodes.computeIfAbsent(timer.peer(), BusiestNode::new);
-        sleeper.woken++;
+        sleeper.timerCount++;
         sleeper.lastTimer = timer.id();
       }
     }
     return nodes.values().stream()
-        .max(Comparator.<BusiestNode>comparingInt(BusiestNode::actions).thenComparing(c -> -c.node))
+        .max(
+            Comparator.<BusiestNode>comparingInt(BusiestNode::actions)
+                .thenComparing(candidate -> -candidate.node))
         .orElseGet(() -> new BusiestNode(0));
   }
 
@@ -52,15 +59,17 @@ final class BusiestNode {
   }
 
   private int actions() {
-    return sent + woken;
+    return sendCount + timerCount;
   }
 
-  /** True if sends dominate, allowing for a node that also sleeps between them. */
+  /** True if the dominant action is sending, and false if it is waking from timers. */
   boolean sends() {
-    return 4 * sent >= woken;
+    return MAX_TIMERS_PER_SEND * sendCount >= timerCount;
   }
 
-  /** The event of the latest such action, or the given event if the node did neither. */
+  /**
+   * The id of the latest event of the dominant action, or the given id if the node had no action.
+   */
   int latestOr(int event) {
     if (actions() == 0) {
       return event;
@@ -69,13 +78,13 @@ final class BusiestNode {
   }
 
   /**
-   * The line of the latest such action; null if it isn't known.
+   * The line of the student's code that last took the dominant action; null if it isn't known.
    *
    * @param waiting the node's waiting tasks; a timer has no line, but the sleep that set it does
    */
   @Nullable String at(List<WaitingTask> waiting) {
     return sends()
-        ? sentAt
+        ? lastSendLine
         : waiting.stream()
             .filter(task -> !task.plain() && task.at() != null)
             .max(Comparator.comparingLong(WaitingTask::sinceMicros))
@@ -86,13 +95,13 @@ final class BusiestNode {
   /** The repeated action, as a clause. */
   String action(String name) {
     return sends()
-        ? String.format(Locale.ROOT, "%s sent %,d requests", name, sent)
-        : String.format(Locale.ROOT, "%s's timers fired %,d times", name, woken);
+        ? String.format(Locale.ROOT, "%s sent %,d requests", name, sendCount)
+        : String.format(Locale.ROOT, "%s's timers fired %,d times", name, timerCount);
   }
 
   /** The violation's sentence. */
   String text(String name, int events, long micros) {
-    String limit = "%s, and the simulator ended the run at its limit, after %,d events in %s";
-    return String.format(Locale.ROOT, limit, action(name), events, VirtualTime.of(micros));
+    String template = "%s, and the simulator ended the run at its limit, after %,d events in %s";
+    return String.format(Locale.ROOT, template, action(name), events, VirtualTime.of(micros));
   }
 }

@@ -16,9 +16,9 @@ import paxoslab.wire.LabRequest;
 import paxoslab.wire.Value;
 
 /**
- * Picks one of several replies that a {@code Law} blames for a wrong request. The messages don't
- * show which one the node acted on, so for each candidate the node is replayed without later
- * replies.
+ * Finds the reply that made a node send a wrong request, when a lab's invariant suspects several.
+ * The messages don't show which one the node acted on. So for each suspect, the node is replayed
+ * without any later replies, to see whether it still sends the wrong request.
  */
 final class DecisiveReply {
   private DecisiveReply() {}
@@ -26,23 +26,25 @@ final class DecisiveReply {
   /** Returns the violation with one reply blamed: the earliest that suffices, or else the first. */
   static Finding in(FailedRun run) {
     Finding finding = run.finding;
-    if (!(run.index.event(finding.at()).orElse(null) instanceof TraceEvent.Send wrong)) {
+    if (!(run.index.event(finding.at()).orElse(null) instanceof TraceEvent.Send wrongRequest)) {
       return finding;
     }
     List<Step> replies =
         finding.steps().stream()
-            .filter(step -> step.blamed() && !named(wrong.msg(), step.clue()).isEmpty())
+            .filter(
+                step ->
+                    step.blamed() && !fieldsNamedByClue(wrongRequest.msg(), step.clue()).isEmpty())
             .toList();
     if (replies.size() < 2) {
       return finding;
     }
-    PeerReplay node = run.replay(wrong.from());
+    PeerReplay node = run.replay(wrongRequest.from());
     Step decisive =
         replies.stream()
-            .filter(reply -> suffices(node, reply, wrong))
+            .filter(reply -> suffices(node, reply, wrongRequest))
             .findFirst()
             .orElse(replies.get(0));
-    List<Integer> later =
+    List<Integer> laterReplies =
         replies.stream().map(Step::event).filter(id -> id > decisive.event()).toList();
     return finding
         .saying(
@@ -51,34 +53,34 @@ final class DecisiveReply {
                 .filter(step -> step.equals(decisive) || !replies.contains(step))
                 .toList())
         .shownBy(
-            finding.evidence().stream().filter(id -> !later.contains(id)).toList(),
+            finding.evidence().stream().filter(id -> !laterReplies.contains(id)).toList(),
             finding.where());
   }
 
   /** True if the node sends the same wrong values though no reply arrives after this one. */
-  private static boolean suffices(PeerReplay node, Step reply, TraceEvent.Send wrong) {
+  private static boolean suffices(PeerReplay node, Step reply, TraceEvent.Send wrongRequest) {
     int turn = node.turn(reply.event());
-    int last = node.turnBefore(wrong.id());
-    List<Value.Field> values = named(wrong.msg(), reply.clue());
-    if (turn < 0 || last > BlamedLine.LATEST_TURN) {
+    int lastTurn = node.turnBefore(wrongRequest.id());
+    List<Value.Field> values = fieldsNamedByClue(wrongRequest.msg(), reply.clue());
+    if (turn < 0 || lastTurn > BlamedLine.LATEST_TURN) {
       return false;
     }
     List<IsolatedPeer.Turn> turns = new ArrayList<>(node.upTo(turn));
-    IntStream.rangeClosed(turn + 1, last)
+    IntStream.rangeClosed(turn + 1, lastTurn)
         .mapToObj(node::heard)
-        .filter(heard -> !(heard.stimulus() instanceof Stimulus.ReplyArrived))
-        .forEach(heard -> turns.add(new IsolatedPeer.Turn(heard.nowMicros(), heard.stimulus())));
+        .filter(input -> !(input.stimulus() instanceof Stimulus.ReplyArrived))
+        .forEach(input -> turns.add(new IsolatedPeer.Turn(input.nowMicros(), input.stimulus())));
     return node.untilFault(turns).stream()
         .skip(turn)
         .flatMap(List::stream)
         .anyMatch(
             effect ->
                 effect instanceof Effect.SendRequest sent
-                    && named(sent.request(), reply.clue()).equals(values));
+                    && fieldsNamedByClue(sent.request(), reply.clue()).equals(values));
   }
 
   /** The fields of a request whose accessors the clue names. */
-  private static List<Value.Field> named(Request<?> request, Finding.Clue clue) {
+  private static List<Value.Field> fieldsNamedByClue(Request<?> request, Finding.Clue clue) {
     return request instanceof LabRequest lab
         ? lab.body().fields().stream()
             .filter(field -> clue.names().contains("." + field.name() + "()"))

@@ -5,7 +5,10 @@ import paxoslab.solution.Solution;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 
-/** Finds the line behind a violation by replaying the run. Use one for each solution. */
+/**
+ * Finds the line of the student's code behind a violation by replaying the run. Use one instance
+ * for each solution, because its searches share a budget and a cache.
+ */
 public final class FaultLocalizer {
   private final Solution solution;
   private final RepairSearch repairs = new RepairSearch();
@@ -20,15 +23,15 @@ public final class FaultLocalizer {
    * @param finding a violation with a node and an event of the trace
    */
   public Finding explain(ReplayableTest test, Trace trace, Finding finding) {
-    return Causes.explain(failed(test, trace, finding));
+    return Causes.explain(failedRun(test, trace, finding));
   }
 
   /** Adds the line of the step that a lab's invariant blames, if a line matches the step's clue. */
   public Finding blame(ReplayableTest test, Trace trace, Finding finding) {
-    return BlamedLine.in(failed(test, trace, finding), solution);
+    return BlamedLine.in(failedRun(test, trace, finding), solution);
   }
 
-  private FailedRun failed(ReplayableTest test, Trace trace, Finding finding) {
+  private FailedRun failedRun(ReplayableTest test, Trace trace, Finding finding) {
     return new FailedRun(
         () -> test.recorded(trace), trace, finding, found -> repairs.explain(test, trace, found));
   }

@@ -24,95 +24,107 @@ import paxoslab.wire.Value;
  */
 final class MistakenOperation {
   /** The request field that numbers a client's operations. */
-  private static final String NUMBER = "opId";
+  private static final String OP_ID_FIELD = "opId";
 
   /** No operation of a run has this number. */
-  private static final Value NEW = new Value.Scalar(1_000_000);
+  private static final Value UNUSED_OP_ID = new Value.Scalar(1_000_000);
 
   private final FailedRun run;
-  private final Reply answer;
+  private final Reply wrongReply;
   private final Send request;
 
-  private MistakenOperation(FailedRun run, Reply answer, Send request) {
+  private MistakenOperation(FailedRun run, Reply wrongReply, Send request) {
     this.run = run;
-    this.answer = answer;
+    this.wrongReply = wrongReply;
     this.request = request;
   }
 
   /** Returns a wrong result's violation, with the operation that the reply belonged to. */
   static Optional<Finding> explain(FailedRun run) {
-    List<ClientOperation> all = ClientLog.of(run.trace.events());
-    return all.stream()
-        .filter(one -> one.isCompleteBy(run.finding.at()))
-        .filter(one -> one.result().id() == run.finding.at())
-        .flatMap(one -> one.received().stream().reduce((earlier, later) -> later).stream())
+    List<ClientOperation> operations = ClientLog.of(run.trace.events());
+    return operations.stream()
+        .filter(operation -> operation.isCompleteBy(run.finding.at()))
+        .filter(operation -> operation.result().id() == run.finding.at())
         .flatMap(
-            answer ->
-                run.index.request(answer).stream()
-                    .map(request -> new MistakenOperation(run, answer, request)))
+            operation -> operation.received().stream().reduce((earlier, later) -> later).stream())
+        .flatMap(
+            wrongReply ->
+                run.index.request(wrongReply).stream()
+                    .map(request -> new MistakenOperation(run, wrongReply, request)))
         .findFirst()
-        .flatMap(mistaken -> mistaken.among(all));
+        .flatMap(mistaken -> mistaken.explainByEarlierReply(operations));
   }
 
-  private Optional<Finding> among(List<ClientOperation> all) {
-    return all.stream()
+  /**
+   * Looks for the same server's latest reply to another operation that had the same opId or the
+   * same result.
+   */
+  private Optional<Finding> explainByEarlierReply(List<ClientOperation> operations) {
+    return operations.stream()
         .filter(other -> !other.sends().contains(request))
         .flatMap(other -> other.received().stream())
-        .filter(reply -> reply.from() == answer.from() && reply.id() < answer.id())
-        .filter(reply -> isReused(sent(reply)) || reply.msg().equals(answer.msg()))
+        .filter(reply -> reply.from() == wrongReply.from() && reply.id() < wrongReply.id())
+        .filter(
+            reply -> hasSameClientAndOpId(requestOf(reply)) || reply.msg().equals(wrongReply.msg()))
         .reduce((earlier, later) -> later)
-        .filter(reply -> isTakenByItsNumber())
-        .map(this::explained);
+        .filter(reply -> repliesDifferentlyToNewOpId())
+        .map(this::describeMixUp);
   }
 
-  private Send sent(Reply reply) {
+  private Send requestOf(Reply reply) {
     return run.index.request(reply).orElseThrow();
   }
 
   /** True if the client gave two operations the same number. */
-  private boolean isReused(Send other) {
-    return other.from() == request.from() && number(other).equals(number(request));
+  private boolean hasSameClientAndOpId(Send other) {
+    return other.from() == request.from() && opId(other).equals(opId(request));
   }
 
-  private static Optional<Value> number(Send send) {
+  private static Optional<Value> opId(Send send) {
     return Messages.body(send.msg()).fields().stream()
-        .filter(part -> part.name().equals(NUMBER))
+        .filter(field -> field.name().equals(OP_ID_FIELD))
         .map(Value.Field::value)
         .findFirst();
   }
 
-  private boolean isTakenByItsNumber() {
-    PeerReplay server = run.replay(answer.from());
-    int asked = server.turn(answer.cause());
-    if (asked < 0
-        || !(server.heard(asked).stimulus() instanceof Stimulus.Deliver its)
-        || !(its.request() instanceof LabRequest original)) {
+  private boolean repliesDifferentlyToNewOpId() {
+    PeerReplay server = run.replay(wrongReply.from());
+    int turn = server.turn(wrongReply.cause());
+    if (turn < 0
+        || !(server.heard(turn).stimulus() instanceof Stimulus.Deliver delivery)
+        || !(delivery.request() instanceof LabRequest original)) {
       return false;
     }
     List<Value.Field> fields =
         original.body().fields().stream()
-            .map(part -> part.name().equals(NUMBER) ? new Value.Field(NUMBER, NEW) : part)
+            .map(
+                field ->
+                    field.name().equals(OP_ID_FIELD)
+                        ? new Value.Field(OP_ID_FIELD, UNUSED_OP_ID)
+                        : field)
             .toList();
     LabRequest renumbered = original.with(new Value.Struct(original.body().type(), fields));
     return server
         .hearing(
-            new Stimulus.Deliver(its.delivery(), renumbered), asked, server.turnBefore(answer.id()))
+            new Stimulus.Deliver(delivery.delivery(), renumbered),
+            turn,
+            server.turnBefore(wrongReply.id()))
         .stream()
         .anyMatch(
             effect ->
                 effect instanceof Effect.SendReply reply
-                    && reply.delivery() == its.delivery()
-                    && !reply.reply().equals(answer.msg()));
+                    && reply.delivery() == delivery.delivery()
+                    && !reply.reply().equals(wrongReply.msg()));
   }
 
-  private String asked(Send send) {
+  private String describe(Send send) {
     return run.index.name(send.from()) + "'s " + StoreText.request(send.msg());
   }
 
-  private Finding explained(Reply before) {
-    Send other = sent(before);
-    boolean reused = isReused(other);
-    String server = run.index.name(answer.from());
+  private Finding describeMixUp(Reply earlierReply) {
+    Send other = requestOf(earlierReply);
+    boolean reused = hasSameClientAndOpId(other);
+    String server = run.index.name(wrongReply.from());
     String headline =
         reused
             ? "%s gave %s and %s the same opId"
@@ -120,25 +132,30 @@ final class MistakenOperation {
                     run.index.name(request.from()),
                     StoreText.request(other.msg()),
                     StoreText.request(request.msg()))
-            : "%s gave %s the same reply as %s".formatted(server, asked(request), asked(other));
+            : "%s gave %s the same reply as %s"
+                .formatted(server, describe(request), describe(other));
     String text =
         "%s; in a replay with a new opId, %s replies differently. In the run, %s"
             .formatted(headline, server, run.finding.text());
     return run.finding
         .extended(
             text,
-            new Step(before.id(), "%s answered %s".formatted(server, asked(other))),
+            new Step(earlierReply.id(), "%s answered %s".formatted(server, describe(other))),
             new Step(
-                answer.id(),
+                wrongReply.id(),
                 "%s answered %s, and would answer differently with a new opId"
-                    .formatted(server, asked(request))))
+                    .formatted(server, describe(request))))
         .headed(headline)
-        .at(run.finding.at(), reused ? request.from() : answer.from())
+        .at(run.finding.at(), reused ? request.from() : wrongReply.from())
         .because((reused ? Cause.NUMBER_REUSED : Cause.TAKEN_FOR_ANOTHER).id())
         .shownBy(
             FailedRun.with(
-                run.finding.evidence(), other.id(), before.id(), request.id(), answer.id()),
-            reused ? request.at() : answer.at())
-        .marking(List.of(before.id(), answer.id()));
+                run.finding.evidence(),
+                other.id(),
+                earlierReply.id(),
+                request.id(),
+                wrongReply.id()),
+            reused ? request.at() : wrongReply.at())
+        .marking(List.of(earlierReply.id(), wrongReply.id()));
   }
 }

@@ -25,43 +25,49 @@ import paxoslab.trace.Trace;
  */
 final class RepairSearch {
   /** The most events in a run that is searched. Longer runs cost too much to repeat. */
-  private static final int LONGEST = 1_500;
+  private static final int MAX_SEARCHED_EVENTS = 1_500;
 
   /** Extra events allowed, because a passing run may be longer than a failing one. */
-  private static final int MORE_EVENTS = 1_000;
+  private static final int EXTRA_EVENTS = 1_000;
+
+  /** The event limit for a run that confirms a repair in another test. */
+  private static final int MAX_CONFIRMATION_EVENTS = 3_000;
 
   /** A mutation point's number that mutates nothing. */
-  private static final int UNCHANGED = -1;
+  private static final int NO_MUTATION = -1;
 
   /** If more lines than this help, the search can't say which is wrong. */
   private static final int MAX_LINES = 2;
 
   /** For each bug, the mutation points that help, with their lines. */
-  private final Map<List<String>, Map<Integer, String>> known = new HashMap<>();
+  private final Map<List<String>, Map<Integer, String>> repairsByBug = new HashMap<>();
 
   /**
    * The remaining event budget for all of a solution's mutated runs. The whole budget takes a
    * second or two.
    */
-  private long left = 100_000;
+  private long remainingEvents = 100_000;
 
-  /** Returns the violation with that line, if there is one. */
+  /**
+   * Returns the violation with the line whose mutation makes the test pass; empty if none is found.
+   */
   Optional<Finding> explain(ReplayableTest test, Trace trace, Finding finding) {
     List<String> bug = BugKey.of(finding);
     int events = trace.length();
-    boolean searches = !known.containsKey(bug) && events <= LONGEST;
-    if (searches) {
-      known.put(bug, repairs(test, finding.rule(), events + MORE_EVENTS));
+    boolean isNewSearch = !repairsByBug.containsKey(bug) && events <= MAX_SEARCHED_EVENTS;
+    if (isNewSearch) {
+      repairsByBug.put(bug, findRepairs(test, finding.rule(), events + EXTRA_EVENTS));
     }
-    Map<Integer, String> steps = known.getOrDefault(bug, Map.of());
-    List<String> lines = steps.values().stream().distinct().toList();
+    Map<Integer, String> points = repairsByBug.getOrDefault(bug, Map.of());
+    List<String> lines = points.values().stream().distinct().toList();
     if (lines.isEmpty()) {
       return Optional.empty();
     }
     // Of two lines, the one that runs later is closer to the failure.
     String line = lines.get(lines.size() - 1);
-    if (!searches && !passes(test, steps, line)) {
-      // The line was found in another test. It still groups this failure with that one.
+    if (!isNewSearch && !passes(test, points, line)) {
+      // The repair was found in another test, and doesn't fix this one. Attach its line without
+      // claiming a fix, so that the report groups both failures.
       return Optional.of(finding.shownBy(finding.evidence(), line));
     }
     String repair = "With a change at %s, this test passes with this seed".formatted(line);
@@ -69,69 +75,71 @@ final class RepairSearch {
     return Optional.of(lines.size() == 1 ? found.proved() : found);
   }
 
-  private static boolean passes(ReplayableTest test, Map<Integer, String> steps, String line) {
-    return steps.keySet().stream()
-        .filter(step -> line.equals(steps.get(step)))
-        .map(step -> test.mutated(step, 3 * MORE_EVENTS))
-        .anyMatch(run -> run.violated() == null && run.events() < 3 * MORE_EVENTS);
+  private static boolean passes(ReplayableTest test, Map<Integer, String> points, String line) {
+    return points.keySet().stream()
+        .filter(point -> line.equals(points.get(point)))
+        .map(point -> test.mutated(point, MAX_CONFIRMATION_EVENTS))
+        .anyMatch(run -> run.violated() == null && run.events() < MAX_CONFIRMATION_EVENTS);
   }
 
-  private Map<Integer, String> repairs(ReplayableTest test, String rule, int mostEvents) {
-    Map<Integer, String> helping = helping(test, mostEvents, steps(test));
+  private Map<Integer, String> findRepairs(ReplayableTest test, String rule, int maxEvents) {
+    Map<Integer, String> repairs = selectRepairs(test, maxEvents, mutationPoints(test));
     for (ReplayableTest other : test.siblings()) {
-      if (helping.isEmpty() || left <= 0) {
+      if (repairs.isEmpty() || remainingEvents <= 0) {
         break;
-      } else if (concerns(other, rule)) {
-        helping = helping(other, 3 * MORE_EVENTS, helping);
+      } else if (canConfirmRepairs(other, rule)) {
+        repairs = selectRepairs(other, MAX_CONFIRMATION_EVENTS, repairs);
       }
     }
-    long lines = helping.values().stream().distinct().count();
-    return left <= 0 || lines > MAX_LINES ? Map.of() : helping;
+    long lines = repairs.values().stream().distinct().count();
+    return remainingEvents <= 0 || lines > MAX_LINES ? Map.of() : repairs;
   }
 
   /** True for a test that passes without a mutation, or that violates the same rule. */
-  private boolean concerns(ReplayableTest test, String rule) {
-    Outcome run = runWithinBudget(test, 3 * MORE_EVENTS, UNCHANGED);
-    return run.violated() == null ? run.events() < 3 * MORE_EVENTS : run.violated().equals(rule);
+  private boolean canConfirmRepairs(ReplayableTest test, String rule) {
+    Outcome run = runWithinBudget(test, MAX_CONFIRMATION_EVENTS, NO_MUTATION);
+    return run.violated() == null
+        ? run.events() < MAX_CONFIRMATION_EVENTS
+        : run.violated().equals(rule);
   }
 
   /** The mutation points that the peers execute in the test, with their lines. */
-  private Map<Integer, String> steps(ReplayableTest test) {
-    Map<Integer, String> steps = new LinkedHashMap<>();
+  private Map<Integer, String> mutationPoints(ReplayableTest test) {
+    Map<Integer, String> points = new LinkedHashMap<>();
     for (int peer = 0; peer < test.peers(); peer++) {
       ReplayableRun run = test.seeded();
       List<IsolatedPeer.Turn> turns = new ArrayList<>();
       turns.add(new IsolatedPeer.Turn(0, new Stimulus.Survey()));
       run.record(peer)
-          .forEach(heard -> turns.add(new IsolatedPeer.Turn(heard.nowMicros(), heard.stimulus())));
+          .forEach(input -> turns.add(new IsolatedPeer.Turn(input.nowMicros(), input.stimulus())));
       run.replayAlone(peer, turns).stream()
           .flatMap(List::stream)
           .filter(effect -> effect instanceof Effect.Passed passed && passed.at() != null)
           .map(Effect.Passed.class::cast)
-          .forEach(passed -> steps.putIfAbsent(passed.step(), passed.at()));
+          .forEach(passed -> points.putIfAbsent(passed.step(), passed.at()));
     }
-    return steps;
+    return points;
   }
 
-  /** Selects the steps whose mutation alone makes a test pass. */
-  private Map<Integer, String> helping(
-      ReplayableTest test, int mostEvents, Map<Integer, String> steps) {
-    Map<Integer, String> helping = new LinkedHashMap<>();
-    for (Map.Entry<Integer, String> step : steps.entrySet()) {
-      if (left <= 0) {
+  /** Selects the points whose mutation alone makes a test pass. */
+  private Map<Integer, String> selectRepairs(
+      ReplayableTest test, int maxEvents, Map<Integer, String> points) {
+    Map<Integer, String> repairs = new LinkedHashMap<>();
+    for (Map.Entry<Integer, String> point : points.entrySet()) {
+      if (remainingEvents <= 0) {
         return Map.of();
       }
-      Outcome run = runWithinBudget(test, mostEvents, step.getKey());
-      if (run.violated() == null && run.events() < mostEvents) {
-        helping.put(step.getKey(), step.getValue());
+      Outcome run = runWithinBudget(test, maxEvents, point.getKey());
+      if (run.violated() == null && run.events() < maxEvents) {
+        repairs.put(point.getKey(), point.getValue());
       }
     }
-    return helping;
+    return repairs;
   }
 
-  private Outcome runWithinBudget(ReplayableTest test, int mostEvents, int step) {
-    Outcome run = test.mutated(step, mostEvents);
-    left -= run.events();
+  private Outcome runWithinBudget(ReplayableTest test, int maxEvents, int point) {
+    Outcome run = test.mutated(point, maxEvents);
+    remainingEvents -= run.events();
     return run;
   }
 }

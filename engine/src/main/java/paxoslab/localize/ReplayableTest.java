@@ -18,19 +18,19 @@ public interface ReplayableTest {
   /** The number of its peers or servers. */
   int peers();
 
-  /** The run with the choices of a trace. */
+  /** Prepares a run that repeats the random choices recorded in a trace. */
   ReplayableRun recorded(Trace trace);
 
-  /** The run with the choices that the seed gives. */
+  /** Prepares a run whose random choices come from the test's seed. */
   ReplayableRun seeded();
 
   /**
    * Runs the test with one mutation of the solution.
    *
-   * @param step as in {@link Stimulus.Change}
-   * @param mostEvents the run is abandoned when it has more
+   * @param step the number of the point in the code to mutate; see {@link Stimulus.Change}
+   * @param maxEvents the number of events after which the run is abandoned
    */
-  Outcome mutated(int step, int mostEvents);
+  Outcome mutated(int step, int maxEvents);
 
   /** The other tests of its class, under the same seed. */
   List<ReplayableTest> siblings();

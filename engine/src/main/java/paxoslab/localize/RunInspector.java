@@ -40,21 +40,23 @@ public final class RunInspector {
    * @param node the node that it waited for, or NONE
    * @param floodedSince the event at which the wait began if it had too many events; else NONE
    */
-  public Finding explain(Finding late, int instance, int node, int floodedSince) {
-    Finding found = Causes.explain(new StoppedRun(late, state, instance, node, floodedSince));
+  public Finding explain(Finding missedDeadline, int instance, int node, int floodedSince) {
+    Finding explained =
+        Causes.explain(new StoppedRun(missedDeadline, state, instance, node, floodedSince));
     // Other clients may wait too, so the evidence must identify this client's call.
-    if (!found.evidence().isEmpty() || found.kind() != Finding.Kind.PROGRESS) {
-      return found;
+    if (!explained.evidence().isEmpty() || explained.kind() != Finding.Kind.PROGRESS) {
+      return explained;
     }
     return state
         .operationOf(node)
         .map(StalledOperation::call)
-        .map(call -> found.shownBy(List.of(call.id()), found.where()))
-        .orElse(found);
+        .map(call -> explained.shownBy(List.of(call.id()), explained.where()))
+        .orElse(explained);
   }
 
   /**
-   * Adds to a stall what the tasks wait for; the instance and the node are as in {@link #explain}.
+   * If the violation is a lack of progress, adds what the relevant tasks wait for. The instance and
+   * the node are those that the test waited for, or NONE.
    */
   public Finding withTasks(Finding finding, int instance, int node) {
     try {
@@ -72,8 +74,8 @@ public final class RunInspector {
   }
 
   /** The violation of a run in which too many tasks wait, blaming the node that caused them. */
-  public Finding tooManyTasks(Finding full) {
-    return TaskLimit.explain(full, state);
+  public Finding tooManyTasks(Finding violation) {
+    return TaskLimit.explain(violation, state);
   }
 
   /** Detects a handler that waits for a future that nothing will complete. */

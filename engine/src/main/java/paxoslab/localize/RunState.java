@@ -32,29 +32,30 @@ record RunState(
   }
 
   /**
-   * Detects a Paxos handler that has waited long for its own peer, or any task that waits when no
-   * message or timer is left.
+   * Detects a Paxos handler that has long been waiting for a future that only its own peer can
+   * complete. Otherwise, detects any task that waits although no message or timer is left to wake
+   * it.
    */
   Optional<Finding> stuck() {
     if (world.nodes() > world.peers()) {
-      return Optional.empty(); // Servers rightly wait for clients, and for each other.
+      return Optional.empty(); // The run has clients, so it is normal for servers to wait.
     }
-    Finding first = null;
+    Finding firstStuck = null;
     for (int peer = 0; peer < hosts.size(); peer++) {
       for (WaitingTask task : hosts.get(peer).waiting()) {
         if (task.handler()
             && task.plain()
             && VirtualTime.isLongAgo(task.sinceMicros(), world.now())) {
-          return Optional.of(stuck(peer, task));
-        } else if (first == null && world.isIdle()) {
-          first = stuck(peer, task);
+          return Optional.of(describeStuckTask(peer, task));
+        } else if (firstStuck == null && world.isIdle()) {
+          firstStuck = describeStuckTask(peer, task);
         }
       }
     }
-    return Optional.ofNullable(first);
+    return Optional.ofNullable(firstStuck);
   }
 
-  private Finding stuck(int peer, WaitingTask task) {
+  private Finding describeStuckTask(int peer, WaitingTask task) {
     String who = (task.handler() ? "a handler of " : "a task of ") + name(peer);
     String where = task.at() == null ? "" : " at " + task.at();
     String text =
@@ -75,11 +76,11 @@ record RunState(
         .loops
         .running(busiest.node)
         .filter(send -> busiest.sends())
-        .map(send -> repeating(finding, send))
+        .map(send -> blameRepeatedRequest(finding, send))
         .orElse(finding);
   }
 
-  private Finding repeating(Finding finding, TraceEvent.Send send) {
+  private Finding blameRepeatedRequest(Finding finding, TraceEvent.Send send) {
     String repeats =
         "repeats the same %s although %s has replied"
             .formatted(Messages.name(send.msg()), name(send.to()));

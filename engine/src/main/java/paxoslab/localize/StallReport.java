@@ -31,15 +31,30 @@ import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.VirtualTime;
 import paxoslab.wire.Messages;
 
-/** Adds to a stall, in any lab, what the tasks of the node that should have acted wait for. */
+/**
+ * Adds the state of the relevant tasks to a <i>stall</i>, a violation in which a test waited in
+ * vain for progress. A task is a thread of the student's code.
+ *
+ * <p>The constructor determines the node that should have acted. {@link #finding()} then lists
+ * where the tasks of that node and of the waiting client are blocked. Unless the stall is already
+ * explained, the most relevant task also supplies a sentence, the events to show as evidence, and
+ * the source line to report.
+ */
 final class StallReport {
   private static final int MAX_TASKS_PER_NODE = 4;
 
-  /** The entries whose calls become evidence. More would crowd out the other key events. */
-  private static final int MAX_IN_EVIDENCE = 2;
+  /**
+   * The most tasks whose calls become evidence. More would crowd other events out of the report.
+   */
+  private static final int MAX_TASKS_IN_EVIDENCE = 2;
+
+  /**
+   * A sleep is blamed if fewer than this many such sleeps fit into the time that the test waited.
+   */
+  private static final int MIN_SLEEPS_PER_WAIT = 3;
 
   /** Causes that only say that a node has stopped sending, which a long sleep explains. */
-  private static final Set<String> STOPPED =
+  private static final Set<String> STOPPED_SENDING_CAUSES =
       ids(
           Cause.GAVE_UP,
           Cause.NO_PREPARE,
@@ -48,8 +63,8 @@ final class StallReport {
           Cause.DONE_LOST,
           Cause.DONE_TOLD_ONCE);
 
-  /** Causes that lie in a message or its handler, wherever tasks wait. */
-  private static final Set<String> OF_MESSAGES =
+  /** Causes that blame a message or its handler, so that it doesn't matter where tasks wait. */
+  private static final Set<String> MESSAGE_CAUSES =
       ids(
           Cause.DONE_OVERWRITTEN,
           Cause.DONE_UNUSED,
@@ -63,7 +78,7 @@ final class StallReport {
   private final Finding finding;
   private final RunState run;
   private final TraceIndex index;
-  private final EventText words;
+  private final EventText eventText;
 
   /** The client's operation that the test waited for, or null. */
   private final @Nullable Call operation;
@@ -71,25 +86,31 @@ final class StallReport {
   /** The node that should have acted, or NONE. */
   private final int node;
 
-  /** Null unless that node is a server that calls a Paxos peer itself. */
+  /**
+   * The instance that blocks that node; null unless the node is a server whose own code calls a
+   * Paxos peer.
+   */
   private final @Nullable UndecidedInstance undecided;
 
   /** The instance that the test or that server waits for, or NONE. */
   private final int instance;
 
-  /** The instance and the node are those that the test waited for, or NONE. */
+  /**
+   * Prepares the report. {@code awaitedInstance} and {@code awaitedNode} are what the test waited
+   * for, or NONE.
+   */
   StallReport(Finding finding, RunState run, int awaitedInstance, int awaitedNode) {
     this.finding = finding;
     this.run = run;
     index = new TraceIndex(new Trace(run.header(), List.of(), run.events(), List.of()));
-    words = new EventText(index);
+    eventText = new EventText(index);
     Optional<StalledOperation> stalled = run.operationOf(awaitedNode);
     operation = stalled.map(StalledOperation::call).orElse(null);
     node =
         finding.peer() != TraceEvent.NONE
             ? finding.peer()
             : stalled.flatMap(StalledOperation::slowestServer).orElse(awaitedNode);
-    undecided = drivesPaxos() ? UndecidedInstance.at(node, index) : null;
+    undecided = isStalledServerOnPaxos() ? UndecidedInstance.at(node, index) : null;
     instance = undecided == null ? awaitedInstance : undecided.seq();
   }
 
@@ -109,29 +130,31 @@ final class StallReport {
         && List.of(HostRules.STUCK.id(), HostRules.HANDLER_DEADLOCK.id()).contains(finding.rule());
   }
 
+  /** Returns the violation with the information on the tasks added. */
   Finding finding() {
-    if (hasProof() && run.header().lab().isEmpty()) {
+    if (isAlreadyExplained() && isPaxosLab()) {
       return finding;
     }
-    List<StalledTask> own = tasksOf(node);
-    List<StalledTask> all = new ArrayList<>(own);
+    List<StalledTask> nodeTasks = tasksOf(node);
+    List<StalledTask> listedTasks = new ArrayList<>(nodeTasks);
     if (operation != null && operation.peer() != node) {
-      all.addAll(tasksOf(operation.peer()));
+      listedTasks.addAll(tasksOf(operation.peer()));
     }
-    List<String> rows = new ArrayList<>(all.stream().map(task -> task.text(words)).toList());
-    if (runsStudentsCode(node) && own.isEmpty()) {
+    List<String> rows =
+        new ArrayList<>(listedTasks.stream().map(task -> task.text(eventText)).toList());
+    if (runsStudentsCode(node) && nodeTasks.isEmpty()) {
       rows.add(0, run.name(node) + " has no waiting task");
     }
-    Finding listed = finding.with(finding.facts().withTasks(rows));
-    return hasProof() ? listed : explained(listed, own);
+    Finding withTaskList = finding.with(finding.facts().withTasks(rows));
+    return isAlreadyExplained() ? withTaskList : explainByTasks(withTaskList, nodeTasks);
   }
 
   /** True if an invariant, a crash or a wrong message explains the stall, with its own evidence. */
-  private boolean hasProof() {
+  private boolean isAlreadyExplained() {
     String cause = finding.cause();
     return finding.law() != null
         || CrashExplainer.explain(finding)
-        || (cause != null && (OF_MESSAGES.contains(cause) || Rules.find(cause).isPresent()));
+        || (cause != null && (MESSAGE_CAUSES.contains(cause) || Rules.find(cause).isPresent()));
   }
 
   private boolean runsStudentsCode(int candidate) {
@@ -140,21 +163,34 @@ final class StallReport {
         && !run.world().isPlayed(candidate);
   }
 
-  private boolean drivesPaxos() {
-    boolean serverStalls = operation != null || Cause.DONE_UNCALLED.id().equals(finding.cause());
-    return serverStalls
-        && runsStudentsCode(node)
-        && node < run.header().peers()
-        && (run.header().lab().isEmpty()
-            || RunIndex.all(run.events(), Call.class)
-                .anyMatch(call -> call.peer() == node && call.at() != null));
+  /** True for the built-in Paxos lab and its store, whose traces have no lab name. */
+  private boolean isPaxosLab() {
+    return run.header().lab().isEmpty();
   }
 
+  private boolean isClient(int candidate) {
+    return candidate >= run.header().peers();
+  }
+
+  /**
+   * True if the stalled node is a server in which the student's code calls a Paxos peer directly.
+   */
+  private boolean isStalledServerOnPaxos() {
+    boolean serverStalls = operation != null || Cause.DONE_UNCALLED.id().equals(finding.cause());
+    if (!serverStalls || !runsStudentsCode(node) || isClient(node)) {
+      return false;
+    }
+    return isPaxosLab()
+        || RunIndex.all(run.events(), Call.class)
+            .anyMatch(call -> call.peer() == node && call.at() != null);
+  }
+
+  /** The tasks of a node that are worth listing, the most relevant first. */
   private List<StalledTask> tasksOf(int owner) {
     if (!runsStudentsCode(owner)) {
       return List.of();
     }
-    long began =
+    long workBeganMicros =
         finding.evidence().stream()
             .flatMap(id -> index.event(id).stream())
             .filter(event -> event instanceof Call && event.peer() == owner)
@@ -162,7 +198,7 @@ final class StallReport {
             .max()
             .orElse(Long.MAX_VALUE);
     List<StalledTask> tasks =
-        new NodeTasks(owner, index, this::isAwaited, began)
+        new NodeTasks(owner, index, this::isAwaited, workBeganMicros)
             .ranked(run.hosts().get(owner).snapshots());
     // If no task does the work, one that is busy with other work may be holding it up.
     boolean hasWorker = tasks.stream().anyMatch(task -> task.relevance() == Relevance.WORKS);
@@ -173,18 +209,25 @@ final class StallReport {
         .toList();
   }
 
+  /** True if a call is part of the work that the test waits for. */
   private boolean isAwaited(Send call) {
     if (call.at() == null) {
-      return false;
-    } else if (call.from() >= run.header().peers()) {
+      return false; // The student's code didn't make this call.
+    }
+    if (isClient(call.from())) {
       return operation != null && call.id() > operation.id();
-    } else if (Messages.isOfStore(call.msg())) {
+    }
+    boolean isPaxosMessage = !Messages.isOfStore(call.msg());
+    if (!isPaxosMessage) {
+      // Count a server's calls, except for the replication traffic within its group.
       return run.header().groups().stream()
           .noneMatch(group -> group.nodes().containsAll(List.of(call.from(), call.to())));
-    } else if (undecided == null && finding.rule().equals(Rules.MIN_PROGRESS.id())) {
-      return call.msg() instanceof SeqArgs;
     }
-    return !(call.msg() instanceof SeqArgs) && Messages.seq(call.msg()) == instance;
+    boolean carriesDoneNumber = call.msg() instanceof SeqArgs;
+    if (undecided == null && finding.rule().equals(Rules.MIN_PROGRESS.id())) {
+      return carriesDoneNumber; // The test waits for min() to rise.
+    }
+    return !carriesDoneNumber && Messages.seq(call.msg()) == instance;
   }
 
   /**
@@ -192,56 +235,70 @@ final class StallReport {
    */
   private boolean sleepsTooLong(StalledTask task) {
     return finding.cause() != null
-        && STOPPED.contains(finding.cause())
+        && STOPPED_SENDING_CAUSES.contains(finding.cause())
         && task.relevance() == Relevance.WORKS
-        && task.sleep() > finding.facts().waited() / 3;
+        && task.sleep() > finding.facts().waited() / MIN_SLEEPS_PER_WAIT;
   }
 
-  private Finding explained(Finding listed, List<StalledTask> tasks) {
+  /**
+   * Blames the stalled node, and adds the evidence, sentences and line that its ranked tasks
+   * provide.
+   */
+  private Finding explainByTasks(Finding withTaskList, List<StalledTask> tasks) {
     Set<Integer> evidence = new TreeSet<>(finding.evidence());
     tasks.stream()
         .filter(task -> task.relevance() != Relevance.OTHER || task == tasks.get(0))
         .filter(task -> !isRoutine(task))
-        .limit(MAX_IN_EVIDENCE)
+        .limit(MAX_TASKS_IN_EVIDENCE)
         .flatMap(task -> task.evidence(index).stream())
         .forEach(event -> evidence.add(event.id()));
-    Finding result = listed.at(finding.at(), node);
+    Finding result = withTaskList.at(finding.at(), node);
     if (undecided != null) {
       undecided.evidence().forEach(event -> evidence.add(event.id()));
       result = result.followedBy(undecided.text());
     }
     String line = finding.where();
-    if (!tasks.isEmpty()
-        && tasks.get(0).relevance().compareTo(Relevance.UNKNOWN) < 0
-        && !isAtItsLine()) {
-      StalledTask first = tasks.get(0);
-      result = result.followedBy(first.sentence(words));
-      if (sleepsTooLong(first)) {
-        result =
-            result
-                .because(Cause.LONG_SLEEP.id())
-                .headed(
-                    "%s sleeps for %s".formatted(run.name(node), VirtualTime.of(first.sleep())));
-      }
-      line = lineOf(first);
+    if (!tasks.isEmpty() && isInvolved(tasks.get(0)) && !alreadyHasBestLine()) {
+      result = withTaskSentence(result, tasks.get(0));
+      line = lineToReport(tasks.get(0));
     }
     return result.shownBy(List.copyOf(evidence), line);
   }
 
+  private static boolean isInvolved(StalledTask task) {
+    return task.relevance() != Relevance.UNKNOWN && task.relevance() != Relevance.OTHER;
+  }
+
+  /** Appends where the task waits. An overlong sleep also becomes the cause and the headline. */
+  private Finding withTaskSentence(Finding stall, StalledTask task) {
+    Finding extended = stall.followedBy(task.sentence(eventText));
+    if (!sleepsTooLong(task)) {
+      return extended;
+    }
+    return extended
+        .because(Cause.LONG_SLEEP.id())
+        .headed("%s sleeps for %s".formatted(run.name(node), VirtualTime.of(task.sleep())));
+  }
+
   /**
-   * A lab's server says with a rejection what it lacks, but a store's RETRY only means that a wait
-   * had no result.
+   * True if the violation already points to a stuck task, or to the line at which a server rejects
+   * the client. A server that calls Paxos is an exception: it rejects when its wait for a decision
+   * times out, so that wait is more informative.
    */
-  private boolean isAtItsLine() {
+  private boolean alreadyHasBestLine() {
     return isStuck(finding)
         || (Cause.SERVER_REFUSES.id().equals(finding.cause()) && undecided == null);
   }
 
-  private @Nullable String lineOf(StalledTask task) {
+  /**
+   * Chooses among the line at which the task waits, the violation's current line, and the line of
+   * the task's last call.
+   */
+  private @Nullable String lineToReport(StalledTask task) {
     // A client waits where it chose the server; the request may have been built elsewhere.
-    boolean isClient = node >= run.header().peers();
-    if (task.line() != null
-        && (isClient || sleepsTooLong(task) || task.relevance() == Relevance.SERVES)) {
+    boolean waitMatters =
+        isClient(node) || sleepsTooLong(task) || task.relevance() == Relevance.SERVES;
+    if (task.line() != null && waitMatters) {
       return task.line();
     } else if (finding.where() != null) {
       return finding.where();
@@ -251,8 +308,8 @@ final class StallReport {
 
   /** True for a server's background task whose calls succeed, such as its heartbeats. */
   private boolean isRoutine(StalledTask task) {
-    return !run.header().lab().isEmpty()
-        && node < run.header().peers()
+    return !isPaxosLab()
+        && !isClient(node)
         && task.relevance() == Relevance.WORKS
         && !task.calls().isEmpty()
         && task.hasOnlySucceeded();

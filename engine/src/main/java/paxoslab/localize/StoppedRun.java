@@ -26,11 +26,18 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Messages;
 
 /**
- * Examines a run that has just stopped at a deadline or a limit. Its nodes still exist, so their
- * tasks show at which lines they wait.
+ * A run that has just stopped at a deadline or a limit, with the violation to explain. Its nodes
+ * still exist, so their tasks show at which lines they wait.
+ *
+ * <p>Each method that returns an {@code Optional} tests one possible cause, and is empty if the run
+ * doesn't show it. {@link Causes} decides in which order they are tried. A method returns either
+ * the explained violation, or a {@link Diagnosis} that {@link #withDiagnosis} merges into the
+ * violation.
+ *
+ * <p>A run is <i>flooded</i> if the test's wait ended before its deadline because the nodes
+ * produced too many events.
  */
 final class StoppedRun {
-
   final Finding finding;
   final List<TraceEvent> events;
 
@@ -42,7 +49,7 @@ final class StoppedRun {
 
   final RunState state;
 
-  /** The event at which the wait began, if too many events cut it short; else NONE. */
+  /** In a flooded run, the event at which the test began to wait; else NONE. */
   private final int floodedSince;
 
   private @Nullable InstanceLog log;
@@ -65,15 +72,15 @@ final class StoppedRun {
     return floodedSince != TraceEvent.NONE;
   }
 
-  String name(int who) {
-    return state.name(who);
+  String name(int nodeIndex) {
+    return state.name(nodeIndex);
   }
 
   int peers() {
     return state.world().peers();
   }
 
-  /** The peers' attempts for the instance. */
+  /** The Paxos activity for the awaited instance, which is collected on first use. */
   InstanceLog log() {
     if (log == null) {
       log =
@@ -82,7 +89,7 @@ final class StoppedRun {
     return log;
   }
 
-  // ---- causes that need the nodes
+  // ---- causes found in the nodes' timers, calls and tasks
 
   /** The node that floods the run with timer events instead of messages. */
   Optional<BusiestNode> timerFlood() {
@@ -90,31 +97,34 @@ final class StoppedRun {
         .filter(busiest -> !busiest.sends());
   }
 
-  /** Finds the node that stalls the client. A scripted server may be silent on purpose. */
+  /**
+   * Finds the node that stalls the awaited client. It never blames a server that the test scripts,
+   * which may be silent on purpose.
+   */
   Optional<Diagnosis> stalled() {
     return state
         .operationOf(node)
         .flatMap(StalledOperation::diagnosis)
-        .filter(why -> !state.world().isPlayed(why.peer()));
+        .filter(diagnosis -> !state.world().isPlayed(diagnosis.peer()));
   }
 
   /** Points to the line at which most tasks wait. */
   Optional<Finding> mostWait() {
-    Map<String, Integer> lines = new LinkedHashMap<>();
-    waiting().forEach(task -> lines.merge(task.at(), 1, Integer::sum));
-    return lines.entrySet().stream()
+    Map<String, Integer> taskCountByLine = new LinkedHashMap<>();
+    waitingTasks().forEach(task -> taskCountByLine.merge(task.at(), 1, Integer::sum));
+    return taskCountByLine.entrySet().stream()
         .max(Map.Entry.comparingByValue())
         .map(
-            most ->
+            commonest ->
                 finding
                     .saying(
                         "%s; the waiting tasks include %d at %s"
-                            .formatted(finding.text(), most.getValue(), most.getKey()))
-                    .shownBy(List.of(), most.getKey()));
+                            .formatted(finding.text(), commonest.getValue(), commonest.getKey()))
+                    .shownBy(List.of(), commonest.getKey()));
   }
 
-  /** The tasks of all nodes that wait at a line of the student's. */
-  private Stream<WaitingTask> waiting() {
+  /** The tasks of all nodes that wait in the student's code. */
+  private Stream<WaitingTask> waitingTasks() {
     return state.hosts().stream()
         .flatMap(host -> host.waiting().stream())
         .filter(task -> task.at() != null);
@@ -123,48 +133,51 @@ final class StoppedRun {
   // ---- causes that the checks reported earlier
 
   /**
-   * Finds an earlier wrong min(), if a peer has forgotten an instance that others need. Only the
-   * first wrong result is recorded, and it may concern earlier instances.
+   * If a peer's {@code min()} has passed the awaited instance, so that the peer has discarded it,
+   * blames the earlier finding about a wrong {@code min()}. Only the first such finding is
+   * recorded, so it may concern a lower instance.
    */
   Optional<Finding> forgotten() {
     boolean isForgotten =
         instance != TraceEvent.NONE
             && RunIndex.all(events, TraceEvent.Result.class)
                 .anyMatch(min -> min.op().equals("min") && min.number() > instance);
-    return noticed(Rules.MIN_BOUND, any -> isForgotten);
+    return blameEarlierFinding(Rules.MIN_BOUND, any -> isForgotten);
   }
 
   /** Finds an earlier warning about a request for the same instance. */
   Optional<Finding> earlierWarning(RuleEntry rule) {
     RunIndex index = new RunIndex(events);
-    return noticed(
+    return blameEarlierFinding(
         rule,
-        finding ->
+        warning ->
             index
-                .event(finding.at())
+                .event(warning.at())
                 .flatMap(index::request)
                 .filter(send -> Messages.seq(send.msg()) == instance)
                 .isPresent());
   }
 
-  /**
-   * Combines an earlier finding with this one. The earlier one is the bug to fix, so it comes
-   * first.
-   */
-  private Optional<Finding> noticed(RuleEntry rule, Predicate<Finding> concerns) {
+  /** Makes the first relevant earlier finding of this rule the cause of the violation. */
+  private Optional<Finding> blameEarlierFinding(RuleEntry rule, Predicate<Finding> isRelevant) {
     return state.findings().stream()
-        .filter(noticed -> noticed.rule().equals(rule.id()))
-        .filter(concerns)
+        .filter(earlier -> earlier.rule().equals(rule.id()))
+        .filter(isRelevant)
         .findFirst()
-        .map(
-            noticed ->
-                finding
-                    .at(noticed.at(), noticed.peer())
-                    .saying(
-                        noticed.sentence().then("Later, " + finding.sentence().words()).closed(),
-                        noticed.steps())
-                    .shownBy(noticed.evidence(), noticed.where())
-                    .because(noticed.rule()));
+        .map(this::causedBy);
+  }
+
+  /**
+   * The earlier finding is the bug to fix, so its text comes first, and its event and line are
+   * reported.
+   */
+  private Finding causedBy(Finding earlier) {
+    String text = earlier.sentence().then("Later, " + finding.sentence().words()).closed();
+    return finding
+        .at(earlier.at(), earlier.peer())
+        .saying(text, earlier.steps())
+        .shownBy(earlier.evidence(), earlier.where())
+        .because(earlier.rule());
   }
 
   // ---- causes that the events prove
@@ -182,15 +195,15 @@ final class StoppedRun {
       return Optional.empty();
     }
     // A budget counts only the calls between peers, so a client can't be the one that exceeds it.
-    boolean budget = finding.rule().equals(Rules.RPC_BUDGET.id());
+    boolean exceedsRpcBudget = finding.rule().equals(Rules.RPC_BUDGET.id());
     return Flood.in(
         events,
         Math.max(0, floodedSince),
-        send -> !budget || (send.from() < peers() && send.to() != send.from()),
+        send -> !exceedsRpcBudget || (send.from() < peers() && send.to() != send.from()),
         this::name);
   }
 
-  /** Explains which done number a peer still needs. */
+  /** Explains why {@code min()} hasn't risen at the awaited peer. */
   Optional<Diagnosis> missingDone() {
     List<String> names = Stream.iterate(0, i -> i + 1).limit(peers()).map(this::name).toList();
     return node == TraceEvent.NONE
@@ -199,22 +212,33 @@ final class StoppedRun {
             new DonePropagation(events, names, state.world().now()).missingAt(node, instance));
   }
 
-  /** Returns the violation with this diagnosis. */
-  Finding withDiagnosis(Diagnosis why) {
-    List<Integer> proof = why.evidence();
-    String line = why.cause() == Cause.DUEL ? pause().orElse(why.where()) : why.where();
-    // For a flood, the test's own text already counts the messages.
-    boolean counted = why.cause() == Cause.FLOOD && finding.rule().equals(Rules.RPC_BUDGET.id());
+  /** Returns the violation with the text, evidence, line and cause of a diagnosis. */
+  Finding withDiagnosis(Diagnosis diagnosis) {
+    String line = diagnosis.where();
+    if (diagnosis.cause() == Cause.DUEL) {
+      // Dueling proposers need a better backoff, so point to where one of them waits.
+      line = latestWaitLine().orElse(line);
+    }
+    boolean textAlreadyCountsMessages =
+        diagnosis.cause() == Cause.FLOOD && finding.rule().equals(Rules.RPC_BUDGET.id());
     Finding explained =
-        counted ? finding : finding.saying(finding.text() + ": " + why.text(), why.steps());
-    int event = proof.isEmpty() ? finding.at() : proof.get(proof.size() - 1);
-    explained = explained.at(event, why.peer()).shownBy(proof, line).because(why.cause().id());
-    return why.headline().isEmpty() ? explained : explained.headed(why.headline());
+        textAlreadyCountsMessages
+            ? finding
+            : finding.saying(finding.text() + ": " + diagnosis.text(), diagnosis.steps());
+    List<Integer> evidence = diagnosis.evidence();
+    int event = evidence.isEmpty() ? finding.at() : evidence.get(evidence.size() - 1);
+    explained =
+        explained
+            .at(event, diagnosis.peer())
+            .shownBy(evidence, line)
+            .because(diagnosis.cause().id());
+    String headline = diagnosis.headline();
+    return headline == null ? explained : explained.headed(headline);
   }
 
-  /** The line at which a peer pauses, or waits for a reply. */
-  private Optional<String> pause() {
-    return waiting()
+  /** The line of the task that most recently began to sleep or to wait for a reply. */
+  private Optional<String> latestWaitLine() {
+    return waitingTasks()
         .filter(task -> !task.plain())
         .max(Comparator.comparingLong(WaitingTask::sinceMicros))
         .map(WaitingTask::at);

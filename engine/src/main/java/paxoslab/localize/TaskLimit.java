@@ -30,39 +30,42 @@ import paxoslab.wire.Messages;
  * it need not be the one that used it up.
  */
 final class TaskLimit {
-  private static final String FULL = "too many tasks wait at the same time for the simulator; ";
+  private static final String TEXT_PREFIX =
+      "too many tasks wait at the same time for the simulator; ";
 
   private TaskLimit() {}
 
   /** Blames the node that floods others with requests, or else the one with the most tasks. */
-  static Finding explain(Finding full, RunState run) {
+  static Finding explain(Finding violation, RunState run) {
     List<List<WaitingTask>> tasks = run.hosts().stream().map(Host::waiting).toList();
-    int all = tasks.stream().mapToInt(List::size).sum();
+    int taskCount = tasks.stream().mapToInt(List::size).sum();
     long handlers = tasks.stream().flatMap(List::stream).filter(WaitingTask::handler).count();
-    return flood(run.events(), run.world().now())
-        // A scripted node has no task for a request, and the latest handler may not have begun.
-        .filter(sent -> 2 * sent.size() > all && sent.size() <= handlers + 1)
-        .map(sent -> flooded(full, sent, run))
-        .orElseGet(() -> all == 0 ? full : crowded(full, tasks, run));
+    return largestRequestBacklog(run.events(), run.world().now())
+        // The requests must account for most tasks, and each must have a waiting handler, except
+        // perhaps the latest. Requests to a node that the test scripts have no handler task.
+        .filter(sent -> 2 * sent.size() > taskCount && sent.size() <= handlers + 1)
+        .map(sent -> blameSender(violation, sent, run))
+        .orElseGet(
+            () -> taskCount == 0 ? violation : blameNodeWithMostTasks(violation, tasks, run));
   }
 
   /**
    * The largest group of requests of one sender and type whose handlers haven't returned. Old
-   * requests don't count: their handlers make them pile up, however slowly they are sent.
+   * requests don't count, because then the slow handlers are at fault and not the sender.
    */
-  private static Optional<List<Send>> flood(List<TraceEvent> events, long now) {
-    Map<Integer, Deliver> open = new TreeMap<>();
+  private static Optional<List<Send>> largestRequestBacklog(List<TraceEvent> events, long now) {
+    Map<Integer, Deliver> unanswered = new TreeMap<>();
     for (TraceEvent event : events) {
       if (event instanceof Deliver arrival && now - arrival.t() < Header.RPC_TIMEOUT_MICROS) {
-        open.put(arrival.id(), arrival);
+        unanswered.put(arrival.id(), arrival);
       } else if (event instanceof TraceEvent.Reply) {
-        open.remove(event.cause());
+        unanswered.remove(event.cause());
       } else if (event instanceof TraceEvent.Kill) {
-        open.values().removeIf(arrival -> arrival.to() == event.peer());
+        unanswered.values().removeIf(arrival -> arrival.to() == event.peer());
       }
     }
     RunIndex index = new RunIndex(events);
-    return open.values().stream()
+    return unanswered.values().stream()
         .flatMap(arrival -> index.request(arrival).stream())
         .filter(send -> !TraceEvent.PLAYED.equals(send.at()))
         .distinct()
@@ -76,7 +79,7 @@ final class TaskLimit {
         .max(Comparator.comparingInt(List::size));
   }
 
-  private static Finding flooded(Finding full, List<Send> sent, RunState run) {
+  private static Finding blameSender(Finding violation, List<Send> sent, RunState run) {
     String line = RunIndex.mostCommonLine(sent);
     Send last =
         sent.stream()
@@ -84,7 +87,7 @@ final class TaskLimit {
             .max(Comparator.comparingInt(Send::id))
             .orElseThrow();
     // Including its arrival makes a diagram draw this request among thousands.
-    List<Integer> proof =
+    List<Integer> evidence =
         Stream.concat(
                 Stream.of(last), new RunIndex(run.events()).about(last, Deliver.class).limit(1))
             .map(TraceEvent::id)
@@ -92,23 +95,25 @@ final class TaskLimit {
     String name = run.name(last.from());
     String text = "%,d %s requests of %s arrived in the last %d ms and are still being handled";
     long millis = Header.RPC_TIMEOUT_MICROS / 1_000;
-    return full.saying(
-            FULL
+    return violation
+        .saying(
+            TEXT_PREFIX
                 + String.format(
                     Locale.ROOT, text, sent.size(), Messages.name(last.msg()), name, millis))
-        .at(full.at(), last.from())
-        .shownBy(proof, last.at())
+        .at(violation.at(), last.from())
+        .shownBy(evidence, last.at())
         .with(Summary.NONE)
         .headed(name + "'s requests pile up");
   }
 
-  private static Finding crowded(Finding full, List<List<WaitingTask>> tasks, RunState run) {
+  private static Finding blameNodeWithMostTasks(
+      Finding violation, List<List<WaitingTask>> tasks, RunState run) {
     int node =
         IntStream.range(0, tasks.size())
             .boxed()
-            .max(Comparator.comparingInt(its -> tasks.get(its).size()))
+            .max(Comparator.comparingInt(candidate -> tasks.get(candidate).size()))
             .orElseThrow();
-    Optional<Map.Entry<String, Long>> most =
+    Optional<Map.Entry<String, Long>> commonestLine =
         tasks.get(node).stream()
             .map(WaitingTask::at)
             .filter(Objects::nonNull)
@@ -116,16 +121,19 @@ final class TaskLimit {
             .entrySet()
             .stream()
             .max(Map.Entry.comparingByValue());
-    String has = String.format(Locale.ROOT, "%s has %,d", run.name(node), tasks.get(node).size());
-    String at =
-        most.map(
+    String countClause =
+        String.format(Locale.ROOT, "%s has %,d", run.name(node), tasks.get(node).size());
+    String lineClause =
+        commonestLine
+            .map(
                 line ->
                     String.format(
                         Locale.ROOT, ", of which %,d wait at %s", line.getValue(), line.getKey()))
             .orElse("");
-    return full.saying(FULL + has + at)
+    return violation
+        .saying(TEXT_PREFIX + countClause + lineClause)
         .with(Summary.NONE)
-        .at(full.at(), node)
-        .shownBy(List.of(), most.map(Map.Entry::getKey).orElse(null));
+        .at(violation.at(), node)
+        .shownBy(List.of(), commonestLine.map(Map.Entry::getKey).orElse(null));
   }
 }

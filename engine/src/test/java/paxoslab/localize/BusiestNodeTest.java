@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class BusiestNodeTest {
   @Test
-  void aRunThatIsTooLargeTellsHowLittleTimePassed() {
+  void eventLimitViolationReportsTheElapsedTime() {
     assertThat(BusiestNode.in(List.of()).text("s0", 200_003, 0)).contains("200,003", "in 0 s");
   }
 }

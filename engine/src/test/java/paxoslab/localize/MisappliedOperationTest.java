@@ -124,7 +124,7 @@ class MisappliedOperationTest {
         int node, Function<List<List<Effect>>, Iterator<IsolatedPeer.Turn>> world) {
       List<List<Effect>> all = new ArrayList<>();
       String value = "";
-      int stop = PeerReplay.ALL;
+      int stop = PeerReplay.ALL_LINES;
       for (Iterator<IsolatedPeer.Turn> turns = world.apply(all); turns.hasNext(); ) {
         Stimulus stimulus = turns.next().stimulus();
         List<Effect> effects = new ArrayList<>();

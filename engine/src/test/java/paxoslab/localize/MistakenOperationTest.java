@@ -18,7 +18,10 @@ import paxoslab.runner.RunOptions;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 
-/** Two operations that a server takes for one are both named, whoever is to blame. */
+/**
+ * If a server confuses two operations, the headline names both, whether the client or the server
+ * has the bug.
+ */
 class MistakenOperationTest {
   @ParameterizedTest
   @CsvSource(

@@ -28,7 +28,7 @@ class RepairSearchTest {
   }
 
   @Test
-  void failureThatSurvivesTheRepairGetsItsLineButNoClaim() {
+  void testThatStillFailsWithTheRepairGetsItsLineUnproved() {
     explain(true);
 
     Finding other = explain(false);

@@ -37,7 +37,7 @@ class StallReportTest {
   static class Outage {
     @Lesson(id = "T01", points = 1)
     void decidesAfterAPartition(@Peers(3) Cluster cluster) {
-      // A restart begins the numbers of a peer's calls again.
+      // A restart resets the numbering of a peer's calls.
       cluster.partition("0 | 1 2");
       cluster.peer(0).start(1, "earlier");
       cluster.peer(0).crash();

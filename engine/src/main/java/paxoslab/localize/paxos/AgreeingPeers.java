@@ -27,39 +27,42 @@ import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 
 /**
- * Simulates the environment of a store's server that is replayed alone. After the recorded
- * {@linkplain paxoslab.host.Host turns}, a client asks the server for a key, and all other peers
- * agree immediately. The reply reveals the server's store at any point of a run.
+ * Reads a key from a key-value server that is replayed alone, to reveal its state at any point of a
+ * run. This iterator supplies the server's inputs, one for each {@link Turn}. It first supplies the
+ * recorded ones. Then it acts as a client that sends a get, and as the other Paxos peers, which
+ * reply ok to every request so that the get can complete.
  */
 final class AgreeingPeers implements Iterator<Turn> {
   /** A client that the run doesn't have, with an opId above those that real clients use. */
   private static final String CLIENT = "c999";
 
-  private static final long NUMBER = 1_000_000;
+  private static final long OP_ID = 1_000_000;
   private static final long REPLY_MICROS = 1_000;
-  private static final long PATIENCE_MICROS = 3_000_000;
+  private static final long MAX_WAIT_MICROS = 3_000_000;
   private static final int MAX_TURNS = 2_000;
   private static final int MAX_REQUESTS = 5;
 
   /** A number above those of all deliveries in a run. */
-  private static final int FIRST_OF_OWN = 1 << 30;
+  private static final int FIRST_SELF_DELIVERY_ID = 1 << 30;
 
   private final int server;
   private final List<List<Effect>> effects;
   private final List<Turn> recorded;
   private final String key;
   private final Map<Integer, Value> decisions;
+
+  /** The simulated inputs that are still to be supplied, by time. */
   private final PriorityQueue<Turn> agenda =
       new PriorityQueue<>(Comparator.comparingLong(Turn::nowMicros));
 
   /** Maps the delivery id of each of the server's calls to itself to its call id. */
-  private final Map<Integer, Integer> own = new HashMap<>();
+  private final Map<Integer, Integer> selfCalls = new HashMap<>();
 
-  private int read;
-  private int given;
-  private int requests;
-  private long now;
-  private long asked;
+  private int turnsProcessed;
+  private int turnsSupplied;
+  private int getsSent;
+  private long nowMicros;
+  private long firstGetMicros;
   private @Nullable String answer;
 
   /**
@@ -91,61 +94,65 @@ final class AgreeingPeers implements Iterator<Turn> {
 
   @Override
   public boolean hasNext() {
-    for (; read < effects.size(); read++) {
-      effects.get(read).forEach(this::see);
+    for (; turnsProcessed < effects.size(); turnsProcessed++) {
+      effects.get(turnsProcessed).forEach(this::reactTo);
     }
-    return given < recorded.size()
+    return turnsSupplied < recorded.size()
         || (answer == null
             && !agenda.isEmpty()
-            && given < recorded.size() + MAX_TURNS
-            && now < asked + PATIENCE_MICROS);
+            && turnsSupplied < recorded.size() + MAX_TURNS
+            && nowMicros < firstGetMicros + MAX_WAIT_MICROS);
   }
 
   @Override
   public Turn next() {
-    Turn turn = given < recorded.size() ? recorded.get(given) : agenda.remove();
-    now = Math.max(now, turn.nowMicros());
-    given++;
-    if (given == recorded.size()) {
-      asked = now;
-      ask();
+    Turn turn = turnsSupplied < recorded.size() ? recorded.get(turnsSupplied) : agenda.remove();
+    nowMicros = Math.max(nowMicros, turn.nowMicros());
+    turnsSupplied++;
+    if (turnsSupplied == recorded.size()) {
+      firstGetMicros = nowMicros;
+      sendGet();
     }
-    return new Turn(now, turn.stimulus());
+    return new Turn(nowMicros, turn.stimulus());
   }
 
-  private void ask() {
-    if (requests < MAX_REQUESTS) {
-      requests++;
-      after(0, new Stimulus.Deliver(PeerReplay.ALL - requests, new GetArgs(key, CLIENT, NUMBER)));
+  private void sendGet() {
+    if (getsSent < MAX_REQUESTS) {
+      getsSent++;
+      schedule(
+          0,
+          new Stimulus.Deliver(
+              PeerReplay.PROBE_DELIVERY_ID - getsSent, new GetArgs(key, CLIENT, OP_ID)));
     }
   }
 
-  private void after(long micros, Stimulus stimulus) {
-    agenda.add(new Turn(now + micros, stimulus));
+  private void schedule(long micros, Stimulus stimulus) {
+    agenda.add(new Turn(nowMicros + micros, stimulus));
   }
 
-  private void see(Effect effect) {
+  private void reactTo(Effect effect) {
     if (effect instanceof Effect.SetTimer set) {
-      after(set.micros(), new Stimulus.TimerFired(set.timer()));
+      schedule(set.micros(), new Stimulus.TimerFired(set.timer()));
     } else if (effect instanceof Effect.SendRequest call && call.to() == server) {
-      int delivery = FIRST_OF_OWN + own.size();
-      own.put(delivery, call.call());
-      after(REPLY_MICROS, new Stimulus.Deliver(delivery, call.request()));
-    } else if (effect instanceof Effect.SendReply reply && own.containsKey(reply.delivery())) {
-      after(0, new Stimulus.ReplyArrived(own.get(reply.delivery()), reply.reply()));
-    } else if (effect instanceof Effect.SendRequest call) {
-      after(REPLY_MICROS, new Stimulus.ReplyArrived(call.call(), yes(call.request())));
+      int delivery = FIRST_SELF_DELIVERY_ID + selfCalls.size();
+      selfCalls.put(delivery, call.call());
+      schedule(REPLY_MICROS, new Stimulus.Deliver(delivery, call.request()));
     } else if (effect instanceof Effect.SendReply reply
-        && reply.delivery() >= PeerReplay.ALL - MAX_REQUESTS) {
+        && selfCalls.containsKey(reply.delivery())) {
+      schedule(0, new Stimulus.ReplyArrived(selfCalls.get(reply.delivery()), reply.reply()));
+    } else if (effect instanceof Effect.SendRequest call) {
+      schedule(REPLY_MICROS, new Stimulus.ReplyArrived(call.call(), okReply(call.request())));
+    } else if (effect instanceof Effect.SendReply reply
+        && reply.delivery() >= PeerReplay.PROBE_DELIVERY_ID - MAX_REQUESTS) {
       if (Messages.result(reply.reply()) == KvResult.DONE) {
         answer = ((GetReply) reply.reply()).value();
       } else {
-        ask();
+        sendGet();
       }
     }
   }
 
-  private Record yes(Request<?> request) {
+  private Record okReply(Request<?> request) {
     if (request instanceof PrepareArgs prepare) {
       Value chosen = decisions.get(prepare.seq());
       int ballot = chosen == null ? TraceEvent.NONE : Math.max(0, prepare.n() - 1);

@@ -9,20 +9,23 @@ import paxoslab.localize.replay.FailedRun;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Messages;
 
-/** Finds the line that computed a request's ballot. */
+/**
+ * Finds the line of the student's code that computed the ballot of a violating prepare or accept.
+ * It replays the sender, and watches for lines that produce that number.
+ */
 public record BallotOrigin(FailedRun run) {
   /** The last line that computed the request's ballot before it was sent. */
   public Optional<String> line() {
     return run.shows instanceof Send send && send.msg() instanceof PrepareArgs
-        ? computing(send).stream().findFirst()
-        : ofUnprepared();
+        ? stackThatComputedBallot(send).stream().findFirst()
+        : lineOfUnpreparedBallot();
   }
 
   /**
    * For an accept without a prepare, finds the call that computed its ballot. Code that also
    * computed the prepared ballot is correct, so its caller is blamed.
    */
-  private Optional<String> ofUnprepared() {
+  private Optional<String> lineOfUnpreparedBallot() {
     if (!(run.shows instanceof Send accept && accept.msg() instanceof AcceptArgs wrong)) {
       return Optional.empty();
     }
@@ -36,23 +39,27 @@ public record BallotOrigin(FailedRun run) {
         || prepares.stream().anyMatch(send -> Messages.ballot(send.msg()) == wrong.n())) {
       return Optional.empty();
     }
-    List<String> prepared = computing(prepares.get(prepares.size() - 1));
-    return computing(accept).stream().filter(line -> !prepared.contains(line)).findFirst();
+    List<String> prepareStack = stackThatComputedBallot(prepares.get(prepares.size() - 1));
+    return stackThatComputedBallot(accept).stream()
+        .filter(line -> !prepareStack.contains(line))
+        .findFirst();
   }
 
   /**
    * The student's stack frames where a request's ballot was computed, in the {@linkplain
    * paxoslab.host.Host turn} that sent it.
    */
-  private List<String> computing(Send send) {
+  private List<String> stackThatComputedBallot(Send send) {
     int turn = run.peer().turn(send.cause());
+    if (turn < 0) {
+      return List.of();
+    }
     List<String> stack = List.of();
-    for (Effect effect :
-        turn < 0 ? List.<Effect>of() : run.peer().seeking(Messages.ballot(send.msg()), turn)) {
+    for (Effect effect : run.peer().seeking(Messages.ballot(send.msg()), turn)) {
       if (effect instanceof Effect.SendRequest sent && sent.request().equals(send.msg())) {
         break;
       }
-      stack = effect instanceof Effect.Located here ? here.stack() : stack;
+      stack = effect instanceof Effect.Located location ? location.stack() : stack;
     }
     return stack;
   }

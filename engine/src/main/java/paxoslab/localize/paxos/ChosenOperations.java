@@ -24,14 +24,18 @@ import paxoslab.trace.TraceEvent.Result;
 import paxoslab.wire.Value;
 
 /**
- * Models a store's log: the client operations that the servers have chosen, in instance order. It
- * computes the value that a correct server would have for a key.
+ * Reconstructs the replicated log of a Paxos-based key-value store from a trace, to judge the
+ * result of one get. It computes the value that the get should have returned, and suggests which
+ * put or append a server skipped or repeated to return something else.
+ *
+ * <p>Students design their own log entries, so a chosen value is <i>matched</i> to a client's
+ * operation by looking in it for the operation's client, opId and key.
  */
 final class ChosenOperations {
   /**
    * A write that an instance has chosen.
    *
-   * @param decision the event that first reports it
+   * @param decision the first event at which a peer reported the instance as chosen
    * @param isRepeated true if an earlier instance also chose it, so that it has no effect
    */
   record Write(Result decision, ClientOperation operation, boolean isRepeated) {
@@ -44,16 +48,17 @@ final class ChosenOperations {
     }
   }
 
+  /** The chosen value of each instance. */
   private final NavigableMap<Integer, Value> decisions = new TreeMap<>();
 
   /** The first instance that chose each operation. */
-  private final Map<ClientOperation, Integer> first = new HashMap<>();
+  private final Map<ClientOperation, Integer> firstInstance = new HashMap<>();
 
-  /** The writes that the get should reflect. */
+  /** The writes to the get's key that precede the get in the log, including repeats. */
   private final List<Write> writes = new ArrayList<>();
 
   /** The operations that match some decision. */
-  private final Set<ClientOperation> mentioned = new HashSet<>();
+  private final Set<ClientOperation> matched = new HashSet<>();
 
   private final boolean knowsValue;
 
@@ -61,9 +66,9 @@ final class ChosenOperations {
    * Builds the log from a run.
    *
    * @param get the get whose preceding writes are collected
-   * @param all the clients' operations
+   * @param operations the clients' operations
    */
-  ChosenOperations(ClientOperation get, List<ClientOperation> all, List<TraceEvent> events) {
+  ChosenOperations(ClientOperation get, List<ClientOperation> operations, List<TraceEvent> events) {
     NavigableMap<Integer, Result> reports = new TreeMap<>();
     RunIndex.all(events, Result.class)
         .filter(result -> result.fate() == Fate.CHOSEN && result.value() != null)
@@ -73,49 +78,55 @@ final class ChosenOperations {
       int seq = report.seq();
       Value value = Objects.requireNonNull(report.value());
       decisions.put(seq, value);
-      for (List<ClientOperation> fitting : operations(value, all)) {
-        ClientOperation chosen = fitting.get(0);
-        boolean isRepeated = first.containsKey(chosen);
-        if (!first.containsKey(get) && StoreChecks.key(chosen).equals(StoreChecks.key(get))) {
-          isAmbiguous |= fitting.size() > 1;
+      for (List<ClientOperation> matches : matchOperations(value, operations)) {
+        ClientOperation chosen = matches.get(0);
+        boolean isRepeated = firstInstance.containsKey(chosen);
+        boolean upToGet = !firstInstance.containsKey(get);
+        if (upToGet && StoreChecks.key(chosen).equals(StoreChecks.key(get))) {
+          isAmbiguous |= matches.size() > 1;
           if (!StoreChecks.isRead(chosen)) {
             writes.add(new Write(report, chosen, isRepeated));
           }
         }
-        first.putIfAbsent(chosen, seq);
-        mentioned.addAll(fitting);
+        firstInstance.putIfAbsent(chosen, seq);
+        matched.addAll(matches);
       }
     }
-    knowsValue = first.containsKey(get) && !isAmbiguous;
+    knowsValue = firstInstance.containsKey(get) && !isAmbiguous;
   }
 
   /**
    * Returns the operations that match each entry of a decision, in order. A server may propose a
    * batch, and a buggy client may give several operations the same ids.
    */
-  private static Collection<List<ClientOperation>> operations(
-      Value chosen, List<ClientOperation> all) {
+  private static Collection<List<ClientOperation>> matchOperations(
+      Value chosen, List<ClientOperation> operations) {
     OperationMatcher matcher = new OperationMatcher(chosen);
-    NavigableMap<Integer, List<ClientOperation>> byPlace = new TreeMap<>();
-    for (ClientOperation one : all) {
-      one.sends().stream()
+    NavigableMap<Integer, List<ClientOperation>> byPosition = new TreeMap<>();
+    for (ClientOperation operation : operations) {
+      operation.sends().stream()
           .map(send -> OperationMatcher.parts(send.msg()))
           .distinct()
           .map(matcher::place)
           .distinct()
-          .forEach(place -> byPlace.computeIfAbsent(place, any -> new ArrayList<>()).add(one));
+          .forEach(
+              position ->
+                  byPosition.computeIfAbsent(position, any -> new ArrayList<>()).add(operation));
     }
-    return byPlace.tailMap(0).values();
+    return byPosition.tailMap(0).values(); // Position -1 holds the operations without a match.
   }
 
-  /** True if the operation is the earliest match of some decision. */
-  boolean contains(ClientOperation one) {
-    return first.containsKey(one);
+  /**
+   * True if the operation counts as chosen. Of several operations that match one entry, only the
+   * first does.
+   */
+  boolean contains(ClientOperation operation) {
+    return firstInstance.containsKey(operation);
   }
 
   /** True if no decision matches the operation, even ambiguously. */
-  boolean lacks(ClientOperation one) {
-    return !mentioned.contains(one);
+  boolean lacks(ClientOperation operation) {
+    return !matched.contains(operation);
   }
 
   /** True if the get was chosen, and each earlier decision on its key matches one operation. */
@@ -125,12 +136,12 @@ final class ChosenOperations {
 
   /** True if any operation of this client can be recognized in the chosen values. */
   boolean shows(int client) {
-    return first.keySet().stream().anyMatch(one -> one.call().peer() == client);
+    return firstInstance.keySet().stream().anyMatch(operation -> operation.call().peer() == client);
   }
 
   /** The first instance that chose an operation. */
-  int seq(ClientOperation one) {
-    return Objects.requireNonNull(first.get(one));
+  int seq(ClientOperation operation) {
+    return Objects.requireNonNull(firstInstance.get(operation));
   }
 
   /** The decisions up to an instance. */
@@ -145,19 +156,21 @@ final class ChosenOperations {
 
   /** The value that the get should return. */
   String value() {
-    return value(place -> !writes.get(place).isRepeated());
+    return applyWrites(position -> !writes.get(position).isRepeated());
   }
 
   /** The key's correct value after applying all instances up to this one. */
   String valueAfter(int seq) {
-    return value(place -> writes.get(place).seq() <= seq && !writes.get(place).isRepeated());
+    return applyWrites(
+        position -> writes.get(position).seq() <= seq && !writes.get(position).isRepeated());
   }
 
-  private String value(IntPredicate takesEffect) {
+  /** The key's value after the writes at the selected positions of {@link #writes}. */
+  private String applyWrites(IntPredicate takesEffect) {
     String value = "";
-    for (int place = 0; place < writes.size(); place++) {
-      if (takesEffect.test(place)) {
-        Write write = writes.get(place);
+    for (int position = 0; position < writes.size(); position++) {
+      if (takesEffect.test(position)) {
+        Write write = writes.get(position);
         value =
             write.isAppend()
                 ? value + StoreChecks.text(write.operation)
@@ -175,61 +188,79 @@ final class ChosenOperations {
    * @param citedEvents events that the report cites; their writes come first
    */
   List<Write> misapplied(String returned, List<Integer> citedEvents) {
-    // Writes before the last put no longer have an effect.
-    int reset =
-        IntStream.range(0, writes.size())
-            .filter(place -> !writes.get(place).isAppend() && !writes.get(place).isRepeated())
-            .max()
-            .orElse(0);
-    List<Integer> places =
+    List<Integer> positions =
         IntStream.range(0, writes.size())
             .boxed()
             .sorted(
-                Comparator.comparing(at -> !citedEvents.contains(writes.get(at).decision().id())))
+                Comparator.comparing(
+                    position -> !citedEvents.contains(writes.get(position).decision().id())))
             .toList();
-    return Stream.concat(
-            places.stream()
-                .filter(
-                    wrong ->
-                        value(place -> writes.get(place).isRepeated() == (place == wrong))
-                            .equals(returned)),
-            places.stream()
-                .filter(place -> place >= reset && isMiscounted(place, returned))
-                .limit(1))
-        .distinct()
-        .map(writes::get)
-        .toList();
+    Stream<Integer> exactExplanations =
+        positions.stream().filter(position -> valueIfMisapplied(position).equals(returned));
+    // Writes before the last put no longer have an effect.
+    int lastPut = lastPutPosition();
+    Stream<Integer> firstMiscounted =
+        positions.stream()
+            .filter(position -> position >= lastPut && isMiscounted(position, returned))
+            .limit(1);
+    return Stream.concat(exactExplanations, firstMiscounted).distinct().map(writes::get).toList();
   }
 
-  /** The writes that were chosen only once, but occur too often in a value. */
+  /**
+   * The value if one write is handled wrongly: applied if it is a repeat, and skipped otherwise.
+   */
+  private String valueIfMisapplied(int wrongPosition) {
+    return applyWrites(
+        position -> {
+          boolean shouldApply = !writes.get(position).isRepeated();
+          return position == wrongPosition ? !shouldApply : shouldApply;
+        });
+  }
+
+  /** The position of the last put that takes effect, or 0 if there is none. */
+  private int lastPutPosition() {
+    return IntStream.range(0, writes.size())
+        .filter(position -> !writes.get(position).isAppend() && !writes.get(position).isRepeated())
+        .max()
+        .orElse(0);
+  }
+
+  /** The writes that were chosen only once, but whose text occurs too often in a value. */
   List<Write> shownTooOften(String value) {
     return writes.stream()
-        .filter(
-            write ->
-                writes.stream().filter(o -> o.operation().equals(write.operation())).count() == 1)
+        .filter(this::isChosenOnce)
         .filter(write -> extraOccurrences(write, value) > 0)
         .toList();
   }
 
-  private boolean isMiscounted(int place, String returned) {
-    Write write = writes.get(place);
-    int more = extraOccurrences(write, returned);
-    return write.isRepeated() ? more > 0 : more < 0;
+  private boolean isChosenOnce(Write write) {
+    return writes.stream().filter(other -> other.operation().equals(write.operation())).count()
+        == 1;
+  }
+
+  /**
+   * True if the text of a repeated write occurs too often in the value, or that of another write
+   * too seldom.
+   */
+  private boolean isMiscounted(int position, String returned) {
+    Write write = writes.get(position);
+    int extra = extraOccurrences(write, returned);
+    return write.isRepeated() ? extra > 0 : extra < 0;
   }
 
   /**
    * The absolute difference between a write's actual and correct number of occurrences in a value.
    */
-  int error(Write write, String answer) {
-    return Math.abs(extraOccurrences(write, answer));
+  int error(Write write, String value) {
+    return Math.abs(extraOccurrences(write, value));
   }
 
   private int extraOccurrences(Write write, String returned) {
     String text = StoreChecks.text(write.operation);
-    return count(text, returned) - count(text, value());
+    return countOccurrences(text, returned) - countOccurrences(text, value());
   }
 
-  private static int count(String text, String all) {
-    return text.isEmpty() ? 0 : (all.length() - all.replace(text, "").length()) / text.length();
+  private static int countOccurrences(String text, String value) {
+    return text.isEmpty() ? 0 : (value.length() - value.replace(text, "").length()) / text.length();
   }
 }

@@ -25,28 +25,48 @@ import paxoslab.wire.Place;
 import paxoslab.wire.Value;
 
 /**
- * Finds the line at which a store's server skipped a chosen operation, or applied one again. A get
- * exposes that only later, in correct code.
+ * Finds the line at which a server of the Paxos-based key-value store applied a chosen write
+ * wrongly. A get exposes that only later, in correct code.
  *
- * <p>The server is replayed alone. In the {@linkplain paxoslab.host.Host turn} in which it reads
- * the decision, its conditions are inverted one at a time, until the get returns the correct value.
+ * <p>The server is replayed alone. A <i>turn</i> is its handling of one input, and it <i>reads a
+ * decision</i> when its Paxos peer's {@code status} returns CHOSEN. After any turn, a simulated get
+ * reveals the server's value for the key. Each object of this class examines one suspect write, and
+ * {@link #locate(FailedRun)} tries three explanations in order:
  *
- * @param reads the server's status calls to its peer, in each turn before it replies to the get
+ * <ol>
+ *   <li>The server read the write's decision twice, and applied it both times.
+ *   <li>It skipped the write, or applied a duplicate that a later instance chose.
+ *   <li>It applied the write with the wrong effect.
+ * </ol>
+ *
+ * @param get the get that returned a wrong value
+ * @param suspect the write that may have been misapplied
+ * @param server the replay of the server that answered the get
+ * @param reads the server's {@code status} calls in each turn, up to its reply to the get
  */
 public record MisappliedOperation(
-    TraceIndex index, WrongGet get, Write wrong, PeerReplay server, List<List<PeerCalled>> reads) {
+    TraceIndex index,
+    WrongGet get,
+    Write suspect,
+    PeerReplay server,
+    List<List<PeerCalled>> reads) {
   /** An upper bound on the conditions evaluated in one turn. */
-  private static final int MAX_DECIDED = 1 << 16;
+  private static final int MAX_CONDITIONS = 1 << 16;
 
   /** The most writes that are checked individually for a wrong effect. */
   private static final int MAX_WRITES = 20;
 
   /** The last turn whose lines are examined. Each line costs a replay of all earlier turns. */
-  private static final int LATEST_TURN = 500;
+  private static final int MAX_TURN = 500;
 
+  /**
+   * The result of {@link #occurrenceError} if the replayed server doesn't answer the simulated get.
+   */
   private static final int UNKNOWN = Integer.MAX_VALUE;
 
-  /** Returns a wrong get's violation with that line; empty if none is found. */
+  /**
+   * Returns a wrong get's violation with the line that misapplied a write; empty if none is found.
+   */
   public static Optional<Finding> locate(FailedRun run) {
     return WrongGet.of(run.finding, run.trace).flatMap(get -> locate(run, get));
   }
@@ -62,77 +82,90 @@ public record MisappliedOperation(
         new ServerReplay(server).reads(server.turnBefore(get.answer().id()));
     for (Write write : chosen.shownTooOften(get.returned())) {
       Optional<Finding> found =
-          new MisappliedOperation(run.index, get, write, server, reads).appliedTwice(finding);
+          new MisappliedOperation(run.index, get, write, server, reads)
+              .explainAppliedTwice(finding);
       if (found.isPresent()) {
         return found;
       }
     }
     for (Write write : chosen.misapplied(get.returned(), finding.evidence())) {
       Optional<Finding> found =
-          new MisappliedOperation(run.index, get, write, server, reads).locate(finding);
+          new MisappliedOperation(run.index, get, write, server, reads)
+              .explainSkippedOrDuplicate(finding);
       if (found.isPresent()) {
         return found;
       }
     }
     for (Write write : chosen.effective().stream().limit(MAX_WRITES).toList()) {
-      MisappliedOperation suspect = new MisappliedOperation(run.index, get, write, server, reads);
-      if (suspect.isWrongSince()) {
-        return suspect.miswritten(finding);
+      MisappliedOperation search = new MisappliedOperation(run.index, get, write, server, reads);
+      if (search.isValueWrongAfterWrite()) {
+        return search.explainWrongEffect(finding);
       }
     }
     return Optional.empty();
   }
 
-  private Optional<Finding> locate(Finding finding) {
-    int open = -1;
+  /** Chooses the explanation by whether the server ever read the suspect's decision. */
+  private Optional<Finding> explainSkippedOrDuplicate(Finding finding) {
+    int lastPendingTurn = -1;
     for (int turn = 1; turn < reads.size(); turn++) {
-      List<PeerCalled> here = reads.get(turn);
-      if (here.stream().anyMatch(this::isDecision)) {
-        return misread(finding, turn);
-      } else if (here.stream().anyMatch(read -> isIts(read, Fate.FORGOTTEN))) {
-        return Optional.empty(); // It called done on the instance too early.
+      List<PeerCalled> turnReads = reads.get(turn);
+      if (turnReads.stream().anyMatch(this::readsSuspectsDecision)) {
+        return explainMishandledDecision(finding, turn);
+      } else if (turnReads.stream().anyMatch(read -> readsSuspectAs(read, Fate.FORGOTTEN))) {
+        return Optional.empty(); // A different bug: it called done on the instance too early.
+      } else if (turnReads.stream().anyMatch(read -> read.seq() == suspect.seq())) {
+        lastPendingTurn = turn;
       }
-      open = here.stream().anyMatch(read -> read.seq() == wrong.seq()) ? turn : open;
     }
-    return open < 0 ? Optional.empty() : skipped(finding, open, reads.get(open));
+    return lastPendingTurn < 0
+        ? Optional.empty()
+        : explainSkippedInstance(finding, lastPendingTurn);
   }
 
-  /** Handles a server that read the decision in this turn, but applied it wrongly. */
-  private Optional<Finding> misread(Finding finding, int turn) {
-    if (get.chosen().valueAfter(wrong.seq()).equals(valueAfter(turn))) {
+  /**
+   * Handles a server that read the decision in this turn, but left the write out or applied a
+   * duplicate. Blames a condition whose inversion brings the value closer to the correct one.
+   */
+  private Optional<Finding> explainMishandledDecision(Finding finding, int turn) {
+    if (get.chosen().valueAfter(suspect.seq()).equals(valueAfter(turn))) {
       return Optional.empty(); // Its store was correct then, and went wrong later.
     }
-    int error = error(server.upTo(turn));
-    List<Effect> before = server.last(server.upTo(turn));
+    int error = occurrenceError(server.upTo(turn));
+    List<Effect> originalEffects = server.last(server.upTo(turn));
     if (error == 0 || error == UNKNOWN) {
       return Optional.empty();
     }
-    Optional<String> line =
-        server.innermostDecision(
-            turn,
-            decidedBefore(turn),
-            turns ->
-                error(turns) < error && ServerReplay.keepsPeerCalls(server.last(turns), before));
-    if (line.isPresent()) {
-      return Optional.of(misread(finding, turn, Place.withoutMethod(line.get())));
+    Optional<String> condition =
+        server
+            .inversions()
+            .innermostDecision(
+                turn,
+                conditionsBeforeRead(turn),
+                turns ->
+                    occurrenceError(turns) < error
+                        && ServerReplay.keepsPeerCalls(server.last(turns), originalEffects));
+    if (condition.isPresent()) {
+      return Optional.of(
+          describeMishandledDecision(finding, turn, Place.withoutMethod(condition.get())));
     }
     // A server that never checks for duplicates has no such condition.
-    return wrong.isRepeated()
-        ? lineOfWrite(turn).map(at -> misread(finding, turn, at))
+    return suspect.isRepeated()
+        ? lineOfWrite(turn).map(line -> describeMishandledDecision(finding, turn, line))
         : Optional.empty();
   }
 
-  private Finding misread(Finding finding, int turn, String place) {
-    String text =
-        wrong.isRepeated()
+  private Finding describeMishandledDecision(Finding finding, int turn, String line) {
+    Cause cause = suspect.isRepeated() ? Cause.APPLIED_AGAIN : Cause.WRITE_LEFT_OUT;
+    Finding blamed = withLine(finding, readStep(turn, suspect.seq()), line, cause);
+    if (isAlreadyExplained(finding)) {
+      return blamed;
+    }
+    String template =
+        suspect.isRepeated()
             ? "%s applied %s again in instance %d"
             : "In a replay, %s's value lacks %s after it has read that decision in instance %d";
-    return withLine(
-        finding,
-        reading(turn, wrong.seq()),
-        place,
-        isAlreadyExplained(finding) ? "" : text.formatted(name(), operation(), wrong.seq()),
-        wrong.isRepeated() ? Cause.APPLIED_AGAIN : Cause.WRITE_LEFT_OUT);
+    return blamed.followedBy(template.formatted(serverName(), describeSuspect(), suspect.seq()));
   }
 
   /** True if the violation already has a cause whose evidence includes this write's decision. */
@@ -141,93 +174,102 @@ public record MisappliedOperation(
         && finding.evidence().stream()
             .flatMap(id -> index.event(id).stream())
             .anyMatch(
-                event -> event instanceof Result r && !r.isStores() && r.seq() == wrong.seq());
+                event ->
+                    event instanceof Result result
+                        && !result.isStores()
+                        && result.seq() == suspect.seq());
   }
 
-  private String operation() {
-    return StoreText.request(wrong.operation().sends().get(0).msg());
+  private String describeSuspect() {
+    return StoreText.request(suspect.operation().sends().get(0).msg());
   }
 
   /** Detects a write that was chosen once, but whose decision the server read and applied again. */
-  private Optional<Finding> appliedTwice(Finding finding) {
+  private Optional<Finding> explainAppliedTwice(Finding finding) {
     return IntStream.range(0, reads.size())
-        .filter(turn -> reads.get(turn).stream().anyMatch(this::isDecision))
+        .filter(turn -> reads.get(turn).stream().anyMatch(this::readsSuspectsDecision))
         .skip(1)
-        .filter(turn -> !List.of(0, UNKNOWN).contains(error(server.upTo(turn))))
+        .filter(this::isMiscountedAfter)
         .boxed()
         .findFirst()
-        .map(turn -> appliedTwice(finding, turn));
+        .map(turn -> describeAppliedTwice(finding, turn));
   }
 
-  private Finding appliedTwice(Finding finding, int turn) {
-    String at = reads.get(turn).stream().filter(this::isDecision).findFirst().orElseThrow().at();
+  private Finding describeAppliedTwice(Finding finding, int turn) {
+    String line =
+        reads.get(turn).stream().filter(this::readsSuspectsDecision).findFirst().orElseThrow().at();
     String text =
         "%s had read the decision of instance %d more than once, at %s"
-            .formatted(name(), wrong.seq(), at);
-    return withLine(finding, reading(turn, wrong.seq()), at, text, Cause.APPLIED_TWICE);
+            .formatted(serverName(), suspect.seq(), line);
+    return withLine(finding, readStep(turn, suspect.seq()), line, Cause.APPLIED_TWICE)
+        .followedBy(text);
   }
 
-  private boolean isDecision(PeerCalled read) {
-    return isIts(read, Fate.CHOSEN);
+  private boolean readsSuspectsDecision(PeerCalled read) {
+    return readsSuspectAs(read, Fate.CHOSEN);
   }
 
   /** True if the server's value is wrong once it has learned that the write was chosen. */
-  private boolean isWrongSince() {
-    int turn = firstRead(wrong.seq());
-    String value = turn < 0 || decisions(turn).size() > 1 ? null : valueAfter(turn);
+  private boolean isValueWrongAfterWrite() {
+    int turn = firstTurnReadingDecision(suspect.seq());
+    if (turn < 0 || decisionsReadIn(turn).size() > 1) {
+      return false; // The effect of this write can't be observed on its own.
+    }
+    String value = valueAfter(turn);
     // The value may already include later writes that the server proposed itself.
-    String right = get.chosen().valueAfter(wrong.seq());
+    String expected = get.chosen().valueAfter(suspect.seq());
     return value != null
-        && !value.startsWith(right)
+        && !value.startsWith(expected)
         && get.chosen().effective().stream()
-            .filter(later -> later.seq() > wrong.seq())
+            .filter(later -> later.seq() > suspect.seq())
             .map(later -> StoreChecks.text(later.operation()))
             .noneMatch(text -> !text.isEmpty() && value.startsWith(text));
   }
 
   /** Handles a write that was applied with the wrong effect, so that no condition is to blame. */
-  private Optional<Finding> miswritten(Finding finding) {
-    int turn = firstRead(wrong.seq());
+  private Optional<Finding> explainWrongEffect(Finding finding) {
+    int turn = firstTurnReadingDecision(suspect.seq());
     Value actual = new Value.Text(Objects.requireNonNull(valueAfter(turn)));
-    Value expected = new Value.Text(get.chosen().valueAfter(wrong.seq()));
-    String value = Brief.beside(actual, expected);
-    String right = Brief.beside(expected, actual);
+    Value expected = new Value.Text(get.chosen().valueAfter(suspect.seq()));
+    String actualText = Brief.beside(actual, expected);
+    String expectedText = Brief.beside(expected, actual);
     String text =
         "In a replay, a get at %s returns %s instead of %s once %1$s has read the decision on %s."
             + " In the run, %s";
+    Finding described =
+        finding.saying(
+            text.formatted(
+                serverName(), actualText, expectedText, describeSuspect(), finding.symptom()));
     return lineOfWrite(turn)
         .map(
-            at ->
-                withLine(
-                    finding.saying(
-                        text.formatted(name(), value, right, operation(), finding.symptom())),
-                    reading(turn, wrong.seq()),
-                    at,
-                    "",
-                    Cause.WRITE_MISAPPLIED));
+            line ->
+                withLine(described, readStep(turn, suspect.seq()), line, Cause.WRITE_MISAPPLIED));
   }
 
-  /** The line that applies a write: the first after the read that doesn't also run for the get. */
+  /**
+   * Finds the line that applies the write in this turn. It is the first line after the {@code
+   * status} call that doesn't also run when the server applies the get.
+   */
   private Optional<String> lineOfWrite(int turn) {
-    int other = firstRead(get.chosen().seq(get.get()));
-    if (other <= turn || other > LATEST_TURN) {
+    int getTurn = firstTurnReadingDecision(get.chosen().seq(get.get()));
+    if (getTurn <= turn || getTurn > MAX_TURN) {
       return Optional.empty();
     }
-    String read = decisions(turn).get(0).at();
-    List<String> always = server.lines(other);
+    String readLine = decisionsReadIn(turn).get(0).at();
+    List<String> linesOfGet = server.lines(getTurn);
     return server.lines(turn).stream()
-        .dropWhile(line -> !Place.withoutMethod(line).equals(read))
-        .filter(line -> !always.contains(line))
+        .dropWhile(line -> !Place.withoutMethod(line).equals(readLine))
+        .filter(line -> !linesOfGet.contains(line))
         .findFirst()
         .map(Place::withoutMethod);
   }
 
-  private List<PeerCalled> decisions(int turn) {
+  private List<PeerCalled> decisionsReadIn(int turn) {
     return reads.get(turn).stream().filter(MisappliedOperation::isChosen).toList();
   }
 
   /** The first turn in which the server learned the decision of an instance, or -1. */
-  private int firstRead(int seq) {
+  private int firstTurnReadingDecision(int seq) {
     return IntStream.range(0, reads.size())
         .filter(
             turn -> reads.get(turn).stream().anyMatch(read -> read.seq() == seq && isChosen(read)))
@@ -236,52 +278,59 @@ public record MisappliedOperation(
   }
 
   /** Handles a server that never learned the decision, and applied a later one in this turn. */
-  private Optional<Finding> skipped(Finding finding, int turn, List<PeerCalled> reads) {
-    int error = error(server.upTo(turn));
-    return error == 0 || error == UNKNOWN
-        ? Optional.empty()
-        : reads.stream()
-            .dropWhile(read -> read.seq() != wrong.seq())
-            .filter(read -> read.seq() > wrong.seq() && isChosen(read))
-            .findFirst()
-            .map(
-                read ->
-                    withLine(
-                        finding,
-                        reading(turn, read.seq()),
-                        read.at(),
-                        "%s continued with instance %d at %s, without the decision of instance %d"
-                            .formatted(name(), read.seq(), read.at(), wrong.seq()),
-                        Cause.INSTANCE_SKIPPED));
+  private Optional<Finding> explainSkippedInstance(Finding finding, int turn) {
+    if (!isMiscountedAfter(turn)) {
+      return Optional.empty();
+    }
+    return reads.get(turn).stream()
+        .dropWhile(read -> read.seq() != suspect.seq())
+        .filter(read -> read.seq() > suspect.seq() && isChosen(read))
+        .findFirst()
+        .map(laterRead -> describeSkippedInstance(finding, turn, laterRead));
   }
 
-  private Finding.Step reading(int turn, int seq) {
-    String text = "%s read the decision of instance %d".formatted(name(), seq);
+  private Finding describeSkippedInstance(Finding finding, int turn, PeerCalled laterRead) {
+    String text =
+        "%s continued with instance %d at %s, without the decision of instance %d"
+            .formatted(serverName(), laterRead.seq(), laterRead.at(), suspect.seq());
+    return withLine(
+            finding, readStep(turn, laterRead.seq()), laterRead.at(), Cause.INSTANCE_SKIPPED)
+        .followedBy(text);
+  }
+
+  private Finding.Step readStep(int turn, int seq) {
+    String text = "%s read the decision of instance %d".formatted(serverName(), seq);
     return new Finding.Step(server.heard(turn).event(), text);
   }
 
   /** Returns the violation with a line, and the step in which that line ran. */
-  private Finding withLine(
-      Finding finding, Finding.Step step, @Nullable String line, String text, Cause cause) {
+  private Finding withLine(Finding finding, Finding.Step step, @Nullable String line, Cause cause) {
     Finding explained =
         finding
             .at(finding.at(), get.answer().from())
             .withSteps(step.blamed(true))
-            .followedBy(text)
             .because(cause.id());
     return step.event() == TraceEvent.NONE
         ? explained.shownBy(finding.evidence(), line)
         : explained.shownBy(FailedRun.with(finding.evidence(), step.event()), line).blaming(line);
   }
 
-  private String name() {
+  private String serverName() {
     return "s" + get.answer().from();
   }
 
-  /** The number of missing or extra occurrences of the write in the server's value, or UNKNOWN. */
-  private int error(List<IsolatedPeer.Turn> turns) {
+  private boolean isMiscountedAfter(int turn) {
+    int error = occurrenceError(server.upTo(turn));
+    return error != 0 && error != UNKNOWN;
+  }
+
+  /**
+   * The number of missing or extra occurrences of the suspect's text in the server's value after
+   * these turns, or {@link #UNKNOWN}.
+   */
+  private int occurrenceError(List<IsolatedPeer.Turn> turns) {
     String value = valueAfter(turns);
-    return value == null ? UNKNOWN : get.chosen().error(wrong, value);
+    return value == null ? UNKNOWN : get.chosen().error(suspect, value);
   }
 
   private @Nullable String valueAfter(int turn) {
@@ -289,11 +338,11 @@ public record MisappliedOperation(
   }
 
   private @Nullable String valueAfter(List<IsolatedPeer.Turn> turns) {
-    return new ServerReplay(server).valueOf(get.key(), turns, get.chosen().upTo(wrong.seq()));
+    return new ServerReplay(server).valueOf(get.key(), turns, get.chosen().upTo(suspect.seq()));
   }
 
-  private boolean isIts(PeerCalled read, Fate fate) {
-    return read.seq() == wrong.seq() && ServerReplay.isAnswer(read, fate);
+  private boolean readsSuspectAs(PeerCalled read, Fate fate) {
+    return read.seq() == suspect.seq() && ServerReplay.isAnswer(read, fate);
   }
 
   private static boolean isChosen(PeerCalled read) {
@@ -301,16 +350,20 @@ public record MisappliedOperation(
   }
 
   /** The number of conditions that a turn evaluates before the server reads the instance. */
-  private int decidedBefore(int turn) {
-    return PeerReplay.firstWrong(0, MAX_DECIDED, condition -> isAfterRead(condition, turn)) - 1;
+  private int conditionsBeforeRead(int turn) {
+    return PeerReplay.firstWrong(0, MAX_CONDITIONS, condition -> isAfterRead(condition, turn)) - 1;
   }
 
+  /**
+   * True if the server reads the suspect's decision before it reaches the turn's condition with
+   * this number. Inverting the condition marks its position among the effects.
+   */
   private boolean isAfterRead(int condition, int turn) {
     List<IsolatedPeer.Turn> turns = server.changed(new Stimulus.Invert(condition), turn, turn);
     long now = server.heard(turn).nowMicros();
-    turns.add(turn, new IsolatedPeer.Turn(now, new Stimulus.Follow(wrong.seq())));
+    turns.add(turn, new IsolatedPeer.Turn(now, new Stimulus.Follow(suspect.seq())));
     return server.last(turns).stream()
         .takeWhile(effect -> !(effect instanceof Effect.Located))
-        .anyMatch(effect -> effect instanceof PeerCalled read && isIts(read, Fate.CHOSEN));
+        .anyMatch(effect -> effect instanceof PeerCalled read && readsSuspectAs(read, Fate.CHOSEN));
   }
 }

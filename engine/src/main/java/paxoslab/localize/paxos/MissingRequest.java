@@ -12,37 +12,41 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Send;
 
-/** Finds the condition at which a peer stopped although it still had to send a request. */
+/**
+ * Finds the condition at which a Paxos peer stopped although it still had to send a request. It
+ * replays the peer's last turns (its handling of one input each) with one condition inverted at a
+ * time, until the peer sends a request of the missing type.
+ */
 public final class MissingRequest {
   private final Finding finding;
   private final TraceIndex index;
   private final PeerReplay peer;
-  private final List<Class<?>> owed;
+  private final List<Class<?>> missingTypes;
 
   /**
    * Prepares a search for a peer that stopped too early.
    *
-   * @param owed the request types that it still has to send
+   * @param missingTypes the request types that it still has to send
    */
-  public MissingRequest(FailedRun run, Class<?>... owed) {
+  public MissingRequest(FailedRun run, Class<?>... missingTypes) {
     this.finding = run.finding;
     this.index = run.index;
     this.peer = run.peer();
-    this.owed = List.of(owed);
+    this.missingTypes = List.of(missingTypes);
   }
 
   /**
-   * Searches for the {@linkplain paxoslab.host.Host turn} in which the peer could have continued,
-   * latest first.
+   * Returns the line at which the peer stopped. If it never sent a prepare, the turn of the start
+   * call is searched. Otherwise the turns after its last request are, latest first.
    */
   public Optional<String> line() {
-    int latest = latest();
-    int started = peer.turn(finding.at());
+    int lastSendingTurn = lastSendingTurn();
+    int startTurn = peer.turn(finding.at());
     IntStream turns =
         Cause.NO_PREPARE.id().equals(finding.cause())
-            ? IntStream.of(started).filter(turn -> turn >= 0)
-            : IntStream.range(latest + 1, peer.turns())
-                .map(i -> latest + peer.turns() - i)
+            ? IntStream.of(startTurn).filter(turn -> turn >= 0)
+            : IntStream.range(lastSendingTurn + 1, peer.turns())
+                .map(i -> lastSendingTurn + peer.turns() - i)
                 .filter(this::mayResume)
                 .limit(WrongCondition.MOST_TURNS);
     return turns
@@ -53,8 +57,8 @@ public final class MissingRequest {
   }
 
   /**
-   * The line at which a task resumed after pausing for a lost request, and then ended without any
-   * condition stopping it.
+   * Handles a peer that has no retry loop. Returns the line at which a task woke from a sleep that
+   * followed a timeout, and then neither sent a request nor slept again.
    */
   private Optional<String> lineAfterPause() {
     return IntStream.range(0, peer.turns())
@@ -64,7 +68,8 @@ public final class MissingRequest {
                     .event(peer.heard(turn).event())
                     .filter(TraceEvent.Timer.class::isInstance)
                     .flatMap(timer -> index.event(timer.cause()))
-                    .filter(lost -> lost instanceof TraceEvent.Timeout && isOwed(lost))
+                    .filter(
+                        timeout -> timeout instanceof TraceEvent.Timeout && hasMissingType(timeout))
                     .isPresent())
         .filter(turn -> isIdle(peer.last(peer.upTo(turn))))
         .mapToObj(turn -> Optional.ofNullable(peer.lineAfterWait(turn)))
@@ -72,20 +77,25 @@ public final class MissingRequest {
         .reduce((earlier, later) -> later);
   }
 
-  private boolean isOwed(TraceEvent lost) {
-    return index.request(lost).filter(send -> owed.contains(send.msg().getClass())).isPresent();
+  private boolean hasMissingType(TraceEvent timeout) {
+    return index
+        .request(timeout)
+        .filter(send -> missingTypes.contains(send.msg().getClass()))
+        .isPresent();
   }
 
   private static boolean isIdle(List<Effect> effects) {
     return effects.stream()
-        .noneMatch(e -> e instanceof Effect.SetTimer || e instanceof Effect.SendRequest);
+        .noneMatch(
+            event -> event instanceof Effect.SetTimer || event instanceof Effect.SendRequest);
   }
 
   /** The last turn in which the peer sent a request of these types. */
-  private int latest() {
+  private int lastSendingTurn() {
     return index
         .before(finding.at() + 1, Send.class)
-        .filter(send -> send.from() == finding.peer() && owed.contains(send.msg().getClass()))
+        .filter(
+            send -> send.from() == finding.peer() && missingTypes.contains(send.msg().getClass()))
         .reduce((earlier, later) -> later)
         .map(send -> peer.turn(send.cause()))
         .orElse(peer.turns());
@@ -96,28 +106,29 @@ public final class MissingRequest {
     return index
         .event(peer.heard(turn).event())
         .filter(
-            e ->
-                e instanceof TraceEvent.Timer
-                    || e instanceof TraceEvent.DeliverReply
-                    || e instanceof TraceEvent.Timeout)
+            event ->
+                event instanceof TraceEvent.Timer
+                    || event instanceof TraceEvent.DeliverReply
+                    || event instanceof TraceEvent.Timeout)
         .isPresent();
   }
 
   private Optional<String> lineThatStops(int turn) {
-    // A peer that pauses will try again.
-    boolean pauses = pauses(peer.last(peer.upTo(turn)));
-    return peer.conditions(turn, turn)
+    // An inversion also counts if it makes the peer sleep and then send the request.
+    boolean originallySetsTimer = setsTimer(peer.last(peer.upTo(turn)));
+    return peer.inversions()
+        .conditions(turn, turn)
         .filter(
             trial ->
-                PeerReplay.sends(owed, trial.effects())
-                    || (!pauses
-                        && pauses(trial.effects())
-                        && PeerReplay.sends(owed, peer.afterPauses(trial))))
+                PeerReplay.sends(missingTypes, trial.effects())
+                    || (!originallySetsTimer
+                        && setsTimer(trial.effects())
+                        && PeerReplay.sends(missingTypes, peer.inversions().afterPauses(trial))))
         .reduce((earlier, later) -> later)
         .map(trial -> trial.here().at());
   }
 
-  private static boolean pauses(List<Effect> effects) {
+  private static boolean setsTimer(List<Effect> effects) {
     return effects.stream().anyMatch(Effect.SetTimer.class::isInstance);
   }
 }

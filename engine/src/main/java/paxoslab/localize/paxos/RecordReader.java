@@ -25,40 +25,41 @@ import paxoslab.wire.Place;
 import paxoslab.wire.Value;
 
 /**
- * Finds the line at which a restarted peer reads the record of a vote or done number that it has
- * lost. If the record holds the lost data, the read is more likely to be wrong than the write.
+ * Finds the line at which a restarted Paxos peer reads a disk record whose content it then fails to
+ * remember, such as a vote or the argument of a {@code done} call. If the record holds the lost
+ * data, the read is more likely to be wrong than the write.
  *
  * <p>A trace doesn't record reads, so the replay changes the record's type to make the reading line
  * fail.
  */
 public record RecordReader(FailedRun run) {
   /**
-   * Returns the violation with that line, or says that the record is unused. Empty if it lacks the
-   * data.
+   * Returns the violation with the reading line, or with a remark that the peer never uses the
+   * record. Empty if the record doesn't hold the lost data.
    */
   public Optional<Finding> explain() {
     PeerReplay peer = run.peer();
     // A missed deadline's event may precede the restart.
     int end = run.finding.evidence().stream().reduce(run.finding.at(), Math::max);
-    int last = peer.turnBefore(end + 1);
-    int restart =
-        IntStream.rangeClosed(0, last)
+    int lastTurn = peer.turnBefore(end + 1);
+    int restartTurn =
+        IntStream.rangeClosed(0, lastTurn)
             .filter(turn -> peer.heard(turn).stimulus() instanceof Stimulus.Restart)
             .max()
             .orElse(-1);
-    if (restart < 0) {
+    if (restartTurn < 0) {
       return Optional.empty();
     }
-    Stimulus.Restart restartStimulus = (Stimulus.Restart) peer.heard(restart).stimulus();
-    return evidence(Disk.class, restart)
+    Stimulus.Restart restartStimulus = (Stimulus.Restart) peer.heard(restartTurn).stimulus();
+    return evidence(Disk.class, restartTurn)
         .filter(write -> write.op() == TraceEvent.DiskOp.WRITE)
         .flatMap(write -> Stream.ofNullable(write.name()))
         .findFirst()
         .filter(
             name ->
                 restartStimulus.disk().containsKey(name)
-                    && holdsLost(restartStimulus.disk().get(name), restart))
-        .flatMap(name -> read(name, restartStimulus, restart, last));
+                    && holdsLostData(restartStimulus.disk().get(name), restartTurn))
+        .flatMap(name -> locateRead(name, restartStimulus, restartTurn, lastTurn));
   }
 
   /** The blamed peer's evidence events before a {@linkplain paxoslab.host.Host turn}. */
@@ -69,48 +70,49 @@ public record RecordReader(FailedRun run) {
         .filter(event -> run.finding.evidence().contains(event.id()));
   }
 
-  private boolean holdsLost(Value record, int restart) {
+  private boolean holdsLostData(Value record, int restartTurn) {
     Optional<Result> min =
-        evidence(Result.class, restart).filter(result -> result.op().equals("min")).findFirst();
+        evidence(Result.class, restartTurn).filter(result -> result.op().equals("min")).findFirst();
     if (min.isPresent()) {
       return record.contains(new Value.Scalar(min.get().number() - 1));
     }
-    Request<?> asked =
-        evidence(Reply.class, restart)
+    Request<?> request =
+        evidence(Reply.class, restartTurn)
             .reduce((earlier, later) -> later)
             .flatMap(run.index::request)
             .map(TraceEvent.Send::msg)
             .orElse(null);
-    if (asked instanceof SeqArgs done) {
+    if (request instanceof SeqArgs done) {
       return record.contains(new Value.Scalar(done.seq()));
     }
-    return asked != null
-        && Messages.ballot(asked) >= 0
-        && record.contains(new Value.Scalar(Messages.ballot(asked)))
-        && (!(asked instanceof AcceptArgs accept) || record.contains((Value) accept.v()));
+    return request != null
+        && Messages.ballot(request) >= 0
+        && record.contains(new Value.Scalar(Messages.ballot(request)))
+        && (!(request instanceof AcceptArgs accept) || record.contains((Value) accept.v()));
   }
 
-  private Optional<Finding> read(
-      String name, Stimulus.Restart restartStimulus, int restart, int last) {
+  private Optional<Finding> locateRead(
+      String name, Stimulus.Restart restartStimulus, int restartTurn, int lastTurn) {
     Map<String, Value> disk = new HashMap<>(restartStimulus.disk());
     disk.put(name, new Value.Scalar(true));
-    List<IsolatedPeer.Turn> replay = run.peer().upTo(last);
-    long now = replay.get(restart).nowMicros();
+    List<IsolatedPeer.Turn> replay = run.peer().upTo(lastTurn);
+    long now = replay.get(restartTurn).nowMicros();
     replay.set(
-        restart, new IsolatedPeer.Turn(now, new Stimulus.Restart(disk, restartStimulus.watched())));
+        restartTurn,
+        new IsolatedPeer.Turn(now, new Stimulus.Restart(disk, restartStimulus.watched())));
     List<List<Effect>> turns = run.peer().untilFault(replay);
-    if (turns.equals(run.peer().untilFault(run.peer().upTo(last)))) {
-      return Optional.of(unused(name, run.peer().heard(restart).event()));
+    if (turns.equals(run.peer().untilFault(run.peer().upTo(lastTurn)))) {
+      return Optional.of(describeUnusedRecord(name, run.peer().heard(restartTurn).event()));
     }
     int event = run.peer().heard(turns.size() - 1).event();
     return turns.get(turns.size() - 1).stream()
         .flatMap(effect -> effect instanceof Effect.Fault f ? f.stack().stream() : Stream.empty())
         .findFirst()
         .filter(line -> event != TraceEvent.NONE)
-        .map(line -> explained(name, event, Place.withoutMethod(line)));
+        .map(line -> blameRead(name, event, Place.withoutMethod(line)));
   }
 
-  private Finding explained(String name, int event, String line) {
+  private Finding blameRead(String name, int event, String line) {
     String step = "%s read %s from its disk".formatted(run.index.name(run.finding.peer()), name);
     return run.finding
         .withSteps(new Finding.Step(event, step).blamed(true))
@@ -118,18 +120,21 @@ public record RecordReader(FailedRun run) {
         .blaming(line);
   }
 
-  /** The write is correct, and a missing read has no line, so only the violation's own remains. */
-  private Finding unused(String name, int restart) {
+  /**
+   * Reports that the peer ignored the record. A missing read has no line, so the report shows the
+   * line of the violating event.
+   */
+  private Finding describeUnusedRecord(String name, int restartEvent) {
     String peer = run.index.name(run.finding.peer());
     String text =
         "The record %s survived the crash, but %s did not read it back, or ignored it: a replay with other data in that record behaves the same"
             .formatted(name, peer);
     String step = "%s restarted, and did not use %s on its disk".formatted(peer, name);
     return run.finding
-        .withSteps(new Finding.Step(restart, step))
+        .withSteps(new Finding.Step(restartEvent, step))
         .followedBy(text)
         .shownBy(
-            FailedRun.with(run.finding.evidence(), restart),
+            FailedRun.with(run.finding.evidence(), restartEvent),
             run.index.event(run.finding.at()).map(TraceEvent::at).orElse(null))
         .because(Cause.RECORD_UNREAD.id());
   }

@@ -21,18 +21,19 @@ public record ServerReplay(PeerReplay server) {
    */
   @Nullable String valueOf(
       String key, List<IsolatedPeer.Turn> turns, Map<Integer, Value> decisions) {
-    List<AgreeingPeers> world = new ArrayList<>();
+    // The replay creates the environment through a callback, so a list carries it out.
+    List<AgreeingPeers> environment = new ArrayList<>();
     server.replayIn(
         effects -> {
-          world.add(new AgreeingPeers(server.node(), effects, turns, key, decisions));
-          return world.get(0);
+          environment.add(new AgreeingPeers(server.node(), effects, turns, key, decisions));
+          return environment.get(0);
         });
-    return world.get(0).answer();
+    return environment.get(0).answer();
   }
 
   /** The status calls that a store's server made to its peer, in each turn up to this one. */
-  List<List<Effect.PeerCalled>> reads(int last) {
-    List<IsolatedPeer.Turn> turns = server.upTo(last);
+  List<List<Effect.PeerCalled>> reads(int lastTurn) {
+    List<IsolatedPeer.Turn> turns = server.upTo(lastTurn);
     turns.add(1, new IsolatedPeer.Turn(turns.get(0).nowMicros(), new Stimulus.Follow(0)));
     // The inserted turn shifts all others by one.
     return server.effects(turns).stream().skip(1).map(ServerReplay::readsIn).toList();

@@ -19,39 +19,46 @@ import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Messages;
 
 /**
- * Finds the {@linkplain paxoslab.host.Host turn} in which a peer misused a stale message: a late
- * vote counted for the current round, or an old done number treated as the latest. The consequence
- * appears much later.
+ * Finds the line at which a Paxos peer misused a stale message. It may have counted a late vote for
+ * the current round, or let an old done number (the argument of another peer's {@code done} call)
+ * replace a newer one. The consequence appears much later.
  *
- * <p>The peer is replayed alone without the message. If it then behaves correctly, that turn is the
- * cause.
+ * <p>The peer is replayed alone without the message, or with the handling of the message (its
+ * <i>turn</i>) cut short. If it then behaves correctly, that turn is the cause.
  */
 public final class StaleMessage {
+  private static final Comparator<Send> LATEST_BALLOT =
+      Comparator.<Send>comparingInt(send -> Messages.ballot(send.msg()))
+          .thenComparingInt(TraceEvent::id);
+
   private final FailedRun run;
   private final Finding finding;
   private final TraceIndex index;
   private final PeerReplay peer;
-  private final TraceEvent shows;
+  private final TraceEvent violatingEvent;
 
   public StaleMessage(FailedRun run) {
     this.run = run;
     this.finding = run.finding;
     this.index = run.index;
     this.peer = run.peer();
-    this.shows = run.shows;
+    this.violatingEvent = run.shows;
   }
 
   // ---- votes ----
 
   /** The line at which a vote from another round or phase entered the current one. */
   public Optional<String> lineOfVote() {
-    int last = peer.turn(shows.cause());
-    for (int turn : last < 0 ? List.<Integer>of() : strayVotes()) {
+    int lastTurn = peer.turn(violatingEvent.cause());
+    if (lastTurn < 0) {
+      return Optional.empty();
+    }
+    for (int turn : staleVoteTurns()) {
       if (turn >= 0
-          && turn <= last
+          && turn <= lastTurn
           && peer.heard(turn).stimulus() instanceof Stimulus.ReplyArrived vote
-          && peer.hearing(new Stimulus.NoReply(vote.call()), turn, last).stream()
-              .noneMatch(this::isAsWrong)) {
+          && peer.hearing(new Stimulus.NoReply(vote.call()), turn, lastTurn).stream()
+              .noneMatch(this::repeatsViolation)) {
         return Optional.ofNullable(peer.firstLine(turn));
       }
     }
@@ -59,40 +66,41 @@ public final class StaleMessage {
   }
 
   /** The turns of the votes in the evidence, except those for the latest request. */
-  private List<Integer> strayVotes() {
+  private List<Integer> staleVoteTurns() {
     List<DeliverReply> votes =
         finding.evidence().stream()
             .flatMap(id -> index.event(id).stream())
             .filter(DeliverReply.class::isInstance)
             .map(DeliverReply.class::cast)
-            .filter(vote -> vote.to() == shows.peer())
+            .filter(vote -> vote.to() == violatingEvent.peer())
             .toList();
     Optional<Send> latest =
         votes.stream().flatMap(vote -> index.request(vote).stream()).max(LATEST_BALLOT);
     return votes.stream()
         .filter(
-            vote -> index.request(vote).map(Send::msg).filter(m -> !isSame(m, latest)).isPresent())
+            vote ->
+                index
+                    .request(vote)
+                    .map(Send::msg)
+                    .filter(request -> !isSame(request, latest))
+                    .isPresent())
         .map(vote -> peer.turn(vote.id()))
         .sorted(Comparator.reverseOrder())
         .toList();
   }
 
-  private static final Comparator<Send> LATEST_BALLOT =
-      Comparator.<Send>comparingInt(send -> Messages.ballot(send.msg()))
-          .thenComparingInt(TraceEvent::id);
-
   private static boolean isSame(Object request, Optional<Send> latest) {
     return latest.map(Send::msg).filter(request::equals).isPresent();
   }
 
-  private boolean isAsWrong(Effect effect) {
+  private boolean repeatsViolation(Effect effect) {
     if (effect instanceof Effect.StatusIs status) {
-      return shows instanceof TraceEvent.Result wrong
+      return violatingEvent instanceof TraceEvent.Result wrong
           && status.seq() == wrong.seq()
           && status.fate() == wrong.fate();
     }
     return effect instanceof Effect.SendRequest sent
-        && shows instanceof Send wrong
+        && violatingEvent instanceof Send wrong
         && (sent.request().equals(wrong.msg())
             || (sent.request() instanceof ChooseArgs choose
                 && choose.seq() == Messages.seq(wrong.msg())));
@@ -102,10 +110,11 @@ public final class StaleMessage {
 
   /** Blames the line at which an older done number replaced the latest. */
   public Optional<Finding> overwritten() {
-    int last = peer.turns() - 1;
-    int min = latest(mins(peer.effects(peer.upTo(last))));
+    int lastTurn = peer.turns() - 1;
+    int min = lastOf(minAfterEachTurn(peer.effects(peer.upTo(lastTurn))));
     int turn = peer.turn(finding.at());
-    IntPredicate staysLow = most -> latest(mins(peer.effects(peer.upTo(last, turn, most)))) <= min;
+    IntPredicate staysLow =
+        lines -> lastOf(minAfterEachTurn(peer.effects(peer.upTo(lastTurn, turn, lines)))) <= min;
     return turn < 0 || staysLow.test(0)
         ? Optional.empty()
         : Optional.ofNullable(peer.lineThatChanges(turn, staysLow))
@@ -114,28 +123,30 @@ public final class StaleMessage {
 
   /** Blames the line that last raised min, or else the one that received the last done number. */
   public Optional<Finding> unused() {
-    int last = peer.turns() - 1;
-    List<Integer> mins = mins(peer.effects(peer.upTo(last)));
-    int min = mins.get(last);
-    int heard = finding.evidence().contains(finding.at()) ? peer.turn(finding.at()) : -1;
-    int set = IntStream.rangeClosed(1, last).filter(t -> mins.get(t - 1) < min).max().orElse(-1);
-    int turn = set < 0 ? heard : set;
+    int lastTurn = peer.turns() - 1;
+    List<Integer> mins = minAfterEachTurn(peer.effects(peer.upTo(lastTurn)));
+    int min = mins.get(lastTurn);
+    int arrivalTurn = finding.evidence().contains(finding.at()) ? peer.turn(finding.at()) : -1;
+    int riseTurn =
+        IntStream.rangeClosed(1, lastTurn).filter(t -> mins.get(t - 1) < min).max().orElse(-1);
+    int turn = riseTurn < 0 ? arrivalTurn : riseTurn;
     if (turn < 0) {
       return Optional.empty();
     }
-    IntPredicate isSet = most -> latest(mins(peer.effects(peer.upTo(set, most)))) >= min;
-    String line = set < 0 ? peer.firstLine(turn) : peer.lineThatChanges(turn, isSet);
+    IntPredicate hasRisen =
+        lines -> lastOf(minAfterEachTurn(peer.effects(peer.upTo(riseTurn, lines)))) >= min;
+    String line = riseTurn < 0 ? peer.firstLine(turn) : peer.lineThatChanges(turn, hasRisen);
     return Optional.ofNullable(line)
         .map(run::at)
-        .map(found -> turn == heard ? found.lineRanAt(finding.at()) : found);
+        .map(found -> turn == arrivalTurn ? found.lineRanAt(finding.at()) : found);
   }
 
-  private static int latest(List<Integer> mins) {
+  private static int lastOf(List<Integer> mins) {
     return mins.get(mins.size() - 1);
   }
 
   /** The result of min() after each turn. */
-  private static List<Integer> mins(List<List<Effect>> turns) {
+  private static List<Integer> minAfterEachTurn(List<List<Effect>> turns) {
     List<Integer> mins = new ArrayList<>();
     int min = 0;
     for (List<Effect> turn : turns) {

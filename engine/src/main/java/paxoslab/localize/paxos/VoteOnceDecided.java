@@ -28,8 +28,9 @@ import paxoslab.trace.TraceEvent.Result;
 import paxoslab.wire.Messages;
 
 /**
- * Detects an acceptor that replies differently once its peer knows the decision. Such a peer has
- * lost no state: a fresh peer shows the same bug as soon as it gets a choose, and not before.
+ * Detects an acceptor that stops following the rules once its peer knows the decision. That looks
+ * like lost state, but isn't. The proof sends the same requests to two fresh peers, one of which
+ * first gets a choose message with the decision. Only that one replies wrongly.
  */
 public final class VoteOnceDecided {
   /** A value that a peer learned was chosen, and the event that shows it. */
@@ -38,72 +39,72 @@ public final class VoteOnceDecided {
   /**
    * Requests to send to a fresh peer, followed by a probe.
    *
-   * @param says the behaviour that the experiment shows, as a verb phrase for the report
+   * @param behaviour the behaviour that the experiment shows, as a verb phrase for the report
    */
-  private record Experiment(List<Request<?>> before, Question question, String says) {}
+  private record Experiment(List<Request<?>> setup, Question probe, String behaviour) {}
 
   private final Finding finding;
   private final String rule;
-  private final TraceEvent shows;
+  private final TraceEvent violatingEvent;
   private final TraceIndex index;
   private final PeerReplay peer;
 
   public VoteOnceDecided(FailedRun run) {
     this.finding = run.finding;
     this.rule = run.rule;
-    this.shows = run.shows;
+    this.violatingEvent = run.shows;
     this.index = run.index;
     this.peer = run.peer();
   }
 
   /** Returns the violation with this cause, if a replay confirms it. */
   public Optional<Finding> explain() {
-    Request<?> asked = index.request(shows).map(TraceEvent.Send::msg).orElse(null);
-    if (!(shows instanceof Reply) || asked == null || Messages.ballot(asked) < 0) {
+    Request<?> request = index.request(violatingEvent).map(TraceEvent.Send::msg).orElse(null);
+    if (!(violatingEvent instanceof Reply) || request == null || Messages.ballot(request) < 0) {
       return Optional.empty();
     }
-    Decision decision = learned(Messages.seq(asked)).orElse(null);
+    Decision decision = findDecision(Messages.seq(request)).orElse(null);
     Experiment experiment =
-        decision == null ? null : experiment(asked, decision.value()).orElse(null);
+        decision == null ? null : experiment(request, decision.value()).orElse(null);
     if (decision == null || experiment == null) {
       return Optional.empty();
     }
-    ChooseArgs choose = new ChooseArgs(Messages.seq(asked), decision.value());
+    ChooseArgs choose = new ChooseArgs(Messages.seq(request), decision.value());
     List<Request<?>> withChoose = new ArrayList<>(List.of(choose));
-    withChoose.addAll(experiment.before());
-    if (peer.repliesAsExpected(experiment.question(), turns(experiment.before()), 0)
-        || !peer.repliesAsExpected(experiment.question(), turns(withChoose), 0)) {
+    withChoose.addAll(experiment.setup());
+    if (peer.repliesAsExpected(experiment.probe(), turns(experiment.setup()), 0)
+        || !peer.repliesAsExpected(experiment.probe(), turns(withChoose), 0)) {
       return Optional.empty();
     }
     // A promise may omit an acceptance that was never stored. Then blame the accept handler's line.
-    String voted = lineOfLast(withChoose);
+    String acceptLine = lineOfLastReply(withChoose);
     boolean unstored =
         rule.equals(Rules.PROMISE_HONEST.id())
-            && voted != null
-            && !voted.equals(lineOfLast(experiment.before()));
-    return Optional.of(
-        finding
-            .withSteps(
-                new Finding.Step(
-                    decision.at(),
-                    "%s learned the decision, and now %s"
-                        .formatted(index.name(shows.peer()), experiment.says())))
-            .followedBy(
-                "%s knew the decision before that (event %d), and now %s"
-                    .formatted(index.name(shows.peer()), decision.at(), experiment.says()))
-            .shownBy(
-                FailedRun.with(finding.evidence(), decision.at()),
-                unstored ? voted : finding.where())
-            .marking(FailedRun.with(finding.marks(), decision.at()))
-            .withAside(" (event %d)".formatted(decision.at()))
-            .because(Cause.VOTE_SWAYED.id()));
+            && acceptLine != null
+            && !acceptLine.equals(lineOfLastReply(experiment.setup()));
+    return Optional.of(describe(decision, experiment, unstored ? acceptLine : finding.where()));
+  }
+
+  private Finding describe(Decision decision, Experiment experiment, @Nullable String line) {
+    String name = index.name(violatingEvent.peer());
+    String caption = "%s learned the decision, and now %s".formatted(name, experiment.behaviour());
+    String sentence =
+        "%s knew the decision before that (event %d), and now %s"
+            .formatted(name, decision.at(), experiment.behaviour());
+    return finding
+        .withSteps(new Finding.Step(decision.at(), caption))
+        .followedBy(sentence)
+        .shownBy(FailedRun.with(finding.evidence(), decision.at()), line)
+        .marking(FailedRun.with(finding.marks(), decision.at()))
+        .withAside(" (event %d)".formatted(decision.at()))
+        .because(Cause.VOTE_SWAYED.id());
   }
 
   /** The first event that shows that the peer knows the decision. */
-  private Optional<Decision> learned(int seq) {
+  private Optional<Decision> findDecision(int seq) {
     return index
-        .before(shows.id(), TraceEvent.class)
-        .filter(event -> event.peer() == shows.peer())
+        .before(violatingEvent.id(), TraceEvent.class)
+        .filter(event -> event.peer() == violatingEvent.peer())
         .flatMap(event -> decision(event, seq))
         .findFirst();
   }
@@ -119,21 +120,22 @@ public final class VoteOnceDecided {
         : Stream.empty();
   }
 
-  private Optional<Experiment> experiment(Request<?> asked, Object value) {
-    int seq = Messages.seq(asked);
-    int n = Messages.ballot(asked);
+  private Optional<Experiment> experiment(Request<?> request, Object value) {
+    int seq = Messages.seq(request);
+    int n = Messages.ballot(request);
     if (rule.equals(Rules.PROMISE_HONEST.id())) {
-      Predicate<Record> hides = reply -> reply instanceof PrepareReply p && p.ok() && p.na() < n;
+      Predicate<Record> omitsAcceptance =
+          reply -> reply instanceof PrepareReply p && p.ok() && p.na() < n;
       return Optional.of(
           new Experiment(
               List.of(new PrepareArgs(seq, n), new AcceptArgs(seq, n, value)),
-              new Question(new PrepareArgs(seq, n + 1), hides),
+              new Question(new PrepareArgs(seq, n + 1), omitsAcceptance),
               "omits its accepted proposal from its promises"));
     } else if (rule.equals(Rules.PROMISE_KEPT.id()) || rule.equals(Rules.PROMISE_RISES.id())) {
       return Optional.of(
           new Experiment(
               List.of(new PrepareArgs(seq, n + 1), new AcceptArgs(seq, n + 1, value)),
-              new Question(asked, Messages::isYes),
+              new Question(request, Messages::isYes),
               "replies ok to a lower ballot"));
     }
     return Optional.empty();
@@ -142,7 +144,7 @@ public final class VoteOnceDecided {
   /** The turns of a fresh peer that gets these requests. */
   private List<IsolatedPeer.Turn> turns(List<Request<?>> requests) {
     List<IsolatedPeer.Turn> turns = peer.upTo(0);
-    int delivery = PeerReplay.ALL - requests.size();
+    int delivery = PeerReplay.PROBE_DELIVERY_ID - requests.size();
     for (Request<?> request : requests) {
       turns.add(new IsolatedPeer.Turn(0, new Stimulus.Deliver(delivery++, request)));
     }
@@ -150,7 +152,7 @@ public final class VoteOnceDecided {
   }
 
   /** The line at which a fresh peer replies to the last of these requests, or null. */
-  private @Nullable String lineOfLast(List<Request<?>> requests) {
+  private @Nullable String lineOfLastReply(List<Request<?>> requests) {
     return peer.last(turns(requests)).stream()
         .filter(Effect.SendReply.class::isInstance)
         .map(effect -> ((Effect.SendReply) effect).at())

@@ -26,11 +26,14 @@ import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Messages;
 
 /**
- * Finds the condition that misled a proposer. Correct code sends the wrong request after a reply
- * was misread or miscounted, and a missing request has no line at all.
+ * Finds the wrong condition in a Paxos peer's code. The line that sends a violating message is
+ * usually correct: the bug is in an earlier comparison, such as one that checks a ballot or counts
+ * a reply.
  *
- * <p>The peer is replayed alone, each time with a different condition inverted, until it behaves
- * correctly. That condition is the line to report.
+ * <p>A <i>turn</i> is the peer's handling of one input. The peer is replayed alone, each time with
+ * a different condition of a suspect turn inverted. A condition whose inversion makes the peer
+ * behave correctly is the line to report. Each public method handles one kind of violation: it
+ * selects the suspect turns, and defines correct behaviour by the peer's outputs ({@link Effect}s).
  */
 public final class WrongCondition {
   /** The most {@linkplain paxoslab.host.Host turns} that are tried. */
@@ -42,32 +45,41 @@ public final class WrongCondition {
   private final Finding finding;
   private final TraceIndex index;
   private final PeerReplay peer;
-  private final TraceEvent shows;
+  private final TraceEvent violatingEvent;
 
   /** The turn in which the violation appears, or -1. */
-  private final int last;
+  private final int violationTurn;
 
   public WrongCondition(FailedRun run) {
     this.run = run;
     this.finding = run.finding;
     this.index = run.index;
     this.peer = run.peer();
-    this.shows = run.shows;
-    this.last = peer.turn(shows.cause());
+    this.violatingEvent = run.shows;
+    this.violationTurn = peer.turn(violatingEvent.cause());
   }
 
   // ---- a wrong reply ----
 
-  /** The last condition whose inversion makes the handler reply, or act, correctly. */
+  /**
+   * Finds the condition that made an acceptor reply ok when it had to reject, or made a learner
+   * ignore a choose message, which announces a decision.
+   */
   public Optional<String> answer() {
     boolean isChoose = finding.rule().equals(Rules.CHOOSE_BELIEVED.id());
-    Predicate<List<Effect>> right = isChoose ? this::knowsTheDecision : this::refuses;
-    return last < 0 ? Optional.empty() : peer.search(last, last, here -> "", right);
+    Predicate<List<Effect>> isCorrect = isChoose ? this::knowsTheDecision : this::rejectsForPromise;
+    return violationTurn < 0
+        ? Optional.empty()
+        : peer.inversions().search(violationTurn, violationTurn, isCorrect);
   }
 
-  /** True for a rejection that gives the promise as its reason; others have unrelated causes. */
-  private boolean refuses(List<Effect> effects) {
-    int asked = index.request(shows).map(send -> Messages.ballot(send.msg())).orElse(0);
+  /**
+   * True if the acceptor rejects, and reports a promise at least as high as the request's ballot.
+   * Any other rejection would mean that an unrelated condition was inverted.
+   */
+  private boolean rejectsForPromise(List<Effect> effects) {
+    int requestBallot =
+        index.request(violatingEvent).map(send -> Messages.ballot(send.msg())).orElse(0);
     List<Record> replies =
         effects.stream()
             .filter(Effect.SendReply.class::isInstance)
@@ -75,14 +87,16 @@ public final class WrongCondition {
             .toList();
     return !replies.isEmpty()
         && replies.stream().noneMatch(Messages::isYes)
-        && replies.stream().mapToInt(WrongCondition::promised).allMatch(n -> n >= asked);
+        && replies.stream()
+            .mapToInt(WrongCondition::reportedBallot)
+            .allMatch(n -> n >= requestBallot);
   }
 
-  private static int promised(Record reply) {
-    if (reply instanceof PrepareReply p) {
-      return p.n();
+  private static int reportedBallot(Record reply) {
+    if (reply instanceof PrepareReply prepare) {
+      return prepare.n();
     }
-    return reply instanceof AcceptReply a ? a.n() : -1;
+    return reply instanceof AcceptReply accept ? accept.n() : -1;
   }
 
   private boolean knowsTheDecision(List<Effect> effects) {
@@ -98,38 +112,44 @@ public final class WrongCondition {
 
   /** The condition at which the proposer misread the promise whose value it had to adopt. */
   public Optional<String> adoption() {
-    return replies(Comparator.comparing(turn -> -accepted(turn)))
+    return responseTurns(highestAcceptedFirst())
         .limit(MOST_TURNS)
-        .flatMap(turn -> lineOf(turn, this::proposesTheDemanded).stream())
+        .flatMap(turn -> searchResponseHandler(turn, this::proposesRequiredValue).stream())
         .findFirst();
   }
 
   /** Blames the condition that let the proposer count a rejection or a timeout as a vote. */
   public Optional<Finding> count() {
-    if (run.shows instanceof TraceEvent.Reply) {
-      return Optional.empty(); // A later promise exposed the count, and is not its effect.
+    if (violatingEvent instanceof TraceEvent.Reply) {
+      // An acceptor's later reply exposed the violation, so no proposer's turn can be tested.
+      return Optional.empty();
     }
     // An inverted condition may try to read a missing reply, so ignore exceptions.
-    Predicate<List<Effect>> right = effects -> isSilent(withoutException(effects));
-    // Omitting a real vote would only make the count smaller, not correct.
-    return replies(Comparator.comparing(this::isYes))
-        .filter(this::isCounted)
+    Predicate<List<Effect>> isCorrect = effects -> avoidsViolation(withoutException(effects));
+    return responseTurns(Comparator.comparing(this::deliversVote))
+        .filter(this::isCountedAsVote)
         .limit(MOST_TURNS)
-        .flatMap(turn -> lineOf(turn, right).map(line -> counted(turn, line)).stream())
+        .flatMap(
+            turn ->
+                searchResponseHandler(turn, isCorrect)
+                    .map(line -> describeMiscount(turn, line))
+                    .stream())
         .findFirst();
   }
 
   /** Searches the first method of a turn, which is the one that reads the reply. */
-  private Optional<String> lineOf(int turn, Predicate<List<Effect>> right) {
-    return peer.search(turn, last, Effect.Located::at, right);
+  private Optional<String> searchResponseHandler(int turn, Predicate<List<Effect>> isCorrect) {
+    return peer.inversions()
+        .lastFixingConditionInFirstMethod(turn, violationTurn, Effect.Located::at, isCorrect);
   }
 
   /** The condition that let the latest start launch another proposer for the same instance. */
   public Optional<String> rivals() {
-    List<Integer> starts = starts(peer.turns() - 1);
+    List<Integer> starts = startTurns(peer.turns() - 1);
     int latest = starts.isEmpty() ? 0 : starts.get(starts.size() - 1);
-    return peer.search(
-        latest, latest, Effect.Located::entry, effects -> !PeerReplay.sends(PROPOSES, effects));
+    return peer.inversions()
+        .lastFixingConditionInFirstMethod(
+            latest, latest, Effect.Located::entry, effects -> !PeerReplay.sends(PROPOSES, effects));
   }
 
   /**
@@ -137,31 +157,49 @@ public final class WrongCondition {
    * wrong request is also sent without it.
    */
   public Optional<String> secondStart() {
-    List<Integer> starts = starts(last);
+    List<Integer> starts = startTurns(violationTurn);
     return starts.size() < 2
         ? Optional.empty()
-        : peer.search(starts.get(starts.size() - 1), last, Effect.Located::entry, this::agrees);
+        : peer.inversions()
+            .lastFixingConditionInFirstMethod(
+                starts.get(starts.size() - 1),
+                violationTurn,
+                Effect.Located::entry,
+                this::avoidsConflict);
   }
 
-  /** True if the wrong request isn't sent, or no other value is sent with its ballot. */
-  private boolean agrees(List<Effect> effects) {
-    return isSilent(effects)
-        || (shows instanceof Send send
-            && send.msg() instanceof AcceptArgs wrong
-            && finding.rule().equals(Rules.ONE_VALUE_PER_BALLOT.id())
-            && effects.stream()
-                .noneMatch(
-                    effect ->
-                        effect instanceof Effect.SendRequest sent
-                            && sent.request() instanceof AcceptArgs accept
-                            && accept.seq() == wrong.seq()
-                            && accept.n() == wrong.n()
-                            && !accept.v().equals(wrong.v())));
+  /**
+   * True if the peer avoids the violation. For two values in one ballot, it is enough that its
+   * accepts with that ballot agree.
+   */
+  private boolean avoidsConflict(List<Effect> effects) {
+    if (avoidsViolation(effects)) {
+      return true;
+    }
+    return violatingEvent instanceof Send send
+        && send.msg() instanceof AcceptArgs wrong
+        && finding.rule().equals(Rules.ONE_VALUE_PER_BALLOT.id())
+        && acceptsWithSameBallot(wrong, effects).allMatch(accept -> accept.v().equals(wrong.v()));
+  }
+
+  /**
+   * The accept requests in these effects that have the same instance and ballot as the given one.
+   */
+  private static Stream<AcceptArgs> acceptsWithSameBallot(
+      AcceptArgs original, List<Effect> effects) {
+    return effects.stream()
+        .flatMap(
+            effect ->
+                effect instanceof Effect.SendRequest sent
+                        && sent.request() instanceof AcceptArgs accept
+                    ? Stream.of(accept)
+                    : Stream.empty())
+        .filter(accept -> accept.seq() == original.seq() && accept.n() == original.n());
   }
 
   /** The turns in which the application starts the instance. */
-  private List<Integer> starts(int last) {
-    return IntStream.rangeClosed(0, last)
+  private List<Integer> startTurns(int lastTurn) {
+    return IntStream.rangeClosed(0, lastTurn)
         .filter(
             turn ->
                 peer.heard(turn).stimulus() instanceof Stimulus.Start start && start.seq() == seq())
@@ -169,123 +207,139 @@ public final class WrongCondition {
         .toList();
   }
 
-  /** Reports a rejection or a timeout that was counted as a vote. The threshold may be correct. */
-  private Finding counted(int turn, String line) {
-    TraceEvent heard = event(turn).orElseThrow();
-    String acceptor = index.name(index.request(heard).orElseThrow().to());
-    String text =
-        heard instanceof TraceEvent.Timeout
+  /**
+   * Returns the violation with the rejection or timeout of this turn, and the line that counted it
+   * as a vote.
+   */
+  private Finding describeMiscount(int turn, String line) {
+    TraceEvent response = triggerOf(turn).orElseThrow();
+    String acceptor = index.name(index.request(response).orElseThrow().to());
+    String template =
+        response instanceof TraceEvent.Timeout
             ? "%s Its call to %s had timed out (event %d); in a replay with a rejection instead, it"
                 + " doesn't take this step."
             : "%s It had received a rejection from %s (event %d); in a replay without that reply,"
                 + " it doesn't take this step.";
-    // The replay disproves the earlier guess that a vote for another request was counted.
-    String wrong =
+    // Drop any earlier guess that a vote for another request was counted; the replay disproves it.
+    String violationText =
         Cause.MISCOUNTED.id().equals(finding.cause()) ? finding.symptom() : finding.text();
     return run.provedAt(line)
-        .saying(text.formatted(wrong, acceptor, heard.id()))
-        .withAside(" (event %d)".formatted(heard.id()))
-        .lineRanAt(heard.id())
+        .saying(template.formatted(violationText, acceptor, response.id()))
+        .withAside(" (event %d)".formatted(response.id()))
+        .lineRanAt(response.id())
         .because(Cause.NO_COUNTED.id());
   }
 
   /**
-   * The turns in which the proposer got replies.
+   * The turns in which the proposer got a reply or a timeout for the phase before the violation.
    *
-   * @param order puts the likeliest causes first
+   * @param order puts the likeliest causes first; among equals, the latest turn comes first
    */
-  private Stream<Integer> replies(Comparator<Integer> order) {
-    return IntStream.rangeClosed(0, last)
-        .map(i -> last - i)
-        .filter(turn -> asked(turn).filter(this::isOfItsPhase).isPresent())
+  private Stream<Integer> responseTurns(Comparator<Integer> order) {
+    return IntStream.rangeClosed(0, violationTurn)
+        .map(i -> violationTurn - i)
+        .filter(turn -> requestAnsweredIn(turn).filter(this::isOfPrecedingPhase).isPresent())
         .boxed()
         .sorted(order);
   }
 
-  private Optional<TraceEvent> event(int turn) {
+  private Optional<TraceEvent> triggerOf(int turn) {
     return index.event(peer.heard(turn).event());
   }
 
   /** The request whose reply or timeout began a turn. */
-  private Optional<Request<?>> asked(int turn) {
-    return event(turn)
-        .filter(e -> e instanceof TraceEvent.DeliverReply || e instanceof TraceEvent.Timeout)
+  private Optional<Request<?>> requestAnsweredIn(int turn) {
+    return triggerOf(turn)
+        .filter(
+            event ->
+                event instanceof TraceEvent.DeliverReply || event instanceof TraceEvent.Timeout)
         .flatMap(index::request)
         .map(Send::msg);
   }
 
-  private boolean isOfItsPhase(Request<?> asked) {
-    return shows instanceof Send send && send.msg() instanceof AcceptArgs wrong
-        ? asked instanceof PrepareArgs prepare
-            && prepare.seq() == wrong.seq()
-            && prepare.n() == wrong.n()
-        : asked instanceof AcceptArgs accept && accept.seq() == seq();
+  /**
+   * True if the violating action relied on the replies to this request. An accept relies on its
+   * ballot's prepares, and a decision on the instance's accepts.
+   */
+  private boolean isOfPrecedingPhase(Request<?> request) {
+    if (violatingEvent instanceof Send send && send.msg() instanceof AcceptArgs wrong) {
+      return request instanceof PrepareArgs prepare
+          && prepare.seq() == wrong.seq()
+          && prepare.n() == wrong.n();
+    }
+    return request instanceof AcceptArgs accept && accept.seq() == seq();
   }
 
+  /** The instance that the violation concerns, or NONE. */
   private int seq() {
-    return shows instanceof TraceEvent.Result result
+    return violatingEvent instanceof TraceEvent.Result result
         ? result.seq()
-        : index.request(shows).map(send -> Messages.seq(send.msg())).orElse(TraceEvent.NONE);
+        : index
+            .request(violatingEvent)
+            .map(send -> Messages.seq(send.msg()))
+            .orElse(TraceEvent.NONE);
   }
 
-  private Optional<Record> reply(int turn) {
-    return event(turn).flatMap(index::reply).map(TraceEvent.Reply::msg);
+  private Optional<Record> replyIn(int turn) {
+    return triggerOf(turn).flatMap(index::reply).map(TraceEvent.Reply::msg);
   }
 
-  private int accepted(int turn) {
-    return reply(turn)
+  private Comparator<Integer> highestAcceptedFirst() {
+    return Comparator.comparing(turn -> -reportedAcceptedBallot(turn));
+  }
+
+  /** The accepted ballot that the promise arriving in this turn reports, or NONE. */
+  private int reportedAcceptedBallot(int turn) {
+    return replyIn(turn)
         .filter(reply -> reply instanceof PrepareReply promise && promise.ok())
         .map(reply -> ((PrepareReply) reply).na())
         .orElse(TraceEvent.NONE);
   }
 
-  private boolean isYes(int turn) {
-    return reply(turn).filter(Messages::isYes).isPresent();
+  private boolean deliversVote(int turn) {
+    return replyIn(turn).filter(Messages::isYes).isPresent();
   }
 
   /**
    * True if the peer counted a rejection or a timeout as a vote: swapping one for the other makes
    * it behave correctly.
    */
-  private boolean isCounted(int turn) {
-    if (isYes(turn)) {
+  private boolean isCountedAsVote(int turn) {
+    if (deliversVote(turn)) {
       return false;
     }
-    Stimulus heard = peer.heard(turn).stimulus();
-    Stimulus other;
-    if (heard instanceof Stimulus.ReplyArrived refusal) {
-      other = new Stimulus.NoReply(refusal.call());
+    Stimulus original = peer.heard(turn).stimulus();
+    Stimulus swapped;
+    if (original instanceof Stimulus.ReplyArrived arrival) {
+      swapped = new Stimulus.NoReply(arrival.call());
     } else {
-      Request<?> request = asked(turn).orElseThrow();
+      Request<?> request = requestAnsweredIn(turn).orElseThrow();
       Record rejection =
           request instanceof PrepareArgs prepare
               ? new PrepareReply(false, prepare.n() + 1, TraceEvent.NONE, null)
               : new AcceptReply(false, Messages.ballot(request) + 1);
-      other = new Stimulus.ReplyArrived(((Stimulus.NoReply) heard).call(), rejection);
+      swapped = new Stimulus.ReplyArrived(((Stimulus.NoReply) original).call(), rejection);
     }
-    return isSilent(peer.hearing(other, turn, last));
+    return avoidsViolation(peer.hearing(swapped, turn, violationTurn));
   }
 
-  private boolean proposesTheDemanded(List<Effect> effects) {
-    AcceptArgs wrong = (AcceptArgs) ((Send) shows).msg();
-    Object demanded =
-        replies(Comparator.comparing(turn -> -accepted(turn)))
+  /**
+   * True if the proposer now sends the value of the highest accepted proposal among its promises.
+   */
+  private boolean proposesRequiredValue(List<Effect> effects) {
+    AcceptArgs wrong = (AcceptArgs) ((Send) violatingEvent).msg();
+    Object requiredValue =
+        responseTurns(highestAcceptedFirst())
             .findFirst()
-            .flatMap(this::reply)
+            .flatMap(this::replyIn)
             .map(reply -> reply instanceof PrepareReply promise ? promise.va() : null)
             .orElse(null);
-    return effects.stream()
-        .anyMatch(
-            effect ->
-                effect instanceof Effect.SendRequest sent
-                    && sent.request() instanceof AcceptArgs accept
-                    && accept.seq() == wrong.seq()
-                    && accept.n() == wrong.n()
-                    && accept.v().equals(demanded));
+    return acceptsWithSameBallot(wrong, effects)
+        .anyMatch(accept -> accept.v().equals(requiredValue));
   }
 
-  private boolean isSilent(List<Effect> effects) {
-    return effects.stream().noneMatch(this::isAsWrong);
+  private boolean avoidsViolation(List<Effect> effects) {
+    return effects.stream().noneMatch(this::isWrongAction);
   }
 
   private static List<Effect> withoutException(List<Effect> effects) {
@@ -297,7 +351,8 @@ public final class WrongCondition {
         .toList();
   }
 
-  private boolean isAsWrong(Effect effect) {
+  /** True if the peer treats the instance as decided, sends the violating request, or fails. */
+  private boolean isWrongAction(Effect effect) {
     if (effect instanceof Effect.StatusIs status) {
       return status.seq() == seq() && status.value() != null;
     }
@@ -307,6 +362,6 @@ public final class WrongCondition {
     if (sent.request() instanceof ChooseArgs choose) {
       return choose.seq() == seq();
     }
-    return shows instanceof Send send && sent.request().equals(send.msg());
+    return violatingEvent instanceof Send send && sent.request().equals(send.msg());
   }
 }

@@ -22,7 +22,7 @@ record WrongGet(
   static Optional<WrongGet> of(Finding finding, Trace trace) {
     List<ClientOperation> all = ClientLog.of(trace.events());
     return all.stream()
-        .filter(one -> one.isComplete() && one.result().id() == finding.at())
+        .filter(operation -> operation.isComplete() && operation.result().id() == finding.at())
         .filter(StoreChecks::isRead)
         .findFirst()
         .flatMap(

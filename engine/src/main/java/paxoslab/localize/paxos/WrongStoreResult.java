@@ -26,8 +26,10 @@ import paxoslab.wire.Messages;
 import paxoslab.wire.Place;
 
 /**
- * Finds the line that led to a store's wrong result. The line that returned the result may be
- * correct, so the client or the server is replayed alone with changes until it behaves correctly.
+ * Finds the line that led to a wrong result of the Paxos-based key-value store, when a client
+ * returned without a successful reply (DONE), or a server sent DONE without justification. The line
+ * that returned the result may be correct, so the client or the server is replayed alone with
+ * changes until it behaves correctly.
  */
 public final class WrongStoreResult {
   private final FailedRun run;
@@ -53,57 +55,64 @@ public final class WrongStoreResult {
       return Optional.empty();
     }
     Predicate<List<Effect>> keepsRetrying =
-        effects -> effects.stream().noneMatch(WrongStoreResult::isCompleteOrBroken);
+        effects -> effects.stream().noneMatch(WrongStoreResult::completesOrFails);
     IntPredicate returns =
-        most ->
-            client.last(client.upTo(turn, most)).stream()
+        lines ->
+            client.last(client.upTo(turn, lines)).stream()
                 .anyMatch(Effect.Completed.class::isInstance);
     return client
-        .search(turn, turn, here -> "", keepsRetrying)
+        .inversions()
+        .search(turn, turn, keepsRetrying)
         .map(run::provedAt)
         .or(() -> Optional.ofNullable(client.lineThatChanges(turn, returns)).map(run::at));
   }
 
-  private static boolean isCompleteOrBroken(Effect effect) {
+  private static boolean completesOrFails(Effect effect) {
     return effect instanceof Effect.Completed || effect instanceof Effect.Fault;
   }
 
   // ---- a server's unjustified DONE ----
 
+  /** Blames the condition that let a server reply DONE too early, or to the wrong client. */
   public Optional<Finding> unearned() {
     return finding.marks().stream()
         .flatMap(id -> index.event(id).stream())
         .filter(Reply.class::isInstance)
         .findFirst()
-        .flatMap(reply -> lineOf((Reply) reply))
+        .flatMap(reply -> conditionThatAllowsDone((Reply) reply))
         .map(run::at);
   }
 
   /**
-   * The first condition whose inversion keeps a server from replying DONE. That proves no cause,
-   * because a correct duplicate check also decides wrongly if its table is wrong.
+   * The first condition whose inversion keeps a server from replying DONE. The line may still be
+   * correct, such as a duplicate check whose table was filled wrongly.
    */
-  private Optional<String> lineOf(Reply reply) {
+  private Optional<String> conditionThatAllowsDone(Reply reply) {
     PeerReplay server = run.replay(reply.from());
-    int asked = server.turn(reply.cause());
-    if (asked < 0 || !(server.heard(asked).stimulus() instanceof Stimulus.Deliver request)) {
+    int requestTurn = server.turn(reply.cause());
+    if (requestTurn < 0
+        || !(server.heard(requestTurn).stimulus() instanceof Stimulus.Deliver request)) {
       return Optional.empty();
     }
     int turn = server.turnBefore(reply.id());
     List<Effect> before = server.last(server.upTo(turn));
-    return server.firstDecision(
-        turn,
-        turns -> {
-          List<Effect> effects = server.last(turns);
-          return ServerReplay.keepsPeerCalls(effects, before)
-              && effects.stream()
-                  .noneMatch(
-                      effect ->
-                          effect instanceof Effect.Fault
-                              || (effect instanceof Effect.SendReply said
-                                  && said.delivery() == request.delivery()
-                                  && Messages.result(said.reply()) == KvResult.DONE));
-        });
+    return server
+        .inversions()
+        .firstDecision(
+            turn,
+            turns -> {
+              List<Effect> effects = server.last(turns);
+              return ServerReplay.keepsPeerCalls(effects, before)
+                  && effects.stream()
+                      .noneMatch(
+                          effect -> effect instanceof Effect.Fault || isDoneReply(effect, request));
+            });
+  }
+
+  private static boolean isDoneReply(Effect effect, Stimulus.Deliver request) {
+    return effect instanceof Effect.SendReply reply
+        && reply.delivery() == request.delivery()
+        && Messages.result(reply.reply()) == KvResult.DONE;
   }
 
   /**
@@ -111,57 +120,66 @@ public final class WrongStoreResult {
    * or the last write that the get doesn't reflect.
    */
   public Optional<Finding> unchosen() {
-    return WrongGet.of(run.finding, run.trace).flatMap(this::unchosen);
+    return WrongGet.of(run.finding, run.trace).flatMap(this::findUnchosen);
   }
 
-  private Optional<Finding> unchosen(WrongGet get) {
-    return Stream.concat(
-            Stream.of(get.get()),
-            get.all().stream()
-                .filter(one -> !StoreChecks.isRead(one))
-                .filter(one -> StoreChecks.key(one).equals(get.key()))
-                .filter(one -> one.isCompleteBy(get.get().call().id()))
-                .filter(one -> !get.returned().contains(StoreChecks.text(one)))
-                .sorted(Comparator.comparing(one -> -one.result().id())))
-        .filter(one -> !get.chosen().contains(one) && get.chosen().shows(one.call().peer()))
+  private Optional<Finding> findUnchosen(WrongGet get) {
+    Stream<ClientOperation> missingWrites =
+        get.all().stream()
+            .filter(operation -> !StoreChecks.isRead(operation))
+            .filter(write -> StoreChecks.key(write).equals(get.key()))
+            .filter(write -> write.isCompleteBy(get.get().call().id()))
+            .filter(write -> !get.returned().contains(StoreChecks.text(write)))
+            .sorted(Comparator.comparing(write -> -write.result().id()));
+    return Stream.concat(Stream.of(get.get()), missingWrites)
+        .filter(
+            operation ->
+                !get.chosen().contains(operation) && get.chosen().shows(operation.call().peer()))
         .findFirst()
-        .flatMap(one -> unchosen(one, get));
+        .flatMap(operation -> explainUnchosen(operation, get));
   }
 
-  private Optional<Finding> unchosen(ClientOperation one, WrongGet get) {
-    Reply done = StoreChecks.answer(one);
+  /**
+   * Blames the client if it reused the operation's opId, and otherwise the server that replied
+   * DONE.
+   */
+  private Optional<Finding> explainUnchosen(ClientOperation operation, WrongGet get) {
+    Reply done = StoreChecks.answer(operation);
     if (done == null) {
       return Optional.empty();
     }
     Send request = index.request(done).orElseThrow();
     String server = index.name(done.from());
-    String operation = index.name(request.from()) + "'s " + StoreText.request(request.msg());
-    Optional<Send> alike =
+    String operationText = index.name(request.from()) + "'s " + StoreText.request(request.msg());
+    Optional<Send> withSameOpId =
         get.all().stream()
-            .filter(other -> !other.call().equals(one.call()))
+            .filter(other -> !other.call().equals(operation.call()))
             .flatMap(other -> other.sends().stream().limit(1))
-            .filter(send -> send.id() < finding.at() && isSameNumber(send, request))
+            .filter(send -> send.id() < finding.at() && hasSameClientAndOpId(send, request))
             .min(Comparator.comparingInt(send -> Math.abs(send.id() - request.id())));
-    if (alike.isPresent()) {
-      Send other = alike.get();
+    if (withSameOpId.isPresent()) {
+      Send other = withSameOpId.get();
       return Optional.of(
-          other.id() < request.id() ? reused(other, request) : reused(request, other));
+          other.id() < request.id()
+              ? describeReusedOpId(other, request)
+              : describeReusedOpId(request, other));
     }
-    return Optional.of(done)
-        .filter(any -> get.chosen().lacks(one))
-        .flatMap(this::lineOf)
+    if (!get.chosen().lacks(operation)) {
+      return Optional.empty();
+    }
+    return conditionThatAllowsDone(done)
         .map(
-            at ->
-                explained(
+            line ->
+                blame(
                     "%s replied DONE to %s, although no reported decision contains it. Then %s"
-                        .formatted(server, operation, finding.symptom()),
+                        .formatted(server, operationText, finding.symptom()),
                     done,
                     Cause.WRITE_LEFT_OUT,
-                    Place.withoutMethod(at),
+                    Place.withoutMethod(line),
                     request));
   }
 
-  private Finding reused(Send earlier, Send later) {
+  private Finding describeReusedOpId(Send earlier, Send later) {
     String headline =
         "%s gave %s and %s the same opId"
             .formatted(
@@ -169,24 +187,29 @@ public final class WrongStoreResult {
                 StoreText.request(earlier.msg()),
                 StoreText.request(later.msg()));
     String text = headline + ". Then " + finding.symptom();
-    return explained(text, later, Cause.NUMBER_REUSED, later.at(), earlier)
+    return blame(text, later, Cause.NUMBER_REUSED, later.at(), earlier)
         .headed(headline, index.name(later.from()) + " gave two operations the same opId");
   }
 
-  private static boolean isSameNumber(Send one, Send other) {
-    return one.from() == other.from()
-        && OperationMatcher.parts(one.msg())
+  private static boolean hasSameClientAndOpId(Send request, Send other) {
+    // The first two parts of a request are its opId and its client id.
+    return request.from() == other.from()
+        && OperationMatcher.parts(request.msg())
             .subList(0, 2)
             .equals(OperationMatcher.parts(other.msg()).subList(0, 2));
   }
 
-  private Finding explained(
-      String text, TraceEvent shows, Cause cause, @Nullable String line, TraceEvent more) {
+  private Finding blame(
+      String text,
+      TraceEvent blamedEvent,
+      Cause cause,
+      @Nullable String line,
+      TraceEvent relatedEvent) {
     return finding
         .saying(text)
-        .at(finding.at(), shows.peer())
-        .shownBy(FailedRun.with(finding.evidence(), shows.id(), more.id()), line)
+        .at(finding.at(), blamedEvent.peer())
+        .shownBy(FailedRun.with(finding.evidence(), blamedEvent.id(), relatedEvent.id()), line)
         .because(cause.id())
-        .marking(List.of(shows.id(), finding.at()));
+        .marking(List.of(blamedEvent.id(), finding.at()));
   }
 }

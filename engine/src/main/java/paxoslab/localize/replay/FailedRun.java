@@ -15,9 +15,12 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Place;
 
-/** A finished run and its violation, with a cached replay of each node. */
+/**
+ * A finished run and its violation, as the input of the searches for the responsible line. It
+ * provides a replay of each node, which it creates on first use.
+ */
 public final class FailedRun {
-  private final Supplier<ReplayableRun> recorded;
+  private final Supplier<ReplayableRun> runFactory;
   public final Trace trace;
   public final TraceIndex index;
   public final Finding finding;
@@ -34,16 +37,16 @@ public final class FailedRun {
   /**
    * Wraps a run for analysis.
    *
-   * @param recorded prepares the run again, because each can be executed only once
+   * @param runFactory creates a fresh copy of the run, because each copy can be executed only once
    * @param finding the violation, which must have an event and a node
-   * @param repair see {@link #repaired}
+   * @param repair the search that {@link #repaired} delegates to
    */
   public FailedRun(
-      Supplier<ReplayableRun> recorded,
+      Supplier<ReplayableRun> runFactory,
       Trace trace,
       Finding finding,
       Function<Finding, Optional<Finding>> repair) {
-    this.recorded = recorded;
+    this.runFactory = runFactory;
     this.repair = repair;
     this.trace = trace;
     this.index = new TraceIndex(trace);
@@ -57,8 +60,8 @@ public final class FailedRun {
   }
 
   /** Adds to a violation the line at which a mutation makes the test pass, if there is one. */
-  public Optional<Finding> repaired(Finding found) {
-    return repair.apply(found);
+  public Optional<Finding> repaired(Finding violation) {
+    return repair.apply(violation);
   }
 
   /** The replay of the node that the violation blames. */
@@ -67,12 +70,12 @@ public final class FailedRun {
   }
 
   public PeerReplay replay(int node) {
-    return replays.computeIfAbsent(node, one -> new PeerReplay(recorded.get(), one));
+    return replays.computeIfAbsent(node, key -> new PeerReplay(runFactory.get(), key));
   }
 
   /**
-   * The first line of the {@linkplain paxoslab.host.Host turn} that sent the violating message;
-   * empty for a call's result.
+   * The first line that the blamed node ran for the input that made it send the violating message;
+   * empty if the violation is a method's result.
    */
   public Optional<String> entry() {
     int turn = shows instanceof TraceEvent.Result ? -1 : peer().turn(shows.cause());

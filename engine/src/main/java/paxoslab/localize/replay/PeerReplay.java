@@ -4,9 +4,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -21,23 +19,43 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Place;
 
 /**
- * Replays one peer of a run in isolation, up to any turn or line, and queries it there. A peer is a
- * pure function of its stimuli, so it replies as it would have in the run. A <i>turn</i> is its
- * handling of one stimulus, until all its tasks wait.
+ * Replays one node of a failed run in isolation, to find the line of the student's code that made
+ * it misbehave. A node is a pure function of its inputs, so a replay with the recorded inputs
+ * behaves exactly as the run did.
+ *
+ * <p>A {@link Stimulus} is one input, such as a request, a reply or a timer. A <i>turn</i> is the
+ * node's handling of one stimulus, until all its tasks wait. Turns are numbered from 0, and their
+ * outputs, such as sent messages, are {@link Effect}s. A <i>line</i> is a source location such as
+ * {@code PaxosPeer.start, PaxosPeer.java:41}.
+ *
+ * <p>The student's code is instrumented, so a special stimulus can alter the next turn. The
+ * searches use three kinds of experiment:
+ *
+ * <ul>
+ *   <li>Stop a turn after some lines, and send a probe request to see the node's state at that
+ *       point.
+ *   <li>Invert one condition or method result, and see whether the node then behaves correctly
+ *       ({@link InversionSearch}).
+ *   <li>Replace one stimulus, such as a reply by a timeout.
+ * </ul>
+ *
+ * <p>Every experiment replays a fresh node from its first turn.
  */
 public final class PeerReplay {
-  /** A delivery id that no run uses, and a line limit that no turn reaches. */
-  public static final int ALL = Integer.MAX_VALUE;
+  /** A line limit that lets a turn run to its end. */
+  public static final int ALL_LINES = Integer.MAX_VALUE;
 
-  /** The most conditions that are tried in one turn. */
-  public static final int MOST_CONDITIONS = 40;
+  /** The delivery id of a probe request. No recorded request has this id or one just below it. */
+  public static final int PROBE_DELIVERY_ID = Integer.MAX_VALUE;
 
   /** The most lines that are examined individually in one turn. */
   private static final int MAX_LINES = 200;
 
   private final ReplayableRun run;
   private final int peer;
-  private final List<RecordedStimulus> heard;
+
+  /** The node's recorded input for each turn. */
+  private final List<RecordedStimulus> inputs;
 
   /**
    * A probe request and the reply to look for, usually the wrong one that the peer gave in the run.
@@ -47,46 +65,55 @@ public final class PeerReplay {
   public PeerReplay(ReplayableRun run, int peer) {
     this.run = run;
     this.peer = peer;
-    this.heard = run.record(peer);
+    this.inputs = run.record(peer);
   }
 
   public int turns() {
-    return heard.size();
+    return inputs.size();
   }
 
   public RecordedStimulus heard(int turn) {
-    return heard.get(turn);
+    return inputs.get(turn);
   }
 
   /** The index of the turn that an event began, or -1. */
   public int turn(int event) {
-    return IntStream.range(0, heard.size())
-        .filter(i -> event != TraceEvent.NONE && heard.get(i).event() == event)
+    return IntStream.range(0, inputs.size())
+        .filter(i -> event != TraceEvent.NONE && inputs.get(i).event() == event)
         .findFirst()
         .orElse(-1);
   }
 
   /**
-   * True if the peer gives the expected reply after running at most {@code mostLines} of a turn.
+   * True if the peer's reply to the probe matches, when the probe arrives after at most {@code
+   * maxLines} lines of a turn.
    */
-  public boolean repliesAsExpected(Question question, int turn, int mostLines) {
-    return repliesAsExpected(question, upTo(turn, mostLines), heard.get(turn).nowMicros());
+  public boolean repliesAsExpected(Question probe, int turn, int maxLines) {
+    return repliesAsExpected(probe, upTo(turn, maxLines), inputs.get(turn).nowMicros());
   }
 
-  public boolean repliesAsExpected(Question question, List<IsolatedPeer.Turn> before, long now) {
+  /**
+   * True if the peer's reply to the probe matches, when the probe arrives at the given time after
+   * the given turns.
+   */
+  public boolean repliesAsExpected(Question probe, List<IsolatedPeer.Turn> before, long nowMicros) {
     List<IsolatedPeer.Turn> turns = new ArrayList<>(before);
-    turns.add(new IsolatedPeer.Turn(now, new Stimulus.Deliver(ALL, question.request())));
+    turns.add(
+        new IsolatedPeer.Turn(nowMicros, new Stimulus.Deliver(PROBE_DELIVERY_ID, probe.request())));
     return last(turns).stream()
         .anyMatch(
             effect ->
                 effect instanceof Effect.SendReply reply
-                    && reply.delivery() == ALL
-                    && question.answer().test(reply.reply()));
+                    && reply.delivery() == PROBE_DELIVERY_ID
+                    && probe.answer().test(reply.reply()));
   }
 
-  /** Finds by binary search the first wrong step between a correct step and a wrong one. */
-  public static int firstWrong(int right, int wrong, IntPredicate isWrong) {
-    int low = right;
+  /**
+   * Finds by binary search the first number for which {@code isWrong} holds. It is assumed to be
+   * false for {@code correct} and true for {@code wrong}.
+   */
+  public static int firstWrong(int correct, int wrong, IntPredicate isWrong) {
+    int low = correct;
     int high = wrong;
     while (high - low > 1) {
       int middle = low + (high - low) / 2;
@@ -99,10 +126,15 @@ public final class PeerReplay {
     return high;
   }
 
-  /** The line of a turn after which the reply is wrong; null if none is known. */
+  /**
+   * Finds the line of a turn at which the peer's state becomes wrong; null if none is known.
+   *
+   * @param isWrongAfter tests the state after the given number of the turn's lines have run
+   */
   public @Nullable String lineThatChanges(int turn, IntPredicate isWrongAfter) {
+    // Find an upper bound on the turn's length by doubling.
     int lines = 1;
-    while (lines < ALL / 2 && lineAfter(turn, lines) != null) {
+    while (lines < ALL_LINES / 2 && lineAfter(turn, lines) != null) {
       lines *= 2;
     }
     return lineAfter(turn, firstWrong(0, lines, isWrongAfter) - 1);
@@ -143,151 +175,73 @@ public final class PeerReplay {
         .orElse(null);
   }
 
-  /** Returns a new, mutable list of all turns up to this one. */
+  /** Returns a new, mutable list of the recorded turns up to and including this one. */
   public List<IsolatedPeer.Turn> upTo(int turn) {
     List<IsolatedPeer.Turn> turns = new ArrayList<>();
-    for (RecordedStimulus recorded : heard.subList(0, turn + 1)) {
+    for (RecordedStimulus recorded : inputs.subList(0, turn + 1)) {
       turns.add(new IsolatedPeer.Turn(recorded.nowMicros(), recorded.stimulus()));
     }
     return turns;
   }
 
-  /** All turns up to this one, which stops after {@code mostLines} lines. */
-  public List<IsolatedPeer.Turn> upTo(int turn, int mostLines) {
-    return upTo(turn, turn, mostLines);
+  /** All turns up to this one, which stops after {@code maxLines} lines. */
+  public List<IsolatedPeer.Turn> upTo(int turn, int maxLines) {
+    return upTo(turn, turn, maxLines);
   }
 
-  /** All turns up to {@code last}, with {@code turn} stopped after {@code mostLines} lines. */
-  public List<IsolatedPeer.Turn> upTo(int last, int turn, int mostLines) {
-    return mostLines == ALL ? upTo(last) : changed(new Stimulus.StopAfter(mostLines), turn, last);
-  }
-
-  /** All turns up to {@code last}, with a stimulus inserted that changes how {@code turn} runs. */
-  public List<IsolatedPeer.Turn> changed(Stimulus change, int turn, int last) {
-    List<IsolatedPeer.Turn> turns = upTo(last);
-    turns.add(turn, new IsolatedPeer.Turn(heard.get(turn).nowMicros(), change));
-    return turns;
+  /** All turns up to {@code lastTurn}, with {@code turn} stopped after {@code maxLines} lines. */
+  public List<IsolatedPeer.Turn> upTo(int lastTurn, int turn, int maxLines) {
+    return maxLines == ALL_LINES
+        ? upTo(lastTurn)
+        : changed(new Stimulus.StopAfter(maxLines), turn, lastTurn);
   }
 
   /**
-   * A replay with one change to the student's code in one turn.
-   *
-   * @param turns all replayed turns
-   * @param effects the effects of the changed turn and all later ones
-   * @param here the location of the change
+   * All turns up to {@code lastTurn}, with a stimulus inserted that changes how {@code turn} runs.
    */
-  public record Trial(List<IsolatedPeer.Turn> turns, List<Effect> effects, Effect.Located here) {}
-
-  /** Inverts each condition of a turn, one at a time, and replays to the last turn each time. */
-  public Stream<Trial> conditions(int turn, int last) {
-    return trials(Stimulus.Invert::new, 0, turn, last);
+  public List<IsolatedPeer.Turn> changed(Stimulus change, int turn, int lastTurn) {
+    List<IsolatedPeer.Turn> turns = upTo(lastTurn);
+    turns.add(turn, new IsolatedPeer.Turn(inputs.get(turn).nowMicros(), change));
+    return turns;
   }
 
-  private Stream<Trial> trials(IntFunction<Stimulus> change, int skipped, int turn, int last) {
-    return IntStream.rangeClosed(skipped + 1, skipped + MOST_CONDITIONS)
-        .mapToObj(place -> trial(changed(change.apply(place), turn, last), turn))
-        .takeWhile(Optional::isPresent)
-        .flatMap(Optional::stream);
+  /** Returns the searches that invert conditions in this peer's code. */
+  public InversionSearch inversions() {
+    return new InversionSearch(this);
   }
 
-  /** Replays these turns; empty if the changed turn doesn't reach the place to change. */
-  private Optional<Trial> trial(List<IsolatedPeer.Turn> turns, int turn) {
-    List<Effect> effects = effectsFrom(turn, turns);
-    return effects.stream()
-        .filter(Effect.Located.class::isInstance)
-        .findFirst()
-        .map(here -> new Trial(turns, effects, (Effect.Located) here));
-  }
-
-  /** The last turn that began before an event. */
+  /** The last turn that began before an event, or -1. */
   public int turnBefore(int event) {
-    return IntStream.range(0, heard.size())
-        .filter(i -> heard.get(i).event() != TraceEvent.NONE && heard.get(i).event() < event)
+    return IntStream.range(0, inputs.size())
+        .filter(i -> inputs.get(i).event() != TraceEvent.NONE && inputs.get(i).event() < event)
         .max()
         .orElse(-1);
   }
 
-  /**
-   * The line of a turn's first boolean result or condition whose inversion makes the peer correct.
-   * Method results are tried before the conditions that use them.
-   *
-   * @param right tests whether the peer is correct after these turns, the last of which is changed
-   */
-  public Optional<String> firstDecision(int turn, Predicate<List<IsolatedPeer.Turn>> right) {
-    return helping(Stimulus.Deny::new, turn, 0, right)
-        .findFirst()
-        .map(Effect.Located::at)
-        .or(() -> firstCondition(turn, right));
-  }
-
-  /** Like {@link #firstDecision}, but tries only conditions. */
-  private Optional<String> firstCondition(int turn, Predicate<List<IsolatedPeer.Turn>> right) {
-    return helping(Stimulus.Invert::new, turn, 0, right).findFirst().map(Effect.Located::at);
-  }
-
-  /**
-   * Like {@link #firstDecision}, but prefers the innermost method, whose conditions are the most
-   * specific.
-   *
-   * @param skipped the number of the turn's conditions that come too early to matter
-   */
-  public Optional<String> innermostDecision(
-      int turn, int skipped, Predicate<List<IsolatedPeer.Turn>> right) {
-    return helping(Stimulus.Deny::new, turn, 0, right)
-        .findFirst()
-        .or(
-            () ->
-                helping(Stimulus.Invert::new, turn, skipped, right)
-                    .reduce(
-                        (one, later) -> later.stack().size() > one.stack().size() ? later : one))
-        .map(Effect.Located::at);
-  }
-
-  private Stream<Effect.Located> helping(
-      IntFunction<Stimulus> change,
-      int turn,
-      int skipped,
-      Predicate<List<IsolatedPeer.Turn>> right) {
-    return trials(change, skipped, turn, turn)
-        .filter(trial -> trial.here().at() != null)
-        .filter(trial -> right.test(trial.turns()))
-        .map(Trial::here);
-  }
-
   /** The effects of a range of turns, with the first turn's stimulus replaced. */
-  public List<Effect> hearing(Stimulus other, int from, int to) {
+  public List<Effect> hearing(Stimulus replacement, int from, int to) {
     List<IsolatedPeer.Turn> turns = upTo(to);
-    turns.set(from, new IsolatedPeer.Turn(heard.get(from).nowMicros(), other));
+    turns.set(from, new IsolatedPeer.Turn(inputs.get(from).nowMicros(), replacement));
     return effectsFrom(from, turns);
   }
 
   /** The effects of each turn, up to the first in which the peer's code fails. */
   public List<List<Effect>> untilFault(List<IsolatedPeer.Turn> turns) {
-    return run.replayAlone(peer, past -> turns.stream().takeWhile(any -> !failed(past)).iterator());
+    return run.replayAlone(
+        peer, past -> turns.stream().takeWhile(any -> !lastTurnFailed(past)).iterator());
   }
 
-  private static boolean failed(List<List<Effect>> turns) {
+  private static boolean lastTurnFailed(List<List<Effect>> turns) {
     return !turns.isEmpty()
         && turns.get(turns.size() - 1).stream().anyMatch(Effect.Fault.class::isInstance);
   }
 
-  private List<Effect> effectsFrom(int turn, List<IsolatedPeer.Turn> turns) {
+  /** Replays these turns, and returns all effects from the given turn on. */
+  List<Effect> effectsFrom(int turn, List<IsolatedPeer.Turn> turns) {
     List<List<Effect>> effects = run.replayAlone(peer, turns);
     return effects.subList(Math.min(turn, effects.size()), effects.size()).stream()
         .flatMap(List::stream)
         .toList();
-  }
-
-  /** Fires the timers that the peer set in a {@link Trial}, and returns the effects of the last. */
-  public List<Effect> afterPauses(Trial trial) {
-    List<IsolatedPeer.Turn> turns = new ArrayList<>(trial.turns());
-    long now = turns.get(turns.size() - 1).nowMicros();
-    for (Effect effect : trial.effects()) {
-      if (effect instanceof Effect.SetTimer set) {
-        turns.add(new IsolatedPeer.Turn(now + set.micros(), new Stimulus.TimerFired(set.timer())));
-      }
-    }
-    return last(turns);
   }
 
   /** The effects of a turn, including the location of each line that computes this number. */
@@ -295,7 +249,7 @@ public final class PeerReplay {
     return last(changed(new Stimulus.Seek(number), turn, turn));
   }
 
-  /** The effects of each turn. */
+  /** Replays these turns, and returns the effects of each. */
   public List<List<Effect>> effects(List<IsolatedPeer.Turn> turns) {
     return run.replayAlone(peer, turns);
   }
@@ -309,42 +263,18 @@ public final class PeerReplay {
     return peer;
   }
 
-  /** The effects of the last turn. */
+  /** Replays these turns, and returns the effects of the last one. */
   public List<Effect> last(List<IsolatedPeer.Turn> turns) {
     List<List<Effect>> effects = effects(turns);
     return effects.isEmpty() ? List.of() : effects.get(effects.size() - 1);
   }
 
-  /**
-   * Inverts each condition of a turn, one at a time, and returns the line of the last one that
-   * makes the peer correct.
-   *
-   * @param place the frame whose method a condition must share with the turn's first condition: the
-   *     innermost, or the one through which the simulator entered the student's code
-   */
-  public Optional<String> search(
-      int turn,
-      int last,
-      Function<Effect.Located, @Nullable String> place,
-      Predicate<List<Effect>> right) {
-    List<Trial> trials = conditions(turn, last).toList();
-    return trials.stream()
-        .filter(trial -> method(place, trial).equals(method(place, trials.get(0))))
-        .filter(trial -> right.test(trial.effects()))
-        .reduce((earlier, later) -> later)
-        .map(trial -> trial.here().at());
-  }
-
-  private static String method(Function<Effect.Located, @Nullable String> place, Trial trial) {
-    return Place.methodOf(String.valueOf(place.apply(trial.here())));
-  }
-
   /** True if the peer sends a request of one of these types. */
-  public static boolean sends(List<Class<?>> owed, List<Effect> effects) {
+  public static boolean sends(List<Class<?>> types, List<Effect> effects) {
     return effects.stream()
         .anyMatch(
             effect ->
                 effect instanceof Effect.SendRequest sent
-                    && owed.contains(sent.request().getClass()));
+                    && types.contains(sent.request().getClass()));
   }
 }

@@ -13,11 +13,11 @@ public interface ReplayableRun {
   List<RecordedStimulus> record(int node);
 
   /**
-   * Replays a node with {@linkplain paxoslab.host.Host turns} that may depend on its effects; see
-   * {@link IsolatedPeer#play}.
+   * Replays a node alone, and returns its effects for each input. The environment supplies the
+   * inputs, and may choose them from the effects so far; see {@link IsolatedPeer#play}.
    */
   List<List<Effect>> replayAlone(
-      int node, Function<List<List<Effect>>, Iterator<IsolatedPeer.Turn>> world);
+      int node, Function<List<List<Effect>>, Iterator<IsolatedPeer.Turn>> environment);
 
   /** Replays a node alone: the effects of each of its turns. */
   default List<List<Effect>> replayAlone(int node, List<IsolatedPeer.Turn> turns) {

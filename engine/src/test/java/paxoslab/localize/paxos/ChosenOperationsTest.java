@@ -34,7 +34,7 @@ class ChosenOperationsTest {
   }
 
   @Test
-  void decisionsThatFitTwoOperationsTellNoValue() {
+  void valueIsUnknownIfADecisionMatchesTwoOperations() {
     call(1, "append", "(a)", new AppendArgs("k", "(a)", "same", 1));
     call(2, "append", "(b)", new AppendArgs("k", "(b)", "same", 1));
     call(3, "get", "", new GetArgs("k", "c2", 1));

@@ -1,0 +1,153 @@
+package paxoslab.localize.paxos;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
+import paxoslab.api.SeqArgs;
+import paxoslab.diagnose.TraceIndex;
+import paxoslab.host.Effect;
+import paxoslab.host.IsolatedPeer;
+import paxoslab.host.Stimulus;
+import paxoslab.localize.paxos.LostState.Loss;
+import paxoslab.localize.replay.FailedRun;
+import paxoslab.localize.replay.PeerReplay;
+import paxoslab.rules.Rules;
+import paxoslab.trace.Finding;
+import paxoslab.trace.TraceEvent.Result;
+
+/**
+ * Finds the line at which a Paxos peer lost state, when a result of {@code status}, {@code min} or
+ * {@code max} contradicts an earlier one.
+ *
+ * <p>A <i>turn</i> is the peer's handling of one input. The simulator queries the peer at the end
+ * of a turn, so the trace shows in which turn the result changed. This class replays that turn and
+ * stops it after different numbers of lines, to find the first line after which the result is
+ * wrong.
+ *
+ * <p>A <i>done number</i> is the argument of a {@code done} call: the highest instance that an
+ * application no longer needs. Peers exchange these numbers, and forget the instances that nobody
+ * needs.
+ */
+final class LostResultSearch {
+  private final FailedRun run;
+  private final Finding finding;
+  private final TraceIndex index;
+  private final PeerReplay peer;
+
+  LostResultSearch(FailedRun run) {
+    this.run = run;
+    this.finding = run.finding;
+    this.index = run.index;
+    this.peer = run.peer();
+  }
+
+  /** Returns the loss behind a wrong result; empty if lost state doesn't explain it. */
+  Optional<Loss> find(Result result) {
+    if (!contradictsEarlierResult(result)) {
+      return Optional.empty();
+    }
+    int turn = peer.turn(result.cause());
+    if (turn < 0 || result.isStores() || isForgotten(result)) {
+      return Optional.empty();
+    }
+    int doneTurn = earlierDoneCovering(turn, result);
+    if (doneTurn >= 0) {
+      IntPredicate removedAfter = lines -> endsWithResult(peer.upTo(turn, doneTurn, lines), result);
+      if (becomesTrueDuringTurn(removedAfter)) {
+        return Optional.of(Loss.atLine(doneTurn, peer.lineThatChanges(doneTurn, removedAfter)));
+      }
+    }
+    IntPredicate wrongAfter = lines -> endsWithResult(peer.upTo(turn, lines), result);
+    if (!becomesTrueDuringTurn(wrongAfter)) {
+      return Optional.empty();
+    }
+    // It is correct to discard old instances when min() rises. If that lowers max(), the bug is in
+    // max(), so no line of this turn is blamed.
+    boolean lostByForgetting = run.rule.equals(Rules.MAX_LAW.id()) && changesMin(turn);
+    return Optional.of(
+        Loss.atLine(turn, lostByForgetting ? null : peer.lineThatChanges(turn, wrongAfter)));
+  }
+
+  private static boolean becomesTrueDuringTurn(IntPredicate holdsAfterLines) {
+    return !holdsAfterLines.test(0) && holdsAfterLines.test(PeerReplay.ALL_LINES);
+  }
+
+  private boolean endsWithResult(List<IsolatedPeer.Turn> turns, Result result) {
+    return peer.last(turns).stream().anyMatch(effect -> isSame(effect, result));
+  }
+
+  private boolean changesMin(int turn) {
+    return peer.last(peer.upTo(turn)).stream()
+        .anyMatch(effect -> effect instanceof Effect.NumberIs number && number.op().equals("min"));
+  }
+
+  /**
+   * Handles a status that became wrong in a turn that delivered a done number below the instance.
+   * An earlier, higher done number may have deleted the instance, which went unnoticed while its
+   * status was FORGOTTEN. Returns the turn of that earlier number, or -1.
+   */
+  private int earlierDoneCovering(int turn, Result status) {
+    Integer currentDone = doneNumberIn(turn);
+    if (!status.op().equals("status") || currentDone == null || currentDone >= status.seq()) {
+      return -1;
+    }
+    for (int earlier = 0; earlier < turn; earlier++) {
+      Integer done = doneNumberIn(earlier);
+      if (done != null && done >= status.seq()) {
+        return earlier;
+      }
+    }
+    return -1;
+  }
+
+  /**
+   * The argument of {@code done} that a turn delivers, from the application or from another peer;
+   * else null.
+   */
+  private @Nullable Integer doneNumberIn(int turn) {
+    Stimulus stimulus = peer.heard(turn).stimulus();
+    if (stimulus instanceof Stimulus.Done called) {
+      return called.seq();
+    }
+    if (stimulus instanceof Stimulus.Deliver delivery
+        && delivery.request() instanceof SeqArgs update) {
+      return update.seq();
+    }
+    return null;
+  }
+
+  /** True for the status of an instance that the peer was right to forget. */
+  private boolean isForgotten(Result result) {
+    return result.op().equals("status")
+        && index
+            .before(result.id(), Result.class)
+            .anyMatch(
+                min ->
+                    min.op().equals("min")
+                        && min.peer() == result.peer()
+                        && min.number() > result.seq());
+  }
+
+  /** True if the result contradicts an earlier result of the same method. */
+  private boolean contradictsEarlierResult(Result result) {
+    return finding.marks().stream()
+        .flatMap(id -> index.event(id).stream())
+        .anyMatch(
+            event ->
+                event instanceof Result earlier
+                    && earlier.id() < result.id()
+                    && earlier.op().equals(result.op()));
+  }
+
+  private static boolean isSame(Effect effect, Result result) {
+    if (effect instanceof Effect.StatusIs status) {
+      return result.op().equals("status")
+          && status.seq() == result.seq()
+          && status.fate() == result.fate();
+    }
+    return effect instanceof Effect.NumberIs number
+        && number.op().equals(result.op())
+        && number.number() == result.number();
+  }
+}
