@@ -14,21 +14,26 @@ import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 
 /**
- * Repeats a store's failed tests on the reference base. A bug in the student's own consensus
- * protocol may show only at a line of their store, and the report should not blame that line.
+ * Repeats a store's failed tests with the reference solution as its <i>base</i>, the consensus
+ * protocol on which the store runs. A bug in the student's own protocol may show only at a line of
+ * their store. If the test passes on the reference, the report adds a note that says so.
  */
 public final class BaseComparison {
   private final Predicate<LessonMethod> passesOnReference;
   private final Map<String, String> notes = new HashMap<>();
 
   /** The bugs that also failed on the reference, whose further tests need no repetition. */
-  private final Set<List<String>> ofTheStore = new HashSet<>();
+  private final Set<List<String>> storeBugs = new HashSet<>();
 
-  /** The predicate runs a test, or is false if there is no reference to run it on. */
+  /**
+   * Takes a predicate that runs a test on the reference base. It returns false if the test fails,
+   * or if no reference is available.
+   */
   public BaseComparison(Predicate<LessonMethod> passesOnReference) {
     this.passesOnReference = passesOnReference;
   }
 
+  /** Repeats the test if it failed in a way that the base could have caused. */
   public void add(LessonResult result) {
     LessonMethod test = result.lesson();
     if (result.passed() || !test.isOnPaxos()) {
@@ -38,7 +43,7 @@ public final class BaseComparison {
     List<String> bug = BugKey.of(failure.finding());
     if (failure.isBrief()
         || StuckTaskException.isCause(failure.finding().cause())
-        || ofTheStore.contains(bug)) {
+        || storeBugs.contains(bug)) {
       return;
     }
     if (passesOnReference.test(test)) {
@@ -47,7 +52,7 @@ public final class BaseComparison {
           "%s passes with --base reference, so the cause may be in your %s."
               .formatted(test.id(), ConsensusProtocol.below(test.lab()).title()));
     } else {
-      ofTheStore.add(bug);
+      storeBugs.add(bug);
     }
   }
 

@@ -11,206 +11,253 @@ import paxoslab.runner.LessonMethod;
 import paxoslab.trace.RunIndex;
 import paxoslab.wire.Brief;
 
-/** Formats the last screen of a report: the bugs to fix, and the points that each costs. */
+/**
+ * Formats the numbered list of bugs at the end of a test report. A {@link Mistake} is one bug with
+ * all the tests that it fails. A full entry looks like this:
+ *
+ * <pre>
+ * 1  A07: p1 broke its promise
+ *    (the description of the violation, in a few lines)
+ *    Detected at PaxosPeer.java:41  return new AcceptReply(true, n);
+ *    95 points, 16 tests                           more: ./lab why 1
+ * </pre>
+ *
+ * <p>Unimplemented and forbidden code get <i>brief</i> entries, which have no test id and no
+ * separate headline.
+ *
+ * @param palette the terminal's colours
+ * @param again supplies the command that explains a bug in detail
+ * @param hints how much the instructor lets the report reveal
+ * @param code the student's source code, from which lines are quoted
+ * @param notes gives an additional remark on a failed test, if there is one
+ */
 record BugList(
     Palette palette,
     RunAgain again,
     Hints hints,
     CodeLines code,
     Function<LessonMethod, Optional<String>> notes) {
+  /** The width of the column with the bugs' numbers. */
   private static final int MARGIN = 3;
 
-  /** Leaves room for the command at the end of the line. */
+  private static final int TEXT_WIDTH = Report.WIDTH - MARGIN;
+
+  /** The least number of spaces before right-aligned text. */
+  private static final int MIN_GAP = 2;
+
+  private static final String ELLIPSIS = " …";
+
+  /**
+   * The width for a list of failed tests, which leaves room for the command at the end of the line.
+   */
   private static final int TESTS_WIDTH = 54;
 
   /**
    * Formats the headline and the bugs.
    *
-   * @param full how many bugs to show in full
-   * @param lines the most lines for each of their descriptions; a longer one is truncated
-   * @param brief how many more bugs to show in one line each; the others are only counted
+   * @param maxFull how many bugs to show in full
+   * @param maxLines the most lines for each of their descriptions; a longer one is truncated
+   * @param maxOneLine how many more bugs to show in one line each; the others are only counted
    */
-  String text(Grading grading, int full, int lines, int brief) {
-    List<Mistake> mistakes = grading.mistakes();
+  String text(Grading grading, int maxFull, int maxLines, int maxOneLine) {
+    List<Mistake> bugs = grading.mistakes();
     StringBuilder out = heading(grading);
-    int inFull = Math.min(full, mistakes.size());
+    int inFull = Math.min(maxFull, bugs.size());
     for (int i = 0; i < inFull; i++) {
-      entry(out, i + 1, mistakes.get(i), lines, mistakes.get(i).cost());
+      appendEntry(out, i + 1, bugs.get(i), maxLines, bugs.get(i).cost());
     }
-    int listed = Math.min(inFull + brief, mistakes.size());
-    out.append(mistakes.size() > inFull ? "\n" : "");
+    int listed = Math.min(inFull + maxOneLine, bugs.size());
+    out.append(bugs.size() > inFull ? "\n" : "");
     for (int i = inFull; i < listed; i++) {
-      out.append(line(i + 1, mistakes.get(i))).append('\n');
+      out.append(oneLineEntry(i + 1, bugs.get(i))).append('\n');
     }
-    if (mistakes.size() > listed) {
-      out.append(more(mistakes.subList(listed, mistakes.size())));
+    if (bugs.size() > listed) {
+      out.append(summarizeRest(bugs.subList(listed, bugs.size())));
     }
     return out.toString();
   }
 
   /** Every bug in full, with the tests that it fails. */
   String all(Grading grading) {
-    List<Mistake> mistakes = grading.mistakes();
-    if (mistakes.isEmpty()) {
+    List<Mistake> bugs = grading.mistakes();
+    if (bugs.isEmpty()) {
       return "";
     }
     StringBuilder out = heading(grading);
-    for (int i = 0; i < mistakes.size(); i++) {
-      entry(out, i + 1, mistakes.get(i), Integer.MAX_VALUE, mistakes.get(i).cost());
-      String tests = "Fails " + String.join(" ", mistakes.get(i).lessonIds());
+    for (int i = 0; i < bugs.size(); i++) {
+      appendEntry(out, i + 1, bugs.get(i), Integer.MAX_VALUE, bugs.get(i).cost());
+      String tests = "Fails " + String.join(" ", bugs.get(i).lessonIds());
       out.append(" ".repeat(MARGIN)).append(palette.faint(LineWrap.at(MARGIN, tests))).append('\n');
     }
     return out.toString();
   }
 
   /** The first bugs of an incomplete grading, whose cost in points is unknown. */
-  String withoutPoints(Grading grading, int most, int lines) {
-    List<Mistake> mistakes = grading.mistakes();
+  String withoutPoints(Grading grading, int maxBugs, int maxLines) {
+    List<Mistake> bugs = grading.mistakes();
     StringBuilder out = new StringBuilder();
-    for (int i = 0; i < Math.min(most, mistakes.size()); i++) {
-      String tests = "fails " + ScoredBug.named(mistakes.get(i).lessonIds());
-      entry(out, i + 1, mistakes.get(i), lines, Brief.fitWords(tests, TESTS_WIDTH));
+    for (int i = 0; i < Math.min(maxBugs, bugs.size()); i++) {
+      String tests = "fails " + ScoredBug.named(bugs.get(i).lessonIds());
+      appendEntry(out, i + 1, bugs.get(i), maxLines, Brief.fitWords(tests, TESTS_WIDTH));
     }
-    if (mistakes.size() > most) {
-      String more = ScoredBug.counted(mistakes.size() - most, "more problem");
+    if (bugs.size() > maxBugs) {
+      String more = ScoredBug.counted(bugs.size() - maxBugs, "more problem");
       out.append("\n%s: %s\n".formatted(more, again.why()));
     }
     return out.toString();
   }
 
-  /** A bug in a few lines, without its cost. Its number may be empty. */
-  String brief(Mistake mistake, String number) {
+  /**
+   * Formats one bug in a few lines, without its cost. {@code number} is the text for the margin,
+   * which may be blank.
+   */
+  String brief(Mistake bug, String number) {
     StringBuilder out = new StringBuilder();
-    describe(out, number, mistake, Screen.BRIEF_LINES);
+    appendDescription(out, number, bug, Screen.BRIEF_LINES);
     return out.toString();
   }
 
   private StringBuilder heading(Grading grading) {
-    String lines = String.join("\n", LineWrap.wrap(headline(grading), Report.WIDTH));
+    String lines = String.join("\n", LineWrap.wrap(summarySentence(grading), Report.WIDTH));
     return new StringBuilder(palette.strong(lines)).append('\n');
   }
 
   /** Formats a bug and its cost in one line. */
-  private String line(int number, Mistake mistake) {
-    String cost = ScoredBug.counted(mistake.lost(), "point");
-    int room = Report.WIDTH - MARGIN - cost.length() - 2;
-    String text = test(mistake) + inShort(mistake, room - test(mistake).length());
-    return palette.bad(("%-" + MARGIN + "s").formatted(number))
+  private String oneLineEntry(int number, Mistake bug) {
+    String cost = ScoredBug.counted(bug.lost(), "point");
+    int width = TEXT_WIDTH - cost.length() - MIN_GAP;
+    String text = testPrefix(bug) + shortDescription(bug, width - testPrefix(bug).length());
+    return margin(String.valueOf(number))
         + text
-        + " ".repeat(room - text.length() + 2)
+        + " ".repeat(width - text.length() + MIN_GAP)
         + cost;
   }
 
-  /** The test whose run an entry describes. */
-  private static String test(Mistake mistake) {
-    return mistake.isBrief() ? "" : mistake.first().lesson().id() + ": ";
+  private String margin(String number) {
+    return palette.bad(("%-" + MARGIN + "s").formatted(number));
   }
 
-  private String verdict(Mistake mistake) {
-    return hints.permitted(
-        mistake.finding().rule(), Verdict.inFull(mistake.finding(), mistake.told()));
+  /** Names the test whose run an entry describes, as in {@code "A07: "}. */
+  private static String testPrefix(Mistake bug) {
+    return bug.isBrief() ? "" : bug.first().lesson().id() + ": ";
   }
 
-  /** The bug's description if it fits; else its verdict, with the line to distinguish it. */
-  private String inShort(Mistake mistake, int room) {
-    String sentence = hints.permitted(mistake.finding());
-    if (sentence.length() <= room) {
+  private String bugHeadline(Mistake bug) {
+    return hints.permitted(bug.finding().rule(), Verdict.inFull(bug.finding(), bug.told()));
+  }
+
+  /**
+   * The bug's description if it fits. Otherwise its headline, with the source line if that fits
+   * too.
+   */
+  private String shortDescription(Mistake bug, int width) {
+    String sentence = hints.permitted(bug.finding());
+    if (sentence.length() <= width) {
       return sentence;
     }
-    String verdict = verdict(mistake);
-    String place = mistake.line(hints);
-    String both = "%s (%s)".formatted(verdict, place);
-    return Brief.fitWords(place.isEmpty() || both.length() > room ? verdict : both, room);
+    String headline = bugHeadline(bug);
+    String place = bug.line(hints);
+    String both = "%s (%s)".formatted(headline, place);
+    return Brief.fitWords(place.isEmpty() || both.length() > width ? headline : both, width);
   }
 
-  private static String headline(Grading grading) {
-    List<Mistake> mistakes = grading.mistakes();
-    String begin = "";
-    if (mistakes.stream().allMatch(Mistake::isUnwritten)) {
-      begin = " " + grading.results().get(0).lesson().guide() + " says where to begin.";
-    } else if (mistakes.size() > 1) {
-      begin = " Begin with the first.";
+  private static String summarySentence(Grading grading) {
+    List<Mistake> bugs = grading.mistakes();
+    String advice = "";
+    if (bugs.stream().allMatch(Mistake::isUnwritten)) {
+      advice = " " + grading.results().get(0).lesson().guide() + " says where to begin.";
+    } else if (bugs.size() > 1) {
+      advice = " Begin with the first.";
     }
-    return ScoredBug.headline(mistakes, grading.points()) + begin;
+    return ScoredBug.headline(bugs, grading.points()) + advice;
   }
 
-  private String more(List<Mistake> rest) {
-    long count = rest.stream().filter(mistake -> !mistake.isUnwritten()).count();
-    String what;
+  /** Formats one line that counts the bugs for which the list has no room. */
+  private String summarizeRest(List<Mistake> rest) {
+    long count = rest.stream().filter(bug -> !bug.isUnwritten()).count();
+    String subject;
     if (count == 0) {
-      what = "Code that is not written yet";
+      subject = "Code that is not written yet";
     } else if (count < rest.size()) {
-      what = ScoredBug.counted(count, "more problem") + ", and code that is not written yet";
+      subject = ScoredBug.counted(count, "more problem") + ", and code that is not written yet";
     } else {
-      what = ScoredBug.counted(count, "more problem");
+      subject = ScoredBug.counted(count, "more problem");
     }
 
     int lost = rest.stream().mapToInt(Mistake::lost).sum();
-    return "%s, %s: %s\n".formatted(what, ScoredBug.counted(lost, "point"), again.why());
+    return "%s, %s: %s\n".formatted(subject, ScoredBug.counted(lost, "point"), again.why());
   }
 
-  /** The student's line with its code, which goes below if both don't fit. */
-  private List<String> lines(Mistake mistake) {
-    String line = mistake.line(hints);
+  /**
+   * Formats the bug's file and line number with the code there. The code goes on a second line if
+   * both don't fit on one.
+   */
+  private List<String> sourceLocation(Mistake bug) {
+    String line = bug.line(hints);
     if (line.isEmpty()) {
       return List.of();
     }
-    String place =
-        LineLabel.of(mistake.finding(), new RunIndex(mistake.told().events())).before(line);
+    String place = LineLabel.of(bug.finding(), new RunIndex(bug.told().events())).before(line);
     String both = (place + "  " + code.at(line)).stripTrailing();
     return MARGIN + both.length() <= Report.WIDTH
         ? List.of(both)
-        : List.of(place, Brief.fitWords("  " + code.at(line), Report.WIDTH - MARGIN));
+        : List.of(place, Brief.fitWords("  " + code.at(line), TEXT_WIDTH));
   }
 
-  /** Truncates a description at a nearby sentence end, or else with an ellipsis. */
-  private static List<String> cut(List<String> sentence, int lines) {
-    if (lines >= sentence.size()) {
-      return sentence;
+  /**
+   * Truncates wrapped text to {@code maxLines}. It cuts at the end of a sentence if that fills at
+   * least half of the space, and otherwise after a word, with an ellipsis.
+   */
+  private static List<String> truncate(List<String> lines, int maxLines) {
+    if (maxLines >= lines.size()) {
+      return lines;
     }
-    String kept = String.join(" ", sentence.subList(0, lines));
-    int end = kept.lastIndexOf(". ") + 1;
-    if (2 * end < kept.length()) {
-      kept = kept.substring(0, Math.min(kept.length(), lines * (Report.WIDTH - MARGIN) - 2));
-      return LineWrap.wrap(kept.substring(0, kept.lastIndexOf(' ')) + " …", Report.WIDTH - MARGIN);
+    String kept = String.join(" ", lines.subList(0, maxLines));
+    int sentenceEnd = kept.lastIndexOf(". ") + 1;
+    if (2 * sentenceEnd < kept.length()) {
+      kept = kept.substring(0, Math.min(kept.length(), maxLines * TEXT_WIDTH - ELLIPSIS.length()));
+      return LineWrap.wrap(kept.substring(0, kept.lastIndexOf(' ')) + ELLIPSIS, TEXT_WIDTH);
     }
-    return LineWrap.wrap(kept.substring(0, end), Report.WIDTH - MARGIN);
+    return LineWrap.wrap(kept.substring(0, sentenceEnd), TEXT_WIDTH);
   }
 
-  private void describe(StringBuilder out, String number, Mistake mistake, int lines) {
+  /** Appends a bug's number, headline, description, notes and source location. */
+  private void appendDescription(StringBuilder out, String number, Mistake bug, int maxLines) {
     String indent = " ".repeat(MARGIN);
-    String text = hints.permitted(mistake.finding());
-    String verdict = verdict(mistake);
-    boolean alone = mistake.isBrief() || text.startsWith(verdict);
-    List<String> sentence =
-        LineWrap.wrap(alone ? test(mistake) + text : text, Report.WIDTH - MARGIN);
-    List<String> shown = mistake.isBrief() ? sentence : cut(sentence, lines);
-    out.append(palette.bad(("%-" + MARGIN + "s").formatted(number)));
-    if (alone) {
+    String description = hints.permitted(bug.finding());
+    String headline = bugHeadline(bug);
+    out.append(margin(number));
+    if (bug.isBrief() || description.startsWith(headline)) {
+      // The description serves as its own headline.
+      List<String> lines = LineWrap.wrap(testPrefix(bug) + description, TEXT_WIDTH);
+      List<String> shown = bug.isBrief() ? lines : truncate(lines, maxLines);
       out.append(shown.stream().map(palette::strong).collect(Collectors.joining("\n" + indent)));
     } else {
-      out.append(palette.strong(Brief.fitWords(test(mistake) + verdict, Report.WIDTH - MARGIN)))
-          .append('\n')
-          .append(indent);
-      out.append(String.join("\n" + indent, shown));
+      out.append(palette.strong(Brief.fitWords(testPrefix(bug) + headline, TEXT_WIDTH)));
+      List<String> shown = truncate(LineWrap.wrap(description, TEXT_WIDTH), maxLines);
+      out.append('\n').append(indent).append(String.join("\n" + indent, shown));
     }
     out.append('\n');
-    mistake
-        .notes(notes)
+    bug.notes(notes)
         .forEach(note -> out.append(indent).append(LineWrap.at(MARGIN, note)).append('\n'));
-    lines(mistake).forEach(line -> out.append(indent).append(line).append('\n'));
+    sourceLocation(bug).forEach(line -> out.append(indent).append(line).append('\n'));
   }
 
-  private void entry(StringBuilder out, int number, Mistake mistake, int lines, String effect) {
-    describe(out.append('\n'), String.valueOf(number), mistake, lines);
-    String cost = " ".repeat(MARGIN) + effect;
+  /**
+   * Appends a full entry. Its last line has the bug's impact (its cost or its failed tests) and the
+   * command for more detail.
+   */
+  private void appendEntry(
+      StringBuilder out, int number, Mistake bug, int maxLines, String impact) {
+    appendDescription(out.append('\n'), String.valueOf(number), bug, maxLines);
+    String cost = " ".repeat(MARGIN) + impact;
     out.append(cost);
-    if (!mistake.isUnwritten()) {
-      String more = "more: ";
-      String why = again.why() + " " + number;
-      out.append(
-          " ".repeat(Math.max(2, Report.WIDTH - cost.length() - more.length() - why.length())));
-      out.append(palette.faint(more)).append(why);
+    if (!bug.isUnwritten()) {
+      String label = "more: ";
+      String command = again.why() + " " + number;
+      int gap = Report.WIDTH - cost.length() - label.length() - command.length();
+      out.append(" ".repeat(Math.max(MIN_GAP, gap)));
+      out.append(palette.faint(label)).append(command);
     }
     out.append('\n');
   }

@@ -26,13 +26,16 @@ import paxoslab.trace.files.WholeFile;
 public record FailedTests(Path file) {
   private static final Pattern LINE = Pattern.compile("([^\t]*)\t(-?\\d+)\t(.*)");
 
-  /** The solution is empty if an earlier version saved only the test. */
+  /** Stands for the solution in a file from an earlier version, which saved only the test. */
+  private static final String ANY_SOLUTION = "";
+
+  /** One line of the file. */
   private record Failure(String test, long seed, String solution) {
     static Failure parse(String line) {
       Matcher fields = LINE.matcher(line);
       return fields.matches()
           ? new Failure(fields.group(1), Long.parseLong(fields.group(2)), fields.group(3))
-          : new Failure(line, 1, "");
+          : new Failure(line, /* seed= */ 1, ANY_SOLUTION);
     }
 
     String line() {
@@ -44,7 +47,10 @@ public record FailedTests(Path file) {
     return new FailedTests(folder.resolve("failed.txt"));
   }
 
-  /** Records a grading's runs. The others keep their state. */
+  /**
+   * Adds the runs that failed in a grading, and removes those that passed. Entries for other runs
+   * are kept.
+   */
   public void update(Grading grading) throws IOException {
     if (grading.refused()) {
       return;
@@ -54,24 +60,24 @@ public record FailedTests(Path file) {
     grading.mistakes().forEach(mistake -> results.add(mistake.first()));
     results.addAll(grading.results());
     Set<Failure> failed = new LinkedHashSet<>();
-    Set<Failure> older = read();
+    Set<Failure> previous = read();
     for (LessonResult result : results) {
       for (SeedRun run : result.runs()) {
-        Failure same = new Failure(key(result.lesson()), run.seed(), grading.solution());
-        older.remove(same);
-        older.remove(new Failure(same.test, same.seed, ""));
+        Failure entry = new Failure(key(result.lesson()), run.seed(), grading.solution());
+        previous.remove(entry);
+        previous.remove(new Failure(entry.test, entry.seed, ANY_SOLUTION));
         if (!run.passed()) {
-          failed.add(same);
+          failed.add(entry);
         }
       }
     }
-    failed.addAll(older);
+    failed.addAll(previous);
     WholeFile.write(file, String.join("\n", failed.stream().map(Failure::line).toList()));
   }
 
   /**
-   * The seeds with which a solution failed these tests, the first problem of the latest report
-   * first.
+   * The seeds with which a solution failed these tests. The tests are in the order of the latest
+   * report's problems.
    */
   public Map<LessonMethod, List<Long>> among(List<LessonMethod> tests, String solution)
       throws IOException {
@@ -80,14 +86,17 @@ public record FailedTests(Path file) {
     Map<LessonMethod, List<Long>> seeds = new LinkedHashMap<>();
     for (Failure failure : read()) {
       LessonMethod test = byKey.get(failure.test);
-      if (test != null && (failure.solution.isEmpty() || failure.solution.equals(solution))) {
+      if (test != null
+          && (failure.solution.equals(ANY_SOLUTION) || failure.solution.equals(solution))) {
         seeds.computeIfAbsent(test, any -> new ArrayList<>()).add(failure.seed);
       }
     }
     return seeds;
   }
 
-  /** The traces of the failed runs that have one, the first problem of the latest report first. */
+  /**
+   * The trace files that exist for the failed runs, in the order of the latest report's problems.
+   */
   public List<Path> traces() throws IOException {
     return read().stream()
         .map(failure -> failure.test.substring(failure.test.indexOf('/') + 1) + "-" + failure.seed)

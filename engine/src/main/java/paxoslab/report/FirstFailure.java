@@ -4,30 +4,34 @@ import java.util.ArrayList;
 import java.util.List;
 import paxoslab.runner.LessonResult;
 
-/** Picks the failure to show while a grading goes on. It keeps its number in the report. */
+/**
+ * Announces the first failure while the remaining tests still run, so that the student can start on
+ * it. The final report lists that failure under the same number.
+ */
 public final class FirstFailure {
-  private final List<String> shown = new ArrayList<>();
-  private boolean shownBug;
+  private final List<String> announcedTests = new ArrayList<>();
+  private boolean hasAnnouncedBug;
 
-  /** The value for {@link Grading#numbered}. */
+  /** The ids of the tests whose failures were announced, in order, for {@link Grading#numbered}. */
   public List<String> numbered() {
-    return List.copyOf(shown);
+    return List.copyOf(announcedTests);
   }
 
   /**
-   * The text to show for the latest result, or an empty string. An unimplemented stub doesn't keep
-   * the first real bug from being shown. Forbidden code ends a grading in an instant anyway.
+   * Returns the text to print for the latest result, which is usually empty. The first real bug is
+   * announced, and so is an unimplemented stub that is the first failure of all. Forbidden code is
+   * not, because the final report follows immediately.
    */
   public String of(LessonResult result, Report report) {
-    if (result.passed() || shownBug) {
+    if (result.passed() || hasAnnouncedBug) {
       return "";
     }
     Mistake mistake = Mistake.of(result);
-    if (mistake.isBrief() && (!shown.isEmpty() || !mistake.isUnwritten())) {
+    if (mistake.isBrief() && (!announcedTests.isEmpty() || !mistake.isUnwritten())) {
       return "";
     }
-    shown.add(result.lesson().id());
-    shownBug = !mistake.isUnwritten();
-    return report.early(result, shown.size());
+    announcedTests.add(result.lesson().id());
+    hasAnnouncedBug = !mistake.isUnwritten();
+    return report.early(result, announcedTests.size());
   }
 }

@@ -30,7 +30,7 @@ record GradedFile(RunAgain again, CodeLines code) {
   private static final Pattern INTERFACE = Pattern.compile("\\bimplements\\s+([\\w$.]+)");
 
   /** Project folders in which students don't write solutions. */
-  private static final Set<String> NOT_THEIRS =
+  private static final Set<String> SKIPPED_FOLDERS =
       Set.of(
           "target",
           "lib",
@@ -44,11 +44,11 @@ record GradedFile(RunAgain again, CodeLines code) {
           "visualizer",
           "reference-solution");
 
-  private static final String GRADED = "graded      ";
+  private static final String GRADED_LABEL = "graded      ";
   private static final int MAX_FILES = 20_000;
-  private static final int MAX_NAMED = 2;
+  private static final int MAX_OTHER_FILES = 2;
 
-  /** One line, which ends with a line feed. */
+  /** Returns a line that names the solution, such as {@code graded your code}, with a line feed. */
   String solution() {
     String name =
         switch (again.solution()) {
@@ -56,54 +56,65 @@ record GradedFile(RunAgain again, CodeLines code) {
           case "reference", SolutionFinder.DURABLE -> "the reference solution";
           default -> again.solution();
         };
-    return GRADED + name + "\n";
+    return GRADED_LABEL + name + "\n";
   }
 
   /**
-   * Lines that each end with a line feed; empty if the file isn't known.
+   * Returns lines that name the graded file and any ungraded copies of it, each with a line feed;
+   * empty if the file isn't found.
    *
    * @param unwritten the line that reached unimplemented code
    */
   String remark(Place unwritten) {
-    Path folder = folder();
+    Path folder = solutionPath();
     if (folder == null) {
       return "";
     }
     String name = unwritten.file();
     String text = code.files().getOrDefault(name, "");
     if (Files.isRegularFile(folder)) {
-      return GRADED + folder + "\n";
+      return GRADED_LABEL + folder + "\n";
     }
-    List<Path> same =
+    List<Path> matches =
         sources(folder).stream()
-            .filter(file -> file.endsWith(name) && text(file).equals(text))
+            .filter(file -> file.endsWith(name) && readOrEmpty(file).equals(text))
             .toList();
-    return same.isEmpty() ? "" : GRADED + same.get(0) + "\n" + others(same.get(0), text, folder);
+    return matches.isEmpty()
+        ? ""
+        : GRADED_LABEL
+            + matches.get(0)
+            + "\n"
+            + describeUngradedCopies(matches.get(0), text, folder);
   }
 
-  /** Files that declare the same class, or one that could take its place. */
-  private String others(Path graded, String text, Path folder) {
-    Matcher role = INTERFACE.matcher(text);
+  /**
+   * Returns a "not graded" line for other files that declare the same class or implement the same
+   * interface.
+   */
+  private String describeUngradedCopies(Path graded, String text, Path folder) {
+    Matcher implemented = INTERFACE.matcher(text);
     String name = String.valueOf(graded.getFileName()).replace(".java", "");
-    Pattern same =
+    Pattern declaration =
         Pattern.compile(
             "\\bclass\\s+%s\\b%s"
                 .formatted(
                     Pattern.quote(name),
-                    role.find()
-                        ? "|\\bimplements\\s[^{]*\\b" + Pattern.quote(role.group(1)) + "\\b"
+                    implemented.find()
+                        ? "|\\bimplements\\s[^{]*\\b" + Pattern.quote(implemented.group(1)) + "\\b"
                         : ""));
     StringBuilder out = new StringBuilder();
     Stream.concat(sources(folder).stream(), sources(again.root()).stream())
         .distinct()
         .filter(file -> !file.equals(graded))
-        .filter(file -> !text(file).equals(text) && same.matcher(text(file)).find())
-        .limit(MAX_NAMED)
+        .filter(
+            file ->
+                !readOrEmpty(file).equals(text) && declaration.matcher(readOrEmpty(file)).find())
+        .limit(MAX_OTHER_FILES)
         .forEach(file -> out.append("not graded  ").append(file).append('\n'));
     return out.toString();
   }
 
-  private @Nullable Path folder() {
+  private @Nullable Path solutionPath() {
     if (again.solution().equals("skeleton")) {
       return again.root().resolve("lab-skeleton");
     }
@@ -115,7 +126,7 @@ record GradedFile(RunAgain again, CodeLines code) {
     }
   }
 
-  private static String text(Path file) {
+  private static String readOrEmpty(Path file) {
     try {
       return Files.readString(file);
     } catch (IOException e) {
@@ -126,15 +137,15 @@ record GradedFile(RunAgain again, CodeLines code) {
   /** The Java files below a folder, as far as it can be read. */
   private static List<Path> sources(Path folder) {
     List<Path> found = new ArrayList<>();
-    Queue<File> open = new ArrayDeque<>(List.of(folder.toFile()));
-    for (int seen = 0; !open.isEmpty() && seen < MAX_FILES; seen++) {
-      File file = open.remove();
+    Queue<File> pending = new ArrayDeque<>(List.of(folder.toFile()));
+    for (int seen = 0; !pending.isEmpty() && seen < MAX_FILES; seen++) {
+      File file = pending.remove();
       String name = file.getName();
-      boolean skipped = name.startsWith(".") || NOT_THEIRS.contains(name);
+      boolean skipped = name.startsWith(".") || SKIPPED_FOLDERS.contains(name);
       if (name.endsWith(".java")) {
         found.add(file.toPath());
       } else if (seen == 0 || !(skipped || Files.isSymbolicLink(file.toPath()))) {
-        open.addAll(List.of(Objects.requireNonNullElse(file.listFiles(), new File[0])));
+        pending.addAll(List.of(Objects.requireNonNullElse(file.listFiles(), new File[0])));
       }
     }
     found.sort(null);

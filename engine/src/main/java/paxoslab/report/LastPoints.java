@@ -36,17 +36,17 @@ public record LastPoints(Path file) {
    */
   public String update(Grading grading) throws IOException {
     Map<String, Integer> earned = new TreeMap<>(read(grading.solution()));
-    String fell = fell(earned, grading);
+    String explanation = describeDrop(earned, grading);
     grading.results().forEach(result -> earned.put(key(result), result.earned()));
     WholeFile.write(file, GSON.toJson(new Content(grading.solution(), earned)));
-    return fell;
+    return explanation;
   }
 
   private Map<String, Integer> read(String solution) throws IOException {
     try {
       Content content = GSON.fromJson(Files.readString(file), Content.class);
-      boolean same = content != null && solution.equals(content.solution);
-      return same && content.earned != null ? content.earned : Map.of();
+      boolean isSameSolution = content != null && solution.equals(content.solution);
+      return isSameSolution && content.earned != null ? content.earned : Map.of();
     } catch (NoSuchFileException | JsonParseException e) {
       return Map.of(); // The report then omits the comparison.
     }
@@ -57,29 +57,31 @@ public record LastPoints(Path file) {
     return result.runs().get(0).trace().header().lab() + "/" + result.lesson().id();
   }
 
-  private static String fell(Map<String, Integer> before, Grading grading) {
-    Set<String> lost = new HashSet<>();
-    int sum = 0;
+  private static String describeDrop(Map<String, Integer> before, Grading grading) {
+    Set<String> worsenedTests = new HashSet<>();
+    int pointsLost = 0;
     for (LessonResult result : grading.results()) {
-      Integer known = before.get(key(result));
-      if (known == null) {
+      Integer previous = before.get(key(result));
+      if (previous == null) {
         return "";
       }
-      boolean fell = known > result.earned();
+      boolean fell = previous > result.earned();
       if (fell && result.passed()) {
-        continue; // The course gives it fewer points now.
+        continue; // The test still passes, so the course has lowered its points.
       } else if (fell) {
-        lost.add(result.lesson().id());
+        worsenedTests.add(result.lesson().id());
       }
-      sum += known - result.earned();
+      pointsLost += previous - result.earned();
     }
-    if (sum <= 0) {
-      return "";
-    }
+    return pointsLost <= 0 ? "" : formatDrop(pointsLost, worsenedTests, grading);
+  }
+
+  private static String formatDrop(int pointsLost, Set<String> worsenedTests, Grading grading) {
     List<Mistake> mistakes = grading.mistakes();
     List<String> reasons = new ArrayList<>();
     for (int i = 0; i < mistakes.size(); i++) {
-      List<String> ids = mistakes.get(i).lessonIds().stream().filter(lost::contains).toList();
+      List<String> ids =
+          mistakes.get(i).lessonIds().stream().filter(worsenedTests::contains).toList();
       if (!ids.isEmpty()) {
         String verb = ids.size() == 1 ? "now fails " : "now fail ";
         String fail = reasons.isEmpty() ? verb : "";
@@ -89,7 +91,7 @@ public record LastPoints(Path file) {
     String text =
         ("%s fewer than last time: %s. Look at your last change first: it broke something, or your"
                 + " code now gets as far as an older bug (handout §8.1).")
-            .formatted(ScoredBug.counted(sum, "point"), String.join(", ", reasons));
+            .formatted(ScoredBug.counted(pointsLost, "point"), String.join(", ", reasons));
     return String.join("\n", LineWrap.wrap(text, Report.WIDTH)) + "\n";
   }
 }

@@ -14,14 +14,14 @@ import paxoslab.trace.files.WholeFile;
  * write, as on a full disk, doesn't lose them.
  */
 public record LastResults(Path file) {
-  private Path before() {
+  private Path backupFile() {
     return file.resolveSibling("results-before.json");
   }
 
   /** Moves the previous results aside; renaming needs no free disk space. */
   public void putAside() throws IOException {
     if (Files.exists(file)) {
-      HeldFiles.move(file, before(), StandardCopyOption.REPLACE_EXISTING);
+      HeldFiles.move(file, backupFile(), StandardCopyOption.REPLACE_EXISTING);
     }
   }
 
@@ -34,11 +34,11 @@ public record LastResults(Path file) {
     try {
       WholeFile.write(file, results);
     } catch (IOException e) {
-      if (Files.exists(before())) {
-        HeldFiles.move(before(), file);
+      if (Files.exists(backupFile())) {
+        HeldFiles.move(backupFile(), file);
       }
       throw e;
     }
-    HeldFiles.delete(before());
+    HeldFiles.delete(backupFile());
   }
 }

@@ -21,60 +21,81 @@ enum SameBug {
   SAME_KEY((a, b) -> a.cause() != null && BugKey.of(a).equals(BugKey.of(b))),
 
   /** One cause leads to several timeouts: of a decision in one test, of min() in another. */
-  LATE((a, b) -> isLate(a) && isLate(b) && haveOneCause(a, b)),
+  SAME_TIMEOUT_CAUSE((a, b) -> isMissedLimit(a) && isMissedLimit(b) && haveSameCause(a, b)),
 
-  /** Expired state shows up in many places, and a wrong majority in both phases. */
-  EVERYWHERE(
-      (a, b) -> haveOneCause(a, b) && (is(a, Cause.STATE_EXPIRED) || is(a, Cause.HALF_COUNTED))),
+  /**
+   * Two causes show at many different lines: state that expires, and taking half of the peers for a
+   * majority.
+   */
+  WIDESPREAD_CAUSE(
+      (a, b) ->
+          haveSameCause(a, b)
+              && (hasCause(a, Cause.STATE_EXPIRED) || hasCause(a, Cause.HALF_COUNTED))),
 
   /** One line violates several rules for one cause, or one rule in several ways. */
-  SAME_LINE((a, b) -> haveOneLine(a, b) && (haveOneCause(a, b) || a.rule().equals(b.rule()))),
+  SAME_LINE((a, b) -> haveSameLine(a, b) && (haveSameCause(a, b) || a.rule().equals(b.rule()))),
 
-  /** One loop reaches one limit or another, depending on the nodes that run and answer it. */
+  /** An endless loop at one line exceeds different limits in different tests. */
   SAME_LOOP(
       (a, b) ->
-          haveOneLine(a, b)
-              && (a.rule().equals(HostRules.BUSY_LOOP.id()) || is(a, Cause.TOO_MANY_WAIT))
+          haveSameLine(a, b)
+              && (a.rule().equals(HostRules.BUSY_LOOP.id()) || hasCause(a, Cause.TOO_MANY_WAIT))
               && b.rule().equals(HostRules.RUN_LIMITS.id())),
 
   /** The same invariant of a lab, wherever it was violated. */
-  SAME_LAW((a, b) -> isOfLaw(a) && isOfLaw(b) && a.facts().key().equals(b.facts().key())),
+  SAME_LAW(
+      (a, b) ->
+          violatesLabInvariant(a)
+              && violatesLabInvariant(b)
+              && a.facts().key().equals(b.facts().key())),
 
   /** A wrong reply fails one test directly, and makes another test time out. */
   CAUSE_AND_EFFECT((a, b) -> a.rule().equals(b.cause())),
 
-  /** An instance is forgotten by one method and not by another. */
+  /**
+   * One line reports a forgotten instance wrongly, which one test sees as a changed decision and
+   * another as wrong forgetting.
+   */
   HALF_FORGOTTEN(
       (a, b) ->
-          haveOneLine(a, b)
+          haveSameLine(a, b)
               && a.rule().equals(Rules.STABLE.id())
               && b.rule().equals(Rules.FORGOTTEN_STAYS.id())),
 
-  /** A long run shows only the rule, or a server's lost write; a shorter run proves the cause. */
+  /**
+   * A replay proved the cause of one violation. The other violates the same rule without a precise
+   * cause, typically because its run was too long to replay.
+   */
   PROVEN(
       (a, b) ->
-          (b.cause() == null || is(b, Cause.WRITE_LOST)) && breakOneRule(a, b) && isProven(a)),
-
-  /** Like {@link #PROVEN}, for a proposer: a shorter run identifies its wrong condition. */
-  MISCOUNTS(
-      (a, b) ->
-          is(a, Cause.NO_COUNTED)
-              && a.rule().equals(b.rule())
-              && (b.cause() == null
-                  || is(b, Cause.HALF_COUNTED)
-                  || is(b, Cause.MISCOUNTED)
-                  || is(b, Cause.NO_COUNTED))),
+          (b.cause() == null || hasCause(b, Cause.WRITE_LOST))
+              && violateRelatedRules(a, b)
+              && isProven(a)),
 
   /**
-   * Like {@link #PROVEN}, for a wrong comparison, which a long run shows only by the next reply or
-   * request.
+   * Like {@link #PROVEN}, for a proposer that a replay showed to count a rejection or a timeout as
+   * a vote.
    */
-  COMPARES(
+  SAME_MISCOUNT(
+      (a, b) ->
+          hasCause(a, Cause.NO_COUNTED)
+              && a.rule().equals(b.rule())
+              && (b.cause() == null
+                  || hasCause(b, Cause.HALF_COUNTED)
+                  || hasCause(b, Cause.MISCOUNTED)
+                  || hasCause(b, Cause.NO_COUNTED))),
+
+  /**
+   * Both violate the same rule about comparing ballots or values, without a known cause. Their
+   * lines may differ, because a replay finds the wrong comparison only in a short run.
+   */
+  SAME_COMPARISON(
       (a, b) ->
           a.cause() == null && b.cause() == null && a.rule().equals(b.rule()) && isComparison(a)),
 
   /** A done value that is never sent has no source line, but has several symptoms. */
-  UNSENT((a, b) -> a.rule().equals(b.rule()) && a.where() == null && isUnsent(a) && isUnsent(b)),
+  DONE_NOT_DELIVERED(
+      (a, b) -> a.rule().equals(b.rule()) && a.where() == null && isUnsent(a) && isUnsent(b)),
 
   /** Without other evidence, a violation that has no line joins another one of the same rule. */
   NO_LINE(
@@ -94,11 +115,11 @@ enum SameBug {
           Cause.WRITE_MISAPPLIED);
 
   /** The reasons why a peer's done doesn't reach the others, so that their min() doesn't rise. */
-  private static final Set<String> DONE_UNSENT =
+  private static final Set<String> UNDELIVERED_DONE_CAUSES =
       Set.of(Cause.DONE_UNSENT.id(), Cause.DONE_LOST.id());
 
   /** The rules that a peer violates by a wrong comparison, even if it has lost no state. */
-  private static final Set<String> COMPARISONS =
+  private static final Set<String> COMPARISON_RULES =
       Set.of(
           Rules.PROMISE_KEPT.id(),
           Rules.PROMISE_RISES.id(),
@@ -106,55 +127,56 @@ enum SameBug {
           Rules.VALUE_ADOPTED.id());
 
   /** An acceptor that has lost its state breaks any of these. */
-  private static final Set<String> PROMISES =
+  private static final Set<String> PROMISE_RULES =
       Set.of(Rules.PROMISE_RISES.id(), Rules.PROMISE_HONEST.id(), Rules.PROMISE_KEPT.id());
 
-  private final BiPredicate<Finding, Finding> fits;
+  private final BiPredicate<Finding, Finding> heuristic;
 
-  SameBug(BiPredicate<Finding, Finding> fits) {
-    this.fits = fits;
+  SameBug(BiPredicate<Finding, Finding> heuristic) {
+    this.heuristic = heuristic;
   }
 
   /** True if any heuristic matches the two violations, in either order. */
   static boolean of(Finding a, Finding b) {
-    return Stream.of(values()).anyMatch(why -> why.fits.test(a, b) || why.fits.test(b, a));
+    return Stream.of(values())
+        .anyMatch(kind -> kind.heuristic.test(a, b) || kind.heuristic.test(b, a));
   }
 
-  private static boolean isOfLaw(Finding finding) {
+  private static boolean violatesLabInvariant(Finding finding) {
     return finding.law() != null && !finding.rule().equals(Rules.LESSON.id());
   }
 
-  private static boolean isLate(Finding finding) {
+  private static boolean isMissedLimit(Finding finding) {
     return finding.severity() == Severity.BOUND;
   }
 
-  private static boolean haveOneCause(Finding a, Finding b) {
+  private static boolean haveSameCause(Finding a, Finding b) {
     return a.cause() != null && a.cause().equals(b.cause());
   }
 
   /** Excludes expectations, because many different ones may check the replies of one line. */
-  private static boolean haveOneLine(Finding a, Finding b) {
+  private static boolean haveSameLine(Finding a, Finding b) {
     return a.kind() != Finding.Kind.EXPECTATION && a.where() != null && a.where().equals(b.where());
   }
 
-  private static boolean breakOneRule(Finding a, Finding b) {
-    return a.rule().equals(b.rule()) || PROMISES.containsAll(List.of(a.rule(), b.rule()));
+  private static boolean violateRelatedRules(Finding a, Finding b) {
+    return a.rule().equals(b.rule()) || PROMISE_RULES.containsAll(List.of(a.rule(), b.rule()));
   }
 
-  private static boolean is(Finding finding, Cause cause) {
+  private static boolean hasCause(Finding finding, Cause cause) {
     return cause.id().equals(finding.cause());
   }
 
   private static boolean isProven(Finding finding) {
-    return PROVEN_CAUSES.stream().anyMatch(cause -> is(finding, cause));
+    return PROVEN_CAUSES.stream().anyMatch(cause -> hasCause(finding, cause));
   }
 
   private static boolean isComparison(Finding finding) {
-    return COMPARISONS.contains(finding.rule());
+    return COMPARISON_RULES.contains(finding.rule());
   }
 
   private static boolean isUnsent(Finding finding) {
     @Nullable String cause = finding.cause();
-    return cause != null && DONE_UNSENT.contains(cause);
+    return cause != null && UNDELIVERED_DONE_CAUSES.contains(cause);
   }
 }

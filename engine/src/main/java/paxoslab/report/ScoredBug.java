@@ -22,6 +22,9 @@ import paxoslab.wire.Place;
 /**
  * A bug in a solution, with the points that it costs. The report of {@code ./lab test} and a
  * course's pages share this interface, so they order and count bugs alike.
+ *
+ * <p>A lab's tests are grouped into topics, which students implement in order. A test's <i>step</i>
+ * is the position of its topic in that order.
  */
 public interface ScoredBug {
   /** The most tests to name in a line; the others are counted. */
@@ -60,7 +63,7 @@ public interface ScoredBug {
   private int step(Map<String, Integer> steps) {
     Stream<String> needed =
         isUnwritten() ? Stream.of(Collections.min(lessonIds())) : lessonIds().stream();
-    return needed.mapToInt(lesson -> steps.getOrDefault(lesson, 0)).min().orElseThrow();
+    return needed.mapToInt(test -> steps.getOrDefault(test, 0)).min().orElseThrow();
   }
 
   /**
@@ -69,12 +72,12 @@ public interface ScoredBug {
    * @param topics each test's topic, by test id; the topics, in order, are the steps
    */
   static Map<String, Integer> steps(Map<String, String> topics) {
-    List<String> path = topics.values().stream().distinct().toList();
+    List<String> orderedTopics = topics.values().stream().distinct().toList();
     Map<String, Integer> steps = new HashMap<>();
     topics.forEach(
-        (lesson, topic) -> {
-          int step = path.indexOf(topic);
-          steps.put(lesson, NEED_THE_SECOND_STEP.contains(lesson) ? step + 1 : step);
+        (test, topic) -> {
+          int step = orderedTopics.indexOf(topic);
+          steps.put(test, NEED_THE_SECOND_STEP.contains(test) ? step + 1 : step);
         });
     return steps;
   }
@@ -84,8 +87,8 @@ public interface ScoredBug {
     return counted(lost(), "point") + ", " + counted(lessonIds().size(), "test");
   }
 
-  private boolean fails(String lesson) {
-    return lessonIds().contains(lesson);
+  private boolean fails(String test) {
+    return lessonIds().contains(test);
   }
 
   /** True if the student's code stopped there, so that later lines may hide other bugs. */
@@ -99,74 +102,77 @@ public interface ScoredBug {
    * them. Within a step, exceptions come first, then the bugs that cost most.
    *
    * @param steps the step of each test, as {@link #steps} returns it
-   * @param join merges two entries that have the same fix
+   * @param merge merges two entries that have the same fix
    */
   static <M extends ScoredBug> List<M> toMend(
-      List<M> mistakes, Map<String, Integer> steps, BinaryOperator<M> join) {
-    List<M> joined = new ArrayList<>();
-    for (M mistake : mistakes) {
+      List<M> bugs, Map<String, Integer> steps, BinaryOperator<M> merge) {
+    List<M> merged = new ArrayList<>();
+    for (M next : bugs) {
       M same =
-          joined.stream()
-              .filter(one -> SameBug.of(one.finding(), mistake.finding()))
+          merged.stream()
+              .filter(bug -> SameBug.of(bug.finding(), next.finding()))
               .findFirst()
               .orElse(null);
       if (same == null) {
-        joined.add(mistake);
+        merged.add(next);
       } else {
-        joined.set(joined.indexOf(same), join.apply(same, mistake));
+        merged.set(merged.indexOf(same), merge.apply(same, next));
       }
     }
-    String first =
-        joined.stream().flatMap(m -> m.lessonIds().stream()).min(naturalOrder()).orElse("");
-    joined.sort(
-        Comparator.comparing((ScoredBug one) -> one.isUnwritten() && !one.fails(first))
-            .thenComparing(one -> one.step(steps))
+    String firstTest =
+        merged.stream().flatMap(bug -> bug.lessonIds().stream()).min(naturalOrder()).orElse("");
+    merged.sort(
+        Comparator.comparing((ScoredBug bug) -> bug.isUnwritten() && !bug.fails(firstTest))
+            .thenComparing(bug -> bug.step(steps))
             .thenComparing(ScoredBug::isUnwritten)
-            .thenComparing(one -> !one.stopsCode())
-            .thenComparing(Comparator.comparingInt(one -> -one.lost())));
-    return joined;
+            .thenComparing(bug -> !bug.stopsCode())
+            .thenComparing(Comparator.comparingInt(bug -> -bug.lost())));
+    return merged;
   }
 
   /** Such as {@code 3 problems cost 190 of 760 points in 27 tests.}; empty if there are none. */
   static String headline(List<? extends ScoredBug> all, int points) {
     List<? extends ScoredBug> unwritten = all.stream().filter(ScoredBug::isUnwritten).toList();
-    List<? extends ScoredBug> mistakes = all.stream().filter(m -> !m.isUnwritten()).toList();
+    List<? extends ScoredBug> bugs = all.stream().filter(bug -> !bug.isUnwritten()).toList();
     List<String> sentences = new ArrayList<>();
-    if (!mistakes.isEmpty()) {
+    if (!bugs.isEmpty()) {
       // One bug can cause several entries, so their number is not a number of bugs.
-      String cost = mistakes.size() == 1 ? "1 problem costs" : mistakes.size() + " problems cost";
+      String cost = bugs.size() == 1 ? "1 problem costs" : bugs.size() + " problems cost";
       sentences.add(
-          "%s %d of %d points in %s.".formatted(cost, lost(mistakes), points, lessons(mistakes)));
+          "%s %d of %d points in %s.".formatted(cost, lost(bugs), points, formatTestCount(bugs)));
     }
     if (!unwritten.isEmpty()) {
       int lost = lost(unwritten);
       sentences.add(
           "%s in %s %s for code that is not written yet."
-              .formatted(counted(lost, "point"), lessons(unwritten), lost == 1 ? "waits" : "wait"));
+              .formatted(
+                  counted(lost, "point"),
+                  formatTestCount(unwritten),
+                  lost == 1 ? "waits" : "wait"));
     }
     return String.join(" ", sentences);
   }
 
-  private static int lost(List<? extends ScoredBug> mistakes) {
-    return mistakes.stream().mapToInt(ScoredBug::lost).sum();
+  private static int lost(List<? extends ScoredBug> bugs) {
+    return bugs.stream().mapToInt(ScoredBug::lost).sum();
   }
 
   /** A test counts once, even if different bugs fail its visible and its secret part. */
-  private static String lessons(List<? extends ScoredBug> mistakes) {
-    long lessons = mistakes.stream().flatMap(m -> m.lessonIds().stream()).distinct().count();
-    return counted(lessons, "test");
+  private static String formatTestCount(List<? extends ScoredBug> bugs) {
+    long tests = bugs.stream().flatMap(bug -> bug.lessonIds().stream()).distinct().count();
+    return counted(tests, "test");
   }
 
   /** The first tests by id, such as {@code A01 B05 and 3 more}. */
-  static String named(Collection<String> lessons) {
-    String first = lessons.stream().limit(MOST_NAMED).collect(Collectors.joining(" "));
-    int more = lessons.size() - MOST_NAMED;
-    return more > 1 ? first + " and " + more + " more" : String.join(" ", lessons);
+  static String named(Collection<String> testIds) {
+    String first = testIds.stream().limit(MOST_NAMED).collect(Collectors.joining(" "));
+    int more = testIds.size() - MOST_NAMED;
+    return more > 1 ? first + " and " + more + " more" : String.join(" ", testIds);
   }
 
   /** Such as {@code 1 point} or {@code 1,204 points}. */
-  static String counted(long n, String what) {
-    return String.format(Locale.ROOT, "%,d %s%s", n, what, n == 1 ? "" : "s");
+  static String counted(long count, String noun) {
+    return String.format(Locale.ROOT, "%,d %s%s", count, noun, count == 1 ? "" : "s");
   }
 
   /** Such as {@code 3 of 5 seeds fail}. */

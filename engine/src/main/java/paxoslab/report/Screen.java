@@ -4,9 +4,12 @@ import paxoslab.diagnose.Hints;
 import paxoslab.trace.Finding;
 import paxoslab.wire.Brief;
 
-/** The budget of a terminal of 80 by 24. A command's last screen shows what broke, and where. */
+/**
+ * Fits reports to a terminal of 80 columns by 24 rows, so that what broke, and where, is still
+ * visible when a command ends.
+ */
 public final class Screen {
-  /** The other four rows are for the notes and the prompt that follow a report. */
+  /** The rows for a report. The other four are for the notes and the prompt that follow it. */
   private static final int ROWS = 20;
 
   /** The rows that a listing of code has on the last screen, above the failure. */
@@ -33,7 +36,10 @@ public final class Screen {
     return failure.isEmpty() || fits(text + end) ? text + end : text + "\n" + failure + end;
   }
 
-  /** The brief form of a failure that is no numbered problem. */
+  /**
+   * Formats a violation and its source line in a few lines, for commands that have no numbered list
+   * of problems.
+   */
   public static String brief(Finding failure, Hints hints) {
     String text = Brief.fitWords("What broke: " + hints.permitted(failure), BRIEF_LINES * COLUMNS);
     return LineWrap.at(2, CodeLines.located(text, failure.line(), hints)) + "\n";

@@ -32,19 +32,22 @@ public enum Shell {
 
   /** A path as one argument. Every shell takes slashes there, but bash drops backslashes. */
   public String path(Object path) {
-    String word = path.toString().replace(File.separatorChar, '/');
-    return NEEDS_NO_QUOTES.matcher(word).matches() ? word : quoted(word);
+    String argument = path.toString().replace(File.separatorChar, '/');
+    return NEEDS_NO_QUOTES.matcher(argument).matches() ? argument : quoted(argument);
   }
 
-  /** Names of submissions come from students, so no shell may run a part of one. */
-  private String quoted(String word) {
+  /**
+   * Quotes an argument. A path may contain a name that a student chose, so the shell must not
+   * expand or run any part of it.
+   */
+  private String quoted(String argument) {
     if (this == WINDOWS) {
       // PowerShell expands $ between double quotes, and cmd has no other quotes.
-      return '"' + word.replaceAll("[$`\"\\u201c-\\u201e]", "`$0") + '"';
+      return '"' + argument.replaceAll("[$`\"\\u201c-\\u201e]", "`$0") + '"';
     }
-    return word.matches("[^\"$`!\\\\]+")
-        ? '"' + word + '"'
-        : "'" + word.replace("'", "'\\''") + "'";
+    return argument.matches("[^\"$`!\\\\]+")
+        ? '"' + argument + '"'
+        : "'" + argument.replace("'", "'\\''") + "'";
   }
 
   /** The command that starts the launcher in the current directory. */
@@ -58,21 +61,22 @@ public enum Shell {
     if (lab.equals(directory.toAbsolutePath().normalize().resolve("lab"))) {
       return launcher();
     } else if (this == POSIX) {
-      // The launcher knows whether a user can call it by its name alone.
+      // The launcher script sets this property if a user can call it by its name alone.
       return System.getProperty("lab.command", path(lab));
     }
     // PowerShell takes a line that starts with a quote for a string, and not for a command.
-    String below = lab.subpath(0, lab.getNameCount()).toString();
-    return lab.getRoot() + (below.matches("[\\w.\\\\/-]+") ? below : quoted(below));
+    String withoutRoot = lab.subpath(0, lab.getNameCount()).toString();
+    return lab.getRoot()
+        + (withoutRoot.matches("[\\w.\\\\/-]+") ? withoutRoot : quoted(withoutRoot));
   }
 
   /** The text with its commands as this shell needs them. */
   public String translate(String text, String launcher) {
-    String named = LAB.matcher(text).replaceAll(Matcher.quoteReplacement(launcher));
+    String withLauncher = LAB.matcher(text).replaceAll(Matcher.quoteReplacement(launcher));
     if (this == POSIX) {
-      return named;
+      return withLauncher;
     }
     // In Windows PowerShell, "curl" is another program with other options.
-    return CONTINUATION.matcher(CURL.matcher(named).replaceAll("curl.exe")).replaceAll(" ");
+    return CONTINUATION.matcher(CURL.matcher(withLauncher).replaceAll("curl.exe")).replaceAll(" ");
   }
 }

@@ -35,39 +35,40 @@ public final class TestFailures {
   /** The exception of a failed test. Its frames are the student's lines, then the test's. */
   public Throwable of(LessonResult result, Solution solution, Report report) {
     Mistake mistake = Mistake.of(result);
-    LessonMethod lesson = result.lesson();
+    LessonMethod test = result.lesson();
     FailureStack stack = mistake.run().stack();
     if (mistake.finding().rule().equals(HostRules.REFUSED.id())) {
-      return refused(lesson, solution, stack);
+      return forbiddenCodeFailure(test, solution, stack);
     }
     String line = mistake.finding().line();
     List<String> places =
         line == null || report.hints() == Hints.NONE ? List.of() : stack.from(line);
-    String trace = report.traces().apply(lesson).map(f -> ", " + report.again().name(f)).orElse("");
-    String run = "%s [seed %d%s]".formatted(lesson.displayName(), mistake.run().seed(), trace);
+    String trace =
+        report.traces().apply(test).map(file -> ", " + report.again().name(file)).orElse("");
+    String run = "%s [seed %d%s]".formatted(test.displayName(), mistake.run().seed(), trace);
     return failure(
         oneLine || mistake.isBrief()
             ? run + ": " + report.reason(result)
             : run + "\n" + report.failure(result).split("\n", 2)[1],
-        Stream.concat(frames(places, solution), stack.in(lesson.method())));
+        Stream.concat(frames(places, solution), stack.in(test.method())));
   }
 
   /** Forbidden code stops every test. The first one lists it, and the others are skipped. */
-  private Throwable refused(LessonMethod lesson, Solution solution, FailureStack stack) {
+  private Throwable forbiddenCodeFailure(LessonMethod test, Solution solution, FailureStack stack) {
     if (refusalsReported) {
       return new TestAbortedException("not run: the first failed test lists forbidden code");
     }
     refusalsReported = true;
     List<Refusal> refusals = solution.refusals();
-    Throwable all =
+    Throwable combined =
         failure(
             "%s: no test can run, because the solution has forbidden code in %s"
-                .formatted(lesson.displayName(), ScoredBug.counted(refusals.size(), "place")),
-            stack.in(lesson.method()));
+                .formatted(test.displayName(), ScoredBug.counted(refusals.size(), "place")),
+            stack.in(test.method()));
     for (Refusal refusal : refusals) {
-      all.addSuppressed(failure(refusal.toString(), frames(List.of(refusal.at()), solution)));
+      combined.addSuppressed(failure(refusal.toString(), frames(List.of(refusal.at()), solution)));
     }
-    return all;
+    return combined;
   }
 
   private static Stream<StackTraceElement> frames(List<String> places, Solution solution) {

@@ -3,6 +3,7 @@ package paxoslab.report;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonParseException;
+import com.google.gson.annotations.SerializedName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -12,7 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -21,8 +21,13 @@ import paxoslab.runner.LessonResult;
 import paxoslab.trace.files.WholeFile;
 
 /**
- * Stores the detailed report of the last grading, for {@code ./lab why}. The file is next to the
- * grading's traces, and each grading rewrites it, so its format may change.
+ * Stores the detailed report of the last grading as {@code why.json}, for the command {@code ./lab
+ * why}. The file is next to the grading's traces, and each grading rewrites it, so its format may
+ * change.
+ *
+ * <p>The report groups the failed tests by bug, and shows each bug as a numbered problem. The file
+ * has an explanation for each bug and for each failed test. An explanation is a series of hints.
+ * Each call of {@link #next} reveals one more, and saves how many the student has seen.
  */
 public record WhyFile(Path file) {
   private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
@@ -30,32 +35,40 @@ public record WhyFile(Path file) {
   /**
    * The JSON content of the file. An earlier version's file may lack the nullable parts.
    *
-   * @param mistakes in the order of the report
-   * @param lessons the failed tests, each with its own run
-   * @param ids the ids of the failed tests, by each of their names
-   * @param listed the traces whose failing step is shown, by {@link SavedExplanation#lessons}
-   * @param first problem 1 in brief
+   * @param fullReport the text of the long report
+   * @param bugs the explanation of each bug, in the order of the report
+   * @param failedTests the explanation of each failed test's own run
+   * @param testIdsByName the ids of the failed tests, by each lower-case name that a user may type
+   *     for them
+   * @param traceFiles the trace whose failing step follows an explanation's last hint, by {@link
+   *     SavedExplanation#testIds}
+   * @param firstProblem a short description of problem 1, which is repeated if the report overflows
+   *     the screen
    */
   private record Content(
-      String everything,
-      List<SavedExplanation> mistakes,
-      List<SavedExplanation> lessons,
+      @SerializedName("everything") String fullReport,
+      @SerializedName("mistakes") List<SavedExplanation> bugs,
+      @SerializedName("lessons") List<SavedExplanation> failedTests,
       @Nullable Extent extent,
-      @Nullable Map<String, String> ids,
-      @Nullable Map<String, String> listed,
-      @Nullable String first,
+      @SerializedName("ids") @Nullable Map<String, String> testIdsByName,
+      @SerializedName("listed") @Nullable Map<String, String> traceFiles,
+      @SerializedName("first") @Nullable String firstProblem,
       @Nullable Tested tested) {
-    static Content empty(@Nullable Extent extent) {
+    static final Content EMPTY = withoutReport(null);
+
+    static Content withoutReport(@Nullable Extent extent) {
       return new Content("", List.of(), List.of(), extent, null, null, null, null);
     }
 
-    String id(String name) {
-      return ids == null ? name : ids.getOrDefault(name.toLowerCase(Locale.ROOT), name);
+    String resolveTestId(String name) {
+      return testIdsByName == null
+          ? name
+          : testIdsByName.getOrDefault(name.toLowerCase(Locale.ROOT), name);
     }
 
-    SavedExplanation lesson(String id) {
-      return lessons.stream()
-          .filter(explanation -> explanation.lessons.equals(id))
+    SavedExplanation explanationOfTest(String id) {
+      return failedTests.stream()
+          .filter(explanation -> explanation.testIds.equals(id))
           .findFirst()
           .orElseThrow();
     }
@@ -64,26 +77,35 @@ public record WhyFile(Path file) {
   /**
    * The explanation of a bug, or of one test's failure.
    *
-   * @param lessons the ids of the tests that it fails, separated by spaces
-   * @param shown how many steps the student has seen
+   * @param testIds the ids of the tests that it fails, separated by spaces
+   * @param brief a short description, which is repeated if the hints overflow the screen
+   * @param shown how many hints the student has seen
    */
   private record SavedExplanation(
-      String lessons, List<String> steps, @Nullable String brief, int shown) {}
+      @SerializedName("lessons") String testIds,
+      @SerializedName("steps") List<String> hints,
+      @Nullable String brief,
+      int shown) {}
 
   /** An explanation as a series of increasingly detailed hints, and the failure in brief. */
   public record Steps(List<String> texts, String brief) {}
 
-  /** The code that ran. The lab is "" for Paxos. */
+  /** Identifies the solution that was graded. The built-in Paxos lab has the empty name. */
   public record Tested(String lab, String solution, String sha256) {}
 
   /**
    * What the report covers.
    *
    * @param ran the ids of the tests that have a result
-   * @param process the id of the process that runs the others; null once the grading has ended
+   * @param notRun the number of selected tests without a result
+   * @param process the id of the process that is running those tests; null once the grading has
+   *     ended
    */
   public record Extent(List<String> ran, int notRun, @Nullable Long process) {
-    /** False also if the process was killed before it could say so. */
+    /**
+     * True if the grading's process still exists. A killed grading leaves its process id in the
+     * file.
+     */
     public boolean isRunning() {
       return process != null && ProcessHandle.of(process).isPresent();
     }
@@ -95,51 +117,60 @@ public record WhyFile(Path file) {
 
   /** Clears the file when a grading begins, in case the grading ends without a report. */
   public void begin() throws IOException {
-    write(Content.empty(new Extent(List.of(), 0, ProcessHandle.current().pid())));
+    write(Content.withoutReport(new Extent(List.of(), 0, ProcessHandle.current().pid())));
   }
 
   /**
    * Writes the report.
    *
-   * @param lessons the hints for each failed test, by id
+   * @param hintsByTest the hints for each failed test, by id
    * @param running true if this process is still running the other tests
    */
-  public void write(Report report, Grading grading, Map<String, Steps> lessons, boolean running)
+  public void write(Report report, Grading grading, Map<String, Steps> hintsByTest, boolean running)
       throws IOException {
     List<String> ran = grading.results().stream().map(result -> result.lesson().id()).toList();
     Long process = running ? ProcessHandle.current().pid() : null;
-    Map<String, String> ids = new LinkedHashMap<>();
-    List<Mistake> all = new ArrayList<>(grading.mistakes());
+    Map<String, String> testIdsByName = new LinkedHashMap<>();
+    List<Mistake> bugsAndFailedTests = new ArrayList<>(grading.mistakes());
     for (LessonResult result : grading.results()) {
       if (!result.passed()) {
-        result.lesson().names().forEach(name -> ids.putIfAbsent(name, result.lesson().id()));
-        all.add(Mistake.of(result));
+        result
+            .lesson()
+            .names()
+            .forEach(name -> testIdsByName.putIfAbsent(name, result.lesson().id()));
+        bugsAndFailedTests.add(Mistake.of(result));
       }
     }
-    Map<String, String> traces = new LinkedHashMap<>();
-    for (Mistake bug : all) {
-      report
-          .listed(bug)
-          .ifPresent(file -> traces.put(String.join(" ", bug.lessonIds()), file.toString()));
-    }
+    Map<String, String> traceFiles = traceFilesByTestIds(bugsAndFailedTests, report);
     String lab = ran.isEmpty() ? "" : grading.results().get(0).runs().get(0).trace().header().lab();
     write(
         new Content(
             ran.isEmpty() ? "" : report.everything(grading),
             explanations(report.steps(grading)),
-            explanations(lessons),
+            explanations(hintsByTest),
             new Extent(ran, grading.notRun(), process),
-            ids,
-            traces,
+            testIdsByName,
+            traceFiles,
             report.firstProblem(grading),
             new Tested(lab, grading.solution(), grading.sha256())));
   }
 
-  private static List<SavedExplanation> explanations(Map<String, Steps> steps) {
-    List<SavedExplanation> explanation = new ArrayList<>();
-    steps.forEach(
-        (ids, one) -> explanation.add(new SavedExplanation(ids, one.texts, one.brief, 0)));
-    return explanation;
+  private static Map<String, String> traceFilesByTestIds(List<Mistake> bugs, Report report) {
+    Map<String, String> traceFiles = new LinkedHashMap<>();
+    for (Mistake bug : bugs) {
+      String testIds = String.join(" ", bug.lessonIds());
+      report.listed(bug).ifPresent(trace -> traceFiles.put(testIds, trace.toString()));
+    }
+    return traceFiles;
+  }
+
+  private static List<SavedExplanation> explanations(Map<String, Steps> hintsByTestIds) {
+    List<SavedExplanation> explanations = new ArrayList<>();
+    hintsByTestIds.forEach(
+        (testIds, hints) ->
+            explanations.add(
+                new SavedExplanation(testIds, hints.texts, hints.brief, /* shown= */ 0)));
+    return explanations;
   }
 
   public void delete() throws IOException {
@@ -150,9 +181,17 @@ public record WhyFile(Path file) {
     WholeFile.write(file, GSON.toJson(content));
   }
 
-  /** The long report: an empty string if the grading never wrote one; absent if none has begun. */
+  /**
+   * Returns the long report; absent if no grading has begun. Its text is empty if the grading
+   * hasn't reported any test.
+   */
   public Optional<String> everything() throws IOException {
-    return read().map(all -> Screen.ending(all.everything, Objects.toString(all.first, ""), ""));
+    return read().map(content -> withReminder(content.fullReport, content.firstProblem));
+  }
+
+  /** Repeats the short description of a failure below a text that overflows the screen. */
+  private static String withReminder(String text, @Nullable String failure) {
+    return failure == null ? text : Screen.ending(text, failure, /* end= */ "");
   }
 
   public Optional<Tested> tested() throws IOException {
@@ -162,52 +201,55 @@ public record WhyFile(Path file) {
   /**
    * Returns the hints already shown for a bug, and one more.
    *
-   * @param which the bug's number; or a test's id or method name, to explain that test's own run
+   * @param query the bug's number; or a test's id or method name, to explain that test's own run
    * @param failingStep makes the text that follows the last hint, from the run's trace
    * @return empty if there is no such bug
    */
-  public Optional<String> next(String which, Function<Path, String> failingStep)
+  public Optional<String> next(String query, Function<Path, String> failingStep)
       throws IOException {
-    Content content = read().orElse(Content.empty(null));
-    String id = content.id(which);
-    for (int i = 0; i < content.mistakes.size(); i++) {
-      SavedExplanation mistake = content.mistakes.get(i);
-      List<String> lessons = List.of(mistake.lessons.split(" "));
-      boolean numbered = which.equals(String.valueOf(i + 1));
-      if (numbered || lessons.contains(id)) {
-        String head = "Problem %d fails %s\n\n".formatted(i + 1, ScoredBug.named(lessons));
-        SavedExplanation explanation = numbered ? mistake : content.lesson(id);
-        String text = head + next(content, explanation, failingStep);
-        return Optional.of(Screen.ending(text, Objects.toString(explanation.brief, ""), ""));
+    Content content = read().orElse(Content.EMPTY);
+    String testId = content.resolveTestId(query);
+    for (int i = 0; i < content.bugs.size(); i++) {
+      SavedExplanation bug = content.bugs.get(i);
+      List<String> testIds = List.of(bug.testIds.split(" "));
+      boolean matchesNumber = query.equals(String.valueOf(i + 1));
+      if (matchesNumber || testIds.contains(testId)) {
+        String heading = "Problem %d fails %s\n\n".formatted(i + 1, ScoredBug.named(testIds));
+        SavedExplanation explanation = matchesNumber ? bug : content.explanationOfTest(testId);
+        String text = heading + advanceHints(content, explanation, failingStep);
+        return Optional.of(withReminder(text, explanation.brief));
       }
     }
     return Optional.empty();
   }
 
-  private String next(
+  /** Returns the hints up to the next unseen one. If more remain, saves the student's progress. */
+  private String advanceHints(
       Content content, SavedExplanation explanation, Function<Path, String> failingStep)
       throws IOException {
     int shown = explanation.shown + 1;
-    List<String> all = explanation.steps;
-    String steps = String.join("", all.subList(0, Math.min(shown, all.size())));
-    if (shown >= all.size()) {
-      String trace = content.listed == null ? null : content.listed.get(explanation.lessons);
-      return trace == null ? steps : steps + failingStep.apply(Path.of(trace));
+    List<String> hints = explanation.hints;
+    String text = String.join("", hints.subList(0, Math.min(shown, hints.size())));
+    if (shown >= hints.size()) {
+      String trace =
+          content.traceFiles == null ? null : content.traceFiles.get(explanation.testIds);
+      return trace == null ? text : text + failingStep.apply(Path.of(trace));
     }
-    SavedExplanation more =
-        new SavedExplanation(explanation.lessons, explanation.steps, explanation.brief, shown);
-    content.mistakes.replaceAll(one -> one == explanation ? more : one);
-    content.lessons.replaceAll(one -> one == explanation ? more : one);
+    SavedExplanation advanced =
+        new SavedExplanation(explanation.testIds, hints, explanation.brief, shown);
+    // Compare by identity, because a bug and its only test may have equal explanations.
+    content.bugs.replaceAll(saved -> saved == explanation ? advanced : saved);
+    content.failedTests.replaceAll(saved -> saved == explanation ? advanced : saved);
     write(content);
-    return steps + "\nFor the next hint, run this command again.\n";
+    return text + "\nFor the next hint, run this command again.\n";
   }
 
   /** True if the last grading found a bug. */
   public boolean hasMistakes() throws IOException {
-    return !read().orElse(Content.empty(null)).mistakes.isEmpty();
+    return !read().orElse(Content.EMPTY).bugs.isEmpty();
   }
 
-  /** Why the last grading ran only some of its tests; empty if it ran all. */
+  /** Returns a sentence saying that the last grading is incomplete; empty if all its tests ran. */
   public Optional<String> notice() throws IOException {
     Extent extent = extent().orElse(null);
     if (extent == null || extent.notRun == 0) {
@@ -220,7 +262,10 @@ public record WhyFile(Path file) {
             : "Only %d of %d tests ran last time.".formatted(ran, ran + extent.notRun));
   }
 
-  /** Empty if there is no report, or an earlier version wrote it. */
+  /**
+   * Returns which tests the report covers; empty if there is no report, or an earlier version wrote
+   * it.
+   */
   public Optional<Extent> extent() throws IOException {
     return read().map(Content::extent);
   }

@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The places at which a faulty solution differs from the correct one, as its author would number
- * the lines.
+ * The lines at which a solution with a seeded bug differs from the correct one, numbered as in the
+ * buggy source.
  *
  * @param written by file: the lines that are new or different
  * @param missing by file: the lines after which only something is missing

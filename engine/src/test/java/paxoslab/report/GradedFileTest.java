@@ -21,7 +21,7 @@ class GradedFileTest {
   private Path stub;
 
   @BeforeEach
-  void handOut() throws IOException {
+  void createProject() throws IOException {
     stub = put(STUDENT + "PaxosPeer.java", STUB);
   }
 

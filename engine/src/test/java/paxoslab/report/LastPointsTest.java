@@ -26,7 +26,7 @@ class LastPointsTest {
   }
 
   @Test
-  void lessonsThatFailNowAreNamedWithTheirMistake() throws IOException {
+  void newlyFailingTestsAreNamedWithTheirProblem() throws IOException {
     assertThat(last.update(Runs.grading(Runs.passed(A01), Runs.passed(B01)))).isEmpty();
 
     assertThat(last.update(Runs.grading(Runs.passed(A01), Runs.failed(B01, BROKEN))))
@@ -40,7 +40,7 @@ class LastPointsTest {
   }
 
   @Test
-  void lessonPlayedAloneInBetweenDoesNotHideIt() throws IOException {
+  void dropIsReportedEvenIfASingleTestRanInBetween() throws IOException {
     last.update(Runs.grading(Runs.passed(A01), Runs.passed(B01), Runs.failed(B02, BROKEN)));
     last.update(Runs.grading(Runs.passed(B02)));
 
@@ -60,7 +60,7 @@ class LastPointsTest {
   }
 
   @Test
-  void lessonThatCountsLessInTheCourseIsNoLoss() throws IOException {
+  void loweringAPassingTestsPointsIsNotReportedAsADrop() throws IOException {
     last.update(Runs.grading(Runs.passed(A01), Runs.failed(B01, BROKEN)));
     LessonMethod cheaper = Runs.lesson("A01", "Lesson A01", "Alone", 1, 3);
 

@@ -32,7 +32,7 @@ class LastResultsTest {
   }
 
   @Test
-  void fullDiskDoesNotCostTheResultsBefore() {
+  void failedWriteRestoresThePreviousResults() {
     assertThatThrownBy(
             () ->
                 last.replace(
@@ -46,7 +46,7 @@ class LastResultsTest {
   }
 
   @Test
-  void gradingsThatEndEarlyLeaveTheResultsBeforeBesideTheirPlace() throws IOException {
+  void abortedGradingsKeepThePreviousResultsInABackupFile() throws IOException {
     last.putAside();
 
     assertThat(file).doesNotExist();

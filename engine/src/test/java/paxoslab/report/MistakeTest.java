@@ -12,7 +12,7 @@ import paxoslab.runner.RunOptions;
 
 class MistakeTest {
   @Test
-  void lessonThatFailsBeforeItsFirstEventHasRun() {
+  void failureBeforeTheFirstEventCountsAsATestThatRan() {
     try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner = new LessonRunner(PeerSource.peer("peers.get(99);", ""), pool);
       LessonResult result = runner.run(OneStart.LESSON, RunOptions.defaults());

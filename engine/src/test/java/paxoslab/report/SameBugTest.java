@@ -25,7 +25,7 @@ class SameBugTest {
   }
 
   @Test
-  void lawsAndNamedBugsGroupViolationsAndWordsDoNot() {
+  void violationsAreGroupedByInvariantAndBugKeyNotByText() {
     Finding index = violation("match-index", "s0 took s1 to have more.", "RaftServer.java:1");
     Finding again = violation("match-index", "Quite other words.", "RaftServer.java:2");
     Finding early = violation("majority-first", "s0 took s1 to have more.", "RaftServer.java:3");
@@ -37,7 +37,7 @@ class SameBugTest {
   }
 
   @Test
-  void oneLoopIsOneMistakeWhicheverLimitEndsIt() {
+  void oneLoopIsOneBugWhicheverLimitEndsIt() {
     Finding spins = Finding.of(HostRules.BUSY_LOOP, "spins").shownBy(List.of(), "KvServer.java:1");
     Finding large = Finding.of(HostRules.RUN_LIMITS, "too large");
 

@@ -28,7 +28,7 @@ class WhyFileTest {
   private WhyFile file;
 
   @BeforeEach
-  void fileIsThere() {
+  void createWhyFile() {
     file = WhyFile.in(folder);
   }
 
@@ -50,7 +50,7 @@ class WhyFileTest {
   }
 
   @Test
-  void allIsToldAtOnceByDefault() throws IOException {
+  void allHintsAreShownTogetherByDefault() throws IOException {
     write(Hints.FULL);
 
     assertThat(next("2").orElseThrow())
@@ -75,7 +75,7 @@ class WhyFileTest {
   }
 
   @Test
-  void lessonIsToldByItsOwnRun() throws IOException {
+  void failedTestIsExplainedWithItsOwnRun() throws IOException {
     write(
         Hints.FULL,
         failed(lesson("A01", "T", 1), finding("stable", "p1 changes.", "P.java:9")),
@@ -89,7 +89,7 @@ class WhyFileTest {
   }
 
   @Test
-  void aStepMoreIsToldEachTimeWhereTheInstructorWantsIt() throws IOException {
+  void stepwiseHintsRevealOneMoreOnEachCall() throws IOException {
     write(Hints.STEPS);
 
     assertThat(next("1").orElseThrow())
@@ -113,7 +113,7 @@ class WhyFileTest {
   }
 
   @Test
-  void nothingIsToldOfMistakesThatAreNotThere() throws IOException {
+  void unknownProblemHasNoExplanation() throws IOException {
     assertThat(file.everything()).isEmpty();
     assertThat(next("1")).isEmpty();
     write(Hints.FULL);
@@ -122,7 +122,7 @@ class WhyFileTest {
   }
 
   @Test
-  void gradingThatNeverReportedHasNothingToTell() throws IOException {
+  void gradingThatNeverReportedLeavesAnEmptyReport() throws IOException {
     write(Hints.FULL);
     file.begin();
 
