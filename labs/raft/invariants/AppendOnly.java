@@ -11,12 +11,12 @@ import raft.api.VoteArgs;
 /** Detects a server that, within one term, reports two different terms for one of its entries. */
 final class AppendOnly {
   /** An index in a server's log, within one term and between two crashes. */
-  private record Slot(String server, int life, int term, int index) {}
+  private record Slot(String server, int restartCount, int term, int index) {}
 
   private AppendOnly() {}
 
   static Law law() {
-    Map<String, Integer> lives = new HashMap<>();
+    Map<String, Integer> restartCounts = new HashMap<>();
     return Law.of("append-only", "A leader never changes or deletes an entry in its log.")
         .from("Raft, figure 3, Leader Append-Only")
         .asks(
@@ -25,24 +25,28 @@ final class AppendOnly {
         .sends(
             VoteArgs.class,
             (now, vote) ->
-                stays(stands(now, LogLaws.end(vote)), lives, vote.term(), LogLaws.end(vote)))
+                checkUnchanged(
+                    candidateStep(now, RaftLaws.logEnd(vote)),
+                    restartCounts,
+                    vote.term(),
+                    RaftLaws.logEnd(vote)))
         .sendsNew(
             EntriesArgs.class,
             (now, args) -> {
               for (Place place : RaftLaws.piece(args).places()) {
-                stays(leads(now, place), lives, args.term(), place);
+                checkUnchanged(leaderStep(now, place), restartCounts, args.term(), place);
               }
             })
         // A candidate that crashes before it wins may have lost its last entries and its term.
-        .restarts(now -> lives.merge(now.node(), 1, Integer::sum));
+        .restarts(now -> restartCounts.merge(now.node(), 1, Integer::sum));
   }
 
-  private static Moment stands(Moment now, Place end) {
+  private static Moment candidateStep(Moment now, Place end) {
     return now.step("As a candidate, {p} says that its log ends with %s", end)
         .label(Commands.claims(end));
   }
 
-  private static Moment leads(Moment now, Place place) {
+  private static Moment leaderStep(Moment now, Place place) {
     return now.cause(
             "As the leader, {p} says that its entry %d is of term %d", place.index(), place.term())
         .label("calls it term %d", place.term())
@@ -50,9 +54,10 @@ final class AppendOnly {
         .at("new Entry", "new EntriesArgs");
   }
 
-  private static void stays(Moment now, Map<String, Integer> lives, int term, Place place) {
+  private static void checkUnchanged(
+      Moment now, Map<String, Integer> restartCounts, int term, Place place) {
     now.mustStay(
-        new Slot(now.node(), lives.getOrDefault(now.node(), 0), term, place.index()),
+        new Slot(now.node(), restartCounts.getOrDefault(now.node(), 0), term, place.index()),
         place,
         "{p} reported two terms for one entry of its log: first {old}, then {new}.");
   }

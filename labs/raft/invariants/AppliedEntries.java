@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
@@ -16,48 +15,62 @@ import paxoslab.lab.ServerLogs.Place;
 import raft.api.EntriesArgs;
 import raft.api.Entry;
 import raft.api.WriteArgs;
+import raft.api.WriteReply;
 
 /**
- * Infers which entries a server has applied from the string that it returns to a client. The first
- * difference from its log shows which entry it wrongly treated as committed, or as new.
+ * Two invariants on the entries that a server applies: it applies only committed entries, and
+ * executes each operation once.
+ *
+ * <p>No message says what a server has applied. But each command appends to one string, and each
+ * reply to a client contains that whole string. So this class compares the returned string with the
+ * log of the server's leader. The first {@link Difference} shows which entry the server repeated,
+ * skipped or applied too early. Most reports use {@link Moment#explains}, so they appear only if
+ * the client's result proves wrong.
+ *
+ * <p>A {@link Place} is an entry's index and term, and a {@link Moment} is one event at one node.
  */
 final class AppliedEntries {
   /** An AppendEntries request, and the moment at which a follower received it. */
-  private record ReceivedRequest(EntriesArgs args, Moment since) {
-    int end() {
-      return args.prevLogIndex() + args.entries().size();
+  private record ReceivedRequest(EntriesArgs args, Moment arrival) {
+    int lastIndex() {
+      return RaftLaws.lastIndex(args);
     }
   }
 
   private record Operation(int clientId, int opId) {}
 
-  /** The first difference between the string that a server returned and its log. */
+  /** The first difference between the string that a server returned and its leader's log. */
   private sealed interface Difference {}
 
-  /** The string repeats an operation that an earlier entry had executed. */
-  private record Twice(Place first, Place again) implements Difference {}
+  /** The string repeats an operation that is in the log twice. */
+  private record ExecutedTwice(Place first, Place duplicate) implements Difference {}
 
-  /** The string contains another entry that the server once had at this index. */
-  private record Other(Place logs, Place texts) implements Difference {}
+  /** Instead of the leader's entry, the string has one that the server once had at that index. */
+  private record StaleEntry(Place place) implements Difference {}
 
   /** The string lacks an entry's command. */
-  private record LeftOut(Place place) implements Difference {}
+  private record MissingEntry(Place place) implements Difference {}
 
   /** The string includes entries after the client's own. */
-  private record Longer(Place place) implements Difference {}
+  private record LaterEntries(Place clientEntry) implements Difference {}
+
+  /** The event that made a server apply an uncommitted entry, and the report's sentence. */
+  private record Explanation(Moment cause, String sentence) {}
 
   private final ServerLogs<List<Integer>> logs;
   private final SentEntries entries;
 
   /** By server: the term of the latest leader that it knows of, itself included. */
-  private final Map<String, Integer> latest = new HashMap<>();
+  private final Map<String, Integer> leaderTerms = new HashMap<>();
 
+  /** By server: the AppendEntries requests that it has received since its last restart. */
   private final Map<String, List<ReceivedRequest>> receivedRequests = new HashMap<>();
 
-  /** All requests of clients, and the latest one of each client. */
-  private final Set<WriteArgs> asked = new HashSet<>();
+  /** All requests that clients have sent, to distinguish a retry from a new operation. */
+  private final Set<WriteArgs> sentWrites = new HashSet<>();
 
-  private final Map<Integer, WriteArgs> awaited = new HashMap<>();
+  /** By client: the request of its current operation. */
+  private final Map<Integer, WriteArgs> currentWrites = new HashMap<>();
 
   private AppliedEntries(ServerLogs<List<Integer>> logs, SentEntries entries) {
     this.logs = logs;
@@ -80,25 +93,10 @@ final class AppliedEntries {
         .shows("committed", "term")
         .asks(
             "Up to which entry does this request show that the logs match, and how far does {p} advance its commit index?")
-        .sendsNew(EntriesArgs.class, this::sends)
-        .receives(EntriesArgs.class, this::hears)
+        .sendsNew(EntriesArgs.class, this::recordLeaderTerm)
+        .receives(EntriesArgs.class, this::recordReceivedRequest)
         .restarts(now -> receivedRequests.remove(now.node()))
-        .answers(
-            WriteArgs.class,
-            (now, write, reply) -> {
-              if (!reply.ok() || RaftLaws.isOfMachine(reply)) {
-                return;
-              }
-              Set<Place> own = logs.entriesOf(RaftLaws.operation(write)).keySet();
-              if (own.stream().noneMatch(place -> logs.isOnMajority(now, place))) {
-                own.forEach(place -> answeredAlone(now, place, reply.text()));
-              }
-              if (compare(now.node(), write, reply.text()) instanceof Other its) {
-                tooEarly(now, its.texts())
-                    .ifPresent(
-                        deed -> deed.at().explains(now, deed.text(), entries.step(its.texts())));
-              }
-            });
+        .answers(WriteArgs.class, this::checkAppliedOnlyCommitted);
   }
 
   private Law countsOnce() {
@@ -109,121 +107,169 @@ final class AppliedEntries {
         .aboutDuplicates()
         .asks(
             "Before {p} applies an entry, how does it know whether it has already executed that operation?")
-        .sends(
-            WriteArgs.class,
-            (now, write) -> {
-              if (asked.add(write)) {
-                awaited.put(write.clientId(), write);
-              }
-            })
-        .answers(
-            WriteArgs.class,
-            (now, write, reply) -> {
-              // Nobody reads the reply to a late duplicate of an earlier request.
-              if (!reply.ok()
-                  || RaftLaws.isOfMachine(reply)
-                  || !write.equals(awaited.get(write.clientId()))) {
-                return;
-              }
-              Difference found = compare(now.node(), write, reply.text());
-              if (found instanceof Twice its) {
-                countedTwice(now, its);
-              } else if (found instanceof LeftOut its) {
-                leftOut(now, its.place());
-              } else if (found instanceof Longer its) {
-                now.step("{p}'s reply to {other} includes later entries")
-                    .asks(
-                        "At which moment does {p} take the result of an operation, and what does it return to a retry?")
-                    .explains(
-                        now,
-                        "%s's reply to %s reflects entries after that client's own entry %d."
-                            .formatted(now.node(), now.other(), its.place().index()),
-                        entries.step(its.place()));
-              }
-            });
+        .sends(WriteArgs.class, this::recordWrite)
+        .answers(WriteArgs.class, this::checkExecutedOnce);
   }
 
-  private void sends(Moment now, EntriesArgs args) {
-    latest.merge(now.node(), args.term(), Math::max);
+  private void recordWrite(Moment now, WriteArgs write) {
+    if (sentWrites.add(write)) {
+      currentWrites.put(write.clientId(), write);
+    }
   }
 
-  private void hears(Moment now, EntriesArgs args) {
-    latest.merge(now.node(), args.term(), Math::max);
+  private void recordLeaderTerm(Moment now, EntriesArgs args) {
+    leaderTerms.merge(now.node(), args.term(), Math::max);
+  }
+
+  private void recordReceivedRequest(Moment now, EntriesArgs args) {
+    recordLeaderTerm(now, args);
     receivedRequests
         .computeIfAbsent(now.node(), any -> new ArrayList<>())
         .add(new ReceivedRequest(args, now));
   }
 
-  /** The log of a server's latest leader, as far as messages have shown its entries. */
-  private List<Place> log(String node) {
-    return logs.of(latest.getOrDefault(node, 0));
+  private void checkAppliedOnlyCommitted(Moment now, WriteArgs write, WriteReply reply) {
+    if (!reply.ok() || RaftLaws.isOfMachine(reply)) {
+      return;
+    }
+    Set<Place> clientEntries = logs.entriesOf(RaftLaws.operation(write)).keySet();
+    if (clientEntries.stream().noneMatch(place -> logs.isOnMajority(now, place))) {
+      for (Place place : clientEntries) {
+        if (reply.text().equals(stringAfter(place))) {
+          reportReplyWithoutMajority(now, place);
+        }
+      }
+    }
+    if (firstDifference(now.node(), write, reply.text()) instanceof StaleEntry stale) {
+      Explanation explanation = explainEarlyApply(now, stale.place());
+      if (explanation != null) {
+        explanation.cause().explains(now, explanation.sentence(), entries.step(stale.place()));
+      }
+    }
   }
 
-  /** Finds the first difference between a returned string and the server's log; null if none. */
-  private @Nullable Difference compare(String node, WriteArgs write, String text) {
-    Map<Operation, Place> done = new HashMap<>();
-    Operation answered = new Operation(write.clientId(), write.opId());
-    @Nullable Difference longer = null;
-    int at = 0;
-    for (Place place : log(node)) {
-      @Nullable Entry entry = entries.find(place);
-      if (entry == null || at == text.length()) {
+  private void checkExecutedOnce(Moment now, WriteArgs write, WriteReply reply) {
+    // Nobody reads the reply to a late duplicate of an earlier request.
+    if (!reply.ok()
+        || RaftLaws.isOfMachine(reply)
+        || !write.equals(currentWrites.get(write.clientId()))) {
+      return;
+    }
+    Difference difference = firstDifference(now.node(), write, reply.text());
+    if (difference instanceof ExecutedTwice twice) {
+      reportExecutedTwice(now, twice.first(), twice.duplicate());
+    } else if (difference instanceof MissingEntry missing) {
+      reportMissingEntry(now, missing.place());
+    } else if (difference instanceof LaterEntries later) {
+      reportLaterEntries(now, later.clientEntry());
+    }
+  }
+
+  /** The string that results from applying a log up to this entry. */
+  private String stringAfter(Place last) {
+    Set<Operation> executed = new HashSet<>();
+    StringBuilder text = new StringBuilder();
+    for (Place place : logs.upTo(last)) {
+      Entry entry = entries.find(place);
+      if (entry != null && executed.add(operation(entry))) {
+        text.append(entry.word());
+      }
+    }
+    return text.toString();
+  }
+
+  /** The log of a server's latest leader, as far as messages have shown its entries. */
+  private List<Place> leaderLog(String node) {
+    return logs.of(leaderTerms.getOrDefault(node, 0));
+  }
+
+  /**
+   * Matches the commands in the leader's log, one by one, against the string that a server returned
+   * for a write. Returns null if they agree, or if they differ in a way that this class can't
+   * explain.
+   */
+  private @Nullable Difference firstDifference(String node, WriteArgs write, String text) {
+    Map<Operation, Place> executedAt = new HashMap<>();
+    Operation requested = new Operation(write.clientId(), write.opId());
+    Difference laterEntries = null;
+    int offset = 0;
+    for (Place place : leaderLog(node)) {
+      Entry entry = entries.find(place);
+      if (entry == null || offset == text.length()) {
         break;
       }
-      Place earlier = done.putIfAbsent(operation(entry), place);
-      Place own = done.get(answered);
-      if (earlier != null && !entry.word().isEmpty() && hasAt(text, entry.word(), at)) {
-        return new Twice(earlier, place);
-      } else if (earlier == null && !hasAt(text, entry.word(), at)) {
-        return other(node, place, text.substring(at), done.keySet())
-            .<Difference>map(its -> new Other(place, its))
-            .orElse(text.contains(entry.word()) ? null : new LeftOut(place));
-      } else if (earlier == null && own != null && !own.equals(place) && !entry.word().isEmpty()) {
-        longer = new Longer(own);
+      String command = entry.word();
+      Place original = executedAt.putIfAbsent(operation(entry), place);
+      if (original != null) {
+        // This entry is a duplicate, so the string must skip it.
+        if (!command.isEmpty() && hasCommandAt(text, command, offset)) {
+          return new ExecutedTwice(original, place);
+        }
+        continue;
       }
-      at += earlier == null ? entry.word().length() : 0;
+      if (!hasCommandAt(text, command, offset)) {
+        Place stale = findStaleEntry(node, place, text.substring(offset), executedAt.keySet());
+        if (stale != null) {
+          return new StaleEntry(stale);
+        }
+        return text.contains(command) ? null : new MissingEntry(place);
+      }
+      Place clientEntry = executedAt.get(requested);
+      if (clientEntry != null && !clientEntry.equals(place) && !command.isEmpty()) {
+        laterEntries = new LaterEntries(clientEntry);
+      }
+      offset += command.length();
     }
-    return longer;
+    return laterEntries;
   }
 
   /** The tests' commands end with a number, so a1 must not match the beginning of a12. */
-  private static boolean hasAt(String text, String word, int at) {
-    int end = at + word.length();
-    return text.startsWith(word, at)
-        && (word.isEmpty() || end == text.length() || !Character.isDigit(text.charAt(end)));
+  private static boolean hasCommandAt(String text, String command, int offset) {
+    int end = offset + command.length();
+    return text.startsWith(command, offset)
+        && (command.isEmpty() || end == text.length() || !Character.isDigit(text.charAt(end)));
   }
 
-  /** Another entry that the server had at this index, and that matches the rest of the string. */
-  private Optional<Place> other(String node, Place place, String text, Set<Operation> done) {
-    return entries.at(place.index()).stream()
-        .filter(its -> !its.equals(place) && logs.hasSeen(node, its))
-        .filter(
-            its ->
-                text.startsWith(entries.entry(its).word())
-                    || done.contains(operation(entries.entry(its))))
-        .findFirst();
+  /**
+   * Finds an entry that the server may have applied instead of the expected one. It has the same
+   * index, and either its command comes next in the string, or it is a duplicate, which adds
+   * nothing.
+   */
+  private @Nullable Place findStaleEntry(
+      String node, Place expected, String remainingText, Set<Operation> executed) {
+    for (Place place : entries.at(expected.index())) {
+      if (!place.equals(expected) && logs.hasSeen(node, place)) {
+        Entry entry = entries.entry(place);
+        if (remainingText.startsWith(entry.word()) || executed.contains(operation(entry))) {
+          return place;
+        }
+      }
+    }
+    return null;
   }
 
   private static Operation operation(Entry entry) {
     return new Operation(entry.clientId(), entry.opId());
   }
 
-  private void countedTwice(Moment now, Twice its) {
-    Entry entry = entries.entry(its.again());
-    Moment first = entries.step(its.first());
-    Optional<Place> next =
-        log(now.node()).subList(its.first().index(), its.again().index()).stream()
+  private void reportExecutedTwice(Moment now, Place first, Place duplicate) {
+    Entry entry = entries.entry(duplicate);
+    Moment firstSent = entries.step(first);
+    Optional<Place> operationBetween =
+        leaderLog(now.node()).subList(first.index(), duplicate.index()).stream()
             .filter(entries::has)
             .filter(place -> entries.entry(place).clientId() == entry.clientId())
             .filter(place -> entries.entry(place).opId() != entry.opId())
             .findFirst();
-    Moment again =
+    Moment duplicateSent =
         entries
-            .first(its.again())
-            .step("{p} sends \"%s\" as entry %d, too", entry.word(), its.again().index())
+            .first(duplicate)
+            .step("{p} sends \"%s\" as entry %d, too", entry.word(), duplicate.index())
             .label("sends \"%s\", too", entry.word());
-    String between =
-        next.isPresent() ? "; another operation of the same client lies between them" : "";
+    String betweenNote =
+        operationBetween.isPresent()
+            ? "; another operation of the same client lies between them"
+            : "";
     now.cause("{p}'s reply has \"%s\" more than once", entry.word())
         .label("repeats \"%s\"", entry.word())
         .commands(entry.word())
@@ -231,14 +277,13 @@ final class AppliedEntries {
         .explains(
             now,
             "%s's reply has \"%s\" more than once: entries %d and %d hold that one operation%s."
-                .formatted(
-                    now.node(), entry.word(), its.first().index(), its.again().index(), between),
-            first,
-            next.map(entries::step).orElse(first),
-            again);
+                .formatted(now.node(), entry.word(), first.index(), duplicate.index(), betweenNote),
+            firstSent,
+            operationBetween.map(entries::step).orElse(firstSent),
+            duplicateSent);
   }
 
-  private void leftOut(Moment now, Place place) {
+  private void reportMissingEntry(Moment now, Place place) {
     now.step("{p}'s reply to {other} lacks that entry")
         .commands(entries.command(place))
         .asks(
@@ -251,98 +296,107 @@ final class AppliedEntries {
                     entries.name(place),
                     entries.first(place).node(),
                     place.index(),
-                    latest.get(now.node()),
+                    leaderTerms.get(now.node()),
                     now.crashedSince(entries.first(place))
                         ? " %s had crashed since that entry was sent.".formatted(now.node())
                         : ""),
             entries.step(place));
   }
 
-  private List<ReceivedRequest> receivedRequests(Moment now) {
-    return receivedRequests.getOrDefault(now.node(), List.of());
+  private void reportLaterEntries(Moment now, Place clientEntry) {
+    now.step("{p}'s reply to {other} includes later entries")
+        .asks(
+            "At which moment does {p} take the result of an operation, and what does it return to a retry?")
+        .explains(
+            now,
+            "%s's reply to %s reflects entries after that client's own entry %d."
+                .formatted(now.node(), now.other(), clientEntry.index()),
+            entries.step(clientEntry));
   }
 
-  /** Checks whether a server that replied for an entry without a majority had applied it. */
-  private void answeredAlone(Moment now, Place own, String text) {
-    Set<Operation> done = new HashSet<>();
-    String its =
-        logs.upTo(own).stream()
-            .map(entries::find)
-            .filter(entry -> entry != null && done.add(operation(entry)))
-            .map(Entry::word)
-            .collect(Collectors.joining());
-    if (text.equals(its)) {
-      tooEarly(now, own)
-          .ifPresent(
-              deed ->
-                  deed.at()
-                      .breaks(
-                          deed.text(),
-                          entries.step(own),
-                          now.step("{p} replies to {other} as if that entry were committed")));
+  private void reportReplyWithoutMajority(Moment now, Place applied) {
+    Explanation explanation = explainEarlyApply(now, applied);
+    if (explanation != null) {
+      explanation
+          .cause()
+          .breaks(
+              explanation.sentence(),
+              entries.step(applied),
+              now.step("{p} replies to {other} as if that entry were committed"));
     }
   }
 
-  /** The event that made a server apply an entry which its leader lacks, and an explanation. */
-  private record Explanation(Moment at, String text) {}
+  /**
+   * Explains why a server applied an uncommitted entry. Returns null for the cases that other
+   * invariants report, such as a leader that commits its own entry too early.
+   */
+  private @Nullable Explanation explainEarlyApply(Moment now, Place applied) {
+    ReceivedRequest request = findMisleadingRequest(now.node(), applied);
+    if (request != null) {
+      return blameCommitIndex(now, applied, request);
+    }
+    Moment firstSent = entries.first(applied);
+    boolean wasReplaced = logs.replaced(now.node(), applied).isPresent();
+    boolean sentItSinceRestart =
+        firstSent.node().equals(now.node()) && !now.crashedSince(firstSent);
+    return wasReplaced && !sentItSinceRestart ? blameReply(now, applied) : null;
+  }
 
-  private Optional<Explanation> tooEarly(Moment now, Place own) {
-    int index = own.index();
-    String server = now.node();
-    String word = entries.inFull(own);
-    List<ReceivedRequest> news = new ArrayList<>();
-    for (ReceivedRequest message : receivedRequests(now)) {
-      EntriesArgs args = message.args();
-      if (message.since().follows(entries.first(own)) && args.term() > own.term()) {
-        if (args.leaderCommit() >= index) {
-          news.add(message);
-        }
-        if (args.prevLogIndex() < index && index <= message.end()) {
-          break;
-        }
+  /**
+   * Finds a later leader's request whose commit index the server may have taken to cover this
+   * entry. The search ends with the first request that carries an entry for that index. It prefers
+   * a request that ends before the index.
+   */
+  private @Nullable ReceivedRequest findMisleadingRequest(String server, Place applied) {
+    int index = applied.index();
+    ReceivedRequest fallback = null;
+    for (ReceivedRequest request : receivedRequests.getOrDefault(server, List.of())) {
+      EntriesArgs args = request.args();
+      if (!request.arrival().follows(entries.first(applied)) || args.term() <= applied.term()) {
+        continue;
+      }
+      boolean commitsIndex = args.leaderCommit() >= index;
+      if (commitsIndex && request.lastIndex() < index) {
+        return request;
+      }
+      if (commitsIndex && fallback == null) {
+        fallback = request;
+      }
+      if (args.prevLogIndex() < index && index <= request.lastIndex()) {
+        break;
       }
     }
-    ReceivedRequest message =
-        news.stream()
-            .filter(its -> its.end() < index)
-            .findFirst()
-            .orElse(news.isEmpty() ? null : news.get(0));
-    if (message == null) {
-      return unasked(now, own, word);
-    }
-    String text =
-        "%s replied as if an uncommitted entry were committed: %s. %s had sent it commit index %d, in a message that ended with entry %d."
-            .formatted(
-                server,
-                word,
-                message.since().other(),
-                message.args().leaderCommit(),
-                message.end());
-    return Optional.of(
-        new Explanation(
-            message
-                .since()
-                .cause(
-                    "{p} gets commit index %d from {other}, whose term is later than that of %s",
-                    message.args().leaderCommit(), word)
-                .label("gets commit index %d", message.args().leaderCommit())
-                .entry(index)
-                .commands(entries.command(own))
-                .at(".leaderCommit()"),
-            text));
+    return fallback;
   }
 
-  /** Explains the case in which no later leader had sent a commit index that covers the entry. */
-  private Optional<Explanation> unasked(Moment now, Place own, String word) {
-    Moment had = entries.first(own);
-    boolean replaced = logs.replaced(now.node(), own).isPresent();
-    String crash = now.crashedSince(had) ? " It had crashed since that entry was sent." : "";
-    return !replaced || (had.node().equals(now.node()) && !now.crashedSince(had))
-        ? Optional.empty()
-        : Optional.of(
-            new Explanation(
-                now.commands(entries.command(own)),
-                "%s replied as if an uncommitted entry were committed: %s. A later leader had sent it another entry for that index.%s"
-                    .formatted(now.node(), word, crash)));
+  private Explanation blameCommitIndex(Moment now, Place applied, ReceivedRequest request) {
+    String entry = entries.inFull(applied);
+    int commitIndex = request.args().leaderCommit();
+    Moment cause =
+        request
+            .arrival()
+            .cause(
+                "{p} gets commit index %d from {other}, whose term is later than that of %s",
+                commitIndex, entry)
+            .label("gets commit index %d", commitIndex)
+            .entry(applied.index())
+            .commands(entries.command(applied))
+            .at(".leaderCommit()");
+    return new Explanation(
+        cause,
+        "%s replied as if an uncommitted entry were committed: %s. %s had sent it commit index %d, in a message that ended with entry %d."
+            .formatted(
+                now.node(), entry, request.arrival().other(), commitIndex, request.lastIndex()));
+  }
+
+  private Explanation blameReply(Moment now, Place applied) {
+    String crashNote =
+        now.crashedSince(entries.first(applied))
+            ? " It had crashed since that entry was sent."
+            : "";
+    return new Explanation(
+        now.commands(entries.command(applied)),
+        "%s replied as if an uncommitted entry were committed: %s. A later leader had sent it another entry for that index.%s"
+            .formatted(now.node(), entries.inFull(applied), crashNote));
   }
 }

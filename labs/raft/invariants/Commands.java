@@ -10,47 +10,55 @@ import raft.api.WriteArgs;
 final class Commands {
   private Commands() {}
 
-  /** Empty for a read, a no-op, and another lab's encoded command, which students can't read. */
-  static Optional<String> quoted(String word) {
-    return word.isEmpty() || word.contains("(") ? Optional.empty() : Optional.of('"' + word + '"');
+  /**
+   * Puts a command in quotes. Returns empty for a read or no-op, and for another lab's encoded
+   * command, which contains a parenthesis and would mean nothing to students.
+   */
+  static Optional<String> quoted(String command) {
+    return command.isEmpty() || command.contains("(")
+        ? Optional.empty()
+        : Optional.of('"' + command + '"');
   }
 
-  /** Such as {@code write of "a1"}. */
+  /** Returns {@code read}, or a phrase such as {@code write of "a1"}. */
   static String of(WriteArgs write) {
     return write.word().isEmpty() ? "read" : write(write.word());
   }
 
-  static String write(String word) {
-    return quoted(word).map("write of "::concat).orElse("command");
+  static String write(String command) {
+    return quoted(command).map("write of "::concat).orElse("command");
   }
 
-  /** Such as {@code "a1"}, or else {@code an entry}. */
+  /** Returns the entry's command in quotes, or {@code an entry} if it can't be quoted. */
   static String of(Entry entry) {
     return quoted(entry.word()).orElse("an entry");
   }
 
-  /** Such as {@code entry 3 of term 2 ("a1")}. */
+  /** Returns a phrase such as {@code entry 3 of term 2 ("a1")}. */
   static String inFull(Place place, Entry entry) {
-    return place + quoted(entry.word()).map(word -> " (" + word + ")").orElse("");
+    return place + quoted(entry.word()).map(command -> " (" + command + ")").orElse("");
   }
 
-  /** Such as {@code is empty}. */
+  /** Returns the phrase that follows "its log", such as {@code ends with entry 3 of term 2}. */
   static String end(Place last) {
     return last.index() == 0 ? "is empty" : "ends with " + last;
   }
 
-  /** Describes how a server showed its log. Whether it really stored that log is unknown. */
-  static String shown(Held held) {
-    if (held.last().index() == 0) {
-      return held.isAcknowledged() ? "acknowledged a heartbeat" : "sent a heartbeat";
+  /**
+   * Describes the message that revealed a server's log, as in {@code acknowledged the log up to
+   * entry 3 of term 2}.
+   */
+  static String shown(Held knownLog) {
+    if (knownLog.last().index() == 0) {
+      return knownLog.isAcknowledged() ? "acknowledged a heartbeat" : "sent a heartbeat";
     }
-    return (held.isAcknowledged() ? "acknowledged the log up to " : "led with a log up to ")
-        + held.last();
+    return (knownLog.isAcknowledged() ? "acknowledged the log up to " : "led with a log up to ")
+        + knownLog.last();
   }
 
-  /** As {@link #shown}, as a diagram label for one entry. */
-  static String shows(Held held, Object entry) {
-    return (held.isAcknowledged() ? "confirms " : "leads with ") + entry;
+  /** Returns a short diagram label for that message, such as {@code confirms entry 3}. */
+  static String shows(Held knownLog, Object entry) {
+    return (knownLog.isAcknowledged() ? "confirms " : "leads with ") + entry;
   }
 
   /** A label for the end of a log, as a vote request describes it. */

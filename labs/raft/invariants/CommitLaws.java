@@ -1,70 +1,109 @@
 package raft.invariants;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 import paxoslab.lab.ServerLogs;
 import paxoslab.lab.ServerLogs.Place;
 import raft.api.EntriesArgs;
 import raft.api.WriteArgs;
+import raft.api.WriteReply;
 
-/** Invariants on committed entries, from figures 2, 3 and 8 of the Raft paper. */
+/**
+ * Four invariants on committed entries, from figures 2, 3 and 8 of the Raft paper. Two of them
+ * check a server's ok to a client whose entry is on no majority. The other two check the commit
+ * index and the entries that a leader sends.
+ *
+ * <p>Each {@link Law} states its invariant, and is followed by the methods that check and report
+ * it. A {@link Place} is an entry's index and term, and a {@link Moment} is one event at one node.
+ */
 final class CommitLaws {
-  private record Committed(int term, int leaderTerm, Moment since) {}
+  /** The first AppendEntries that showed an entry, together with a commit index that covers it. */
+  private record Announcement(int entryTerm, int leaderTerm, Moment moment) {}
 
-  private CommitLaws() {}
+  private final ServerLogs<List<Integer>> logs;
+  private final SentEntries entries;
 
-  /** Only the disk proves that a server kept its entry; otherwise it may have replied too early. */
-  static Law conflictingEntry(ServerLogs<List<Integer>> logs, SentEntries entries) {
+  /** Knows which acknowledgements each leader has received. */
+  private final MatchIndex matchIndexes;
+
+  /** By server: the highest commit index that it has sent or received. */
+  private final Map<String, Integer> knownCommitIndex = new HashMap<>();
+
+  /** The announced commits, by log index. */
+  private final Map<Integer, Announcement> announcements = new HashMap<>();
+
+  CommitLaws(ServerLogs<List<Integer>> logs, SentEntries entries, MatchIndex matchIndexes) {
+    this.logs = logs;
+    this.entries = entries;
+    this.matchIndexes = matchIndexes;
+  }
+
+  Law conflictingEntry() {
     return Law.of(
             "conflicting-entry",
             "A server deletes an entry that conflicts with its leader's, and appends the leader's.")
         .from("Raft, figure 2, AppendEntries step 3")
         .shows("committed", "term")
         .asks("What does {p} compare if its log already has an entry at that index?")
-        .answers(
-            WriteArgs.class,
-            (now, write, reply) -> {
-              Set<Place> its = logs.entriesOf(RaftLaws.operation(write)).keySet();
-              if (!reply.ok() || its.stream().anyMatch(any -> logs.isOnMajority(now, any))) {
-                return;
-              }
-              for (Place place : its) {
-                Place other = logs.replacement(now.node(), place).orElse(null);
-                if (other != null && entries.isOnDiskInsteadOf(now, place, other)) {
-                  now.step("{p} replies to {other} as if its own entry were committed")
-                      .label("replies ok")
-                      .entry(place.index())
-                      .commands(entries.command(place), entries.command(other))
-                      .breaks(
-                          "%s kept an entry that conflicts with its leader's: its disk has %s instead of %s. Then %1$s replied ok to %s's %s."
-                              .formatted(
-                                  now.node(),
-                                  entries.inFull(place),
-                                  entries.inFull(other),
-                                  now.other(),
-                                  Commands.of(write)),
-                          logs.replaced(now.node(), place)
-                              .orElseThrow()
-                              .cause(
-                                  "{p} gets %s from {other}, but its disk keeps the earlier entry",
-                                  entries.inFull(other))
-                              .label("keeps the earlier entry")
-                              .decidedAt(),
-                          entries.step(place));
-                }
-              }
-            });
+        .answers(WriteArgs.class, this::checkConflictDeleted);
   }
 
-  static Law clientsEntry(ServerLogs<List<Integer>> logs, SentEntries entries) {
+  /**
+   * Reports an ok for an entry that is still on the server's disk, although a later leader has sent
+   * a replacement. Without that evidence from the disk, the server may merely have replied too
+   * early.
+   */
+  private void checkConflictDeleted(Moment now, WriteArgs write, WriteReply reply) {
+    Set<Place> clientEntries = logs.entriesOf(RaftLaws.operation(write)).keySet();
+    if (!reply.ok() || isAnyOnMajority(now, clientEntries)) {
+      return;
+    }
+    for (Place place : clientEntries) {
+      Place replacement = logs.replacement(now.node(), place).orElse(null);
+      if (replacement != null && entries.isOnDiskInsteadOf(now, place, replacement)) {
+        reportKeptConflict(now, write, place, replacement);
+      }
+    }
+  }
+
+  private boolean isAnyOnMajority(Moment now, Set<Place> places) {
+    return places.stream().anyMatch(place -> logs.isOnMajority(now, place));
+  }
+
+  private void reportKeptConflict(Moment now, WriteArgs write, Place kept, Place replacement) {
+    Moment replacementArrived =
+        logs.replaced(now.node(), kept)
+            .orElseThrow()
+            .cause(
+                "{p} gets %s from {other}, but its disk keeps the earlier entry",
+                entries.inFull(replacement))
+            .label("keeps the earlier entry")
+            .decidedAt();
+    now.step("{p} replies to {other} as if its own entry were committed")
+        .label("replies ok")
+        .entry(kept.index())
+        .commands(entries.command(kept), entries.command(replacement))
+        .breaks(
+            "%s kept an entry that conflicts with its leader's: its disk has %s instead of %s. Then %1$s replied ok to %s's %s."
+                .formatted(
+                    now.node(),
+                    entries.inFull(kept),
+                    entries.inFull(replacement),
+                    now.other(),
+                    Commands.of(write)),
+            replacementArrived,
+            entries.step(kept));
+  }
+
+  Law clientsEntry() {
     return Law.of(
             "clients-entry",
             "A client gets the result of its own entry, never of another entry at the same index.")
@@ -72,54 +111,47 @@ final class CommitLaws {
         .shows("term")
         .asks(
             "When that index is committed, how does {p} know that the entry there is still its client's?")
-        .answers(
-            WriteArgs.class,
-            (now, write, reply) -> {
-              Map<Place, Moment> its = logs.entriesOf(RaftLaws.operation(write));
-              // A leader may serve a read without an entry, also one whose entry was replaced.
-              if (!reply.ok()
-                  || write.word().isEmpty()
-                  || its.keySet().stream().anyMatch(place -> logs.isOnMajority(now, place))) {
-                return;
-              }
-              // If the server appended the command again, its bug is an early commit instead.
-              if (its.entrySet().stream()
-                  .anyMatch(
-                      added ->
-                          added.getValue().node().equals(now.node())
-                              && logs.replaced(now.node(), added.getKey()).isEmpty())) {
-                return;
-              }
-              its.forEach(
-                  (place, sent) -> {
-                    String other =
-                        entries.inFull(logs.replacement(now.node(), place).orElse(place));
-                    String text =
-                        "%s replied ok to %s's %s, although its entry conflicts with a later leader's: the command is %s, and %1$s had received %s."
-                            .formatted(now.node(), now.other(), Commands.of(write), place, other);
-                    logs.replaced(now.node(), place)
-                        .ifPresent(
-                            since ->
-                                now.cause(
-                                        "The leader has another entry %d, but {p} replies ok to {other}'s %s",
-                                        place.index(), Commands.of(write))
-                                    .label("says that it is done")
-                                    .entry(place.index())
-                                    .commands(write.word())
-                                    .at("new WriteReply")
-                                    .breaks(
-                                        text,
-                                        sent.step(
-                                            "{p} sends %s's %s as entry %d",
-                                            now.other(), Commands.of(write), place.index()),
-                                        since.step(
-                                            "{p} gets %s from the later leader {other}", other)));
-                  });
-            });
+        .answers(WriteArgs.class, this::checkEntryNotReplaced);
   }
 
-  static Law ownTerm(ServerLogs<List<Integer>> logs, SentEntries entries, MatchIndex matches) {
-    Map<String, Integer> knownCommitIndex = new HashMap<>();
+  /** Reports an ok for a write whose entry a later leader has replaced at this server. */
+  private void checkEntryNotReplaced(Moment now, WriteArgs write, WriteReply reply) {
+    Map<Place, Moment> firstSends = logs.entriesOf(RaftLaws.operation(write));
+    // A leader may serve a read without an entry, even if the read's entry was replaced.
+    if (!reply.ok() || write.word().isEmpty() || isAnyOnMajority(now, firstSends.keySet())) {
+      return;
+    }
+    for (Map.Entry<Place, Moment> firstSend : firstSends.entrySet()) {
+      boolean sentByThisServer = firstSend.getValue().node().equals(now.node());
+      if (sentByThisServer && logs.replaced(now.node(), firstSend.getKey()).isEmpty()) {
+        return; // It still has an entry for the write, so its bug is an early commit instead.
+      }
+    }
+    firstSends.forEach((place, sent) -> reportIfReplaced(now, write, place, sent));
+  }
+
+  private void reportIfReplaced(Moment now, WriteArgs write, Place place, Moment sent) {
+    Moment replacementArrived = logs.replaced(now.node(), place).orElse(null);
+    if (replacementArrived == null) {
+      return;
+    }
+    String replacement = entries.inFull(logs.replacement(now.node(), place).orElseThrow());
+    String operation = Commands.of(write);
+    now.cause(
+            "The leader has another entry %d, but {p} replies ok to {other}'s %s",
+            place.index(), operation)
+        .label("says that it is done")
+        .entry(place.index())
+        .commands(write.word())
+        .at("new WriteReply")
+        .breaks(
+            "%s replied ok to %s's %s, although its entry conflicts with a later leader's: the command is %s, and %1$s had received %s."
+                .formatted(now.node(), now.other(), operation, place, replacement),
+            sent.step("{p} sends %s's %s as entry %d", now.other(), operation, place.index()),
+            replacementArrived.step("{p} gets %s from the later leader {other}", replacement));
+  }
+
+  Law ownTerm() {
     return Law.of(
             "own-term",
             "A leader commits by counting replicas only for entries of its current term.")
@@ -131,96 +163,104 @@ final class CommitLaws {
         .receives(
             EntriesArgs.class,
             (now, args) -> knownCommitIndex.merge(now.node(), args.leaderCommit(), Math::max))
-        .sendsNew(
-            EntriesArgs.class,
-            (now, args) -> {
-              int index = args.leaderCommit();
-              // Each commit is checked once, at the leader that first announces it.
-              if (index > knownCommitIndex.getOrDefault(now.node(), 0)
-                  && index > logs.committed(now)
-                  && index <= logs.onMajority(now)) {
-                Place place = logs.at(args.term(), index).orElse(new Place(index, 0));
-                Optional<Place> rival =
-                    entries.at(index).stream()
-                        .filter(its -> its.term() > place.term())
-                        .reduce((earlier, later) -> later);
-                String other =
-                    rival
-                        .map(
-                            its ->
-                                " %s had sent a conflicting %s."
-                                    .formatted(entries.first(its).node(), entries.inFull(its)))
-                        .orElse("");
-                List<Moment> proof =
-                    counted(
-                        now,
-                        matches.confirming(now, args.term(), index),
-                        entries.name(place),
-                        args.term());
-                Stream.concat(Stream.of(place), rival.stream())
-                    .filter(entries::has)
-                    .map(entries::step)
-                    .forEach(proof::add);
-                now.step(
-                        "{p} announces the commit, although it has no majority for an entry of term %d",
-                        args.term())
-                    .label("announces the commit")
-                    .entry(index)
-                    .commands(entries.command(place), rival.map(entries::command).orElse(""))
-                    .breaks(
-                        "%s announced %s as committed, which is from an earlier term: it had no majority of acknowledgements for an entry of its own term %d.%s"
-                            .formatted(now.node(), entries.name(place), args.term(), other),
-                        proof.stream().filter(at -> !now.crashedSince(at)).toList());
-              }
-              knownCommitIndex.merge(now.node(), index, Math::max);
-            });
+        .sendsNew(EntriesArgs.class, this::checkCommitIndex);
   }
 
-  /** The acknowledgements of an old entry. Any that completes a majority may be the cause. */
-  private static List<Moment> counted(Moment now, List<Moment> answers, String word, int term) {
-    List<Moment> proof = new ArrayList<>();
-    Set<String> from = new TreeSet<>();
-    for (Moment answer : answers) {
-      from.add(answer.other());
-      proof.add(
-          from.size() + 1 < now.majority()
-              ? answer
-              : answer
-                  .cause(
-                      "In term %d, {p} has acknowledgements of %s from %s: with {p}, that is %d of %d servers",
-                      term, word, String.join(", ", from), from.size() + 1, now.servers())
-                  .label("has a majority for %s", word)
-                  .at(".ok()", ".leaderCommit()"));
+  /** Reports a commit index whose entry is on a majority, but isn't committed by Raft's rule. */
+  private void checkCommitIndex(Moment now, EntriesArgs args) {
+    int index = args.leaderCommit();
+    // Each commit is checked once, at the leader that first announces it.
+    boolean isNew = index > knownCommitIndex.getOrDefault(now.node(), 0);
+    if (isNew && index > logs.committed(now) && index <= logs.onMajority(now)) {
+      reportOldEntryCommitted(now, args.term(), index);
     }
-    return proof;
+    knownCommitIndex.merge(now.node(), index, Math::max);
   }
 
-  static Law committedStays() {
-    Map<Integer, Committed> committed = new HashMap<>();
+  private void reportOldEntryCommitted(Moment now, int leaderTerm, int index) {
+    Place oldEntry = logs.at(leaderTerm, index).orElse(new Place(index, 0));
+    // The newest entry at that index that could still overwrite it, as in figure 8.
+    Optional<Place> rival =
+        entries.at(index).stream()
+            .filter(place -> place.term() > oldEntry.term())
+            .max(Comparator.comparingInt(Place::term));
+    String rivalNote =
+        rival
+            .map(
+                place ->
+                    " %s had sent a conflicting %s."
+                        .formatted(entries.first(place).node(), entries.inFull(place)))
+            .orElse("");
+    List<Moment> proof = acknowledgementSteps(now, leaderTerm, oldEntry);
+    if (entries.has(oldEntry)) {
+      proof.add(entries.step(oldEntry));
+    }
+    rival.map(entries::step).ifPresent(proof::add);
+    now.step(
+            "{p} announces the commit, although it has no majority for an entry of term %d",
+            leaderTerm)
+        .label("announces the commit")
+        .entry(index)
+        .commands(entries.command(oldEntry), rival.map(entries::command).orElse(""))
+        .breaks(
+            "%s announced %s as committed, which is from an earlier term: it had no majority of acknowledgements for an entry of its own term %d.%s"
+                .formatted(now.node(), entries.name(oldEntry), leaderTerm, rivalNote),
+            proof.stream().filter(moment -> !now.crashedSince(moment)).toList());
+  }
+
+  /**
+   * Lists the acknowledgements of an entry. Each one after which the leader had a majority is
+   * marked as a possible cause.
+   */
+  private List<Moment> acknowledgementSteps(Moment now, int leaderTerm, Place place) {
+    String entryName = entries.name(place);
+    List<Moment> steps = new ArrayList<>();
+    Set<String> followers = new TreeSet<>();
+    for (Moment acknowledgement : matchIndexes.confirming(now, leaderTerm, place.index())) {
+      followers.add(acknowledgement.other());
+      int copies = followers.size() + 1;
+      if (copies < now.majority()) {
+        steps.add(acknowledgement);
+      } else {
+        steps.add(
+            acknowledgement
+                .cause(
+                    "In term %d, {p} has acknowledgements of %s from %s: with {p}, that is %d of %d servers",
+                    leaderTerm, entryName, String.join(", ", followers), copies, now.servers())
+                .label("has a majority for %s", entryName)
+                .at(".ok()", ".leaderCommit()"));
+      }
+    }
+    return steps;
+  }
+
+  Law committedStays() {
     return Law.of("committed-stays", "A committed entry is in the log of each later leader.")
         .from("Raft, figure 3, Leader Completeness")
         .shows("committed", "term")
         .asks("Which server both acknowledged the committed entry and voted for {p}?")
-        .sendsNew(
-            EntriesArgs.class,
-            (now, args) -> {
-              for (Place place : RaftLaws.piece(args).places()) {
-                Committed its = committed.get(place.index());
-                if (its == null && place.index() > 0 && place.index() <= args.leaderCommit()) {
-                  committed.put(place.index(), new Committed(place.term(), args.term(), now));
-                } else if (its != null
-                    && its.term() != place.term()
-                    && its.leaderTerm() < args.term()) {
-                  now.step("In term %d, {p}'s request shows %s instead", args.term(), place)
-                      .breaks(
-                          "%s contradicts a committed entry as the leader of term %d: its request shows %s, but an entry of term %d had been announced as committed at that index."
-                              .formatted(now.node(), args.term(), place, its.term()),
-                          its.since()
-                              .step(
-                                  "{p} announces entry %d of term %d as committed",
-                                  place.index(), its.term()));
-                }
-              }
-            });
+        .sendsNew(EntriesArgs.class, this::checkLeaderCompleteness);
+  }
+
+  /** Records newly announced commits, and compares the request's entries with earlier ones. */
+  private void checkLeaderCompleteness(Moment now, EntriesArgs args) {
+    for (Place place : RaftLaws.piece(args).places()) {
+      Announcement earlier = announcements.get(place.index());
+      if (earlier == null) {
+        if (place.index() > 0 && place.index() <= args.leaderCommit()) {
+          announcements.put(place.index(), new Announcement(place.term(), args.term(), now));
+        }
+      } else if (earlier.entryTerm() != place.term() && earlier.leaderTerm() < args.term()) {
+        now.step("In term %d, {p}'s request shows %s instead", args.term(), place)
+            .breaks(
+                "%s contradicts a committed entry as the leader of term %d: its request shows %s, but an entry of term %d had been announced as committed at that index."
+                    .formatted(now.node(), args.term(), place, earlier.entryTerm()),
+                earlier
+                    .moment()
+                    .step(
+                        "{p} announces entry %d of term %d as committed",
+                        place.index(), earlier.entryTerm()));
+      }
+    }
   }
 }

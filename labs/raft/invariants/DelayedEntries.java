@@ -14,12 +14,13 @@ import raft.api.WriteArgs;
 /** Detects a leader that delays new entries until its next heartbeat, to explain a slow test. */
 final class DelayedEntries {
   /** How long after a request a leader may take to send its entry. It exceeds any disk sync. */
-  private static final int DELAY_MILLIS = 50;
+  private static final int MAX_DELAY_MILLIS = 50;
 
   /** Consecutive delayed entries that count as a bug. */
   private static final int MIN_CONSECUTIVE = 15;
 
-  private record Wait(String word, Moment got, Moment sent) {
+  /** When a leader received a client's command, and when it first sent the entry. */
+  private record Wait(String word, Moment received, Moment sent) {
     String command() {
       return Commands.write(word);
     }
@@ -36,59 +37,61 @@ final class DelayedEntries {
    */
   private final Set<Operation> sent = new HashSet<>();
 
-  private int inARow;
-  private @Nullable Wait latest;
+  private int consecutiveDelays;
+  private @Nullable Wait latestWait;
 
   private DelayedEntries() {}
 
-  /** Adds this explanation to an invariant, after its existing ones. */
+  /**
+   * Adds handlers to an invariant, so that it reports this bug if a test fails without a violation.
+   */
   static Law in(Law law) {
-    DelayedEntries all = new DelayedEntries();
+    DelayedEntries checker = new DelayedEntries();
     return law.receives(
             WriteArgs.class,
             (now, write) ->
-                all.unsent.put(new Operation(now.node(), write.clientId(), write.opId()), now))
-        .sends(EntriesArgs.class, all::sends)
-        .stalls(all::stalled);
+                checker.unsent.put(new Operation(now.node(), write.clientId(), write.opId()), now))
+        .sends(EntriesArgs.class, checker::recordRequest)
+        .stalls(checker::explainStall);
   }
 
-  private void sends(Moment now, EntriesArgs args) {
+  private void recordRequest(Moment now, EntriesArgs args) {
     for (Entry entry : args.entries()) {
-      sends(now, entry);
+      recordEntry(now, entry);
     }
   }
 
-  private void sends(Moment now, Entry entry) {
+  private void recordEntry(Moment now, Entry entry) {
     Operation operation = new Operation(now.node(), entry.clientId(), entry.opId());
-    Moment got = unsent.remove(operation);
-    if (sent.add(operation) && got != null) {
-      inARow = now.millisSince(got) > DELAY_MILLIS ? inARow + 1 : 0;
-      latest = new Wait(entry.word(), got, now);
+    Moment received = unsent.remove(operation);
+    if (sent.add(operation) && received != null) {
+      consecutiveDelays = now.millisSince(received) > MAX_DELAY_MILLIS ? consecutiveDelays + 1 : 0;
+      latestWait = new Wait(entry.word(), received, now);
     }
   }
 
-  private void stalled(Moment end) {
-    if (latest == null
-        || inARow < MIN_CONSECUTIVE
-        || end.millisSince(latest.sent()) > DELAY_MILLIS) {
+  private void explainStall(Moment end) {
+    if (latestWait == null
+        || consecutiveDelays < MIN_CONSECUTIVE
+        || end.millisSince(latestWait.sent()) > MAX_DELAY_MILLIS) {
       return;
     }
-    long waited = latest.sent().millisSince(latest.got());
-    Moment keeps =
-        latest
-            .got()
-            .cause("{p} gets {other}'s %s", latest.command())
+    long waited = latestWait.sent().millisSince(latestWait.received());
+    Moment arrivalStep =
+        latestWait
+            .received()
+            .cause("{p} gets {other}'s %s", latestWait.command())
             .label("gets a command")
-            .commands(latest.word())
+            .commands(latestWait.word())
             .at("new Entry");
-    latest
+    latestWait
         .sent()
         .step("{p} sends the entry %d ms later", waited)
         .label("sends it %d ms later", waited)
         .asks("What does {p} wait for before it sends a new entry to the other servers?")
         .breaks(
             "{p} is too slow with new entries: it sent the %s %d ms after it last received it, and each of the previous %d entries also waited over %d ms."
-                .formatted(latest.command(), waited, inARow - 1, DELAY_MILLIS),
-            keeps);
+                .formatted(latestWait.command(), waited, consecutiveDelays - 1, MAX_DELAY_MILLIS),
+            arrivalStep);
   }
 }

@@ -2,7 +2,6 @@ package raft.invariants;
 
 import static java.util.Objects.requireNonNull;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -22,34 +21,39 @@ import raft.api.VoteArgs;
  * candidate itself, or may have voted just before a crash that lost the reply.
  */
 final class DeniedVotes {
-  private static final int TERMS = 3;
+  private static final int MIN_DENIED_TERMS = 3;
 
   private final ServerLogs<List<Integer>> logs;
 
   /** By voter and term: its first unjustified rejection, since it last heard from a leader. */
   private final Map<String, Map<Integer, Moment>> denials = new HashMap<>();
 
+  /** The pairs of a server and a term in which it has voted, for itself or another. */
   private final Set<List<Object>> voted = new HashSet<>();
 
   /**
-   * By server: where its log may end if it has entries that no message shows. A leader may add any
-   * number, and send them to nobody; its next request for votes says how many.
+   * By server: how far its log may extend beyond what messages show. A leader may append any number
+   * of entries without sending them, so the index is unbounded until the server's next vote request
+   * reveals it.
    */
-  private final Map<String, Place> unsent = new HashMap<>();
+  private final Map<String, Place> possibleLogEnds = new HashMap<>();
 
-  private record Given(int term, String candidate, Moment since) {}
+  private record GrantedVote(int term, String candidate, Moment moment) {}
 
   /** By server: its latest vote. */
-  private final Map<String, Given> latest = new HashMap<>();
+  private final Map<String, GrantedVote> latestVotes = new HashMap<>();
 
-  private boolean changesCandidate;
+  /**
+   * Whether any of the student's servers has granted a vote to a different candidate than before.
+   */
+  private boolean anyVoterChangedCandidate;
 
   private DeniedVotes(ServerLogs<List<Integer>> logs) {
     this.logs = logs;
   }
 
   static Law law(ServerLogs<List<Integer>> logs) {
-    DeniedVotes votes = new DeniedVotes(logs);
+    DeniedVotes checker = new DeniedVotes(logs);
     return Law.of(
             "good-candidate",
             "A server that hasn't voted in a term votes for a candidate whose log is up-to-date.")
@@ -57,98 +61,123 @@ final class DeniedVotes {
         .shows("term", "vote")
         .asks(
             "What makes {p} deny a vote? What happens to its vote when a new term begins, and how does it compare two logs?")
-        .sends(VoteArgs.class, votes::votes)
-        .receives(EntriesArgs.class, (now, args) -> votes.denials.remove(now.node()))
-        .restarts(now -> votes.denials.remove(now.node()))
-        .sends(VoteArgs.class, (now, own) -> votes.unsent.put(now.node(), LogLaws.end(own)))
-        .sendsNew(EntriesArgs.class, (now, args) -> votes.mayLead(now, args.term()))
+        .sends(VoteArgs.class, checker::recordVote)
+        .receives(EntriesArgs.class, (now, args) -> checker.denials.remove(now.node()))
+        .restarts(now -> checker.denials.remove(now.node()))
+        .sends(
+            VoteArgs.class,
+            (now, vote) -> checker.possibleLogEnds.put(now.node(), RaftLaws.logEnd(vote)))
+        .sendsNew(EntriesArgs.class, (now, args) -> checker.recordPossibleLeader(now, args.term()))
         .receivesAnswer(
             VoteArgs.class,
-            (now, own, reply) -> {
+            (now, vote, reply) -> {
               if (reply.ok() && !now.other().equals(now.node())) {
-                votes.mayLead(now, own.term());
+                checker.recordPossibleLeader(now, vote.term());
               }
             })
         .answers(
             VoteArgs.class,
             (now, vote, reply) -> {
               if (reply.ok()) {
-                votes.votes(now, vote);
+                checker.recordVote(now, vote);
               } else if (reply.term() == vote.term()) {
-                votes.refused(now, vote);
+                checker.checkDenial(now, vote);
               }
             });
   }
 
-  private void votes(Moment now, VoteArgs vote) {
+  private void recordVote(Moment now, VoteArgs vote) {
     voted.add(List.of(now.node(), vote.term()));
-    Given old = latest.put(now.node(), new Given(vote.term(), vote.candidateId(), now));
-    changesCandidate |=
-        old != null
+    GrantedVote previous =
+        latestVotes.put(now.node(), new GrantedVote(vote.term(), vote.candidateId(), now));
+    anyVoterChangedCandidate |=
+        previous != null
             && !now.isPlayed()
-            && !old.candidate().equals(vote.candidateId())
+            && !previous.candidate().equals(vote.candidateId())
             && !vote.candidateId().equals(now.node());
   }
 
-  private void mayLead(Moment now, int term) {
-    Place any = new Place(Integer.MAX_VALUE, term);
-    unsent.merge(now.node(), any, (old, its) -> old.isBehind(its) ? its : old);
+  private void recordPossibleLeader(Moment now, int term) {
+    Place unbounded = new Place(Integer.MAX_VALUE, term);
+    possibleLogEnds.merge(now.node(), unbounded, (old, next) -> old.isBehind(next) ? next : old);
   }
 
-  private void refused(Moment now, VoteArgs vote) {
-    Place end = new Place(vote.lastLogIndex(), vote.lastLogTerm());
-    Place own = logs.latestSeenBy(now.node());
-    boolean mayHaveMore = end.isBehind(unsent.getOrDefault(now.node(), own));
-    if (voted.contains(List.of(now.node(), vote.term())) || end.isBehind(own) || mayHaveMore) {
+  private void checkDenial(Moment now, VoteArgs vote) {
+    Place candidateEnd = RaftLaws.logEnd(vote);
+    Place voterEnd = logs.latestSeenBy(now.node());
+    boolean mayBeJustified =
+        voted.contains(List.of(now.node(), vote.term()))
+            || candidateEnd.isBehind(voterEnd)
+            || candidateEnd.isBehind(possibleLogEnds.getOrDefault(now.node(), voterEnd));
+    if (mayBeJustified) {
       return;
     }
-    Map<Integer, Moment> terms = denials.computeIfAbsent(now.node(), any -> new LinkedHashMap<>());
-    if (terms.putIfAbsent(vote.term(), now) == null && terms.size() == TERMS) {
-      List<Moment> proof = new ArrayList<>();
-      Given old = latest.get(now.node());
-      String compared =
-          "whose request says that its log %s; {p} has accepted no later entry"
-              .formatted(Commands.end(end));
-      int first =
-          terms.keySet().stream()
-              .filter(term -> old != null && term > old.term())
+    Map<Integer, Moment> denialsByTerm =
+        denials.computeIfAbsent(now.node(), any -> new LinkedHashMap<>());
+    if (denialsByTerm.putIfAbsent(vote.term(), now) == null
+        && denialsByTerm.size() == MIN_DENIED_TERMS) {
+      reportLikelyCause(now, vote, denialsByTerm);
+    }
+  }
+
+  /**
+   * Chooses between two reports. The server probably sticks to its last vote if it has denied more
+   * than one request since, and no voter has ever changed its candidate. Otherwise it probably
+   * compares logs wrongly.
+   */
+  private void reportLikelyCause(Moment now, VoteArgs vote, Map<Integer, Moment> denialsByTerm) {
+    GrantedVote lastVote = latestVotes.get(now.node());
+    if (lastVote != null && !anyVoterChangedCandidate) {
+      int firstDeniedTerm =
+          denialsByTerm.keySet().stream()
+              .filter(term -> term > lastVote.term())
               .findFirst()
               .orElse(vote.term());
-      // A server that has ever changed its candidate doesn't stick to its first one, and a single
-      // refusal since its vote doesn't show that it does.
-      if (old == null
-          || changesCandidate
-          || first == vote.term()
-          || old.candidate().equals(vote.candidateId())) {
-        proof.add(
-            now.sent()
-                .step("{p}'s RequestVote says that its log %s", Commands.end(end))
-                .label(Commands.claims(end)));
-
-        now.cause(
-                "{p} denies its vote, although it has granted none in this term, and has accepted no later entry")
-            .label("rejects a good candidate")
-            .decidedAt(".lastLogIndex()", ".lastLogTerm()")
-            .breaks(
-                "{p} rejected a candidate with an up-to-date log: it denied its vote to %s, %s."
-                    .formatted(vote.candidateId(), compared),
-                proof);
+      if (firstDeniedTerm != vote.term() && !lastVote.candidate().equals(vote.candidateId())) {
+        Moment firstDenial =
+            requireNonNull(denialsByTerm.get(firstDeniedTerm))
+                .cause("In term %d, {p} may vote again, but it rejects {other}", firstDeniedTerm)
+                .label("denies its vote");
+        reportStaleVote(now, vote, lastVote, firstDenial);
         return;
       }
-      proof.add(
-          old.candidate().equals(now.node())
-              ? old.since().step("{p} is a candidate in term %d", old.term())
-              : old.since().step("{p} votes for %s in term %d", old.candidate(), old.term()));
-      proof.add(
-          requireNonNull(terms.get(first))
-              .cause("In term %d, {p} may vote again, but it rejects {other}", first)
-              .label("denies its vote"));
-      now.step("{p} still denies its vote in term %d", vote.term())
-          .label("rejects again")
-          .breaks(
-              "{p} rejected candidates in %d terms in which it had granted no vote: in term %d it rejected %s, %s."
-                  .formatted(TERMS, vote.term(), vote.candidateId(), compared),
-              proof);
     }
+    reportWrongComparison(now, vote);
+  }
+
+  private static void reportStaleVote(
+      Moment now, VoteArgs vote, GrantedVote lastVote, Moment firstDenial) {
+    Moment voteStep =
+        lastVote.candidate().equals(now.node())
+            ? lastVote.moment().step("{p} is a candidate in term %d", lastVote.term())
+            : lastVote
+                .moment()
+                .step("{p} votes for %s in term %d", lastVote.candidate(), lastVote.term());
+    now.step("{p} still denies its vote in term %d", vote.term())
+        .label("rejects again")
+        .breaks(
+            "{p} rejected candidates in %d terms in which it had granted no vote: in term %d it rejected %s, %s."
+                .formatted(MIN_DENIED_TERMS, vote.term(), vote.candidateId(), describeLogs(vote)),
+            voteStep,
+            firstDenial);
+  }
+
+  private static void reportWrongComparison(Moment now, VoteArgs vote) {
+    Place candidateEnd = RaftLaws.logEnd(vote);
+    now.cause(
+            "{p} denies its vote, although it has granted none in this term, and has accepted no later entry")
+        .label("rejects a good candidate")
+        .decidedAt(".lastLogIndex()", ".lastLogTerm()")
+        .breaks(
+            "{p} rejected a candidate with an up-to-date log: it denied its vote to %s, %s."
+                .formatted(vote.candidateId(), describeLogs(vote)),
+            now.sent()
+                .step("{p}'s RequestVote says that its log %s", Commands.end(candidateEnd))
+                .label(Commands.claims(candidateEnd)));
+  }
+
+  private static String describeLogs(VoteArgs vote) {
+    return "whose request says that its log %s; {p} has accepted no later entry"
+        .formatted(Commands.end(RaftLaws.logEnd(vote)));
   }
 }

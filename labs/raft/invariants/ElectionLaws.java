@@ -1,12 +1,10 @@
 package raft.invariants;
 
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 import paxoslab.lab.ServerLogs;
@@ -14,157 +12,43 @@ import paxoslab.lab.ServerLogs.Held;
 import paxoslab.lab.ServerLogs.Place;
 import raft.api.EntriesArgs;
 import raft.api.VoteArgs;
+import raft.api.VoteReply;
 
-/** Invariants on terms, votes and leaders, from figures 2 and 3 of the Raft paper. */
+/**
+ * Three invariants on elections, from figures 2 and 3 of the Raft paper: a server votes once in a
+ * term, it votes only for an up-to-date log, and a term has one leader. Each {@link Law} states its
+ * invariant, and is followed by the methods that check and report it.
+ */
 final class ElectionLaws {
-  private record Vote(int term, String voter, String candidate) {}
+  /** Identifies a vote, to recognize a reply that only repeats it. */
+  private record VoteId(int term, String voter, String candidate) {}
 
-  private record Ballot(String candidate, boolean counts, Moment since) {}
-
-  /** A server that waits for several replies may read one only when its slowest call ends. */
-  private static final Duration TO_READ_REPLIES = Duration.ofSeconds(1);
-
-  /**
-   * A server may believe in its leader until its own timer ends. That takes up to twice the longest
-   * timeout if it sleeps and then looks back, plus some time for the disk.
-   */
-  private static final Duration HAS_LEADER = Duration.ofMillis(2 * 600 + 20);
-
-  private ElectionLaws() {}
-
-  static Law termRises() {
-    Map<String, Moment> learned = new HashMap<>();
-    Map<String, Integer> latest = new HashMap<>();
-    // By server: the last sign of a leader, itself included.
-    Map<String, Duration> heard = new HashMap<>();
-    Map<String, Moment> said = new HashMap<>();
-    return Law.of("term-rises", "A server adopts each later term, and its term never decreases.")
-        .from("Raft, figure 2, Rules for All Servers")
-        .shows("term")
-        .asks("What does {p} do when it sees a higher term, and does that term survive a crash?")
-        .receives(EntriesArgs.class, (now, args) -> heard.put(now.node(), now.time()))
-        .sends(EntriesArgs.class, (now, args) -> heard.put(now.node(), now.time()))
-        // A winner leads before its first heartbeat, and a restarted server may have had a leader.
-        .receivesAnswer(
-            VoteArgs.class,
-            (now, vote, reply) -> {
-              if (reply.ok() && !now.other().equals(now.node())) {
-                heard.put(now.node(), now.time());
-              }
-            })
-        .restarts(now -> heard.put(now.node(), now.time()))
-        .answers(
-            VoteArgs.class,
-            (now, vote, reply) -> {
-              Duration last = heard.get(now.node());
-              // Section 6, and 4.2.3 of Ongaro's thesis: a server that has a leader, or is one, may
-              // disregard candidates without adopting their term.
-              boolean disregards =
-                  !reply.ok() && last != null && now.time().minus(last).compareTo(HAS_LEADER) <= 0;
-              answers(now, disregards ? 0 : vote.term(), reply.term(), said);
-            })
-        .answers(
-            EntriesArgs.class, (now, args, reply) -> answers(now, args.term(), reply.term(), said))
-        .receivesAnswer(
-            EntriesArgs.class,
-            (now, args, reply) -> {
-              if (reply.term() > latest.getOrDefault(now.node(), 0)) {
-                latest.put(now.node(), reply.term());
-                learned.put(now.node(), now);
-              }
-            })
-        .sends(
-            EntriesArgs.class,
-            (now, args) -> {
-              Moment since = learned.get(now.node());
-              int newer = latest.getOrDefault(now.node(), 0);
-              if (since != null
-                  && newer > args.term()
-                  && now.time().minus(since.time()).compareTo(TO_READ_REPLIES) > 0) {
-                now.step("{p} still sends as the leader of term %d", args.term())
-                    .label("still leads term %d", args.term())
-                    .asks("What does {p} do with the term in a reply?")
-                    .breaks(
-                        "%s still sends as the leader of term %d, although it got a reply of term %d from %s %d ms earlier."
-                            .formatted(
-                                now.node(),
-                                args.term(),
-                                newer,
-                                since.other(),
-                                now.millisSince(since)),
-                        since
-                            .cause(
-                                "{other}'s reply tells {p} of term %d, so {p} must step down",
-                                newer)
-                            .label("hears of term %d", newer)
-                            .at(".term()", ".ok()"));
-              }
-            })
-        // A term that a server received but never sent need not be on its disk.
-        .restarts(now -> latest.remove(now.node()));
+  /** Whether a server has to remember a vote after a crash. */
+  private enum VoteKind {
+    /** A candidate's vote for itself, on which nobody has relied yet. */
+    TENTATIVE,
+    /** A vote that was sent in a reply, or with which a candidate has won. */
+    BINDING
   }
 
-  private static void answers(Moment now, int asked, int own, Map<String, Moment> said) {
-    // Check for a decreasing term first, because the server may have adopted the request's term.
-    Moment before = said.put(now.node(), now);
-    String fell = "The term in {p}'s replies fell from {old} to {new}.";
-    if (before != null && now.crashedSince(before)) {
-      fell = "{p} replied in term {old} before a crash, and in term {new} after it.";
-    } else if (own == asked) {
-      fell = "{p} replied with the request's term {new}, although it had replied in term {old}.";
-    }
-    now.step("{p} replied to {other} in term %d", own)
-        .label("replies in term %d", own)
-        .at(".term()")
-        .mustNotFall(now.node(), own, fell);
-    if (own < asked) {
-      now.cause("{p} must be in term %d now, but replies in term %d", asked, own)
-          .label("replies in term %d", own)
-          .asks("What must {p} do with the term of a request before it replies?")
-          .breaks(
-              "%s replied to a request of term %d with the older term %d."
-                  .formatted(now.node(), asked, own),
-              now.sent()
-                  .step("{p} sends {other} a request of term %d", asked)
-                  .label("asks in term %d", asked));
-    }
+  private record CastVote(String candidate, VoteKind kind, Moment moment) {}
+
+  private final ServerLogs<List<Integer>> logs;
+
+  /** By server and term: its vote. */
+  private final Map<List<Object>, CastVote> votes = new HashMap<>();
+
+  /** The pairs of a server and a term in which it has requested votes. */
+  private final Set<List<Object>> candidacies = new HashSet<>();
+
+  /** The votes for which the logs have already been compared. */
+  private final Set<VoteId> comparedVotes = new HashSet<>();
+
+  ElectionLaws(ServerLogs<List<Integer>> logs) {
+    this.logs = logs;
   }
 
-  static Law oldTerm() {
-    return Law.of("old-term", "A server rejects requests from an earlier term.")
-        .from("Raft, figure 2, AppendEntries step 1 and RequestVote step 1")
-        .shows("term")
-        .asks("Does {p} compare the term of a request with its own before it accepts the request?")
-        .answers(
-            EntriesArgs.class,
-            (now, args, reply) -> answers(now, args.term(), reply.term(), reply.ok()))
-        .answers(
-            VoteArgs.class,
-            (now, vote, reply) -> answers(now, vote.term(), reply.term(), reply.ok()));
-  }
-
-  /** The reply may carry a term that began while the server waited for its disk. */
-  private static void answers(Moment now, int asked, int own, boolean ok) {
-    int known = ok ? Math.max(asked, own) : own;
-    now.step("{p} replies in term %d", known)
-        .label("replies in term %d", known)
-        .learns(now.node(), known);
-    if (ok) {
-      now.cause("{p} accepts {other}'s request from the stale term %d", asked)
-          .label("says yes to term %d", asked)
-          .decidedAt(".term()")
-          .mustNotFall(
-              now.node(),
-              asked,
-              "{p} accepted a request from "
-                  + now.other()
-                  + " in term {new}, although it had already replied in term {old}.");
-    }
-  }
-
-  static Law oneVote() {
-    Map<List<Object>, Ballot> votes = new HashMap<>();
-    Set<List<Object>> stood = new HashSet<>();
+  Law oneVote() {
     return Law.of(
             "one-vote",
             "A server votes for at most one candidate in a term, and a candidate votes for itself.")
@@ -174,185 +58,123 @@ final class ElectionLaws {
             "Where does {p} record its vote, including one for itself, what checks it, and what clears it?")
         .sends(
             VoteArgs.class,
-            (now, own) -> {
-              stood.add(List.of(now.node(), own.term()));
-              votes(votes, now, own.term(), now.node(), false);
+            (now, vote) -> {
+              candidacies.add(List.of(now.node(), vote.term()));
+              checkAndRecordVote(now, vote.term(), now.node(), VoteKind.TENTATIVE);
             })
         .sendsNew(
             EntriesArgs.class,
-            (now, own) -> {
+            (now, args) -> {
               // Leading a term without having been its candidate violates another invariant.
-              if (stood.contains(List.of(now.node(), own.term()))) {
-                votes(votes, now, own.term(), now.node(), true);
+              if (candidacies.contains(List.of(now.node(), args.term()))) {
+                checkAndRecordVote(now, args.term(), now.node(), VoteKind.BINDING);
               }
             })
         .answers(
             VoteArgs.class,
             (now, vote, reply) -> {
               if (reply.ok()) {
-                votes(votes, now, vote.term(), vote.candidateId(), true);
+                checkAndRecordVote(now, vote.term(), vote.candidateId(), VoteKind.BINDING);
               }
             })
-        // Until a candidate has won, nobody has counted its vote for itself.
-        .restarts(
-            now ->
-                votes
-                    .values()
-                    .removeIf(vote -> !vote.counts() && vote.since().node().equals(now.node())));
+        .restarts(now -> forgetTentativeVotes(now.node()));
   }
 
-  private static void votes(
-      Map<List<Object>, Ballot> votes, Moment now, int term, String candidate, boolean counts) {
+  private void forgetTentativeVotes(String server) {
+    votes
+        .values()
+        .removeIf(vote -> vote.kind() == VoteKind.TENTATIVE && vote.moment().node().equals(server));
+  }
 
-    Ballot before = votes.get(List.of(now.node(), term));
-    if (before != null && !before.candidate().equals(candidate)) {
-      String node = now.node();
-      String crash = now.crashedSince(before.since()) ? "after a crash" : "then";
-      // A candidate's vote for itself needs no message, so only its candidacy is known.
-      boolean stood = node.equals(before.candidate());
-      boolean stands = node.equals(candidate);
-      String first = stood ? "was a candidate" : "voted for " + before.candidate();
-      String second = stands ? "was a candidate itself" : "voted for " + candidate;
-      Moment deed = now.cause("{p} %s in the same term", second);
-      // No request of another server led to a candidacy, so the code that grants votes didn't.
-      Moment clued = stands ? deed : deed.decidedAt(".candidateId()");
-      if (stands && !now.crashedSince(before.since())) {
-        clued =
-            clued.asks("What makes {p} request votes, and does it always begin a new term first?");
-      }
-      String voting = stood ? "votes for " : "also votes for ";
-      clued
-          .label(stands ? "is a candidate, too" : voting + candidate)
-          .involves(before.candidate(), candidate)
-          .breaks(
-              stood || stands
-                  ? "%s %s in term %d, and %s %s in the same term."
-                      .formatted(node, first, term, crash, second)
-                  : "%s voted twice in term %d: first for %s, and %s for %s."
-                      .formatted(node, term, before.candidate(), crash, candidate),
-              before
-                  .since()
-                  .step("{p} %s in term %d", first, term)
-                  .label(stood ? "is a candidate" : "votes for " + before.candidate())
-                  .at(".candidateId()"));
-    } else if (before == null || (counts && !before.counts())) {
-      votes.put(
-          List.of(now.node(), term),
-          new Ballot(candidate, counts, before == null ? now : before.since()));
+  private void checkAndRecordVote(Moment now, int term, String candidate, VoteKind kind) {
+    List<Object> voterAndTerm = List.of(now.node(), term);
+    CastVote earlier = votes.get(voterAndTerm);
+    if (earlier == null) {
+      votes.put(voterAndTerm, new CastVote(candidate, kind, now));
+    } else if (!earlier.candidate().equals(candidate)) {
+      reportSecondVote(now, term, candidate, earlier);
+    } else if (kind == VoteKind.BINDING && earlier.kind() == VoteKind.TENTATIVE) {
+      votes.put(voterAndTerm, new CastVote(candidate, kind, earlier.moment()));
     }
   }
 
-  static Law followsLeader(ServerLogs<List<Integer>> logs) {
-    Map<List<Object>, Moment> stood = new HashMap<>();
-    // By server that was neither a candidate nor a follower in that term: its rejection, which only
-    // explains a run that has failed.
-    Map<String, Moment> rejected = new TreeMap<>();
-    // A server's first such rejection, so that a later candidacy or crash isn't blamed.
-    Map<String, Moment> first = new HashMap<>();
-    return Law.of(
-            "follows-leader",
-            "A follower or candidate accepts AppendEntries from the leader of its term if its log matches at prevLogIndex.")
-        .from("Raft, figure 2, AppendEntries step 2 and Candidates rule 3")
-        .asks(
-            "Which conditions make {p} reject AppendEntries, and can one of them hold for its leader and prevLogIndex 0?")
-        .shows("term", "vote", "prevLogIndex")
-        .sends(
-            VoteArgs.class, (now, own) -> stood.putIfAbsent(List.of(now.node(), own.term()), now))
-        .answers(
-            EntriesArgs.class,
-            (now, args, reply) -> {
-              Moment own = stood.get(List.of(now.node(), args.term()));
-              Held its = logs.heldBy(now.node());
-              if (reply.ok()
-                  || reply.term() != args.term()
-                  || args.prevLogIndex() != 0
-                  || args.prevLogTerm() != 0) {
-                rejected.remove(now.node());
-              } else if (own == null
-                  && its != null
-                  && its.leaderTerm() == args.term()
-                  && now.follows(its.since())) {
-                // With a snapshot, it probably rejects the other covered indexes for the same
-                // reason.
-                rejectsStart(
-                    SnapshotLaws.onDisk(now).lastIncludedIndex() > 0
-                        ? now.bug("snapshot-covers")
-                        : now,
-                    first,
-                    List.of(its.since().step("{p} %s", Commands.shown(its))));
-              } else if (own == null) {
-                rejected.put(now.node(), now);
-                first.putIfAbsent(now.node(), now);
-              } else if (first.containsKey(now.node())) {
-                rejectsStart(now, first, List.of());
-              } else {
-                now.cause("{p} rejects {other}, which leads that term, although prevLogIndex is 0")
-                    .label("rejects its leader")
-                    .decidedAt()
-                    .breaks(
-                        "%s rejected AppendEntries from %s, the leader of term %d, although prevLogIndex was 0. %1$s had been a candidate in that term."
-                            .formatted(now.node(), now.other(), args.term()),
-                        own.step("{p} asks for votes in term %d", args.term()));
-              }
-            })
-        .stalls(
-            end ->
-                rejected.values().stream()
-                    .filter(last -> end.time().minus(last.time()).compareTo(HAS_LEADER) < 0)
-                    .forEach(last -> rejectsStart(last, first, List.of())));
+  private static void reportSecondVote(Moment now, int term, String candidate, CastVote first) {
+    String voter = now.node();
+    boolean crashedBetween = now.crashedSince(first.moment());
+    // A candidate's vote for itself needs no message, so the report speaks only of its candidacy.
+    boolean firstForItself = voter.equals(first.candidate());
+    boolean secondForItself = voter.equals(candidate);
+    String firstAction = firstForItself ? "was a candidate" : "voted for " + first.candidate();
+    String secondAction = secondForItself ? "was a candidate itself" : "voted for " + candidate;
+    String when = crashedBetween ? "after a crash" : "then";
+    String sentence =
+        firstForItself || secondForItself
+            ? "%s %s in term %d, and %s %s in the same term."
+                .formatted(voter, firstAction, term, when, secondAction)
+            : "%s voted twice in term %d: first for %s, and %s for %s."
+                .formatted(voter, term, first.candidate(), when, candidate);
+
+    Moment firstStep =
+        first
+            .moment()
+            .step("{p} %s in term %d", firstAction, term)
+            .label(firstForItself ? "is a candidate" : "votes for " + first.candidate())
+            .at(".candidateId()");
+    Moment secondStep = now.cause("{p} %s in the same term", secondAction);
+    if (secondForItself) {
+      secondStep = secondStep.label("is a candidate, too");
+      if (!crashedBetween) {
+        secondStep =
+            secondStep.asks(
+                "What makes {p} request votes, and does it always begin a new term first?");
+      }
+    } else {
+      // Point the student to the condition that granted the vote.
+      secondStep =
+          secondStep
+              .decidedAt(".candidateId()")
+              .label((firstForItself ? "votes for " : "also votes for ") + candidate);
+    }
+    secondStep.involves(first.candidate(), candidate).breaks(sentence, firstStep);
   }
 
-  private static void rejectsStart(Moment reply, Map<String, Moment> first, List<Moment> proof) {
-    // Not a part of the proof, or a crash after it would be reported as the cause.
-    Moment earliest = first.getOrDefault(reply.node(), reply);
-    String before =
-        reply.follows(earliest)
-            ? ". It had already rejected such a request at %d ms"
-                .formatted(earliest.time().toMillis())
-            : "";
-    reply
-        .cause("{p} rejects {other}, the leader of its term, although prevLogIndex is 0%s", before)
-        .label("rejects its leader")
-        .decidedAt()
-        .breaks(
-            "{p} rejected AppendEntries from %s, the leader of its term, although prevLogIndex was 0, which every log matches%s."
-                .formatted(reply.other(), before),
-            proof);
-  }
-
-  static Law upToDate(ServerLogs<List<Integer>> logs) {
-    Set<Vote> given = new HashSet<>();
+  Law upToDate() {
     return Law.of("up-to-date", "A candidate whose log is less up-to-date gets no vote.")
         .from("Raft, figure 2, RequestVote step 2, and section 5.4.1")
         .shows("term", "vote")
         .asks(
             "Does {p} still have that entry, and does its vote depend on how the two logs compare: first their last terms, then their lengths?")
-        .answers(
-            VoteArgs.class,
-            (now, vote, reply) -> {
-              Held its = logs.heldBy(now.node());
-              Place end = new Place(vote.lastLogIndex(), vote.lastLogTerm());
-              // A voter may repeat its vote on a retry, even if its log has grown since.
-              if (reply.ok()
-                  && given.add(new Vote(vote.term(), now.node(), vote.candidateId()))
-                  && its != null
-                  && now.follows(its.since())
-                  && end.isBehind(its.last())) {
-                String log = Commands.end(end);
-                now.cause("{p} votes for {other}, whose request shows a less up-to-date log")
-                    .label("votes for the older log")
-                    .decidedAt(".lastLogIndex()", ".lastLogTerm()")
-                    .breaks(
-                        "%s voted for a less up-to-date log: %s says that its log %s, but %1$s had %s."
-                            .formatted(now.node(), vote.candidateId(), log, Commands.shown(its)),
-                        its.since()
-                            .step("{p} %s", Commands.shown(its))
-                            .label(Commands.shows(its, its.last())),
-                        now.sent()
-                            .step("{p}'s RequestVote says that its log %s", log)
-                            .label(Commands.claims(end)));
-              }
-            });
+        .answers(VoteArgs.class, this::checkCandidateLog);
+  }
+
+  /**
+   * Compares the candidate's log with the one that the voter had shown before the request arrived.
+   */
+  private void checkCandidateLog(Moment now, VoteArgs vote, VoteReply reply) {
+    // A voter may repeat its vote on a retry, even if its log has grown since.
+    boolean isNewVote =
+        reply.ok() && comparedVotes.add(new VoteId(vote.term(), now.node(), vote.candidateId()));
+    Held voterLog = logs.heldBy(now.node());
+    Place candidateEnd = RaftLaws.logEnd(vote);
+    if (isNewVote
+        && voterLog != null
+        && now.follows(voterLog.since())
+        && candidateEnd.isBehind(voterLog.last())) {
+      String claim = Commands.end(candidateEnd);
+      now.cause("{p} votes for {other}, whose request shows a less up-to-date log")
+          .label("votes for the older log")
+          .decidedAt(".lastLogIndex()", ".lastLogTerm()")
+          .breaks(
+              "%s voted for a less up-to-date log: %s says that its log %s, but %1$s had %s."
+                  .formatted(now.node(), vote.candidateId(), claim, Commands.shown(voterLog)),
+              voterLog
+                  .since()
+                  .step("{p} %s", Commands.shown(voterLog))
+                  .label(Commands.shows(voterLog, voterLog.last())),
+              now.sent()
+                  .step("{p}'s RequestVote says that its log %s", claim)
+                  .label(Commands.claims(candidateEnd)));
+    }
   }
 
   static Law oneLeader() {

@@ -13,18 +13,21 @@ import raft.api.VoteArgs;
  * a server that sleeps for its timeout and then checks for messages may wait twice as long.
  */
 final class ElectionTimeout {
-  private static final Duration SHORTEST = Duration.ofMillis(300);
+  private static final Duration MIN_TIMEOUT = Duration.ofMillis(300);
 
   /** A server may reset its timer shortly before it replies, or time out while it is replying. */
   private static final Duration SLACK = Duration.ofMillis(50);
 
-  private record TimerReset(String reason, Moment since) {}
+  private record TimerReset(String reason, Moment moment) {}
 
+  /** By server: the latest event that had to reset its election timer. */
   private final Map<String, TimerReset> lastReset = new HashMap<>();
+
+  /** By server: the highest term in which it has requested votes. */
   private final Map<String, Integer> candidateTerms = new HashMap<>();
 
   static Law law() {
-    ElectionTimeout timeout = new ElectionTimeout();
+    ElectionTimeout checker = new ElectionTimeout();
     return Law.of(
             "election-timeout",
             "A server starts an election at least 300 ms after it last heard from its leader, granted a vote or started an election.")
@@ -36,22 +39,22 @@ final class ElectionTimeout {
             EntriesArgs.class,
             (now, args, reply) -> {
               if (reply.term() == args.term()) {
-                String deed =
+                String action =
                     reply.ok()
                         ? "accepted a request of its leader "
                         : "rejected a request of its leader ";
-                timeout.recordReset(now, deed + args.leaderId());
+                checker.recordReset(now, action + args.leaderId());
               }
             })
         .answers(
             VoteArgs.class,
             (now, vote, reply) -> {
               if (reply.ok() && !vote.candidateId().equals(now.node())) {
-                timeout.recordReset(now, "voted for " + vote.candidateId());
+                checker.recordReset(now, "voted for " + vote.candidateId());
               }
             })
-        .sends(VoteArgs.class, timeout::onCandidacy)
-        .restarts(now -> timeout.lastReset.remove(now.node()));
+        .sends(VoteArgs.class, checker::onCandidacy)
+        .restarts(now -> checker.lastReset.remove(now.node()));
   }
 
   private void recordReset(Moment now, String reason) {
@@ -63,24 +66,26 @@ final class ElectionTimeout {
       return; // Another request of the same election.
     }
     candidateTerms.put(now.node(), vote.term());
-    TimerReset its = lastReset.get(now.node());
-    if (its != null) {
-      Duration waited = now.time().minus(its.since().time());
-      if (waited.compareTo(SLACK) > 0 && waited.compareTo(SHORTEST.minus(SLACK)) < 0) {
+    TimerReset reset = lastReset.get(now.node());
+    if (reset != null) {
+      Duration waited = now.time().minus(reset.moment().time());
+      if (waited.compareTo(SLACK) > 0 && waited.compareTo(MIN_TIMEOUT.minus(SLACK)) < 0) {
         // Its timer may have fired earlier: a candidate waits for its disk before it asks.
         now.step(
                 "{p} asks for votes %d ms later, but must wait at least %d ms",
-                waited.toMillis(), SHORTEST.toMillis())
+                waited.toMillis(), MIN_TIMEOUT.toMillis())
             .label("asks for votes after only %d ms", waited.toMillis())
-            .involves(its.since().other())
+            .involves(reset.moment().other())
             .breaks(
                 "%s asked for votes only %d ms after it had %s: it must wait at least %d ms."
-                    .formatted(now.node(), waited.toMillis(), its.reason(), SHORTEST.toMillis()),
-                its.since()
+                    .formatted(
+                        now.node(), waited.toMillis(), reset.reason(), MIN_TIMEOUT.toMillis()),
+                reset
+                    .moment()
                     .cause(
                         "{p} has %s, so its next election must wait %d ms",
-                        its.reason(), SHORTEST.toMillis())
-                    .label("must now wait %d ms", SHORTEST.toMillis()));
+                        reset.reason(), MIN_TIMEOUT.toMillis())
+                    .label("must now wait %d ms", MIN_TIMEOUT.toMillis()));
       }
     }
     recordReset(now, "requested votes for term " + vote.term());

@@ -13,190 +13,243 @@ import paxoslab.lab.Moment;
 import paxoslab.lab.ServerLogs;
 import paxoslab.lab.ServerLogs.Place;
 import raft.api.EntriesArgs;
+import raft.api.EntriesReply;
 import raft.api.WriteArgs;
 import raft.api.WriteReply;
 
 /**
- * Checks reads that a leader serves without a log entry (read index). A leader that can't know that
- * a write is committed hasn't applied it, so its reply lacks a write that has completed.
+ * Detects a stale read: a leader serves a read without a log entry, and its reply misses a write
+ * that had completed before the read began. In this lab, a read is a write of the empty string.
+ *
+ * <p>The check tracks an upper bound on each server's commit index. If that bound is below the
+ * index of the completed write, the server can't have applied the write. The report distinguishes a
+ * deposed leader from a new leader that has yet to commit an entry of its own term.
+ *
+ * <p>The maps identify a client's operation by the list of its clientId and opId.
  */
 final class FreshReads {
-  /** A write whose client has received the reply. */
-  private record Done(Place place, String word, Moment since) {}
+  /** A write whose client has received an ok, with the index and term of its entry. */
+  private record CompletedWrite(Place place, String command, Moment completion) {}
 
-  /** A leader's term, and the first message that showed it. */
-  private record Led(int term, Moment since) {}
+  /** A term, and the first message that showed it. */
+  private record TermSeen(int term, Moment moment) {}
 
   private final ServerLogs<List<Integer>> logs;
-  private @Nullable Done latest;
 
-  /** By read: the last write that had completed when the client first sent the read. */
-  private final Map<List<Integer>, @Nullable Done> owed = new HashMap<>();
+  /** The completed write with the highest log index. */
+  private @Nullable CompletedWrite lastCompleted;
 
-  /** By server: the most entries that it may know to be committed. */
-  private final Map<String, Integer> known = new HashMap<>();
+  /** By read: the last write that had completed when the client first sent the read, if any. */
+  private final Map<List<Integer>, @Nullable CompletedWrite> requiredWrites = new HashMap<>();
 
-  /** As {@code known}, by server and operation, at the time when the operation first arrived. */
-  private final Map<List<Object>, Integer> knownThen = new HashMap<>();
+  /** By server: the highest commit index that it can know of. */
+  private final Map<String, Integer> commitBounds = new HashMap<>();
 
-  private final Map<String, Led> led = new HashMap<>();
+  /** By server and operation: that bound at the time when the operation first arrived. */
+  private final Map<List<Object>, Integer> commitBoundsAtArrival = new HashMap<>();
 
-  /** By leader, term and receiver: its first request. */
-  private final Map<List<Object>, Moment> announced = new HashMap<>();
+  /** By server: the latest term that it has led. */
+  private final Map<String, TermSeen> ledTerms = new HashMap<>();
+
+  /** By leader, term and receiver: the first AppendEntries. */
+  private final Map<List<Object>, Moment> firstRequests = new HashMap<>();
 
   /** By server: the first reply that showed it a later term than the last that it led. */
-  private final Map<String, Led> overtaken = new HashMap<>();
+  private final Map<String, TermSeen> laterTermReplies = new HashMap<>();
 
-  /** The pairs of a server and a read for which it has received another server's reply. */
-  private final Set<List<Object>> passedOn = new HashSet<>();
+  /** The pairs of a node and a read for which it has received an ok. A server may forward reads. */
+  private final Set<List<Object>> forwardedReads = new HashSet<>();
 
   private FreshReads(ServerLogs<List<Integer>> logs) {
     this.logs = logs;
   }
 
   static Law law(ServerLogs<List<Integer>> logs) {
-    FreshReads all = new FreshReads(logs);
+    FreshReads checker = new FreshReads(logs);
     return Law.of(
             "fresh-read",
             "A leader may serve a read without logging it only if it has committed an entry of its own term, and a majority has confirmed its leadership since the read arrived.")
         .from("Raft, section 8")
         .shows("term")
         .asks("How does {p} know that its state includes every completed write?")
-        .sendsNew(EntriesArgs.class, all::leads)
+        .sendsNew(EntriesArgs.class, checker::recordLeader)
         .receives(
             EntriesArgs.class,
-            (now, args) -> all.known.merge(now.node(), args.leaderCommit(), Math::max))
-        .receivesAnswer(
-            EntriesArgs.class,
-            (now, args, reply) -> {
-              Led own = all.led.get(now.node());
-              if (own != null && reply.term() > own.term()) {
-                all.overtaken.putIfAbsent(now.node(), new Led(reply.term(), now));
-              }
-              if (reply.ok() && args.prevLogIndex() + args.entries().size() > all.knownBy(now)) {
-                all.known.merge(now.node(), logs.committedIn(now, args.term()), Math::max);
-              }
-            })
-        .sends(
-            WriteArgs.class,
-            (now, write) -> {
-              if (write.word().isEmpty() && !all.owed.containsKey(RaftLaws.operation(write))) {
-                all.owed.put(RaftLaws.operation(write), all.latest);
-              }
-            })
-        .receives(
-            WriteArgs.class,
-            (now, write) ->
-                all.knownThen.putIfAbsent(
-                    List.of(now.node(), RaftLaws.operation(write)), all.knownBy(now)))
-        .receivesAnswer(
-            WriteArgs.class,
-            (now, write, reply) -> {
-              if (reply.ok()) {
-                all.answered(now, write);
-              }
-            })
-        .answers(
-            WriteArgs.class,
-            (now, write, reply) -> {
-              if (reply.ok() && write.word().isEmpty()) {
-                all.reads(now, RaftLaws.operation(write), reply);
-              }
-            });
+            (now, args) -> checker.commitBounds.merge(now.node(), args.leaderCommit(), Math::max))
+        .receivesAnswer(EntriesArgs.class, checker::recordFollowerReply)
+        .sends(WriteArgs.class, (now, write) -> checker.recordReadStart(write))
+        .receives(WriteArgs.class, checker::recordArrival)
+        .receivesAnswer(WriteArgs.class, checker::recordCompletion)
+        .answers(WriteArgs.class, checker::checkRead);
   }
 
-  private int knownBy(Moment now) {
-    return known.getOrDefault(now.node(), 0);
+  private int commitBound(Moment now) {
+    return commitBounds.getOrDefault(now.node(), 0);
   }
 
-  private void leads(Moment now, EntriesArgs args) {
-    announced.putIfAbsent(List.of(now.node(), args.term(), now.other()), now);
-    overtaken.computeIfPresent(now.node(), (node, its) -> its.term() > args.term() ? its : null);
-    led.merge(
-        now.node(), new Led(args.term(), now), (old, its) -> its.term() > old.term() ? its : old);
+  private void recordLeader(Moment now, EntriesArgs args) {
+    firstRequests.putIfAbsent(List.of(now.node(), args.term(), now.other()), now);
+    laterTermReplies.computeIfPresent(
+        now.node(), (node, reply) -> reply.term() > args.term() ? reply : null);
+    ledTerms.merge(
+        now.node(),
+        new TermSeen(args.term(), now),
+        (old, next) -> next.term() > old.term() ? next : old);
   }
 
-  private void answered(Moment now, WriteArgs write) {
-    if (write.word().isEmpty()) {
-      passedOn.add(List.of(now.node(), RaftLaws.operation(write)));
+  private void recordFollowerReply(Moment now, EntriesArgs args, EntriesReply reply) {
+    TermSeen ledTerm = ledTerms.get(now.node());
+    if (ledTerm != null && reply.term() > ledTerm.term()) {
+      laterTermReplies.putIfAbsent(now.node(), new TermSeen(reply.term(), now));
+    }
+    if (reply.ok() && RaftLaws.lastIndex(args) > commitBound(now)) {
+      commitBounds.merge(now.node(), logs.committedIn(now, args.term()), Math::max);
+    }
+  }
+
+  private void recordReadStart(WriteArgs request) {
+    if (request.word().isEmpty() && !requiredWrites.containsKey(RaftLaws.operation(request))) {
+      requiredWrites.put(RaftLaws.operation(request), lastCompleted);
+    }
+  }
+
+  private void recordArrival(Moment now, WriteArgs request) {
+    commitBoundsAtArrival.putIfAbsent(
+        List.of(now.node(), RaftLaws.operation(request)), commitBound(now));
+  }
+
+  private void recordCompletion(Moment now, WriteArgs request, WriteReply reply) {
+    if (!reply.ok()) {
+      return;
+    }
+    if (request.word().isEmpty()) {
+      forwardedReads.add(List.of(now.node(), RaftLaws.operation(request)));
       return;
     }
     // Of several entries with this command, the first may be the one that was executed.
-    logs.entriesOf(RaftLaws.operation(write)).keySet().stream()
-        .min(Comparator.comparingInt(Place::index))
-        .filter(place -> latest == null || place.index() > latest.place().index())
-        .ifPresent(place -> latest = new Done(place, write.word(), now));
+    Place first =
+        logs.entriesOf(RaftLaws.operation(request)).keySet().stream()
+            .min(Comparator.comparingInt(Place::index))
+            .orElse(null);
+    if (first != null && (lastCompleted == null || first.index() > lastCompleted.place().index())) {
+      lastCompleted = new CompletedWrite(first, request.word(), now);
+    }
   }
 
-  private void reads(Moment now, List<Integer> read, WriteReply reply) {
-    Done word = owed.get(read);
-    Led own = led.get(now.node());
-    if (word == null
-        || own == null
-        || knownThen.getOrDefault(List.of(now.node(), read), 0) >= word.place().index()
-        || !logs.entriesOf(read).isEmpty()
-        || passedOn.contains(List.of(now.node(), read))) {
+  private void checkRead(Moment now, WriteArgs request, WriteReply reply) {
+    if (!reply.ok() || !request.word().isEmpty()) {
+      return;
+    }
+    List<Integer> operation = RaftLaws.operation(request);
+    CompletedWrite required = requiredWrites.get(operation);
+    TermSeen ledTerm = ledTerms.get(now.node());
+    if (required == null || ledTerm == null) {
+      return;
+    }
+    List<Object> serverAndRead = List.of(now.node(), operation);
+    boolean servedLocally =
+        logs.entriesOf(operation).isEmpty() && !forwardedReads.contains(serverAndRead);
+    if (!servedLocally
+        || commitBoundsAtArrival.getOrDefault(serverAndRead, 0) >= required.place().index()) {
       return;
     }
     // Another lab's state machine replies with a result, which needn't show any write.
-    boolean lacks =
-        !RaftLaws.isOfMachine(reply) && !String.valueOf(reply.text()).contains(word.word());
-    String owes =
-        "its reply %s the %s, for which %s had replied ok to %s"
-            .formatted(
-                lacks ? "lacks" : "must reflect",
-                Commands.write(word.word()),
-                word.since().other(),
-                word.since().node());
-    Led other = Collections.max(led.values(), Comparator.comparingInt(Led::term));
-    boolean replaced = other.term() > own.term();
-    String text =
-        (replaced
-                ? "%s served a read without sending an entry for it, although its term %d was over: %s."
-                : "%s served a read that arrived before it had committed an entry of its own term %d: %s.")
-            .formatted(now.node(), own.term(), owes);
-    Moment done =
-        word.since().step("{p} gets {other}'s ok for the %s", Commands.write(word.word()));
-    Moment leads =
-        replaced
-            ? announced
-                .getOrDefault(
-                    List.of(other.since().node(), other.term(), now.node()), other.since())
-                .step("{p} leads term %d", other.term())
-                .label("leads term %d", other.term())
-            : own.since()
-                .step("{p} begins to lead term %d", own.term())
-                .label("begins term %d", own.term());
-    String how = lacks ? "without \"%s\"".formatted(word.word()) : "locally";
-    Moment stale =
-        now.cause("{p} answers {other}'s later read %s", how)
-            .label("replies %s", how)
-            .commands(word.word())
-            .at("new WriteReply");
-    stale = replaced ? stale : stale.shows("committed");
-    Led heard = overtaken.get(now.node());
-    if (knownBy(now) < word.place().index() && replaced && heard != null) {
-      stale
+    boolean visiblyStale =
+        !RaftLaws.isOfMachine(reply) && !String.valueOf(reply.text()).contains(required.command());
+    StaleRead read = new StaleRead(now, required, visiblyStale);
+    TermSeen newestLeader =
+        Collections.max(ledTerms.values(), Comparator.comparingInt(TermSeen::term));
+    if (newestLeader.term() <= ledTerm.term()) {
+      reportNewLeader(read, ledTerm);
+    } else if (isWriteStillUnknown(read)) {
+      reportDeposedLeader(read, ledTerm, newestLeader);
+    }
+  }
+
+  /** Whether the server can't know even now, as it replies, that the write is committed. */
+  private boolean isWriteStillUnknown(StaleRead read) {
+    return commitBound(read.reply()) < read.write().place().index();
+  }
+
+  private void reportNewLeader(StaleRead read, TermSeen ledTerm) {
+    String sentence =
+        "%s served a read that arrived before it had committed an entry of its own term %d: %s."
+            .formatted(read.reply().node(), ledTerm.term(), read.describe());
+    Moment termStart =
+        ledTerm
+            .moment()
+            .step("{p} begins to lead term %d", ledTerm.term())
+            .label("begins term %d", ledTerm.term());
+    Moment replyStep = read.replyStep().shows("committed");
+    if (isWriteStillUnknown(read)) {
+      replyStep
+          .asks(
+              "What must a new leader commit before it knows that it has applied every committed entry?")
+          .breaks(sentence, read.writeStep(), termStart);
+    } else {
+      // The server may have waited for the commit, so this counts only if its result proves wrong.
+      replyStep.explains(read.reply(), sentence, read.writeStep(), termStart);
+    }
+  }
+
+  private void reportDeposedLeader(StaleRead read, TermSeen ledTerm, TermSeen successor) {
+    String server = read.reply().node();
+    String sentence =
+        "%s served a read without sending an entry for it, although its term %d was over: %s."
+            .formatted(server, ledTerm.term(), read.describe());
+    Moment successorStep =
+        firstRequests
+            .getOrDefault(
+                List.of(successor.moment().node(), successor.term(), server), successor.moment())
+            .step("{p} leads term %d", successor.term())
+            .label("leads term %d", successor.term());
+    TermSeen ignoredReply = laterTermReplies.get(server);
+    if (ignoredReply == null) {
+      read.replyStep()
+          .asks("How can {p} find out, before it replies, that it is still the leader?")
+          .breaks(sentence, read.writeStep(), successorStep);
+    } else {
+      Moment ignoredStep =
+          ignoredReply
+              .moment()
+              .step("{p} gets {other}'s reply with the later term %d", ignoredReply.term())
+              .label("hears of term %d", ignoredReply.term());
+      read.replyStep()
           .asks(
               "What does {p} do with the term of a reply, and which replies confirm that it is still the leader?")
-          .breaks(
-              text,
-              done,
-              leads,
-              heard
-                  .since()
-                  .step("{p} gets {other}'s reply with the later term %d", heard.term())
-                  .label("hears of term %d", heard.term()));
-    } else if (knownBy(now) < word.place().index()) {
-      stale
-          .asks(
-              replaced
-                  ? "How can {p} find out, before it replies, that it is still the leader?"
-                  : "What must a new leader commit before it knows that it has applied every committed entry?")
-          .breaks(text, done, leads);
-    } else if (!replaced) {
-      // The server knows the write by now, so only its reply can show when it read the state.
-      stale.explains(now, text, done, leads);
+          .breaks(sentence, read.writeStep(), successorStep, ignoredStep);
+    }
+  }
+
+  /**
+   * The reply to a read, and the write that it had to reflect. Its methods supply the parts that
+   * both reports share.
+   *
+   * @param visiblyStale whether the returned string lacks the write's command
+   */
+  private record StaleRead(Moment reply, CompletedWrite write, boolean visiblyStale) {
+    String describe() {
+      return "its reply %s the %s, for which %s had replied ok to %s"
+          .formatted(
+              visiblyStale ? "lacks" : "must reflect",
+              Commands.write(write.command()),
+              write.completion().other(),
+              write.completion().node());
+    }
+
+    Moment writeStep() {
+      return write
+          .completion()
+          .step("{p} gets {other}'s ok for the %s", Commands.write(write.command()));
+    }
+
+    Moment replyStep() {
+      String how = visiblyStale ? "without \"%s\"".formatted(write.command()) : "locally";
+      return reply
+          .cause("{p} answers {other}'s later read %s", how)
+          .label("replies %s", how)
+          .commands(write.command())
+          .at("new WriteReply");
     }
   }
 }

@@ -18,42 +18,45 @@ import raft.api.VoteArgs;
  */
 final class Heartbeats {
   /** Milliseconds: the shortest election timeout, less some time for the disk. */
-  private static final int TIMEOUT = 290;
+  private static final int MIN_TIMEOUT_MILLIS = 290;
 
   /** Milliseconds since its last message during which a leader still counts as active. */
   private static final int ACTIVE_MILLIS = 1_000;
 
-  /** Milliseconds: a longer pause is a bug, and an older one doesn't explain the failure. */
-  private static final int LONG = 3_000;
+  /** A leader that sends a follower nothing for longer than this has a bug. */
+  private static final int MAX_SILENCE_MILLIS = 3_000;
 
-  /** The latest term that a server has led. */
+  /** An election explains a failure only if it began this shortly before the end of the run. */
+  private static final int RECENT_MILLIS = 3_000;
+
+  /** A leader's term, and the last request and reply that it exchanged with each follower. */
   private static final class Leader {
     private final int term;
-    private final Map<String, Moment> sent = new TreeMap<>();
-    private final Map<String, Moment> answered = new TreeMap<>();
+    private final Map<String, Moment> lastRequests = new TreeMap<>();
+    private final Map<String, Moment> lastReplies = new TreeMap<>();
 
     Leader(int term) {
       this.term = term;
     }
 
     boolean waitsFor(String follower) {
-      Moment answer = answered.get(follower);
-      return answer == null || !answer.follows(requireNonNull(sent.get(follower)));
+      Moment reply = lastReplies.get(follower);
+      return reply == null || !reply.follows(requireNonNull(lastRequests.get(follower)));
     }
   }
 
   /** A follower started an election because its leader had sent it nothing. */
-  private record Pause(String text, Moment last, Moment stood) {}
+  private record Silence(String sentence, Moment lastRequest, Moment election) {}
 
   /** The leaders that know of no later term. */
   private final Map<String, Leader> leaders = new TreeMap<>();
 
-  private @Nullable Pause latest;
+  private @Nullable Silence latestSilence;
 
   private Heartbeats() {}
 
   static Law law() {
-    Heartbeats all = new Heartbeats();
+    Heartbeats checker = new Heartbeats();
     return Law.of(
             "heartbeats",
             "A leader sends each other server a message ten times a second, even if some don't reply.")
@@ -61,98 +64,125 @@ final class Heartbeats {
         .shows("term", "vote")
         .asks(
             "What makes {p} send its next heartbeat to a server, and what can delay or prevent that?")
-        .sends(EntriesArgs.class, (now, args) -> all.sends(now, args.term()))
-        .receives(EntriesArgs.class, (now, args) -> all.learns(now, args.term()))
-        .receives(VoteArgs.class, (now, vote) -> all.learns(now, vote.term()))
+        .sends(EntriesArgs.class, (now, args) -> checker.recordRequest(now, args.term()))
+        .receives(EntriesArgs.class, (now, args) -> checker.recordTermSeen(now, args.term()))
+        .receives(VoteArgs.class, (now, vote) -> checker.recordTermSeen(now, vote.term()))
         .receivesAnswer(
             EntriesArgs.class,
             (now, args, reply) -> {
-              all.learns(now, reply.term());
-              Leader its = all.leaders.get(now.node());
-              if (its != null) {
-                its.answered.put(now.other(), now);
+              checker.recordTermSeen(now, reply.term());
+              Leader leader = checker.leaders.get(now.node());
+              if (leader != null) {
+                leader.lastReplies.put(now.other(), now);
               }
             })
-        .sends(VoteArgs.class, (now, vote) -> all.onCandidacy(now, vote.term()))
-        .restarts(now -> all.leaders.remove(now.node()))
-        .stalls(all::stalled);
+        .sends(VoteArgs.class, (now, vote) -> checker.onCandidacy(now, vote.term()))
+        .restarts(now -> checker.leaders.remove(now.node()))
+        .stalls(checker::explainStall);
   }
 
-  private void sends(Moment now, int term) {
-    learns(now, term);
-    leaders.computeIfAbsent(now.node(), any -> new Leader(term)).sent.put(now.other(), now);
+  private void recordRequest(Moment now, int term) {
+    recordTermSeen(now, term);
+    leaders.computeIfAbsent(now.node(), any -> new Leader(term)).lastRequests.put(now.other(), now);
   }
 
-  private void learns(Moment now, int term) {
-    leaders.computeIfPresent(now.node(), (node, its) -> term > its.term ? null : its);
+  private void recordTermSeen(Moment now, int term) {
+    leaders.computeIfPresent(now.node(), (node, leader) -> term > leader.term ? null : leader);
   }
 
   private void onCandidacy(Moment now, int term) {
-    learns(now, term);
-    leaders.values().stream().filter(its -> its.term + 1 == term).forEach(its -> misses(now, its));
+    recordTermSeen(now, term);
+    for (Leader leader : leaders.values()) {
+      if (leader.term + 1 == term) {
+        checkSilence(now, leader);
+      }
+    }
   }
 
   /** Checks whether a follower started its election because the leader needlessly went silent. */
-  private void misses(Moment now, Leader its) {
-    Optional<String> awaited =
-        its.sent.entrySet().stream()
+  private void checkSilence(Moment now, Leader leader) {
+    // A server that has long owed the leader a reply, and so may be blocking it.
+    Optional<String> unresponsive =
+        leader.lastRequests.entrySet().stream()
             .filter(
-                call -> its.waitsFor(call.getKey()) && now.millisSince(call.getValue()) >= TIMEOUT)
+                call ->
+                    leader.waitsFor(call.getKey())
+                        && now.millisSince(call.getValue()) >= MIN_TIMEOUT_MILLIS)
             .map(Map.Entry::getKey)
             .findFirst();
-    Moment last = its.sent.get(now.node());
-    long followers =
-        its.answered.values().stream().filter(at -> now.millisSince(at) < ACTIVE_MILLIS).count();
-    if (last == null) {
-      last = awaited.map(its.sent::get).orElse(null);
-    } else if (its.waitsFor(now.node()) || followers + 1 < now.majority()) {
+    Moment lastRequest = leader.lastRequests.get(now.node());
+    long activeFollowers =
+        leader.lastReplies.values().stream()
+            .filter(reply -> now.millisSince(reply) < ACTIVE_MILLIS)
+            .count();
+    if (lastRequest == null) {
+      // The leader never got as far as this follower, so the silence began with the blocked call.
+      lastRequest = unresponsive.map(leader.lastRequests::get).orElse(null);
+    } else if (leader.waitsFor(now.node()) || activeFollowers + 1 < now.majority()) {
       return;
     }
-    if (last != null && !last.isDown() && now.millisSince(last) >= TIMEOUT) {
-      String waits = awaited.map(", and its last call to %s got no reply"::formatted).orElse("");
-      String text =
-          "%s sent %s no heartbeat for %d ms%s. Then %2$s asked for votes, although %1$s led term %d."
-              .formatted(last.node(), now.node(), now.millisSince(last), waits, its.term);
-      if (latest != null
-          && latest.stood().node().equals(now.node())
-          && latest.last().node().equals(last.node())
-          && now.millisSince(latest.stood()) == 0) {
-        return; // Another request of the same election.
-      }
-      latest =
-          new Pause(
-              text,
-              last.cause(
-                      "{p} leads term %d, and then sends %s no heartbeat for %d ms",
-                      its.term, now.node(), now.millisSince(last))
-                  .label("no heartbeat to %s for %d ms", now.node(), now.millisSince(last))
-                  .at(".sleep()", ".await()"),
-              now.step(
-                      "{p} asks for votes %d ms later; a heartbeat is due every 100 ms",
-                      now.millisSince(last))
-                  .label("asks for votes"));
+    if (lastRequest != null
+        && !lastRequest.isDown()
+        && now.millisSince(lastRequest) >= MIN_TIMEOUT_MILLIS
+        && !isAlreadyRecorded(now, lastRequest.node())) {
+      latestSilence = describeSilence(now, lastRequest, leader.term, unresponsive.orElse(null));
     }
   }
 
-  private void stalled(Moment end) {
-    for (Leader its : leaders.values()) {
-      if (its.sent.values().stream().anyMatch(at -> end.millisSince(at) < ACTIVE_MILLIS)) {
-        its.sent.values().stream()
-            .filter(last -> !last.isDown() && end.millisSince(last) > LONG)
-            .forEach(
-                last ->
-                    last.breaksByItself(
-                        "%s has sent %s no heartbeat for %d ms, although it went on sending as the leader of term %d.%s"
-                            .formatted(
-                                last.node(),
-                                last.other(),
-                                end.millisSince(last),
-                                its.term,
-                                its.waitsFor(last.other()) ? " The last one got no reply." : "")));
+  /** Whether another vote request of the same election has recorded this leader's silence. */
+  private boolean isAlreadyRecorded(Moment now, String leader) {
+    return latestSilence != null
+        && latestSilence.election().node().equals(now.node())
+        && latestSilence.lastRequest().node().equals(leader)
+        && now.millisSince(latestSilence.election()) == 0;
+  }
+
+  private static Silence describeSilence(
+      Moment now, Moment lastRequest, int term, @Nullable String unresponsive) {
+    long millis = now.millisSince(lastRequest);
+    String blockedNote =
+        unresponsive == null
+            ? ""
+            : ", and its last call to %s got no reply".formatted(unresponsive);
+    return new Silence(
+        "%s sent %s no heartbeat for %d ms%s. Then %2$s asked for votes, although %1$s led term %d."
+            .formatted(lastRequest.node(), now.node(), millis, blockedNote, term),
+        lastRequest
+            .cause(
+                "{p} leads term %d, and then sends %s no heartbeat for %d ms",
+                term, now.node(), millis)
+            .label("no heartbeat to %s for %d ms", now.node(), millis)
+            .at(".sleep()", ".await()"),
+        now.step("{p} asks for votes %d ms later; a heartbeat is due every 100 ms", millis)
+            .label("asks for votes"));
+  }
+
+  private void explainStall(Moment end) {
+    for (Leader leader : leaders.values()) {
+      boolean isActive =
+          leader.lastRequests.values().stream()
+              .anyMatch(request -> end.millisSince(request) < ACTIVE_MILLIS);
+      if (isActive) {
+        reportNeglectedFollowers(end, leader);
       }
     }
-    if (latest != null && end.millisSince(latest.stood()) < LONG) {
-      latest.last().breaks(latest.text(), latest.stood());
+    if (latestSilence != null && end.millisSince(latestSilence.election()) < RECENT_MILLIS) {
+      latestSilence.lastRequest().breaks(latestSilence.sentence(), latestSilence.election());
+    }
+  }
+
+  private static void reportNeglectedFollowers(Moment end, Leader leader) {
+    for (Moment request : leader.lastRequests.values()) {
+      if (!request.isDown() && end.millisSince(request) > MAX_SILENCE_MILLIS) {
+        request.breaksByItself(
+            "%s has sent %s no heartbeat for %d ms, although it went on sending as the leader of term %d.%s"
+                .formatted(
+                    request.node(),
+                    request.other(),
+                    end.millisSince(request),
+                    leader.term,
+                    leader.waitsFor(request.other()) ? " The last one got no reply." : ""));
+      }
     }
   }
 }

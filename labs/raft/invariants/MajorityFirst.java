@@ -18,15 +18,14 @@ import raft.api.WriteReply;
 
 /** Detects a server that treats an entry as committed too early, and finds the likely cause. */
 final class MajorityFirst {
-
   private final ServerLogs<List<Integer>> logs;
-  private final MatchIndex matches;
+  private final MatchIndex matchIndexes;
 
   /** By server: the latest term in which it has sent entries. */
-  private final Map<String, Integer> led = new HashMap<>();
+  private final Map<String, Integer> ledTerms = new HashMap<>();
 
   /** By server: its latest message as a leader. */
-  private final Map<String, Moment> latest = new HashMap<>();
+  private final Map<String, Moment> lastRequests = new HashMap<>();
 
   /** By server: the highest commit index that it has received from a leader. */
   private final Map<String, Integer> receivedCommitIndex = new HashMap<>();
@@ -35,15 +34,15 @@ final class MajorityFirst {
   private final Map<String, Integer> checkedCommitIndex = new HashMap<>();
 
   /** By client: its latest request. Nobody reads the reply to an earlier one. */
-  private final Map<Integer, WriteArgs> awaited = new HashMap<>();
+  private final Map<Integer, WriteArgs> currentWrites = new HashMap<>();
 
-  private MajorityFirst(ServerLogs<List<Integer>> logs, MatchIndex matches) {
+  private MajorityFirst(ServerLogs<List<Integer>> logs, MatchIndex matchIndexes) {
     this.logs = logs;
-    this.matches = matches;
+    this.matchIndexes = matchIndexes;
   }
 
-  static Law law(ServerLogs<List<Integer>> logs, MatchIndex matches) {
-    MajorityFirst all = new MajorityFirst(logs, matches);
+  static Law law(ServerLogs<List<Integer>> logs, MatchIndex matchIndexes) {
+    MajorityFirst checker = new MajorityFirst(logs, matchIndexes);
     return Law.of(
             "majority-first",
             "An entry is committed, and its client gets a reply, only after a majority has stored it.")
@@ -55,15 +54,15 @@ final class MajorityFirst {
         .receives(
             EntriesArgs.class,
             (now, args) ->
-                all.receivedCommitIndex.merge(now.node(), args.leaderCommit(), Math::max))
-        .sends(EntriesArgs.class, all::sends)
-        .sends(WriteArgs.class, (now, write) -> all.awaited.put(write.clientId(), write))
-        .answers(WriteArgs.class, all::answers);
+                checker.receivedCommitIndex.merge(now.node(), args.leaderCommit(), Math::max))
+        .sends(EntriesArgs.class, checker::checkCommitIndex)
+        .sends(WriteArgs.class, (now, write) -> checker.currentWrites.put(write.clientId(), write))
+        .answers(WriteArgs.class, checker::checkReply);
   }
 
-  private void sends(Moment now, EntriesArgs args) {
-    led.put(now.node(), args.term());
-    latest.put(now.node(), now);
+  private void checkCommitIndex(Moment now, EntriesArgs args) {
+    ledTerms.put(now.node(), args.term());
+    lastRequests.put(now.node(), now);
     int index = args.leaderCommit();
     if (index
         <= Math.max(
@@ -72,103 +71,111 @@ final class MajorityFirst {
       return;
     }
     checkedCommitIndex.put(now.node(), index);
-    // An earlier leader may have replicated the entry to a majority, but this one can't know that.
+    // Even if a majority has the entry, this leader may count only its own acknowledgements.
     if (index > logs.onMajority(now)
         || (index > logs.committed(now)
-            && matches.having(now, args.term(), index).size() < now.majority() - 1)) {
+            && matchIndexes.having(now, args.term(), index).size() < now.majority() - 1)) {
       Place place = logs.at(args.term(), index).orElse(new Place(index, args.term()));
-      Moment early =
+      Moment announcement =
           now.asks(
                   "What made {p} raise leaderCommit, and which entries had each server acknowledged by then?")
               .shows("leaderCommit", "committed");
       Moment sent =
           logs.at(args.term(), index).isPresent()
               ? logs.evidence(args.term(), index).get(0)
-              : early;
-      breaks(early, place, sent, "announced entry %d as committed".formatted(index), "commits");
+              : announcement;
+      reportEarlyCommit(
+          announcement, place, sent, "announced entry %d as committed".formatted(index), "commits");
     }
   }
 
-  private void answers(Moment now, WriteArgs write, WriteReply reply) {
-    Map<Place, Moment> its = logs.entriesOf(RaftLaws.operation(write));
+  private void checkReply(Moment now, WriteArgs write, WriteReply reply) {
+    Map<Place, Moment> sendsByEntry = logs.entriesOf(RaftLaws.operation(write));
     // A read needs no entry if the leader confirms in another way that it still leads.
     if (!reply.ok()
         || write.word().isEmpty()
-        || its.keySet().stream().anyMatch(place -> logs.isOnMajority(now, place))) {
+        || sendsByEntry.keySet().stream().anyMatch(place -> logs.isOnMajority(now, place))) {
       return;
     }
-    String deed = "replied ok to %s's %s".formatted(now.other(), Commands.of(write));
-    Optional<Place> last =
-        its.keySet().stream()
+    String action = "replied ok to %s's %s".formatted(now.other(), Commands.of(write));
+    Optional<Place> newestEntry =
+        sendsByEntry.keySet().stream()
             .filter(place -> logs.hasSeen(now.node(), place))
             .max(Comparator.comparing(Place::term).thenComparing(Place::index));
-    if (last.isPresent()) {
-      breaks(
+    if (newestEntry.isPresent()) {
+      reportEarlyCommit(
           now.commands(write.word()),
-          last.get(),
-          requireNonNull(its.get(last.get())),
-          deed,
+          newestEntry.get(),
+          requireNonNull(sendsByEntry.get(newestEntry.get())),
+          action,
           "replies");
-    } else if (write.equals(awaited.get(write.clientId()))) {
+    } else if (write.equals(currentWrites.get(write.clientId()))) {
       now.asks(
               "What makes {p} treat this operation as executed, and when does it send a new entry?")
           .breaksByItself(
               "%s %s too early: it had sent no entry with that clientId and opId."
-                  .formatted(now.node(), deed));
+                  .formatted(now.node(), action));
     }
   }
 
   /**
    * Reports the acknowledgements that had arrived, and other replies that may have been counted.
+   *
+   * @param sent when the entry was first sent; the same object as {@code now} if no message has
+   *     shown it
+   * @param action what the server did too early, such as {@code announced entry 3 as committed}
+   * @param verb that action in one word, for the diagram
    */
-  private void breaks(Moment now, Place place, Moment sent, String deed, String verb) {
+  private void reportEarlyCommit(Moment now, Place place, Moment sent, String action, String verb) {
     String server = now.node();
-    int term = led.getOrDefault(server, 0);
+    int term = ledTerms.getOrDefault(server, 0);
     int index = place.index();
     List<Moment> proof = new ArrayList<>();
     if (sent != now) {
       proof.add(sent.step("{p} has %s", place).label("has entry %d", index));
     }
     if (sent != now && logs.at(term, index).filter(place::equals).isEmpty()) {
-      // It has not led with that entry.
-      now.step("{p} %s too early", deed)
+      // The server didn't have this entry as a leader, so it had no acknowledgements to count.
+      now.step("{p} %s too early", action)
           .label("%s too early", verb)
           .asks("How does {p} learn which entries are committed?")
           .breaks(
               "%s %s too early: no leader had received a majority of acknowledgements for %s."
-                  .formatted(server, deed, place),
+                  .formatted(server, action, place),
               proof);
       return;
     }
-    List<String> having = matches.having(now, term, index);
-    String got =
-        having.isEmpty()
+    List<String> followers = matchIndexes.having(now, term, index);
+    String received =
+        followers.isEmpty()
             ? "no other server's acknowledgement of entry " + index
             : "acknowledgements of entry %d only from %s"
-                .formatted(index, String.join(" and ", having));
-    Optional<MatchIndex.Miscount> miscount = matches.miscount(now, term, index, sent);
+                .formatted(index, String.join(" and ", followers));
+    Optional<MatchIndex.Miscount> miscount = matchIndexes.miscount(now, term, index, sent);
     proof.addAll(
         miscount
             .map(MatchIndex.Miscount::proof)
-            .orElseGet(() -> matches.confirming(now, term, index)));
-    Moment leads = latest.get(server);
+            .orElseGet(() -> matchIndexes.confirming(now, term, index)));
+    Moment lastRequest = lastRequests.get(server);
     String when =
-        leads != null && now.crashedSince(leads)
+        lastRequest != null && now.crashedSince(lastRequest)
             ? "since its restart"
             : "as the leader of term " + term;
-    String step = "{p} %s, although it had %s";
-    (miscount.isPresent() ? now.step(step, deed, got) : now.cause(step, deed, got))
+    String caption = "{p} %s, although it had %s";
+    (miscount.isPresent()
+            ? now.step(caption, action, received)
+            : now.cause(caption, action, received))
         .label("%s too early", verb)
         .entry(index)
         .breaks(
             "%s %s too early: %s, it had received %s. A majority is %d servers, itself included.%s"
                 .formatted(
                     server,
-                    deed,
+                    action,
                     when,
-                    got,
+                    received,
                     now.majority(),
-                    miscount.map(its -> " " + its.words() + ".").orElse("")),
+                    miscount.map(found -> " " + found.words() + ".").orElse("")),
             proof);
   }
 }

@@ -14,44 +14,57 @@ import raft.api.EntriesReply;
 import raft.api.VoteArgs;
 
 /**
- * Explains bugs in a leader's match indexes. Messages don't show them, but if the leader commits
- * too early or uses an index beyond its log, the replies that it got show which one it may have
- * misread.
+ * Explains bugs in a leader's matchIndex. No message shows that variable, so this class records the
+ * replies to each leader's AppendEntries, and infers which of them the leader may have misread. It
+ * has two uses:
+ *
+ * <ul>
+ *   <li>Its own invariant notes each late acknowledgement that goes beyond the log with which the
+ *       leader last asked for votes. That is reported only if the leader then throws an index
+ *       exception.
+ *   <li>Other invariants ask it which acknowledgements a leader had when it committed too early,
+ *       and which replies it may have {@linkplain #miscount miscounted}.
+ * </ul>
  */
 final class MatchIndex {
-  /** A reply that the leader may have misread, described in a sentence without a full stop. */
+  /**
+   * A reply that the leader may have misread: a sentence without a full stop, and the events that
+   * the report shows.
+   */
   record Miscount(String words, List<Moment> proof) {}
 
   /**
    * A reply to a leader's request.
    *
-   * @param leads the latest term in which the leader had been a candidate when the reply arrived
+   * @param latestElectionTerm the latest term in which the leader had been a candidate when the
+   *     reply arrived
    */
-  private record Answer(EntriesArgs args, EntriesReply reply, int leads, Moment since) {
-    int end() {
-      return args.prevLogIndex() + args.entries().size();
+  private record ReceivedReply(
+      EntriesArgs args, EntriesReply reply, int latestElectionTerm, Moment arrival) {
+    int lastIndex() {
+      return RaftLaws.lastIndex(args);
     }
 
-    String words() {
+    String caption() {
       return reply.ok()
-          ? "{other} acknowledges %s in term %d".formatted(entries(end()), args.term())
+          ? "{other} acknowledges %s in term %d".formatted(entries(lastIndex()), args.term())
           : "{other} rejects a request";
     }
 
     Moment step() {
-      return since.step(words()).label("{other} confirms %s", entries(end()));
+      return arrival.step(caption()).label("{other} confirms %s", entries(lastIndex()));
     }
 
-    boolean confirms(int term, int index) {
-      return reply.ok() && args.term() == term && end() >= index;
+    boolean acknowledges(int term, int index) {
+      return reply.ok() && args.term() == term && lastIndex() >= index;
     }
   }
 
   /** By server and term: its first message as the leader. */
-  private final Map<List<Object>, Moment> won = new HashMap<>();
+  private final Map<List<Object>, Moment> firstRequests = new HashMap<>();
 
   /** By leader: the other servers' replies since its last restart. */
-  private final Map<String, List<Answer>> answers = new HashMap<>();
+  private final Map<String, List<ReceivedReply>> replies = new HashMap<>();
 
   /** By server: its latest request for votes. */
   private final Map<String, VoteArgs> latestVoteRequest = new HashMap<>();
@@ -67,54 +80,58 @@ final class MatchIndex {
         .sends(VoteArgs.class, (now, vote) -> latestVoteRequest.put(now.node(), vote))
         .sendsNew(
             EntriesArgs.class,
-            (now, args) -> won.putIfAbsent(List.of(now.node(), args.term()), now))
-        .receivesAnswer(EntriesArgs.class, this::hears)
-        .restarts(now -> answers.remove(now.node()));
+            (now, args) -> firstRequests.putIfAbsent(List.of(now.node(), args.term()), now))
+        .receivesAnswer(EntriesArgs.class, this::recordReply)
+        .restarts(now -> replies.remove(now.node()));
   }
 
   static String entries(int count) {
     return count == 1 ? "1 entry" : count + " entries";
   }
 
-  private void hears(Moment now, EntriesArgs args, EntriesReply reply) {
+  private void recordReply(Moment now, EntriesArgs args, EntriesReply reply) {
     VoteArgs vote = latestVoteRequest.get(now.node());
     if (vote == null || now.isPlayed() || now.other().equals(now.node())) {
       return;
     }
-    Answer answer = new Answer(args, reply, vote.term(), now);
-    answers.computeIfAbsent(now.node(), any -> new ArrayList<>()).add(answer);
-    if (reply.ok() && args.term() < vote.term() && answer.end() > vote.lastLogIndex()) {
-      Moment asked =
+    ReceivedReply received = new ReceivedReply(args, reply, vote.term(), now);
+    replies.computeIfAbsent(now.node(), any -> new ArrayList<>()).add(received);
+    boolean isFromEarlierTerm = args.term() < vote.term();
+    if (reply.ok() && isFromEarlierTerm && received.lastIndex() > vote.lastLogIndex()) {
+      Moment requestStep =
           now.sent()
               .step(
-                  "In term %d, {p} sends {other} its log up to entry %d", args.term(), answer.end())
-              .label("sends entry %d", answer.end());
-      Moment leads =
-          won.getOrDefault(List.of(now.node(), vote.term()), now)
+                  "In term %d, {p} sends {other} its log up to entry %d",
+                  args.term(), received.lastIndex())
+              .label("sends entry %d", received.lastIndex());
+      Moment electionStep =
+          firstRequests
+              .getOrDefault(List.of(now.node(), vote.term()), now)
               .step(
                   "{p} asked for votes in term %d with a log of %s",
                   vote.term(), entries(vote.lastLogIndex()))
               .label("reported only %s", entries(vote.lastLogIndex()));
-      counted(answer).explains(now, late(answer) + ".", asked, leads);
+      lateReplyStep(received)
+          .explains(now, describeLateReply(received) + ".", requestStep, electionStep);
     }
   }
 
-  private static Moment counted(Answer late) {
-    return late.since()
+  private static Moment lateReplyStep(ReceivedReply late) {
+    return late.arrival()
         .cause("{other}'s acknowledgement of term %d arrives late", late.args().term())
         .label("gets a late reply")
         .bug("counted-late-reply")
         .at(".ok()");
   }
 
-  private static String late(Answer answer) {
+  private static String describeLateReply(ReceivedReply received) {
     return "%s got a late reply for term %d after its election for term %d had begun: %s acknowledged %s of the earlier log"
         .formatted(
-            answer.since().node(),
-            answer.args().term(),
-            answer.leads(),
-            answer.since().other(),
-            entries(answer.end()));
+            received.arrival().node(),
+            received.args().term(),
+            received.latestElectionTerm(),
+            received.arrival().other(),
+            entries(received.lastIndex()));
   }
 
   /** The other servers that have acknowledged an entry to a leader in its term. */
@@ -125,8 +142,10 @@ final class MatchIndex {
   /** Each other server's first acknowledgement of an entry, in order of arrival. */
   List<Moment> confirming(Moment now, int term, int index) {
     Map<String, Moment> first = new LinkedHashMap<>();
-    where(answers.getOrDefault(now.node(), List.of()), its -> its.confirms(term, index))
-        .forEach(its -> first.putIfAbsent(its.since().other(), its.since()));
+    filter(
+            replies.getOrDefault(now.node(), List.of()),
+            received -> received.acknowledges(term, index))
+        .forEach(received -> first.putIfAbsent(received.arrival().other(), received.arrival()));
     return List.copyOf(first.values());
   }
 
@@ -138,65 +157,92 @@ final class MatchIndex {
    */
   Optional<Miscount> miscount(Moment now, int term, int index, Moment sent) {
     String leader = now.node();
-    List<String> having = having(now, term, index);
-    int missing = now.majority() - 1 - having.size();
-    List<Answer> all = answers.getOrDefault(leader, List.of());
-    List<Answer> others = where(all, its -> !having.contains(its.since().other()));
-    List<Answer> old =
-        where(others, its -> its.args().term() < term && its.confirms(its.args().term(), index));
-    List<Answer> fresh =
-        where(others, its -> its.args().term() == term && its.since().follows(sent));
-    Moment elected = won.get(List.of(leader, term));
-    return latestIfEnough(where(old, its -> its.leads() == term), missing)
-        .map(its -> new Miscount(late(its), List.of(counted(its))))
-        .or(
-            () ->
-                elected == null
-                    ? Optional.empty()
-                    : latestIfEnough(old, missing)
-                        .flatMap(any -> latestIfEnough(where(old, its -> its.leads() < term), 1))
-                        .map(its -> kept(its, elected, term)))
-        .or(() -> latestIfEnough(fresh, missing).map(its -> tooMuch(its, index)));
+    List<String> acknowledgers = having(now, term, index);
+    int missing = now.majority() - 1 - acknowledgers.size();
+    List<ReceivedReply> fromOthers =
+        filter(
+            replies.getOrDefault(leader, List.of()),
+            received -> !acknowledgers.contains(received.arrival().other()));
+    List<ReceivedReply> oldAcknowledgements =
+        filter(
+            fromOthers,
+            received ->
+                received.args().term() < term
+                    && received.acknowledges(received.args().term(), index));
+
+    // The leader may have counted acknowledgements for an earlier term that arrived in this one.
+    List<ReceivedReply> late =
+        filter(oldAcknowledgements, received -> received.latestElectionTerm() == term);
+    if (completesMajority(late, missing)) {
+      return Optional.of(
+          new Miscount(describeLateReply(last(late)), List.of(lateReplyStep(last(late)))));
+    }
+
+    // It may still count acknowledgements that arrived before its election.
+    Moment elected = firstRequests.get(List.of(leader, term));
+    List<ReceivedReply> beforeElection =
+        filter(oldAcknowledgements, received -> received.latestElectionTerm() < term);
+    if (elected != null
+        && completesMajority(oldAcknowledgements, missing)
+        && !beforeElection.isEmpty()) {
+      return Optional.of(keptMatchIndex(last(beforeElection), elected, term));
+    }
+
+    // It may have taken any reply that arrived after it sent the entry for an acknowledgement.
+    List<ReceivedReply> afterSend =
+        filter(
+            fromOthers,
+            received -> received.args().term() == term && received.arrival().follows(sent));
+    return completesMajority(afterSend, missing)
+        ? Optional.of(overratedReply(last(afterSend), index))
+        : Optional.empty();
   }
 
   /** The leader counted a reply correctly in an earlier term, but kept that match index. */
-  private Miscount kept(Answer old, Moment elected, int term) {
-    String leader = old.since().node();
-    Moment leads =
+  private Miscount keptMatchIndex(ReceivedReply old, Moment elected, int term) {
+    String leader = old.arrival().node();
+    Moment electionStep =
         elected
             .cause("{p} leads again in term %d, in which that reply no longer counts", term)
             .label("leads again")
             .bug("kept-match-index");
     return new Miscount(
         "%s had acknowledged %s in term %d, before %s led again in term %d"
-            .formatted(old.since().other(), entries(old.end()), old.args().term(), leader, term),
-        List.of(old.step(), leads));
+            .formatted(
+                old.arrival().other(), entries(old.lastIndex()), old.args().term(), leader, term),
+        List.of(old.step(), electionStep));
   }
 
-  private static Miscount tooMuch(Answer answer, int index) {
-    Moment hears = answer.since();
-    String said =
-        answer.reply().ok() ? "acknowledged only " + entries(answer.end()) : "was a rejection";
+  /** The leader counted a rejection, or a reply that acknowledges only earlier entries. */
+  private static Miscount overratedReply(ReceivedReply received, int index) {
+    Moment arrival = received.arrival();
+    String outcome =
+        received.reply().ok()
+            ? "acknowledged only " + entries(received.lastIndex())
+            : "was a rejection";
     return new Miscount(
         "The last reply of that term that it had received from %s %s"
-            .formatted(hears.other(), said),
+            .formatted(arrival.other(), outcome),
         List.of(
-            hears
+            arrival
                 .sent()
-                .step("{p} sends {other} its log up to entry %d", answer.end())
-                .label("sends up to entry %d", answer.end()),
-            hears.cause("{p} gets {other}'s reply, which doesn't acknowledge entry %d", index)));
+                .step("{p} sends {other} its log up to entry %d", received.lastIndex())
+                .label("sends up to entry %d", received.lastIndex()),
+            arrival.cause("{p} gets {other}'s reply, which doesn't acknowledge entry %d", index)));
   }
 
-  private static List<Answer> where(List<Answer> all, Predicate<Answer> test) {
-    return all.stream().filter(test).toList();
+  private static List<ReceivedReply> filter(
+      List<ReceivedReply> replies, Predicate<ReceivedReply> test) {
+    return replies.stream().filter(test).toList();
   }
 
-  /** The latest of these replies, if they come from enough servers to complete a majority. */
-  private static Optional<Answer> latestIfEnough(List<Answer> misread, int missing) {
-    long servers = misread.stream().map(its -> its.since().other()).distinct().count();
-    return missing > 0 && servers >= missing
-        ? Optional.of(misread.get(misread.size() - 1))
-        : Optional.empty();
+  /** Whether these replies come from at least as many servers as the leader was missing. */
+  private static boolean completesMajority(List<ReceivedReply> replies, int missing) {
+    long servers = replies.stream().map(received -> received.arrival().other()).distinct().count();
+    return missing > 0 && servers >= missing;
+  }
+
+  private static ReceivedReply last(List<ReceivedReply> replies) {
+    return replies.get(replies.size() - 1);
   }
 }

@@ -3,72 +3,100 @@ package raft.invariants;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 import raft.api.EntriesArgs;
+import raft.api.EntriesReply;
 import raft.api.VoteArgs;
+import raft.api.VoteReply;
 import raft.api.WriteArgs;
 
 /**
- * Detects a server that starts no election, because messages wrongly reset its timer. Drawing a new
- * timeout at each new term, as etcd does, is allowed.
+ * Detects a server that starts no election although it hears from no leader.
+ *
+ * <p>This class models each server's election timer from its messages. Some events <i>must</i>
+ * reset the timer, such as a heartbeat from the current leader. Others <i>may</i> reset it: drawing
+ * a new timeout at each new term, as etcd does, is allowed. Merely rejecting a request must not
+ * reset it. There are two checks:
+ *
+ * <ul>
+ *   <li>During the run: a server keeps rejecting requests, long after the last event that may have
+ *       reset its timer.
+ *   <li>After a test has failed without a violation: a server has started no election, long after
+ *       the last event that must have reset its timer.
+ * </ul>
  */
 final class OverdueElection {
+  /** The longest election timeout that the handout allows. */
+  private static final long MAX_TIMEOUT_MILLIS = 600;
+
+  private static final long CALL_TIMEOUT_MILLIS = 500;
+  private static final long SLACK_MILLIS = 100;
+
   /**
-   * Twice the longest timeout, because a server may sleep for its timeout and then check for
-   * messages; plus one call, because a candidate may first wait for that to end.
+   * How long a correct server may wait before an election. It may sleep for a whole timeout before
+   * it checks for messages, which doubles the wait, and a candidate may first wait for a call to
+   * end.
    */
-  private static final Duration LONGEST = Duration.ofMillis(2 * 600 + 500 + 100);
+  private static final Duration MAX_WAIT =
+      Duration.ofMillis(2 * MAX_TIMEOUT_MILLIS + CALL_TIMEOUT_MILLIS + SLACK_MILLIS);
 
-  /** Milliseconds after which even a server that redraws its timeout in each term is overdue. */
-  private static final int STALLED = 3_000;
+  /** The time after which even a server that redraws its timeout in each term is overdue. */
+  private static final int STALLED_MILLIS = 3_000;
 
-  private static final String REJECTED = "Meanwhile it rejected requests, most recently %s's %s.";
+  private enum Role {
+    FOLLOWER,
+    CANDIDATE,
+    LEADER
+  }
 
+  /** What messages reveal about one server's election timer. */
   private static final class Timer {
+    /** The highest term that the server has taken part in, or knows to be over. */
     private int term;
 
-    /** The latest message that may have reset the timer, and a later one that must not have. */
-    private @Nullable Moment reset;
+    /** The latest event that may have reset the timer. */
+    private @Nullable Moment possibleReset;
 
-    private @Nullable Moment since;
+    /** The server's first rejection of a request since {@link #possibleReset}. */
+    private @Nullable Moment firstRejection;
 
-    /** The latest event that had to reset the timer, and the server's action at that event. */
-    private @Nullable Moment due;
+    /** The latest event that must have reset the timer. */
+    private @Nullable Moment requiredReset;
 
-    private Action deed = Action.FOLLOWED;
-    private int stood;
+    /** The server's role at {@link #requiredReset}. */
+    private Role role = Role.FOLLOWER;
 
-    /** The term that it led, unless it has been a candidate since; otherwise 0. */
-    private int led;
+    /** The term of its latest election. */
+    private int candidateTerm;
 
-    /** Its latest vote request, and how many votes it has denied since that or the last reset. */
-    private @Nullable Moment asked;
+    /** The term that it last led; 0 if it has restarted or been a candidate since. */
+    private int ledTerm;
 
-    private int refused;
+    private @Nullable Moment lastVoteRequest;
 
-    /** A pending violation, reported at the next election, which proves that the timer runs. */
-    private @Nullable Runnable breach;
+    /** How many votes it has denied since its last vote request or required reset. */
+    private int deniedVotes;
+
+    /**
+     * Reports a violation. This waits for the server's next election, which proves that it has a
+     * working timer, and that the rejections delayed it.
+     */
+    private @Nullable Runnable pendingReport;
   }
 
-  private enum Action {
-    FOLLOWED,
-    STOOD,
-    LED
-  }
-
+  /** The timers, by server. */
   private final Map<String, Timer> timers = new TreeMap<>();
 
-  /** True once any server has started two elections in a row. */
+  /** True once any of the student's servers has started two elections in a row. */
   private boolean hasRepeatedElection;
 
   private OverdueElection() {}
 
   static Law law() {
-    OverdueElection all = new OverdueElection();
+    OverdueElection checker = new OverdueElection();
     return Law.of(
             "overdue-election",
             "A server that doesn't hear from a leader starts an election. Its timer is reset only when it hears from the current leader, grants a vote or starts an election.")
@@ -76,165 +104,199 @@ final class OverdueElection {
         .shows("vote")
         .asks(
             "Which messages reset {p}'s election timer, and what does {p} send when it expires, as a follower and as a candidate?")
-        .sends(VoteArgs.class, (now, own) -> all.onCandidacy(now, own.term()))
-        .sends(
-            EntriesArgs.class,
-            (now, own) -> {
-              all.resets(now, own.term(), Action.LED);
-              all.of(now).led = own.term();
-            })
-        .restarts(
-            now -> {
-              all.of(now).led = 0;
-              all.of(now).breach = null;
-              all.resets(now, 0, Action.FOLLOWED);
-            })
-        .receives(WriteArgs.class, (now, write) -> all.runs(now))
-        .receives(VoteArgs.class, (now, vote) -> all.learns(now, vote.term() - 1))
-        .receives(
-            EntriesArgs.class,
-            (now, args) -> {
-              if (args.term() >= all.of(now).term) {
-                all.resets(now, args.term(), Action.FOLLOWED);
-              }
-            })
-        .receivesAnswer(VoteArgs.class, (now, vote, reply) -> all.learns(now, reply.term() - 1))
-        .receivesAnswer(EntriesArgs.class, (now, args, reply) -> all.learns(now, reply.term() - 1))
-        .answers(
-            EntriesArgs.class,
-            (now, args, reply) -> {
-              if (reply.term() > args.term()) {
-                all.ignores(now, "request from the old term " + args.term());
-              } else if (args.term() < all.of(now).term) {
-                // It follows this leader, also if it has disregarded candidates of later terms.
-                all.resets(now, args.term(), Action.FOLLOWED);
-              }
-            })
-        .answers(
-            VoteArgs.class,
-            (now, vote, reply) -> {
-              if (!reply.ok()) {
-                all.of(now).refused++;
-                all.ignores(now, "vote request");
-              } else if (!now.other().equals(now.node())) {
-                all.resets(now, vote.term(), Action.FOLLOWED);
-              }
-            })
-        .stalls(end -> all.timers.values().forEach(timer -> all.stalled(end, timer)));
+        .sends(VoteArgs.class, (now, vote) -> checker.onCandidacy(now, vote.term()))
+        .sends(EntriesArgs.class, checker::onEntriesSent)
+        .restarts(checker::onRestart)
+        .receives(WriteArgs.class, (now, write) -> checker.startTimerIfUnset(now))
+        .receives(VoteArgs.class, (now, vote) -> checker.onTermSeen(now, vote.term()))
+        .receives(EntriesArgs.class, checker::onEntriesReceived)
+        .receivesAnswer(VoteArgs.class, (now, vote, reply) -> checker.onTermSeen(now, reply.term()))
+        .receivesAnswer(
+            EntriesArgs.class, (now, args, reply) -> checker.onTermSeen(now, reply.term()))
+        .answers(EntriesArgs.class, checker::onEntriesReplySent)
+        .answers(VoteArgs.class, checker::onVoteReplySent)
+        .stalls(end -> checker.timers.values().forEach(timer -> checker.explainStall(end, timer)));
   }
 
-  private Timer of(Moment now) {
+  private Timer timerAt(Moment now) {
     return timers.computeIfAbsent(now.node(), any -> new Timer());
   }
 
-  /** Starts the clock at a client's request, for a server that never contacts the others. */
-  private void runs(Moment now) {
-    if (of(now).due == null && now.servers() > 1 && !now.isPlayed()) {
-      of(now).due = now;
-    }
-  }
-
   private void onCandidacy(Moment now, int term) {
-    Timer timer = of(now);
-    timer.asked = now;
-    timer.refused = 0;
-    if (term == timer.stood && timer.deed == Action.STOOD) {
-      learns(now, Math.max(timer.term, term));
+    Timer timer = timerAt(now);
+    timer.lastVoteRequest = now;
+    timer.deniedVotes = 0;
+    boolean isSameElection = term == timer.candidateTerm && timer.role == Role.CANDIDATE;
+    if (isSameElection) {
+      recordPossibleReset(now, term);
       return;
     }
-    if (timer.breach != null) {
-      timer.breach.run();
+    if (timer.pendingReport != null) {
+      timer.pendingReport.run();
     }
-    hasRepeatedElection |= timer.deed == Action.STOOD && !now.isPlayed();
-    timer.led = 0;
-    timer.stood = term;
-    resets(now, term, Action.STOOD);
+    hasRepeatedElection |= timer.role == Role.CANDIDATE && !now.isPlayed();
+    timer.ledTerm = 0;
+    timer.candidateTerm = term;
+    recordRequiredReset(now, term, Role.CANDIDATE);
   }
 
-  private void resets(Moment now, int term, Action deed) {
-    Timer timer = of(now);
-    learns(now, Math.max(timer.term, term));
-    timer.due = now;
-    timer.deed = deed;
-    timer.refused = 0;
+  private void onEntriesSent(Moment now, EntriesArgs args) {
+    recordRequiredReset(now, args.term(), Role.LEADER);
+    timerAt(now).ledTerm = args.term();
   }
 
-  /** Learning that this term is over may reset a timer. */
-  private void learns(Moment now, int term) {
-    Timer timer = of(now);
-    if (term >= timer.term) {
-      timer.term = term;
-      timer.reset = now;
-      timer.since = null;
-    }
+  private void onRestart(Moment now) {
+    Timer timer = timerAt(now);
+    timer.ledTerm = 0;
+    timer.pendingReport = null;
+    recordRequiredReset(now, timer.term, Role.FOLLOWER);
   }
 
-  private void ignores(Moment now, String request) {
-    Timer timer = of(now);
-    if (timer.reset == null || timer.since == null) {
-      timer.since = now;
-    } else if (timer.breach == null
-        && now.time().minus(timer.reset.time()).compareTo(LONGEST) > 0) {
-      String meanwhile = lost(timer).orElse(REJECTED.formatted(now.other(), request));
-      String text = overdue(now.node(), now.millisSince(timer.reset), meanwhile);
-      List<Moment> proof =
-          List.of(
-              timer
-                  .reset
-                  .step("From here, {p}'s election timer should expire within 600 ms")
-                  .label("timer is due in 600 ms"),
-              timer
-                  .since
-                  .cause("{p} rejects {other}'s request; that must not reset {p}'s election timer")
-                  .label("rejects"));
-      Moment late =
-          now.step(
-                  "For %d ms, {p} has neither heard from a current leader nor requested a vote",
-                  now.millisSince(timer.reset))
-              .label("still waits after %d ms", now.millisSince(timer.reset));
-      timer.breach = () -> late.breaks(text, proof);
+  /** Starts the timer at a client's request, for a server that never contacts the others. */
+  private void startTimerIfUnset(Moment now) {
+    Timer timer = timerAt(now);
+    if (timer.requiredReset == null && now.servers() > 1 && !now.isPlayed()) {
+      timer.requiredReset = now;
     }
   }
 
-  /** Describes a candidate whose timer may not run at all. */
-  private Optional<String> lost(Timer timer) {
-    if (timer.deed == Action.STOOD && !hasRepeatedElection) {
-      return Optional.of("It had been a candidate in term %d.".formatted(timer.stood));
+  /** A message of a later term shows that the term before it is over, which may reset the timer. */
+  private void onTermSeen(Moment now, int term) {
+    int endedTerm = term - 1;
+    if (endedTerm >= timerAt(now).term) {
+      recordPossibleReset(now, endedTerm);
     }
-    return Optional.empty();
   }
 
-  private static String overdue(String server, long millis, String context) {
-    return "%s requested no vote for %d ms, although it heard from no current leader in that time. %s"
-        .formatted(server, millis, context)
-        .strip();
+  private void onEntriesReceived(Moment now, EntriesArgs args) {
+    if (args.term() >= timerAt(now).term) {
+      recordRequiredReset(now, args.term(), Role.FOLLOWER);
+    }
   }
 
-  private void stalled(Moment end, Timer timer) {
-    Moment due = timer.due;
-    boolean leads = timer.deed == Action.LED && timer.reset == due;
-    if (due == null || due.isDown() || leads || end.millisSince(due) < STALLED) {
+  private void onEntriesReplySent(Moment now, EntriesArgs args, EntriesReply reply) {
+    if (reply.term() > args.term()) {
+      checkRejection(now, "request from the old term " + args.term());
+    } else if (args.term() < timerAt(now).term) {
+      // The server has disregarded candidates of later terms, and still follows this leader.
+      recordRequiredReset(now, args.term(), Role.FOLLOWER);
+    }
+  }
+
+  private void onVoteReplySent(Moment now, VoteArgs vote, VoteReply reply) {
+    if (!reply.ok()) {
+      timerAt(now).deniedVotes++;
+      checkRejection(now, "vote request");
+    } else if (!now.other().equals(now.node())) {
+      recordRequiredReset(now, vote.term(), Role.FOLLOWER);
+    }
+  }
+
+  private void recordRequiredReset(Moment now, int term, Role role) {
+    recordPossibleReset(now, term);
+    Timer timer = timerAt(now);
+    timer.requiredReset = now;
+    timer.role = role;
+    timer.deniedVotes = 0;
+  }
+
+  private void recordPossibleReset(Moment now, int term) {
+    Timer timer = timerAt(now);
+    timer.term = Math.max(timer.term, term);
+    timer.possibleReset = now;
+    timer.firstRejection = null;
+  }
+
+  /** Prepares a report if the server rejects yet another request when its election is overdue. */
+  private void checkRejection(Moment now, String requestName) {
+    Timer timer = timerAt(now);
+    if (timer.possibleReset == null || timer.firstRejection == null) {
+      timer.firstRejection = now;
+    } else if (timer.pendingReport == null
+        && now.time().minus(timer.possibleReset.time()).compareTo(MAX_WAIT) > 0) {
+      String context =
+          mayLackCandidateTimer(timer)
+              ? describeCandidacy(timer)
+              : "Meanwhile it rejected requests, most recently %s's %s."
+                  .formatted(now.other(), requestName);
+      timer.pendingReport = prepareReport(now, timer.possibleReset, timer.firstRejection, context);
+    }
+  }
+
+  /** Whether the server is a candidate, and no candidate has yet been seen to time out. */
+  private boolean mayLackCandidateTimer(Timer timer) {
+    return timer.role == Role.CANDIDATE && !hasRepeatedElection;
+  }
+
+  private static Runnable prepareReport(
+      Moment now, Moment reset, Moment firstRejection, String context) {
+    long millis = now.millisSince(reset);
+    String sentence = describeWait(now.node(), millis) + " " + context;
+    List<Moment> proof =
+        List.of(
+            reset
+                .step("From here, {p}'s election timer should expire within 600 ms")
+                .label("timer is due in 600 ms"),
+            firstRejection
+                .cause("{p} rejects {other}'s request; that must not reset {p}'s election timer")
+                .label("rejects"));
+    Moment overdue =
+        now.step(
+                "For %d ms, {p} has neither heard from a current leader nor requested a vote",
+                millis)
+            .label("still waits after %d ms", millis);
+    return () -> overdue.breaks(sentence, proof);
+  }
+
+  private void explainStall(Moment end, Timer timer) {
+    Moment reset = timer.requiredReset;
+    // A leader that had seen a later term would have a newer possible reset.
+    boolean stillLeads = timer.role == Role.LEADER && timer.possibleReset == reset;
+    if (reset == null || reset.isDown() || stillLeads || end.millisSince(reset) < STALLED_MILLIS) {
       return;
     }
-    String server = due.node();
-    Moment asked = timer.asked;
-    if (asked != null && asked.millisSince(due) > STALLED / 2) {
-      asked
-          .step("%d ms later, {p} still asks for votes in that term", asked.millisSince(due))
-          .breaks(
-              "%s still asks for votes in term %d after %d ms: each election needs a new term."
-                  .formatted(server, timer.stood, asked.millisSince(due)),
-              due.step("{p} asks for votes in term %d", timer.stood));
+    Moment voteRequest = timer.lastVoteRequest;
+    if (voteRequest != null && voteRequest.millisSince(reset) > STALLED_MILLIS / 2) {
+      reportEndlessElection(reset, voteRequest, timer.candidateTerm);
     } else {
-      // It may have repeated its requests for a while.
-      Moment last = asked != null && asked.follows(due) ? asked : due;
-      // Only rejections less than a timeout apart can keep a timer from expiring.
-      boolean often = timer.refused * 600L > end.millisSince(last);
-      String led = timer.led > 0 ? "It had led term %d.".formatted(timer.led) : "";
-      String context = often ? "Meanwhile it denied votes." : lost(timer).orElse(led);
-      last.step("After this, {p} requests no vote for %d ms", end.millisSince(last))
-          .label("then requests no vote")
-          .breaksByItself(overdue(server, end.millisSince(last), context));
+      // A candidate may have repeated its requests for a while before it fell silent.
+      Moment silentSince = voteRequest != null && voteRequest.follows(reset) ? voteRequest : reset;
+      reportNoElection(silentSince, end.millisSince(silentSince), timer);
     }
+  }
+
+  private static void reportEndlessElection(Moment start, Moment lastRequest, int term) {
+    long millis = lastRequest.millisSince(start);
+    lastRequest
+        .step("%d ms later, {p} still asks for votes in that term", millis)
+        .breaks(
+            "%s still asks for votes in term %d after %d ms: each election needs a new term."
+                .formatted(start.node(), term, millis),
+            start.step("{p} asks for votes in term %d", term));
+  }
+
+  private void reportNoElection(Moment silentSince, long millis, Timer timer) {
+    String sentence = describeWait(silentSince.node(), millis);
+    // Only rejections less than a timeout apart can keep a timer from expiring.
+    if (timer.deniedVotes * MAX_TIMEOUT_MILLIS > millis) {
+      sentence += " Meanwhile it denied votes.";
+    } else if (mayLackCandidateTimer(timer)) {
+      sentence += " " + describeCandidacy(timer);
+    } else if (timer.ledTerm > 0) {
+      sentence += " It had led term %d.".formatted(timer.ledTerm);
+    }
+    silentSince
+        .step("After this, {p} requests no vote for %d ms", millis)
+        .label("then requests no vote")
+        .breaksByItself(sentence);
+  }
+
+  private static String describeWait(String server, long millis) {
+    return "%s requested no vote for %d ms, although it heard from no current leader in that time."
+        .formatted(server, millis);
+  }
+
+  private static String describeCandidacy(Timer timer) {
+    return "It had been a candidate in term %d.".formatted(timer.candidateTerm);
   }
 }

@@ -12,12 +12,13 @@ import raft.api.EntriesArgs;
 import raft.api.EntriesReply;
 import raft.api.Entry;
 import raft.api.SnapshotArgs;
+import raft.api.VoteArgs;
 import raft.api.WriteArgs;
 import raft.api.WriteReply;
 
 /** Lists the invariants and warnings of Raft and its snapshots, as far as messages show them. */
 public final class RaftLaws {
-  private static final Pattern OF_MACHINE = Pattern.compile("\\d+ ");
+  private static final Pattern OTHER_LAB_RESULT_PREFIX = Pattern.compile("\\d+ ");
 
   private RaftLaws() {}
 
@@ -27,50 +28,52 @@ public final class RaftLaws {
    */
   public static List<Law> all() {
     ServerLogs<List<Integer>> logs = new ServerLogs<>();
-    MatchIndex matches = new MatchIndex();
+    MatchIndex matchIndexes = new MatchIndex();
     CountedVotes votes = new CountedVotes();
     SentEntries entries = new SentEntries(logs);
     UnseenEntries unseen = new UnseenEntries(logs, entries);
-    AppliedEntries.Laws texts = AppliedEntries.laws(logs, entries);
-    Law first =
+    AppliedEntries.Laws applied = AppliedEntries.laws(logs, entries);
+    ElectionLaws elections = new ElectionLaws(logs);
+    CommitLaws commits = new CommitLaws(logs, entries, matchIndexes);
+    Law logRecorder =
         logs.entries(AppendOnly.law(), EntriesArgs.class, RaftLaws::piece, EntriesReply::ok)
             .sendsNew(EntriesArgs.class, entries::note);
     List<Law> laws =
         List.of(
-            logs.operations(first, WriteArgs.class, RaftLaws::operation, WriteReply::ok),
+            logs.operations(logRecorder, WriteArgs.class, RaftLaws::operation, WriteReply::ok),
             WonElections.ownAddress(),
             unseen.ownLog(),
-            ElectionLaws.termRises(),
-            ElectionLaws.oldTerm(),
+            TermLaws.termRises(),
+            TermLaws.oldTerm(),
             StepsDown.law(votes),
-            ElectionLaws.oneVote(),
+            elections.oneVote(),
             ElectionTimeout.law(),
             VoteRequests.law(),
             RandomTimeout.law(),
             WonElections.leadsOn(),
             OverdueElection.law(),
             Heartbeats.law(),
-            ElectionLaws.followsLeader(logs),
-            ElectionLaws.upToDate(logs),
+            FollowsLeaderLaw.law(logs),
+            elections.upToDate(),
             DeniedVotes.law(logs),
             votes.law(),
             ElectionLaws.oneLeader(),
             LogLaws.logMatching(),
             unseen.hasPrevious(),
-            LogLaws.keepsEntries(logs, entries),
+            KeepsEntriesLaw.law(logs, entries),
             NextIndex.law(),
             UnansweredCommits.in(DelayedEntries.in(IdleLeader.law(logs))),
-            matches.law(),
+            matchIndexes.law(),
             RenumberedRetries.law(logs),
-            CommitLaws.conflictingEntry(logs, entries),
-            texts.confirmedFirst(),
-            texts.countsOnce(),
-            CommitLaws.clientsEntry(logs, entries),
-            MajorityFirst.law(logs, matches),
-            CommitLaws.ownTerm(logs, entries, matches),
-            CommitLaws.committedStays(),
+            commits.conflictingEntry(),
+            applied.confirmedFirst(),
+            applied.countsOnce(),
+            commits.clientsEntry(),
+            MajorityFirst.law(logs, matchIndexes),
+            commits.ownTerm(),
+            commits.committedStays(),
             FreshReads.law(logs));
-    // A snapshot counts as a heartbeat after its last entry, so other invariants can ignore it.
+    // These invariants see InstallSnapshot as a heartbeat that follows the snapshot's last entry.
     laws.forEach(
         law ->
             law.alike(
@@ -95,12 +98,26 @@ public final class RaftLaws {
         args.term(), new Place(args.prevLogIndex(), args.prevLogTerm()), terms, operations);
   }
 
+  /** The index of a request's last entry; for a heartbeat, its prevLogIndex. */
+  static int lastIndex(EntriesArgs args) {
+    return args.prevLogIndex() + args.entries().size();
+  }
+
+  /** The index and term with which a candidate says that its log ends. */
+  static Place logEnd(VoteArgs vote) {
+    return new Place(vote.lastLogIndex(), vote.lastLogTerm());
+  }
+
+  /** The key by which {@link ServerLogs} identifies a client's operation. */
   static List<Integer> operation(WriteArgs write) {
     return List.of(write.clientId(), write.opId());
   }
 
-  /** Whether the server runs another lab's state machine, whose results begin with a count. */
+  /**
+   * Whether a reply comes from a later lab's state machine, which runs on Raft in place of the
+   * string. Such a result begins with a number and a space.
+   */
   static boolean isOfMachine(WriteReply reply) {
-    return reply.text() != null && OF_MACHINE.matcher(reply.text()).lookingAt();
+    return reply.text() != null && OTHER_LAB_RESULT_PREFIX.matcher(reply.text()).lookingAt();
   }
 }

@@ -21,63 +21,71 @@ import raft.api.VoteArgs;
  */
 final class RandomTimeout {
   /** Two random timers hardly ever coincide in this many terms, even with a 100 ms tick. */
-  private static final int TERMS = 7;
+  private static final int MIN_SPLIT_TERMS = 7;
 
   /** A random timer hardly ever gives this many equal waits, even with a 100 ms tick. */
-  private static final int WAITS = 11;
+  private static final int MIN_EQUAL_WAITS = 11;
 
   /** Times that differ by fewer milliseconds count as equal. */
   private static final int TOLERANCE_MILLIS = 5;
 
-  /** Milliseconds per term that a candidate needs if it waits for its calls to time out. */
-  private static final int CALL = 495;
+  /**
+   * Equal waits of this length or more prove nothing, because a candidate may wait for its calls to
+   * time out.
+   */
+  private static final int CALL_TIMEOUT_MILLIS = 495;
 
   /** Milliseconds within which the last split vote explains a run without a leader. */
   private static final int RECENT_MILLIS = 2_000;
 
+  /** How many of the latest elections a report shows. */
+  private static final int ELECTIONS_SHOWN = 3;
+
   /** How long a server had waited when it started an election. */
-  private record Wait(long millis, int term, Moment until) {}
+  private record Wait(long millis, int term, Moment election) {}
 
   /** By term and server: when it became a candidate. */
   private final Map<Integer, Map<String, Moment>> candidates = new HashMap<>();
 
   /** By server: when it last started an election, or heard from a leader. */
-  private final Map<String, Moment> reset = new HashMap<>();
+  private final Map<String, Moment> timerResets = new HashMap<>();
 
+  /** By server: its waits since its last restart. */
   private final Map<String, List<Wait>> waits = new HashMap<>();
 
   /** Two servers have started elections together in several terms, up to this moment. */
-  private record Split(Moment now, String other, int term, List<Map<String, Moment>> terms) {}
+  private record SplitVotes(
+      Moment now, String other, int term, List<Map<String, Moment>> candidatesByTerm) {}
 
-  private @Nullable Split latest;
+  private @Nullable SplitVotes latestSplit;
 
   private RandomTimeout() {}
 
   static Law law() {
-    RandomTimeout all = new RandomTimeout();
+    RandomTimeout checker = new RandomTimeout();
     return Law.of(
             "random-timeout",
             "A server picks a new random timeout for each election, so that servers rarely time out together.")
         .from("Raft, section 5.2")
         .shows("term", "vote")
         .asAdvice()
-        .stalls(all::stalled)
+        .stalls(checker::explainStall)
         .asks(
             "When does {p} pick its random timeout, and who wins if two servers always time out together?")
-        .receives(EntriesArgs.class, (now, args) -> all.reset.put(now.node(), now))
+        .receives(EntriesArgs.class, (now, args) -> checker.timerResets.put(now.node(), now))
         .receives(
             VoteArgs.class,
             (now, vote) -> {
               if (!now.other().equals(now.node())) {
-                all.reset.remove(now.node()); // It may have reset its timer, or not.
+                checker.timerResets.remove(now.node()); // It may have reset its timer, or not.
               }
             })
-        .sends(EntriesArgs.class, (now, args) -> all.reset.remove(now.node()))
-        .sends(VoteArgs.class, (now, vote) -> all.onCandidacy(now, vote.term()))
+        .sends(EntriesArgs.class, (now, args) -> checker.timerResets.remove(now.node()))
+        .sends(VoteArgs.class, (now, vote) -> checker.onCandidacy(now, vote.term()))
         .restarts(
             now -> {
-              all.reset.remove(now.node());
-              all.waits.remove(now.node());
+              checker.timerResets.remove(now.node());
+              checker.waits.remove(now.node());
             });
   }
 
@@ -85,45 +93,49 @@ final class RandomTimeout {
     Map<String, Moment> rivals = candidates.computeIfAbsent(term, any -> new LinkedHashMap<>());
     if (rivals.putIfAbsent(now.node(), now) == null) {
       if (rivals.size() > 1) {
-        meets(now, term);
+        checkSimultaneousElections(now, term);
       }
-      repeats(now, term);
+      checkEqualWaits(now, term);
     }
   }
 
-  private void meets(Moment now, int term) {
-    List<Map<String, Moment>> terms =
-        IntStream.rangeClosed(term - TERMS + 1, term)
-            .mapToObj(its -> candidates.getOrDefault(its, Map.of()))
+  private void checkSimultaneousElections(Moment now, int term) {
+    List<Map<String, Moment>> candidatesByTerm =
+        IntStream.rangeClosed(term - MIN_SPLIT_TERMS + 1, term)
+            .mapToObj(recentTerm -> candidates.getOrDefault(recentTerm, Map.of()))
             .toList();
-    candidates.getOrDefault(term, Map.of()).keySet().stream()
-        .filter(other -> !other.equals(now.node()))
-        .filter(other -> terms.stream().allMatch(its -> met(now.node(), other, its)))
-        .filter(other -> isSteady(terms.stream().map(its -> its.get(other)).toList()))
-        .findFirst()
-        .ifPresent(
-            other -> {
-              latest = new Split(now, other, term, terms);
-              together(now, other, term, terms);
-            });
-  }
-
-  private void stalled(Moment end) {
-    if (latest != null && end.millisSince(latest.now()) < RECENT_MILLIS) {
-      together(latest.now(), latest.other(), latest.term(), latest.terms());
+    for (String other : candidates.getOrDefault(term, Map.of()).keySet()) {
+      if (!other.equals(now.node())
+          && candidatesByTerm.stream()
+              .allMatch(rivals -> startedTogether(now.node(), other, rivals))
+          && isEvenlySpaced(candidatesByTerm.stream().map(rivals -> rivals.get(other)).toList())) {
+        latestSplit = new SplitVotes(now, other, term, candidatesByTerm);
+        reportSplitVotes(now, other, term, candidatesByTerm);
+        return;
+      }
     }
   }
 
-  private static void together(
-      Moment now, String other, int term, List<Map<String, Moment>> terms) {
+  private void explainStall(Moment end) {
+    if (latestSplit != null && end.millisSince(latestSplit.now()) < RECENT_MILLIS) {
+      reportSplitVotes(
+          latestSplit.now(),
+          latestSplit.other(),
+          latestSplit.term(),
+          latestSplit.candidatesByTerm());
+    }
+  }
+
+  private static void reportSplitVotes(
+      Moment now, String other, int term, List<Map<String, Moment>> candidatesByTerm) {
     List<Moment> proof = new ArrayList<>();
-    for (int back = 0; back < 3; back++) {
-      Map<String, Moment> rivals = terms.get(TERMS - 1 - back);
+    for (int termsAgo = 0; termsAgo < ELECTIONS_SHOWN; termsAgo++) {
+      Map<String, Moment> rivals = candidatesByTerm.get(MIN_SPLIT_TERMS - 1 - termsAgo);
       proof.add(rivals.get(other));
-      if (back > 0) {
+      if (termsAgo > 0) {
         proof.add(
             requireNonNull(rivals.get(now.node()))
-                .step("{p} and %s are both candidates in term %d", other, term - back)
+                .step("{p} and %s are both candidates in term %d", other, term - termsAgo)
                 .label("together with %s", other));
       }
     }
@@ -132,48 +144,52 @@ final class RandomTimeout {
         .at(".random()", "Millis()")
         .breaks(
             "%s and %s keep starting elections together: they asked for votes within %d ms of each other in %d terms in a row."
-                .formatted(now.node(), other, TOLERANCE_MILLIS, TERMS),
+                .formatted(now.node(), other, TOLERANCE_MILLIS, MIN_SPLIT_TERMS),
             proof);
   }
 
-  private static boolean isSteady(List<Moment> stood) {
-    long first = stood.get(1).millisSince(stood.get(0));
-    return IntStream.range(2, stood.size())
+  private static boolean isEvenlySpaced(List<Moment> elections) {
+    long firstGap = elections.get(1).millisSince(elections.get(0));
+    return IntStream.range(2, elections.size())
         .allMatch(
-            i -> Math.abs(stood.get(i).millisSince(stood.get(i - 1)) - first) < TOLERANCE_MILLIS);
+            i ->
+                Math.abs(elections.get(i).millisSince(elections.get(i - 1)) - firstGap)
+                    < TOLERANCE_MILLIS);
   }
 
-  private static boolean met(String one, String other, Map<String, Moment> candidates) {
-    Moment first = candidates.get(one);
+  private static boolean startedTogether(
+      String server, String other, Map<String, Moment> candidates) {
+    Moment first = candidates.get(server);
     Moment second = candidates.get(other);
     return first != null
         && second != null
         && Math.abs(first.millisSince(second)) < TOLERANCE_MILLIS;
   }
 
-  private void repeats(Moment now, int term) {
-    Moment since = reset.put(now.node(), now);
-    if (since == null) {
+  private void checkEqualWaits(Moment now, int term) {
+    Moment lastReset = timerResets.put(now.node(), now);
+    if (lastReset == null) {
       return;
     }
-    List<Wait> all = waits.computeIfAbsent(now.node(), any -> new ArrayList<>());
-    long waited = now.millisSince(since);
-    all.add(new Wait(waited, term, now));
-    if (all.size() == WAITS
-        && waited < CALL
-        && all.stream().allMatch(wait -> Math.abs(wait.millis() - waited) < TOLERANCE_MILLIS)) {
+    List<Wait> serverWaits = waits.computeIfAbsent(now.node(), any -> new ArrayList<>());
+    long waited = now.millisSince(lastReset);
+    serverWaits.add(new Wait(waited, term, now));
+    if (serverWaits.size() == MIN_EQUAL_WAITS
+        && waited < CALL_TIMEOUT_MILLIS
+        && serverWaits.stream()
+            .allMatch(wait -> Math.abs(wait.millis() - waited) < TOLERANCE_MILLIS)) {
       now.cause("{p} waits about %d ms again", waited)
           .label("after %d ms again", waited)
           .at(".random()", "Millis()")
           .breaks(
               "%s's wait before an election doesn't vary: it was about %d ms in each of %d elections."
-                  .formatted(now.node(), waited, WAITS),
-              all.subList(WAITS - 3, WAITS - 1).stream()
+                  .formatted(now.node(), waited, MIN_EQUAL_WAITS),
+              serverWaits.subList(MIN_EQUAL_WAITS - ELECTIONS_SHOWN, MIN_EQUAL_WAITS - 1).stream()
                   .map(
-                      its ->
-                          its.until()
-                              .step("{p} waits %d ms before term %d", its.millis(), its.term())
-                              .label("asks after %d ms", its.millis()))
+                      wait ->
+                          wait.election()
+                              .step("{p} waits %d ms before term %d", wait.millis(), wait.term())
+                              .label("asks after %d ms", wait.millis()))
                   .toList());
     }
   }

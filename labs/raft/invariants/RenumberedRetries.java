@@ -15,15 +15,15 @@ import raft.api.WriteArgs;
  * only when a reply contains the write twice.
  */
 final class RenumberedRetries {
-  private record Asked(WriteArgs write, Moment since) {}
+  private record SentWrite(WriteArgs write, Moment moment) {}
 
-  private record Renumbered(Asked first, Asked again) {}
+  private record Renumbered(SentWrite first, SentWrite retry) {}
 
   private RenumberedRetries() {}
 
   static Law law(ServerLogs<List<Integer>> logs) {
-    Map<String, Asked> open = new HashMap<>();
-    List<Renumbered> all = new ArrayList<>();
+    Map<String, SentWrite> pendingByClient = new HashMap<>();
+    List<Renumbered> renumberedWrites = new ArrayList<>();
     return Law.of("same-number", "A client retries with the same opId, whatever the reply was.")
         .from("Raft handout §3")
         .aboutDuplicates()
@@ -32,65 +32,73 @@ final class RenumberedRetries {
         .sends(
             WriteArgs.class,
             (now, write) -> {
+              // Skip reads, and requests that one server forwards to another.
               if (now.operationName().isEmpty() || write.word().isEmpty()) {
                 return;
               }
-              Asked asked = new Asked(write, now);
-              Asked before = open.put(now.node(), asked);
-              if (before != null
-                  && before.write().word().equals(write.word())
-                  && before.write().opId() != write.opId()) {
-                all.add(new Renumbered(before, asked));
+              SentWrite sent = new SentWrite(write, now);
+              SentWrite previous = pendingByClient.put(now.node(), sent);
+              if (previous != null
+                  && previous.write().word().equals(write.word())
+                  && previous.write().opId() != write.opId()) {
+                renumberedWrites.add(new Renumbered(previous, sent));
               }
             })
         .receivesAnswer(
             WriteArgs.class,
             (now, write, reply) -> {
               if (reply.ok()) {
-                open.remove(now.node());
+                pendingByClient.remove(now.node());
               }
             })
         .answers(
             WriteArgs.class,
             (now, write, reply) -> {
               if (reply.ok()) {
-                all.stream()
-                    .filter(its -> countsTwice(logs, its.first().write(), reply.text()))
+                renumberedWrites.stream()
+                    .filter(
+                        renumbered ->
+                            isExecutedTwice(logs, renumbered.first().write(), reply.text()))
                     .findFirst()
-                    .ifPresent(its -> breaks(its, now));
+                    .ifPresent(renumbered -> report(renumbered, now));
               }
             });
   }
 
-  /** The tests' commands end with a number, so a1 must not match the beginning of a12. */
-  private static boolean countsTwice(ServerLogs<List<Integer>> logs, WriteArgs old, String text) {
-    return !logs.entriesOf(RaftLaws.operation(old)).isEmpty()
-        && Pattern.compile(Pattern.quote(old.word()) + "(?!\\d)").matcher(text).results().count()
+  /**
+   * Whether the write has an entry, and the returned string has its command twice. The tests'
+   * commands end with a number, so a1 must not match the beginning of a12.
+   */
+  private static boolean isExecutedTwice(
+      ServerLogs<List<Integer>> logs, WriteArgs write, String text) {
+    return !logs.entriesOf(RaftLaws.operation(write)).isEmpty()
+        && Pattern.compile(Pattern.quote(write.word()) + "(?!\\d)").matcher(text).results().count()
             > 1;
   }
 
-  private static void breaks(Renumbered its, Moment shows) {
-    Moment again = its.again().since();
-    again
-        .cause("{p} sends the same string with opId %d", its.again().write().opId())
+  private static void report(Renumbered renumbered, Moment reply) {
+    Moment retry = renumbered.retry().moment();
+    retry
+        .cause("{p} sends the same string with opId %d", renumbered.retry().write().opId())
         .label("takes a new opId")
-        .commands(its.first().write().word())
+        .commands(renumbered.first().write().word())
         .at("new WriteArgs")
         .breaks(
             "%s sent the %s with two opIds: first %d, then %d, and got no ok in between. Later, a reply of %s had that string more than once."
                 .formatted(
-                    again.node(),
-                    Commands.of(its.first().write()),
-                    its.first().write().opId(),
-                    its.again().write().opId(),
-                    shows.node()),
-            its.first()
-                .since()
+                    retry.node(),
+                    Commands.of(renumbered.first().write()),
+                    renumbered.first().write().opId(),
+                    renumbered.retry().write().opId(),
+                    reply.node()),
+            renumbered
+                .first()
+                .moment()
                 .step(
                     "{p} sends the write of \"%s\" with opId %d",
-                    its.first().write().word(), its.first().write().opId()),
-            shows
+                    renumbered.first().write().word(), renumbered.first().write().opId()),
+            reply
                 .step("{p}'s reply has that string more than once")
-                .label("repeats \"%s\"", its.first().write().word()));
+                .label("repeats \"%s\"", renumbered.first().write().word()));
   }
 }

@@ -7,16 +7,18 @@ import paxoslab.lab.ServerLogs.Place;
 import raft.api.Entry;
 
 /**
- * The log on a server's disk. If it agrees with a wrong message, then the log is wrong, and the
- * code that last changed it is closer to the bug than the code that reports it.
+ * The log on a server's disk, which reports use to locate a bug. If a server sends a wrong
+ * description of its log, and its disk matches that description, then the bug is in the code that
+ * wrote the log, and not in the code that sent the message.
  *
- * @param covered the last index of its snapshot
+ * @param snapshotIndex the last index of its snapshot
+ * @param log the entries after that snapshot
  * @param changed the write that last changed these entries
  */
-record SavedLog(int covered, List<Entry> log, Moment changed) {
+record SavedLog(int snapshotIndex, List<Entry> log, Moment changed) {
   /**
-   * The log on a server's disk; empty if the disk has records that no leader sent, such as a
-   * placeholder for index 0.
+   * Reads the log on the disk of this moment's server. Returns empty if its last write is unknown,
+   * or if it has entries that no leader sent, such as a placeholder for index 0.
    */
   static Optional<SavedLog> of(Moment now, SentEntries entries) {
     List<Entry> log = now.onDisk(Entry.class);
@@ -26,15 +28,15 @@ record SavedLog(int covered, List<Entry> log, Moment changed) {
   }
 
   boolean endsWith(Place end) {
-    return end.index() == covered + log.size() && has(end);
+    return end.index() == snapshotIndex + log.size() && has(end);
   }
 
   boolean lacks(Place place) {
-    return place.index() > covered && !has(place);
+    return place.index() > snapshotIndex && !has(place);
   }
 
   private boolean has(Place place) {
-    int position = place.index() - covered - 1;
+    int position = place.index() - snapshotIndex - 1;
     return position >= 0 && position < log.size() && log.get(position).term() == place.term();
   }
 
@@ -48,8 +50,8 @@ record SavedLog(int covered, List<Entry> log, Moment changed) {
   /** A sentence on the disk's contents, to append to a report. */
   String sentence() {
     String count = MatchIndex.entries(log.size());
-    return covered == 0
+    return snapshotIndex == 0
         ? " Its disk has %s.".formatted(count)
-        : " Its disk has %s and a snapshot up to entry %d.".formatted(count, covered);
+        : " Its disk has %s and a snapshot up to entry %d.".formatted(count, snapshotIndex);
   }
 }

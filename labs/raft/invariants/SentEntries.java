@@ -15,12 +15,15 @@ import paxoslab.lab.ServerLogs.Place;
 import raft.api.EntriesArgs;
 import raft.api.Entry;
 
-/** Tracks the entries that leaders have sent. An entry named only by prevLogIndex doesn't count. */
+/**
+ * Records the entries that leaders have sent, by index and term ({@link Place}), and describes them
+ * for reports. An entry that a request only names as the previous one isn't recorded.
+ */
 final class SentEntries {
   private record Sent(Entry entry, Moment first) {}
 
   private final ServerLogs<?> logs;
-  private final Map<Place, Sent> all = new HashMap<>();
+  private final Map<Place, Sent> byPlace = new HashMap<>();
 
   SentEntries(ServerLogs<?> logs) {
     this.logs = logs;
@@ -29,21 +32,21 @@ final class SentEntries {
   void note(Moment now, EntriesArgs args) {
     int index = args.prevLogIndex();
     for (Entry entry : args.entries()) {
-      all.putIfAbsent(new Place(++index, entry.term()), new Sent(entry, now));
+      byPlace.putIfAbsent(new Place(++index, entry.term()), new Sent(entry, now));
     }
   }
 
   boolean has(Place place) {
-    return all.containsKey(place);
+    return byPlace.containsKey(place);
   }
 
   boolean has(Entry entry) {
-    return all.values().stream().anyMatch(sent -> sent.entry().equals(entry));
+    return byPlace.values().stream().anyMatch(sent -> sent.entry().equals(entry));
   }
 
   /** The entry with this index and term; null if no request has carried it. */
   @Nullable Entry find(Place place) {
-    Sent sent = all.get(place);
+    Sent sent = byPlace.get(place);
     return sent == null ? null : sent.entry();
   }
 
@@ -51,9 +54,9 @@ final class SentEntries {
     return requireNonNull(find(place));
   }
 
-  /** The first request that carried it. */
+  /** The sending of the first request that carried the entry. */
   Moment first(Place place) {
-    return requireNonNull(all.get(place)).first();
+    return requireNonNull(byPlace.get(place)).first();
   }
 
   /** That request as a step of a report. The entry may have been created long before. */
@@ -66,32 +69,39 @@ final class SentEntries {
     return has(place) ? entry(place).word() : "";
   }
 
-  /** Such as {@code "a1"} if no other entry has that command, or else {@code entry 3}. */
+  /**
+   * Returns the quoted command, such as {@code "a1"}, if it identifies the entry, and otherwise a
+   * phrase such as {@code entry 3}.
+   */
   String name(Place place) {
-    Optional<String> word = word(place);
+    Optional<String> command = quotedCommand(place);
     boolean shared =
-        all.keySet().stream().anyMatch(other -> !other.equals(place) && word(other).equals(word));
-    return word.filter(any -> !shared).orElse("entry " + place.index());
+        byPlace.keySet().stream()
+            .anyMatch(other -> !other.equals(place) && quotedCommand(other).equals(command));
+    return command.filter(any -> !shared).orElse("entry " + place.index());
   }
 
-  /** Such as {@code entry 3 of term 2 ("a1")}. */
+  /** Returns a phrase such as {@code entry 3 of term 2 ("a1")}. */
   String inFull(Place place) {
     return has(place) ? Commands.inFull(place, entry(place)) : place.toString();
   }
 
-  private Optional<String> word(Place place) {
+  private Optional<String> quotedCommand(Place place) {
     return Optional.ofNullable(find(place)).flatMap(entry -> Commands.quoted(entry.word()));
   }
 
   /** The entries at an index, by rising term. */
   List<Place> at(int index) {
-    return all.keySet().stream()
+    return byPlace.keySet().stream()
         .filter(place -> place.index() == index)
         .sorted(Comparator.comparingInt(Place::term))
         .toList();
   }
 
-  /** A retry makes equal entries, so the disk must have as many as the log up to this one. */
+  /**
+   * Whether the disk of this moment's server has the entry. Saved entries carry no index, and
+   * retries create equal ones, so the disk must have as many copies as the log up to this entry.
+   */
   boolean isOnDisk(Moment now, Place place) {
     Entry entry = find(place);
     return entry != null
@@ -101,10 +111,10 @@ final class SentEntries {
   }
 
   /** True if a server's disk has one entry, and lacks the leader's entry for that index. */
-  boolean isOnDiskInsteadOf(Moment now, Place own, Place leaders) {
-    return has(leaders)
-        && isOnDisk(now, own)
-        && !now.hasOnDisk(entry(leaders))
-        && own.index() > SnapshotLaws.onDisk(now).lastIncludedIndex();
+  boolean isOnDiskInsteadOf(Moment now, Place stale, Place fromLeader) {
+    return has(fromLeader)
+        && isOnDisk(now, stale)
+        && !now.hasOnDisk(entry(fromLeader))
+        && stale.index() > SnapshotLaws.onDisk(now).lastIncludedIndex();
   }
 }

@@ -21,40 +21,87 @@ import raft.api.SnapshotArgs;
 import raft.api.VoteArgs;
 import raft.api.WriteArgs;
 
-/** Invariants that compare a snapshot with the committed entries and with the server's replies. */
+/**
+ * Checks the contents of each snapshot that a server creates: its last term, its state and its
+ * duplicate table. To know what they should be, this class applies the committed entries itself, as
+ * far as messages have shown them, and remembers the state after each.
+ *
+ * <p>The state is normally the lab's append-only string. Later labs run their own state machines on
+ * Raft, and of such a state, only the number of executed commands can be checked.
+ */
 final class SnapshotContents {
   /**
-   * The prefix of the saved state when another lab's service runs on Raft. The number of executed
-   * commands follows it.
+   * Begins the saved state of another lab's state machine. The number of executed commands follows
+   * it.
    */
-  private static final String OF_MACHINE = "\n";
+  private static final String OTHER_LAB_PREFIX = "\n";
 
-  /** The state after a committed entry: the string's length and the number of executed writes. */
-  private record After(Place place, Entry entry, boolean counts, int length, int words) {}
+  /** How many characters of a state a report quotes. */
+  private static final int MAX_EXCERPT_LENGTH = 14;
 
-  /** A snapshot that a server took from a leader, or found on its disk after a crash. */
-  private record Taken(Snapshot snapshot, String how, Moment since) {}
+  /** How many of those come before the first difference. */
+  private static final int EXCERPT_CONTEXT = 4;
+
+  /**
+   * The expected state after a committed entry.
+   *
+   * @param place the entry's index and term
+   * @param executed false if the entry changed nothing, because it is a read, a no-op or a
+   *     duplicate
+   * @param length the length of the string, which is a prefix of {@link #text}
+   * @param writeCount the number of writes executed so far
+   */
+  private record State(Place place, Entry entry, boolean executed, int length, int writeCount) {
+    static final State INITIAL = new State(new Place(0, 0), new Entry(0, "", 0, 0), false, 0, 0);
+  }
+
+  /**
+   * A snapshot that a server received from a leader, or found on its disk after a crash.
+   *
+   * @param action says which of the two happened, as a phrase for reports
+   */
+  record LoadedSnapshot(Snapshot snapshot, String action, Moment moment) {
+    static LoadedSnapshot fromLeader(Moment now, SnapshotArgs args) {
+      String action =
+          "received %s's snapshot up to entry %d"
+              .formatted(now.other(), args.snapshot().lastIncludedIndex());
+      return new LoadedSnapshot(args.snapshot(), action, now);
+    }
+
+    static LoadedSnapshot fromDisk(Moment now) {
+      Snapshot snapshot = SnapshotLaws.onDisk(now);
+      String action =
+          "restarted with a snapshot up to entry %d on its disk"
+              .formatted(snapshot.lastIncludedIndex());
+      return new LoadedSnapshot(snapshot, action, now);
+    }
+  }
 
   private final ServerLogs<List<Integer>> logs;
   private final SentEntries entries;
 
   /** The state after each committed entry, by log index. */
-  private final List<After> states =
-      new ArrayList<>(List.of(new After(new Place(0, 0), new Entry(0, "", 0, 0), false, 0, 0)));
+  private final List<State> states = new ArrayList<>(List.of(State.INITIAL));
 
+  /** The string in the last of those states. */
   private final StringBuilder text = new StringBuilder();
-  private final Set<List<Integer>> done = new HashSet<>();
+
+  /** The clientId and opId of each write in that string. */
+  private final Set<List<Integer>> executedWrites = new HashSet<>();
 
   /**
-   * By server: the snapshots that it has received or loaded since it last created a correct one.
+   * By server: the snapshots that it has loaded since it last restarted or created a correct one.
    */
-  private final Map<String, List<Taken>> taken = new HashMap<>();
+  private final Map<String, List<LoadedSnapshot>> loadedSnapshots = new HashMap<>();
 
-  /** By server: the term of its latest reply since it started. It rejects earlier leaders. */
+  /**
+   * By server: the term of its latest reply since it started. It rejects snapshots of earlier
+   * terms.
+   */
   private final Map<String, Integer> terms = new HashMap<>();
 
   /** True once replies show that the servers run another lab's state machine. */
-  private boolean onMachine;
+  private boolean runsOtherLab;
 
   private SnapshotContents(ServerLogs<List<Integer>> logs, SentEntries entries) {
     this.logs = logs;
@@ -62,7 +109,7 @@ final class SnapshotContents {
   }
 
   static Law state(ServerLogs<List<Integer>> logs, SentEntries entries) {
-    SnapshotContents all = new SnapshotContents(logs, entries);
+    SnapshotContents checker = new SnapshotContents(logs, entries);
     return Law.of(
             "snapshot-state",
             "A snapshot holds the state machine's state and the duplicate table: each"
@@ -70,272 +117,221 @@ final class SnapshotContents {
         .from("Raft, section 7 and figure 12")
         .asks(
             "Does {p}'s snapshot hold all of its state, including the duplicate table, as of the snapshot's last entry?")
-        .answers(VoteArgs.class, (now, args, reply) -> all.terms.put(now.node(), reply.term()))
-        .answers(EntriesArgs.class, (now, args, reply) -> all.terms.put(now.node(), reply.term()))
-        .answers(SnapshotArgs.class, (now, args, reply) -> all.terms.put(now.node(), reply.term()))
-        .receives(
-            SnapshotArgs.class,
-            (now, args) -> {
-              if (args.term() >= all.terms.getOrDefault(now.node(), 0)) {
-                all.takes(now.node(), got(now, args));
-              }
-            })
-        .restarts(
-            now -> {
-              all.taken.remove(now.node());
-              all.terms.remove(now.node());
-              all.takes(now.node(), found(now));
-            })
+        .answers(VoteArgs.class, (now, args, reply) -> checker.terms.put(now.node(), reply.term()))
         .answers(
-            WriteArgs.class, (now, write, reply) -> all.onMachine |= RaftLaws.isOfMachine(reply))
-        .writes(Snapshot.class, all::judge)
-        .sends(SnapshotArgs.class, (now, args) -> all.judge(now, args.snapshot()));
+            EntriesArgs.class, (now, args, reply) -> checker.terms.put(now.node(), reply.term()))
+        .answers(
+            SnapshotArgs.class, (now, args, reply) -> checker.terms.put(now.node(), reply.term()))
+        .receives(SnapshotArgs.class, checker::onSnapshotReceived)
+        .restarts(checker::onRestart)
+        .answers(
+            WriteArgs.class,
+            (now, write, reply) -> checker.runsOtherLab |= RaftLaws.isOfMachine(reply))
+        .writes(Snapshot.class, checker::checkSnapshot)
+        .sends(SnapshotArgs.class, (now, args) -> checker.checkSnapshot(now, args.snapshot()));
   }
 
-  private static Taken got(Moment now, SnapshotArgs args) {
-    String how = "received %s's snapshot up to entry %d";
-    return new Taken(
-        args.snapshot(), how.formatted(now.other(), args.snapshot().lastIncludedIndex()), now);
-  }
-
-  private static Taken found(Moment now) {
-    Snapshot snapshot = SnapshotLaws.onDisk(now);
-    String how =
-        "restarted with a snapshot up to entry %d on its disk"
-            .formatted(snapshot.lastIncludedIndex());
-    return new Taken(snapshot, how, now);
-  }
-
-  private void takes(String server, Taken its) {
-    if (its.snapshot().lastIncludedIndex() > 0) {
-      taken.computeIfAbsent(server, any -> new ArrayList<>()).add(its);
+  private void onSnapshotReceived(Moment now, SnapshotArgs args) {
+    if (args.term() >= terms.getOrDefault(now.node(), 0)) {
+      recordLoad(now.node(), LoadedSnapshot.fromLeader(now, args));
     }
   }
 
-  /** Applies the committed entries; false if messages haven't shown all that a snapshot covers. */
-  private boolean knows(Moment now, Place last) {
-    int index = last.index();
-    if (index > 0 && (index >= states.size() || !states.get(index).place().equals(last))) {
-      // An entry that followers acknowledged isn't committed if its leader lost it in a crash. So
-      // two entries at one index may both seem committed, and the snapshot may name either.
-      boolean plausible = entries.has(last) && logs.isOnMajority(now, last);
-      for (Place place : logs.upTo(plausible ? last : logs.lastCommitted(now))) {
-        if (place.index() < states.size() && !states.get(place.index()).place().equals(place)) {
-          undoFrom(place.index());
-        }
-        if (place.index() == states.size() && entries.has(place)) {
-          apply(place, entries.entry(place));
-        }
+  private void onRestart(Moment now) {
+    loadedSnapshots.remove(now.node());
+    terms.remove(now.node());
+    recordLoad(now.node(), LoadedSnapshot.fromDisk(now));
+  }
+
+  private void recordLoad(String server, LoadedSnapshot loaded) {
+    if (loaded.snapshot().lastIncludedIndex() > 0) {
+      loadedSnapshots.computeIfAbsent(server, any -> new ArrayList<>()).add(loaded);
+    }
+  }
+
+  private void checkSnapshot(Moment now, Snapshot snapshot) {
+    int index = snapshot.lastIncludedIndex();
+    if (index <= 0) {
+      return;
+    }
+    computeStatesUpTo(now, SnapshotLaws.last(snapshot));
+    if (index >= states.size()) {
+      return; // The expected state is unknown.
+    }
+    List<LoadedSnapshot> loads = loadedSnapshots.getOrDefault(now.node(), List.of());
+    if (loads.stream().anyMatch(loaded -> loaded.snapshot().equals(snapshot))) {
+      return; // The server didn't create this snapshot, but only saves or forwards it.
+    }
+    Place last = states.get(index).place();
+    if (snapshot.lastIncludedTerm() != last.term()) {
+      reportWrongTerm(now, snapshot, last);
+      return;
+    }
+    Optional<String> defect =
+        findStateDefect(snapshot).or(() -> findDuplicateTableDefect(snapshot));
+    if (defect.isPresent()) {
+      reportDefect(now, index, defect.get(), loads);
+    } else {
+      loadedSnapshots.remove(now.node());
+    }
+  }
+
+  /**
+   * Extends {@link #states} to a snapshot's last entry, as far as the committed entries are known.
+   */
+  private void computeStatesUpTo(Moment now, Place last) {
+    if (last.index() < states.size() && states.get(last.index()).place().equals(last)) {
+      return;
+    }
+    // An entry that followers acknowledged isn't committed if its leader lost it in a crash. So
+    // two entries at one index may both seem committed, and the snapshot may name either.
+    boolean mayBeCommitted = entries.has(last) && logs.isOnMajority(now, last);
+    for (Place place : logs.upTo(mayBeCommitted ? last : logs.lastCommitted(now))) {
+      if (place.index() < states.size() && !states.get(place.index()).place().equals(place)) {
+        undoFrom(place.index());
+      }
+      if (place.index() == states.size() && entries.has(place)) {
+        apply(place, entries.entry(place));
       }
     }
-    return index > 0 && index < states.size();
   }
 
   private void undoFrom(int index) {
     while (states.size() > index) {
-      After undone = states.remove(states.size() - 1);
-      if (undone.counts()) {
-        done.remove(List.of(undone.entry().clientId(), undone.entry().opId()));
+      State undone = states.remove(states.size() - 1);
+      if (undone.executed()) {
+        executedWrites.remove(List.of(undone.entry().clientId(), undone.entry().opId()));
       }
     }
     text.setLength(states.get(index - 1).length());
   }
 
   private void apply(Place place, Entry entry) {
-    boolean counts = !entry.word().isEmpty() && done.add(List.of(entry.clientId(), entry.opId()));
-    text.append(counts ? entry.word() : "");
-    int words = states.get(states.size() - 1).words() + (counts ? 1 : 0);
-    states.add(new After(place, entry, counts, text.length(), words));
+    boolean executed =
+        !entry.word().isEmpty() && executedWrites.add(List.of(entry.clientId(), entry.opId()));
+    text.append(executed ? entry.word() : "");
+    int writeCount = states.get(states.size() - 1).writeCount() + (executed ? 1 : 0);
+    states.add(new State(place, entry, executed, text.length(), writeCount));
   }
 
-  private void judge(Moment now, Snapshot snapshot) {
-    int index = snapshot.lastIncludedIndex();
-    List<Taken> before = taken.getOrDefault(now.node(), List.of());
-    if (!knows(now, new Place(index, snapshot.lastIncludedTerm()))
-        || before.stream().anyMatch(its -> its.snapshot().equals(snapshot))) {
-      return;
-    }
-    String made = "%s created a snapshot up to entry %d ".formatted(now.node(), index);
-    Place last = states.get(index).place();
-    if (snapshot.lastIncludedTerm() != last.term()) {
-      now.cause(
-              "{p} has a snapshot up to that entry, with the term %d", snapshot.lastIncludedTerm())
-          .label("snapshot of term %d", snapshot.lastIncludedTerm())
-          .shows("term")
-          .at("new Snapshot")
-          .breaks(
-              made
-                  + "with the term %d, but that entry has the term %d."
-                      .formatted(snapshot.lastIncludedTerm(), last.term()),
-              entries.step(last));
-      return;
-    }
-    Optional<String> wrong = wrongState(snapshot).or(() -> wrongDuplicateTable(snapshot));
-    if (wrong.isEmpty()) {
-      taken.remove(now.node());
-    } else if (before.isEmpty()) {
-      now.cause("{p} has a snapshot %s", wrong.get())
-          .at("new Snapshot")
-          .breaksByItself(made + wrong.get() + ".");
-    } else {
-      // Its state was right until then, so that is where to look.
-      Taken since = before.get(before.size() - 1);
-      now.step("{p} has a snapshot up to entry %d %s", index, wrong.get())
-          .breaks(
-              "%s created a wrong snapshot: it %s, and then created a snapshot up to entry %d %s."
-                  .formatted(now.node(), since.how(), index, wrong.get()),
-              since.since().step("{p} %s", since.how()));
-    }
+  /** Whether a snapshot's state comes from another lab's state machine. */
+  static boolean isOtherLabState(String saved) {
+    return saved.startsWith(OTHER_LAB_PREFIX);
   }
 
-  private boolean isAfter(int index, String saved) {
-    After state = states.get(index);
-    return saved.startsWith(OF_MACHINE)
-        ? saved.startsWith(OF_MACHINE + state.words() + " ")
-        : saved.length() == state.length() && saved.equals(text.substring(0, state.length()));
+  private boolean matches(State expected, String saved) {
+    return isOtherLabState(saved)
+        ? saved.startsWith(OTHER_LAB_PREFIX + expected.writeCount() + " ")
+        : saved.length() == expected.length() && saved.equals(text.substring(0, expected.length()));
   }
 
-  private Optional<String> wrongState(Snapshot snapshot) {
-    int index = snapshot.lastIncludedIndex();
+  /** Returns a clause that says what is wrong with the snapshot's state, if anything is. */
+  private Optional<String> findStateDefect(Snapshot snapshot) {
+    State expected = states.get(snapshot.lastIncludedIndex());
     String saved = String.valueOf(snapshot.text());
-    if (isAfter(index, saved)) {
+    if (matches(expected, saved)) {
       return Optional.empty();
     }
-    String right = text.substring(0, states.get(index).length());
-    if (saved.startsWith(OF_MACHINE)) {
+    if (isOtherLabState(saved)) {
       return Optional.of("whose state doesn't result from exactly the commands up to that entry");
-    } else if (onMachine) {
+    }
+    if (runsOtherLab) {
       return Optional.of("whose state isn't what machine.save() returns");
     }
-    int from = difference(saved, right);
+    String expectedText = text.substring(0, expected.length());
     return Optional.of(
         "whose state has %s where the committed entries give %s"
-            .formatted(quoted(saved, from), quoted(right, from)));
+            .formatted(
+                quoteAtDifference(saved, expectedText), quoteAtDifference(expectedText, saved)));
   }
 
-  /** An index shortly before the first difference between two strings. */
-  private static int difference(String one, String other) {
-    return Math.max(0, Arrays.mismatch(one.toCharArray(), other.toCharArray()) - 4);
-  }
-
-  /** A short quoted excerpt of a string. */
-  private static String quoted(String text, int from) {
-    int to = Math.min(text.length(), from + 14);
-    return '"'
-        + (from > 0 ? "…" : "")
-        + text.substring(from, to)
-        + (to < text.length() ? "…" : "")
-        + '"';
-  }
-
-  /**
-   * Checks the duplicate table. A later read may replace a client's write there without an entry.
-   */
-  private Optional<String> wrongDuplicateTable(Snapshot snapshot) {
-    Map<Integer, After> latest = new TreeMap<>();
-    for (After state : states.subList(1, snapshot.lastIncludedIndex() + 1)) {
-      if (state.counts()) {
-        latest.put(state.entry().clientId(), state);
-      } else if (state.entry().word().isEmpty()) {
-        latest.remove(state.entry().clientId());
-      }
-    }
-    List<Answered> all = snapshot.answered() == null ? List.of() : snapshot.answered();
-    for (After state : latest.values()) {
+  /** Returns a clause that says what is wrong with the duplicate table, if anything is. */
+  private Optional<String> findDuplicateTableDefect(Snapshot snapshot) {
+    List<Answered> table = snapshot.answered() == null ? List.of() : snapshot.answered();
+    for (State state : lastWritesByClient(snapshot.lastIncludedIndex()).values()) {
       Entry entry = state.entry();
-      String word =
-          "the %s with clientId %d and opId %d"
-              .formatted(Commands.write(entry.word()), entry.clientId(), entry.opId());
-      List<Answered> its = all.stream().filter(one -> one.clientId() == entry.clientId()).toList();
-      if (its.stream().allMatch(one -> one.opId() < entry.opId())) {
-        return Optional.of("whose duplicate table lacks " + word);
-      } else if (!snapshot.text().startsWith(OF_MACHINE)
-          && its.stream()
-              .anyMatch(
-                  one ->
-                      one.opId() == entry.opId()
-                          && !isAfter(state.place().index(), String.valueOf(one.text())))) {
+      List<Answered> rows =
+          table.stream().filter(row -> row.clientId() == entry.clientId()).toList();
+      // A higher opId is fine, because a later read may replace the row without a log entry.
+      if (rows.stream().allMatch(row -> row.opId() < entry.opId())) {
+        return Optional.of("whose duplicate table lacks " + describeWrite(entry));
+      }
+      boolean hasWrongResult =
+          !isOtherLabState(snapshot.text())
+              && rows.stream()
+                  .anyMatch(
+                      row ->
+                          row.opId() == entry.opId()
+                              && !matches(state, String.valueOf(row.text())));
+      if (hasWrongResult) {
         return Optional.of(
-            "whose result for %s isn't the state right after that write".formatted(word));
+            "whose result for %s isn't the state right after that write"
+                .formatted(describeWrite(entry)));
       }
     }
     return Optional.empty();
   }
 
-  /** A server's next reply to a client shows whether it restored its state from the snapshot. */
-  static Law restored() {
-    Map<String, Taken> latest = new HashMap<>();
-    Map<Integer, Integer> asked = new HashMap<>(); // by client: its latest operation
-    return Law.of(
-            "snapshot-restored",
-            "A server restores its state from the snapshot after a restart, and after it installs a leader's snapshot.")
-        .from("Raft, figure 13, InstallSnapshot step 8")
-        .asks("Which of {p}'s fields does the snapshot cover, and which line sets them?")
-        .sends(
-            WriteArgs.class, (now, write) -> asked.merge(write.clientId(), write.opId(), Math::max))
-        .restarts(now -> latest.put(now.node(), found(now)))
-        .answers(
-            SnapshotArgs.class,
-            (now, args, reply) -> {
-              // A deposed leader may send a snapshot that the server already has.
-              Taken had = latest.get(now.node());
-              boolean rejected =
-                  reply.term() > args.term()
-                      && had != null
-                      && had.snapshot().equals(args.snapshot());
-              if (!rejected && SnapshotLaws.onDisk(now).equals(args.snapshot())) {
-                latest.put(now.node(), got(now, args));
-              }
-            })
-        .answers(
-            WriteArgs.class,
-            (now, write, reply) -> {
-              Taken its = latest.get(now.node());
-              if (its == null || !reply.ok() || reply.text() == null || !now.follows(its.since())) {
-                return;
-              }
-              String saved = its.snapshot().text();
-              if (!write.word().isEmpty()
-                  && write.opId() == asked.getOrDefault(write.clientId(), 0)
-                  && its.snapshot().answered().stream()
-                      .anyMatch(
-                          done ->
-                              done.clientId() == write.clientId()
-                                  && done.opId() == write.opId()
-                                  && !reply.text().equals(done.text()))) {
-                now.step("{p} answered {other} with a different result")
-                    .breaks(
-                        "{p}'s reply contradicts its snapshot: %s %s. That snapshot records %s's %s as executed, but %1$s didn't return the recorded result."
-                            .formatted(now.node(), its.how(), now.other(), Commands.of(write)),
-                        its.since()
-                            .cause(
-                                "{p} %s; the snapshot records the %s as executed",
-                                its.how(), Commands.of(write))
-                            .label("snapshot has the result")
-                            .involves(its.since().other())
-                            .entry(its.snapshot().lastIncludedIndex())
-                            .commands(write.word())
-                            .at(".answered()"));
-              } else if (!saved.startsWith(OF_MACHINE)
-                  && !reply.text().startsWith(saved)
-                  && !saved.startsWith(reply.text())) {
-                int from = difference(saved, reply.text());
-                now.step("{p} answered {other} with %s", quoted(reply.text(), from))
-                    .breaks(
-                        "{p}'s reply contradicts its snapshot: %s %s. That snapshot's state is %s, but %1$s then answered %s with %s."
-                            .formatted(
-                                now.node(),
-                                its.how(),
-                                quoted(saved, from),
-                                now.other(),
-                                quoted(reply.text(), from)),
-                        its.since()
-                            .step(
-                                "{p} %s; the snapshot's state is %s",
-                                its.how(), quoted(saved, from))
-                            .label("has this snapshot")
-                            .involves(its.since().other()));
-              }
-            });
+  /** The state after each client's last write up to an index, unless the client has read since. */
+  private Map<Integer, State> lastWritesByClient(int lastIndex) {
+    Map<Integer, State> lastWrites = new TreeMap<>();
+    for (State state : states.subList(1, lastIndex + 1)) {
+      if (state.executed()) {
+        lastWrites.put(state.entry().clientId(), state);
+      } else if (state.entry().word().isEmpty()) {
+        lastWrites.remove(state.entry().clientId());
+      }
+    }
+    return lastWrites;
+  }
+
+  private void reportWrongTerm(Moment now, Snapshot snapshot, Place last) {
+    now.cause("{p} has a snapshot up to that entry, with the term %d", snapshot.lastIncludedTerm())
+        .label("snapshot of term %d", snapshot.lastIncludedTerm())
+        .shows("term")
+        .at("new Snapshot")
+        .breaks(
+            "%s created a snapshot up to entry %d with the term %d, but that entry has the term %d."
+                .formatted(
+                    now.node(),
+                    snapshot.lastIncludedIndex(),
+                    snapshot.lastIncludedTerm(),
+                    last.term()),
+            entries.step(last));
+  }
+
+  private static void reportDefect(
+      Moment now, int index, String defect, List<LoadedSnapshot> loads) {
+    if (loads.isEmpty()) {
+      now.cause("{p} has a snapshot %s", defect)
+          .at("new Snapshot")
+          .breaksByItself(
+              "%s created a snapshot up to entry %d %s.".formatted(now.node(), index, defect));
+      return;
+    }
+    // The server may have corrupted its state when it loaded a snapshot, so show that too.
+    LoadedSnapshot lastLoad = loads.get(loads.size() - 1);
+    now.step("{p} has a snapshot up to entry %d %s", index, defect)
+        .breaks(
+            "%s created a wrong snapshot: it %s, and then created a snapshot up to entry %d %s."
+                .formatted(now.node(), lastLoad.action(), index, defect),
+            lastLoad.moment().step("{p} %s", lastLoad.action()));
+  }
+
+  private static String describeWrite(Entry entry) {
+    return "the %s with clientId %d and opId %d"
+        .formatted(Commands.write(entry.word()), entry.clientId(), entry.opId());
+  }
+
+  /** Quotes a short excerpt of {@code text}, around its first difference from {@code other}. */
+  static String quoteAtDifference(String text, String other) {
+    int from =
+        Math.max(0, Arrays.mismatch(text.toCharArray(), other.toCharArray()) - EXCERPT_CONTEXT);
+    int to = Math.min(text.length(), from + MAX_EXCERPT_LENGTH);
+    return '"'
+        + (from > 0 ? "…" : "")
+        + text.substring(from, to)
+        + (to < text.length() ? "…" : "")
+        + '"';
   }
 }

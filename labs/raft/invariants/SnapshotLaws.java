@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import paxoslab.lab.Law;
@@ -14,40 +13,62 @@ import paxoslab.lab.ServerLogs;
 import paxoslab.lab.ServerLogs.Held;
 import paxoslab.lab.ServerLogs.Place;
 import raft.api.EntriesArgs;
+import raft.api.EntriesReply;
 import raft.api.Entry;
 import raft.api.Snapshot;
 import raft.api.SnapshotArgs;
-import raft.api.VoteArgs;
+import raft.api.SnapshotReply;
 
 /**
- * Invariants on log compaction, from section 7 and figure 13 of the Raft paper. Servers that keep
- * their whole logs can't violate them.
+ * Lists the invariants on log compaction, from section 7 and figure 13 of the Raft paper, and
+ * implements four of them. Each {@link Law} states its invariant, and is followed by the methods
+ * that check it. They inspect the servers' disks as well as their messages. Servers that keep their
+ * whole logs can't violate them.
+ *
+ * <p>A {@link Place} is an entry's index and term, and a {@link Moment} is one event at one node.
  */
 final class SnapshotLaws {
-  /** The last entry of a server's snapshot, and the moment since which the server has it. */
-  private record Kept(Place last, Moment since) {
+  /** The last entry of the snapshot on a server's disk, and the moment since which it is there. */
+  record SavedSnapshot(Place last, Moment since) {
     Moment step() {
       return since.step("{p}'s disk has a snapshot that ends with %s", last);
     }
   }
 
-  /** How long a server may take to save a snapshot. It exceeds any disk sync. */
-  private static final long TO_SYNC_MILLIS = 100;
-
-  private static final String DELETED =
+  private static final String ENTRIES_DELETED_FORMAT =
       "%s's disk has no entry after its snapshot up to entry %d, although it acknowledged the entries up to %d.";
 
-  private SnapshotLaws() {}
+  private final ServerLogs<List<Integer>> logs;
+
+  /** By server: the latest snapshot on its disk. */
+  private final Map<String, SavedSnapshot> savedSnapshots = new HashMap<>();
+
+  /** By server and a snapshot's last entry: when the server last received that snapshot. */
+  private final Map<List<Object>, Moment> arrivals = new HashMap<>();
+
+  /** By server: when it last wrote a snapshot, or replied to InstallSnapshot. */
+  private final Map<String, Moment> lastSnapshotEvents = new HashMap<>();
+
+  /**
+   * The servers that have been seen to save {@link Entry} records. The others may use their own
+   * format, so a disk without such records proves nothing.
+   */
+  private final Set<String> serversSavingEntries = new HashSet<>();
+
+  private SnapshotLaws(ServerLogs<List<Integer>> logs) {
+    this.logs = logs;
+  }
 
   static List<Law> all(ServerLogs<List<Integer>> logs, SentEntries entries) {
+    SnapshotLaws laws = new SnapshotLaws(logs);
     return Stream.of(
-            committed(logs),
-            newerStays(),
+            laws.onlyCommitted(),
+            laws.newerStays(),
             SnapshotContents.state(logs, entries),
-            SnapshotContents.restored(),
-            covers(entries),
-            onDiskFirst(logs),
-            keepsRest(logs),
+            SnapshotRestoredLaw.law(),
+            SnapshotCoversLaw.law(entries),
+            laws.onDiskFirst(),
+            laws.keepsLaterEntries(),
             ConfirmedSnapshots.law())
         .map(law -> law.taughtIn("snapshots"))
         .toList();
@@ -71,296 +92,200 @@ final class SnapshotLaws {
         .orElse(Snapshot.NONE);
   }
 
-  private static Law committed(ServerLogs<List<Integer>> logs) {
-    Law.OfRequest<Snapshot> judge =
-        (now, snapshot) -> {
-          Place last = last(snapshot);
-          Place end = last.index() == 0 ? last : logs.lastCommitted(now);
-          if (last.index() > end.index()) {
-            now.cause(
-                    "{p} has a snapshot up to entry %d, but no leader has the acknowledgements to commit entry %d",
-                    last.index(), end.index() + 1)
-                .entry(end.index() + 1)
-                .at("new Snapshot")
-                .breaks(
-                    "%s created a snapshot up to entry %d, although no leader had the acknowledgements to commit entry %d."
-                        .formatted(now.node(), last.index(), end.index() + 1),
-                    logs.evidence(last.term(), last.index()));
-          }
-        };
-    return Law.of("snapshot-committed", "A snapshot covers committed entries only.")
-        .from("Raft, section 7")
-        .asks("Up to which entry has {p} applied its log when it creates the snapshot?")
-        .receives(SnapshotArgs.class, (now, args) -> logs.gotAllUpTo(now, last(args.snapshot())))
-        .writes(Snapshot.class, judge)
-        .sends(SnapshotArgs.class, (now, args) -> judge.judge(now, args.snapshot()));
-  }
-
   /**
-   * Makes an invariant track the latest snapshot on each server's disk, which may hold older ones
-   * too. The invariant's own checks of a write run before this update.
+   * Adds handlers to an invariant that keep a map of the latest snapshot on each server's disk,
+   * which may hold older ones too. The invariant's own checks of a write run first, so they still
+   * see the previous snapshot.
    */
-  private static Law follows(Law law, Map<String, Kept> kept) {
+  static Law trackSavedSnapshots(Law law, Map<String, SavedSnapshot> byServer) {
     return law.writes(
             Snapshot.class,
-            (now, its) -> {
-              if (its.lastIncludedIndex() == onDisk(now).lastIncludedIndex()) {
-                kept.put(now.node(), new Kept(last(its), now));
+            (now, snapshot) -> {
+              if (snapshot.lastIncludedIndex() == onDisk(now).lastIncludedIndex()) {
+                byServer.put(now.node(), new SavedSnapshot(last(snapshot), now));
               }
             })
         .restarts(
             now -> {
+              // The crash may have undone the latest write.
               Place last = last(onDisk(now));
-              kept.computeIfPresent(
-                  now.node(), (node, its) -> its.last().equals(last) ? its : new Kept(last, now));
+              byServer.computeIfPresent(
+                  now.node(),
+                  (node, saved) ->
+                      saved.last().equals(last) ? saved : new SavedSnapshot(last, now));
             });
   }
 
-  private static Law newerStays() {
-    Map<String, Kept> kept = new HashMap<>();
-    Map<List<Object>, Moment> arrived = new HashMap<>();
-    return follows(
+  private Law onlyCommitted() {
+    return Law.of("snapshot-committed", "A snapshot covers committed entries only.")
+        .from("Raft, section 7")
+        .asks("Up to which entry has {p} applied its log when it creates the snapshot?")
+        .receives(SnapshotArgs.class, (now, args) -> logs.gotAllUpTo(now, last(args.snapshot())))
+        .writes(Snapshot.class, this::checkCommitted)
+        .sends(SnapshotArgs.class, (now, args) -> checkCommitted(now, args.snapshot()));
+  }
+
+  private void checkCommitted(Moment now, Snapshot snapshot) {
+    Place last = last(snapshot);
+    if (last.index() == 0) {
+      return;
+    }
+    int commitIndex = logs.lastCommitted(now).index();
+    if (last.index() > commitIndex) {
+      int uncommitted = commitIndex + 1;
+      now.cause(
+              "{p} has a snapshot up to entry %d, but no leader has the acknowledgements to commit entry %d",
+              last.index(), uncommitted)
+          .entry(uncommitted)
+          .at("new Snapshot")
+          .breaks(
+              "%s created a snapshot up to entry %d, although no leader had the acknowledgements to commit entry %d."
+                  .formatted(now.node(), last.index(), uncommitted),
+              logs.evidence(last.term(), last.index()));
+    }
+  }
+
+  private Law newerStays() {
+    Law law =
         Law.of("newer-snapshot", "A server never replaces its snapshot by an older one.")
             .from("Raft, figure 13, InstallSnapshot step 5")
             .asks("What does {p} compare before it installs a snapshot, or writes one to its disk?")
             .receives(
                 SnapshotArgs.class,
-                (now, args) -> arrived.put(List.of(now.node(), last(args.snapshot())), now))
-            .writes(
-                Snapshot.class,
-                (now, snapshot) -> {
-                  Kept its = kept.get(now.node());
-                  int index = snapshot.lastIncludedIndex();
-                  if (its == null || onDisk(now).lastIncludedIndex() >= its.last().index()) {
-                    return;
-                  }
-                  String text =
-                      "{p} went back to an older snapshot: {p} had a snapshot up to entry %d, "
-                          .formatted(its.last().index());
-                  Moment late = arrived.get(List.of(now.node(), last(snapshot)));
-                  if (late != null && late.follows(its.since())) {
-                    text += "and replaced it with a stale snapshot up to %d.";
-                    now.cause("{p} gets a stale snapshot up to entry %d, and installs it", index)
-                        .label("goes back to entry %d", index)
-                        .entry(index)
-                        .at(".lastIncludedIndex()")
-                        .breaks(text.formatted(index), its.step(), late);
-                  } else {
-                    now.breaks(
-                        text + "and then wrote a snapshot up to entry " + index + ".", its.since());
-                  }
-                }),
-        kept);
+                (now, args) -> arrivals.put(List.of(now.node(), last(args.snapshot())), now))
+            .writes(Snapshot.class, this::checkNotOlder);
+    return trackSavedSnapshots(law, savedSnapshots);
   }
 
-  private static Law covers(SentEntries entries) {
-    // By node: snapshots that it is installing. After a crash, it may ignore one that it has
-    // written.
-    Set<List<Object>> unanswered = new HashSet<>();
-    Map<String, Kept> kept = new HashMap<>();
-    return follows(
-        Law.of(
-                "snapshot-covers",
-                "The entries in a snapshot still count as entries of the log, with their indexes"
-                    + " and terms, and no entry after them has a lower term.")
-            .from("Raft, section 7 and figure 12")
-            .shows("term")
-            .asks(
-                "Where does {p} look for the index and term of an entry that its snapshot covers, and what sets those fields?")
-            .receives(
-                SnapshotArgs.class,
-                (now, args) -> {
-                  Kept its = kept.get(now.node());
-                  if (its == null || its.last().index() < args.snapshot().lastIncludedIndex()) {
-                    unanswered.add(List.of(now.node(), last(args.snapshot())));
-                  }
-                })
-            .answers(
-                SnapshotArgs.class,
-                (now, args, reply) -> {
-                  if (reply.term() == args.term()) {
-                    unanswered.remove(List.of(now.node(), last(args.snapshot())));
-                  }
-                })
-            .answers(
-                EntriesArgs.class,
-                (now, args, reply) -> {
-                  Kept its = kept.get(now.node());
-                  // A follower may wait for its disk before it uses a snapshot that it has written.
-                  if (its != null
-                      && !unanswered.contains(List.of(now.node(), its.last()))
-                      && !reply.ok()
-                      && reply.term() == args.term()
-                      && args.prevLogIndex() > 0
-                      && args.prevLogIndex() <= its.last().index()
-                      && now.follows(its.since())
-                      && now.millisSince(its.since()) > TO_SYNC_MILLIS) {
-                    now.cause("{p} rejects prevLogIndex %d", args.prevLogIndex())
-                        .shows("prevLogIndex")
-                        .decidedAt(".prevLogIndex()", ".prevLogTerm()")
-                        .asks(
-                            "What makes {p} accept AppendEntries, and does that hold if its snapshot covers the previous entry?")
-                        .breaks(
-                            "%s rejected prevLogIndex %d, although the snapshot on its disk covers all entries up to %d."
-                                .formatted(now.node(), args.prevLogIndex(), its.last().index()),
-                            its.step());
-                  }
-                })
-            .sends(
-                VoteArgs.class,
-                (now, vote) -> {
-                  Kept its = kept.get(now.node());
-                  Place end = new Place(vote.lastLogIndex(), vote.lastLogTerm());
-                  // A candidate may install a later leader's snapshot while it waits for its disk.
-                  if (its != null
-                      && !unanswered.contains(List.of(now.node(), its.last()))
-                      && its.last().term() < vote.term()
-                      && (end.index() < its.last().index() || end.term() < its.last().term())
-                      && now.time().minus(its.since().time()).toMillis() > TO_SYNC_MILLIS) {
-                    // An older term after the snapshot may belong to an entry that the server
-                    // really has.
-                    Moment says =
-                        end.index() > its.last().index() && end.term() > 0
-                            ? now.asks(
-                                "Which entries does {p} keep after a snapshot that it installs, and how does it find the term of its last entry?")
-                            : now;
-                    String words = "{p}'s RequestVote says that its log ends with %s";
-                    Optional<Moment> write =
-                        SavedLog.of(now, entries)
-                            .filter(log -> log.endsWith(end))
-                            .map(SavedLog::cause);
-                    (write.isPresent() ? says.step(words, end) : says.cause(words, end))
-                        .label(Commands.claims(end))
-                        .entry(end.index())
-                        .at("new VoteArgs")
-                        .breaks(
-                            "%s's RequestVote says that its log ends with %s, although the snapshot on its disk ends with %s."
-                                .formatted(now.node(), end, its.last()),
-                            Stream.concat(Stream.of(its.step()), write.stream()).toList());
-                  }
-                })
-            .sends(
-                EntriesArgs.class,
-                (now, args) -> {
-                  Kept its = kept.get(now.node());
-                  if (its != null
-                      && args.prevLogIndex() == its.last().index()
-                      && args.term() >= its.last().term()
-                      && args.prevLogTerm() != its.last().term()) {
-                    now.cause(
-                            "{p} says that entry %d has the term %d",
-                            args.prevLogIndex(), args.prevLogTerm())
-                        .entry(args.prevLogIndex())
-                        .at("new EntriesArgs")
-                        .breaks(
-                            "%s said that entry %d has the term %d, although the snapshot on its disk ends with %s."
-                                .formatted(
-                                    now.node(),
-                                    args.prevLogIndex(),
-                                    args.prevLogTerm(),
-                                    its.last()),
-                            its.step());
-                  }
-                }),
-        kept);
+  private void checkNotOlder(Moment now, Snapshot snapshot) {
+    SavedSnapshot previous = savedSnapshots.get(now.node());
+    int index = snapshot.lastIncludedIndex();
+    if (previous == null || onDisk(now).lastIncludedIndex() >= previous.last().index()) {
+      return;
+    }
+    String sentence =
+        "{p} went back to an older snapshot: {p} had a snapshot up to entry %d, "
+            .formatted(previous.last().index());
+    Moment arrival = arrivals.get(List.of(now.node(), last(snapshot)));
+    if (arrival != null && arrival.follows(previous.since())) {
+      sentence += "and replaced it with a stale snapshot up to %d.";
+      now.cause("{p} gets a stale snapshot up to entry %d, and installs it", index)
+          .label("goes back to entry %d", index)
+          .entry(index)
+          .at(".lastIncludedIndex()")
+          .breaks(sentence.formatted(index), previous.step(), arrival);
+    } else {
+      now.breaks(
+          sentence + "and then wrote a snapshot up to entry " + index + ".", previous.since());
+    }
   }
 
-  /** A follower that has the snapshot's last entry already needs nothing else on its disk. */
-  private static Law onDiskFirst(ServerLogs<List<Integer>> logs) {
+  private Law onDiskFirst() {
     return Law.of("snapshot-on-disk", "A server writes a snapshot to its disk before it replies.")
         .from("Raft, figure 13, InstallSnapshot step 5")
         .asks(
             "When does {p} install and save a snapshot, and what would be left of this one if {p} crashed right after its reply?")
-        .answers(
-            SnapshotArgs.class,
-            (now, args, reply) -> {
-              Place last = last(args.snapshot());
-              if (reply.term() == args.term()
-                  && !logs.gotAsEntry(now.node(), last)
-                  && onDisk(now).lastIncludedIndex() < last.index()) {
-                now.step("{p} acknowledges the snapshot, but its disk doesn't hold it")
-                    .label("not on its disk")
-                    .involves(now.other())
-                    .breaksByItself(
-                        "%s acknowledged %s's snapshot up to entry %d, but its disk doesn't hold that Snapshot."
-                            .formatted(now.node(), now.other(), last.index()));
-              }
-            });
+        .answers(SnapshotArgs.class, this::checkSavedBeforeReply);
   }
 
-  /** True if the log that a server acknowledged has another entry at the snapshot's last index. */
-  private static boolean conflicts(ServerLogs<List<Integer>> logs, Held held, Place last) {
-    return logs.at(held.leaderTerm(), last.index()).filter(its -> !its.equals(last)).isPresent();
+  private void checkSavedBeforeReply(Moment now, SnapshotArgs args, SnapshotReply reply) {
+    Place last = last(args.snapshot());
+    // A follower that already has the snapshot's last entry need not save the snapshot.
+    if (reply.term() == args.term()
+        && !logs.gotAsEntry(now.node(), last)
+        && onDisk(now).lastIncludedIndex() < last.index()) {
+      now.step("{p} acknowledges the snapshot, but its disk doesn't hold it")
+          .label("not on its disk")
+          .involves(now.other())
+          .breaksByItself(
+              "%s acknowledged %s's snapshot up to entry %d, but its disk doesn't hold that Snapshot."
+                  .formatted(now.node(), now.other(), last.index()));
+    }
   }
 
-  private static Law keepsRest(ServerLogs<List<Integer>> logs) {
-    // A server may store entries in its own format, in which case its disk proves nothing.
-    Set<String> keepEntries = new HashSet<>();
-    Map<String, Moment> made = new HashMap<>();
-    Law.OfRequest<Snapshot> judge =
-        (now, snapshot) -> {
-          made.put(now.node(), now);
-          Held its = logs.heldBy(now.node());
-          if (its != null
-              && its.isAcknowledged()
-              && keepEntries.contains(now.node())
-              && its.last().index() > onDisk(now).lastIncludedIndex()
-              && now.onDisk(Entry.class).isEmpty()
-              && !conflicts(logs, its, last(onDisk(now)))) {
-            now.cause(
-                    "{p}'s disk has a snapshot up to entry %d, but no entry %d",
-                    onDisk(now).lastIncludedIndex(), its.last().index())
-                .label("its disk has no entry")
-                .entry(its.last().index())
-                .at(".clear()")
-                .breaks(
-                    DELETED.formatted(
-                        now.node(), onDisk(now).lastIncludedIndex(), its.last().index()),
-                    its.since()
-                        .step("{p} acknowledges the entries up to %d", its.last().index())
-                        .label("confirms entry %d", its.last().index()));
-          }
-        };
+  private Law keepsLaterEntries() {
     return Law.of(
             "snapshot-keeps-rest",
             "A server whose log contains a snapshot's last entry keeps the entries after that entry.")
         .from("Raft, section 7, and figure 13, InstallSnapshot step 6")
         .asks(
             "Which entries does the snapshot cover, and has {p} acknowledged any later entries to a leader?")
-        .answers(
-            EntriesArgs.class,
-            (now, args, reply) -> {
-              int end = args.prevLogIndex() + args.entries().size();
-              if (end > 0
-                  && !keepEntries.contains(now.node())
-                  && !now.onDisk(Entry.class).isEmpty()) {
-                keepEntries.add(now.node());
-              }
-              // The entries of this very message are acknowledged only now.
-              Moment write = made.get(now.node());
-              if (write != null
-                  && !now.follows(write)
-                  && reply.ok()
-                  && keepEntries.contains(now.node())) {
-                int last = onDisk(now).lastIncludedIndex();
-                if (last <= args.leaderCommit()
-                    && last < end
-                    && now.onDisk(Entry.class).isEmpty()) {
-                  write
-                      .cause(
-                          "{p} has a snapshot up to entry %d, and its disk then has no entry %d",
-                          last, end)
-                      .label("its disk has no entry")
-                      .entry(end)
-                      .at(".clear()")
-                      .breaks(
-                          DELETED.formatted(now.node(), last, end),
-                          now.step("{p} acknowledges the entries up to %d", end)
-                              .label("confirms entry %d", end));
-                }
-              }
-            })
-        .writes(Snapshot.class, judge)
-        .answers(SnapshotArgs.class, (now, args, reply) -> judge.judge(now, args.snapshot()));
+        .answers(EntriesArgs.class, this::checkNewEntriesKept)
+        .writes(Snapshot.class, (now, snapshot) -> checkAcknowledgedEntriesKept(now))
+        .answers(SnapshotArgs.class, (now, args, reply) -> checkAcknowledgedEntriesKept(now));
+  }
+
+  /**
+   * Reports a disk that has no entries after a snapshot, although the server has acknowledged some.
+   */
+  private void checkAcknowledgedEntriesKept(Moment now) {
+    lastSnapshotEvents.put(now.node(), now);
+    Held knownLog = logs.heldBy(now.node());
+    if (knownLog == null
+        || !knownLog.isAcknowledged()
+        || !serversSavingEntries.contains(now.node())) {
+      return;
+    }
+    int acknowledgedIndex = knownLog.last().index();
+    Place snapshotEnd = last(onDisk(now));
+    if (acknowledgedIndex > snapshotEnd.index()
+        && now.onDisk(Entry.class).isEmpty()
+        && !conflicts(knownLog, snapshotEnd)) {
+      Moment deletion =
+          now.cause(
+              "{p}'s disk has a snapshot up to entry %d, but no entry %d",
+              snapshotEnd.index(), acknowledgedIndex);
+      reportDeletedEntries(deletion, snapshotEnd.index(), knownLog.since(), acknowledgedIndex);
+    }
+  }
+
+  /** True if the log that a server acknowledged has another entry at the snapshot's last index. */
+  private boolean conflicts(Held knownLog, Place snapshotEnd) {
+    return logs.at(knownLog.leaderTerm(), snapshotEnd.index())
+        .filter(place -> !place.equals(snapshotEnd))
+        .isPresent();
+  }
+
+  /**
+   * Makes the same check for a snapshot that a server wrote while it handled AppendEntries. At that
+   * write, it had not yet acknowledged the request's entries, so they are checked at the reply.
+   */
+  private void checkNewEntriesKept(Moment now, EntriesArgs args, EntriesReply reply) {
+    int lastIndex = RaftLaws.lastIndex(args);
+    if (lastIndex > 0
+        && !serversSavingEntries.contains(now.node())
+        && !now.onDisk(Entry.class).isEmpty()) {
+      serversSavingEntries.add(now.node());
+    }
+    Moment snapshotEvent = lastSnapshotEvents.get(now.node());
+    if (snapshotEvent == null || now.follows(snapshotEvent)) {
+      return; // There has been no snapshot since the request arrived.
+    }
+    if (!reply.ok() || !serversSavingEntries.contains(now.node())) {
+      return;
+    }
+    int snapshotIndex = onDisk(now).lastIncludedIndex();
+    if (snapshotIndex <= args.leaderCommit()
+        && snapshotIndex < lastIndex
+        && now.onDisk(Entry.class).isEmpty()) {
+      Moment deletion =
+          snapshotEvent.cause(
+              "{p} has a snapshot up to entry %d, and its disk then has no entry %d",
+              snapshotIndex, lastIndex);
+      reportDeletedEntries(deletion, snapshotIndex, now, lastIndex);
+    }
+  }
+
+  private static void reportDeletedEntries(
+      Moment deletion, int snapshotIndex, Moment acknowledgement, int acknowledgedIndex) {
+    deletion
+        .label("its disk has no entry")
+        .entry(acknowledgedIndex)
+        .at(".clear()")
+        .breaks(
+            ENTRIES_DELETED_FORMAT.formatted(deletion.node(), snapshotIndex, acknowledgedIndex),
+            acknowledgement
+                .step("{p} acknowledges the entries up to %d", acknowledgedIndex)
+                .label("confirms entry %d", acknowledgedIndex));
   }
 }

@@ -12,15 +12,22 @@ import raft.api.VoteArgs;
 
 /** Detects a candidate or leader that keeps its role in a term that another server has begun. */
 final class StepsDown {
-  /** A server's latest candidacy and leadership, and the terms that it has accepted. */
-  private static final class Own {
-    private int stood;
-    private final Set<String> asked = new HashSet<>();
-    private int led;
-    private final Map<Integer, Moment> agreed = new HashMap<>();
+  /** What a server has done since its last restart. */
+  private static final class ServerHistory {
+    /** The term of its latest election, or 0. */
+    private int candidateTerm;
+
+    /** The servers that it has asked for a vote in that election. */
+    private final Set<String> askedVoters = new HashSet<>();
+
+    /** The latest term that it has led, or 0. */
+    private int ledTerm;
+
+    /** By term: its first ok to another candidate or leader. */
+    private final Map<Integer, Moment> acceptances = new HashMap<>();
   }
 
-  private final Map<String, Own> servers = new HashMap<>();
+  private final Map<String, ServerHistory> servers = new HashMap<>();
 
   private final CountedVotes votes;
 
@@ -29,7 +36,7 @@ final class StepsDown {
   }
 
   static Law law(CountedVotes votes) {
-    StepsDown all = new StepsDown(votes);
+    StepsDown checker = new StepsDown(votes);
     return Law.of(
             "steps-down", "A candidate or a leader becomes a follower when it sees a higher term.")
         .from("Raft, figure 2, Rules for All Servers")
@@ -40,49 +47,53 @@ final class StepsDown {
             VoteArgs.class,
             (now, vote, reply) -> {
               if (reply.ok() && !vote.candidateId().equals(now.node())) {
-                all.of(now).agreed.putIfAbsent(vote.term(), now);
+                checker.historyAt(now).acceptances.putIfAbsent(vote.term(), now);
               }
             })
         .answers(
             EntriesArgs.class,
             (now, args, reply) -> {
               if (reply.ok() && !args.leaderId().equals(now.node())) {
-                all.of(now).agreed.putIfAbsent(args.term(), now);
+                checker.historyAt(now).acceptances.putIfAbsent(args.term(), now);
               }
             })
-        .sends(VoteArgs.class, (now, vote) -> all.onCandidacy(now, vote.term()))
-        .sendsNew(EntriesArgs.class, (now, args) -> all.leads(now, args.term()))
-        .restarts(now -> all.servers.remove(now.node()));
+        .sends(VoteArgs.class, (now, vote) -> checker.onCandidacy(now, vote.term()))
+        .sendsNew(EntriesArgs.class, (now, args) -> checker.checkLeader(now, args.term()))
+        .restarts(now -> checker.servers.remove(now.node()));
   }
 
-  private Own of(Moment now) {
-    return servers.computeIfAbsent(now.node(), any -> new Own());
+  private ServerHistory historyAt(Moment now) {
+    return servers.computeIfAbsent(now.node(), any -> new ServerHistory());
   }
 
   private void onCandidacy(Moment now, int term) {
-    Own own = of(now);
-    @Nullable Moment agreed = own.agreed.get(term);
-    if (term > own.stood
-        && agreed != null
-        && !own.asked.isEmpty()
-        && !own.asked.contains(now.other())) {
+    ServerHistory history = historyAt(now);
+    Moment acceptance = history.acceptances.get(term);
+    if (term > history.candidateTerm
+        && acceptance != null
+        && !history.askedVoters.isEmpty()
+        && !history.askedVoters.contains(now.other())) {
       // It continues the earlier election's loop over the servers, but with the new term.
       now.step("{p} asks {other} for its vote in that term")
           .breaks(
               "%s asked %s for its vote in term %d, although it had already accepted %s as candidate or leader in that term. Its previous vote requests were for term %d."
-                  .formatted(now.node(), now.other(), term, agreed.other(), own.stood),
-              agreed.step("{p} accepts {other} as candidate or leader in term %d", term));
-    } else if (term > own.stood) {
-      own.stood = term;
-      own.asked.clear();
+                  .formatted(
+                      now.node(), now.other(), term, acceptance.other(), history.candidateTerm),
+              acceptance.step("{p} accepts {other} as candidate or leader in term %d", term));
+    } else if (term > history.candidateTerm) {
+      history.candidateTerm = term;
+      history.askedVoters.clear();
     }
-    own.asked.add(now.other());
+    history.askedVoters.add(now.other());
   }
 
-  private void leads(Moment now, int term) {
-    Own own = of(now);
-    @Nullable Moment since = votes.heardOf(now, term);
-    if (own.led > 0 && term > own.led && term > own.stood && since != null) {
+  private void checkLeader(Moment now, int term) {
+    ServerHistory history = historyAt(now);
+    @Nullable Moment firstHeard = votes.heardOf(now, term);
+    if (history.ledTerm > 0
+        && term > history.ledTerm
+        && term > history.candidateTerm
+        && firstHeard != null) {
       now.cause("{p} sends as the leader of term %d, which it never won", term)
           .label("leads without an election")
           .at(".call()")
@@ -90,11 +101,13 @@ final class StepsDown {
               "What happens to a leader that hears of a later term, and does {p} check that before each message?")
           .breaks(
               "%s sent as the leader of term %d without asking for votes in it: it had led term %d, and had heard of term %2$d from %s."
-                  .formatted(now.node(), term, own.led, since.other()),
-              since
-                  .step("{p}, which led term %d, hears of term %d from {other}", own.led, term)
+                  .formatted(now.node(), term, history.ledTerm, firstHeard.other()),
+              firstHeard
+                  .step(
+                      "{p}, which led term %d, hears of term %d from {other}",
+                      history.ledTerm, term)
                   .label("must step down"));
     }
-    own.led = Math.max(own.led, term);
+    history.ledTerm = Math.max(history.ledTerm, term);
   }
 }

@@ -16,7 +16,7 @@ import raft.api.WriteArgs;
  */
 final class UnansweredCommits {
   /** How long after announcing a commit a leader may take to reply. It exceeds any disk sync. */
-  private static final int DELAY_MILLIS = 50;
+  private static final int MAX_DELAY_MILLIS = 50;
 
   /** Consecutive unanswered commands that count as a bug. */
   private static final int MIN_CONSECUTIVE = 15;
@@ -25,92 +25,103 @@ final class UnansweredCommits {
   private static final int RECENT_MILLIS = 1_000;
 
   /** A request without a reply. */
-  private static final class Open {
+  private static final class PendingWrite {
     private final WriteArgs write;
-    private final Moment got;
+    private final Moment arrival;
 
     /** The index of its entry; 0 until the server sends that entry. */
     private int index;
 
+    /** The term in which the server sent that entry. */
     private int term;
+
     private @Nullable Moment commitAnnouncedAt;
 
-    Open(WriteArgs write, Moment got) {
+    PendingWrite(WriteArgs write, Moment arrival) {
       this.write = write;
-      this.got = got;
+      this.arrival = arrival;
     }
   }
 
   private record Operation(String server, int clientId, int opId) {}
 
-  private record Missed(Open request, Moment commitAnnouncedAt, Moment retry) {}
+  /** A retry arrived while an earlier request had no reply, although its entry was committed. */
+  private record MissedReply(PendingWrite request, Moment commitAnnouncedAt, Moment retry) {}
 
   /** By server and operation: the latest request. A client may ask all servers in parallel. */
-  private final Map<Operation, Open> open = new LinkedHashMap<>();
+  private final Map<Operation, PendingWrite> pendingWrites = new LinkedHashMap<>();
 
-  private int inARow;
-  private @Nullable Missed latest;
+  private int consecutiveMisses;
+  private @Nullable MissedReply latestMiss;
 
   private UnansweredCommits() {}
 
-  /** Adds this explanation to an invariant, after its existing ones. */
+  /**
+   * Adds handlers to an invariant, so that it reports this bug if a test fails without a violation.
+   */
   static Law in(Law law) {
-    UnansweredCommits all = new UnansweredCommits();
-    return law.receives(WriteArgs.class, all::receives)
-        .sends(EntriesArgs.class, all::sends)
-        .answers(WriteArgs.class, (now, write, reply) -> all.answers(now, write))
-        .stalls(all::stalled);
+    UnansweredCommits checker = new UnansweredCommits();
+    return law.receives(WriteArgs.class, checker::recordArrival)
+        .sends(EntriesArgs.class, checker::recordProgress)
+        .answers(WriteArgs.class, (now, write, reply) -> checker.recordReply(now, write))
+        .stalls(checker::explainStall);
   }
 
-  private void receives(Moment now, WriteArgs write) {
-    for (Open before : List.copyOf(open.values())) {
-      if (before.commitAnnouncedAt != null
-          && now.millisSince(before.commitAnnouncedAt) > DELAY_MILLIS
-          && RaftLaws.operation(before.write).equals(RaftLaws.operation(write))) {
-        inARow++;
-        latest = new Missed(before, before.commitAnnouncedAt, now);
-        open.values().remove(before);
+  private void recordArrival(Moment now, WriteArgs write) {
+    for (PendingWrite earlier : List.copyOf(pendingWrites.values())) {
+      if (earlier.commitAnnouncedAt != null
+          && now.millisSince(earlier.commitAnnouncedAt) > MAX_DELAY_MILLIS
+          && RaftLaws.operation(earlier.write).equals(RaftLaws.operation(write))) {
+        consecutiveMisses++;
+        latestMiss = new MissedReply(earlier, earlier.commitAnnouncedAt, now);
+        pendingWrites.values().remove(earlier);
       }
     }
-    open.put(new Operation(now.node(), write.clientId(), write.opId()), new Open(write, now));
+    pendingWrites.put(
+        new Operation(now.node(), write.clientId(), write.opId()), new PendingWrite(write, now));
   }
 
-  private void sends(Moment now, EntriesArgs args) {
+  /** Notes which pending writes this request carries as entries, or announces as committed. */
+  private void recordProgress(Moment now, EntriesArgs args) {
     int index = args.prevLogIndex();
     for (Entry entry : args.entries()) {
       index++;
-      Open its = open.get(new Operation(now.node(), entry.clientId(), entry.opId()));
-      if (its != null && its.index == 0) {
-        its.index = index;
-        its.term = args.term();
+      PendingWrite pending =
+          pendingWrites.get(new Operation(now.node(), entry.clientId(), entry.opId()));
+      if (pending != null && pending.index == 0) {
+        pending.index = index;
+        pending.term = args.term();
       }
     }
-    for (Open its : open.values()) {
-      boolean commits =
-          its.index > 0 && its.index <= args.leaderCommit() && its.term == args.term();
-      if (commits && its.commitAnnouncedAt == null && its.got.node().equals(now.node())) {
-        its.commitAnnouncedAt = now;
+    for (PendingWrite pending : pendingWrites.values()) {
+      boolean isCommitted =
+          pending.index > 0 && pending.index <= args.leaderCommit() && pending.term == args.term();
+      if (isCommitted
+          && pending.commitAnnouncedAt == null
+          && pending.arrival.node().equals(now.node())) {
+        pending.commitAnnouncedAt = now;
       }
     }
   }
 
-  private void answers(Moment now, WriteArgs write) {
-    Open its = open.remove(new Operation(now.node(), write.clientId(), write.opId()));
-    if (its != null && its.index > 0) {
-      inARow = 0;
+  private void recordReply(Moment now, WriteArgs write) {
+    PendingWrite pending =
+        pendingWrites.remove(new Operation(now.node(), write.clientId(), write.opId()));
+    if (pending != null && pending.index > 0) {
+      consecutiveMisses = 0;
     }
   }
 
-  private void stalled(Moment end) {
-    if (latest == null
-        || inARow < MIN_CONSECUTIVE
-        || end.millisSince(latest.retry()) > RECENT_MILLIS) {
+  private void explainStall(Moment end) {
+    if (latestMiss == null
+        || consecutiveMisses < MIN_CONSECUTIVE
+        || end.millisSince(latestMiss.retry()) > RECENT_MILLIS) {
       return;
     }
-    Open request = latest.request();
-    String command = request.got.other() + "'s " + Commands.of(request.write);
-    long waited = latest.retry().millisSince(latest.commitAnnouncedAt());
-    latest
+    PendingWrite request = latestMiss.request();
+    String command = request.arrival.other() + "'s " + Commands.of(request.write);
+    long waited = latestMiss.retry().millisSince(latestMiss.commitAnnouncedAt());
+    latestMiss
         .commitAnnouncedAt()
         .step("{p} announces that entry as committed")
         .label("announces the commit")
@@ -118,9 +129,9 @@ final class UnansweredCommits {
         .asks("What does {p}'s handler wait for before it replies, and what ends that wait?")
         .breaks(
             "{p} doesn't reply in time to committed commands: %d ms after it announced %s as committed, it hadn't replied, and a retry reached %s. The same happened at least %d times before."
-                .formatted(waited, command, latest.retry().node(), inARow - 1),
-            request.got.cause("{p} gets %s", command).label("gets a command"),
-            latest
+                .formatted(waited, command, latestMiss.retry().node(), consecutiveMisses - 1),
+            request.arrival.cause("{p} gets %s", command).label("gets a command"),
+            latestMiss
                 .retry()
                 .step("%d ms later, {other}'s retry reaches {p}", waited)
                 .label("gets the retry"));

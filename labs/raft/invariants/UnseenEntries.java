@@ -18,16 +18,26 @@ import raft.api.EntriesReply;
 import raft.api.Entry;
 import raft.api.VoteArgs;
 
-/** Detects a server that acts as if it had an entry that it has neither accepted nor sent. */
+/**
+ * Two invariants that detect a server that acts as if it had an entry that it has neither accepted
+ * nor sent. Either it accepts AppendEntries that needs that entry as the previous one, or its vote
+ * request names the entry as the end of its log.
+ */
 final class UnseenEntries {
   private final ServerLogs<List<Integer>> logs;
   private final SentEntries entries;
 
   /** By server and index: the term of the entry that it last acknowledged or sent there. */
-  private final Map<String, Map<Integer, Integer>> shown = new HashMap<>();
+  private final Map<String, Map<Integer, Integer>> entryTerms = new HashMap<>();
 
   /** By server and term: its first vote request. */
   private final Map<List<Object>, Moment> candidacies = new HashMap<>();
+
+  /**
+   * The pairs of a server and a term in which another server voted for it. It may have led that
+   * term, and created entries that it never sent.
+   */
+  private final Set<List<Object>> possiblyLedTerms = new HashSet<>();
 
   UnseenEntries(ServerLogs<List<Integer>> logs, SentEntries entries) {
     this.logs = logs;
@@ -43,47 +53,53 @@ final class UnseenEntries {
         .sends(
             VoteArgs.class,
             (now, vote) -> candidacies.putIfAbsent(List.of(now.node(), vote.term()), now))
-        .sendsNew(EntriesArgs.class, this::shows)
-        .answers(EntriesArgs.class, this::answers);
+        .sendsNew(EntriesArgs.class, this::recordEntries)
+        .answers(EntriesArgs.class, this::checkReply);
   }
 
-  private void shows(Moment now, EntriesArgs args) {
+  private void recordEntries(Moment now, EntriesArgs args) {
     int index = args.prevLogIndex();
     for (Entry entry : args.entries()) {
-      shown.computeIfAbsent(now.node(), any -> new HashMap<>()).put(++index, entry.term());
+      entryTerms.computeIfAbsent(now.node(), any -> new HashMap<>()).put(++index, entry.term());
     }
   }
 
-  private void answers(Moment now, EntriesArgs args, EntriesReply reply) {
+  private void checkReply(Moment now, EntriesArgs args, EntriesReply reply) {
     if (!reply.ok()) {
-      // A server may store entries, and still reject because a later term began meanwhile.
-      Moment later = candidacies.get(List.of(now.node(), reply.term()));
-      if (reply.term() == args.term() || (later != null && now.follows(later))) {
+      // Record that the server didn't store these entries, unless a later term may have begun
+      // while it handled the request. In that case it may have stored them and still reject.
+      Moment laterCandidacy = candidacies.get(List.of(now.node(), reply.term()));
+      if (reply.term() == args.term() || (laterCandidacy != null && now.follows(laterCandidacy))) {
         logs.refused(now, RaftLaws.piece(args));
       }
       return;
     }
     Place previous = new Place(args.prevLogIndex(), args.prevLogTerm());
     if (!logs.hasSeen(now.node(), previous)) {
-      String what = args.entries().isEmpty() ? "a heartbeat" : "entries";
+      String requestKind = args.entries().isEmpty() ? "a heartbeat" : "entries";
       boolean isWrite = entries.has(previous) && !entries.entry(previous).word().isEmpty();
-      culprit(now)
+      tagIfDuplicated(now)
           .cause(
               "{p} accepts a request that requires %s, although %s",
-              previous, instead(now, previous))
+              previous, describeActualEntry(now, previous))
           .label("accepts it anyway")
           .entry(previous.index())
           .decidedAt(".prevLogIndex()", ".prevLogTerm()")
           .breaks(
               "%s accepted %s without having accepted the previous entry: the request requires %s, but %s.%s"
-                  .formatted(now.node(), what, previous, instead(now, previous), copies(now)),
+                  .formatted(
+                      now.node(),
+                      requestKind,
+                      previous,
+                      describeActualEntry(now, previous),
+                      duplicateNote(now)),
               isWrite ? List.of(entries.step(previous)) : List.of());
     }
-    shows(now, args);
+    recordEntries(now, args);
   }
 
   /** An entry that a server's disk has more often than any leader had it. */
-  private Optional<Entry> appendedAgain(Moment now) {
+  private Optional<Entry> findDuplicatedEntry(Moment now) {
     List<Entry> log = now.onDisk(Entry.class);
     return log.stream()
         .filter(
@@ -93,13 +109,14 @@ final class UnseenEntries {
         .findFirst();
   }
 
-  private Moment culprit(Moment now) {
-    return appendedAgain(now).isPresent() ? now.bug("appended-again") : now;
+  /** If the disk has a duplicated entry, makes the report group the violation under that bug. */
+  private Moment tagIfDuplicated(Moment now) {
+    return findDuplicatedEntry(now).isPresent() ? now.bug("appended-again") : now;
   }
 
   /** A sentence about a duplicated entry on the disk; empty if there is none. */
-  private String copies(Moment now) {
-    return appendedAgain(now)
+  private String duplicateNote(Moment now) {
+    return findDuplicatedEntry(now)
         .map(
             entry ->
                 " Its disk has %d copies of %s."
@@ -108,9 +125,9 @@ final class UnseenEntries {
         .orElse("");
   }
 
-  /** What a server has shown at the index of an entry that it has never seen. */
-  private String instead(Moment now, Place place) {
-    Integer term = shown.getOrDefault(now.node(), Map.of()).get(place.index());
+  /** Returns a clause that says what the server is known to have at the unseen entry's index. */
+  private String describeActualEntry(Moment now, Place place) {
+    Integer term = entryTerms.getOrDefault(now.node(), Map.of()).get(place.index());
     if (term != null) {
       return "the last entry %d that it has accepted or sent is of term %d"
           .formatted(place.index(), term);
@@ -122,70 +139,73 @@ final class UnseenEntries {
   }
 
   Law ownLog() {
-    Set<List<Object>> won = new HashSet<>();
     return Law.of(
             "own-log",
             "A candidate's vote request carries the index and the term of its last log entry.")
         .from("Raft, figure 2, RequestVote")
         .asks("Where does {p} take lastLogIndex and lastLogTerm from, and what is in its log?")
         .shows("term", "lastLogIndex", "lastLogTerm")
-        // A leader may have entries that it never sent. Here one vote counts as having led.
         .receivesAnswer(
             VoteArgs.class,
             (now, vote, reply) -> {
               if (reply.ok() && !now.other().equals(now.node())) {
-                won.add(List.of(now.node(), vote.term()));
+                possiblyLedTerms.add(List.of(now.node(), vote.term()));
               }
             })
-        .sends(
-            VoteArgs.class,
-            (now, vote) -> {
-              Place end = LogLaws.end(vote);
-              if (end.index() == 0 && end.term() > 0) {
-                now.cause(
-                        "{p}'s lastLogIndex is 0, so its lastLogTerm must be 0, but it asks for votes with %d",
-                        end.term())
-                    .label("claims an entry of term %d", end.term())
-                    .at("new VoteArgs")
-                    .breaksByItself(
-                        "%s sent %d as its lastLogTerm, although its lastLogIndex is 0."
-                            .formatted(now.node(), end.term()));
-              } else if (!logs.hasSeen(now.node(), end)
-                  && !won.contains(List.of(now.node(), end.term()))) {
-                claimsUnseen(now, end);
-              }
-            });
+        .sends(VoteArgs.class, this::checkVoteRequest);
   }
 
-  /** Also shows the server's last acknowledgement, because its log may have grown too long then. */
-  private void claimsUnseen(Moment now, Place end) {
+  private void checkVoteRequest(Moment now, VoteArgs vote) {
+    Place claimedEnd = RaftLaws.logEnd(vote);
+    if (claimedEnd.index() == 0 && claimedEnd.term() > 0) {
+      now.cause(
+              "{p}'s lastLogIndex is 0, so its lastLogTerm must be 0, but it asks for votes with %d",
+              claimedEnd.term())
+          .label("claims an entry of term %d", claimedEnd.term())
+          .at("new VoteArgs")
+          .breaksByItself(
+              "%s sent %d as its lastLogTerm, although its lastLogIndex is 0."
+                  .formatted(now.node(), claimedEnd.term()));
+    } else if (!logs.hasSeen(now.node(), claimedEnd)
+        && !possiblyLedTerms.contains(List.of(now.node(), claimedEnd.term()))) {
+      reportUnseenLogEnd(now, claimedEnd);
+    }
+  }
+
+  /**
+   * Reports a vote request that names an unseen entry. If the claimed log is too long, the report
+   * also shows the server's last acknowledgement, at which it may have grown.
+   */
+  private void reportUnseenLogEnd(Moment now, Place claimedEnd) {
     String sentence =
         "%s's RequestVote says that its log ends with %s, although %s.%s"
-            .formatted(now.node(), end, instead(now, end), copies(now));
-    Held held = logs.heldBy(now.node());
+            .formatted(
+                now.node(), claimedEnd, describeActualEntry(now, claimedEnd), duplicateNote(now));
+    Held knownLog = logs.heldBy(now.node());
     List<Moment> proof = new ArrayList<>();
-    if (held != null
-        && held.isAcknowledged()
-        && end.index() > logs.latestSeenBy(now.node()).index()) {
+    if (knownLog != null
+        && knownLog.isAcknowledged()
+        && claimedEnd.index() > logs.latestSeenBy(now.node()).index()) {
       proof.add(
-          held.since()
-              .step("{p} acknowledges %s", held.last())
-              .label(Commands.shows(held, held.last())));
+          knownLog
+              .since()
+              .step("{p} acknowledges %s", knownLog.last())
+              .label(Commands.shows(knownLog, knownLog.last())));
     }
     Moment claim =
-        culprit(now)
-            .step("{p}'s RequestVote says that its log ends with %s", end)
-            .label(Commands.claims(end));
-    SavedLog saved = SavedLog.of(now, entries).filter(log -> log.endsWith(end)).orElse(null);
+        tagIfDuplicated(now)
+            .step("{p}'s RequestVote says that its log ends with %s", claimedEnd)
+            .label(Commands.claims(claimedEnd));
+    SavedLog saved = SavedLog.of(now, entries).filter(log -> log.endsWith(claimedEnd)).orElse(null);
     if (saved != null) {
       proof.add(saved.cause());
       claim
           .asks(
               "At which indexes does {p} store the entries of a request, and how does it compute lastLogIndex from its log?")
           .shows("lastLogIndex")
-          .breaks(sentence + (copies(now).isEmpty() ? saved.sentence() : ""), proof);
+          .breaks(sentence + (duplicateNote(now).isEmpty() ? saved.sentence() : ""), proof);
     } else if (proof.isEmpty()) {
-      culprit(now).breaksByItself(sentence);
+      tagIfDuplicated(now).breaksByItself(sentence);
     } else {
       claim.breaks(sentence, proof);
     }

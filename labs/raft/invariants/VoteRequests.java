@@ -14,85 +14,98 @@ import raft.api.VoteArgs;
 
 /** Detects a candidate that requests votes one at a time, or from too few servers. */
 final class VoteRequests {
-  /** A call to a dead server takes half a second. */
-  private static final Duration ONE_BY_ONE = Duration.ofMillis(400);
+  /**
+   * The time within which an election's requests count as parallel. A candidate that waits for a
+   * dead server loses 500 ms.
+   */
+  private static final Duration MAX_REQUEST_SPREAD = Duration.ofMillis(400);
 
-  /** The requests of a server in the whole run. */
-  private static final class Sent {
+  /**
+   * A server's first and last vote request in the whole run, and the other servers that it has
+   * asked.
+   */
+  private static final class RequestHistory {
     private final Moment first;
     private Moment last;
-    private final Set<String> others = new TreeSet<>();
+    private final Set<String> receivers = new TreeSet<>();
 
-    Sent(Moment first) {
+    RequestHistory(Moment first) {
       this.first = first;
       this.last = first;
     }
   }
 
-  private final Map<String, Sent> sent = new TreeMap<>();
+  private final Map<String, RequestHistory> histories = new TreeMap<>();
 
   /** By server and term: its first request to another server. */
-  private final Map<List<Object>, Moment> first = new HashMap<>();
+  private final Map<List<Object>, Moment> firstRequests = new HashMap<>();
 
-  private final Set<List<Object>> asked = new HashSet<>();
+  /** The candidate, term and receiver of each request so far, to recognize retries. */
+  private final Set<List<Object>> sentRequests = new HashSet<>();
 
   private VoteRequests() {}
 
   static Law law() {
-    VoteRequests all = new VoteRequests();
+    VoteRequests checker = new VoteRequests();
     return Law.of("asks-at-once", "A candidate requests all votes in parallel.")
         .from("Raft, section 5.2")
         .shows("term", "vote")
         .asks("What does {p} wait for between the vote requests of one election?")
-        .sends(VoteArgs.class, all::asks)
-        .stalls(end -> all.sent.values().forEach(VoteRequests::tooFew));
+        .sends(VoteArgs.class, checker::checkParallel)
+        .stalls(end -> checker.histories.values().forEach(VoteRequests::checkEnoughReceivers));
   }
 
-  private void asks(Moment now, VoteArgs vote) {
-    Sent its = sent.computeIfAbsent(now.node(), any -> new Sent(now));
-    its.last = now;
+  private void checkParallel(Moment now, VoteArgs vote) {
+    RequestHistory history = histories.computeIfAbsent(now.node(), any -> new RequestHistory(now));
+    history.last = now;
     if (now.other().equals(now.node())
-        || !asked.add(List.of(now.node(), vote.term(), now.other()))) {
+        || !sentRequests.add(List.of(now.node(), vote.term(), now.other()))) {
       return;
     }
-    its.others.add(now.other());
-    Moment before = first.putIfAbsent(List.of(now.node(), vote.term()), now);
-    if (before != null && now.time().minus(before.time()).compareTo(ONE_BY_ONE) > 0) {
-      now.step("{p} doesn't ask {other} until %d ms later", now.millisSince(before))
+    history.receivers.add(now.other());
+    Moment firstRequest = firstRequests.putIfAbsent(List.of(now.node(), vote.term()), now);
+    if (firstRequest != null
+        && now.time().minus(firstRequest.time()).compareTo(MAX_REQUEST_SPREAD) > 0) {
+      now.step("{p} doesn't ask {other} until %d ms later", now.millisSince(firstRequest))
           .breaks(
               "%s didn't ask %s for its vote in term %d until %d ms after it had asked %s."
                   .formatted(
                       now.node(),
                       now.other(),
                       vote.term(),
-                      now.millisSince(before),
-                      before.other()),
-              before.cause("{p} asks {other} for its vote").label("asks {other}"));
+                      now.millisSince(firstRequest),
+                      firstRequest.other()),
+              firstRequest.cause("{p} asks {other} for its vote").label("asks {other}"));
     }
   }
 
-  /** Requests at different times show that no crash or end of the run cut the election short. */
-  private static void tooFew(Sent its) {
-    Moment last = its.last;
-    long millis = last.millisSince(its.first);
+  /**
+   * After a test has failed, reports a server that never asked enough others for a majority. Its
+   * requests must be spread over some time, because otherwise a crash or the end of the run may
+   * have interrupted it.
+   */
+  private static void checkEnoughReceivers(RequestHistory history) {
+    Moment last = history.last;
+    long millis = last.millisSince(history.first);
     if (last.isPlayed()
-        || its.others.size() + 1 >= last.majority()
-        || millis <= ONE_BY_ONE.toMillis()) {
+        || history.receivers.size() + 1 >= last.majority()
+        || millis <= MAX_REQUEST_SPREAD.toMillis()) {
       return;
     }
     String whom =
-        its.others.isEmpty()
+        history.receivers.isEmpty()
             ? "no other server"
-            : "no other server than " + String.join(", ", its.others);
+            : "no other server than " + String.join(", ", history.receivers);
     last.step("%d ms later, {p} has asked %s", millis, whom)
         .label("asks %s", receiver(last))
         .asks("Which servers does {p} send its vote requests to?")
         .breaks(
             "%s asked %s for a vote in %d ms: it needs %d of %d votes, its own included."
                 .formatted(last.node(), whom, millis, last.majority(), last.servers()),
-            its.first
-                .step("{p} asks %s for a vote", receiver(its.first))
-                .label("asks %s", receiver(its.first)));
+            history
+                .first
+                .step("{p} asks %s for a vote", receiver(history.first))
+                .label("asks %s", receiver(history.first)));
   }
 
   private static String receiver(Moment request) {

@@ -1,0 +1,255 @@
+package raft.invariants;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import paxoslab.lab.Law;
+import paxoslab.lab.Moment;
+import paxoslab.lab.ServerLogs;
+import paxoslab.lab.ServerLogs.Held;
+import paxoslab.lab.ServerLogs.Place;
+import raft.api.EntriesArgs;
+import raft.api.EntriesReply;
+import raft.api.Entry;
+import raft.api.VoteArgs;
+
+/**
+ * Detects a server that acts as if it lacked an entry that it has acknowledged, or sent as a
+ * leader.
+ *
+ * <p>{@link ServerLogs} tracks each server's <i>known log</i>: the last entry that its messages
+ * prove it to have, and the event ({@link Moment}) that proves it. A server contradicts its known
+ * log if it rejects AppendEntries whose previous entry is in that log, or if its RequestVote
+ * describes a less up-to-date log. This class then examines the server's disk and earlier messages,
+ * to choose the report that is closest to the bug.
+ */
+final class KeepsEntriesLaw {
+  /** A request from a server's leader that ends before the server's known log does. */
+  private record ShortRequest(int lastIndex, Moment arrival) {}
+
+  private final ServerLogs<List<Integer>> logs;
+  private final SentEntries entries;
+
+  /** By server: the first short request that it received after its known log had grown. */
+  private final Map<String, ShortRequest> shortRequests = new HashMap<>();
+
+  private KeepsEntriesLaw(ServerLogs<List<Integer>> logs, SentEntries entries) {
+    this.logs = logs;
+    this.entries = entries;
+  }
+
+  static Law law(ServerLogs<List<Integer>> logs, SentEntries entries) {
+    KeepsEntriesLaw checker = new KeepsEntriesLaw(logs, entries);
+    return Law.of(
+            "keeps-entries",
+            "A server keeps the entries that it has acknowledged, until a later leader replaces"
+                + " them.")
+        .from("Raft, figure 2, AppendEntries steps 3 and 4, and persistent state")
+        .shows("term")
+        .asks(
+            "At which index does {p} store an entry that it acknowledges, how does it look that entry up, and what may remove it?")
+        .receives(EntriesArgs.class, checker::recordShortRequest)
+        .restarts(now -> checker.shortRequests.remove(now.node()))
+        .answers(EntriesArgs.class, checker::checkRejection)
+        .sends(VoteArgs.class, checker::checkVoteRequest);
+  }
+
+  private void recordShortRequest(Moment now, EntriesArgs args) {
+    Held knownLog = logs.heldBy(now.node());
+    int lastIndex = RaftLaws.lastIndex(args);
+    ShortRequest earlier = shortRequests.get(now.node());
+    if (knownLog != null
+        && knownLog.leaderTerm() == args.term()
+        && lastIndex < knownLog.last().index()
+        && (earlier == null || !earlier.arrival().follows(knownLog.since()))) {
+      shortRequests.put(now.node(), new ShortRequest(lastIndex, now));
+    }
+  }
+
+  private void checkRejection(Moment now, EntriesArgs args, EntriesReply reply) {
+    Held knownLog = logs.heldBy(now.node());
+    Place previous = new Place(args.prevLogIndex(), args.prevLogTerm());
+    boolean rejectsPrevious = !reply.ok() && reply.term() == args.term() && previous.index() > 0;
+    if (!rejectsPrevious || knownLog == null || !now.follows(knownLog.since())) {
+      return;
+    }
+    boolean hadPrevious =
+        knownLog.last().equals(previous)
+            || (knownLog.leaderTerm() == args.term()
+                && knownLog.last().index() >= previous.index());
+    if (!hadPrevious) {
+      return;
+    }
+    Conflict conflict = findConflictOnDisk(now, knownLog);
+    ShortRequest shortRequest = shortRequests.get(now.node());
+    if (conflict != null) {
+      reportConflict(now, knownLog, conflict);
+    } else if (shortRequest != null
+        && shortRequest.arrival().follows(knownLog.since())
+        && shortRequest.lastIndex() < previous.index()) {
+      reportTruncation(now, knownLog, args.term(), previous, shortRequest.arrival());
+    } else {
+      reportMissingEntry(
+          now.shows("prevLogIndex"),
+          knownLog,
+          previous,
+          "rejected prevLogIndex " + previous.index());
+    }
+  }
+
+  private void checkVoteRequest(Moment now, VoteArgs vote) {
+    Held knownLog = logs.heldBy(now.node());
+    Place claimedEnd = RaftLaws.logEnd(vote);
+    if (knownLog == null
+        || knownLog.leaderTerm() >= vote.term()
+        || !claimedEnd.isBehind(knownLog.last())) {
+      return;
+    }
+    String claim = Commands.end(claimedEnd);
+    Conflict conflict = findConflictOnDisk(now, knownLog);
+    if (conflict != null) {
+      reportConflict(now, knownLog, conflict);
+    } else if (claimedEnd.index() > knownLog.last().index()) {
+      // The log is longer than before, but ends in an earlier term.
+      LogLaws.keptRest(now)
+          .step("{p}'s RequestVote says that its log %s", claim)
+          .breaks(
+              "%s's RequestVote says that its log %s, although it had %s: terms never decrease along a log."
+                  .formatted(now.node(), claim, Commands.shown(knownLog)),
+              knownLogStep(knownLog));
+    } else if (entries.isOnDisk(now, knownLog.last()) && !now.crashedSince(knownLog.since())) {
+      now.step("{p}'s RequestVote says that its log %s", claim)
+          .breaks(
+              "%s's RequestVote says that its log %s, although it has %s on its disk."
+                  .formatted(now.node(), claim, knownLog.last()),
+              knownLogStep(knownLog));
+    } else {
+      reportMissingEntry(
+          now, knownLog, knownLog.last(), "said in RequestVote that its log " + claim);
+    }
+  }
+
+  /** An entry on a server's disk, and the leader's entry that should have replaced it. */
+  private record Conflict(Place onDisk, Place fromLeader) {}
+
+  /** Finds the first index of the known log at which the disk has an entry of an earlier term. */
+  private @Nullable Conflict findConflictOnDisk(Moment now, Held knownLog) {
+    for (Place fromLeader : logs.of(knownLog.leaderTerm())) {
+      if (fromLeader.index() > knownLog.last().index()) {
+        continue;
+      }
+      for (int term = 1; term < fromLeader.term(); term++) {
+        Place older = new Place(fromLeader.index(), term);
+        if (entries.isOnDiskInsteadOf(now, older, fromLeader)) {
+          return new Conflict(older, fromLeader);
+        }
+      }
+    }
+    return null;
+  }
+
+  private void reportConflict(Moment now, Held knownLog, Conflict conflict) {
+    String onDisk = entries.inFull(conflict.onDisk());
+    String fromLeader = entries.inFull(conflict.fromLeader());
+    int index = conflict.onDisk().index();
+    now.step("{p}'s disk still has %s", onDisk)
+        .entry(index)
+        .commands(entries.command(conflict.onDisk()), entries.command(conflict.fromLeader()))
+        .breaks(
+            "%s's disk has an entry that conflicts with its leader's: %s instead of %s, although %1$s had %s."
+                .formatted(now.node(), onDisk, fromLeader, Commands.shown(knownLog)),
+            knownLogStep(knownLog).label(Commands.shows(knownLog, "entry " + index)));
+  }
+
+  /** Reports a server that seems to have truncated its log when a short request arrived. */
+  private void reportTruncation(
+      Moment now, Held knownLog, int leaderTerm, Place missing, Moment shortRequest) {
+    Moment entryFirstSent = logs.evidence(leaderTerm, missing.index()).get(0);
+    boolean predatesEntry = entryFirstSent.follows(shortRequest.sent());
+    String entryName = entries.name(missing);
+    String message = predatesEntry ? "an old message" : "a message";
+    String reason =
+        predatesEntry
+            ? shortRequest.other() + " had sent that message before the entry"
+            : "that message ends before the entry";
+    shortRequest
+        .cause("{p} got %s, without %s", message, entryName)
+        .label("arrives without %s", entryName)
+        .at(".clear()", ".remove()", ".subList()")
+        .asks(
+            "What does {p} do with the entries of its log that follow the last entry of an AppendEntries request?")
+        .breaks(
+            "%s acts as if it lacked %s after %s arrived: %s. %1$s had %s, and then rejected a request that needs the entry."
+                .formatted(now.node(), entryName, message, reason, Commands.shown(knownLog)),
+            hadEntryStep(knownLog, entryName),
+            now.entry(missing.index())
+                .commands(entries.command(missing))
+                .step("{p} rejected a request that needs %s", entryName)
+                .label("seems to lack %s", entryName));
+  }
+
+  /**
+   * Reports the general case: the server has lost an entry, or looks it up wrongly.
+   *
+   * @param action what the server did, such as {@code rejected prevLogIndex 3}
+   */
+  private void reportMissingEntry(Moment now, Held knownLog, Place missing, String action) {
+    String entryName = entries.name(missing);
+    String when = now.crashedSince(knownLog.since()) ? "after a crash" : "later";
+    now.step("{p} %s", action)
+        .entry(missing.index())
+        .commands(entries.command(missing))
+        .label("seems to lack %s", entryName)
+        .breaks(
+            "%s acts as if it lacked %s: %1$s had %s, but %s %s."
+                .formatted(now.node(), entryName, Commands.shown(knownLog), when, action),
+            proofOfMissingEntry(now, knownLog, missing));
+  }
+
+  /**
+   * Returns the earlier events for that report. If the disk lacks the entry too, one of them is
+   * marked as the cause: a later write of the log, or else the acknowledgement. After a crash none
+   * is, because reports explain crashes separately.
+   */
+  private List<Moment> proofOfMissingEntry(Moment now, Held knownLog, Place missing) {
+    Moment hadEntry = hadEntryStep(knownLog, entries.name(missing));
+    if (now.crashedSince(knownLog.since()) || !knownLog.isAcknowledged() || !entries.has(missing)) {
+      return List.of(hadEntry);
+    }
+    SavedLog saved = SavedLog.of(now, entries).orElse(null);
+    if (saved != null && saved.lacks(missing) && !knownLog.since().follows(saved.changed())) {
+      return List.of(hadEntry, saved.cause());
+    }
+    boolean neverSaved = saved != null ? saved.lacks(missing) : isDiskWronglyEmpty(now, missing);
+    return List.of(neverSaved ? hadEntry.cause("{p} %s", Commands.shown(knownLog)) : hadEntry);
+  }
+
+  /**
+   * Whether the server's disk has no entries, although it should have this one. A solution may save
+   * entries in its own format, so this also requires the entry on the disk of its sender, which
+   * runs the same code.
+   */
+  private boolean isDiskWronglyEmpty(Moment now, Place missing) {
+    return now.onDisk(Entry.class).isEmpty()
+        && missing.index() > SnapshotLaws.onDisk(now).lastIncludedIndex()
+        && entries.isOnDisk(entries.first(missing), missing);
+  }
+
+  /** The event that proves the known log, with a caption for the report. */
+  private static Moment knownLogStep(Held knownLog) {
+    return knownLog.since().step("{p} %s", Commands.shown(knownLog));
+  }
+
+  /** The same event, labelled with one entry of that log. */
+  private static Moment hadEntryStep(Held knownLog, String entryName) {
+    return knownLog
+        .since()
+        .step(
+            "{p} %s%s",
+            Commands.shown(knownLog),
+            knownLog.isCounted() ? ", and needed its own copy to reply to a client" : "")
+        .label("%s", Commands.shows(knownLog, entryName))
+        .at(".add()");
+  }
+}
