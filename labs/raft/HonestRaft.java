@@ -28,36 +28,48 @@ import raft.api.Writer;
 import raft.invariants.RaftLaws;
 
 /**
- * A scripted Raft server that tests run beside the student's. It sends any message that figure 2 of
- * the paper allows, including unusual ones such as the whole log again, or an old commit index.
+ * A correct Raft server that a test controls, and runs beside the student's server. It sends any
+ * message that figure 2 of the paper allows, including unusual ones such as the whole log again, or
+ * an old commit index.
+ *
+ * <p>It has no timers and no disk. The simulator calls {@link #answer} for each request, and the
+ * test calls {@link #act} whenever this server should campaign or replicate. Unlike a real server,
+ * it can look up the run's earlier messages with {@link Service#latest}.
  */
 public final class HonestRaft implements HonestServer {
+  private static final String NO_VOTE = "";
+
   private final Service<Writer> raft;
   private final int me;
   private final String name;
 
   private int term;
-  private String votedFor = "";
+  private String votedFor = NO_VOTE;
 
-  /** Whether it repeats its vote requests in one term, instead of starting a new term. */
-  private final boolean patient;
+  /**
+   * Whether it repeats its vote requests in one term, instead of starting a new term. Every other
+   * server does, so that tests cover both.
+   */
+  private final boolean retriesInSameTerm;
 
-  private boolean leads;
-  private boolean commitsBeyond;
+  private boolean isLeader;
   private List<Entry> log = List.of();
-  private int committed;
+  private int commitIndex;
 
   /** How much of its log each other server is known to have. */
-  private final Map<Integer, Integer> stored = new HashMap<>();
+  private final Map<Integer, Integer> matchIndexes = new HashMap<>();
 
   private boolean sendsSnapshots;
+
+  /** Remembers that {@link #mayCommitBeyondEntries} has become true. */
+  private boolean hasSeenCommitBeyondEntries;
 
   /** Creates a server that sends only entries, and no snapshots. */
   public HonestRaft(Service<Writer> raft, int me) {
     this.raft = raft;
     this.me = me;
     this.name = raft.name(me);
-    this.patient = me % 2 == 0;
+    this.retriesInSameTerm = me % 2 == 0;
   }
 
   /** Creates a server that also sends snapshots, of any committed prefix of its log. */
@@ -69,98 +81,121 @@ public final class HonestRaft implements HonestServer {
 
   /** Scripts all servers except the student's, and returns them. */
   public static List<HonestRaft> beside(int student, Service<Writer> raft) {
-    List<HonestRaft> all = new ArrayList<>();
+    List<HonestRaft> scripted = new ArrayList<>();
     for (int server = 0; server < raft.servers(); server++) {
       if (server != student) {
         HonestRaft other = new HonestRaft(raft, server);
         raft.play(server, other::answer);
-        all.add(other);
+        scripted.add(other);
       }
     }
-    return all;
+    return scripted;
   }
 
   @Override
   public @Nullable Record answer(Record request) {
     if (request instanceof VoteArgs vote) {
-      learn(vote.term());
-      boolean ok =
-          vote.term() == term
-              && Set.of("", vote.candidateId()).contains(votedFor)
-              && !new Place(vote.lastLogIndex(), vote.lastLogTerm()).isBehind(place(log.size()));
-      votedFor = ok ? vote.candidateId() : votedFor;
-      return new VoteReply(term, ok);
+      return handleVoteRequest(vote);
     } else if (request instanceof EntriesArgs args) {
-      learn(args.term());
-      return new EntriesReply(term, args.term() == term && follows(args));
+      adoptTerm(args.term());
+      return new EntriesReply(term, args.term() == term && appendEntries(args));
     } else if (request instanceof SnapshotArgs args) {
-      learn(args.term());
-      if (args.term() == term) {
-        Snapshot snapshot = args.snapshot();
-        List<Entry> all =
-            entriesUpTo(new Place(snapshot.lastIncludedIndex(), snapshot.lastIncludedTerm()));
-        follows(new EntriesArgs(term, args.leaderId(), 0, 0, all, all.size()));
-      }
-      return new SnapshotReply(term);
+      return handleSnapshot(args);
     }
-    return request instanceof WriteArgs write ? write(write) : null;
+    return request instanceof WriteArgs write ? handleWrite(write) : null;
   }
 
-  private void learn(int other) {
-    if (other > term) {
-      term = other;
-      votedFor = "";
-      leads = false;
+  private VoteReply handleVoteRequest(VoteArgs vote) {
+    adoptTerm(vote.term());
+    Place candidateEnd = new Place(vote.lastLogIndex(), vote.lastLogTerm());
+    boolean granted =
+        vote.term() == term
+            && Set.of(NO_VOTE, vote.candidateId()).contains(votedFor)
+            && !candidateEnd.isBehind(place(log.size()));
+    if (granted) {
+      votedFor = vote.candidateId();
+    }
+    return new VoteReply(term, granted);
+  }
+
+  /**
+   * This server keeps its whole log, so it treats a snapshot as AppendEntries with all the entries
+   * that the snapshot covers.
+   */
+  private SnapshotReply handleSnapshot(SnapshotArgs args) {
+    adoptTerm(args.term());
+    if (args.term() == term) {
+      Snapshot snapshot = args.snapshot();
+      List<Entry> covered =
+          entriesUpTo(new Place(snapshot.lastIncludedIndex(), snapshot.lastIncludedTerm()));
+      appendEntries(new EntriesArgs(term, args.leaderId(), 0, 0, covered, covered.size()));
+    }
+    return new SnapshotReply(term);
+  }
+
+  private void adoptTerm(int seenTerm) {
+    if (seenTerm > term) {
+      term = seenTerm;
+      votedFor = NO_VOTE;
+      isLeader = false;
     }
   }
 
+  /** The index and term of an entry in this server's log. */
   private Place place(int index) {
     return new Place(index, index == 0 ? 0 : log.get(index - 1).term());
   }
 
-  private boolean follows(EntriesArgs args) {
-    int before = args.prevLogIndex();
-    if (before < 0 || before > log.size() || place(before).term() != args.prevLogTerm()) {
+  /** Stores a leader's entries, or returns false if the log lacks the previous entry. */
+  private boolean appendEntries(EntriesArgs args) {
+    int prevLogIndex = args.prevLogIndex();
+    if (prevLogIndex < 0
+        || prevLogIndex > log.size()
+        || place(prevLogIndex).term() != args.prevLogTerm()) {
       return false;
     }
-    List<Entry> leaders = new ArrayList<>(log.subList(0, before));
-    leaders.addAll(args.entries());
-    boolean known = leaders.size() <= log.size() && log.subList(0, leaders.size()).equals(leaders);
-    log = known ? log : List.copyOf(leaders);
-    committed = Math.max(committed, Math.min(args.leaderCommit(), leaders.size()));
+    List<Entry> leaderLog = new ArrayList<>(log.subList(0, prevLogIndex));
+    leaderLog.addAll(args.entries());
+    boolean hasAllEntries =
+        leaderLog.size() <= log.size() && log.subList(0, leaderLog.size()).equals(leaderLog);
+    log = hasAllEntries ? log : List.copyOf(leaderLog);
+    commitIndex = Math.max(commitIndex, Math.min(args.leaderCommit(), leaderLog.size()));
     return true;
   }
 
-  /** Looks up the entries of a snapshot in the run, because this server keeps its whole log. */
+  /**
+   * Rebuilds a log up to this entry, from back to front, out of the run's AppendEntries requests.
+   */
   private List<Entry> entriesUpTo(Place last) {
-    List<Entry> all = new ArrayList<>();
+    List<Entry> entries = new ArrayList<>();
     Place end = last;
     while (end.index() > 0) {
       Place wanted = end;
+      // Find a request that carried this entry. Element 0 of places() is only the previous entry.
       EntriesArgs sent =
           raft.latest(EntriesArgs.class, args -> RaftLaws.piece(args).places().indexOf(wanted) > 0)
               .orElse(null);
       if (sent == null) {
         return List.of(); // An invariant reports such a snapshot.
       }
-      all.addAll(0, sent.entries().subList(0, end.index() - sent.prevLogIndex()));
+      entries.addAll(0, sent.entries().subList(0, end.index() - sent.prevLogIndex()));
       end = new Place(sent.prevLogIndex(), sent.prevLogTerm());
     }
-    return all;
+    return entries;
   }
 
   @Override
   public void act(Random random) {
-    if (leads) {
-      // The client may have asked this server as well.
-      raft.latest(WriteArgs.class).ifPresent(this::write);
-      others().forEach(other -> send(other, random));
+    if (isLeader) {
+      // Act as if the latest request of a client had also reached this server.
+      raft.latest(WriteArgs.class).ifPresent(this::handleWrite);
+      otherServers().forEach(other -> sendRandomRequest(other, random));
     } else {
       requestVotes(random);
     }
   }
 
-  private List<Integer> others() {
+  private List<Integer> otherServers() {
     return IntStream.range(0, raft.servers()).filter(other -> other != me).boxed().toList();
   }
 
@@ -169,105 +204,113 @@ public final class HonestRaft implements HonestServer {
    * term, as a server would that had timed out several times while it was partitioned.
    */
   private void requestVotes(Random random) {
-    int latest = raft.latest(VoteArgs.class).map(VoteArgs::term).orElse(0);
-    if (!votedFor.equals(name) || !patient) {
-      learn(latest > term && random.nextBoolean() ? latest : term + 1);
+    int lastRequestedTerm = raft.latest(VoteArgs.class).map(VoteArgs::term).orElse(0);
+    if (!votedFor.equals(name) || !retriesInSameTerm) {
+      adoptTerm(lastRequestedTerm > term && random.nextBoolean() ? lastRequestedTerm : term + 1);
     }
     votedFor = name;
     Set<Integer> votes = new HashSet<>(Set.of(me));
     VoteArgs vote = new VoteArgs(term, name, log.size(), place(log.size()).term());
-    for (int other : others()) {
+    for (int other : otherServers()) {
       raft.say(
           me,
           other,
           vote,
           answer -> {
             VoteReply reply = (VoteReply) answer;
-            learn(reply.term());
-            if (reply.ok() && vote.term() == term && votes.add(other) && !leads) {
-              leads = votes.size() >= raft.majority();
-              if (leads) {
-                stored.clear();
-                others().forEach(follower -> send(follower, random));
+            adoptTerm(reply.term());
+            if (reply.ok() && vote.term() == term && votes.add(other) && !isLeader) {
+              isLeader = votes.size() >= raft.majority();
+              if (isLeader) {
+                matchIndexes.clear();
+                otherServers().forEach(follower -> sendRandomRequest(follower, random));
               }
             }
           });
     }
   }
 
-  private void send(int other, Random random) {
-    if (sendsSnapshots && committed > 0 && random.nextInt(4) == 0) {
-      sendSnapshot(other, random.nextBoolean() ? committed : 1 + random.nextInt(committed));
+  /**
+   * Sends a random range of the log with a valid but possibly old commit index, or sometimes a
+   * snapshot.
+   */
+  private void sendRandomRequest(int follower, Random random) {
+    if (sendsSnapshots && commitIndex > 0 && random.nextInt(4) == 0) {
+      sendSnapshot(follower, random.nextBoolean() ? commitIndex : 1 + random.nextInt(commitIndex));
       return;
     }
-    int known = stored.getOrDefault(other, 0);
-    int after = random.nextBoolean() ? known : random.nextInt(log.size() + 1);
-    int end = random.nextBoolean() ? log.size() : after + random.nextInt(log.size() - after + 1);
-    // A low commit index makes a later snapshot new to a follower that already has its entries.
-    int lowOfFour = sendsSnapshots ? 3 : 1;
-    int leaderCommit = random.nextInt(4) < lowOfFour ? random.nextInt(committed + 1) : committed;
-    if (!commitsBeyond()) {
-      leaderCommit = Math.min(leaderCommit, end);
+    int matchIndex = matchIndexes.getOrDefault(follower, 0);
+    int prevLogIndex = random.nextBoolean() ? matchIndex : random.nextInt(log.size() + 1);
+    int lastIndex =
+        random.nextBoolean()
+            ? log.size()
+            : prevLogIndex + random.nextInt(log.size() - prevLogIndex + 1);
+    // An old commit index makes a later snapshot new to a follower that already has its entries.
+    boolean sendsOldCommitIndex = random.nextInt(4) < (sendsSnapshots ? 3 : 1);
+    int leaderCommit = sendsOldCommitIndex ? random.nextInt(commitIndex + 1) : commitIndex;
+    if (!mayCommitBeyondEntries()) {
+      leaderCommit = Math.min(leaderCommit, lastIndex);
     }
-    List<Entry> entries = log.subList(after, end);
+    List<Entry> entries = log.subList(prevLogIndex, lastIndex);
     EntriesArgs args =
-        new EntriesArgs(term, name, after, place(after).term(), entries, leaderCommit);
+        new EntriesArgs(
+            term, name, prevLogIndex, place(prevLogIndex).term(), entries, leaderCommit);
     raft.say(
         me,
-        other,
+        follower,
         args,
         answer -> {
           EntriesReply reply = (EntriesReply) answer;
-          learn(reply.term());
+          adoptTerm(reply.term());
           if (reply.ok() && args.term() == term) {
-            stored.merge(other, end, Math::max);
-            commit(end);
+            matchIndexes.merge(follower, lastIndex, Math::max);
+            advanceCommitIndex(lastIndex);
           }
         });
   }
 
   /** If this server leads, brings a follower up to date with one request. */
   public void sendWholeLog(int follower) {
-    if (leads) {
-      raft.say(me, follower, new EntriesArgs(term, name, 0, 0, log, committed));
+    if (isLeader) {
+      raft.say(me, follower, new EntriesArgs(term, name, 0, 0, log, commitIndex));
     }
   }
 
-  private void sendSnapshot(int other, int last) {
-    SnapshotArgs args = new SnapshotArgs(term, name, after(last));
+  private void sendSnapshot(int follower, int last) {
+    SnapshotArgs args = new SnapshotArgs(term, name, snapshotUpTo(last));
     raft.say(
         me,
-        other,
+        follower,
         args,
         answer -> {
-          learn(((SnapshotReply) answer).term());
+          adoptTerm(((SnapshotReply) answer).term());
           if (args.term() == term) {
-            stored.merge(other, last, Math::max);
+            matchIndexes.merge(follower, last, Math::max);
           }
         });
   }
 
-  /** The state after the entries up to an index. */
-  private Snapshot after(int last) {
+  private Snapshot snapshotUpTo(int last) {
     return snapshotOf(log.subList(0, last));
   }
 
   /** The snapshot that replaces these first entries of a log. */
   public static Snapshot snapshotOf(List<Entry> entries) {
-    Set<List<Integer>> done = new HashSet<>();
-    Map<Integer, Answered> latest = new TreeMap<>();
+    Set<List<Integer>> executed = new HashSet<>();
+    Map<Integer, Answered> duplicateTable = new TreeMap<>();
     String text = "";
     for (Entry entry : entries) {
-      if (done.add(List.of(entry.clientId(), entry.opId()))) {
+      if (executed.add(List.of(entry.clientId(), entry.opId()))) {
         text += entry.word();
-        latest.merge(
+        // A delayed duplicate of an old read must not replace the client's later result.
+        duplicateTable.merge(
             entry.clientId(),
             new Answered(entry.clientId(), entry.opId(), text),
-            (old, its) -> its.opId() < old.opId() && entry.word().isEmpty() ? old : its);
+            (old, next) -> next.opId() < old.opId() && entry.word().isEmpty() ? old : next);
       }
     }
     int lastTerm = entries.isEmpty() ? 0 : entries.get(entries.size() - 1).term();
-    return new Snapshot(entries.size(), lastTerm, text, List.copyOf(latest.values()));
+    return new Snapshot(entries.size(), lastTerm, text, List.copyOf(duplicateTable.values()));
   }
 
   /**
@@ -275,34 +318,36 @@ public final class HonestRaft implements HonestServer {
    * it never does, its followers may safely commit up to the end of their logs, so this server must
    * not send one either.
    */
-  private boolean commitsBeyond() {
-    commitsBeyond =
-        commitsBeyond
+  private boolean mayCommitBeyondEntries() {
+    hasSeenCommitBeyondEntries =
+        hasSeenCommitBeyondEntries
             || raft.latest(
                     EntriesArgs.class,
                     sent -> sent.leaderCommit() > sent.prevLogIndex() + sent.entries().size())
                 .isPresent();
-    return commitsBeyond;
+    return hasSeenCommitBeyondEntries;
   }
 
-  private void commit(int index) {
-    long have = stored.values().stream().filter(its -> its >= index).count() + 1;
-    if (have >= raft.majority() && place(index).term() == term) {
-      committed = Math.max(committed, index);
+  private void advanceCommitIndex(int index) {
+    long copies =
+        matchIndexes.values().stream().filter(matchIndex -> matchIndex >= index).count() + 1;
+    if (copies >= raft.majority() && place(index).term() == term) {
+      commitIndex = Math.max(commitIndex, index);
     }
   }
 
   /** Rejects a write until its entry is committed, and relies on the client to retry. */
-  private WriteReply write(WriteArgs write) {
-    if (!leads) {
+  private WriteReply handleWrite(WriteArgs write) {
+    if (!isLeader) {
       return new WriteReply(false, "");
     }
-    for (Answered its : after(committed).answered()) {
-      if (its.clientId() == write.clientId() && its.opId() == write.opId()) {
-        return new WriteReply(true, its.text());
+    for (Answered result : snapshotUpTo(commitIndex).answered()) {
+      if (result.clientId() == write.clientId() && result.opId() == write.opId()) {
+        return new WriteReply(true, result.text());
       }
     }
-    if (log.stream().noneMatch(e -> e.clientId() == write.clientId() && e.opId() == write.opId())) {
+    if (log.stream()
+        .noneMatch(entry -> entry.clientId() == write.clientId() && entry.opId() == write.opId())) {
       log = new ArrayList<>(log);
       log.add(new Entry(term, write.word(), write.clientId(), write.opId()));
     }

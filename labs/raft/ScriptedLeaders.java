@@ -17,26 +17,32 @@ import raft.api.VoteReply;
 import raft.api.Writer;
 
 /**
- * Scripts s1 to s4 of five servers, to give s0 exactly the log that a test needs. They ignore the
- * requests of s0. s2 leads and commits with s3 and s4; the entries of s1 reach only s0.
+ * Controls s1 to s4 of five servers, to give s0, which runs the student's code, exactly the log
+ * that a test needs. They ignore the requests of s0. As the leader, s2 commits entries without s0.
+ * As a stale leader, s1 sends entries to s0 alone, so they are never committed. s3 and s4 provide
+ * the majority for each election.
  */
 public final class ScriptedLeaders {
   /** The client of all entries, which takes no part in the test. */
   private static final int CLIENT = 9;
 
-  private static final int STALE = 1;
+  private static final int STALE_LEADER = 1;
   private static final int LEADER = 2;
   private static final List<Integer> VOTERS = List.of(3, 4);
 
   private final Service<Writer> raft;
   private final List<Entry> committed = new ArrayList<>();
   private int term;
-  private int operations;
+  private int lastOpId;
 
   /** The number of committed entries that s0 has acknowledged. */
   private int acknowledged;
 
-  private @Nullable Record scripted;
+  /**
+   * The only request that the scripted servers answer: the latest that one of them sent to the
+   * others.
+   */
+  private @Nullable Record expectedRequest;
 
   public ScriptedLeaders(Service<Writer> raft) {
     this.raft = raft;
@@ -46,7 +52,7 @@ public final class ScriptedLeaders {
   }
 
   private @Nullable Record answer(Record request) {
-    if (!request.equals(scripted)) {
+    if (!request.equals(expectedRequest)) {
       return null;
     }
     return request instanceof VoteArgs ? new VoteReply(term, true) : new EntriesReply(term, true);
@@ -64,7 +70,7 @@ public final class ScriptedLeaders {
     return List.copyOf(committed);
   }
 
-  /** Begins a term above all others, also if s0 is just starting an election. */
+  /** Begins a term above all others. It skips one, because s0 may be just starting an election. */
   public int nextTerm() {
     term = Math.max(term, candidacy()) + 2;
     return term;
@@ -84,29 +90,32 @@ public final class ScriptedLeaders {
 
   /** s2 wins a new term and commits this many entries, all without s0. */
   public void commit(int entries) {
-    tell(LEADER, VOTERS, voteRequest(LEADER, nextTerm()));
-    EntriesArgs request = request(LEADER, committed.size(), newEntries(entries), committed.size());
-    tell(LEADER, List.of(STALE, 3, 4), request);
+    sendToScripted(LEADER, VOTERS, voteRequest(LEADER, nextTerm()));
+    EntriesArgs request =
+        entriesRequest(LEADER, committed.size(), newEntries(entries), committed.size());
+    sendToScripted(LEADER, List.of(STALE_LEADER, 3, 4), request);
     committed.addAll(request.entries());
   }
 
   /** s1 wins a new term, and gives s0 this many entries that will never be committed. */
   public void appendStale(int entries) {
-    tell(STALE, VOTERS, voteRequest(STALE, nextTerm()));
-    ask(STALE, request(STALE, committed.size(), newEntries(entries), acknowledged));
+    sendToScripted(STALE_LEADER, VOTERS, voteRequest(STALE_LEADER, nextTerm()));
+    callStudent(
+        STALE_LEADER,
+        entriesRequest(STALE_LEADER, committed.size(), newEntries(entries), acknowledged));
   }
 
   /** The leader's request with the entries that s0 has not acknowledged. */
   public EntriesArgs missingEntries(int leaderCommit) {
     List<Entry> missing = List.copyOf(committed.subList(acknowledged, committed.size()));
-    return request(LEADER, acknowledged, missing, leaderCommit);
+    return entriesRequest(LEADER, acknowledged, missing, leaderCommit);
   }
 
   /** Sends s0 the missing entries, without telling it that they are committed. */
   public void replicate() {
     EntriesArgs request = missingEntries(acknowledged);
     raft.expect(
-        ask(LEADER, request) instanceof EntriesReply reply && reply.ok(),
+        callStudent(LEADER, request) instanceof EntriesReply reply && reply.ok(),
         "s0 did not accept AppendEntries of the latest term, %d, although it had acknowledged all entries up to prevLogIndex %d"
             .formatted(term, acknowledged),
         "When does a follower accept entries, and which log does it rebuild from its disk after a crash between two writes?");
@@ -120,10 +129,12 @@ public final class ScriptedLeaders {
   }
 
   /**
-   * Tries each crash point of one request of the leader, with and without a retry after the
-   * restart. Then s0 must follow the next leader.
+   * Repeats a request of the leader in rounds, and crashes s0 after a different disk write in each.
+   * It does so with and without a retry after the restart. At the end of each round, s0 must accept
+   * the entries of a new term.
    *
-   * @param prepare sets up the logs, and returns the request
+   * @param atMost the time after the request within which the writes of s0 count
+   * @param prepare sets up the logs for one round, and returns the request
    */
   public void crashAtEachWrite(Duration atMost, Supplier<Record> prepare) {
     for (boolean retries : List.of(false, true)) {
@@ -147,12 +158,12 @@ public final class ScriptedLeaders {
 
   /** Sends s0 a request of the leader, and waits for the reply. */
   public void deliver(Record request) {
-    ask(LEADER, request);
+    callStudent(LEADER, request);
   }
 
   /** Asks s0 for its vote, and waits for the reply. */
   public void requestVote(int candidate, int inTerm) {
-    ask(candidate, voteRequest(candidate, inTerm));
+    callStudent(candidate, voteRequest(candidate, inTerm));
   }
 
   /** Waits for s0's election timeout, because RequestVote shows the invariants how its log ends. */
@@ -165,27 +176,30 @@ public final class ScriptedLeaders {
   private List<Entry> newEntries(int count) {
     List<Entry> entries = new ArrayList<>();
     while (entries.size() < count) {
-      String letter = Character.toString('a' + operations % 26);
-      entries.add(new Entry(term, letter, CLIENT, ++operations));
+      String letter = Character.toString('a' + lastOpId % 26);
+      entries.add(new Entry(term, letter, CLIENT, ++lastOpId));
     }
     return entries;
   }
 
-  private EntriesArgs request(int leader, int after, List<Entry> entries, int leaderCommit) {
-    return new EntriesArgs(term, raft.name(leader), after, termAt(after), entries, leaderCommit);
+  private EntriesArgs entriesRequest(
+      int leader, int prevLogIndex, List<Entry> entries, int leaderCommit) {
+    return new EntriesArgs(
+        term, raft.name(leader), prevLogIndex, termAt(prevLogIndex), entries, leaderCommit);
   }
 
   private int termAt(int index) {
     return index == 0 ? 0 : committed.get(index - 1).term();
   }
 
-  private void tell(int from, List<Integer> others, Record request) {
-    scripted = request;
+  private void sendToScripted(int from, List<Integer> others, Record request) {
+    expectedRequest = request;
     others.forEach(other -> raft.say(from, other, request));
     raft.run(millis(5));
   }
 
-  private @Nullable Record ask(int from, Record request) {
+  /** Sends a request to s0, and returns its reply, or null if none arrives within 500 ms. */
+  private @Nullable Record callStudent(int from, Record request) {
     List<Record> replies = new ArrayList<>();
     raft.say(from, 0, request, replies::add);
     Steps.runUntil(raft, 500, () -> !replies.isEmpty());

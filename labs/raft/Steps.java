@@ -12,27 +12,33 @@ import raft.api.VoteArgs;
 import raft.api.VoteReply;
 import raft.api.Writer;
 
-/** Steps that several tests share, and queries for the current leader and term. */
+/**
+ * Actions that several Raft tests share, such as waiting for a leader. A test can't inspect the
+ * servers, so the current leader and term are inferred from the AppendEntries requests sent so far.
+ */
 public final class Steps {
   /** About twenty elections. With random timeouts one succeeds, even if timers are coarse. */
-  private static final int TO_ELECT_MILLIS = 10_000;
+  private static final int MAX_ELECTION_MILLIS = 10_000;
 
-  private static final int TO_LOG_MILLIS = 5_000;
+  private static final int MAX_APPEND_MILLIS = 5_000;
 
-  private static final int STEP_MILLIS = 20;
+  private static final int POLL_MILLIS = 20;
 
   private Steps() {}
 
-  static void runUntil(Service<Writer> raft, int most, BooleanSupplier done) {
-    for (int waited = 0; waited < most && !done.getAsBoolean(); waited += STEP_MILLIS) {
-      raft.run(millis(STEP_MILLIS));
+  static void runUntil(Service<Writer> raft, int maxMillis, BooleanSupplier done) {
+    for (int waited = 0; waited < maxMillis && !done.getAsBoolean(); waited += POLL_MILLIS) {
+      raft.run(millis(POLL_MILLIS));
     }
   }
 
-  /** Waits for a leader in a term above this one, and returns its index. */
+  /**
+   * Waits for a leader in a term above this one, and returns its index. If there is none in time,
+   * fails the test and says how far the elections got.
+   */
   public static int leaderAfter(int term, Service<Writer> raft) {
-    runUntil(raft, TO_ELECT_MILLIS, () -> term(raft) > term);
-    int stood =
+    runUntil(raft, MAX_ELECTION_MILLIS, () -> term(raft) > term);
+    int requestedTerm =
         raft.latest(VoteArgs.class, vote -> vote.term() > term).map(VoteArgs::term).orElse(0);
     raft.expect(
         raft.requests() > 0,
@@ -49,9 +55,9 @@ public final class Steps {
         term(raft) > term,
         "no server sent a heartbeat%s within 10 s: %s"
             .formatted(
-                term == 0 && newest(raft).isEmpty() ? "" : " in a term above " + term,
-                stood > term
-                    ? "votes were requested for term %d, and %s".formatted(stood, votes)
+                term == 0 && requestOfHighestTerm(raft).isEmpty() ? "" : " in a term above " + term,
+                requestedTerm > term
+                    ? "votes were requested for term %d, and %s".formatted(requestedTerm, votes)
                     : noElection));
     return leader(raft);
   }
@@ -63,15 +69,15 @@ public final class Steps {
 
   /** The server that leads in the latest term. */
   public static int leader(Service<Writer> raft) {
-    return raft.node(newest(raft).map(EntriesArgs::leaderId).orElse("s0"));
+    return raft.node(requestOfHighestTerm(raft).map(EntriesArgs::leaderId).orElse("s0"));
   }
 
   /** The latest term that has a leader; 0 if there has been none. */
   public static int term(Service<Writer> raft) {
-    return newest(raft).map(EntriesArgs::term).orElse(0);
+    return requestOfHighestTerm(raft).map(EntriesArgs::term).orElse(0);
   }
 
-  private static Optional<EntriesArgs> newest(Service<Writer> raft) {
+  private static Optional<EntriesArgs> requestOfHighestTerm(Service<Writer> raft) {
     Optional<EntriesArgs> newest = raft.latest(EntriesArgs.class);
     while (newest.isPresent()) {
       int term = newest.get().term();
@@ -84,11 +90,14 @@ public final class Steps {
     return newest;
   }
 
-  /** Starts writes such as a1 and a2 at each client, without waiting for them. */
+  /**
+   * Makes each client start one write for each number from first to last, without waiting. Client
+   * c0 writes a1, a2 and so on, and c1 writes b1, b2 and so on.
+   */
   public static void write(Service<Writer> raft, int first, int last) {
-    for (int word = first; word <= last; word++) {
+    for (int number = first; number <= last; number++) {
       for (int client = 0; client < raft.clients(); client++) {
-        String text = "%c%d".formatted('a' + client, word);
+        String text = "%c%d".formatted('a' + client, number);
         raft.client(client).ask(c -> c.write(text));
       }
     }
@@ -99,7 +108,7 @@ public final class Steps {
     raft.client(client).ask(c -> c.write(word));
     runUntil(
         raft,
-        TO_LOG_MILLIS,
+        MAX_APPEND_MILLIS,
         () ->
             raft.latest(
                     EntriesArgs.class,
@@ -107,20 +116,25 @@ public final class Steps {
                 .isPresent());
   }
 
-  /** Partitions these servers and the named clients from the rest. */
+  /** Partitions these servers from the other servers and from all clients. */
+  public static void cutOff(Service<Writer> raft, int... servers) {
+    cutOff(raft, "", servers);
+  }
+
+  /** Partitions these servers and the named clients, such as {@code "c0 c1"}, from the rest. */
   public static void cutOff(Service<Writer> raft, String clients, int... servers) {
-    String some = names(raft, IntStream.of(servers));
-    String rest =
+    String isolatedServers = names(raft, IntStream.of(servers));
+    String otherServers =
         names(
             raft,
             IntStream.range(0, raft.servers())
-                .filter(server -> IntStream.of(servers).noneMatch(one -> one == server)));
-    String others =
+                .filter(server -> IntStream.of(servers).noneMatch(isolated -> isolated == server)));
+    String otherClients =
         IntStream.range(0, raft.clients())
             .mapToObj(client -> "c" + client)
             .filter(client -> !clients.contains(client))
             .collect(Collectors.joining(" "));
-    raft.partition("%s %s | %s %s".formatted(some, clients, rest, others));
+    raft.partition("%s %s | %s %s".formatted(isolatedServers, clients, otherServers, otherClients));
   }
 
   private static String names(Service<Writer> raft, IntStream servers) {

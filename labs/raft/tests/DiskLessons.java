@@ -22,7 +22,14 @@ import raft.api.EntriesArgs;
 import raft.api.VoteArgs;
 import raft.api.Writer;
 
-/** Tests persistence: servers crash and restart from their disks. */
+/**
+ * The graded tests of persistence: servers crash and restart from their disks.
+ *
+ * <p>Each {@code @Lesson} method is a test. It needs no assertions, because the simulator checks
+ * Raft's invariants at every message, and {@code await} fails unless all writes complete. {@code
+ * write(raft, 1, 2)} starts writes number 1 to 2 at each client, and {@code rule} injects a fault
+ * for the matching messages.
+ */
 @Topic(value = "The disk", title = "Persistence", stage = 4)
 class DiskLessons {
   @Lesson(id = "T21", points = 4, title = "All servers crash, and the log survives")
@@ -43,22 +50,25 @@ class DiskLessons {
   @Lesson(id = "T22", points = 5, seeds = 10, title = "A voter crashes after each reply")
   void voterCrashes(@Servers(value = 3, clients = 1) Service<Writer> raft) {
     // s0 and s2 both need the vote of s1, and don't hear each other.
-    cut(raft, 0, 2);
+    disconnect(raft, 0, 2);
     raft.rule(repliesTo(VoteArgs.class).from(1).crash(millis(5)));
     raft.run(seconds(4));
     raft.clearRules();
     raft.heal();
     write(raft, 1, 1);
     raft.await();
-    refusesAndCrashes(raft);
+    crashVoterAfterDenial(raft);
     write(raft, 3, 3);
     raft.await();
-    votesForADuplicate(raft);
+    crashVoterAfterDuplicate(raft);
   }
 
-  /** As at the start, but a duplicate of each request arrives while s1 syncs its vote. */
-  private static void votesForADuplicate(Service<Writer> raft) {
-    cut(raft, 0, 2);
+  /**
+   * s0 and s2 again compete for the vote of s1, but a duplicate of each request arrives while s1
+   * syncs its vote.
+   */
+  private static void crashVoterAfterDuplicate(Service<Writer> raft) {
+    disconnect(raft, 0, 2);
     raft.rule(requests(EntriesArgs.class).lost());
     raft.rule(requests(VoteArgs.class).from(1).lost());
     raft.rule(requests(VoteArgs.class).to(1).twice(millis(1)));
@@ -66,26 +76,29 @@ class DiskLessons {
     raft.run(seconds(3));
   }
 
-  /** A server that lacks an entry starts elections in later terms, and reaches only one voter. */
-  private static void refusesAndCrashes(Service<Writer> raft) {
+  /**
+   * A server that lacks an entry starts elections in later terms. It reaches only one voter, which
+   * crashes after each reply.
+   */
+  private static void crashVoterAfterDenial(Service<Writer> raft) {
     int leader = leader(raft);
     int voter = (leader + 1) % 3;
     int candidate = (leader + 2) % 3;
-    cut(raft, candidate, leader);
-    cut(raft, candidate, voter);
+    disconnect(raft, candidate, leader);
+    disconnect(raft, candidate, voter);
     write(raft, 2, 2);
     raft.run(seconds(2));
     raft.heal();
-    cut(raft, candidate, leader);
+    disconnect(raft, candidate, leader);
     raft.rule(repliesTo(VoteArgs.class).from(voter).crash(millis(5)));
     raft.run(seconds(1));
     raft.clearRules();
     raft.heal();
   }
 
-  private static void cut(Service<Writer> raft, int one, int other) {
-    raft.cut(one, other);
-    raft.cut(other, one);
+  private static void disconnect(Service<Writer> raft, int server, int other) {
+    raft.cut(server, other);
+    raft.cut(other, server);
   }
 
   @Lesson(id = "T23", points = 3, seeds = 10, title = "A follower crashes while clients write")
@@ -105,8 +118,8 @@ class DiskLessons {
     raft.rule(requests(EntriesArgs.class).to(follower).twice(Duration.ofNanos(200_000)));
     for (int round = 7; round <= 8; round++) {
       raft.run(millis(300));
-      String word = "a" + round;
-      raft.client(0).ask(c -> c.write(word));
+      String command = "a" + round;
+      raft.client(0).ask(c -> c.write(command));
       raft.run(millis(3));
       raft.crash(follower);
       raft.restart(follower);
@@ -157,38 +170,39 @@ class DiskLessons {
       seeds = 1,
       title = "A voter or follower crashes at each write")
   void followerAtEachWrite(@Servers(value = 5, clients = 1) Service<Writer> raft) {
-    ScriptedLeaders others = new ScriptedLeaders(raft);
-    // s0 moves from its vote in one term to a vote in the next. Rivals then ask in both.
+    ScriptedLeaders scripted = new ScriptedLeaders(raft);
+    // s0 votes in one term, and crashes while it votes in a later one, after a different disk write
+    // in each round. Then rival candidates ask for its vote in both terms.
     CrashPoint.each(
         raft,
         point -> {
-          int old = others.nextTerm();
-          others.requestVote(1, old);
-          int term = others.nextTerm();
-          point.crashDuring(0, millis(50), () -> others.sendTwice(others.voteRequest(2, term)));
-          others.requestVote(2, old);
-          others.requestVote(3, term);
+          int oldTerm = scripted.nextTerm();
+          scripted.requestVote(1, oldTerm);
+          int term = scripted.nextTerm();
+          point.crashDuring(0, millis(50), () -> scripted.sendTwice(scripted.voteRequest(2, term)));
+          scripted.requestVote(2, oldTerm);
+          scripted.requestVote(3, term);
         });
-    // The same when its next vote is for itself.
+    // Now s0 crashes while it starts its own election. The test only has to wait for that.
     CrashPoint.each(
         raft,
         point -> {
-          int old = others.nextTerm();
-          others.requestVote(1, old);
+          int oldTerm = scripted.nextTerm();
+          scripted.requestVote(1, oldTerm);
           point.crashDuring(0, seconds(1), () -> {});
-          others.requestVote(2, old);
-          others.requestVote(3, Math.max(old, others.candidacy()));
+          scripted.requestVote(2, oldTerm);
+          scripted.requestVote(3, Math.max(oldTerm, scripted.candidacy()));
         });
-    others.commit(2);
-    others.replicate();
-    // s0 appends entries, and then replaces a longer, conflicting tail.
+    scripted.commit(2);
+    scripted.replicate();
+    // s0 crashes while it appends entries, and then while it replaces three conflicting ones.
     for (int conflicting : List.of(0, 3)) {
-      others.crashAtEachWrite(
+      scripted.crashAtEachWrite(
           millis(50),
           () -> {
-            others.appendStale(conflicting);
-            others.commit(conflicting == 0 ? 2 : 1);
-            return others.missingEntries(0);
+            scripted.appendStale(conflicting);
+            scripted.commit(conflicting == 0 ? 2 : 1);
+            return scripted.missingEntries(0);
           });
     }
   }

@@ -31,14 +31,14 @@ class ElectionLessons {
     firstLeader(raft);
     raft.run(seconds(2));
     int term = term(raft);
-    long before = raft.remoteCalls();
+    long callsBefore = raft.remoteCalls();
     raft.run(seconds(10));
     // At the handout's rate, the leader sends 200 heartbeats.
-    raft.warnAboveRemoteCalls(before, 500);
-    String deposed =
+    raft.warnAboveRemoteCalls(callsBefore, 500);
+    String failureMessage =
         "a server led term %d, although the leader of term %d was alive and connected"
             .formatted(term(raft), term);
-    raft.expect(nobodyLedAfter(term, raft), deposed);
+    raft.expect(nobodyLedAfter(term, raft), failureMessage);
   }
 
   private static boolean nobodyLedAfter(int term, Service<Writer> raft) {
@@ -54,9 +54,9 @@ class ElectionLessons {
 
   @Lesson(id = "T04", points = 3, title = "A partition splits four servers in half")
   void halves(@Servers(value = 4, clients = 1) Service<Writer> raft) {
-    int old = firstLeader(raft);
+    int oldLeader = firstLeader(raft);
     int term = term(raft);
-    cutOff(raft, "", old, (old + 1) % 4);
+    cutOff(raft, oldLeader, (oldLeader + 1) % 4);
     raft.run(seconds(5));
     raft.expect(
         nobodyLedAfter(term, raft),
@@ -67,8 +67,8 @@ class ElectionLessons {
 
   @Lesson(id = "T05", points = 3, title = "The leader is partitioned, and rejoins")
   void leaderComesBack(@Servers(value = 3, clients = 1) Service<Writer> raft) {
-    int old = firstLeader(raft);
-    cutOff(raft, "", old);
+    int oldLeader = firstLeader(raft);
+    cutOff(raft, oldLeader);
     leaderAfter(term(raft), raft);
     raft.run(seconds(1));
     raft.heal();
@@ -79,12 +79,12 @@ class ElectionLessons {
 
   @Lesson(id = "T06", points = 3, title = "A partitioned follower rejoins in a later term")
   void followerComesBack(@Servers(value = 3, clients = 1) Service<Writer> raft) {
-    int lonely = (firstLeader(raft) + 1) % 3;
-    cutOff(raft, "", lonely);
+    int follower = (firstLeader(raft) + 1) % 3;
+    cutOff(raft, follower);
     raft.run(seconds(6));
     raft.heal();
-    int itsTerm = raft.latest(VoteArgs.class).map(VoteArgs::term).orElse(0);
-    leaderAfter(itsTerm - 1, raft);
+    int followerTerm = raft.latest(VoteArgs.class).map(VoteArgs::term).orElse(0);
+    leaderAfter(followerTerm - 1, raft);
   }
 
   @Lesson(id = "T07", points = 3, seeds = 10, title = "Candidates compete, and votes arrive late")

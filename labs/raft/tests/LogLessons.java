@@ -25,7 +25,15 @@ import raft.api.VoteArgs;
 import raft.api.WriteArgs;
 import raft.api.Writer;
 
-/** Tests log replication from the leader to its followers. */
+/**
+ * The graded tests of log replication from the leader to its followers.
+ *
+ * <p>Each {@code @Lesson} method is a test. Most need no assertions, because the simulator checks
+ * Raft's invariants at every message, and {@code await} fails unless all writes complete. {@code
+ * write(raft, 1, 3)} starts writes number 1 to 3 at each client, and {@code rule} injects a fault
+ * for the matching messages. {@code added} wraps steps that a test gained after its release, so
+ * that older traces still replay.
+ */
 @Topic(value = "The log", title = "Log replication", stage = 2)
 class LogLessons {
   @Lesson(id = "T09", points = 4, title = "One client writes")
@@ -46,20 +54,20 @@ class LogLessons {
     firstLeader(raft);
     write(raft, 1, 1);
     raft.await();
-    Duration began = raft.now();
+    Duration start = raft.now();
     write(raft, 2, 21);
     raft.await();
-    long took = raft.now().minus(began).toMillis();
+    long elapsedMillis = raft.now().minus(start).toMillis();
     raft.expect(
-        took < 1_500,
+        elapsedMillis < 1_500,
         "20 writes took %d ms, %d ms on average; the limit for all 20 is 1,500 ms. A message takes 1 ms, and heartbeats are due every 100 ms"
-            .formatted(took, took / 20));
+            .formatted(elapsedMillis, elapsedMillis / 20));
   }
 
   @Lesson(id = "T12", points = 4, title = "A lagging follower is needed for a majority")
   void farBehind(@Servers(value = 3, clients = 2) Service<Writer> raft) {
     int first = firstLeader(raft);
-    cutOff(raft, "", (first + 1) % 3);
+    cutOff(raft, (first + 1) % 3);
     write(raft, 1, 4);
     raft.await();
     // Replies are slow, so the leader has sent more before it gets the first one.
@@ -73,7 +81,10 @@ class LogLessons {
     raft.added("new-term", () -> electAheadOfTheFollower(raft));
   }
 
-  /** The leader wins a new term with an entry that its only follower lacks, so it must go back. */
+  /**
+   * Makes the leader win a new term with an entry that its only follower lacks, so that it has to
+   * retry from an earlier index.
+   */
   private static void electAheadOfTheFollower(Service<Writer> raft) {
     raft.rule(requests(EntriesArgs.class).lost());
     write(raft, 6, 6);
@@ -126,8 +137,9 @@ class LogLessons {
       seeds = 12,
       title = "A re-elected leader's follower has lost entries")
   void leadsAgain(@Servers(value = 5, clients = 3) Service<Writer> raft) {
-    List<HonestRaft> others = HonestRaft.beside(0, raft);
-    // All vote for s0, and only s1 stores what it sends.
+    List<HonestRaft> scripted = HonestRaft.beside(0, raft);
+    HonestRaft s2 = scripted.get(1);
+    // Only s0 runs the student's code. All vote for it, but only s1 receives its entries.
     List.of(2, 3, 4).forEach(other -> raft.rule(requests(EntriesArgs.class).to(other).lost()));
     firstLeader(raft);
     if (raft.random().nextLong() % 2 == 0) {
@@ -139,15 +151,15 @@ class LogLessons {
     raft.clearRules();
     // s2, which has none of these entries, becomes the leader. s0 and s1 follow it.
     raft.rule(requests(VoteArgs.class).to(0).lost());
-    for (int time = 0; time < 8; time++) {
-      others.get(1).act(raft.random());
+    for (int round = 0; round < 8; round++) {
+      s2.act(raft.random());
       raft.run(millis(5));
     }
-    // s2 sent random pieces of its log, and nobody may vote for s0 while it lacks one of them.
+    // s2 has sent only random parts of its log, and s0 needs all of it to win the next election.
     raft.added(
         "whole-log",
         () -> {
-          others.get(1).sendWholeLog(0);
+          s2.sendWholeLog(0);
           raft.run(millis(5));
         });
     raft.clearRules();
@@ -162,32 +174,34 @@ class LogLessons {
 
   @Lesson(id = "T16", points = 4, seeds = 4, title = "A client reads at an old and at a new leader")
   void oldLeaderIsAsked(@Servers(value = 3, clients = 2) Service<Writer> raft) {
-    int old = firstLeader(raft);
+    int oldLeader = firstLeader(raft);
     write(raft, 1, 1);
     raft.await();
     int term = term(raft);
-    cutOff(raft, "c0", old);
+    cutOff(raft, "c0", oldLeader);
     leaderAfter(term, raft);
     raft.client(1).ask(c -> c.write("new"));
     raft.run(seconds(2));
+    // c0 reads, by writing the empty string. It can reach only the old leader.
     raft.client(0).ask(c -> c.write(""));
     raft.run(seconds(1));
-    // One message may end its term, replace the read's entry, and commit the new one.
-    raft.rule(repliesTo(EntriesArgs.class).to(old).lost());
+    // The old leader gets no replies, so a single request of the new leader may end its term,
+    // replace the read's entry, and commit the replacement.
+    raft.rule(repliesTo(EntriesArgs.class).to(oldLeader).lost());
     raft.heal();
     raft.run(millis(200));
     raft.clearRules();
     raft.await();
     raft.run(seconds(1));
-    newLeaderIsAsked(raft);
+    readAtNewLeader(raft);
   }
 
   /** Reads at a new leader that has an entry, but doesn't know yet that it is committed. */
-  private static void newLeaderIsAsked(Service<Writer> raft) {
+  private static void readAtNewLeader(Service<Writer> raft) {
     write(raft, 2, 2);
     raft.await();
     raft.kill(leader(raft));
-    // Its first entry is delayed, so the reads arrive before that entry is committed.
+    // Entries are delayed by 200 ms, so the reads arrive before the new leader has committed one.
     raft.rule(
         (message, choices) ->
             !message.reply()

@@ -25,14 +25,14 @@ import raft.api.Writer;
 class SafetyLessons {
   @Lesson(id = "T17", points = 4, title = "A candidate lacks a committed entry")
   void shortLog(@Servers(value = 3, clients = 1) Service<Writer> raft) {
-    int old = firstLeader(raft);
-    int behind = (old + 1) % 3;
-    cutOff(raft, "", behind);
+    int oldLeader = firstLeader(raft);
+    int lagging = (oldLeader + 1) % 3;
+    cutOff(raft, lagging);
     write(raft, 1, 3);
     raft.await();
     raft.run(seconds(2));
-    // Its term is the latest by now, and its log the shortest.
-    raft.kill(old);
+    // The lagging server now has the highest term, and the shortest log.
+    raft.kill(oldLeader);
     raft.heal();
     write(raft, 4, 4);
     raft.await();
@@ -40,16 +40,16 @@ class SafetyLessons {
 
   @Lesson(id = "T18", points = 5, seeds = 4, title = "A longer log need not be more up to date")
   void longLog(@Servers(value = 5, clients = 2) Service<Writer> raft) {
-    int old = firstLeader(raft);
+    int oldLeader = firstLeader(raft);
     int term = term(raft);
-    cutOff(raft, "c0", old, (old + 1) % 5);
+    cutOff(raft, "c0", oldLeader, (oldLeader + 1) % 5);
     // c0 retries, so the old leader's log may grow, but none of it gets committed.
     writeToLog(raft, 0, "old");
     raft.run(seconds(2));
-    int next = leaderAfter(term, raft);
+    int newLeader = leaderAfter(term, raft);
     writeToLog(raft, 1, "new");
     raft.run(millis(100));
-    raft.kill(next);
+    raft.kill(newLeader);
     raft.heal();
     raft.await();
   }
@@ -69,13 +69,13 @@ class SafetyLessons {
     int second = leaderAfter(term, raft);
     term = term(raft);
     // Only the second leader gets its entry, and no other leader is elected until it has it.
-    Rule silence = requests(WriteArgs.class).from(raft.node("c0")).lost();
-    raft.rule(silence);
+    Rule dropRetries = requests(WriteArgs.class).from(raft.node("c0")).lost();
+    raft.rule(dropRetries);
     raft.rule(requests(VoteArgs.class).lost());
     cutOff(raft, "c1", second);
     writeToLog(raft, 1, "new");
     raft.clearRules();
-    raft.rule(silence);
+    raft.rule(dropRetries);
     // The third leader has the old entry, and replicates it.
     int third = leaderAfter(term, raft);
     raft.run(millis(300));

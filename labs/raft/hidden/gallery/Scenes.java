@@ -13,7 +13,7 @@ import raft.api.EntriesArgs;
 import raft.api.WriteArgs;
 import raft.api.Writer;
 
-/** Short runs for two lectures on Raft. */
+/** Short, ungraded scenarios whose runs {@code ./lab gallery} records for two lectures on Raft. */
 class Scenes {
   private static final int STEP_MILLIS = 10;
 
@@ -37,10 +37,10 @@ class Scenes {
       id = "next-leader",
       title = "The leader crashes, and the next one has the committed entry")
   void leaderCrashes(@Servers(value = 3, clients = 1) Service<Writer> raft) {
-    int old = leaderAfter(0, raft);
+    int oldLeader = leaderAfter(0, raft);
     raft.client(0).ask(c -> c.write("a"));
     raft.await();
-    raft.kill(old);
+    raft.kill(oldLeader);
     leaderAfter(term(raft), raft);
     raft.client(0).ask(c -> c.write("b"));
     raft.await();
@@ -54,11 +54,11 @@ class Scenes {
 
   @Lesson(id = "who-may-lead", title = "A candidate lacks a committed entry")
   void shortLog(@Servers(value = 3, clients = 1) Service<Writer> raft) {
-    int old = leaderAfter(0, raft);
-    cutOff((old + 1) % 3, raft);
+    int oldLeader = leaderAfter(0, raft);
+    cutOff((oldLeader + 1) % 3, raft);
     raft.client(0).ask(c -> c.write("a"));
     raft.await();
-    raft.kill(old);
+    raft.kill(oldLeader);
     raft.heal();
     leaderAfter(term(raft), raft);
     raft.run(millis(10));
@@ -66,12 +66,12 @@ class Scenes {
 
   @Lesson(id = "repair", title = "A follower has missed two entries")
   void repair(@Servers(value = 3, clients = 1) Service<Writer> raft) {
-    int old = leaderAfter(0, raft);
-    cutOff((old + 1) % 3, raft);
+    int oldLeader = leaderAfter(0, raft);
+    cutOff((oldLeader + 1) % 3, raft);
     raft.client(0).ask(c -> c.write("a"));
     raft.client(0).ask(c -> c.write("b"));
     raft.await();
-    raft.kill(old);
+    raft.kill(oldLeader);
     raft.heal();
     leaderAfter(term(raft), raft);
     raft.run(millis(150));
@@ -79,10 +79,10 @@ class Scenes {
 
   @Lesson(id = "old-leader", title = "A deposed leader rejoins")
   void comesBack(@Servers(value = 3, clients = 2) Service<Writer> raft) {
-    int old = leaderAfter(0, raft);
+    int oldLeader = leaderAfter(0, raft);
     raft.client(0).ask(c -> c.write("a"));
     raft.await();
-    cutOff(old, raft);
+    cutOff(oldLeader, raft);
     raft.client(0).ask(c -> c.write("x"));
     leaderAfter(term(raft), raft);
     raft.client(1).ask(c -> c.write("b"));
@@ -124,12 +124,12 @@ class Scenes {
 
   /** Waits for a leader in a term above this one, and returns its index. */
   private static int leaderAfter(int term, Service<Writer> raft) {
-    Optional<EntriesArgs> leads = Optional.empty();
-    for (int i = 0; i < 500 && leads.isEmpty(); i++) {
+    Optional<EntriesArgs> heartbeat = Optional.empty();
+    for (int i = 0; i < 500 && heartbeat.isEmpty(); i++) {
       raft.run(millis(STEP_MILLIS));
-      leads = raft.latest(EntriesArgs.class, sent -> sent.term() > term);
+      heartbeat = raft.latest(EntriesArgs.class, sent -> sent.term() > term);
     }
-    return raft.node(leads.orElseThrow().leaderId());
+    return raft.node(heartbeat.orElseThrow().leaderId());
   }
 
   private static int term(Service<Writer> raft) {
