@@ -47,8 +47,8 @@ class CrashLessons {
 
     // A follower crashes during half of its syncs, and so also between the writes of a snapshot.
     int follower = (leader(raft) + 1) % 3;
-    for (int word = 0; word < 4 * MANY; word++) {
-      String text = "b" + word;
+    for (int number = 0; number < 4 * MANY; number++) {
+      String text = "b" + number;
       raft.client(0).ask(c -> c.write(text));
       raft.run(millis(3));
       if (raft.random().nextBoolean()) {
@@ -61,19 +61,19 @@ class CrashLessons {
 
   @Lesson(id = "U08", points = 2, seeds = 4, title = "A follower crashes as it installs a snapshot")
   void followerCrashes(@Servers(value = 3, clients = 1) Service<Writer> raft) {
-    int away = (firstLeader(raft) + 1) % 3;
+    int lagging = (firstLeader(raft) + 1) % 3;
     fill(raft, 0, 2);
-    crashAfterReply(raft, away);
+    crashAfterReply(raft, lagging);
     // A duplicate arrives during the sync, and may get its reply first.
     raft.rule(requests(SnapshotArgs.class).twice(millis(1)));
     crashAfterReply(raft, (leader(raft) + 1) % 3);
   }
 
-  private static void crashAfterReply(Service<Writer> raft, int away) {
-    raft.crash(away);
+  private static void crashAfterReply(Service<Writer> raft, int lagging) {
+    raft.crash(lagging);
     fill(raft, 0, MANY);
-    raft.rule(repliesTo(SnapshotArgs.class).from(away).crash(millis(5)));
-    raft.restart(away);
+    raft.rule(repliesTo(SnapshotArgs.class).from(lagging).crash(millis(5)));
+    raft.restart(lagging);
     raft.run(seconds(1));
     raft.clearRules();
     fill(raft, 0, 1);
@@ -128,59 +128,59 @@ class CrashLessons {
       seeds = 1,
       title = "A crash at each write of a snapshot")
   void snapshotAtEachWrite(@Servers(value = 5, clients = 1) Service<Writer> raft) {
-    ScriptedLeaders others = new ScriptedLeaders(raft);
-    others.commit(MANY);
-    others.replicate();
-    for (int beat = 0; beat < 10; beat++) {
-      others.deliver(others.missingEntries(MANY));
+    ScriptedLeaders scripted = new ScriptedLeaders(raft);
+    scripted.commit(MANY);
+    scripted.replicate();
+    for (int heartbeat = 0; heartbeat < 10; heartbeat++) {
+      scripted.deliver(scripted.missingEntries(MANY));
       raft.run(millis(100));
     }
     expectShort(raft, 0);
     // The log of s0 is shorter than the snapshot, or longer and in conflict with it.
     for (int conflicting : List.of(0, 4)) {
-      others.crashAtEachWrite(
+      scripted.crashAtEachWrite(
           millis(50),
           () -> {
-            shortenLog(others);
-            others.appendStale(conflicting);
-            others.commit(2);
-            return snapshotWithout(0, others);
+            shortenLog(scripted);
+            scripted.appendStale(conflicting);
+            scripted.commit(2);
+            return snapshotWithoutLast(0, scripted);
           });
     }
-    // It is longer and matches, so its last entries must stay.
-    others.crashAtEachWrite(
+    // The log of s0 is longer than the snapshot and matches it, so its last entries must stay.
+    scripted.crashAtEachWrite(
         millis(50),
         () -> {
-          shortenLog(others);
-          others.commit(4);
-          others.replicate();
-          return snapshotWithout(2, others);
+          shortenLog(scripted);
+          scripted.commit(4);
+          scripted.replicate();
+          return snapshotWithoutLast(2, scripted);
         });
     // s0 takes its own snapshot.
-    others.crashAtEachWrite(
+    scripted.crashAtEachWrite(
         millis(250),
         () -> {
-          shortenLog(others);
-          others.commit(MANY);
-          others.replicate();
-          return others.missingEntries(others.committed().size() - 2);
+          shortenLog(scripted);
+          scripted.commit(MANY);
+          scripted.replicate();
+          return scripted.missingEntries(scripted.committed().size() - 2);
         });
   }
 
   /**
-   * Leaves s0 one entry. Otherwise interrupted deletions would pile up, and each round would have
-   * more writes.
+   * Sends s0 a snapshot that leaves one entry in its log. Otherwise the entries that a crash kept
+   * it from deleting would pile up, and each round would need more disk writes.
    */
-  private static void shortenLog(ScriptedLeaders others) {
-    others.commit(2);
-    others.deliver(snapshotWithout(1, others));
-    others.replicate();
+  private static void shortenLog(ScriptedLeaders scripted) {
+    scripted.commit(2);
+    scripted.deliver(snapshotWithoutLast(1, scripted));
+    scripted.replicate();
   }
 
   /** The leader's snapshot of all committed entries but the last few. */
-  private static SnapshotArgs snapshotWithout(int entries, ScriptedLeaders others) {
-    List<Entry> log = others.committed();
+  private static SnapshotArgs snapshotWithoutLast(int entries, ScriptedLeaders scripted) {
+    List<Entry> log = scripted.committed();
     Snapshot snapshot = HonestRaft.snapshotOf(log.subList(0, log.size() - entries));
-    return new SnapshotArgs(others.term(), others.leader(), snapshot);
+    return new SnapshotArgs(scripted.term(), scripted.leader(), snapshot);
   }
 }

@@ -31,7 +31,7 @@ class LateLessons {
     fill(raft, 0, MANY);
     raft.run(seconds(1));
     raft.clearRules();
-    // Now the leader doesn't learn what one follower has, and sends snapshots that end before that.
+    // One follower's replies are late, so the leader sends it snapshots of entries that it has.
     raft.rule(repliesTo(EntriesArgs.class).from((leader(raft) + 1) % 3).late(millis(300)));
     write(raft, 1, MANY);
     raft.await();
@@ -44,26 +44,26 @@ class LateLessons {
       seeds = 3,
       title = "A snapshot is duplicated, and its reply is late")
   void lateSnapshot(@Servers(value = 3, clients = 1) Service<Writer> raft) {
-    int away = (firstLeader(raft) + 1) % 3;
+    int lagging = (firstLeader(raft) + 1) % 3;
     // The first duplicate arrives a few entries after the snapshot, the second after the next one.
-    for (int words : List.of(3, MANY)) {
-      raft.crash(away);
+    for (int writes : List.of(3, MANY)) {
+      raft.crash(lagging);
       fill(raft, 0, MANY);
       raft.rule(requests(SnapshotArgs.class).twice(seconds(2)));
-      raft.restart(away);
+      raft.restart(lagging);
       raft.run(seconds(1));
-      fill(raft, 0, words);
+      fill(raft, 0, writes);
       raft.run(seconds(2));
       raft.clearRules();
     }
     // The leader makes its next snapshot before it hears that the follower has this one.
-    raft.crash(away);
+    raft.crash(lagging);
     fill(raft, 0, MANY);
     raft.rule(repliesTo(SnapshotArgs.class).late(millis(400)));
-    raft.restart(away);
+    raft.restart(lagging);
     raft.run(millis(150));
     raft.rule(requests(SnapshotArgs.class).lost());
-    raft.rule(requests(EntriesArgs.class).to(away).lost());
+    raft.rule(requests(EntriesArgs.class).to(lagging).lost());
     fill(raft, 0, MANY);
     raft.clearRules();
     raft.rule(requests(SnapshotArgs.class).lost());
@@ -71,7 +71,7 @@ class LateLessons {
     raft.clearRules();
     raft.run(seconds(2));
     expectShort(raft);
-    makeLeader(raft, away);
+    makeLeader(raft, lagging);
     fill(raft, 0, 1);
     expectShort(raft);
   }

@@ -21,15 +21,18 @@ final class Logs {
   private Logs() {}
 
   /** A client writes this many strings, such as a7 and a8, and the test waits for them. */
-  static void fill(Service<Writer> raft, int client, int words) {
-    for (int word = 0; word < words; word++) {
-      String text = "%c%d".formatted('a' + client, word);
+  static void fill(Service<Writer> raft, int client, int count) {
+    for (int number = 0; number < count; number++) {
+      String text = "%c%d".formatted('a' + client, number);
       raft.client(client).ask(c -> c.write(text));
     }
     raft.await(List.of(raft.client(client)));
   }
 
-  /** Each test ends with this, because a server that keeps its whole log violates no invariant. */
+  /**
+   * Waits a second, and expects every server to have compacted its log. Tests need this check,
+   * because keeping the whole log violates no invariant.
+   */
   static void expectShort(Service<Writer> raft) {
     raft.run(millis(1_000));
     for (int server = 0; server < raft.servers(); server++) {
@@ -39,17 +42,18 @@ final class Logs {
 
   static void expectShort(Service<Writer> raft, int server) {
     String name = raft.name(server);
-    int committed = raft.latest(EntriesArgs.class).map(EntriesArgs::leaderCommit).orElse(0);
-    int last =
+    int commitIndex = raft.latest(EntriesArgs.class).map(EntriesArgs::leaderCommit).orElse(0);
+    int snapshotIndex =
         raft.onDisk(server, Snapshot.class).stream()
             .mapToInt(Snapshot::lastIncludedIndex)
             .max()
             .orElse(0);
-    String snapshot = last == 0 ? "no Snapshot" : "a snapshot up to entry " + last;
+    String snapshot =
+        snapshotIndex == 0 ? "no Snapshot" : "a snapshot up to entry " + snapshotIndex;
     raft.expect(
-        committed - last <= Snapshot.MOST_ENTRIES,
+        commitIndex - snapshotIndex <= Snapshot.MOST_ENTRIES,
         "%s's disk has %s, although the latest commit index is %d; a snapshot may lag by at most %d entries"
-            .formatted(name, snapshot, committed, Snapshot.MOST_ENTRIES),
+            .formatted(name, snapshot, commitIndex, Snapshot.MOST_ENTRIES),
         "When does a server create or install a snapshot, as a leader and as a follower, and where does it store it?");
     int entries = raft.onDisk(server, Entry.class).size();
     raft.expect(
@@ -64,13 +68,14 @@ final class Logs {
    * then cut off.
    */
   static void makeLeader(Service<Writer> raft, int server) {
-    int old = leader(raft);
-    if (old != server) {
-      cutOff(raft, "", 3 - server - old);
+    int oldLeader = leader(raft);
+    if (oldLeader != server) {
+      int thirdServer = 3 - server - oldLeader; // The three indexes add up to 3.
+      cutOff(raft, thirdServer);
       fill(raft, raft.clients() - 1, 1);
     }
-    if (leader(raft) == old && old != server) {
-      cutOff(raft, "", old);
+    if (leader(raft) == oldLeader && oldLeader != server) {
+      cutOff(raft, oldLeader);
       leaderAfter(term(raft), raft);
     }
     raft.heal();

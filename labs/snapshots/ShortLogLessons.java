@@ -29,7 +29,8 @@ import raft.api.Writer;
 class ShortLogLessons {
   @Lesson(id = "U01", points = 5, seeds = 2, title = "Logs stay short")
   void shortLogs(@Servers(value = 3, clients = 1) Service<Writer> raft) {
-    // Not the first write, because its string is also a state and a client's result.
+    // Warn if these commands stay in memory. The first, a0, isn't tracked, because the same string
+    // is also a state and a client's result.
     raft.followValues(List.of("a1", "a2"));
     fill(raft, 0, MANY);
     expectShort(raft);
@@ -40,30 +41,33 @@ class ShortLogLessons {
 
   @Lesson(id = "U02", points = 5, seeds = 2, title = "A lagging follower needs compacted entries")
   void wasAway(@Servers(value = 3, clients = 1) Service<Writer> raft) {
-    int away = (firstLeader(raft) + 1) % 3;
+    int lagging = (firstLeader(raft) + 1) % 3;
     fill(raft, 0, 2);
-    cutOff(raft, "", away);
+    cutOff(raft, lagging);
     fill(raft, 0, MANY);
     raft.heal();
     raft.run(seconds(3));
     fill(raft, 0, 1);
     expectShort(raft);
-    makeLeader(raft, away);
+    makeLeader(raft, lagging);
     fill(raft, 0, MANY);
     expectShort(raft);
   }
 
-  /** Whenever a server creates its snapshot, some election follows with no entry after it. */
+  /**
+   * At whichever index a server creates its snapshot, an election follows while its log has no
+   * later entry.
+   */
   @Lesson(id = "U03", points = 5, seeds = 4, title = "An election after each command")
   void elections(@Servers(value = 3, clients = 1) Service<Writer> raft) {
-    for (int word = 1; word <= MANY; word++) {
-      write(raft, word, word);
+    for (int number = 1; number <= MANY; number++) {
+      write(raft, number, number);
       raft.await();
       // One follower learns only from the next leader that the entry is committed.
       raft.rule(requests(EntriesArgs.class).to((leader(raft) + 1) % 3).lost());
       raft.run(millis(150));
       raft.clearRules();
-      cutOff(raft, "", leader(raft));
+      cutOff(raft, leader(raft));
       leaderAfter(term(raft), raft);
       raft.heal();
     }
@@ -77,10 +81,10 @@ class ShortLogLessons {
       seeds = 2,
       title = "A client retries after its entry is compacted")
   void asksAgain(@Servers(value = 3, clients = 2) Service<Writer> raft) {
-    int away = (firstLeader(raft) + 1) % 3;
+    int lagging = (firstLeader(raft) + 1) % 3;
     int client = raft.node("c0");
     fill(raft, 0, 1);
-    cutOff(raft, "", away);
+    cutOff(raft, lagging);
     raft.rule(repliesTo(WriteArgs.class).to(client).lost());
     raft.client(0).ask(c -> c.write("once"));
     raft.run(millis(50));
@@ -89,7 +93,7 @@ class ShortLogLessons {
     // This follower learns only from a snapshot that the write was executed.
     raft.heal();
     raft.run(seconds(3));
-    makeLeader(raft, away);
+    makeLeader(raft, lagging);
     raft.clearRules();
     raft.await();
     fill(raft, 1, MANY);

@@ -18,27 +18,27 @@ class Scenes {
   void catchingUp(@Servers(value = 3, clients = 1) Service<Writer> raft) {
     raft.restart(crashFollowerAndWriteTen(raft));
     raft.run(millis(120));
-    write(raft, "k");
+    writeEachLetter(raft, "k");
   }
 
   @Lesson(id = "late-snapshot", title = "An old snapshot arrives again")
   void lateSnapshot(@Servers(value = 3, clients = 1) Service<Writer> raft) {
-    int away = crashFollowerAndWriteTen(raft);
+    int lagging = crashFollowerAndWriteTen(raft);
     raft.rule(requests(SnapshotArgs.class).twice(millis(300)));
-    raft.restart(away);
+    raft.restart(lagging);
     raft.run(millis(120));
-    write(raft, "klmnopqrst");
+    writeEachLetter(raft, "klmnopqrst");
     raft.run(millis(400));
   }
 
   private static int crashFollowerAndWriteTen(Service<Writer> raft) {
-    int away = (firstLeader(raft) + 1) % 3;
-    raft.crash(away);
-    write(raft, "abcdefghij");
-    return away;
+    int lagging = (firstLeader(raft) + 1) % 3;
+    raft.crash(lagging);
+    writeEachLetter(raft, "abcdefghij");
+    return lagging;
   }
 
-  private static void write(Service<Writer> raft, String letters) {
+  private static void writeEachLetter(Service<Writer> raft, String letters) {
     letters.chars().forEach(letter -> raft.client(0).ask(c -> c.write(Character.toString(letter))));
     raft.await();
   }
