@@ -1,5 +1,8 @@
 package multipaxos.invariants;
 
+import static multipaxos.invariants.ProposalPhrases.describe;
+import static multipaxos.invariants.ProposalPhrases.diagramText;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -15,18 +18,31 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 
-/** Checks that an acceptor keeps its promise and reports its votes. */
+/**
+ * Checks that an acceptor keeps its promise, and that each promise reports its votes truthfully and
+ * completely. A vote is the acceptance of a proposal.
+ *
+ * <p>Each {@link Law} in {@link #all} states an invariant, and names the methods that handle its
+ * messages. They get a {@link Moment}, which is one event at one node. An acceptor may handle other
+ * requests while it waits for its disk, so the checks use {@link Moment#follows} to distinguish
+ * what happened before a request arrived from what happened concurrently.
+ */
 final class AcceptorLaws {
-  private record Promised(int ballot, String deed, Moment moment) {}
+  /**
+   * A ballot that an acceptor has promised, in a reply or by leading it.
+   *
+   * @param action says which of the two happened, as a phrase for reports
+   */
+  private record PromisedBallot(int ballot, String action, Moment moment) {}
 
   private final Votes votes;
   private final Promises promises;
 
-  /** By acceptor, in rising order. */
-  private final Map<String, List<Promised>> promised = new HashMap<>();
+  /** By acceptor: each ballot that raised its promise, in rising order. */
+  private final Map<String, List<PromisedBallot>> promisedBallots = new HashMap<>();
 
-  /** By acceptor, in the order in which it sent them. */
-  private final Map<String, List<Promises.Promise>> sent = new HashMap<>();
+  /** By acceptor: its ok replies to prepares, in the order in which it sent them. */
+  private final Map<String, List<Promises.Promise>> sentPromises = new HashMap<>();
 
   AcceptorLaws(Votes votes, Promises promises) {
     this.votes = votes;
@@ -52,7 +68,7 @@ final class AcceptorLaws {
                 "A promise reports each command with the slot and ballot at which it was proposed.")
             .from("Paxos Made Simple, 2.2, phase 1(b)")
             .asks("Where does {p} get the ballot of a reported proposal from, and what changes it?")
-            .answers(PrepareArgs.class, this::checkOrigin),
+            .answers(PrepareArgs.class, this::checkReportsWereProposed),
         Law.of(
                 "promise-complete",
                 "A promise reports the acceptor's highest-ballot proposal in each slot, or a"
@@ -62,129 +78,155 @@ final class AcceptorLaws {
             .sends(AcceptArgs.class, votes::sent)
             .receives(AcceptArgs.class, votes::received)
             .answers(AcceptArgs.class, votes::answered)
-            .answers(PrepareArgs.class, this::checkReport)
+            .answers(PrepareArgs.class, this::checkAllVotesReported)
             .answers(PrepareArgs.class, votes::reported));
   }
 
   private void recordPromise(Moment now, PrepareArgs args, PrepareReply reply) {
     if (reply.ok()) {
       Moment step = now.step("{p} promises ballot %d", args.ballot());
-      raise(args.ballot(), "promised", step);
-      sent.computeIfAbsent(now.node(), any -> new ArrayList<>())
+      raisePromise(args.ballot(), "promised", step);
+      sentPromises
+          .computeIfAbsent(now.node(), any -> new ArrayList<>())
           .add(new Promises.Promise(args, reply, step));
     }
   }
 
-  /** A leader that is one promise short of a majority has counted its own. */
+  /**
+   * A leader that proposes with a bare majority, itself included, has relied on its own promise.
+   */
   private void recordOwnPromise(Moment now, AcceptArgs args) {
     if (promises.count(now, args.ballot()) == now.majority()) {
-      raise(
+      raisePromise(
           args.ballot(),
           "needed its own promise to lead",
           now.step("{p} leads ballot %d, which needs its own promise", args.ballot()));
     }
   }
 
-  private void raise(int ballot, String deed, Moment now) {
-    List<Promised> all = promised.computeIfAbsent(now.node(), any -> new ArrayList<>());
-    if (all.isEmpty() || ballot > all.get(all.size() - 1).ballot()) {
-      all.add(new Promised(ballot, deed, now));
+  private void raisePromise(int ballot, String action, Moment now) {
+    List<PromisedBallot> ballots =
+        promisedBallots.computeIfAbsent(now.node(), any -> new ArrayList<>());
+    if (ballots.isEmpty() || ballot > ballots.get(ballots.size() - 1).ballot()) {
+      ballots.add(new PromisedBallot(ballot, action, now));
     }
   }
 
   private void checkAccept(Moment now, AcceptArgs args, AcceptReply reply) {
     // Confirming an earlier vote, or a chosen command, does no harm.
-    Predicate<Proposal> isNew = p -> !votes.hasVoted(now.node(), p) && !votes.isChosen(p, now);
+    Predicate<Proposal> isNew =
+        proposal -> !votes.hasVoted(now.node(), proposal) && !votes.isChosen(proposal, now);
     if (!reply.ok() || Votes.proposals(args).stream().noneMatch(isNew)) {
       return;
     }
-    Promised higher = promisedAbove(now, args.ballot());
+    PromisedBallot higher = promisedAbove(now, args.ballot());
     if (higher != null) {
       now.step("{p} accepts ballot %d", args.ballot())
           .breaks(
               "{p} accepted ballot %d after it had %s ballot %d."
-                  .formatted(args.ballot(), higher.deed(), higher.ballot()),
+                  .formatted(args.ballot(), higher.action(), higher.ballot()),
               higher.moment());
       return;
     }
     for (Proposal proposal : Votes.proposals(args)) {
       if (isNew.test(proposal)) {
-        checkVote(now, proposal);
-        checkOverlap(now, proposal);
+        checkNoHigherVote(now, proposal);
+        checkConcurrentPromises(now, proposal);
       }
     }
   }
 
   /** The acceptor's first promise above the ballot, if it preceded the request's arrival. */
-  private @Nullable Promised promisedAbove(Moment now, int ballot) {
-    List<Promised> all = promised.getOrDefault(now.node(), List.of());
-    int first = all.size();
-    while (first > 0 && all.get(first - 1).ballot() > ballot) {
+  private @Nullable PromisedBallot promisedAbove(Moment now, int ballot) {
+    List<PromisedBallot> ballots = promisedBallots.getOrDefault(now.node(), List.of());
+    int first = ballots.size();
+    while (first > 0 && ballots.get(first - 1).ballot() > ballot) {
       first--;
     }
-    return first < all.size() && now.follows(all.get(first).moment()) ? all.get(first) : null;
+    return first < ballots.size() && now.follows(ballots.get(first).moment())
+        ? ballots.get(first)
+        : null;
   }
 
-  /** An accept that overlaps a higher promise must come first, so the promise must report it. */
-  private void checkOverlap(Moment now, Proposal proposal) {
-    List<Promises.Promise> all = sent.getOrDefault(now.node(), List.of());
-    for (int i = all.size() - 1; i >= 0 && !now.follows(all.get(i).moment()); i--) {
-      Promises.Promise promise = all.get(i);
+  /**
+   * Checks the promises that the acceptor sent while it handled this accept. If one has a higher
+   * ballot, the accept must have taken effect first, so that promise must report it.
+   */
+  private void checkConcurrentPromises(Moment now, Proposal proposal) {
+    List<Promises.Promise> sent = sentPromises.getOrDefault(now.node(), List.of());
+    for (int i = sent.size() - 1; i >= 0 && !now.follows(sent.get(i).moment()); i--) {
+      Promises.Promise promise = sent.get(i);
       if (promise.args().ballot() > proposal.ballot()
           && promise.covers(proposal.slot())
-          && !reports(promise.reply(), proposal, now)) {
+          && !accountsFor(promise.reply(), proposal, now)) {
         now.step("{p} accepts ballot %d", proposal.ballot())
-            .commands(Votes.text(proposal.command()))
+            .commands(diagramText(proposal.command()))
             .asks("Does {p} wait between comparing a ballot and updating its state?")
             .breaks(
                 "{p} accepted %s. While it handled that request, it promised ballot %d without reporting this proposal."
-                    .formatted(Votes.describe(proposal), promise.args().ballot()),
+                    .formatted(describe(proposal), promise.args().ballot()),
                 promise.moment());
         return;
       }
     }
   }
 
-  /** This does no harm as long as the acceptor keeps its higher promise. */
+  /**
+   * Warns of a promise below an earlier one. That is harmless if the acceptor keeps the higher one.
+   */
   private void checkPromise(Moment now, PrepareArgs args, PrepareReply reply) {
-    Promised higher = reply.ok() ? promisedAbove(now, args.ballot()) : null;
+    PromisedBallot higher = reply.ok() ? promisedAbove(now, args.ballot()) : null;
     if (higher != null) {
       now.step("{p} promises ballot %d", args.ballot())
           .breaks(
               "{p} promised ballot %d after it had %s ballot %d."
-                  .formatted(args.ballot(), higher.deed(), higher.ballot()),
+                  .formatted(args.ballot(), higher.action(), higher.ballot()),
               higher.moment());
     }
   }
 
-  /**
-   * A leader may accept its own proposal without ever sending it. Ballot 0 needs no phase 1, and a
-   * lower one outranks nothing.
-   */
-  private void checkOrigin(Moment now, PrepareArgs args, PrepareReply reply) {
-    for (Proposal report : reply.ok() ? reply.accepted() : List.<Proposal>of()) {
-      if (report.ballot() > 0
-          && !votes.isKnown(report, now)
-          && promises.count(now, report.ballot()) < now.majority()) {
-        Votes.Vote vote = votes.of(now.node()).get(report.slot());
-        String text =
-            "{p}'s promise reports %s, which no leader had proposed."
-                .formatted(Votes.describe(report));
-        Moment step =
-            now.step("{p} reports %s", Votes.describe(report))
-                .commands(Votes.text(report.command()));
-        if (vote == null) {
-          step.breaksByItself(text);
-        } else {
-          step.breaks("%s It had %s.".formatted(text, vote.deed()), vote.moment());
-        }
+  /** Checks that some leader has made each proposal that a promise reports. */
+  private void checkReportsWereProposed(Moment now, PrepareArgs args, PrepareReply reply) {
+    if (!reply.ok()) {
+      return;
+    }
+    for (Proposal reported : reply.accepted()) {
+      if (!mayHaveBeenProposed(now, reported)) {
+        reportInventedProposal(now, reported);
         return;
       }
     }
   }
 
-  /** An accept promises its ballot too. A lower ballot can do harm only in the same slot. */
-  private void checkVote(Moment now, Proposal proposal) {
+  /**
+   * A leader may accept its own proposal without ever sending it, so any ballot that this server
+   * may have led passes. That includes ballot 0, which needs no phase 1. A negative ballot passes
+   * because it can't outrank a real one.
+   */
+  private boolean mayHaveBeenProposed(Moment now, Proposal reported) {
+    return reported.ballot() <= 0
+        || votes.isKnown(reported, now)
+        || promises.count(now, reported.ballot()) >= now.majority();
+  }
+
+  private void reportInventedProposal(Moment now, Proposal reported) {
+    Votes.Vote vote = votes.of(now.node()).get(reported.slot());
+    String sentence =
+        "{p}'s promise reports %s, which no leader had proposed.".formatted(describe(reported));
+    Moment step =
+        now.step("{p} reports %s", describe(reported)).commands(diagramText(reported.command()));
+    if (vote == null) {
+      step.breaksByItself(sentence);
+    } else {
+      step.breaks("%s It had %s.".formatted(sentence, vote.deed()), vote.moment());
+    }
+  }
+
+  /**
+   * Accepting a ballot also promises it. This checks that promise only within the same slot,
+   * because elsewhere a lower ballot does no harm.
+   */
+  private void checkNoHigherVote(Moment now, Proposal proposal) {
     Votes.Vote vote = votes.of(now.node()).get(proposal.slot());
     if (vote != null
         && vote.replied()
@@ -198,40 +240,42 @@ final class AcceptorLaws {
     }
   }
 
-  private void checkReport(Moment now, PrepareArgs args, PrepareReply reply) {
+  private void checkAllVotesReported(Moment now, PrepareArgs args, PrepareReply reply) {
     if (!reply.ok()) {
       return;
     }
-    int from = Math.max(args.fromSlot(), reply.snapshot().lastSlot() + 1);
-    for (Votes.Vote vote : votes.of(now.node()).tailMap(from).values()) {
+    int firstSlot = Math.max(args.fromSlot(), reply.snapshot().lastSlot() + 1);
+    for (Votes.Vote vote : votes.of(now.node()).tailMap(firstSlot).values()) {
       Proposal accepted = vote.proposal();
-      // An acknowledged vote counts even if it overlaps this prepare: see checkOverlap.
+      // An acknowledged vote counts even if it was concurrent: see checkConcurrentPromises.
       if (accepted.ballot() < args.ballot()
           && (vote.replied() || now.follows(vote.moment()))
-          && !reports(reply, accepted, now)) {
+          && !accountsFor(reply, accepted, now)) {
         Optional<Proposal> reported = Promises.reportedIn(reply, accepted.slot());
-        String instead =
+        String reportedInstead =
             reported.map(report -> "ballot " + report.ballot()).orElse("nothing")
                 + " for slot "
                 + accepted.slot();
-        now.step("{p} promises ballot %d, and reports %s", args.ballot(), instead)
-            .commands(Votes.text(accepted.command()))
+        now.step("{p} promises ballot %d, and reports %s", args.ballot(), reportedInstead)
+            .commands(diagramText(accepted.command()))
             .breaks(
-                "{p}'s promise reports %s, although it had %s.".formatted(instead, vote.deed()),
+                "{p}'s promise reports %s, although it had %s."
+                    .formatted(reportedInstead, vote.deed()),
                 vote.moment());
         return;
       }
     }
   }
 
-  private boolean reports(PrepareReply reply, Proposal accepted, Moment now) {
+  /** Whether a promise reports an accepted proposal, or one that may take its place. */
+  private boolean accountsFor(PrepareReply reply, Proposal accepted, Moment now) {
     return Promises.reportedIn(reply, accepted.slot())
-        .filter(report -> standsFor(report, accepted, now))
+        .filter(report -> isAtLeastAsRecent(report, accepted, now))
         .isPresent();
   }
 
   /** Once a command is chosen, the ballot that chose it is as good as any later one. */
-  private boolean standsFor(Proposal report, Proposal accepted, Moment now) {
+  private boolean isAtLeastAsRecent(Proposal report, Proposal accepted, Moment now) {
     return report.ballot() >= accepted.ballot()
         || (report.command().equals(accepted.command())
             && votes.ballotsThatChose(report, now).anyMatch(ballot -> ballot <= report.ballot()));

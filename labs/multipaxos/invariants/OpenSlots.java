@@ -15,64 +15,75 @@ import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 import paxoslab.lab.RejectionContext;
 
-/** Names the first slot that was proposed but not announced, when an operation doesn't complete. */
+/**
+ * Adds a hint to the report of a client's operation that never completes. The hint names the first
+ * <i>open</i> slot, which a leader has proposed but no heartbeat has announced as chosen, and the
+ * acceptors that replied ok for it. This class never fails a run by itself.
+ */
 final class OpenSlots {
-  /** Milliseconds after which a slot can't merely be waiting for the next heartbeat. */
-  private static final int OVERDUE = 2_000;
+  /** A slot that is still open this long after its proposal counts as stuck. */
+  private static final int OVERDUE_MILLIS = 2_000;
 
   /** A slot's proposal with the highest ballot, and the ok replies that its leader has received. */
   private record Attempt(int ballot, Moment sent, Map<String, Moment> acceptances) {}
 
-  private final TreeMap<Integer, Attempt> open = new TreeMap<>();
-  private final Set<Integer> announced = new HashSet<>();
+  private final TreeMap<Integer, Attempt> openSlots = new TreeMap<>();
+  private final Set<Integer> announcedSlots = new HashSet<>();
 
-  /** A leader need not announce a slot that its followers get in a snapshot. */
-  private int executed;
+  /**
+   * The highest slot that any reply to a heartbeat has reported as executed. Slots up to it aren't
+   * stuck even if they were never announced, because followers may get them in a snapshot.
+   */
+  private int highestExecuted;
 
+  /** Whether the first open slot above that one was overdue at the latest heartbeat. */
   private boolean firstIsOverdue;
 
   private OpenSlots() {}
 
+  /** Registers this class's handlers with an invariant, and returns that invariant. */
   static Law addedTo(Law law) {
     OpenSlots slots = new OpenSlots();
-    return law.sends(AcceptArgs.class, slots::proposes)
-        .receivesAnswer(AcceptArgs.class, slots::receives)
+    return law.sends(AcceptArgs.class, slots::recordProposals)
+        .receivesAnswer(AcceptArgs.class, slots::recordAcceptance)
         .answers(
             HeartbeatArgs.class,
-            (now, args, reply) -> slots.executed = Math.max(slots.executed, reply.executed()))
-        .sends(HeartbeatArgs.class, slots::announces)
-        .describesRejections(client -> slots.context());
+            (now, args, reply) ->
+                slots.highestExecuted = Math.max(slots.highestExecuted, reply.executed()))
+        .sends(HeartbeatArgs.class, slots::recordAnnouncements)
+        .describesRejections(client -> slots.describeFirstOpenSlot());
   }
 
-  private void proposes(Moment now, AcceptArgs args) {
+  private void recordProposals(Moment now, AcceptArgs args) {
     for (Entry entry : args.entries()) {
-      Attempt before = open.get(entry.slot());
-      if (!announced.contains(entry.slot()) && (before == null || before.ballot < args.ballot())) {
-        open.put(entry.slot(), new Attempt(args.ballot(), now, new TreeMap<>()));
+      Attempt earlier = openSlots.get(entry.slot());
+      if (!announcedSlots.contains(entry.slot())
+          && (earlier == null || earlier.ballot < args.ballot())) {
+        openSlots.put(entry.slot(), new Attempt(args.ballot(), now, new TreeMap<>()));
       }
     }
   }
 
-  private void receives(Moment now, AcceptArgs args, AcceptReply reply) {
+  private void recordAcceptance(Moment now, AcceptArgs args, AcceptReply reply) {
     for (Entry entry : args.entries()) {
-      Attempt attempt = open.get(entry.slot());
+      Attempt attempt = openSlots.get(entry.slot());
       if (reply.ok() && attempt != null && attempt.ballot == args.ballot()) {
         attempt.acceptances.putIfAbsent(now.other(), now);
       }
     }
   }
 
-  private void announces(Moment now, HeartbeatArgs args) {
+  private void recordAnnouncements(Moment now, HeartbeatArgs args) {
     for (Entry entry : args.chosen()) {
-      announced.add(entry.slot());
-      open.remove(entry.slot());
+      announcedSlots.add(entry.slot());
+      openSlots.remove(entry.slot());
     }
-    Map.Entry<Integer, Attempt> first = open.higherEntry(executed);
-    firstIsOverdue = first != null && now.millisSince(first.getValue().sent) > OVERDUE;
+    Map.Entry<Integer, Attempt> first = openSlots.higherEntry(highestExecuted);
+    firstIsOverdue = first != null && now.millisSince(first.getValue().sent) > OVERDUE_MILLIS;
   }
 
-  private Optional<RejectionContext> context() {
-    Map.Entry<Integer, Attempt> first = open.higherEntry(executed);
+  private Optional<RejectionContext> describeFirstOpenSlot() {
+    Map.Entry<Integer, Attempt> first = openSlots.higherEntry(highestExecuted);
     if (first == null || !firstIsOverdue) {
       return Optional.empty();
     }

@@ -24,6 +24,7 @@ final class Promises {
     }
   }
 
+  /** The received promises, by leader and ballot. */
   private final Map<String, TreeMap<Integer, List<Promise>>> byLeader = new HashMap<>();
 
   /** The highest-ballot proposal that a reply reports for a slot. */
