@@ -23,7 +23,14 @@ import paxoslab.lab.Law;
 import paxoslab.lab.Role;
 import paxoslab.lab.SwarmExtra;
 
-/** Declares the Multi-Paxos lab: an append-only string, replicated with a stable leader. */
+/**
+ * Declares the Multi-Paxos lab: an append-only string, replicated with a stable leader. It names
+ * the classes that students write, the model and invariants that check them, and the templates with
+ * which diagrams and reports show messages.
+ *
+ * <p>In a template, a name in braces stands for that field of the record, and {@code |} begins an
+ * alternative for a rejection or an empty message.
+ */
 public final class MultipaxosLab implements Lab {
   /** The sequential model of the string, for the linearizability check. */
   record Contents(String value) {
@@ -47,6 +54,7 @@ public final class MultipaxosLab implements Lab {
     return new Contents("");
   }
 
+  /** Randomized tests may use all optional faults and workloads. */
   @Override
   public Set<SwarmExtra> swarmExtras() {
     return Set.of(SwarmExtra.values());
@@ -67,6 +75,7 @@ public final class MultipaxosLab implements Lab {
     return true;
   }
 
+  /** The short label of each record, as on an arrow in a diagram. */
   @Override
   public Map<Class<? extends Record>, String> words() {
     return Map.ofEntries(
@@ -85,6 +94,7 @@ public final class MultipaxosLab implements Lab {
         Map.entry(SubmitArgs.class, "append {text} | read"));
   }
 
+  /** Longer labels for text reports, which don't show the logs. */
   @Override
   public Map<Class<? extends Record>, String> reportWords() {
     return Map.of(
@@ -102,6 +112,7 @@ public final class MultipaxosLab implements Lab {
         "heartbeat, chosen slot {chosen.slot} | heartbeat of ballot {ballot}");
   }
 
+  /** Tells diagrams which messages reveal a ballot's candidate and leader. */
   @Override
   public Map<Class<? extends Record>, String> leaders() {
     return Map.of(
@@ -110,6 +121,7 @@ public final class MultipaxosLab implements Lab {
         HeartbeatArgs.class, "{leader} leads ballot {ballot}");
   }
 
+  /** Tells diagrams how to infer the log and the snapshot that they draw for each server. */
   @Override
   public Map<Class<? extends Record>, String> columns() {
     return Map.of(

@@ -59,60 +59,63 @@ class CrashLessons {
   @Lesson(id = "H13", points = 5, seeds = 6, title = "An acceptor crashes after each reply")
   void acceptorCrashes(@Servers(value = 3, clients = 1) Service<Appender> paxos) {
     ScriptedLeaders script = new ScriptedLeaders(paxos);
-    int old = script.lead(1);
-    script.propose(old, ScriptedLeaders.entry(1, 1, "a"), ScriptedLeaders.entry(2, 2, "b"));
+    int oldBallot = script.lead(1);
+    script.propose(oldBallot, ScriptedLeaders.entry(1, 1, "a"), ScriptedLeaders.entry(2, 2, "b"));
     reboot(paxos, 0);
     script.prepare(2);
     reboot(paxos, 0);
-    script.offer(old, ScriptedLeaders.entry(3, 3, "c"));
+    script.offer(oldBallot, ScriptedLeaders.entry(3, 3, "c"));
     script.prepare(1);
 
     // A duplicate changes nothing, but its reply must still wait for the first request's sync.
     Record accept = new AcceptArgs(script.prepare(1), List.of(ScriptedLeaders.entry(4, 4, "d")));
     script.overlap(accept, accept);
     reboot(paxos, 0);
-    old = script.prepare(1);
+    oldBallot = script.prepare(1);
     Record prepare = new PrepareArgs(script.leadUnnoticed(2), 1);
     script.overlap(prepare, prepare);
     reboot(paxos, 0);
-    script.offer(old, ScriptedLeaders.entry(5, 5, "e"));
+    script.offer(oldBallot, ScriptedLeaders.entry(5, 5, "e"));
 
     ballotArrivesWithoutPrepare(paxos, script);
   }
 
-  /** s0 hears of a ballot in an accept or a heartbeat. Once it has replied ok, it must keep it. */
+  /**
+   * s0 first sees a ballot in an accept or a heartbeat. Once it has accepted or promised that
+   * ballot, it must still honour it after a crash.
+   */
   private static void ballotArrivesWithoutPrepare(Service<Appender> paxos, ScriptedLeaders script) {
     int slot = 6;
     for (boolean heartbeatFirst : List.of(false, true)) {
-      int old = script.prepare(1);
+      int oldBallot = script.prepare(1);
       int ballot = script.leadUnnoticed(2);
       if (heartbeatFirst) {
         script.heartbeat(ballot, List.of());
       }
       script.offer(ballot, ScriptedLeaders.entry(slot, 2 * slot, "new" + slot));
       reboot(paxos, 0);
-      script.offer(old, ScriptedLeaders.entry(slot, 2 * slot - 1, "old" + slot));
+      script.offer(oldBallot, ScriptedLeaders.entry(slot, 2 * slot - 1, "old" + slot));
       slot++;
     }
-    int old = script.prepare(1);
+    int oldBallot = script.prepare(1);
     int ballot = script.leadUnnoticed(2);
     script.heartbeat(ballot, List.of());
     script.prepareLate(ballot);
     reboot(paxos, 0);
-    script.offer(old, ScriptedLeaders.entry(slot, 2 * slot, "old" + slot));
+    script.offer(oldBallot, ScriptedLeaders.entry(slot, 2 * slot, "old" + slot));
   }
 
   @Lesson(id = "H14", points = 3, seeds = 6, title = "The leader's own vote survives a crash")
   void ownVote(@Servers(value = 3, clients = 1) Service<Appender> paxos) {
     complete(paxos, 0, 1);
-    int old = leader(paxos);
-    int voter = (old + 1) % 3;
-    int absent = (old + 2) % 3;
+    int oldLeader = leader(paxos);
+    int voter = (oldLeader + 1) % 3;
+    int absent = (oldLeader + 2) % 3;
     isolate(paxos, absent);
     complete(paxos, 0, 1);
     // Of the majority that chose the command, only the old leader is left.
     paxos.kill(voter);
-    reboot(paxos, old);
+    reboot(paxos, oldLeader);
     paxos.heal();
     favour(paxos, absent);
     complete(paxos, 0, 1);

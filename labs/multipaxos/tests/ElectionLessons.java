@@ -20,11 +20,11 @@ class ElectionLessons {
   void stable(@Servers(value = 3, clients = 1) Service<Appender> paxos) {
     leader(paxos);
     paxos.run(seconds(2));
-    var before = paxos.latest(PrepareArgs.class);
+    var lastPrepare = paxos.latest(PrepareArgs.class);
     paxos.run(seconds(3));
     expectWithHeartbeats(
         paxos,
-        before.equals(paxos.latest(PrepareArgs.class)),
+        lastPrepare.equals(paxos.latest(PrepareArgs.class)),
         "a server started phase 1 although the leader was alive and no message was lost",
         "What resets the election timer, and does the leader's own timer still run?");
   }

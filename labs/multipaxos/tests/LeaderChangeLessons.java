@@ -32,15 +32,24 @@ import paxoslab.junit.Topic;
 import paxoslab.sim.Rule;
 import paxoslab.sim.Verdict;
 
-/** Tests how a new leader takes over the slots of earlier leaders. */
+/**
+ * The graded tests of how a new leader takes over the slots of earlier leaders.
+ *
+ * <p>Each {@code @Lesson} method is a test. It needs few assertions, because the simulator checks
+ * the invariants of Paxos at every message. In tests with scripted servers, only s0 runs the
+ * student's code: {@code play} replaces a server by a function, and {@code say} sends a request in
+ * its name. The scripts use {@code proposal(slot, ballot, text)} and {@code entry(slot, opId,
+ * text)}.
+ */
 @Topic(value = "Leader changes", stage = 3)
 class LeaderChangeLessons {
   @Lesson(id = "H08", points = 6, seeds = 5, title = "A deposed leader gets nothing chosen")
   void deposed(@Servers(value = 3, clients = 3) Service<Appender> paxos) {
     complete(paxos, 0, 1);
     complete(paxos, 2, 1);
-    int old = leader(paxos);
-    paxos.partition("s%d c0 c2 | s%d s%d c1".formatted(old, (old + 1) % 3, (old + 2) % 3));
+    int oldLeader = leader(paxos);
+    paxos.partition(
+        "s%d c0 c2 | s%d s%d c1".formatted(oldLeader, (oldLeader + 1) % 3, (oldLeader + 2) % 3));
     append(paxos, 0, "x");
     complete(paxos, 1, 2);
     append(paxos, 2, ""); // the old leader's string is stale by now
@@ -55,12 +64,13 @@ class LeaderChangeLessons {
   /** The old leader hears of its successor only through the rejections of its accepts. */
   private static void deposeByRejections(Service<Appender> paxos) {
     complete(paxos, 0, 1);
-    int old = leader(paxos);
-    paxos.partition("s%d c0 | s%d s%d c1 c2".formatted(old, (old + 1) % 3, (old + 2) % 3));
+    int oldLeader = leader(paxos);
+    paxos.partition(
+        "s%d c0 | s%d s%d c1 c2".formatted(oldLeader, (oldLeader + 1) % 3, (oldLeader + 2) % 3));
     complete(paxos, 1, 1);
-    paxos.rule(requests(HeartbeatArgs.class).from(old).lost());
-    paxos.rule(requests().from((old + 1) % 3).to(old).lost());
-    paxos.rule(requests().from((old + 2) % 3).to(old).lost());
+    paxos.rule(requests(HeartbeatArgs.class).from(oldLeader).lost());
+    paxos.rule(requests().from((oldLeader + 1) % 3).to(oldLeader).lost());
+    paxos.rule(requests().from((oldLeader + 2) % 3).to(oldLeader).lost());
     paxos.heal();
     append(paxos, 0, "y");
     paxos.run(millis(600));
@@ -70,9 +80,9 @@ class LeaderChangeLessons {
 
   /** Two candidates can't hear each other, so they may choose the same round. */
   private static void rivalsShareAnAcceptor(Service<Appender> paxos) {
-    int old = leader(paxos);
-    paxos.cut((old + 1) % 3, (old + 2) % 3);
-    paxos.cut((old + 2) % 3, (old + 1) % 3);
+    int oldLeader = leader(paxos);
+    paxos.cut((oldLeader + 1) % 3, (oldLeader + 2) % 3);
+    paxos.cut((oldLeader + 2) % 3, (oldLeader + 1) % 3);
     paxos.rule(requests(HeartbeatArgs.class).lost());
     paxos.run(seconds(1));
     paxos.clearRules();
@@ -84,45 +94,49 @@ class LeaderChangeLessons {
   void hole(@Servers(value = 3, clients = 2) Service<Appender> paxos) {
     complete(paxos, 0, 1);
     complete(paxos, 1, 1);
-    int old = leader(paxos);
+    int oldLeader = leader(paxos);
     paxos.rule(
         (message, choices) ->
-            message.as(AcceptArgs.class).filter(accept -> has(accept, "x")).isPresent()
+            message.as(AcceptArgs.class).filter(accept -> carries(accept, "x")).isPresent()
                 ? Verdict.DROP
                 : Verdict.PASS);
     append(paxos, 0, "x");
     paxos.run(millis(20));
     append(paxos, 1, "y");
     paxos.run(millis(20));
-    paxos.kill(old);
+    paxos.kill(oldLeader);
     paxos.clearRules();
     paxos.await();
   }
 
-  private static boolean has(AcceptArgs accept, String text) {
+  private static boolean carries(AcceptArgs accept, String text) {
     return accept.entries().stream().anyMatch(entry -> entry.command().text().equals(text));
   }
 
   @Lesson(id = "H10", points = 6, seeds = 6, title = "A new leader merges promises, fills holes")
   void takeOver(@Servers(value = 5, clients = 1) Service<Appender> paxos) {
     // s3 led ballot 8 and s4 ballot 9. Each reached only some acceptors, and then failed.
-    ScriptedFollower one =
+    ScriptedFollower followerA =
         new ScriptedFollower(9, proposal(2, 8, "a"), proposal(3, 9, "b"), proposal(4, 8, "c"));
-    ScriptedFollower other =
+    ScriptedFollower followerB =
         new ScriptedFollower(9, proposal(2, 9, "d"), proposal(3, 8, "e"), proposal(6, 8, "f"));
-    int first = 1 + paxos.random().nextInt(2);
-    paxos.play(first, one::answer);
-    paxos.play(3 - first, other::answer);
+    // s1 and s2 take these two roles in a random order. s3 and s4 never reply.
+    int serverA = 1 + paxos.random().nextInt(2);
+    paxos.play(serverA, followerA::answer);
+    paxos.play(3 - serverA, followerB::answer);
     paxos.play(3, request -> null);
     paxos.play(4, request -> null);
+    // s0 itself gets a proposal of ballot 9 for slot 4.
     List<Record> replies = new ArrayList<>();
     Entry entry = new Entry(4, proposal(4, 9, "g").command());
     paxos.say(4, 0, new AcceptArgs(9, List.of(entry)), replies::add);
     paxos.rule(requests(PrepareArgs.class).to(2).late(millis(20)));
     leader(paxos);
     boolean announced =
-        runUntil(paxos, seconds(5), () -> Math.min(one.executed(), other.executed()) >= 6);
-    // The majority needs s0's own vote, so this would explain the failure.
+        runUntil(
+            paxos, seconds(5), () -> Math.min(followerA.executed(), followerB.executed()) >= 6);
+    // If s0 failed because it rejects accepts of the ballot that it has promised, report that
+    // first.
     paxos.expect(
         announced || !replies.contains(new AcceptReply(false, 9)),
         "s0 rejected an accept of ballot 9, although its reply names no higher ballot",
@@ -132,64 +146,89 @@ class LeaderChangeLessons {
         announced,
         "5 s after its first heartbeat, s0 has not announced all of slots 1 to 6 as chosen to both s1 and s2",
         "What must a new leader propose before it receives any client request, and when does it announce a slot as chosen?");
-    takeOverAgain(paxos, one, other);
+    takeOverAgain(paxos, followerA, followerB);
   }
 
-  /** This time s0's own proposal is outranked, and its first accepts are lost. */
+  /**
+   * Makes s0 take over a second time. Now a promise outranks the proposal that s0 has accepted, and
+   * its first accepts are lost.
+   */
   private static void takeOverAgain(
-      Service<Appender> paxos, ScriptedFollower one, ScriptedFollower other) {
-    int older = (Math.max(one.promised(), other.promised()) / 5 + 1) * 5 + 3;
-    int newer = older + 1;
-    int slot = Math.max(one.lastSlot(), other.lastSlot()) + 1;
-    int last = slot + 2;
-    one.follow(newer, proposal(slot, newer, "h"));
-    other.follow(newer, proposal(last, newer, "i"));
-    Entry outranked = new Entry(slot, proposal(slot, older, "j").command());
-    paxos.say(3, 0, new AcceptArgs(older, List.of(outranked)));
+      Service<Appender> paxos, ScriptedFollower followerA, ScriptedFollower followerB) {
+    int highest = Math.max(followerA.promised(), followerB.promised());
+    int olderBallot = nextRoundBallot(paxos, highest, 3);
+    int newerBallot = nextRoundBallot(paxos, highest, 4);
+    int slot = Math.max(followerA.lastSlot(), followerB.lastSlot()) + 1;
+    int lastSlot = slot + 2;
+    followerA.follow(newerBallot, proposal(slot, newerBallot, "h"));
+    followerB.follow(newerBallot, proposal(lastSlot, newerBallot, "i"));
+    Entry outranked = new Entry(slot, proposal(slot, olderBallot, "j").command());
+    paxos.say(3, 0, new AcceptArgs(olderBallot, List.of(outranked)));
     paxos.rule(requests(AcceptArgs.class).from(0).lost());
-    awaitTakeOver(paxos, newer);
+    awaitTakeOver(paxos, newerBallot);
     paxos.run(millis(50));
     paxos.clearRules();
     paxos.expect(
-        runUntil(paxos, Steps.ELECTION, () -> Math.min(one.executed(), other.executed()) >= last),
+        runUntil(
+            paxos,
+            Steps.ELECTION,
+            () -> Math.min(followerA.executed(), followerB.executed()) >= lastSlot),
         "s0 became leader again, and its first accepts were lost; 10 s later it has not announced all of slots %d to %d as chosen to both s1 and s2"
-            .formatted(slot, last),
+            .formatted(slot, lastSlot),
         "Which entries does a leader retransmit, and until when?");
+  }
+
+  /** The server's ballot in the round after that of the given ballot. */
+  private static int nextRoundBallot(Service<Appender> paxos, int ballot, int server) {
+    return (ballot / paxos.servers() + 1) * paxos.servers() + server;
   }
 
   @Lesson(id = "H11", points = 5, title = "An old leader's accept arrives late")
   void staleAccept(@Servers(value = 3, clients = 1) Service<Appender> paxos) {
     ScriptedLeaders script = new ScriptedLeaders(paxos);
-    int old = script.lead(1);
-    script.propose(old, ScriptedLeaders.entry(1, 1, "a"), ScriptedLeaders.entry(3, 3, "c"));
-    int current = script.lead(2);
-    script.offer(old, ScriptedLeaders.entry(2, 2, "b"));
+    int oldBallot = script.lead(1);
+    script.propose(oldBallot, ScriptedLeaders.entry(1, 1, "a"), ScriptedLeaders.entry(3, 3, "c"));
+    int currentBallot = script.lead(2);
+    script.offer(oldBallot, ScriptedLeaders.entry(2, 2, "b"));
     // Only s0 accepted slots 1 and 3, and s2 had a majority without its promise.
-    script.propose(current, ScriptedLeaders.entry(1, 4, "d"), new Entry(2, Command.NO_OP));
+    script.propose(currentBallot, ScriptedLeaders.entry(1, 4, "d"), new Entry(2, Command.NO_OP));
     paxos.expect(
-        script.heartbeat(old, List.of()).filter(HeartbeatReply::ok).isEmpty(),
+        script.heartbeat(oldBallot, List.of()).filter(HeartbeatReply::ok).isEmpty(),
         "s0 replied ok to a heartbeat of ballot %d, although it had promised ballot %d"
-            .formatted(old, current),
+            .formatted(oldBallot, currentBallot),
         "How does a deposed leader learn that a higher ballot exists?");
+    // s0 gets an accept of a new ballot without its prepare, and then a late one for the same slot.
     script.offer(script.leadUnnoticed(1), ScriptedLeaders.entry(4, 5, "e"));
-    script.offer(current, ScriptedLeaders.entry(4, 6, "f"));
+    script.offer(currentBallot, ScriptedLeaders.entry(4, 6, "f"));
     script.prepare(2); // the invariants check what s0 reports
 
     // No other late request may lower the promise.
-    script.prepareLate(current);
-    script.offer(current, ScriptedLeaders.entry(5, 7, "g"));
-    script.heartbeat(current, List.of());
-    script.offer(current, ScriptedLeaders.entry(6, 8, "h"));
-    acceptOverlapsPrepare(script, 7, true);
-    acceptOverlapsPrepare(script, 8, false);
+    script.prepareLate(currentBallot);
+    script.offer(currentBallot, ScriptedLeaders.entry(5, 7, "g"));
+    script.heartbeat(currentBallot, List.of());
+    script.offer(currentBallot, ScriptedLeaders.entry(6, 8, "h"));
+    acceptOverlapsPrepare(script, 7, Order.ACCEPT_FIRST);
+    acceptOverlapsPrepare(script, 8, Order.PREPARE_FIRST);
   }
 
-  /** One request arrives while s0 syncs for the other. It must reject or report the accept. */
-  private static void acceptOverlapsPrepare(ScriptedLeaders script, int slot, boolean acceptFirst) {
+  private enum Order {
+    ACCEPT_FIRST,
+    PREPARE_FIRST
+  }
+
+  /**
+   * Sends an accept and a higher prepare, so that one arrives while s0 syncs for the other. s0 must
+   * reject the accept, or report it in its promise.
+   */
+  private static void acceptOverlapsPrepare(ScriptedLeaders script, int slot, Order order) {
     Entry entry = ScriptedLeaders.entry(slot, slot + 2, "i" + slot);
     Record accept = new AcceptArgs(script.prepare(1), List.of(entry));
     Record prepare = new PrepareArgs(script.leadUnnoticed(2), 1);
-    script.overlap(acceptFirst ? accept : prepare, acceptFirst ? prepare : accept);
+    if (order == Order.ACCEPT_FIRST) {
+      script.overlap(accept, prepare);
+    } else {
+      script.overlap(prepare, accept);
+    }
     script.prepare(2);
   }
 
@@ -209,20 +248,22 @@ class LeaderChangeLessons {
       paxos.play(server, followers.get(server - 1)::answer);
     }
     paxos.play(4, request -> null);
+    // Phase 1: each ballot gets only one promise from another server, so s0 must not lead.
     paxos.rule(oneFollowerPerBallot(PrepareArgs.class, PrepareArgs::ballot));
     paxos.run(seconds(4));
     paxos.clearRules();
 
+    // Phase 2: each ballot gets only one vote from another server, so nothing may be chosen.
     paxos.rule(oneFollowerPerBallot(AcceptArgs.class, AcceptArgs::ballot));
     awaitTakeOver(paxos, 4);
-    // The first ballot lasts until s1's reply has arrived, and the later ones don't.
-    for (int lasts : List.of(600, 50, 50, 50, 50)) {
-      paxos.run(millis(lasts));
+    // s0 is deposed five times: first after the slow reply of s1 has arrived, and then before.
+    for (int ballotMillis : List.of(600, 50, 50, 50, 50)) {
+      paxos.run(millis(ballotMillis));
       // s4 completes phase 1 and fails. s0 can learn that only from replies.
       int highest = followers.stream().mapToInt(ScriptedFollower::promised).max().orElseThrow();
-      int rival = (highest / 5 + 1) * 5 + 4;
-      followers.forEach(follower -> follower.follow(rival));
-      awaitTakeOver(paxos, rival);
+      int rivalBallot = nextRoundBallot(paxos, highest, 4);
+      followers.forEach(follower -> follower.follow(rivalBallot));
+      awaitTakeOver(paxos, rivalBallot);
     }
     paxos.run(millis(600));
   }

@@ -57,23 +57,24 @@ class LogLessons {
     leader(paxos);
     paxos.run(seconds(2));
     complete(paxos, 0, 1);
-    var prepare = paxos.latest(PrepareArgs.class);
-    long calls = paxos.remoteCalls();
+    var lastPrepare = paxos.latest(PrepareArgs.class);
+    long callsBefore = paxos.remoteCalls();
     Duration start = paxos.now();
     complete(paxos, 0, commands);
 
     expectWithHeartbeats(
         paxos,
-        prepare.equals(paxos.latest(PrepareArgs.class)),
+        lastPrepare.equals(paxos.latest(PrepareArgs.class)),
         "a server ran phase 1 although there was a leader, no server failed and no message was lost",
         "For which slots does a promise hold?");
-    long took = paxos.now().minus(start).toMillis();
+    long elapsedMillis = paxos.now().minus(start).toMillis();
     paxos.expect(
-        took <= 1_500,
-        "%d commands took %d ms; the limit is 1,500 ms".formatted(commands, took),
+        elapsedMillis <= 1_500,
+        "%d commands took %d ms; the limit is 1,500 ms".formatted(commands, elapsedMillis),
         "What does a command wait for, at the client and at the leader?");
-    long heartbeats = took / 50 + 1;
-    paxos.expectRemoteCalls(calls, 4 * (2L * commands + heartbeats));
+    // Each of the four followers may get two requests per command, and a heartbeat every 50 ms.
+    long heartbeats = elapsedMillis / 50 + 1;
+    paxos.expectRemoteCalls(callsBefore, 4 * (2L * commands + heartbeats));
   }
 
   @Lesson(id = "H05", points = 5, seeds = 3, title = "A retried command is executed once")

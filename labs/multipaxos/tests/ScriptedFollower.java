@@ -19,7 +19,10 @@ import multipaxos.api.SnapshotArgs;
 import multipaxos.api.SnapshotReply;
 import multipaxos.api.SubmitReply;
 
-/** A server that has accepted some proposals, follows any higher ballot, and never leads. */
+/**
+ * A server that a test runs in place of the student's code. It starts with given proposals, acts as
+ * a correct acceptor, and never leads.
+ */
 final class ScriptedFollower {
   private final TreeMap<Integer, Proposal> accepted = new TreeMap<>();
   private final Set<Integer> chosen = new HashSet<>();
@@ -79,8 +82,12 @@ final class ScriptedFollower {
     return ballot == promised;
   }
 
-  private int executeUpTo(int covered) {
-    executed = Math.max(executed, covered);
+  /**
+   * Skips the slots of a snapshot (0 for none), executes the chosen slots that follow, and returns
+   * the last executed slot.
+   */
+  private int executeUpTo(int snapshotSlot) {
+    executed = Math.max(executed, snapshotSlot);
     while (chosen.contains(executed + 1)) {
       executed++;
     }

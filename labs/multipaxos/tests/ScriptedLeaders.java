@@ -29,6 +29,11 @@ import paxoslab.junit.Service;
  * requests of s0, which runs the student's code.
  */
 final class ScriptedLeaders {
+  private static final int SERVERS = 3;
+
+  /** The client of all entries, which takes no part in the test. */
+  static final int CLIENT = 9;
+
   private static final Duration CALL_TIMEOUT = millis(500);
   private static final int NO_REPLY = Integer.MIN_VALUE;
 
@@ -36,8 +41,11 @@ final class ScriptedLeaders {
       "Which ballots may an acceptor accept, and what does it reply then?";
 
   private final Service<Appender> paxos;
-  private final Set<Record> scripted = new HashSet<>();
-  private int highest;
+
+  /** The requests that s1 and s2 have sent each other. They answer no others. */
+  private final Set<Record> scriptedRequests = new HashSet<>();
+
+  private int highestBallot;
 
   ScriptedLeaders(Service<Appender> paxos) {
     this.paxos = paxos;
@@ -45,13 +53,12 @@ final class ScriptedLeaders {
     paxos.play(2, this::answer);
   }
 
-  /** A command of a client that takes no part in the test. */
   static Entry entry(int slot, int opId, String text) {
-    return new Entry(slot, new Command(9, opId, text));
+    return new Entry(slot, new Command(CLIENT, opId, text));
   }
 
   private @Nullable Record answer(Record request) {
-    if (!scripted.contains(request)) {
+    if (!scriptedRequests.contains(request)) {
       return null;
     }
     return request instanceof AcceptArgs accept
@@ -61,36 +68,36 @@ final class ScriptedLeaders {
 
   /** Runs phase 1 without s0, and returns the ballot. */
   int leadUnnoticed(int server) {
-    highest = (highest / 3 + 2) * 3 + server;
-    tellOther(server, new PrepareArgs(highest, 1));
-    return highest;
+    highestBallot = (highestBallot / SERVERS + 2) * SERVERS + server;
+    sendToOtherScripted(server, new PrepareArgs(highestBallot, 1));
+    return highestBallot;
   }
 
   /** Tries higher and higher ballots until s0 promises one, and returns that ballot. */
   int prepare(int server) {
     for (int attempt = 0; attempt < 20; attempt++) {
       PrepareArgs request = new PrepareArgs(leadUnnoticed(server), 1);
-      Optional<PrepareReply> reply = ask(server, request, PrepareReply.class);
+      Optional<PrepareReply> reply = callStudent(server, request, PrepareReply.class);
       if (reply.filter(PrepareReply::ok).isPresent()) {
-        return highest;
+        return highestBallot;
       }
-      highest = Math.max(highest, reply.map(PrepareReply::ballot).orElse(0));
+      highestBallot = Math.max(highestBallot, reply.map(PrepareReply::ballot).orElse(0));
       paxos.run(millis(100));
     }
     paxos.expect(
         false,
         "s0 promised none of 20 ballots, each higher than those in its earlier replies to prepares");
-    return highest;
+    return highestBallot;
   }
 
-  /** One prepare of a candidate that has executed the slots before this one. s0 may reject it. */
+  /** Sends s0 one prepare of a new ballot, for the slots from this one on. s0 may reject it. */
   void prepareFrom(int server, int slot) {
-    ask(server, new PrepareArgs(leadUnnoticed(server), slot), PrepareReply.class);
+    callStudent(server, new PrepareArgs(leadUnnoticed(server), slot), PrepareReply.class);
   }
 
-  /** The prepare of a ballot from {@link #leadUnnoticed} reaches s0 after all, or again. */
+  /** Sends s0 a delayed or duplicated prepare of a ballot that has already begun. */
   void prepareLate(int ballot) {
-    ask(ballot % 3, new PrepareArgs(ballot, 1), PrepareReply.class);
+    callStudent(owner(ballot), new PrepareArgs(ballot, 1), PrepareReply.class);
   }
 
   /** Two prepares or accepts reach s0 at the same time, in this order. Waits for one reply. */
@@ -104,25 +111,32 @@ final class ScriptedLeaders {
   private static int sender(Record request) {
     int ballot =
         request instanceof AcceptArgs accept ? accept.ballot() : ((PrepareArgs) request).ballot();
-    return ballot % 3;
+    return owner(ballot);
   }
 
-  /** As {@link #prepare}, until s0 also follows the leader; its own election may interfere. */
+  private static int owner(int ballot) {
+    return ballot % SERVERS;
+  }
+
+  /**
+   * Makes a server the leader of s0, and returns its ballot. Retries a few times if s0 rejects the
+   * heartbeat, because s0 may have started its own election.
+   */
   int lead(int server) {
     int ballot = prepare(server);
-    for (int attempt = 0; attempt < 3 && !follows(ballot); attempt++) {
+    for (int attempt = 0; attempt < 3 && !acceptsHeartbeat(ballot); attempt++) {
       ballot = prepare(server);
     }
     return ballot;
   }
 
-  private boolean follows(int ballot) {
+  private boolean acceptsHeartbeat(int ballot) {
     return heartbeat(ballot, List.of()).filter(HeartbeatReply::ok).isPresent();
   }
 
   /** Sends entries to s0 only, and returns its reply. */
   Optional<AcceptReply> offer(int ballot, Entry... entries) {
-    return ask(ballot % 3, new AcceptArgs(ballot, List.of(entries)), AcceptReply.class);
+    return callStudent(owner(ballot), new AcceptArgs(ballot, List.of(entries)), AcceptReply.class);
   }
 
   /** The current leader sends entries to s0, which has to accept them. */
@@ -139,49 +153,57 @@ final class ScriptedLeaders {
 
   /** The scripted servers choose entries without s0. */
   void choose(int ballot, List<Entry> entries) {
-    tellOther(ballot % 3, new AcceptArgs(ballot, entries));
+    sendToOtherScripted(owner(ballot), new AcceptArgs(ballot, entries));
   }
 
-  /** Announces chosen entries, and expects s0 to get exactly this far within a second. */
-  void announce(int ballot, List<Entry> chosen, int expected) {
+  /**
+   * Announces chosen entries, and expects s0 to report exactly this last executed slot within a
+   * second.
+   */
+  void announce(int ballot, List<Entry> chosen, int expectedSlot) {
     Optional<HeartbeatReply> first = heartbeat(ballot, chosen);
     int executed = first.map(HeartbeatReply::executed).orElse(NO_REPLY);
-    for (int beat = 0; beat < 10 && executed < expected; beat++) {
+    for (int beat = 0; beat < 10 && executed < expectedSlot; beat++) {
       paxos.run(millis(100));
       executed = heartbeat(ballot, List.of()).map(HeartbeatReply::executed).orElse(NO_REPLY);
     }
     paxos.expect(executed != NO_REPLY, "s0 did not reply to a heartbeat within 500 ms");
     paxos.expect(
-        executed == expected || first.map(HeartbeatReply::ok).orElse(true),
+        executed == expectedSlot || first.map(HeartbeatReply::ok).orElse(true),
         "s0 rejected a heartbeat of ballot %d, which it had promised; its reply names ballot %d"
             .formatted(ballot, first.map(HeartbeatReply::ballot).orElse(0)));
     paxos.expect(
-        executed == expected,
+        executed == expectedSlot,
         "s0 reports %d as its last executed slot, but it was told that %s chosen%s"
             .formatted(
                 executed,
-                expected == 1 ? "slot 1 is" : "slots 1 to " + expected + " are",
-                executed > expected ? ", and not that slot %d is".formatted(expected + 1) : ""),
+                expectedSlot == 1 ? "slot 1 is" : "slots 1 to " + expectedSlot + " are",
+                executed > expectedSlot
+                    ? ", and not that slot %d is".formatted(expectedSlot + 1)
+                    : ""),
         "When does a replica execute a chosen command, and what does it do with a command or a snapshot that arrives out of order?");
   }
 
   Optional<HeartbeatReply> heartbeat(int ballot, List<Entry> chosen) {
-    HeartbeatArgs request = new HeartbeatArgs(ballot, paxos.name(ballot % 3), chosen);
-    return ask(ballot % 3, request, HeartbeatReply.class);
+    HeartbeatArgs request = new HeartbeatArgs(ballot, paxos.name(owner(ballot)), chosen);
+    return callStudent(owner(ballot), request, HeartbeatReply.class);
   }
 
   void install(int server, Snapshot snapshot) {
-    ask(server, new SnapshotArgs(snapshot), SnapshotReply.class);
+    callStudent(server, new SnapshotArgs(snapshot), SnapshotReply.class);
   }
 
-  private void tellOther(int server, Record request) {
-    scripted.add(request);
+  private void sendToOtherScripted(int server, Record request) {
+    scriptedRequests.add(request);
     paxos.say(server, 3 - server, request);
     paxos.run(millis(2));
   }
 
-  /** Returns within a millisecond of the reply, so a crash can still interrupt a late sync. */
-  private <R> Optional<R> ask(int server, Record request, Class<R> type) {
+  /**
+   * Sends a request to s0, and returns its reply, if any. It returns within a millisecond of that
+   * reply, so that the test can crash s0 before an unfinished sync ends.
+   */
+  private <R> Optional<R> callStudent(int server, Record request, Class<R> type) {
     List<Record> replies = new ArrayList<>();
     paxos.say(server, 0, request, replies::add);
     runUntil(paxos, CALL_TIMEOUT, () -> !replies.isEmpty());

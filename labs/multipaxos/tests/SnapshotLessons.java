@@ -31,23 +31,33 @@ import paxoslab.junit.Servers;
 import paxoslab.junit.Service;
 import paxoslab.junit.Topic;
 
-/** Tests log compaction, and catching up from a snapshot. */
+/**
+ * The graded tests of log compaction, and of catching up from a snapshot.
+ *
+ * <p>Each {@code @Lesson} method is a test. Besides its own expectations, the simulator checks the
+ * invariants of Paxos at every message. In tests with {@link ScriptedLeaders}, only s0 runs the
+ * student's code, and the test sends it the requests of s1 and s2. {@link CrashPoint#each} repeats
+ * a step, with a crash after a different disk write each time.
+ */
 @Topic(value = "Snapshots", stage = 5)
 class SnapshotLessons {
   /** Enough commands to force a snapshot. */
-  private static final int MANY = Snapshot.MOST_SLOTS + 10;
+  private static final int MANY_COMMANDS = Snapshot.MOST_SLOTS + 10;
 
   @Lesson(id = "H15", points = 3, title = "Executed slots are removed from the disk")
   void disk(@Servers(value = 3, clients = 1) Service<Appender> paxos) {
     for (int round = 1; round <= 2; round++) {
-      complete(paxos, 0, MANY);
+      complete(paxos, 0, MANY_COMMANDS);
       paxos.run(seconds(1));
       for (int server = 0; server < paxos.servers(); server++) {
-        expectCompact(paxos, server, round * MANY);
+        expectCompact(paxos, server, round * MANY_COMMANDS);
       }
     }
   }
 
+  /**
+   * Expects a recent snapshot and few commands on a server's disk, once this many slots are chosen.
+   */
   private static void expectCompact(Service<Appender> paxos, int server, int slots) {
     int covered = snapshotOf(paxos, server).lastSlot();
     paxos.expect(
@@ -59,11 +69,11 @@ class SnapshotLessons {
                 covered == 0 ? "no Snapshot" : "a snapshot up to slot " + covered,
                 Snapshot.MOST_SLOTS),
         "When does this server create a snapshot, when does the leader send it one, and where does it store them?");
-    long kept = paxos.onDisk(server, Command.class).stream().distinct().count();
+    long commandsOnDisk = paxos.onDisk(server, Command.class).stream().distinct().count();
     paxos.expect(
-        kept <= Snapshot.MOST_SLOTS,
+        commandsOnDisk <= Snapshot.MOST_SLOTS,
         "%s still has %d commands on its disk, although no more commands arrive; the limit is %d"
-            .formatted(paxos.name(server), kept, Snapshot.MOST_SLOTS),
+            .formatted(paxos.name(server), commandsOnDisk, Snapshot.MOST_SLOTS),
         "When does a server delete commands from its disk, and which ones?");
   }
 
@@ -72,11 +82,11 @@ class SnapshotLessons {
   void memory(@Servers(value = 3, clients = 1) Service<Appender> paxos) {
     complete(paxos, 0, 1);
     paxos.kill((leader(paxos) + 1) % 3);
-    List<String> old = List.of("first", "second", "third");
-    paxos.followValues(old);
-    old.forEach(text -> append(paxos, 0, text));
+    List<String> earlyCommands = List.of("first", "second", "third");
+    paxos.followValues(earlyCommands);
+    earlyCommands.forEach(text -> append(paxos, 0, text));
     paxos.await();
-    complete(paxos, 0, 2 * MANY);
+    complete(paxos, 0, 2 * MANY_COMMANDS);
     paxos.run(seconds(2));
     paxos.expectValuesReleased();
   }
@@ -87,11 +97,11 @@ class SnapshotLessons {
     paxos.run(millis(300));
     int lagging = (leader(paxos) + 1) % 3;
     paxos.crash(lagging);
-    complete(paxos, 0, MANY);
+    complete(paxos, 0, MANY_COMMANDS);
     paxos.run(seconds(1));
     paxos.restart(lagging);
     paxos.run(seconds(3));
-    expectCompact(paxos, lagging, MANY + 3);
+    expectCompact(paxos, lagging, MANY_COMMANDS + 3);
     int leader = leader(paxos);
     if (leader != lagging) {
       paxos.kill(leader);
@@ -99,26 +109,26 @@ class SnapshotLessons {
     }
     complete(paxos, 0, 1);
     if (leader != lagging) {
-      firstSnapshotIsLost(paxos, leader);
+      restartAndLoseFirstSnapshot(paxos, leader);
     }
   }
 
-  private static void firstSnapshotIsLost(Service<Appender> paxos, int down) {
-    complete(paxos, 0, MANY);
+  private static void restartAndLoseFirstSnapshot(Service<Appender> paxos, int stoppedServer) {
+    complete(paxos, 0, MANY_COMMANDS);
     paxos.run(seconds(1));
     paxos.rule(requests(SnapshotArgs.class).lost());
-    paxos.restart(down);
+    paxos.restart(stoppedServer);
     paxos.run(millis(700));
     paxos.clearRules();
     paxos.run(seconds(3));
-    expectCompact(paxos, down, paxos.client(0).completed());
+    expectCompact(paxos, stoppedServer, paxos.client(0).completed());
   }
 
   @Lesson(id = "H18", points = 3, seeds = 2, title = "A server that lags behind becomes leader")
   void laggingLeader(@Servers(value = 3, clients = 1) Service<Appender> paxos) {
     int lagging = (leader(paxos) + 1) % 3;
     paxos.crash(lagging);
-    complete(paxos, 0, MANY);
+    complete(paxos, 0, MANY_COMMANDS);
     paxos.run(seconds(1));
     paxos.kill(leader(paxos));
     paxos.restart(lagging);
@@ -128,17 +138,24 @@ class SnapshotLessons {
 
   @Lesson(id = "H19", points = 2, seeds = 6, title = "Stale messages; a crash during a snapshot")
   void staleMessages(@Servers(value = 3, clients = 1) Service<Appender> paxos) {
-    List<Entry> log = entries(1, 10 + MANY);
+    List<Entry> log = entries(1, 10 + MANY_COMMANDS);
     ScriptedLeaders script = new ScriptedLeaders(paxos);
+    // s0 accepts a command in slot 11 that won't be chosen, and the right ones in all later slots.
     script.propose(script.lead(1), ScriptedLeaders.entry(11, 11, "lost,"));
     int ballot = script.lead(2);
     script.propose(ballot, log.subList(11, log.size()).toArray(Entry[]::new));
     script.choose(ballot, log);
+
+    // A snapshot up to slot 10, and the chosen slots 8 to 11, must bring s0 to slot 11.
     script.install(2, snapshot(log, 10));
     script.announce(ballot, log.subList(7, 11), 11);
+
+    // An older snapshot, and an accept for a discarded slot, must leave it there.
     script.install(2, snapshot(log, 5));
     script.propose(ballot, log.get(1));
     script.announce(ballot, List.of(), 11);
+
+    // s0 learns the remaining slots, and has a second to create its own snapshot.
     ballot = script.lead(1);
     script.announce(ballot, log.subList(11, log.size()), log.size());
     for (int beat = 0; beat < 10; beat++) {
@@ -146,25 +163,31 @@ class SnapshotLessons {
       script.heartbeat(ballot, List.of());
     }
     expectCompact(paxos, 0, log.size());
-    Snapshot taken = snapshotOf(paxos, 0);
-    String expected = snapshot(log, taken.lastSlot()).state();
+    Snapshot saved = snapshotOf(paxos, 0);
+    String expected = snapshot(log, saved.lastSlot()).state();
     paxos.expect(
-        taken.state().equals(expected),
+        saved.state().equals(expected),
         "the snapshot of s0 up to slot %d has \"%s\" instead of \"%s\""
-            .formatted(taken.lastSlot(), taken.state(), expected),
+            .formatted(saved.lastSlot(), saved.state(), expected),
         "Which commands did s0 execute, and on which state?");
-    script.prepareFrom(2, taken.lastSlot()); // it lacks only the snapshot's last slot
-    crashInSnapshot(paxos, script, script.lead(1), entries(log.size() + 1, log.size() + MANY));
+
+    // This candidate lacks only the snapshot's last slot.
+    script.prepareFrom(2, saved.lastSlot());
+    crashInSnapshot(
+        paxos, script, script.lead(1), entries(log.size() + 1, log.size() + MANY_COMMANDS));
     paxos.added(
         "each-write",
         () -> {
-          List<Entry> chosen = new ArrayList<>(entries(1, log.size() + MANY));
+          List<Entry> chosen = new ArrayList<>(entries(1, log.size() + MANY_COMMANDS));
           catchUpAfterCrash(script, chosen);
           crashAtEachWriteOfInstall(paxos, script, chosen);
         });
   }
 
-  /** Whichever writes survive, s0 must still report each slot, or a snapshot that covers it. */
+  /**
+   * Announces enough entries to cause a snapshot, and crashes s0 right after its reply. Whichever
+   * writes survive, its next promise must report each slot, or a snapshot that covers it.
+   */
   private static void crashInSnapshot(
       Service<Appender> paxos, ScriptedLeaders script, int ballot, List<Entry> entries) {
     script.propose(ballot, entries.toArray(Entry[]::new));
@@ -175,19 +198,22 @@ class SnapshotLessons {
     script.prepare(2);
   }
 
+  /** Entries for these slots. The one in slot 7 has the opId 7, and appends "7,". */
   private static List<Entry> entries(int first, int last) {
     return IntStream.rangeClosed(first, last)
         .mapToObj(slot -> ScriptedLeaders.entry(slot, slot, slot + ","))
         .toList();
   }
 
+  /** The correct snapshot of a log of such entries. */
   private static Snapshot snapshot(List<Entry> log, int lastSlot) {
     String state =
         log.stream()
             .limit(lastSlot)
             .map(entry -> entry.command().text())
             .collect(Collectors.joining());
-    return new Snapshot(lastSlot, state, List.of(new Result(9, lastSlot, state)));
+    return new Snapshot(
+        lastSlot, state, List.of(new Result(ScriptedLeaders.CLIENT, lastSlot, state)));
   }
 
   @Lesson(id = "H20", points = 3, seeds = 2, title = "Retries after a snapshot and a restart")
@@ -197,9 +223,9 @@ class SnapshotLessons {
     append(paxos, 0, "x");
     paxos.run(millis(100));
     paxos.partition("c0 | s0 s1 s2 c1");
-    complete(paxos, 1, MANY);
+    complete(paxos, 1, MANY_COMMANDS);
     paxos.run(seconds(1));
-    complete(paxos, 1, 1); // its sync also covers the snapshots
+    complete(paxos, 1, 1); // The sync for this command also makes the snapshots durable.
     reboot(paxos, 0, 1, 2);
     paxos.clearRules();
     paxos.heal();
@@ -216,40 +242,40 @@ class SnapshotLessons {
   void acceptorAtEachWrite(@Servers(value = 3, clients = 1) Service<Appender> paxos) {
     ScriptedLeaders script = new ScriptedLeaders(paxos);
     List<Entry> log = new ArrayList<>();
-    // s0 replaces a proposal, at a ballot whose prepare it has missed.
+    // s0 crashes while it replaces a proposal, at a ballot whose prepare it has missed.
     CrashPoint.each(
         paxos,
         point -> {
           int slot = log.size() + 1;
           script.propose(script.lead(1), ScriptedLeaders.entry(slot, slot, "lost,"));
           List<Entry> added = entries(slot, slot);
-          AcceptArgs again = new AcceptArgs(script.leadUnnoticed(2), added);
-          script.choose(again.ballot(), added);
+          AcceptArgs replacement = new AcceptArgs(script.leadUnnoticed(2), added);
+          script.choose(replacement.ballot(), added);
           log.addAll(added);
-          point.crashDuring(0, millis(50), () -> paxos.say(2, 0, again));
+          point.crashDuring(0, millis(50), () -> paxos.say(2, 0, replacement));
           catchUpAfterCrash(script, log);
         });
     crashAtEachWriteOfInstall(paxos, script, log);
-    // It takes its own.
+    // s0 crashes while it creates its own snapshot.
     CrashPoint.each(
         paxos,
         point -> {
           int ballot = script.lead(1);
-          List<Entry> added = extend(script, ballot, log, Snapshot.MOST_SLOTS + 2);
-          Record chosen =
+          List<Entry> added = extendLog(script, ballot, log, Snapshot.MOST_SLOTS + 2);
+          Record announcement =
               new HeartbeatArgs(ballot, paxos.name(1), added.subList(0, added.size() - 1));
-          point.crashDuring(0, millis(100), () -> paxos.say(1, 0, chosen));
+          point.crashDuring(0, millis(100), () -> paxos.say(1, 0, announcement));
           catchUpAfterCrash(script, log);
         });
   }
 
-  /** s0 installs a snapshot, and must keep the later slots. */
+  /** Crashes s0 while it installs a snapshot. It must keep the slot that follows the snapshot. */
   private static void crashAtEachWriteOfInstall(
       Service<Appender> paxos, ScriptedLeaders script, List<Entry> log) {
     CrashPoint.each(
         paxos,
         point -> {
-          extend(script, script.lead(1), log, 3);
+          extendLog(script, script.lead(1), log, 3);
           Record install = new SnapshotArgs(snapshot(log, log.size() - 1));
           point.crashDuring(0, millis(50), () -> paxos.say(1, 0, install));
           catchUpAfterCrash(script, log);
@@ -257,7 +283,7 @@ class SnapshotLessons {
   }
 
   /** All servers accept this many new slots, and s0 doesn't learn that they are chosen. */
-  private static List<Entry> extend(
+  private static List<Entry> extendLog(
       ScriptedLeaders script, int ballot, List<Entry> log, int slots) {
     List<Entry> added = entries(log.size() + 1, log.size() + slots);
     script.propose(ballot, added.toArray(Entry[]::new));
@@ -266,7 +292,10 @@ class SnapshotLessons {
     return added;
   }
 
-  /** The promise shows the invariants what s0 has kept. */
+  /**
+   * Brings s0 up to date under a new leader. The promise of s0 to that leader lets the invariants
+   * check what survived the crash.
+   */
   private static void catchUpAfterCrash(ScriptedLeaders script, List<Entry> log) {
     int ballot = script.lead(2);
     script.install(2, snapshot(log, log.size()));

@@ -16,7 +16,10 @@ import multipaxos.api.Snapshot;
 import paxoslab.junit.Service;
 import paxoslab.sim.Verdict;
 
-/** Steps that several tests share. */
+/**
+ * Actions that several Multi-Paxos tests share, such as waiting for a leader. A test can't inspect
+ * the servers, so the current leader and ballot are inferred from the heartbeats sent so far.
+ */
 final class Steps {
   /** About twenty election timeouts. */
   static final Duration ELECTION = seconds(10);
@@ -40,18 +43,19 @@ final class Steps {
         "no server sent a heartbeat within 10 s",
         "Which task starts phase 1, how many promises does it wait for, and what then starts the heartbeats?");
     int ballot = ballot(paxos);
-    String named =
+    String leaderName =
         paxos
             .latest(HeartbeatArgs.class, heartbeat -> heartbeat.ballot() == ballot)
             .map(HeartbeatArgs::leader)
             .orElse(null);
     OptionalInt leader =
         IntStream.range(0, paxos.servers())
-            .filter(server -> paxos.name(server).equals(named))
+            .filter(server -> paxos.name(server).equals(leaderName))
             .findFirst();
     paxos.expect(
         leader.isPresent(),
-        "a heartbeat names \"%s\" as its leader, which is not a server's address".formatted(named),
+        "a heartbeat names \"%s\" as its leader, which is not a server's address"
+            .formatted(leaderName),
         "Which element of the list of servers is this server's own address?");
     return leader.orElse(0);
   }
@@ -71,7 +75,10 @@ final class Steps {
         "What does a server do when a reply names a higher ballot, and what must a new leader propose?");
   }
 
-  /** Expects something that needs heartbeats. If it fails without any, the report says that. */
+  /**
+   * Fails the test unless the condition holds. If it fails and no server has sent another a
+   * heartbeat, reports that instead, as the more basic problem.
+   */
   static void expectWithHeartbeats(
       Service<Appender> paxos, boolean holds, String otherwise, String question) {
     if (!holds && paxos.remoteCalls(HeartbeatArgs.class) == 0) {
@@ -106,7 +113,7 @@ final class Steps {
   static void complete(Service<Appender> paxos, int client, int commands) {
     int before = paxos.client(client).completed();
     for (int i = 1; i <= commands; i++) {
-      // In a diagram, b1 is ballot 1 and c1 is a client.
+      // Capital letters, because in a diagram b1 means ballot 1, and c1 is a client.
       append(paxos, client, "%c%d".formatted('A' + client, before + i));
     }
     paxos.await(List.of(paxos.client(client)));
@@ -128,7 +135,10 @@ final class Steps {
     IntStream.of(servers).forEach(paxos::restart);
   }
 
-  /** For 3 s, only this server's prepares arrive. A design in which it declines to lead is fine. */
+  /**
+   * Tries to make this server the leader, by dropping the others' prepares for up to 3 s. The test
+   * continues even if it doesn't lead.
+   */
   static void favour(Service<Appender> paxos, int server) {
     int before = ballot(paxos);
     paxos.rule(

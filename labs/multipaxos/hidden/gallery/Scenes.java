@@ -11,7 +11,9 @@ import paxoslab.junit.Servers;
 import paxoslab.junit.Service;
 import paxoslab.sim.Verdict;
 
-/** Short runs for a lecture on Multi-Paxos. */
+/**
+ * Short, ungraded scenarios whose runs {@code ./lab gallery} records for a lecture on Multi-Paxos.
+ */
 class Scenes {
   private static final int STEP_MILLIS = 10;
 
@@ -26,29 +28,32 @@ class Scenes {
 
   @Lesson(id = "hole", title = "A new leader fills a hole")
   void hole(@Servers(value = 3, clients = 2) Service<Appender> paxos) {
-    HeartbeatArgs old = leaderAfter(-1, paxos);
+    HeartbeatArgs firstHeartbeat = leaderAfter(-1, paxos);
     paxos.rule(
         (message, choices) ->
-            message.as(AcceptArgs.class).filter(its -> its.entries().get(0).slot() == 1).isPresent()
+            message
+                    .as(AcceptArgs.class)
+                    .filter(accept -> accept.entries().get(0).slot() == 1)
+                    .isPresent()
                 ? Verdict.DROP
                 : Verdict.PASS);
     paxos.client(0).ask(c -> c.append("x"));
     paxos.run(millis(STEP_MILLIS));
     paxos.client(1).ask(c -> c.append("y"));
     paxos.run(millis(STEP_MILLIS));
-    paxos.kill(paxos.node(old.leader()));
+    paxos.kill(paxos.node(firstHeartbeat.leader()));
     paxos.clearRules();
     paxos.await();
   }
 
   @Lesson(id = "deposed-leader", title = "A deposed leader's accept is rejected")
   void deposed(@Servers(value = 3, clients = 2) Service<Appender> paxos) {
-    HeartbeatArgs old = leaderAfter(-1, paxos);
+    HeartbeatArgs firstHeartbeat = leaderAfter(-1, paxos);
     paxos.client(0).ask(c -> c.append("a"));
     paxos.await();
-    int cut = paxos.node(old.leader());
-    paxos.partition("s%d | s%d s%d".formatted(cut, (cut + 1) % 3, (cut + 2) % 3));
-    leaderAfter(old.ballot(), paxos);
+    int oldLeader = paxos.node(firstHeartbeat.leader());
+    paxos.partition("s%d | s%d s%d".formatted(oldLeader, (oldLeader + 1) % 3, (oldLeader + 2) % 3));
+    leaderAfter(firstHeartbeat.ballot(), paxos);
     paxos.client(1).ask(c -> c.append("b"));
     while (!paxos.client(1).isFree()) {
       paxos.run(millis(1));
@@ -62,11 +67,11 @@ class Scenes {
 
   /** Waits for the first heartbeat of a ballot above this one. */
   private static HeartbeatArgs leaderAfter(int ballot, Service<Appender> paxos) {
-    Optional<HeartbeatArgs> leads = Optional.empty();
-    for (int i = 0; i < 500 && leads.isEmpty(); i++) {
+    Optional<HeartbeatArgs> heartbeat = Optional.empty();
+    for (int i = 0; i < 500 && heartbeat.isEmpty(); i++) {
       paxos.run(millis(STEP_MILLIS));
-      leads = paxos.latest(HeartbeatArgs.class, sent -> sent.ballot() > ballot);
+      heartbeat = paxos.latest(HeartbeatArgs.class, sent -> sent.ballot() > ballot);
     }
-    return leads.orElseThrow();
+    return heartbeat.orElseThrow();
   }
 }
