@@ -98,22 +98,27 @@ final class MatchIndex {
     replies.computeIfAbsent(now.node(), any -> new ArrayList<>()).add(received);
     boolean isFromEarlierTerm = args.term() < vote.term();
     if (reply.ok() && isFromEarlierTerm && received.lastIndex() > vote.lastLogIndex()) {
-      Moment requestStep =
-          now.sent()
-              .step(
-                  "In term %d, {p} sends {other} its log up to entry %d",
-                  args.term(), received.lastIndex())
-              .label("sends entry %d", received.lastIndex());
-      Moment electionStep =
-          firstRequests
-              .getOrDefault(List.of(now.node(), vote.term()), now)
-              .step(
-                  "{p} asked for votes in term %d with a log of %s",
-                  vote.term(), entries(vote.lastLogIndex()))
-              .label("reported only %s", entries(vote.lastLogIndex()));
-      lateReplyStep(received)
-          .explains(now, describeLateReply(received) + ".", requestStep, electionStep);
+      suspectLateReply(now, received, vote);
     }
+  }
+
+  /** Marks a late acknowledgement as the cause of an index exception, should one follow. */
+  private void suspectLateReply(Moment now, ReceivedReply received, VoteArgs vote) {
+    Moment requestStep =
+        now.sent()
+            .step(
+                "In term %d, {p} sends {other} its log up to entry %d",
+                received.args().term(), received.lastIndex())
+            .label("sends entry %d", received.lastIndex());
+    Moment electionStep =
+        firstRequests
+            .getOrDefault(List.of(now.node(), vote.term()), now)
+            .step(
+                "{p} asked for votes in term %d with a log of %s",
+                vote.term(), entries(vote.lastLogIndex()))
+            .label("reported only %s", entries(vote.lastLogIndex()));
+    lateReplyStep(received)
+        .explains(now, describeLateReply(received) + ".", requestStep, electionStep);
   }
 
   private static Moment lateReplyStep(ReceivedReply late) {
@@ -142,10 +147,11 @@ final class MatchIndex {
   /** Each other server's first acknowledgement of an entry, in order of arrival. */
   List<Moment> confirming(Moment now, int term, int index) {
     Map<String, Moment> first = new LinkedHashMap<>();
-    filter(
-            replies.getOrDefault(now.node(), List.of()),
-            received -> received.acknowledges(term, index))
-        .forEach(received -> first.putIfAbsent(received.arrival().other(), received.arrival()));
+    for (ReceivedReply received : replies.getOrDefault(now.node(), List.of())) {
+      if (received.acknowledges(term, index)) {
+        first.putIfAbsent(received.arrival().other(), received.arrival());
+      }
+    }
     return List.copyOf(first.values());
   }
 
@@ -188,7 +194,7 @@ final class MatchIndex {
       return Optional.of(keptMatchIndex(last(beforeElection), elected, term));
     }
 
-    // It may have taken any reply that arrived after it sent the entry for an acknowledgement.
+    // It may have counted every reply that arrived after it had sent the entry.
     List<ReceivedReply> afterSend =
         filter(
             fromOthers,

@@ -76,26 +76,30 @@ final class UnseenEntries {
     }
     Place previous = new Place(args.prevLogIndex(), args.prevLogTerm());
     if (!logs.hasSeen(now.node(), previous)) {
-      String requestKind = args.entries().isEmpty() ? "a heartbeat" : "entries";
-      boolean isWrite = entries.has(previous) && !entries.entry(previous).word().isEmpty();
-      tagIfDuplicated(now)
-          .cause(
-              "{p} accepts a request that requires %s, although %s",
-              previous, describeActualEntry(now, previous))
-          .label("accepts it anyway")
-          .entry(previous.index())
-          .decidedAt(".prevLogIndex()", ".prevLogTerm()")
-          .breaks(
-              "%s accepted %s without having accepted the previous entry: the request requires %s, but %s.%s"
-                  .formatted(
-                      now.node(),
-                      requestKind,
-                      previous,
-                      describeActualEntry(now, previous),
-                      duplicateNote(now)),
-              isWrite ? List.of(entries.step(previous)) : List.of());
+      reportUnseenPrevious(now, args, previous);
     }
     recordEntries(now, args);
+  }
+
+  private void reportUnseenPrevious(Moment now, EntriesArgs args, Place previous) {
+    String requestKind = args.entries().isEmpty() ? "a heartbeat" : "entries";
+    boolean isWrite = entries.has(previous) && !entries.entry(previous).word().isEmpty();
+    tagIfDuplicated(now)
+        .cause(
+            "{p} accepts a request that requires %s, although %s",
+            previous, describeActualEntry(now, previous))
+        .label("accepts it anyway")
+        .entry(previous.index())
+        .decidedAt(".prevLogIndex()", ".prevLogTerm()")
+        .breaks(
+            "%s accepted %s without having accepted the previous entry: the request requires %s, but %s.%s"
+                .formatted(
+                    now.node(),
+                    requestKind,
+                    previous,
+                    describeActualEntry(now, previous),
+                    duplicateNote(now)),
+            isWrite ? List.of(entries.step(previous)) : List.of());
   }
 
   /** An entry that a server's disk has more often than any leader had it. */
