@@ -135,8 +135,7 @@ class LeaderChangeLessons {
     boolean announced =
         runUntil(
             paxos, seconds(5), () -> Math.min(followerA.executed(), followerB.executed()) >= 6);
-    // If s0 failed because it rejects accepts of the ballot that it has promised, report that
-    // first.
+    // The majority needs the vote of s0, so a wrong rejection would explain a failure.
     paxos.expect(
         announced || !replies.contains(new AcceptReply(false, 9)),
         "s0 rejected an accept of ballot 9, although its reply names no higher ballot",
