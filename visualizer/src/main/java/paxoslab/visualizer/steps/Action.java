@@ -9,12 +9,14 @@ import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.ServerTable;
 
 /**
- * One thing that a lecturer would mention.
+ * One thing that happens in a run, at the level at which a lecturer would mention it: a broadcast,
+ * its replies, a decision or a crash. One or more actions make up a step of a replay.
  *
  * @param index the event after which it has happened
- * @param lane the node that acts, or that gets the replies; -1 for the network
- * @param repetitions how often the requests are repeated without a step
- * @param folded the actions that a fold stands for; empty for other kinds
+ * @param lane the node that acts, or that gets the replies; -1 for the network or several nodes
+ * @param layer the arrows and symbols that it adds to the diagram
+ * @param repetitions how many later repetitions of these requests are skipped
+ * @param folded the skipped actions that a {@link Kind#FOLD} summarizes; empty for other kinds
  */
 record Action(Kind kind, int index, int lane, Layer layer, int repetitions, List<Action> folded) {
   enum Kind {
@@ -22,17 +24,21 @@ record Action(Kind kind, int index, int lane, Layer layer, int repetitions, List
     REQUESTS,
     /** Replies to such requests arrive or are lost, or the requests are dropped on their way. */
     REPLIES,
-    /** A reply leaves. It has its own step if it is evidence, or doesn't arrive soon. */
+    /**
+     * A reply leaves. This is a separate action if it proves a violation, or doesn't arrive soon.
+     */
     REPLY_SENT,
-    /** A request arrives that is late, a duplicate, or evidence. */
+    /** A delayed or duplicated request arrives. */
     ARRIVAL,
-    /** Episodes that repeat earlier ones, and are only counted. */
+    /** A summary that counts skipped actions, which resemble earlier ones. */
     FOLD,
-    /** A call, a result or a change of state, at one node or alike at several. */
+    /** A call, a result or a change of state, at one node or at several that do the same. */
     CHANGE,
     /** A crash, a restart, a change of the network, or a note of the test. */
     FAULT,
-    /** Any single event, which is evidence or which the user has asked for. */
+    /**
+     * Any other single event, such as one that proves a violation or that the user has selected.
+     */
     EVENT
   }
 

@@ -10,14 +10,11 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.layout.Layer;
 import paxoslab.visualizer.drawing.layout.Pause;
 import paxoslab.visualizer.playback.Origins;
-import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.narration.ProofPoint;
-import paxoslab.visualizer.playback.state.Operations;
 
 /**
- * The actions of one step, in order.
+ * The actions that one step of a replay shows and describes in one sentence, in order.
  *
  * @param instance the Paxos instance that the step follows, in a run that has several; else -1
  * @param evidence the steps of the violation's proof that happen here
@@ -31,14 +28,9 @@ record ActionGroup(List<Action> actions, int instance, List<ProofPoint> evidence
 
   /** The actions of a whole run, in order. */
   static List<Action> actionsOf(Timeline run) {
-    // The clients' operations explain a service, unless the bug is in the Paxos below it.
-    boolean hidesPaxos =
-        !Operations.of(run).all().isEmpty()
-            && Evidence.of(run).numbers().keySet().stream()
-                .map(run::phase)
-                .noneMatch(phase -> phase != null && phase != Phase.STORE);
-    List<Action> changes = NodeActions.of(run, hidesPaxos);
-    List<Action> actions = MessageActions.of(run, changes, hidesPaxos);
+    PaxosVisibility paxos = PaxosVisibility.forRun(run);
+    List<Action> changes = NodeActions.of(run, paxos);
+    List<Action> actions = MessageActions.of(run, changes, paxos);
     actions.addAll(changes);
     actions.sort(
         Comparator.comparingInt(Action::index)
@@ -51,7 +43,7 @@ record ActionGroup(List<Action> actions, int instance, List<ProofPoint> evidence
     List<ActionGroup> groups = new ArrayList<>();
     for (Action action : actions) {
       ActionGroup joined =
-          groups.isEmpty() ? null : groups.get(groups.size() - 1).with(action, run);
+          groups.isEmpty() ? null : groups.get(groups.size() - 1).tryAppend(action, run);
       if (joined == null) {
         groups.add(new ActionGroup(action, instance));
       } else {
@@ -61,7 +53,8 @@ record ActionGroup(List<Action> actions, int instance, List<ProofPoint> evidence
     return groups;
   }
 
-  private @Nullable ActionGroup with(Action next, Timeline run) {
+  /** Returns this group with one more action, or null if that action needs its own step. */
+  private @Nullable ActionGroup tryAppend(Action next, Timeline run) {
     boolean otherInstance =
         Math.min(subject(run), next.instance(run)) >= 0 && subject(run) != next.instance(run);
     if (last().kind() == Action.Kind.FOLD || otherInstance) {
@@ -72,6 +65,7 @@ record ActionGroup(List<Action> actions, int instance, List<ProofPoint> evidence
         && actions.size() == 1
         && isAlike(run.event(index()), run.event(next.index()))
         && !last().layer().lanes(run).contains(next.lane())) {
+      // Another node does the same, so merge the two into one action: "p0 and p1 crash".
       joined.set(0, new Action(next.kind(), next.index(), -1, last().layer().and(next.layer())));
     } else if (actions.size() < MAX_ACTIONS && continues(next, run)) {
       joined.add(next);
@@ -81,7 +75,10 @@ record ActionGroup(List<Action> actions, int instance, List<ProofPoint> evidence
     return new ActionGroup(joined, instance, evidence);
   }
 
-  /** True if two nodes do the same. */
+  /**
+   * True if two events are the same call, result, crash or restart, apart from their nodes and
+   * proposed values.
+   */
   static boolean isAlike(TraceEvent first, TraceEvent second) {
     if (first instanceof TraceEvent.Result a && second instanceof TraceEvent.Result b) {
       return !a.isStores()
@@ -97,6 +94,10 @@ record ActionGroup(List<Action> actions, int instance, List<ProofPoint> evidence
     return first instanceof TraceEvent.Kill && second instanceof TraceEvent.Kill;
   }
 
+  /**
+   * True if the same node promptly follows up on this group, as in "p0 proposes x and sends
+   * prepare".
+   */
   private boolean continues(Action next, Timeline run) {
     if (next.lane() != last().lane() || run.time(next.index()) - run.time(index()) >= Pause.LEAST) {
       return false;

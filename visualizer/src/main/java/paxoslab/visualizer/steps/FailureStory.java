@@ -19,188 +19,224 @@ import paxoslab.visualizer.playback.state.ForgettingTracker;
 import paxoslab.visualizer.playback.state.ShardHistory;
 
 /**
- * Divides a violation's diagram into steps. It visits the diagram's events in the order of the run
- * and joins only neighbours, so no action precedes its cause.
+ * Divides the diagram of a violation into steps, so that a replay can reveal it one key press at a
+ * time.
+ *
+ * <p>The constructor visits the diagram's events in the order of the run, and turns them into
+ * {@link Action}s. Whenever it reaches a <i>proof point</i>, one of the numbered events that
+ * demonstrate the violation, it groups the pending actions into steps and attaches the point to one
+ * of them. Only adjacent actions are grouped, so no action appears before its cause.
+ *
+ * <p>Events are given by index. The events of one <i>column</i> are a stimulus at a node and the
+ * node's immediate reaction.
  */
 final class FailureStory {
   private final Timeline run;
-  private final BitSet pictured;
+  private final BitSet drawnEvents;
   private final List<Arrow> arrows;
 
   /** The event at which the diagram is complete. */
-  private final int verdict;
+  private final int violationIndex;
 
-  /** The numbered evidence, by the column of the diagram. */
-  private final Map<Integer, ProofPoint> points = new HashMap<>();
+  /** The proof points, by column. */
+  private final Map<Integer, ProofPoint> proofPoints = new HashMap<>();
 
   private final List<ActionGroup> steps = new ArrayList<>();
 
-  /** The actions since the last numbered evidence. */
-  private final List<Action> actions = new ArrayList<>();
+  /** The actions since the last proof point, which aren't grouped into steps yet. */
+  private final List<Action> pendingActions = new ArrayList<>();
 
   FailureStory(Finding violation, Timeline run) {
     this.run = run;
-    this.verdict = run.indexOf(violation);
-    this.pictured = Selection.of(run).proof(violation).get(0, run.lastOfStep(verdict) + 1);
+    this.violationIndex = run.indexOf(violation);
+    this.drawnEvents =
+        Selection.of(run).proof(violation).get(0, run.lastOfStep(violationIndex) + 1);
     for (ProofPoint point : ProofPoint.of(violation, run)) {
       if (point.number() > 0) {
-        points.put(run.column(point.index()), point);
-        pictured.set(point.index());
+        proofPoints.put(run.column(point.index()), point);
+        drawnEvents.set(point.index());
       }
     }
     this.arrows = drawnArrows(Selection.of(run).idle(Selection.of(run).proof(violation)));
-    for (int index : pictured.stream().toArray()) {
-      arrows.stream().filter(arrow -> arrow.end() == index).forEach(this::addEnd);
+    for (int index : drawnEvents.stream().toArray()) {
+      arrows.stream().filter(arrow -> arrow.end() == index).forEach(this::addArrivalOrLoss);
       addNodeEvent(index);
       arrows.stream().filter(arrow -> arrow.start() == index).forEach(this::addDeparture);
-      ProofPoint point = points.get(run.column(index));
-      if (point != null && pictured.previousSetBit(run.lastOfStep(index)) == index) {
+      ProofPoint point = proofPoints.get(run.column(index));
+      // Add a proof point after the last drawn event of its column.
+      if (point != null && drawnEvents.previousSetBit(run.lastOfStep(index)) == index) {
         addEvidence(point);
       }
     }
-    steps.addAll(ActionGroup.join(actions, -1, run));
+    steps.addAll(groupPendingActions());
   }
 
   List<ActionGroup> steps() {
     return steps;
   }
 
-  /** The messages of the diagram. One of shards has none. */
+  private List<ActionGroup> groupPendingActions() {
+    return ActionGroup.join(pendingActions, /* instance= */ -1, run);
+  }
+
+  /** Returns the messages that the diagram draws. A diagram of shards draws none. */
   private List<Arrow> drawnArrows(List<Integer> omittedLanes) {
     if (ShardHistory.of(run).isPresent()) {
       return List.of();
     }
-    return pictured.stream()
+    return drawnEvents.stream()
         .boxed()
         .flatMap(run.arrows()::leaving)
         .filter(
             arrow ->
                 arrow.end() < 0
-                    || hasEnd(arrow)
-                    || run.column(arrow.start()) == run.column(verdict))
+                    || isEndDrawn(arrow)
+                    || run.column(arrow.start()) == run.column(violationIndex))
         .filter(arrow -> !omittedLanes.contains(arrow.to()))
         .toList();
   }
 
-  private boolean hasEnd(Arrow arrow) {
-    return arrow.end() >= 0 && pictured.get(arrow.end());
+  private boolean isEndDrawn(Arrow arrow) {
+    return arrow.end() >= 0 && drawnEvents.get(arrow.end());
   }
 
   private boolean isNumbered(int index) {
-    return points.containsKey(run.column(index));
+    return proofPoints.containsKey(run.column(index));
   }
 
-  /** True if a message is slow, or its sender crashes meanwhile, so that each end needs a step. */
+  /**
+   * True if a message is slow, or a drawn fault occurs while it is in flight. Its send and its
+   * arrival then need separate steps.
+   */
   private boolean isDelayed(Arrow arrow) {
     return run.time(arrow.end()) - run.time(arrow.start()) >= MessageActions.LATE
         || IntStream.range(arrow.start(), arrow.end())
-            .anyMatch(index -> pictured.get(index) && NodeActions.isFault(run.event(index)));
+            .anyMatch(index -> drawnEvents.get(index) && NodeActions.isFault(run.event(index)));
   }
 
   private boolean isDroppedWhenSent(Arrow arrow) {
-    return hasEnd(arrow) && run.column(arrow.end()) == run.column(arrow.start());
+    return isEndDrawn(arrow) && run.column(arrow.end()) == run.column(arrow.start());
   }
 
+  /**
+   * Adds the send of a message. An ordinary reply is skipped, because it is shown when it arrives.
+   */
   private void addDeparture(Arrow arrow) {
     int index = isDroppedWhenSent(arrow) ? arrow.end() : arrow.start();
     if (arrow.kind() == Arrow.Kind.REQUEST) {
-      add(Action.Kind.REQUESTS, index, arrow.from(), arrow);
+      addMessage(Action.Kind.REQUESTS, index, arrow.from(), arrow);
     } else if (isNumbered(index)
-        || !hasEnd(arrow)
+        || !isEndDrawn(arrow)
         || isDelayed(arrow)
         || isDroppedWhenSent(arrow)) {
-      add(Action.Kind.REPLY_SENT, index, arrow.from(), arrow);
+      addMessage(Action.Kind.REPLY_SENT, index, arrow.from(), arrow);
     }
   }
 
-  /** A request that arrives in time has no step, because the step that sends it shows that. */
-  private void addEnd(Arrow arrow) {
+  /**
+   * Adds the end of a message. A request that arrives promptly is skipped, because it is shown when
+   * it is sent.
+   */
+  private void addArrivalOrLoss(Arrow arrow) {
     if (isDroppedWhenSent(arrow)) {
       return;
     }
     if (arrow.kind() == Arrow.Kind.REPLY) {
-      add(Action.Kind.REPLIES, arrow.end(), arrow.to(), arrow);
+      addMessage(Action.Kind.REPLIES, arrow.end(), arrow.to(), arrow);
     } else if (!arrow.isHeard()) {
-      add(Action.Kind.REPLIES, arrow.end(), arrow.from(), arrow);
+      // For its sender, the loss of a request takes the place of the reply.
+      addMessage(Action.Kind.REPLIES, arrow.end(), arrow.from(), arrow);
     } else if (arrow.copy() || isDelayed(arrow)) {
-      add(Action.Kind.ARRIVAL, arrow.end(), arrow.to(), arrow);
+      addMessage(Action.Kind.ARRIVAL, arrow.end(), arrow.to(), arrow);
     }
   }
 
-  /** Adds a message, to the last action if that is of the same broadcast. */
-  private void add(Action.Kind kind, int index, int lane, Arrow arrow) {
+  /**
+   * Adds an action for a message, or extends the last action if that belongs to the same broadcast.
+   */
+  private void addMessage(Action.Kind kind, int index, int lane, Arrow arrow) {
     Layer layer = new Layer(List.of(arrow), List.of());
-    Action last = actions.isEmpty() ? null : actions.get(actions.size() - 1);
+    Action last = pendingActions.isEmpty() ? null : pendingActions.get(pendingActions.size() - 1);
     if (last != null
         && last.kind() == kind
         && last.lane() == lane
         && run.time(index) - run.time(last.index()) < MessageActions.LATE
         && Objects.equals(run.matter().asked(last.index()), run.matter().asked(index))) {
-      layer = actions.remove(actions.size() - 1).layer().and(layer);
+      layer = pendingActions.remove(pendingActions.size() - 1).layer().and(layer);
     }
-    actions.add(new Action(kind, index, lane, layer));
+    pendingActions.add(new Action(kind, index, lane, layer));
   }
 
   private void addNodeEvent(int index) {
     TraceEvent event = run.event(index);
     if (NodeActions.isFault(event) || event instanceof TraceEvent.Note) {
-      actions.add(Action.at(Action.Kind.FAULT, index, run));
+      pendingActions.add(Action.at(Action.Kind.FAULT, index, run));
     } else if (event instanceof TraceEvent.Call
         || (event instanceof TraceEvent.Result result
             && (result.isStores() || result.isChosen() || ForgettingTracker.isRise(result)))) {
-      actions.add(Action.at(Action.Kind.CHANGE, index, run));
+      pendingActions.add(Action.at(Action.Kind.CHANGE, index, run));
     } else if (isTimeoutOfDrawnCall(index) || ShardHistory.of(run).isPresent()) {
-      actions.add(Action.at(Action.Kind.EVENT, index, run));
+      pendingActions.add(Action.at(Action.Kind.EVENT, index, run));
     } else if (run.lane(index) >= 0 && NodeActions.beginsToLead(index, run)) {
-      actions.add(Action.at(Action.Kind.CHANGE, index, run));
+      pendingActions.add(Action.at(Action.Kind.CHANGE, index, run));
     }
   }
 
-  /** Any other timeout would be taken for that of an earlier request. */
+  /**
+   * True for the timeout of a drawn request. Any other timeout would seem to belong to the wrong
+   * request.
+   */
   private boolean isTimeoutOfDrawnCall(int index) {
     return run.event(index) instanceof TraceEvent.Timeout
         && arrows.stream().anyMatch(request -> request.start() == run.sent(index));
   }
 
-  /** Numbers the step in which evidence happens, and adds that step if it is missing. */
+  /**
+   * Turns the pending actions into steps, and attaches a proof point to the first step that reaches
+   * it.
+   */
   private void addEvidence(ProofPoint point) {
     int index = point.index();
-    if (actions.stream().noneMatch(action -> action.index() >= index)) {
-      actions.add(Action.at(Action.Kind.EVENT, index, run));
+    if (pendingActions.stream().noneMatch(action -> action.index() >= index)) {
+      pendingActions.add(Action.at(Action.Kind.EVENT, index, run));
     }
-    boolean numbered = false;
-    for (ActionGroup step : ActionGroup.join(actions, -1, run)) {
+    boolean attached = false;
+    for (ActionGroup step : groupPendingActions()) {
       boolean reached = step.index() >= index;
-      steps.add(reached && !numbered ? step.proving(point) : step);
-      numbered |= reached;
+      steps.add(reached && !attached ? step.proving(point) : step);
+      attached |= reached;
     }
-    actions.clear();
+    pendingActions.clear();
   }
 
-  /** True if the diagram has an event, with its message. */
+  /** True if the diagram contains an event and its message. */
   boolean shows(Action event) {
-    return pictured.get(event.index()) && arrows.containsAll(event.layer().arrows());
+    return drawnEvents.get(event.index()) && arrows.containsAll(event.layer().arrows());
   }
 
   /**
-   * The last event that a step reveals: it includes what follows without a step, such as arrivals.
+   * Returns the last event that a step reveals. This includes the arrivals of its messages, if they
+   * come before the next step.
    */
-  int lastRevealed(int number) {
-    if (number == steps.size() - 1) {
-      return pictured.length() - 1;
+  int lastRevealed(int stepNumber) {
+    if (stepNumber == steps.size() - 1) {
+      return drawnEvents.length() - 1;
     }
-    ActionGroup step = steps.get(number);
-    int next = steps.get(number + 1).actions().get(0).firstEvent();
+    ActionGroup step = steps.get(stepNumber);
+    int next = steps.get(stepNumber + 1).actions().get(0).firstEvent();
     int last = step.index();
     for (Arrow arrow : step.layer().arrows()) {
-      if (hasEnd(arrow) && arrow.end() < next) {
+      if (isEndDrawn(arrow) && arrow.end() < next) {
         last = Math.max(last, Math.min(run.lastOfStep(arrow.end()), next - 1));
       }
     }
     return last;
   }
 
-  /** The diagram up to the event {@code last}, at a step or an event that adds {@code current}. */
+  /**
+   * Returns the diagram revealed up to the event {@code last}, with {@code current} highlighted.
+   * Its state table shows the latest Paxos instance so far, or else the first one to come.
+   */
   Content.Reveal diagram(int last, Layer current) {
     Layer earlier = Layer.EMPTY;
     int instance = -1;
@@ -213,6 +249,6 @@ final class FailureStory {
         instance = step.subject(run);
       }
     }
-    return new Content.Reveal(verdict, last, earlier, current, instance, false);
+    return new Content.Reveal(violationIndex, last, earlier, current, instance, /* asks= */ false);
   }
 }

@@ -12,24 +12,28 @@ import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.state.Acceptors;
 
-/** Writes the sentence of a fold, which counts the episodes that it stands for. */
+/**
+ * Writes the caption of a <i>fold</i>, the step that summarizes a skipped part of a run. An example
+ * is "Skipped, like those before: 3 operations and 1 crash".
+ */
 record FoldCaption(Action fold, Timeline run) {
   String text() {
     List<String> counts = new ArrayList<>();
-    count(
+    addCount(
         counts,
         "operation",
         "operations",
         index -> run.event(index) instanceof TraceEvent.Result result && result.isStores());
-    count(
+    addCount(
         counts,
         "call of done",
         "calls of done",
         index -> run.event(index) instanceof TraceEvent.Call call && call.op().equals("done"));
-    count(counts, "change of leader", "changes of leader", this::isNewLeader);
-    count(counts, "crash", "crashes", index -> run.event(index) instanceof TraceEvent.Kill);
-    count(counts, "restart", "restarts", index -> run.event(index) instanceof TraceEvent.Restart);
-    count(
+    addCount(counts, "change of leader", "changes of leader", this::isNewLeader);
+    addCount(counts, "crash", "crashes", index -> run.event(index) instanceof TraceEvent.Kill);
+    addCount(
+        counts, "restart", "restarts", index -> run.event(index) instanceof TraceEvent.Restart);
+    addCount(
         counts,
         "network change",
         "network changes",
@@ -47,11 +51,11 @@ record FoldCaption(Action fold, Timeline run) {
       sentences.add(
           "Skipped, like those before: "
               + (attempts > 0
-                  ? counted(attempts, "attempt", "attempts") + " to win a majority"
-                  : counted(fold.folded().size(), "step", "steps")));
+                  ? pluralize(attempts, "attempt", "attempts") + " to win a majority"
+                  : pluralize(fold.folded().size(), "step", "steps")));
     }
     if (events().anyMatch(index -> NodeActions.isFault(run.event(index)) || isNewLeader(index))) {
-      sentences.add("Now " + new StepCaptions(run).state(fold.index(), -1));
+      sentences.add("Now " + new StepCaptions(run).state(fold.index(), /* instance= */ -1));
     }
     return String.join(". ", sentences);
   }
@@ -67,18 +71,21 @@ record FoldCaption(Action fold, Timeline run) {
     return run.lane(index) >= 0 && NodeActions.beginsToLead(index, run);
   }
 
-  private void count(List<String> counts, String singular, String plural, IntPredicate matches) {
+  private void addCount(List<String> counts, String singular, String plural, IntPredicate matches) {
     long count = events().filter(matches).count();
     if (count > 0) {
-      counts.add(counted(count, singular, plural));
+      counts.add(pluralize(count, singular, plural));
     }
   }
 
-  private static String counted(long count, String singular, String plural) {
+  private static String pluralize(long count, String singular, String plural) {
     return count + " " + (count == 1 ? singular : plural);
   }
 
-  /** The instances whose value the first peer learns. Below a service, its operations count. */
+  /**
+   * Returns the instances whose value is first learned in this fold. A run with clients gives none,
+   * because its operations are counted instead.
+   */
   private NavigableSet<Integer> decidedInstances() {
     NavigableSet<Integer> instances = new TreeSet<>();
     for (int index : events().toArray()) {

@@ -9,22 +9,25 @@ import paxoslab.visualizer.playback.state.Acceptors;
 
 /** Orders the steps of a run so that they follow one Paxos instance at a time. */
 final class InstanceOrder {
+  private static final int NO_INSTANCE = -1;
+
   private InstanceOrder() {}
 
   /**
-   * The instances in the order in which they begin. Nothing moves across an action without an
-   * instance, such as a crash or a call of done, because that may affect or depend on all of them.
-   * Below a service, the order is that of the run.
+   * Groups actions into steps, instance by instance, in the order in which the instances begin.
+   * Nothing moves across an action without an instance, such as a crash or a call of done, because
+   * that may affect or depend on all of them. A run with clients keeps its original order.
    */
   static List<ActionGroup> of(List<Action> actions, Timeline run) {
     if (run.hasClients() || !Acceptors.of(run).manyInstances()) {
-      return ActionGroup.join(actions, -1, run);
+      return ActionGroup.join(actions, NO_INSTANCE, run);
     }
     List<ActionGroup> groups = new ArrayList<>();
     Map<Integer, List<Action>> byInstance = new LinkedHashMap<>();
     for (Action action : actions) {
       int instance = action.instance(run);
-      if (byInstance.containsKey(-1) != (instance < 0)) {
+      // The buffer holds either actions with instances or actions without, but never both.
+      if (byInstance.containsKey(NO_INSTANCE) != (instance < 0)) {
         flush(byInstance, groups, run);
       }
       byInstance.computeIfAbsent(instance, any -> new ArrayList<>()).add(action);

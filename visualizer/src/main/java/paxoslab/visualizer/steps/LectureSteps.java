@@ -10,11 +10,14 @@ import paxoslab.visualizer.playback.file.Note;
 import paxoslab.visualizer.playback.narration.Slide;
 import paxoslab.visualizer.playback.source.RunSources;
 
-/** The steps that notes supply: one for each note, and before it one for its question. */
+/**
+ * The steps of a lecture, which is a run with an instructor's notes. Each note is a step, preceded
+ * by another for its question if it has one.
+ */
 final class LectureSteps implements Steps {
   private final Timeline run;
   private final LectureStops stops;
-  private final List<Stop> all = new ArrayList<>();
+  private final List<Stop> steps = new ArrayList<>();
 
   private record Stop(int index, Note note, boolean asks) {}
 
@@ -26,25 +29,25 @@ final class LectureSteps implements Steps {
         .forEach(
             (index, note) -> {
               if (!note.ask().isEmpty()) {
-                all.add(new Stop(index, note, true));
+                steps.add(new Stop(index, note, /* asks= */ true));
               }
-              all.add(new Stop(index, note, false));
+              steps.add(new Stop(index, note, /* asks= */ false));
             });
   }
 
   @Override
   public int size() {
-    return all.size();
+    return steps.size();
   }
 
   @Override
   public int index(int number) {
-    return all.get(number).index;
+    return steps.get(number).index;
   }
 
   @Override
   public Step get(int number) {
-    Stop stop = all.get(number);
+    Stop stop = steps.get(number);
     List<Integer> marks = stop.asks ? List.of() : LectureStops.marks(stop.note, run);
     return new Step(
         stop.index,
@@ -52,7 +55,7 @@ final class LectureSteps implements Steps {
         marks.isEmpty() ? List.of(stop.index) : marks,
         Slide.at(run, stop.index, stop.note, stop.asks),
         Content.Lecture.at(stop.note, stop.asks, stops, run),
-        null);
+        /* code= */ null);
   }
 
   @Override
@@ -67,7 +70,7 @@ final class LectureSteps implements Steps {
 
   @Override
   public int following(int index) {
-    return (int) all.stream().filter(stop -> stop.index < index).count();
+    return (int) steps.stream().filter(stop -> stop.index < index).count();
   }
 
   @Override

@@ -24,20 +24,36 @@ import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerLog;
 import paxoslab.visualizer.playback.state.ServerTable;
 
-/** Groups a run's messages into broadcasts and their replies, and leaves out repetitions. */
+/**
+ * Turns a run's messages into the {@link Action}s of a replay, in three stages:
+ *
+ * <ol>
+ *   <li>Equal requests that a node sends at the same time are grouped into a <i>broadcast</i>,
+ *       which may have just one receiver.
+ *   <li>Broadcasts that only repeat earlier ones, such as heartbeats and futile retries, are left
+ *       out. After a crash or another fault, every broadcast counts as new again.
+ *   <li>Each remaining broadcast gets one action for its requests, and one for each batch of
+ *       replies.
+ * </ol>
+ *
+ * <p>Events are given by index, and nodes by lane.
+ */
 final class MessageActions {
-  /** In virtual microseconds. A reply that comes this long after the one before is a new step. */
+  /** A message is late after this much virtual time, and then gets a separate step. */
   static final long LATE = 50_000;
+
+  /** The receiver in an exchange for which it doesn't matter which server was asked. */
+  private static final int ANY_SERVER = -1;
 
   private final Timeline run;
   private final CountedVotes votes;
   private final boolean hidesPaxos;
   private final List<Action> actions = new ArrayList<>();
 
-  /** By the index of a request's send, its reply. */
+  /** Maps the index at which a request is sent to its reply, preferring one that was delivered. */
   private final Map<Integer, Arrow> replies = new HashMap<>();
 
-  /** The arrivals on which a node acts. */
+  /** The events to which a node reacts by sending a message or committing an entry. */
   private final BitSet triggers;
 
   /** The indexes of the nodes' calls, results and changes of state. */
@@ -46,74 +62,85 @@ final class MessageActions {
   /** The exchanges since the last fault, each with the index at which its broadcast began. */
   private final Map<Exchange, Integer> seen = new HashMap<>();
 
-  /** By that index, how often a broadcast is repeated. */
+  /** Maps the index at which a broadcast begins to the number of its omitted repetitions. */
   private final Map<Integer, Integer> repetitions = new HashMap<>();
 
-  /** By a client's lane, the indexes of its calls. */
+  /** Caches the indexes of each client's calls, by lane. */
   private final Map<Integer, BitSet> calls = new HashMap<>();
 
-  /** What an observer notices of a request. An equal one is a repetition. */
+  /**
+   * A request and its reply, reduced to what a viewer would notice. Equal exchanges are
+   * repetitions.
+   */
   private record Exchange(int from, int to, Object request, @Nullable Object reply) {}
 
   private record BroadcastKey(int from, long time, Object content) {}
 
-  private MessageActions(Timeline run, boolean hidesPaxos) {
+  private MessageActions(Timeline run, PaxosVisibility paxos) {
     this.run = run;
-    this.triggers = triggers(run);
+    this.triggers = findTriggers(run);
     this.votes = CountedVotes.of(run);
-    this.hidesPaxos = hidesPaxos;
+    this.hidesPaxos = paxos == PaxosVisibility.HIDDEN;
   }
 
   /**
-   * The actions in no particular order. No group of replies spans one of its receiver's changes.
+   * Returns the actions of a run's messages, in no particular order.
+   *
+   * @param changes the run's {@link NodeActions}, each of which ends its node's current batch of
+   *     replies
    */
-  static List<Action> of(Timeline run, List<Action> changes, boolean hidesPaxos) {
-    MessageActions messages = new MessageActions(run, hidesPaxos);
-    BitSet faults = run.where(NodeActions::isFault);
-    int nextFault = faults.nextSetBit(0);
-    List<List<Arrow>> news = new ArrayList<>();
-    for (List<Arrow> broadcast : messages.broadcasts()) {
-      int start = broadcast.get(0).start();
-      if (nextFault >= 0 && nextFault < start) {
-        messages.seen.clear();
-        nextFault = faults.nextSetBit(start);
-      }
-      if (messages.isNews(broadcast)) {
-        news.add(broadcast);
-      }
-    }
+  static List<Action> of(Timeline run, List<Action> changes, PaxosVisibility paxos) {
+    MessageActions messages = new MessageActions(run, paxos);
     changes.forEach(change -> messages.changes.set(change.index()));
-    for (List<Arrow> broadcast : news) {
-      messages.addRequests(messages.drawn(broadcast));
+    for (List<Arrow> broadcast : messages.withoutRepetitions(messages.groupBroadcasts())) {
+      messages.addRequests(messages.withoutSelfRequest(broadcast));
       messages.addReplies(broadcast);
     }
     return messages.actions;
   }
 
-  private static BitSet triggers(Timeline run) {
+  private List<List<Arrow>> withoutRepetitions(Collection<List<Arrow>> broadcasts) {
+    BitSet faults = run.where(NodeActions::isFault);
+    int nextFault = faults.nextSetBit(0);
+    List<List<Arrow>> kept = new ArrayList<>();
+    for (List<Arrow> broadcast : broadcasts) {
+      int start = broadcast.get(0).start();
+      if (nextFault >= 0 && nextFault < start) {
+        seen.clear();
+        nextFault = faults.nextSetBit(start);
+      }
+      if (recordExchanges(broadcast)) {
+        kept.add(broadcast);
+      }
+    }
+    return kept;
+  }
+
+  private static BitSet findTriggers(Timeline run) {
     BitSet triggers = new BitSet();
     Map<Integer, Integer> lastReply = new HashMap<>();
     for (int i = 0; i < run.size(); i++) {
       if (run.event(i) instanceof TraceEvent.DeliverReply) {
         lastReply.put(run.lane(i), i);
-        triggers.set(
-            i,
+        boolean commits =
             !run.isPaxos()
                 && ServerTable.of(run).log().update(i, run.lane(i)).action()
-                    == ServerLog.Action.COMMITS);
+                    == ServerLog.Action.COMMITS;
+        triggers.set(i, commits);
       } else if (run.carries(i) != null) {
         int trigger = Math.max(0, Origins.trigger(run, i));
         int reply = lastReply.getOrDefault(run.lane(i), trigger);
         // A node may act on a reply through a timer without delay.
-        boolean woken =
+        boolean isWokenByReply =
             run.event(trigger) instanceof TraceEvent.Timer && run.time(reply) == run.time(trigger);
-        triggers.set(woken ? reply : trigger);
+        triggers.set(isWokenByReply ? reply : trigger);
       }
     }
     return triggers;
   }
 
-  private Collection<List<Arrow>> broadcasts() {
+  /** Groups the requests into broadcasts, and fills {@link #replies}. */
+  private Collection<List<Arrow>> groupBroadcasts() {
     Map<BroadcastKey, List<Arrow>> broadcasts = new LinkedHashMap<>();
     for (Arrow arrow : run.arrows()) {
       int start = arrow.start();
@@ -127,20 +154,20 @@ final class MessageActions {
 
         Object content =
             arrow.phase() == Phase.STORE ? MessageLabel.of(arrow, run).text() : message(arrow);
-        List<Arrow> same =
+        List<Arrow> broadcast =
             broadcasts.computeIfAbsent(
                 new BroadcastKey(arrow.from(), run.time(start), content), any -> new ArrayList<>());
         // A buggy loop may send thousands, which no diagram can show.
-        if (same.size() < 2 * run.laneNames().size()) {
-          same.add(arrow);
+        if (broadcast.size() < 2 * run.laneNames().size()) {
+          broadcast.add(arrow);
         }
       }
     }
     return broadcasts.values();
   }
 
-  /** A request to its own sender goes without saying, unless there is no other server. */
-  private List<Arrow> drawn(List<Arrow> broadcast) {
+  /** Omits a node's request to itself, unless it is the only server. */
+  private List<Arrow> withoutSelfRequest(List<Arrow> broadcast) {
     return broadcast.stream()
         .filter(request -> !request.loopback() || run.peerLanes().size() == 1)
         .toList();
@@ -171,29 +198,34 @@ final class MessageActions {
     return reply.isHeard() && (triggers.get(reply.end()) || votes.isCounted(reply));
   }
 
-  private boolean isNews(List<Arrow> broadcast) {
-    List<Arrow> requests = drawn(broadcast);
-    boolean answered =
+  /**
+   * Records a broadcast's exchanges as seen. Returns true if the broadcast should be shown, because
+   * an exchange is new or a reply counts towards a majority. Otherwise, counts it as a repetition.
+   */
+  private boolean recordExchanges(List<Arrow> broadcast) {
+    List<Arrow> requests = withoutSelfRequest(broadcast);
+    boolean senderReacts =
         broadcast.stream()
             .map(request -> replies.get(request.start()))
             .anyMatch(reply -> reply != null && hasEffect(reply));
-    boolean news = false;
-    Integer original = null;
+    boolean hasOneReceiver = requests.size() == 1;
+    boolean isNew = false;
+    Integer originalStart = null;
     for (Arrow request : requests) {
       Arrow reply = replies.get(request.start());
-      boolean unlucky = isLostByChance(request) || (reply != null && isLostByChance(reply));
-      if (!(unlucky && isHeartbeat(request))) {
-        original =
-            seen.putIfAbsent(
-                exchange(request, reply, answered, requests.size() == 1), requests.get(0).start());
-        news |= original == null;
+      boolean lost = isLostByChance(request) || (reply != null && isLostByChance(reply));
+      // The random loss of a heartbeat is not worth a step.
+      if (!(lost && isHeartbeat(request))) {
+        Exchange exchange = exchange(request, reply, senderReacts, hasOneReceiver);
+        originalStart = seen.putIfAbsent(exchange, requests.get(0).start());
+        isNew |= originalStart == null;
       }
-      news |= reply != null && votes.isCounted(reply);
+      isNew |= reply != null && votes.isCounted(reply);
     }
-    if (!news && original != null && !isHeartbeat(requests.get(0))) {
-      repetitions.merge(original, 1, Integer::sum);
+    if (!isNew && originalStart != null && !isHeartbeat(requests.get(0))) {
+      repetitions.merge(originalStart, 1, Integer::sum);
     }
-    return news;
+    return isNew;
   }
 
   private boolean isLostByChance(Arrow arrow) {
@@ -208,54 +240,60 @@ final class MessageActions {
   }
 
   /**
-   * The traits by which a request is compared with earlier ones.
+   * Reduces a request and its reply to the key by which repetitions are recognized.
    *
-   * @param answered true if the sender acts on a reply to the request's broadcast
-   * @param alone true if the request is sent to only one node
+   * @param senderReacts true if the sender acts on any reply to the request's broadcast
    */
-  private Exchange exchange(Arrow request, @Nullable Arrow reply, boolean answered, boolean alone) {
+  private Exchange exchange(
+      Arrow request, @Nullable Arrow reply, boolean senderReacts, boolean hasOneReceiver) {
     int start = request.start();
-    Object asked = message(request);
-    Object result = reply == null || !reply.isHeard() ? null : reply.rejected();
-    boolean campaigns =
+    Arrow delivered = reply != null && reply.isHeard() ? reply : null;
+    Object requestKey = message(request);
+    Object replyKey = delivered == null ? null : delivered.rejected();
+    boolean asksForVotes =
         request.phase() == Phase.PREPARE || ServerTable.ofReplication(run).asksForVote(start);
-    int trigger = Origins.trigger(run, start);
-    if (campaigns && !answered) {
-      // Futile attempts differ only in their ballots or terms.
-      asked = run.matter().instance(start);
+    if (asksForVotes && !senderReacts) {
+      // Futile attempts in one instance are all alike, whatever their ballots or terms.
+      requestKey = run.matter().instance(start);
     } else if (isHeartbeat(request)) {
-      asked = List.of(MessageLabel.Kind.HEARTBEAT, Roles.of(run).numberOf(start, run));
+      // So are the heartbeats of one term.
+      requestKey = List.of(MessageLabel.Kind.HEARTBEAT, Roles.of(run).numberOf(start, run));
     } else if (request.phase() == Phase.STORE) {
-      if (run.isClient(request.from())) {
-        asked =
-            List.of(
-                asked, calls.computeIfAbsent(request.from(), this::callsOf).previousSetBit(start));
-      } else if (trigger >= 0 && Origins.endsWait(run.event(trigger))) {
-        // A poll may carry a counter that its label omits.
-        asked = MessageLabel.of(request, run).brief();
-      }
-      if (reply != null && reply.isHeard()) {
-        result = MessageLabel.of(reply, run).text();
-      }
+      requestKey = nonPaxosRequestKey(request);
+      replyKey = delivered == null ? null : MessageLabel.of(delivered, run).text();
     }
-    boolean futile = reply == null || !reply.isHeard() || reply.rejected();
-    boolean searches = run.isClient(request.from()) || run.group(request.from()).isPresent();
-    if (futile && alone && searches) {
-      // A search for a server that will help is mentioned once, and then where it succeeds.
-      return new Exchange(
-          representative(request.from()), -1, asked, List.of(request.isHeard(), result == null));
-    } else if (!run.group(request.from()).equals(run.group(request.to()))) {
-      return new Exchange(
-          representative(request.from()), representative(request.to()), asked, result);
+
+    int from = request.from();
+    boolean failed = delivered == null || delivered.rejected();
+    boolean mayTryOtherServers = run.isClient(from) || run.group(from).isPresent();
+    if (failed && hasOneReceiver && mayTryOtherServers) {
+      // When a node tries one server after another, each kind of failure is shown only once.
+      List<Boolean> failureKind = List.of(request.isHeard(), delivered == null);
+      return new Exchange(representative(from), ANY_SERVER, requestKey, failureKind);
+    } else if (!run.group(from).equals(run.group(request.to()))) {
+      return new Exchange(representative(from), representative(request.to()), requestKey, replyKey);
     }
-    return new Exchange(request.from(), request.to(), asked, result);
+    return new Exchange(from, request.to(), requestKey, replyKey);
+  }
+
+  private Object nonPaxosRequestKey(Arrow request) {
+    if (run.isClient(request.from())) {
+      // Equal requests for different operations are not repetitions.
+      int call =
+          calls.computeIfAbsent(request.from(), this::callsOf).previousSetBit(request.start());
+      return List.of(message(request), call);
+    }
+    // A poll may carry a counter, so compare its brief label, which omits that.
+    int trigger = Origins.trigger(run, request.start());
+    boolean isPoll = trigger >= 0 && Origins.endsWait(run.event(trigger));
+    return isPoll ? MessageLabel.of(request, run).brief() : message(request);
   }
 
   private BitSet callsOf(int client) {
     return run.where(event -> event instanceof TraceEvent.Call && event.peer() == client);
   }
 
-  /** To other nodes, the servers of a group are alike. */
+  /** Returns the first server of a node's replica group, or the node itself if it has no group. */
   private int representative(int lane) {
     return run.group(lane).map(group -> group.nodes().get(0)).orElse(lane);
   }
@@ -264,6 +302,10 @@ final class MessageActions {
     return request.isLost() && run.column(request.end()) == run.column(request.start());
   }
 
+  /**
+   * Adds one action for a broadcast's requests, and one for the arrival of each duplicate that
+   * matters.
+   */
   private void addRequests(List<Arrow> requests) {
     int last = 0;
     for (Arrow request : requests) {
@@ -285,16 +327,19 @@ final class MessageActions {
     return phase != Phase.DECIDE && phase != Phase.FORGET && !isHeartbeat(request);
   }
 
-  /** The replies worth mentioning and the requests that are dropped on their way, as they end. */
+  /**
+   * Returns the replies worth mentioning and the requests that are dropped in flight, in the order
+   * in which they end.
+   */
   private List<Arrow> outcomes(List<Arrow> requests) {
     List<Arrow> outcomes = new ArrayList<>();
     for (Arrow request : requests) {
       Arrow outcome = replies.getOrDefault(request.start(), request);
-      boolean ends =
+      boolean hasOutcome =
           outcome.end() >= 0
               && (outcome.kind() == Arrow.Kind.REPLY
                   || !(request.isHeard() || isLostWhenSent(request)));
-      if (!ends || (outcome.loopback() && !triggers.get(outcome.end()))) {
+      if (!hasOutcome || (outcome.loopback() && !triggers.get(outcome.end()))) {
         continue;
       }
       if (needsReply(request) || outcome.rejected()) {
@@ -305,36 +350,40 @@ final class MessageActions {
     return outcomes;
   }
 
-  /** Replies are one step until their receiver acts. Those that follow promptly are surplus. */
+  /**
+   * Adds a broadcast's replies in batches. A batch ends when the requester acts, or before a late
+   * reply. Once the requester has acted on the replies, further ones are surplus, and are shown
+   * only if they are late or have an effect.
+   */
   private void addReplies(List<Arrow> requests) {
-    int asker = requests.get(0).from();
+    int requester = requests.get(0).from();
     List<Arrow> batch = new ArrayList<>();
     boolean surplus = false;
-    long before = run.time(requests.get(0).start());
+    long previousTime = run.time(requests.get(0).start());
     for (Arrow outcome : outcomes(requests)) {
-      if (run.time(outcome.end()) - before >= LATE) {
-        flush(batch, asker);
+      if (run.time(outcome.end()) - previousTime >= LATE) {
+        flush(batch, requester);
         surplus = false;
       }
-      before = run.time(outcome.end());
-      if (!batch.isEmpty() && actsBetween(asker, batch.get(batch.size() - 1), outcome)) {
+      previousTime = run.time(outcome.end());
+      if (!batch.isEmpty() && actsBetween(requester, batch.get(batch.size() - 1), outcome)) {
         surplus |= batch.stream().anyMatch(votes::isCounted);
-        flush(batch, asker);
+        flush(batch, requester);
       }
       if (!surplus || hasEffect(outcome)) {
         batch.add(outcome);
       }
       if (triggers.get(outcome.end())) {
-        flush(batch, asker);
+        flush(batch, requester);
         surplus = true;
       }
     }
-    flush(batch, asker);
+    flush(batch, requester);
   }
 
-  private void flush(List<Arrow> batch, int asker) {
+  private void flush(List<Arrow> batch, int requester) {
     if (!batch.isEmpty()) {
-      add(Action.Kind.REPLIES, batch.get(batch.size() - 1).end(), asker, List.copyOf(batch));
+      add(Action.Kind.REPLIES, batch.get(batch.size() - 1).end(), requester, List.copyOf(batch));
       batch.clear();
     }
   }

@@ -14,23 +14,28 @@ import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerTable;
 
-/** Finds a run's faults, calls, results and changes of state, and leaves out polls. */
+/**
+ * Finds the actions of a run that aren't messages: faults, calls, results and changes of state. A
+ * result that only repeats an earlier one, as when a test polls, is left out.
+ */
 final class NodeActions {
   private final Timeline run;
   private final boolean hidesPaxos;
+
+  /** Identifies the results that already have an action. */
   private final Set<List<Object>> reported = new HashSet<>();
 
-  private NodeActions(Timeline run, boolean hidesPaxos) {
+  private NodeActions(Timeline run, PaxosVisibility paxos) {
     this.run = run;
-    this.hidesPaxos = hidesPaxos;
+    this.hidesPaxos = paxos == PaxosVisibility.HIDDEN;
   }
 
-  static List<Action> of(Timeline run, boolean hidesPaxos) {
-    NodeActions nodes = new NodeActions(run, hidesPaxos);
+  static List<Action> of(Timeline run, PaxosVisibility paxos) {
+    NodeActions nodes = new NodeActions(run, paxos);
     List<Action> actions = new ArrayList<>();
     for (int i = 0; i < run.size(); i++) {
       if (i == 0 && run.event(i) instanceof TraceEvent.Partition) {
-        continue; // The start describes it.
+        continue; // The replay's opening step describes an initial partition.
       } else if (isFault(run.event(i)) || run.event(i) instanceof TraceEvent.Note) {
         actions.add(Action.at(Action.Kind.FAULT, i, run));
       } else if (nodes.isChange(i)) {
@@ -56,7 +61,7 @@ final class NodeActions {
       boolean decided = Acceptors.of(run).at(index, call.seq(), call.peer()).chosen() != null;
       return !hidesPaxos && !(decided && call.op().equals("start"));
     } else if (event instanceof TraceEvent.Result result && result.isChosen()) {
-      // Below a service, the first server that learns a value speaks for its group.
+      // While Paxos is hidden, only the first server of a group to learn a value is mentioned.
       // A value that is chosen again matters only if it is a client's operation.
       int seq = Operations.of(run).ofValue(result.value()).isEmpty() ? -1 : result.seq();
       return reported.add(
@@ -84,7 +89,9 @@ final class NodeActions {
         && !roles.at(index, run.lane(index)).leads();
   }
 
-  /** The messages already show that a server adds an entry, and that a follower commits one. */
+  /**
+   * True for a notable change of a log. The messages already show appends and a follower's commits.
+   */
   private boolean changesLog(int index) {
     int lane = run.lane(index);
     return switch (ServerTable.of(run).log().update(index, lane).action()) {

@@ -6,6 +6,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
@@ -22,10 +23,26 @@ import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.playback.source.Snippet;
 import paxoslab.visualizer.playback.state.Acceptors;
 
-/** The steps that events supply: the start, what happens, and any violation with its line. */
+/**
+ * The steps of a run without lecture notes, which are derived from its events. They are numbered as
+ * follows:
+ *
+ * <ul>
+ *   <li>Step 0 describes the initial state.
+ *   <li>Steps 1 to n each show one of the n {@link ActionGroup}s.
+ *   <li>If the run has a violation, the closing steps state it and show the source lines
+ *       responsible.
+ * </ul>
+ *
+ * <p>With a {@link FailureStory}, the steps gradually reveal the violation's diagram. Otherwise,
+ * they are drawn on {@link StepPages}. A {@code number} identifies a step, and an {@code index} an
+ * event.
+ */
 final class ReplaySteps implements Steps {
-  /** The captions of a long run repeat, so its first ones stand for all. */
-  private static final int MEASURED = 20;
+  /**
+   * The number of captions that are measured to size the header. Later ones are usually similar.
+   */
+  private static final int MAX_MEASURED_CAPTIONS = 20;
 
   private final Timeline run;
   private final List<ActionGroup> groups;
@@ -34,14 +51,16 @@ final class ReplaySteps implements Steps {
   /** The violation's diagram that the steps reveal; null if they are drawn on pages. */
   private final @Nullable FailureStory story;
 
-  /** The event before the first step; -1 if the first event of the run is still hidden. */
-  private final int start;
+  /** The event whose state step 0 shows; -1 for the state before the first event. */
+  private final int startIndex;
 
-  private final List<Step> ending = new ArrayList<>();
+  private final List<Step> closingSteps = new ArrayList<>();
+
+  /** Maps each step at which the replay turns to another Paxos instance to that instance. */
   private final NavigableMap<Integer, Integer> instances = new TreeMap<>();
 
   ReplaySteps(Timeline run, List<Action> actions, RunSources code) {
-    this(run, InstanceOrder.of(actions, run), null, code);
+    this(run, InstanceOrder.of(actions, run), /* story= */ null, code);
   }
 
   ReplaySteps(Timeline run, FailureStory story, RunSources code) {
@@ -60,85 +79,69 @@ final class ReplaySteps implements Steps {
       }
     }
     if (run.size() > 0) {
-      Findings.main(run.trace()).ifPresent(violation -> addEnding(violation, code));
+      Findings.main(run.trace()).ifPresent(violation -> addClosingSteps(violation, code));
     }
-    this.start =
+    this.startIndex =
         groups.isEmpty() || story == null ? 0 : groups.get(0).actions().get(0).firstEvent() - 1;
   }
 
-  private Step verdict(Finding violation) {
+  private Step violationStep(Finding violation) {
     int index = run.indexOf(violation);
     List<Integer> evidence = List.copyOf(Evidence.of(violation, run).steps().values());
     Slide verdict = Slide.of(run, index, Optional.of(violation));
-    return new Step(index, index, evidence, verdict, Content.Run.PROOF, null);
+    return new Step(index, index, evidence, verdict, Content.Run.PROOF, /* code= */ null);
   }
 
-  private void addEnding(Finding violation, RunSources code) {
-    Step verdict = verdict(violation);
-    ending.add(verdict);
+  private void addClosingSteps(Finding violation, RunSources code) {
+    Step verdict = violationStep(violation);
+    closingSteps.add(verdict);
     code.bugLines()
         .forEach(
             (file, lines) -> {
-              Slide text =
-                  new Slide(
-                      "Lines that the seeded bug adds or changes in " + file,
-                      Slide.Kind.STATEMENT,
-                      violation,
-                      List.of(),
-                      0);
-              ending.add(
-                  new Step(
-                      verdict.index(),
-                      verdict.index(),
-                      verdict.events(),
-                      text,
-                      Content.Run.PROOF,
-                      lines));
+              String caption = "Lines that the seeded bug adds or changes in " + file;
+              closingSteps.add(codeStep(verdict, violation, caption, lines));
             });
-    Blame blame = Blame.of(violation, run, code).orElse(null);
 
-    // A class may be watching, so the reference solution's code is never shown.
+    // Show a blamed line only from a student's code, so as not to reveal the reference solution.
+    Blame blame = Blame.of(violation, run, code).orElse(null);
     if (blame != null
         && code.isStudents()
         && !blame.changed()
         && code.text(blame.first()).isPresent()) {
-      Slide text =
-          new Slide(
-              verdict.text().sentence() + ". " + blame.tag() + " " + blame.place(),
-              Slide.Kind.STATEMENT,
-              violation,
-              List.of(),
-              0);
-      ending.add(
-          new Step(
-              verdict.index(),
-              verdict.index(),
-              verdict.events(),
-              text,
-              Content.Run.PROOF,
-              Snippet.around(code, blame)));
+      String caption = verdict.text().sentence() + ". " + blame.tag() + " " + blame.place();
+      closingSteps.add(codeStep(verdict, violation, caption, Snippet.around(code, blame)));
     }
+  }
+
+  /**
+   * Returns a step at the same event as {@code verdict} that shows source lines instead of the
+   * diagram.
+   */
+  private static Step codeStep(Step verdict, Finding violation, String caption, Snippet lines) {
+    Slide text = new Slide(caption, Slide.Kind.STATEMENT, violation, List.of(), 0);
+    return new Step(
+        verdict.index(), verdict.index(), verdict.events(), text, Content.Run.PROOF, lines);
   }
 
   @Override
   public int size() {
-    return 1 + groups.size() + ending.size();
+    return 1 + groups.size() + closingSteps.size();
   }
 
   @Override
   public int index(int number) {
     if (number == 0) {
-      return Math.max(0, start);
+      return Math.max(0, startIndex);
     }
-    return number <= groups.size() ? groups.get(number - 1).index() : ending.get(0).index();
+    return number <= groups.size() ? groups.get(number - 1).index() : closingSteps.get(0).index();
   }
 
   @Override
   public Step get(int number) {
     if (number == 0) {
-      return first();
+      return openingStep();
     } else if (number > groups.size()) {
-      return ending.get(number - 1 - groups.size());
+      return closingSteps.get(number - 1 - groups.size());
     }
     ActionGroup group = groups.get(number - 1);
     String caption = new StepCaptions(run).of(group, index(number - 1));
@@ -157,7 +160,7 @@ final class ReplaySteps implements Steps {
     return step(group.index(), text, story.diagram(story.lastRevealed(number - 1), group.layer()));
   }
 
-  private Step first() {
+  private Step openingStep() {
     if (run.size() == 0) {
       return new Step(0, 0, List.of(), Slide.of(new Captions(run).at(0)), Content.Run.WHOLE, null);
     }
@@ -172,32 +175,36 @@ final class ReplaySteps implements Steps {
         index(0),
         text,
         story == null
-            ? pages.diagram(0, start, Layer.EMPTY, instance)
-            : story.diagram(start, Layer.EMPTY));
+            ? pages.diagram(0, startIndex, Layer.EMPTY, instance)
+            : story.diagram(startIndex, Layer.EMPTY));
   }
 
   private static Step step(int index, Slide text, Content.Stepwise diagram) {
     List<Integer> events =
         diagram.current().events().stream().filter(event -> event <= index).boxed().toList();
-    return new Step(index, index, events, text, diagram, null);
+    return new Step(index, index, events, text, diagram, /* code= */ null);
   }
 
   @Override
   public Step atEvent(int index) {
     return Evidence.about(run, index)
-        .filter(found -> run.indexOf(found) == index)
-        .map(this::verdict)
-        .orElseGet(() -> single(index, false));
+        .filter(violation -> run.indexOf(violation) == index)
+        .map(this::violationStep)
+        .orElseGet(() -> singleEventStep(index, UnaryOperator.identity()));
   }
 
   @Override
   public Step quizAt(int index) {
-    return single(index, true);
+    return singleEventStep(index, Content.Stepwise::asking);
   }
 
-  private Step single(int index, boolean asks) {
+  /**
+   * Shows one event on the diagram of the steps around it, after applying {@code adjust} to that
+   * diagram.
+   */
+  private Step singleEventStep(int index, UnaryOperator<Content.Stepwise> adjust) {
     if (run.size() == 0) {
-      return first();
+      return openingStep();
     }
     Action event = Action.ofEvent(index, run);
     int group = Math.min(groups.size(), Math.max(0, following(index) - 1));
@@ -205,11 +212,13 @@ final class ReplaySteps implements Steps {
         story != null && story.shows(event)
             ? story.diagram(index, event.layer())
             : pages.diagram(group, index, event.layer(), event.instance(run));
-    return step(index, Slide.of(new Captions(run).at(index)), asks ? diagram.asking() : diagram);
+    return step(index, Slide.of(new Captions(run).at(index)), adjust.apply(diagram));
   }
 
   @Override
   public int following(int index) {
+    // Steps that are ordered by instance aren't in time order. Prefer the next step of the event's
+    // own instance, and fall back on the step that comes soonest after the event.
     int instance = instances.isEmpty() ? -1 : Acceptors.of(run).instance(index);
     int nearest = size();
     for (int number = 0; number < size(); number++) {
@@ -228,10 +237,10 @@ final class ReplaySteps implements Steps {
 
   @Override
   public OptionalInt landing(int index) {
-    if (!ending.isEmpty() && index == ending.get(0).index()) {
+    if (!closingSteps.isEmpty() && index == closingSteps.get(0).index()) {
       return OptionalInt.of(groups.size() + 1);
     }
-    return index == 0 && start <= 0 ? OptionalInt.of(0) : OptionalInt.empty();
+    return index == 0 && startIndex <= 0 ? OptionalInt.of(0) : OptionalInt.empty();
   }
 
   @Override
@@ -241,7 +250,7 @@ final class ReplaySteps implements Steps {
 
   @Override
   public List<Slide> tallestTexts() {
-    int last = story == null ? Math.min(groups.size(), MEASURED) : groups.size() + 1;
+    int last = story == null ? Math.min(groups.size(), MAX_MEASURED_CAPTIONS) : groups.size() + 1;
     return IntStream.rangeClosed(0, last).mapToObj(number -> get(number).text()).toList();
   }
 }

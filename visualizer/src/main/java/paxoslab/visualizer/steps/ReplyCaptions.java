@@ -14,21 +14,27 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.wire.Messages;
 
-/** Describes what became of a broadcast: its replies, their count, and the losses. */
+/**
+ * Writes the captions of the replies to a broadcast and of its lost messages, such as "p0 hears
+ * that p0 and p1 promised ballot 5: a majority".
+ */
 record ReplyCaptions(Timeline run) {
-  /** The text around the names of the nodes that were asked. */
+  /** The text before and after a list of nodes. Nodes with equal clauses are listed together. */
   private record Clause(String before, String after) {}
 
-  /** Describes arrivals and losses, and not the sending: the sender may have crashed since. */
+  /**
+   * Describes an action's replies as they arrive or are lost, because their senders may have
+   * crashed since.
+   */
   String of(Action action) {
     Map<Clause, List<Integer>> clauses = new LinkedHashMap<>();
     List<String> parts = new ArrayList<>();
     for (Arrow arrow : action.layer().arrows()) {
-      boolean vote = arrow.isHeard() && Messages.isYes(run.carries(arrow.start()));
-      if (vote && parts.isEmpty()) {
-        parts.add(votes(arrow, action.index()));
+      boolean isVote = arrow.isHeard() && Messages.isYes(run.carries(arrow.start()));
+      if (isVote && parts.isEmpty()) {
+        parts.add(describeVotes(arrow, action.index()));
       }
-      if (!vote) {
+      if (!isVote) {
         clauses
             .computeIfAbsent(clause(arrow), any -> new ArrayList<>())
             .add(arrow.kind() == Arrow.Kind.REPLY ? arrow.from() : arrow.to());
@@ -48,24 +54,25 @@ record ReplyCaptions(Timeline run) {
           ? new Clause(request + " to ", " is lost")
           : new Clause(request + " finds ", " down");
     }
-    String asker = run.laneName(arrow.to());
+    String requester = run.laneName(arrow.to());
     if (run.event(arrow.end()) instanceof TraceEvent.Drop drop) {
       String fate =
           switch (drop.why()) {
-            case LOSS, PARTITION -> " to " + asker + " is lost";
-            case LATE -> " arrives after " + asker + " has stopped waiting";
-            case DEAD -> " arrives after " + asker + " has crashed";
+            case LOSS, PARTITION -> " to " + requester + " is lost";
+            case LATE -> " arrives after " + requester + " has stopped waiting";
+            case DEAD -> " arrives after " + requester + " has crashed";
           };
       return new Clause("the reply ‘" + MessageLabel.of(arrow, run).text() + "’ from ", fate);
     }
     if (arrow.rejected() && arrow.phase() != Phase.STORE) {
       return new Clause(
-          asker + " hears that ", " rejected its " + quoted(request(arrow), run) + delay(arrow));
+          requester + " hears that ",
+          " rejected its " + quoted(request(arrow), run) + delay(arrow));
     }
-    return new Clause(asker + " gets " + message + " from ", delay(arrow));
+    return new Clause(requester + " gets " + message + " from ", delay(arrow));
   }
 
-  /** A remark on a message that arrives late; nothing for others. */
+  /** Returns a suffix that says how long a late message took. It is empty for other messages. */
   String delay(Arrow arrow) {
     long micros = run.time(arrow.end()) - run.time(arrow.start());
     String message = arrow.kind() == Arrow.Kind.REPLY ? "reply" : "request";
@@ -74,31 +81,35 @@ record ReplyCaptions(Timeline run) {
         : " (the %s took %s)".formatted(message, VirtualTime.precise(micros / 1_000 * 1_000));
   }
 
-  /** What a node does when it sends a reply, without its name. */
+  /** Describes the sending of a reply, as a predicate that follows the sender's name. */
   String departure(Action action) {
     Arrow reply = action.arrow();
-    String asker = reply.loopback() ? "its own" : run.laneName(reply.to()) + "'s";
+    String requester = reply.loopback() ? "its own" : run.laneName(reply.to()) + "'s";
     String loss = reply.isLost() && reply.end() <= action.index() ? ", but the reply is lost" : "";
     return "replies ‘%s’ to %s %s%s"
-        .formatted(MessageLabel.of(reply, run).text(), asker, quoted(request(reply), run), loss);
+        .formatted(
+            MessageLabel.of(reply, run).text(), requester, quoted(request(reply), run), loss);
   }
 
   private Arrow request(Arrow reply) {
     return run.arrows().leaving(run.matter().sentAt(reply.start())).findFirst().orElseThrow();
   }
 
-  /** All promises or acceptances that a proposer has at an event, including its own. */
-  private String votes(Arrow reply, int index) {
+  /** Describes the promises or acceptances that a proposer has at an event, including its own. */
+  private String describeVotes(Arrow reply, int index) {
     Arrow request = request(reply);
-    MessageLabel asked = MessageLabel.of(request, run);
+    MessageLabel requestLabel = MessageLabel.of(request, run);
     List<Arrow> votes =
         Round.yes((TraceEvent.Send) run.event(request.start()), index, run, List.of());
-    int peers = run.group(reply.to()).map(Header.Group::nodes).orElse(run.peerLanes()).size();
-    // Once there is a majority, only the further votes are news.
-    boolean surplus = 2 * votes.stream().filter(vote -> vote.end() < reply.end()).count() > peers;
+    int peerCount = run.group(reply.to()).map(Header.Group::nodes).orElse(run.peerLanes()).size();
+    // If the proposer already had a majority, list only the additional votes.
+    boolean hadMajority =
+        2 * votes.stream().filter(vote -> vote.end() < reply.end()).count() > peerCount;
     String tally =
-        2 * votes.size() > peers ? ": a majority" : ": %d of %d".formatted(votes.size(), peers);
-    if (surplus) {
+        2 * votes.size() > peerCount
+            ? ": a majority"
+            : ": %d of %d".formatted(votes.size(), peerCount);
+    if (hadMajority) {
       votes = votes.stream().filter(vote -> vote.end() >= reply.end()).toList();
       tally = " too";
     }
@@ -107,9 +118,9 @@ record ReplyCaptions(Timeline run) {
     StringBuilder text =
         new StringBuilder(
             run.laneName(reply.to()) + " hears that " + StepCaptions.names(voters, run));
-    text.append(promise ? " promised" : " accepted " + asked.value() + " at")
+    text.append(promise ? " promised" : " accepted " + requestLabel.value() + " at")
         .append(" ballot ")
-        .append(asked.ballot());
+        .append(requestLabel.ballot());
     text.append(tally);
     Map<String, List<Integer>> reports = new LinkedHashMap<>();
     for (Arrow vote : votes) {
@@ -126,7 +137,10 @@ record ReplyCaptions(Timeline run) {
     return text.toString();
   }
 
-  /** A message's label. That of another lab may be any phrase, so it is set apart. */
+  /**
+   * Returns a message's label for use in a sentence. A non-Paxos label may be any phrase, so it is
+   * quoted.
+   */
   static String quoted(Arrow arrow, Timeline run) {
     MessageLabel label = MessageLabel.of(arrow, run);
     String text =

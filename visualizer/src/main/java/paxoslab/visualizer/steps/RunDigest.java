@@ -10,19 +10,21 @@ import paxoslab.visualizer.drawing.layout.Layer;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
- * Shortens a passing run. It keeps each action that has a new {@link Trait}, with the rest of its
- * {@linkplain Episodes episode}, and folds the others into steps that count them.
+ * Shortens the replay of a passing run. It keeps each action that has a new {@link Trait}, together
+ * with the {@linkplain Episodes actions that explain it}. The skipped actions are replaced by
+ * <i>folds</i>, steps that only count them.
  *
- * <p>After a fault, progress is news again, because it shows how the system copes. The digest
- * follows as many faults in this way as it has room for. Of the later ones it keeps the first of
- * each kind.
+ * <p>The digest <i>follows</i> the first few faults: it shows the fault and the next progress after
+ * it, to demonstrate how the system recovers. A later fault is kept only if it is the first of its
+ * kind. While the result is too long, the digest ignores lost and duplicated messages, or follows
+ * fewer faults.
  */
 final class RunDigest {
-  /** A class can follow this many steps. A run with many kinds of episodes may still have more. */
+  /** The length to stay below, for an audience's sake. A very varied run may still exceed it. */
   private static final int MAX_STEPS = 40;
 
-  /** A run with so few actions is shown whole, because its repetitions are its point. */
-  private static final int MAX_UNFOLDED = 24;
+  /** A run with at most this many actions is shown whole, including its repetitions. */
+  private static final int MAX_UNFOLDED_ACTIONS = 24;
 
   private static final int MAX_FOLLOWED_FAULTS = 6;
 
@@ -42,7 +44,9 @@ final class RunDigest {
   }
 
   static List<Action> of(List<Action> actions, Timeline run) {
-    return actions.size() <= MAX_UNFOLDED ? actions : new RunDigest(actions, run).fullestThatFits();
+    return actions.size() <= MAX_UNFOLDED_ACTIONS
+        ? actions
+        : new RunDigest(actions, run).fullestThatFits();
   }
 
   private List<Action> fullestThatFits() {
@@ -77,15 +81,16 @@ final class RunDigest {
           seen.removeIf(trait -> trait.kind() == Trait.Kind.PROGRESS);
         }
       }
-      boolean news =
+      // If several nodes do the same in a row, they share a step, so show them all.
+      boolean isWorthShowing =
           position > 0
               && shown.get(position - 1)
               && ActionGroup.isAlike(
                   run.event(actions.get(position - 1).index()), run.event(action.index()));
       for (Trait trait : traits.get(position)) {
-        news |= !ignored.contains(trait.kind()) && !seen.contains(trait);
+        isWorthShowing |= !ignored.contains(trait.kind()) && !seen.contains(trait);
       }
-      if (news) {
+      if (isWorthShowing) {
         episodes.add(position, shown).forEach(added -> seen.addAll(traits.get(added)));
       }
     }
@@ -111,7 +116,8 @@ final class RunDigest {
             traits.get(position).stream().anyMatch(trait -> trait.kind() == Trait.Kind.PROGRESS);
         continue;
       }
-      // A fault or a new leader may explain the next action. Other folds wait for a new episode.
+      // A skipped fault or new leader may explain this action, so its fold must come first.
+      // Skipped progress is summarized only before the next call or fault.
       boolean beginsEpisode =
           action.kind() == Action.Kind.FAULT
               || run.event(action.index()) instanceof TraceEvent.Call;
@@ -132,7 +138,10 @@ final class RunDigest {
     return digest;
   }
 
-  /** True for a ballot or an election that would seem to follow a silence. */
+  /**
+   * True for a ballot or election that follows skipped ones after a long time, which would
+   * otherwise seem idle.
+   */
   private boolean followsSkippedAttempts(Action action, List<Action> skipped, int lastShown) {
     return action.isAttempt(run)
         && run.time(action.index()) - run.time(lastShown) >= StepCaptions.LONG_WAIT
@@ -155,6 +164,7 @@ final class RunDigest {
             List.of(),
             symbols.subList(Math.max(0, symbols.size() - MAX_FOLD_SYMBOLS), symbols.size()));
     int index = symbols.isEmpty() ? lastShown : symbols.get(symbols.size() - 1);
-    return new Action(Action.Kind.FOLD, index, -1, layer, 0, List.copyOf(skipped));
+    return new Action(
+        Action.Kind.FOLD, index, /* lane= */ -1, layer, /* repetitions= */ 0, List.copyOf(skipped));
   }
 }

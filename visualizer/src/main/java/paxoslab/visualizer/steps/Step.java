@@ -7,13 +7,13 @@ import paxoslab.visualizer.playback.narration.Slide;
 import paxoslab.visualizer.playback.source.Snippet;
 
 /**
- * What one press of a key shows.
+ * What one key press shows in a replay or lecture: a text and a diagram. Events are given by index.
  *
- * @param index the event at which the playhead stands
- * @param shown the last event that has happened; an answer may lie after its question's event
+ * @param index the current event
+ * @param shown the last event that is drawn, which may be later if the step answers a question
  * @param events the events that the text is about
  * @param diagram the content of the space-time diagram
- * @param code the student's lines that replace the diagram, at the end of a failure; else null
+ * @param code the source lines that replace the diagram after a violation; otherwise null
  */
 public record Step(
     int index,

@@ -38,78 +38,95 @@ import paxoslab.visualizer.playback.state.ShardHistory;
 import paxoslab.visualizer.playback.state.ValueLabel;
 import paxoslab.wire.Brief;
 
-/** Writes the sentence of a step, without a full stop. */
+/**
+ * Writes the caption of a replay's step, without a full stop. An example is {@code Instance 2: p0
+ * proposes "x" and sends prepare 3 to all; the message to p2 is lost}.
+ *
+ * <p>Each {@link Action} of the step becomes a clause, and consecutive clauses with the same
+ * subject are joined. A prefix names the Paxos instance and any long wait, and a suffix mentions
+ * lost and repeated requests. Events are given by index, and nodes by lane.
+ */
 record StepCaptions(Timeline run) {
   private static final int MAX_NAMES = 6;
   private static final int MAX_RESULT_LENGTH = 64;
 
-  /** In virtual microseconds. Much may have been left out during a longer wait. */
+  /** A caption mentions the virtual time since the previous step if it is at least this long. */
   static final long LONG_WAIT = 200_000;
 
-  /** A subject, and the rest of its clause. The subject is empty if the clause has no plain one. */
-  private record Clause(String subject, String rest) {}
-
-  /** The caption of a step that follows the event {@code before}. */
-  String of(ActionGroup step, int before) {
-    StringBuilder text = new StringBuilder();
-    String subject = "";
-    for (Action action : step.actions()) {
-
-      Clause clause = clause(action, step);
-      if (!subject.isEmpty() && subject.equals(clause.subject)) {
-        text.append(action.equals(step.last()) ? " and " : ", ").append(clause.rest);
-      } else {
-        text.append(text.isEmpty() ? "" : "; ")
-            .append((clause.subject + " " + clause.rest).strip());
-      }
-      subject = clause.subject;
+  /** A subject and its predicate. If the subject is null, {@code rest} is the whole clause. */
+  private record Clause(@Nullable String subject, String rest) {
+    static Clause whole(String text) {
+      return new Clause(null, text);
     }
+
+    String text() {
+      return (subject == null ? rest : subject + " " + rest).strip();
+    }
+  }
+
+  /** Returns the caption of a step, given the event at which the previous step ended. */
+  String of(ActionGroup step, int previousIndex) {
+    StringBuilder text = new StringBuilder(joinClauses(step));
     for (Action action : step.actions()) {
       if (action.kind() == Action.Kind.REQUESTS) {
-        text.append(losses(action));
+        text.append(lossSuffix(action));
         if (action.repetitions() > 1) {
           text.append(" (%d repetitions are skipped)".formatted(action.repetitions()));
         }
       }
     }
-    long waited = run.time(step.index()) - run.time(before);
-    List<String> setting = new ArrayList<>();
+    long waitedMicros = run.time(step.index()) - run.time(previousIndex);
+    List<String> prefixes = new ArrayList<>();
     if (step.subject(run) >= 0 && Acceptors.of(run).manyInstances()) {
-      setting.add("Instance " + step.subject(run));
+      prefixes.add("Instance " + step.subject(run));
     }
-    if (waited >= LONG_WAIT && step.last().kind() != Action.Kind.FOLD) {
-      setting.add(VirtualTime.precise(waited / 1_000 * 1_000) + " later");
+    if (waitedMicros >= LONG_WAIT && step.last().kind() != Action.Kind.FOLD) {
+      prefixes.add(VirtualTime.precise(waitedMicros / 1_000 * 1_000) + " later");
     }
     String sentence = Wording.asHeadline(text.toString());
-    return setting.isEmpty() ? sentence : String.join(", ", setting) + ": " + sentence;
+    return prefixes.isEmpty() ? sentence : String.join(", ", prefixes) + ": " + sentence;
+  }
+
+  private String joinClauses(ActionGroup step) {
+    StringBuilder text = new StringBuilder();
+    String previousSubject = null;
+    for (Action action : step.actions()) {
+      Clause clause = clause(action, step);
+      if (previousSubject != null && previousSubject.equals(clause.subject)) {
+        text.append(action.equals(step.last()) ? " and " : ", ").append(clause.rest);
+      } else {
+        text.append(text.isEmpty() ? "" : "; ").append(clause.text());
+      }
+      previousSubject = clause.subject;
+    }
+    return text.toString();
   }
 
   private Clause clause(Action action, ActionGroup step) {
-    List<Arrow> arrows = action.layer().arrows();
     String name = run.laneName(action.lane());
     return switch (action.kind()) {
-      case REQUESTS -> new Clause(name, requests(arrows, step));
-      case REPLIES -> new Clause("", new ReplyCaptions(run).of(action));
+      case REQUESTS -> new Clause(name, describeRequests(action.layer().arrows(), step));
+      case REPLIES -> Clause.whole(new ReplyCaptions(run).of(action));
       case REPLY_SENT -> new Clause(name, new ReplyCaptions(run).departure(action));
-      case ARRIVAL -> new Clause(name, arrival(action.arrow()));
-      case FOLD -> new Clause("", new FoldCaption(action, run).text());
-      case CHANGE, FAULT -> change(action, step);
-      case EVENT -> new Clause("", event(action.index()));
+      case ARRIVAL -> new Clause(name, describeArrival(action.arrow()));
+      case FOLD -> Clause.whole(new FoldCaption(action, run).text());
+      case CHANGE, FAULT -> changeClause(action, step);
+      case EVENT -> Clause.whole(describeEvent(action.index()));
     };
   }
 
-  private String arrival(Arrow request) {
+  private String describeArrival(Arrow request) {
     String message = (request.copy() ? "a duplicate of " : "") + ReplyCaptions.quoted(request, run);
     return "gets %s from %s%s"
         .formatted(message, run.laneName(request.from()), new ReplyCaptions(run).delay(request));
   }
 
-  /** Describes a single event, in the words of the other steps if it is a message's. */
-  private String event(int index) {
-    Optional<String> ofShards =
+  /** Describes a single event. An event of a message is worded like the steps about messages. */
+  private String describeEvent(int index) {
+    Optional<String> shardCaption =
         ShardHistory.of(run).flatMap(shards -> new ShardCaptions(run, shards).at(index));
-    if (ofShards.isPresent()) {
-      return ofShards.get();
+    if (shardCaption.isPresent()) {
+      return shardCaption.get();
     }
     Action action = Action.ofEvent(index, run);
     String name = run.laneName(action.lane());
@@ -117,7 +134,7 @@ record StepCaptions(Timeline run) {
     if (hasMessage && run.event(index) instanceof TraceEvent.Reply) {
       return name + " " + new ReplyCaptions(run).departure(action);
     } else if (hasMessage && run.event(index) instanceof TraceEvent.Deliver) {
-      return name + " " + arrival(action.arrow());
+      return name + " " + describeArrival(action.arrow());
     } else if (hasMessage && run.event(index) instanceof TraceEvent.Timeout) {
       return "%s's %s to %s times out"
           .formatted(
@@ -126,43 +143,45 @@ record StepCaptions(Timeline run) {
     return new Captions(run).clause(index);
   }
 
-  private String requests(List<Arrow> requests, ActionGroup step) {
+  private String describeRequests(List<Arrow> requests, ActionGroup step) {
     Arrow first = requests.get(0);
-    List<Integer> receivers = requests.stream().map(Arrow::to).distinct().toList();
-    boolean all =
-        receivers.size() > 1
-            && run.peerLanes().stream()
-                .allMatch(lane -> lane == first.from() || receivers.contains(lane));
-    String whom = all ? "all" : names(receivers, run);
-    if (!all && hasOtherReceivers(first, receivers)) {
-      whom += ", among others";
-    }
-    int begins = step.actions().get(0).index();
+    String receivers = describeReceivers(requests);
     ClientOperation operation = Operations.of(run).at(first.start()).orElse(null);
     if (operation != null && operation.client() == first.from()) {
-      long earlier =
-          Operations.of(run).messages(operation).stream()
-              .filter(
-                  sent ->
-                      sent.from() == first.from() && !sent.copy() && sent.start() < first.start())
-              .count();
-      if (earlier > 0) {
-        return "retries %s at %s (request %d)"
-            .formatted(operation.text(Wording.LABEL_VALUE), whom, earlier + 1);
+      String text = operation.text(Wording.LABEL_VALUE);
+      long earlierRequests = countRequestsBefore(first, operation);
+      if (earlierRequests > 0) {
+        return "retries %s at %s (request %d)".formatted(text, receivers, earlierRequests + 1);
       }
-      return "sends %s to %s"
-          .formatted(operation.call() == begins ? "it" : operation.text(Wording.LABEL_VALUE), whom);
+      boolean stepBeginsWithCall = operation.call() == step.actions().get(0).index();
+      return "sends %s to %s".formatted(stepBeginsWithCall ? "it" : text, receivers);
     }
     int trigger = Origins.trigger(run, first.start());
-    boolean campaigns = trigger >= 0 && ServerTable.ofReplication(run).beginsElection(trigger);
+    boolean beginsElection = trigger >= 0 && ServerTable.ofReplication(run).beginsElection(trigger);
     return "%ssends %s to %s"
-        .formatted(campaigns ? "times out and " : "", ReplyCaptions.quoted(first, run), whom);
+        .formatted(
+            beginsElection ? "times out and " : "", ReplyCaptions.quoted(first, run), receivers);
   }
 
-  /**
-   * A diagram may show only a part of a broadcast, which mustn't read as if the rest was never
-   * sent.
-   */
+  private long countRequestsBefore(Arrow request, ClientOperation operation) {
+    return Operations.of(run).messages(operation).stream()
+        .filter(
+            sent -> sent.from() == request.from() && !sent.copy() && sent.start() < request.start())
+        .count();
+  }
+
+  private String describeReceivers(List<Arrow> requests) {
+    Arrow first = requests.get(0);
+    List<Integer> receivers = requests.stream().map(Arrow::to).distinct().toList();
+    if (receivers.size() > 1
+        && run.peerLanes().stream()
+            .allMatch(lane -> lane == first.from() || receivers.contains(lane))) {
+      return "all";
+    }
+    return names(receivers, run) + (hasOtherReceivers(first, receivers) ? ", among others" : "");
+  }
+
+  /** True if the request was also sent to nodes whose arrows this step doesn't show. */
   private boolean hasOtherReceivers(Arrow request, List<Integer> receivers) {
     return IntStream.rangeClosed(run.firstOfStep(request.start()), run.lastOfStep(request.start()))
         .boxed()
@@ -171,70 +190,81 @@ record StepCaptions(Timeline run) {
         .anyMatch(other -> MessageLabel.of(other, run).equals(MessageLabel.of(request, run)));
   }
 
-  private String losses(Action action) {
+  private String lossSuffix(Action action) {
     List<Arrow> requests = action.layer().arrows();
-    List<Integer> missed =
+    List<Integer> lostReceivers =
         requests.stream()
             .filter(request -> request.isLost() && request.end() <= action.index())
             .map(Arrow::to)
             .toList();
-    if (missed.isEmpty()) {
+    if (lostReceivers.isEmpty()) {
       return "";
     } else if (requests.size() == 1) {
       return "; the message is lost";
     }
-    return (missed.size() == 1 ? "; the message to %s is lost" : "; the messages to %s are lost")
-        .formatted(names(missed, run));
+    return (lostReceivers.size() == 1
+            ? "; the message to %s is lost"
+            : "; the messages to %s are lost")
+        .formatted(names(lostReceivers, run));
   }
 
-  private Clause change(Action action, ActionGroup step) {
+  /** Describes a call, a result, a fault or a change of state, at one node or several. */
+  private Clause changeClause(Action action, ActionGroup step) {
     int index = action.index();
     TraceEvent event = run.event(index);
     Set<Integer> lanes = action.layer().lanes(run);
     if (lanes.isEmpty()) {
-      return new Clause("", network(index));
+      return Clause.whole(describeNetworkEvent(index));
     }
     String who = names(lanes, run);
-    String s = lanes.size() == 1 ? "s" : "";
+    boolean singular = lanes.size() == 1;
+    String verbEnding = singular ? "s" : "";
     ClientOperation operation =
         Operations.isAskedOrDone(event) ? Operations.of(run).at(index).orElse(null) : null;
     if (operation != null) {
-      return operation(who, operation, event);
-    } else if (event instanceof TraceEvent.Call call
-        && call.op().equals("start")
-        && lanes.size() > 1) {
-      List<String> values =
-          action.layer().points().stream()
-              .sorted(Comparator.comparingInt(run::lane))
-              .map(start -> value(run.matter().value(start)))
-              .distinct()
-              .toList();
+      return operationClause(who, operation, event);
+    } else if (event instanceof TraceEvent.Call call && call.op().equals("start")) {
       return new Clause(
-          who,
-          "are asked to propose "
-              + (values.size() <= MAX_NAMES ? Names.listed(values) : values.size() + " values"));
+          who, singular ? describeProposal(call, action, step) : describeProposals(action));
     } else if (event instanceof TraceEvent.Call call) {
-      String proposes = action.equals(step.last()) ? "is asked to propose " : "proposes ";
-      String where =
-          call.seq() < ForgettingTracker.of(run).min(index, call.peer())
-              ? " in a forgotten instance"
-              : "";
-      return new Clause(
-          who,
-          call.op().equals("start")
-              ? proposes + value(call.value()) + where
-              : "call%s %s(%d)".formatted(s, call.op(), call.seq()));
+      return new Clause(who, "call%s %s(%d)".formatted(verbEnding, call.op(), call.seq()));
     } else if (event instanceof TraceEvent.Result result && result.isChosen()) {
-      return new Clause(who, "learn%s that %s is chosen".formatted(s, value(result.value())));
+      return new Clause(
+          who, "learn%s that %s is chosen".formatted(verbEnding, formatValue(result.value())));
     } else if (event instanceof TraceEvent.Result result) {
-      return new Clause(who, "forget%s the instances below %d".formatted(s, result.number()));
+      return new Clause(
+          who, "forget%s the instances below %d".formatted(verbEnding, result.number()));
     } else if (event instanceof TraceEvent.Kill) {
-      return new Clause(who, lanes.size() == 1 ? "crashes" : "crash");
+      return new Clause(who, singular ? "crashes" : "crash");
     } else if (event instanceof TraceEvent.Restart restart) {
-      return new Clause(who, (restart.memory() ? "resume" : "restart") + s);
+      return new Clause(who, (restart.memory() ? "resume" : "restart") + verbEnding);
     } else if (action.kind() == Action.Kind.FAULT) {
-      return new Clause("", new Captions(run).clause(index));
-    } else if (NodeActions.beginsToLead(index, run)) {
+      return Clause.whole(new Captions(run).clause(index));
+    }
+    return roleOrLogClause(who, action);
+  }
+
+  private String describeProposal(TraceEvent.Call start, Action action, ActionGroup step) {
+    // If nothing follows the call in this step, the peer hasn't proposed anything yet.
+    String verb = action.equals(step.last()) ? "is asked to propose " : "proposes ";
+    boolean forgotten = start.seq() < ForgettingTracker.of(run).min(action.index(), start.peer());
+    return verb + formatValue(start.value()) + (forgotten ? " in a forgotten instance" : "");
+  }
+
+  private String describeProposals(Action action) {
+    List<String> values =
+        action.layer().points().stream()
+            .sorted(Comparator.comparingInt(run::lane))
+            .map(start -> formatValue(run.matter().value(start)))
+            .distinct()
+            .toList();
+    return "are asked to propose "
+        + (values.size() <= MAX_NAMES ? Names.listed(values) : values.size() + " values");
+  }
+
+  private Clause roleOrLogClause(String who, Action action) {
+    int index = action.index();
+    if (NodeActions.beginsToLead(index, run)) {
       String leads = Roles.of(run).at(index, action.lane()).predicate();
       List<Integer> voters = CountedVotes.of(run).before(index).stream().map(Arrow::from).toList();
       return new Clause(
@@ -247,22 +277,23 @@ record StepCaptions(Timeline run) {
         update.entry().isEmpty() ? "a no-op" : Wording.quoted(update.entry(), Wording.LABEL_VALUE);
     return switch (update.action()) {
       case SNAPSHOTS -> new Clause(who, "has a " + update.label());
-      case REPLACES -> new Clause("", "at %s, %s".formatted(who, update.label()));
-      case COMMITS -> new Clause(who, commit(index, entry));
+      case REPLACES -> Clause.whole("at %s, %s".formatted(who, update.label()));
+      case COMMITS -> new Clause(who, describeCommit(index, entry));
       default -> new Clause(who, update.label());
     };
   }
 
   /**
-   * A trace may show a commit only in the next request, after its client already has the result.
+   * Describes a commit. If the trace first reveals it in a request that the leader sends, the verb
+   * is "announces", because the leader may have learned of it much earlier.
    */
-  private String commit(int index, String entry) {
+  private String describeCommit(int index, String entry) {
     String verb = run.event(index) instanceof TraceEvent.Send ? "announces" : "learns";
     return "%s that %s is %s"
         .formatted(verb, entry, ServerTable.of(run).log().hasSlots() ? "chosen" : "committed");
   }
 
-  private Clause operation(String client, ClientOperation operation, TraceEvent event) {
+  private Clause operationClause(String client, ClientOperation operation, TraceEvent event) {
     String text = operation.text(Wording.LABEL_VALUE);
     if (event instanceof TraceEvent.Result result) {
       return new Clause(
@@ -274,7 +305,7 @@ record StepCaptions(Timeline run) {
     return new Clause(client, "calls " + text);
   }
 
-  private String network(int index) {
+  private String describeNetworkEvent(int index) {
     if (run.event(index) instanceof TraceEvent.Note note) {
       return note.shown();
     }
@@ -285,7 +316,7 @@ record StepCaptions(Timeline run) {
         .orElse(Cut.after(index - 1, run).isEmpty() ? "All links work" : "The network heals");
   }
 
-  /** The state right after an event, from which the steps start. */
+  /** Returns the caption of the opening step, which gives the state right after an event. */
   String start(int index, int instance) {
     String when =
         run.time(index) == 0 ? "At the start" : "After " + VirtualTime.precise(run.time(index));
@@ -305,7 +336,8 @@ record StepCaptions(Timeline run) {
   }
 
   /**
-   * Who leads, is down or cut off, or has accepted a value in an instance, right after an event.
+   * Says which servers lead, are down, are cut off or have accepted a value in the instance, right
+   * after an event.
    */
   String state(int index, int instance) {
     List<String> facts = new ArrayList<>();
@@ -320,7 +352,8 @@ record StepCaptions(Timeline run) {
       } else if (acceptor.va() != null && run.isPaxosAlone()) {
         voters
             .computeIfAbsent(
-                value(acceptor.va()) + " at ballot " + acceptor.na(), any -> new ArrayList<>())
+                formatValue(acceptor.va()) + " at ballot " + acceptor.na(),
+                any -> new ArrayList<>())
             .add(lane);
       }
     }
@@ -331,11 +364,12 @@ record StepCaptions(Timeline run) {
         : String.join("; ", facts);
   }
 
-  private String value(@Nullable Object value) {
+  private String formatValue(@Nullable Object value) {
     return ValueLabel.of(
         value, run.hasClients() ? 2 * Wording.LABEL_VALUE : Wording.LABEL_VALUE, run);
   }
 
+  /** Lists the nodes by name, or only counts them if there are too many. */
   static String names(Collection<Integer> lanes, Timeline run) {
     List<String> names = lanes.stream().distinct().sorted().map(run::laneName).toList();
     return names.size() <= MAX_NAMES

@@ -20,10 +20,10 @@ public final class StepCursor {
   public StepCursor(Steps steps, Playhead playhead) {
     this.steps = steps;
     this.playhead = playhead;
-    this.current = land();
+    this.current = locatePlayhead();
   }
 
-  private Step land() {
+  private Step locatePlayhead() {
     int index = playhead.index();
     OptionalInt landing = steps.landing(index);
     onStep = landing.isPresent();
@@ -31,9 +31,9 @@ public final class StepCursor {
     return onStep ? steps.get(number) : steps.atEvent(index);
   }
 
-  private void follow() {
+  private void syncWithPlayhead() {
     if (current.index() != playhead.index()) {
-      current = land();
+      current = locatePlayhead();
     }
   }
 
@@ -42,13 +42,13 @@ public final class StepCursor {
   }
 
   public Step current() {
-    follow();
+    syncWithPlayhead();
     return current;
   }
 
   /** False while a single event is shown. */
   public boolean isOnStep() {
-    follow();
+    syncWithPlayhead();
     return onStep;
   }
 
@@ -78,7 +78,7 @@ public final class StepCursor {
 
   /** Goes to the next or the previous step; false if there is none. */
   public boolean move(boolean forwards) {
-    follow();
+    syncWithPlayhead();
     int target = forwards ? next() : number - 1;
     if (target < 0 || target >= steps.size()) {
       return false;
@@ -89,9 +89,10 @@ public final class StepCursor {
 
   /** Goes to the first step of the next or the previous instance, if there is one. */
   public void moveByInstance(boolean forwards) {
-    NavigableMap<Integer, Integer> firsts = steps.instances();
-    int own = Objects.requireNonNullElse(firsts.floorKey(number()), 0);
-    Integer target = forwards ? firsts.higherKey(own) : firsts.lowerKey(own);
+    NavigableMap<Integer, Integer> instanceStarts = steps.instances();
+    int currentStart = Objects.requireNonNullElse(instanceStarts.floorKey(number()), 0);
+    Integer target =
+        forwards ? instanceStarts.higherKey(currentStart) : instanceStarts.lowerKey(currentStart);
     if (target != null) {
       goTo(target);
     }

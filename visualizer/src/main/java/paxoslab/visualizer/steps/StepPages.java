@@ -16,13 +16,14 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.ProofPoint;
 
 /**
- * Divides steps into pages that fit a screen. Within a page, each step only adds to the diagram.
+ * Divides the steps of a replay into pages that each fit a screen. A page is laid out as a whole,
+ * so each of its steps only adds to the diagram and nothing moves.
  */
 final class StepPages {
   /** Enough for both phases of a ballot and its decision. */
   private static final int MAX_STEPS = 6;
 
-  /** A reply counts twice, because it brings its request. */
+  /** The limit per page. A reply counts twice, because its request is drawn with it. */
   private static final int MAX_ARROWS = 20;
 
   /** With more servers, a page has lanes only for those that take part in it. */
@@ -30,7 +31,10 @@ final class StepPages {
 
   private final Timeline run;
   private final List<ActionGroup> steps;
-  private final BitSet firsts = new BitSet();
+
+  /** The numbers of the steps that begin a page. */
+  private final BitSet pageStarts = new BitSet();
+
   private final Memo<BitSet, Axis> axes = new Memo<>();
 
   StepPages(Timeline run, List<ActionGroup> steps) {
@@ -41,22 +45,22 @@ final class StepPages {
     int first = 0;
     int arrows = 0;
     for (int i = 0; i < steps.size(); i++) {
-      Set<Integer> own = crowded ? lanes(steps.get(i).layer()) : Set.of();
-      boolean overflows = lanes.addAll(own) && lanes.size() > MAX_LANES;
-      // Replies stay with their request if they can, and the last step with its cause.
-      boolean replies = steps.get(i).actions().get(0).kind() == Action.Kind.REPLIES;
-      int room = MAX_STEPS + (replies || i == steps.size() - 1 ? 1 : 0);
-      int added = steps.get(i).layer().arrows().size() * (replies ? 2 : 1);
-      arrows += added;
+      Set<Integer> stepLanes = crowded ? lanes(steps.get(i).layer()) : Set.of();
+      boolean hasTooManyLanes = lanes.addAll(stepLanes) && lanes.size() > MAX_LANES;
+      // Allow one extra step, to keep replies with their request and the final step with its cause.
+      boolean isReplyStep = steps.get(i).actions().get(0).kind() == Action.Kind.REPLIES;
+      int maxSteps = MAX_STEPS + (isReplyStep || i == steps.size() - 1 ? 1 : 0);
+      int stepArrows = steps.get(i).layer().arrows().size() * (isReplyStep ? 2 : 1);
+      arrows += stepArrows;
       if (i == 0
-          || i - first >= room
+          || i - first >= maxSteps
           || arrows > MAX_ARROWS
-          || overflows
+          || hasTooManyLanes
           || steps.get(i).instance() != steps.get(first).instance()) {
-        firsts.set(i);
+        pageStarts.set(i);
         first = i;
-        arrows = added;
-        lanes.retainAll(own);
+        arrows = stepArrows;
+        lanes.retainAll(stepLanes);
       }
     }
   }
@@ -66,21 +70,25 @@ final class StepPages {
    *
    * @param number the steps before this one have happened
    * @param index the current event
+   * @param current the arrows and symbols to highlight
+   * @param instance the Paxos instance that the state table shows; -1 for the latest
    */
   Content.Replay diagram(int number, int index, Layer current, int instance) {
-    int first = Math.max(0, firsts.previousSetBit(number));
-    int next = firsts.nextSetBit(first + 1);
-    Layer earlier = requests(current);
+    int first = Math.max(0, pageStarts.previousSetBit(number));
+    int next = pageStarts.nextSetBit(first + 1);
+    Layer earlier = answeredRequests(current);
     Layer page = earlier.and(current).and(new Layer(List.of(), List.of(index)));
     Map<Integer, Integer> numbers = new LinkedHashMap<>();
-    // A page repeats the step before it, because its first one usually reacts to that.
-    boolean continues =
+    // A page repeats the previous page's last step, to which its own first step usually reacts.
+    boolean repeatsPreviousStep =
         first > 0
             && steps.get(first - 1).instance() == steps.get(first).instance()
             && run.peerLanes().size() <= MAX_LANES;
-    for (int i = continues ? first - 1 : first; i < (next < 0 ? steps.size() : next); i++) {
+    for (int i = repeatsPreviousStep ? first - 1 : first;
+        i < (next < 0 ? steps.size() : next);
+        i++) {
       Layer layer = steps.get(i).layer();
-      layer = requests(layer).and(layer);
+      layer = answeredRequests(layer).and(layer);
       page = page.and(layer);
       if (i < number) {
         earlier = earlier.and(layer);
@@ -107,7 +115,7 @@ final class StepPages {
         current,
         numbers,
         instance,
-        false);
+        /* asks= */ false);
   }
 
   private Set<Integer> lanes(Layer layer) {
@@ -119,7 +127,7 @@ final class StepPages {
   }
 
   /** The requests that a layer's replies answer, because a reply alone can't be understood. */
-  private Layer requests(Layer layer) {
+  private Layer answeredRequests(Layer layer) {
     return new Layer(
         layer.arrows().stream()
             .filter(arrow -> arrow.kind() == Arrow.Kind.REPLY)

@@ -12,10 +12,15 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Slide;
 import paxoslab.visualizer.playback.source.RunSources;
 
-/** The steps of a run, numbered from 0. There is at least one, and each is built on request. */
+/**
+ * The steps through which a user moves in a run, one per key press. There is at least one, and each
+ * is built on request. A {@code number} identifies a step, and an {@code index} an event; both
+ * start at 0.
+ */
 public sealed interface Steps permits LectureSteps, ReplaySteps {
   /**
-   * The lecture if the run has notes, else the story of its violation, else its distinct episodes.
+   * Returns the steps of the lecture if the run has notes. Otherwise, a failing run gets the steps
+   * that lead to its violation, and a passing run gets a digest without repetitions.
    */
   static Steps of(Timeline run, LectureStops stops, RunSources code) {
     if (!stops.notes().isEmpty()) {
@@ -40,24 +45,28 @@ public sealed interface Steps permits LectureSteps, ReplaySteps {
 
   Step get(int number);
 
-  /** The {@link Step#index} of a step. It may fall where the next instance begins. */
+  /**
+   * The {@link Step#index} of a step. It may decrease where the steps turn to the next Paxos
+   * instance.
+   */
   int index(int number);
 
-  /** A single event, among the steps around it; or the violation that is detected there. */
+  /** Shows a single event among the steps around it, or the violation if one is detected there. */
   Step atEvent(int index);
 
-  /** A single event after which a class guesses the next, so that it reveals no violation. */
+  /** Shows a single event for a quiz about the next one, without revealing any violation. */
   Step quizAt(int index);
 
   /**
-   * The number of the first step at or after an event, in its instance; the size if there is none.
+   * The number of the first step at or after an event, preferably in the event's Paxos instance;
+   * {@link #size} if there is none.
    */
   int following(int index);
 
   /** The number of the step that a jump to an event shows; empty to show just the event. */
   OptionalInt landing(int index);
 
-  /** The Paxos instances that the steps follow in turn, by their first step; -1 is none. */
+  /** Maps each step that turns to another Paxos instance to that instance, or to -1 for none. */
   default NavigableMap<Integer, Integer> instances() {
     return Collections.emptyNavigableMap();
   }
@@ -68,7 +77,9 @@ public sealed interface Steps permits LectureSteps, ReplaySteps {
     return begun == null ? -1 : begun.getValue();
   }
 
-  /** Texts that need as much room as any other, so that the diagram needn't move. */
+  /**
+   * The texts to measure for the header's height, so that the diagram needn't move between steps.
+   */
   List<Slide> tallestTexts();
 
   default boolean isLecture() {

@@ -75,7 +75,7 @@ record Trait(Kind kind, Object subject) {
           !call.isStores() && call.seq() < ForgettingTracker.of(run).min(index, call.peer());
       return new Trait(Kind.CHANGE, List.of(call.op(), forgotten));
     } else if (event instanceof TraceEvent.Result result) {
-      // Below a service, only the clients' results count as progress.
+      // In a run with clients, only their results count as progress, and Paxos decisions don't.
       Kind kind = run.hasClients() && !result.isStores() ? Kind.CHANGE : Kind.PROGRESS;
       return new Trait(kind, result.isStores() ? ClientOperation.class : result.op());
     } else if (NodeActions.beginsToLead(index, run)) {

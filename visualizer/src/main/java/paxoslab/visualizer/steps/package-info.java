@@ -1,6 +1,7 @@
 /**
- * The one list of steps that the keys, Play, the ring and the exports follow. Notes supply the
- * steps of a lecture, and any other run gets them from its events.
+ * Divides a run into the steps that key presses show. Automatic playback, the cluster view and the
+ * exports follow the same steps. A lecture's steps come from its notes, and those of any other run
+ * from its events.
  *
  * <p>Imports {@code debug}, {@code diagnose}, {@code trace}, {@code visualizer.drawing.canvas},
  * {@code visualizer.drawing.layout}, {@code visualizer.playback}, {@code visualizer.playback.file},

@@ -39,7 +39,7 @@ class ActionGroupTest {
   }
 
   @Test
-  void pollsAndProposalsAfterTheDecisionAreNoSteps() {
+  void pollsAndProposalsAfterTheDecisionGetNoStep() {
     run.pending(0, 0, NONE);
     run.number(0, "min", 0);
     int learns = run.chosen(0, 0, "x", NONE);

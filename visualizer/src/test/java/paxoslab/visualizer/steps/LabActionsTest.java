@@ -27,7 +27,7 @@ class LabActionsTest {
   /** The events at which a server changes its role or its log. */
   private static List<Integer> changes(String name) throws IOException {
     Timeline run = recorded(name);
-    return NodeActions.of(run, true).stream()
+    return NodeActions.of(run, PaxosVisibility.HIDDEN).stream()
         .filter(action -> action.kind() == Action.Kind.CHANGE && !run.isClient(action.lane()))
         .map(Action::index)
         .toList();
@@ -49,7 +49,7 @@ class LabActionsTest {
   void pollsOfAGroupAreOneStepWhicheverServerSendsThem() throws IOException {
     Timeline run = recorded("30db568f2/runs/cluster-shards-9-1.jsonl.gz");
 
-    assertThat(MessageActions.of(run, List.of(), true))
+    assertThat(MessageActions.of(run, List.of(), PaxosVisibility.HIDDEN))
         .filteredOn(action -> action.kind() == Action.Kind.REQUESTS && !run.isClient(action.lane()))
         .map(action -> run.laneName(action.lane()))
         .containsExactly("g1a", "g2a");

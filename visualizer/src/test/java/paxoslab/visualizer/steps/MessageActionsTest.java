@@ -33,7 +33,7 @@ class MessageActionsTest {
 
   private List<Action> actions(Kind kind) {
 
-    return MessageActions.of(new Timeline(run.build()), List.of(), false).stream()
+    return MessageActions.of(new Timeline(run.build()), List.of(), PaxosVisibility.SHOWN).stream()
         .filter(action -> action.kind() == kind)
         .toList();
   }

@@ -100,7 +100,7 @@ class StepsTest {
   }
 
   @Test
-  void aStoryHasItsEvidenceInOrderThenTheViolationAndThenOnlyAStudentsLine() throws IOException {
+  void aFailureShowsEvidenceThenTheViolationThenCodeIfItIsAStudents() throws IOException {
     Timeline run = recorded("visualizer/src/test/resources/last-promise-wins.jsonl");
     Finding violation = run.trace().failure().orElseThrow();
     Place line = Place.of(violation.line()).orElseThrow();
@@ -140,7 +140,7 @@ class StepsTest {
       cause = b.after(500_000).timer(0, cause);
     }
 
-    assertThat(MessageActions.of(new Timeline(b.build()), List.of(), false))
+    assertThat(MessageActions.of(new Timeline(b.build()), List.of(), PaxosVisibility.SHOWN))
         .map(Action::repetitions)
         .containsExactly(4);
   }
