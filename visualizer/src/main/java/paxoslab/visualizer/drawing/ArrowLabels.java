@@ -26,115 +26,148 @@ import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.wire.LabRequest;
 import paxoslab.wire.Value;
 
-/** Decides which message arrows need a label, and writes the label. */
+/**
+ * Chooses the text on a message's arrow, such as {@code slow accept 5 "x"} or {@code reply lost},
+ * and decides whether the arrow needs a label at all. {@link ArrowMarks} draws the arrows and
+ * places the labels.
+ *
+ * <p>The text starts from the {@link MessageLabel}, and adds whether the message was lost,
+ * duplicated or slow. A <i>proof</i> is the list of numbered events that demonstrate a violation.
+ * In a <i>worded</i> proof, the violated invariant has supplied a caption for each of them, and
+ * labels are reduced to the fields on which the violation depends.
+ */
 final class ArrowLabels extends Marks {
   private static final String YES = "yes";
 
   /** All drawn messages, because a message counts as slow only relative to them. */
-  private final List<Arrow> drawn;
+  private final List<Arrow> drawnArrows;
 
   /** The message fields on which the violation depends. */
-  private final List<String> fields =
+  private final List<String> violationFields =
       Evidence.about(timeline, plan.present())
-          .map(found -> found.facts().fields())
+          .map(violation -> violation.facts().fields())
           .orElse(List.of());
 
-  private final Map<Arrow, String> texts = new HashMap<>();
+  private final Map<Arrow, String> textCache = new HashMap<>();
 
-  ArrowLabels(Plan plan, List<Arrow> drawn) {
+  ArrowLabels(Plan plan, List<Arrow> drawnArrows) {
     super(plan);
-    this.drawn = drawn;
+    this.drawnArrows = drawnArrows;
   }
 
-  /** A message's label, with its fate if that explains the run. */
+  /** Returns the full text of a message's label. */
   String text(Arrow arrow) {
-    return texts.computeIfAbsent(arrow, this::compose);
+    return textCache.computeIfAbsent(arrow, this::composeText);
   }
 
-  private String compose(Arrow arrow) {
+  private String composeText(Arrow arrow) {
     MessageLabel label = MessageLabel.of(arrow, timeline);
-    if (isMissed(arrow)) {
-      // A client's bar already names the operation.
-      if (!plan.isOfBar(arrow)) {
-        return (isYes(arrow) ? YES : plan.label(arrow)) + ", lost";
-      }
-      String reply = label.kind() == MessageLabel.Kind.RETRY ? '"' + label.text() + '"' : "reply";
-      return arrow.kind() == Kind.REPLY ? reply + earlier(arrow) + " lost" : lost(arrow);
+    if (isNotableLoss(arrow)) {
+      return lossText(arrow, label);
     } else if (arrow.copy()) {
-      return "duplicate of " + original(arrow, label);
+      return "duplicate of " + originalName(arrow, label);
     } else if (!plan.number(arrow).isEmpty()) {
-      return plan.number(arrow);
+      return plan.number(arrow); // The request's number, in a run about a repeated operation.
     }
-    return (isSlow(arrow) ? "slow " : "") + (isYes(arrow) ? YES : content(arrow, label));
+    return (isSlow(arrow) ? "slow " : "")
+        + (isBareAckInProof(arrow) ? YES : contentText(arrow, label));
+  }
+
+  private String lossText(Arrow arrow, MessageLabel label) {
+    if (!plan.isOfBar(arrow)) {
+      return (isBareAckInProof(arrow) ? YES : plan.label(arrow)) + ", lost";
+    }
+    // The message belongs to a client's operation, whose bar already shows its content.
+    if (arrow.kind() == Kind.REQUEST) {
+      return lostRequestText(arrow);
+    }
+    String reply = label.kind() == MessageLabel.Kind.RETRY ? '"' + label.text() + '"' : "reply";
+    return reply + earlierOperationSuffix(arrow) + " lost";
   }
 
   /** The name of the message that a duplicate repeats. */
-  private String original(Arrow duplicate, MessageLabel label) {
-    if (isYes(duplicate)) {
+  private String originalName(Arrow duplicate, MessageLabel label) {
+    if (isBareAckInProof(duplicate)) {
       return YES;
     }
-    boolean whole = duplicate.phase() != Phase.STORE || label.kind() == MessageLabel.Kind.REJECTION;
-    return whole ? plan.label(duplicate) : label.brief();
+    boolean needsFullLabel =
+        duplicate.phase() != Phase.STORE || label.kind() == MessageLabel.Kind.REJECTION;
+    return needsFullLabel ? plan.label(duplicate) : label.brief();
   }
 
-  /** Names a reply's operation if that is complete: the bar below may be of the next one. */
-  private String earlier(Arrow reply) {
+  /**
+   * Returns a suffix such as " to an earlier put" if the reply's operation has already completed,
+   * because the reply would otherwise seem to belong to the client's next operation.
+   */
+  private String earlierOperationSuffix(Arrow reply) {
     return Operations.of(timeline)
         .at(reply.start())
-        .filter(one -> !one.isPending() && one.result() < reply.start())
-        .map(one -> " to an earlier " + one.verb())
+        .filter(operation -> !operation.isPending() && operation.result() < reply.start())
+        .map(operation -> " to an earlier " + operation.verb())
         .orElse("");
   }
 
-  /** A lab's label for an acknowledgement says what it should mean; a proof may show otherwise. */
-  private boolean isYes(Arrow arrow) {
+  /**
+   * True for an acknowledgement that is labelled just "yes". Its usual label says what a correct
+   * server has done when it acknowledges, which may be false for the buggy server in a proof.
+   */
+  private boolean isBareAckInProof(Arrow arrow) {
     return plan.isWordedProof()
         && ServerTable.of(timeline).isAck(arrow.start())
         && Replies.isPlainYes(timeline.carries(arrow.start()));
   }
 
-  /** The label with the details that matter here. */
-  private String content(Arrow arrow, MessageLabel label) {
-    List<Value.Field> shown = provingFields(arrow);
-    if (!shown.isEmpty()) {
-      return shown.stream()
+  /** Describes a message's content, with only the details that are relevant to this diagram. */
+  private String contentText(Arrow arrow, MessageLabel label) {
+    List<Value.Field> provingFields = provingFields(arrow);
+    if (!provingFields.isEmpty()) {
+      return provingFields.stream()
           .map(field -> ", " + field.name() + " " + field.value())
           .collect(Collectors.joining("", label.name(), ""));
     } else if (label.kind() == MessageLabel.Kind.PROMISE && !label.value().isEmpty()) {
       // The request already shows the ballot, so only the reported value is new.
       return plan.instance(arrow) + "reports " + label.ballot() + " " + label.value();
     }
-    // In a proof, a number in brackets would be taken for the reason.
-    boolean distracts =
+    // In a proof, an unrelated field in brackets would be mistaken for the cause of the violation.
+    boolean hasIrrelevantRemark =
         plan.isWordedProof()
             && !label.asideFields().isEmpty()
-            && label.asideFields().stream().noneMatch(this::matters);
-    String term = Roles.of(timeline).time();
-    if (distracts && label.kind() == MessageLabel.Kind.HEARTBEAT && matters(term)) {
+            && label.asideFields().stream().noneMatch(this::isViolationField);
+    String termField = Roles.of(timeline).time();
+    if (hasIrrelevantRemark
+        && label.kind() == MessageLabel.Kind.HEARTBEAT
+        && isViolationField(termField)) {
       return requestFields(arrow)
-          .filter(field -> field.name().equals(term))
-          .map(field -> " of " + term + " " + field.value())
+          .filter(field -> field.name().equals(termField))
+          .map(field -> " of " + termField + " " + field.value())
           .collect(Collectors.joining("", label.brief(), ""));
     }
-    return distracts ? label.brief() : plan.label(arrow);
-  }
-
-  /** A violation that is about the commit index names no field, as each lab has its own. */
-  private boolean matters(String field) {
-    boolean commits =
-        fields.contains("committed") && field.toLowerCase(Locale.ROOT).contains("commit");
-    return commits || fields.contains(field);
+    return hasIrrelevantRemark ? label.brief() : plan.label(arrow);
   }
 
   /**
-   * The fields of a proof's request on which the violation depends, except the term, which ribbons
-   * show.
+   * True if the violation depends on a message field. Each lab has its own name for the commit
+   * index, so the violation's "committed" matches any field with "commit" in its name.
+   */
+  private boolean isViolationField(String field) {
+    boolean isCommitIndex =
+        violationFields.contains("committed") && field.toLowerCase(Locale.ROOT).contains("commit");
+    return isCommitIndex || violationFields.contains(field);
+  }
+
+  /**
+   * Returns the fields of a request in a proof on which the violation depends. The term is left
+   * out, because the lanes already show it.
    */
   private List<Value.Field> provingFields(Arrow arrow) {
-    boolean proves = plan.isWordedProof() || plan.proof().numbers().containsKey(arrow.end());
-    String term = Roles.of(timeline).time();
+    boolean isInProof = plan.isWordedProof() || plan.proof().numbers().containsKey(arrow.end());
+    String termField = Roles.of(timeline).time();
     return requestFields(arrow)
-        .filter(field -> proves && fields.contains(field.name()) && !field.name().equals(term))
+        .filter(
+            field ->
+                isInProof
+                    && violationFields.contains(field.name())
+                    && !field.name().equals(termField))
         .toList();
   }
 
@@ -145,28 +178,29 @@ final class ArrowLabels extends Marks {
   }
 
   /**
-   * A prefix that names a ballot's proposer, because between a phone's narrow columns the label may
-   * be nearer to another one; else "".
+   * Returns a prefix such as "p0: " for a prepare or accept request in the vertical diagram for
+   * phones, where a label may end up closer to another node's lane. Other labels get an empty
+   * prefix.
    */
   String sender(Arrow arrow) {
-    boolean ballot =
+    boolean isProposerRequest =
         arrow.kind() == Kind.REQUEST
             && (arrow.phase() == Phase.PREPARE || arrow.phase() == Phase.ACCEPT);
-    return ballot && sketch.isDown() ? timeline.laneName(arrow.from()) + ": " : "";
+    return isProposerRequest && sketch.isDown() ? timeline.laneName(arrow.from()) + ": " : "";
   }
 
   /** Shorter labels for a message whose text has no room, the longest first. */
   List<String> shorter(Arrow arrow) {
     MessageLabel label = MessageLabel.of(arrow, timeline);
-    String brief = isYes(arrow) ? YES : plan.instance(arrow) + label.brief();
-    // A declared label may be long, and its first word still names its phase.
-    boolean phased =
+    String brief = isBareAckInProof(arrow) ? YES : plan.instance(arrow) + label.brief();
+    // A lab may declare a long label for a phase's request, but the first word names the phase.
+    boolean startsWithPhase =
         label.kind() == MessageLabel.Kind.REQUEST && protocol.phase(arrow) != Phase.STORE;
-    return phased ? List.of(brief, brief.split("[ :,]", 2)[0]) : List.of(brief);
+    return startsWithPhase ? List.of(brief, brief.split("[ :,]", 2)[0]) : List.of(brief);
   }
 
   /** The label of a client's lost request, which also counts the undrawn losses that follow it. */
-  private String lost(Arrow first) {
+  private String lostRequestText(Arrow first) {
     Optional<ClientOperation> operation = Operations.of(timeline).at(first.start());
     long count =
         timeline.arrows().stream()
@@ -178,21 +212,26 @@ final class ArrowLabels extends Marks {
     return count > 1 ? count + " requests lost" : "to " + timeline.laneName(first.to()) + ", lost";
   }
 
-  private long micros(Arrow arrow) {
+  private long flightMicros(Arrow arrow) {
     return timeline.time(Math.max(arrow.start(), arrow.end())) - timeline.time(arrow.start());
   }
 
   /**
-   * True for a message that took far longer than the others, so that the run continued without it.
+   * True for a delivered Paxos message that took far longer than the median of the drawn messages.
    */
   private boolean isSlow(Arrow arrow) {
-    boolean late = arrow.isHeard() && micros(arrow) >= Pause.LEAST;
+    boolean late = arrow.isHeard() && flightMicros(arrow) >= Pause.LEAST;
     if (!late || arrow.phase() == Phase.STORE) {
       return false;
     }
     long[] times =
-        drawn.stream().mapToLong(this::micros).filter(time -> time > 0).sorted().toArray();
-    return micros(arrow) >= Pause.LONG * times[(times.length - 1) / 2];
+        drawnArrows.stream()
+            .mapToLong(this::flightMicros)
+            .filter(time -> time > 0)
+            .sorted()
+            .toArray();
+    long median = times[(times.length - 1) / 2];
+    return flightMicros(arrow) >= Pause.LONG * median;
   }
 
   /**
@@ -203,23 +242,38 @@ final class ArrowLabels extends Marks {
     return arrow.isHeard() && !arrow.loopback() && plan.isStop(arrow.end());
   }
 
-  /** True if an event's label already describes the message, or if it needs no label. */
+  /** True if a label on this arrow would be unimportant, or would repeat the label of an event. */
   boolean isSaid(Arrow arrow) {
-    // Each message in a violation's diagram has a step, even if its receiver does nothing yet.
-    boolean idle =
-        arrow.end() >= 0 && timeline.isIdle(arrow.end()) && !(content instanceof Content.Excerpt);
-    boolean named = arrow.phase() == Phase.DECIDE && isNamed(arrow);
-    boolean asked = !provingFields(arrow).isEmpty();
-    boolean needed =
-        plan.isWordedProof() ? !arrow.isLost() || plan.isOfBar(arrow) : explains(arrow);
-    boolean signed = !needed && !asked && !plan.inShort(arrow.start()).isEmpty();
-    boolean isAck =
-        MessageLabel.of(arrow, timeline).kind() == MessageLabel.Kind.ACK && !isMissed(arrow);
-    return !plan.isCited(arrow) && ((idle && !arrow.rejected()) || named || isAck || signed);
+    if (plan.isCited(arrow)) {
+      return false; // A lecture's note points to this message.
+    }
+    // An excerpt contains only relevant messages, even if their receivers don't react to them.
+    boolean isIgnoredReply =
+        arrow.end() >= 0
+            && timeline.isIdle(arrow.end())
+            && !(content instanceof Content.Excerpt)
+            && !arrow.rejected();
+    boolean repeatsDecision = arrow.phase() == Phase.DECIDE && isDecisionLabelledAtSender(arrow);
+    boolean isPlainAck =
+        MessageLabel.of(arrow, timeline).kind() == MessageLabel.Kind.ACK && !isNotableLoss(arrow);
+    return isIgnoredReply || repeatsDecision || isPlainAck || isSendLabelEnough(arrow);
   }
 
-  /** True if the peer that announces a decision already has it labelled at its symbol. */
-  private boolean isNamed(Arrow arrow) {
+  /**
+   * True if the event that sends a message has a label, and the message is too minor for a second
+   * one.
+   */
+  private boolean isSendLabelEnough(Arrow arrow) {
+    boolean important =
+        plan.isWordedProof() ? !arrow.isLost() || plan.isOfBar(arrow) : explains(arrow);
+    return !important && provingFields(arrow).isEmpty() && !plan.inShort(arrow.start()).isEmpty();
+  }
+
+  /**
+   * True if the sender of a decision learns it in the same step, where the value is already
+   * labelled.
+   */
+  private boolean isDecisionLabelledAtSender(Arrow arrow) {
     // In a store's run without a lecture, the symbols may have no room for labels.
     boolean hasRoom = !protocol.relevance().isFolded(arrow) || plan.isSlide();
     int start = arrow.start();
@@ -227,10 +281,14 @@ final class ArrowLabels extends Marks {
         && IntStream.rangeClosed(timeline.firstOfStep(start), timeline.lastOfStep(start))
             .filter(i -> plan.isKept(i) && plan.inShort(i).isEmpty())
             .mapToObj(timeline::event)
-            .anyMatch(e -> e instanceof TraceEvent.Result r && r.isChosen() && announces(start, r));
+            .anyMatch(
+                event ->
+                    event instanceof TraceEvent.Result result
+                        && result.isChosen()
+                        && announces(start, result));
   }
 
-  /** A peer with a bug may announce another value than it has learned. */
+  /** True if a message announces the learned value. A buggy peer may announce a different one. */
   private boolean announces(int sent, TraceEvent.Result learned) {
     return timeline.matter().asked(sent) instanceof ChooseArgs choose
         && choose.seq() == learned.seq()
@@ -238,16 +296,18 @@ final class ArrowLabels extends Marks {
   }
 
   /**
-   * True for a message that determines how the run continues: a promise with a value, or a loss
-   * that a client waits on.
+   * True for a message that determines how the run continues: a promise that reports a value, or a
+   * notable loss on a slide or in a run with clients.
    */
   boolean explains(Arrow arrow) {
-    boolean missed = isMissed(arrow) && (timeline.hasClients() || plan.isSlide());
+    boolean missed = isNotableLoss(arrow) && (timeline.hasClients() || plan.isSlide());
     return missed || timeline.bringsValue(arrow.start());
   }
 
-  /** True for a lost message that needs a label. A cross is enough for a peer's request. */
-  private boolean isMissed(Arrow arrow) {
+  /**
+   * True for a lost reply or a client's lost request. A server's lost request is only crossed out.
+   */
+  private boolean isNotableLoss(Arrow arrow) {
     return arrow.isLost() && (arrow.kind() == Kind.REPLY || timeline.isClient(arrow.from()));
   }
 }

@@ -3,6 +3,7 @@ package paxoslab.visualizer.drawing;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Point;
@@ -18,27 +19,31 @@ import paxoslab.visualizer.playback.state.StateTable;
 import paxoslab.wire.Value;
 
 /**
- * Draws the header of a narrow, vertical diagram: the servers' state, and below it the column
- * names.
+ * Draws the header of the vertical diagram for phones, in which time runs down and each node's lane
+ * is a column. The header has a table of the servers' state, and below it each lane's name and
+ * status. Constants are in pixels at scale 1.
  */
 final class ColumnHeaders extends Marks {
-  /** The height of the names. */
+  /** The height of the lanes' names and statuses. */
   static final double HEAD = 44;
 
-  private static final double ROW = 22;
+  private static final double ROW_HEIGHT = 22;
 
   /** The number of table columns that fit. */
-  private static final int CELLS = 2;
+  private static final int MAX_COLUMNS = 2;
 
-  /** More servers' rows would leave the diagram no room. */
+  /** A table with more rows would leave no room for the diagram. */
   private static final int MAX_ROWS = 5;
 
-  private static final double NAME = 40;
-  private static final double CELL = 76;
+  private static final double NAME_WIDTH = 40;
+  private static final double CELL_WIDTH_BESIDE_LOG = 76;
 
-  /** The share of the width for what Paxos peers have on their disks. */
-  private static final double DISK = 0.5;
+  /** The fraction of the page's width that shows the disks of Paxos peers. */
+  private static final double DISK_WIDTH_FRACTION = 0.5;
 
+  /**
+   * The sketch in page coordinates. The inherited one swaps x and y, so a lane's y is its x here.
+   */
   private final Sketch page = sketch.upright();
 
   ColumnHeaders(Plan plan) {
@@ -49,45 +54,49 @@ final class ColumnHeaders extends Marks {
   static double tableHeight(Timeline run) {
     boolean empty =
         Protocol.of(run).holdings(0, -1).heads().isEmpty() && ServerTable.of(run).log().isEmpty();
-    return empty ? 0 : ROW * (Math.min(run.peerLanes().size(), MAX_ROWS) + 1) + 8;
+    return empty ? 0 : ROW_HEIGHT * (Math.min(run.peerLanes().size(), MAX_ROWS) + 1) + 8;
   }
 
   /** Draws the state at the top, because the bottom of a phone's page is often scrolled away. */
   void draw() {
-    double table = page.px(tableHeight(timeline));
-    page.box(new Box(0, 0, page.frame().width(), table + page.px(HEAD - 4)), 0, theme.ground());
-    drawNames(table - page.px(8));
+    double tableHeight = page.px(tableHeight(timeline));
+    page.box(
+        new Box(0, 0, page.frame().width(), tableHeight + page.px(HEAD - 4)), 0, theme.ground());
+    drawNames(tableHeight - page.px(8));
     Font font = page.font(14, false);
     for (int lane : view.rows() == null ? view.lanes() : List.<Integer>of()) {
-      String status = page.fit(status(lane), font, view.laneHeight());
-      page.centred(new Point(view.y(lane), table + page.px(31)), status, font, theme.second());
+      String status = status(lane);
+      if (status != null) {
+        Point centre = new Point(view.y(lane), tableHeight + page.px(31));
+        page.centred(centre, page.fit(status, font, view.laneHeight()), font, theme.second());
+      }
     }
-    if (table > 0) {
+    if (tableHeight > 0) {
       drawTable();
     }
   }
 
-  /** A node's condition, whose cause may have scrolled out of sight; or "". */
-  private String status(int lane) {
+  /** Says whether a node has crashed, leads or is cut off; null if none of these applies. */
+  private @Nullable String status(int lane) {
     if (timeline.size() == 0) {
-      return "";
+      return null;
     }
     Roles.Role role = Roles.of(timeline).at(plan.present(), lane);
     if (protocol.isDown(plan.present(), lane)) {
       return "crashed";
     } else if (role.leads()) {
-      String whole = "leads " + role.time() + " " + role.number();
-      return page.width(whole, page.font(14, false)) <= view.laneHeight() ? whole : "leads";
+      String fullText = "leads " + role.time() + " " + role.number();
+      return page.width(fullText, page.font(14, false)) <= view.laneHeight() ? fullText : "leads";
     }
     for (Cut cut : Cut.after(plan.present(), timeline)) {
-      List<Integer> named = cut.named(timeline, any -> true);
-      if (cut.isOneWay() && named.get(0) == lane) {
-        return "can't reach " + timeline.laneName(named.get(1));
-      } else if (!cut.isOneWay() && named.contains(lane)) {
+      List<Integer> affectedLanes = cut.named(timeline, any -> true);
+      if (cut.isOneWay() && affectedLanes.get(0) == lane) {
+        return "can't reach " + timeline.laneName(affectedLanes.get(1));
+      } else if (!cut.isOneWay() && affectedLanes.contains(lane)) {
         return "cut off";
       }
     }
-    return "";
+    return null;
   }
 
   private void drawNames(double top) {
@@ -99,61 +108,74 @@ final class ColumnHeaders extends Marks {
   }
 
   private void drawTable() {
-    StateTable holdings = plan.holdings();
-    boolean logs = !ServerTable.of(timeline).log().isEmpty();
-    int columns = Math.min(logs ? 1 : CELLS, holdings.heads().size());
-    boolean disks =
+    StateTable table = plan.holdings();
+    boolean showsLogs = !ServerTable.of(timeline).log().isEmpty();
+    int columns = Math.min(showsLogs ? 1 : MAX_COLUMNS, table.heads().size());
+    boolean showsDisks =
         plan.isSlide()
-            && holdings.hasBallots()
-            && rows().stream()
+            && table.hasBallots()
+            && tableLanes().stream()
                 .anyMatch(lane -> !Disks.of(timeline).at(timeline.size(), lane).isEmpty());
-    double right = page.frame().width() * (disks ? 1 - DISK : 1);
-    double wide = logs ? page.px(CELL) : (right - page.px(NAME)) / CELLS;
-    LogBoxes entries =
+    double right = page.frame().width() * (showsDisks ? 1 - DISK_WIDTH_FRACTION : 1);
+    double columnWidth =
+        showsLogs ? page.px(CELL_WIDTH_BESIDE_LOG) : (right - page.px(NAME_WIDTH)) / MAX_COLUMNS;
+    LogBoxes logBoxes =
         new LogBoxes(
-            plan.upright(), plan.present(), page.px(NAME) + columns * wide, right - page.px(14));
+            plan.upright(),
+            plan.present(),
+            page.px(NAME_WIDTH) + columns * columnWidth,
+            right - page.px(14));
     double baseline = page.px(16);
     for (int column = 0; column < columns; column++) {
-      double room = column == columns - 1 && !logs ? right - left(column, wide) : wide;
+      double room =
+          column == columns - 1 && !showsLogs
+              ? right - columnLeft(column, columnWidth)
+              : columnWidth;
       page.fitted(
-          left(column, wide),
+          columnLeft(column, columnWidth),
           baseline,
           room,
-          holdings.heads().get(column),
+          table.heads().get(column),
           page.font(14, false),
           theme.muted());
     }
     Font small = page.font(14, false);
-    if (holdings.hasBallots() && Acceptors.of(timeline).manyInstances()) {
-      page.words(0, baseline, "#" + holdings.instance(), small, theme.second());
+    if (table.hasBallots() && Acceptors.of(timeline).manyInstances()) {
+      page.words(0, baseline, "#" + table.instance(), small, theme.second());
     }
-    if (logs) {
-      entries.drawHead(baseline);
-    } else if (disks) {
+    if (showsLogs) {
+      logBoxes.drawHead(baseline);
+    } else if (showsDisks) {
       page.words(right, baseline, "on disk", small, theme.muted());
     }
-    for (int lane : rows()) {
-      baseline += page.px(ROW);
+    for (int lane : tableLanes()) {
+      baseline += page.px(ROW_HEIGHT);
       page.fitted(
           0,
           baseline,
-          page.px(NAME - 4),
+          page.px(NAME_WIDTH - 4),
           timeline.laneName(lane),
           page.font(15, true),
           theme.text());
       for (int column = 0; column < columns; column++) {
-        drawCell(holdings, lane, column, new Point(left(column, wide), baseline), wide);
+        drawCell(
+            table, lane, column, new Point(columnLeft(column, columnWidth), baseline), columnWidth);
       }
-      if (logs) {
-        entries.draw(lane, baseline);
-      } else if (disks) {
+      if (showsLogs) {
+        logBoxes.draw(lane, baseline);
+      } else if (showsDisks) {
         page.fitted(
-            right, baseline, page.frame().width() - right, synced(lane), small, theme.second());
+            right,
+            baseline,
+            page.frame().width() - right,
+            syncedRecords(lane),
+            small,
+            theme.second());
       }
     }
   }
 
-  private String synced(int lane) {
+  private String syncedRecords(int lane) {
     String saved =
         Disks.of(timeline).at(plan.present(), lane).stream()
             .filter(entry -> entry.durable() instanceof Value.Struct)
@@ -166,7 +188,7 @@ final class ColumnHeaders extends Marks {
    * The servers that get a row. If there are too many, those with a column in the diagram are
    * preferred.
    */
-  private List<Integer> rows() {
+  private List<Integer> tableLanes() {
     return timeline.peerLanes().stream()
         .sorted(Comparator.comparing(view::isFolded))
         .limit(MAX_ROWS)
@@ -174,18 +196,19 @@ final class ColumnHeaders extends Marks {
         .toList();
   }
 
-  private double left(int column, double wide) {
-    return page.px(NAME) + column * wide;
+  private double columnLeft(int column, double columnWidth) {
+    return page.px(NAME_WIDTH) + column * columnWidth;
   }
 
-  private void drawCell(StateTable holdings, int lane, int column, Point at, double wide) {
-    boolean changed = holdings.changes(plan.present(), lane, column);
-    boolean breaks = plan.findings().stream().anyMatch(f -> timeline.indexOf(f) == plan.present());
+  private void drawCell(StateTable table, int lane, int column, Point at, double columnWidth) {
+    boolean changed = table.changes(plan.present(), lane, column);
+    boolean isViolation =
+        plan.findings().stream().anyMatch(finding -> timeline.indexOf(finding) == plan.present());
     int ink = theme.second();
     if (changed) {
-      ink = breaks ? theme.violation() : theme.text();
+      ink = isViolation ? theme.violation() : theme.text();
     }
-    String text = holdings.at(plan.present(), lane, column);
-    page.fitted(at.x(), at.y(), wide - page.px(4), text, page.font(15, changed), ink);
+    String text = table.at(plan.present(), lane, column);
+    page.fitted(at.x(), at.y(), columnWidth - page.px(4), text, page.font(15, changed), ink);
   }
 }

@@ -13,9 +13,11 @@ import paxoslab.visualizer.playback.Phase;
  * pixels get a bar, stacked by kind of event in a fixed order. Drops hang below the lane.
  */
 final class DenseMarks extends Marks {
-  private static final double BAR = 4;
+  private static final double BAR_WIDTH = 4;
 
-  /** The kind for local events, such as calls and timers. It follows the phases. */
+  /**
+   * The kind of local events, such as calls and timers. A message's kind is its phase's ordinal.
+   */
   private static final int LOCAL = Phase.values().length;
 
   /** The kind for a sender's dropped messages. */
@@ -31,17 +33,17 @@ final class DenseMarks extends Marks {
   void draw() {
     List<Bar> bars = bars();
     Stream<int[]> columns = bars.stream().flatMap(bar -> Stream.of(bar.counts));
-    int most = columns.map(counts -> IntStream.of(counts).sum()).reduce(1, Math::max);
+    int maxCount = columns.map(counts -> IntStream.of(counts).sum()).reduce(1, Math::max);
     for (Bar bar : bars) {
       for (int lane : view.lanes()) {
-        draw(bar, lane, view.laneHeight() * 0.6 / most);
+        draw(bar, lane, view.laneHeight() * 0.6 / maxCount);
       }
     }
   }
 
   private List<Bar> bars() {
     List<Bar> bars = new ArrayList<>();
-    double width = sketch.px(BAR);
+    double width = sketch.px(BAR_WIDTH);
     int last = plan.hidesFuture() ? plan.present() + 1 : timeline.size();
     int end = view.first();
     for (double x = view.area().x(); x < view.area().right(); x += width) {
@@ -68,28 +70,28 @@ final class DenseMarks extends Marks {
     return phase == null ? LOCAL : phase.ordinal();
   }
 
-  private void draw(Bar bar, int lane, double unit) {
+  private void draw(Bar bar, int lane, double heightPerEvent) {
     int[] counts = bar.counts[lane];
     double y = view.y(lane);
-    boolean past = bar.first <= plan.present();
-    double width = sketch.px(BAR) - 1;
+    boolean isPast = bar.first <= plan.present();
+    double width = sketch.px(BAR_WIDTH) - 1;
     for (int kind = 0; kind <= LOCAL; kind++) {
-      double height = counts[kind] * unit;
+      double height = counts[kind] * heightPerEvent;
       if (height > 0) {
         y -= height;
-        sketch.box(new Box(bar.x, y, width, height), 0, ink(kind, past));
+        sketch.box(new Box(bar.x, y, width, height), 0, ink(kind, isPast));
       }
     }
     int lost = counts[LOST];
     if (lost > 0) {
-      double height = Math.max(2, lost * unit);
-      sketch.box(new Box(bar.x, view.y(lane) + 2, width, height), 0, ink(LOST, past));
+      double height = Math.max(2, lost * heightPerEvent);
+      sketch.box(new Box(bar.x, view.y(lane) + 2, width, height), 0, ink(LOST, isPast));
     }
   }
 
-  private int ink(int kind, boolean past) {
+  private int ink(int kind, boolean isPast) {
     int plain = kind == LOST ? theme.text() : theme.lane();
     int ink = kind < LOCAL ? theme.phase(Phase.values()[kind]) : plain;
-    return past ? ink : theme.faint(ink, 0.45);
+    return isPast ? ink : theme.faint(ink, 0.45);
   }
 }

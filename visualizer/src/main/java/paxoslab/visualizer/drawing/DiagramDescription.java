@@ -16,10 +16,12 @@ import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ShardHistory;
 import paxoslab.visualizer.playback.state.StateTable;
 
-/** Puts a diagram that has been drawn into sentences, for screen readers. */
+/** Describes a finished diagram in sentences, for screen readers. */
 record DiagramDescription(Plan plan) {
-  /** Earlier messages and operations were described on earlier slides. */
-  private static final int LATEST = 6;
+  /**
+   * Only this many recent messages and operations are listed; earlier slides described the rest.
+   */
+  private static final int MAX_LISTED = 6;
 
   String text() {
     Timeline run = plan.timeline();
@@ -28,14 +30,14 @@ record DiagramDescription(Plan plan) {
     sentences.add(
         "A diagram over time of " + Names.listed(view.lanes().stream().map(view::name).toList()));
     GroupRows groups = view.rows();
-    sentences.addAll(groups == null ? servers() : shards(groups.parts()));
+    sentences.addAll(groups == null ? describeServers() : describeShards(groups.parts()));
     Cut.after(plan.present(), run).forEach(cut -> sentences.add(cut.words(run, any -> true)));
     sentences.addAll(
         latest(
             new OperationMarks(plan)
                 .shown()
                 .filter(operation -> plan.curtain().reveals(operation.call()))
-                .map(this::operation)
+                .map(this::describeOperation)
                 .toList()));
     sentences.addAll(
         latest(
@@ -43,7 +45,7 @@ record DiagramDescription(Plan plan) {
                 .map(Route::arrow)
                 .filter(plan.curtain()::reveals)
                 .sorted(Comparator.comparingInt(Arrow::start))
-                .map(this::message)
+                .map(this::describeMessage)
                 .toList()));
     plan.topic().stream()
         .sorted()
@@ -55,10 +57,10 @@ record DiagramDescription(Plan plan) {
   }
 
   private static List<String> latest(List<String> all) {
-    return all.subList(Math.max(0, all.size() - LATEST), all.size());
+    return all.subList(Math.max(0, all.size() - MAX_LISTED), all.size());
   }
 
-  private List<String> servers() {
+  private List<String> describeServers() {
     Timeline run = plan.timeline();
     StateTable table = plan.holdings();
     List<String> sentences = new ArrayList<>();
@@ -82,7 +84,7 @@ record DiagramDescription(Plan plan) {
     return sentences;
   }
 
-  private List<String> shards(ShardHistory history) {
+  private List<String> describeShards(ShardHistory history) {
     List<String> sentences = new ArrayList<>();
     history.moves().stream()
         .filter(move -> move.arrives() <= plan.present())
@@ -105,7 +107,7 @@ record DiagramDescription(Plan plan) {
     return sentences;
   }
 
-  private String operation(ClientOperation operation) {
+  private String describeOperation(ClientOperation operation) {
     String call =
         plan.timeline().laneName(operation.client()) + "'s " + operation.text(Wording.LABEL_VALUE);
     if (operation.isPending() || operation.result() > plan.present()) {
@@ -115,7 +117,7 @@ record DiagramDescription(Plan plan) {
     return call + (result.equals(StateTable.NOTHING) ? " is complete" : " has returned " + result);
   }
 
-  private String message(Arrow arrow) {
+  private String describeMessage(Arrow arrow) {
     String fate = "in flight";
     if (arrow.end() >= 0
         && arrow.end() <= plan.present()

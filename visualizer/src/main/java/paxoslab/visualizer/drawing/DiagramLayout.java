@@ -17,10 +17,10 @@ import paxoslab.visualizer.drawing.canvas.Point;
 /** The diagram as drawn at one event, with the positions needed for hit testing. */
 public final class DiagramLayout {
   /** The maximum distance at which the mouse points at an event. */
-  private static final double NEAR = 28;
+  private static final double MAX_EVENT_DISTANCE = 28;
 
   /** The maximum distance at which the mouse points at a message. */
-  private static final double NEAR_ARROW = 8;
+  private static final double MAX_ARROW_DISTANCE = 8;
 
   /**
    * A message under the mouse.
@@ -38,14 +38,14 @@ public final class DiagramLayout {
   private final List<Route> routes;
   private final List<Labels.Written> labels;
 
-  /** The positions of the visible events, by index. */
-  private @Nullable Map<Integer, Point> events;
+  /** The positions of the visible events by index, computed on first use. */
+  private @Nullable Map<Integer, Point> eventPositions;
 
   DiagramLayout(Drawing drawing, Plan plan) {
     this.drawing = drawing;
     this.description = new DiagramDescription(plan.atStep());
     this.view = plan.view();
-    // A step's page has no place for the events between its own.
+    // A replay gives positions only to the events that it draws.
     this.clickable =
         index -> plan.curtain().reveals(index) && (!plan.isReplay() || plan.isKept(index));
     this.routes =
@@ -99,7 +99,10 @@ public final class DiagramLayout {
     Point at = new Point(x, y);
     return routes.stream()
         .filter(
-            route -> x >= left() && x <= right() && route.distance(at) <= NEAR_ARROW * view.scale())
+            route ->
+                x >= left()
+                    && x <= right()
+                    && route.distance(at) <= MAX_ARROW_DISTANCE * view.scale())
         .min(Comparator.comparingDouble(route -> route.distance(at)))
         .map(
             route ->
@@ -126,32 +129,32 @@ public final class DiagramLayout {
   public OptionalInt eventAt(double x, double y) {
     Box area = view.area();
     if (view.dense()) {
-      int there = Math.min(view.firstAt(x), view.timeline().size() - 1);
+      int index = Math.min(view.firstAt(x), view.timeline().size() - 1);
       boolean inside = x >= area.x() && x <= area.right() && y >= area.y();
-      return inside && there >= 0 ? OptionalInt.of(there) : OptionalInt.empty();
+      return inside && index >= 0 ? OptionalInt.of(index) : OptionalInt.empty();
     }
     OptionalInt nearest = OptionalInt.empty();
-    double least = NEAR * view.scale();
-    for (Map.Entry<Integer, Point> event : events().entrySet()) {
+    double minDistance = MAX_EVENT_DISTANCE * view.scale();
+    for (Map.Entry<Integer, Point> event : eventPositions().entrySet()) {
       Point at = event.getValue();
-      if (Math.abs(at.x() - x) <= least && at.distance(new Point(x, y)) <= least) {
+      if (Math.abs(at.x() - x) <= minDistance && at.distance(new Point(x, y)) <= minDistance) {
         nearest = OptionalInt.of(event.getKey());
-        least = at.distance(new Point(x, y));
+        minDistance = at.distance(new Point(x, y));
       }
     }
     return nearest;
   }
 
-  private Map<Integer, Point> events() {
-    if (events == null) {
-      events = new LinkedHashMap<>();
+  private Map<Integer, Point> eventPositions() {
+    if (eventPositions == null) {
+      eventPositions = new LinkedHashMap<>();
       for (int i = view.first(), end = view.end(); i < end; i++) {
         int lane = view.timeline().lane(i);
         if (lane >= 0 && !view.isFolded(lane) && clickable.test(i)) {
-          events.put(i, view.at(i, lane));
+          eventPositions.put(i, view.at(i, lane));
         }
       }
     }
-    return events;
+    return eventPositions;
   }
 }

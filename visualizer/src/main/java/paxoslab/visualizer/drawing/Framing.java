@@ -27,165 +27,234 @@ import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.selection.Selection;
 import paxoslab.visualizer.playback.state.ShardHistory;
 
-/** Chooses the part of a run that a diagram shows, and positions its events. */
+/**
+ * Computes the {@link Viewport} of a space-time diagram: how far it is zoomed and scrolled, and
+ * which nodes have a lane. The result depends on the kind of {@link Content}:
+ *
+ * <ul>
+ *   <li>A page of a replay brings its own axis and lanes.
+ *   <li>A what-if, in which the user chooses what happens to a message, brings its own axis.
+ *   <li>A lecture is shown whole, so that nothing moves between slides, unless the screen is too
+ *       small.
+ *   <li>A recorded run, or the events that prove its violation, is shown whole if it stays legible,
+ *       and otherwise scrolls with the current event.
+ * </ul>
+ *
+ * <p>Events are given by index, and {@code present} is always the current event.
+ */
 final class Framing {
 
-  /** Steps may shrink to this factor if that makes all kept events visible. */
-  private static final double NARROWER = 0.75;
+  /** A run is zoomed out at most to this factor in order to show all of it. */
+  private static final double MIN_ZOOM_TO_FIT_RUN = 0.75;
 
-  /** The minimum factor when a what-if choice and its outcome must be visible together. */
-  private static final double NARROWEST = 0.55;
+  /** The corresponding limit for a what-if. */
+  private static final double MIN_ZOOM_TO_FIT_WHAT_IF = 0.55;
 
-  /** The minimum factor for a proof, which should be visible as a whole. */
-  private static final double PROOF = Viewport.DENSE / Viewport.NARROWEST;
+  /** The limit for a proof, which shrinks until its messages could no longer be told apart. */
+  private static final double MIN_ZOOM_TO_FIT_PROOF = Viewport.DENSE / Viewport.NARROWEST;
 
-  /** In pixels: the least distance of two steps on an upright page. */
-  private static final double PHONE_STEP = 16;
+  /** The preferred width of a column in portrait format, in pixels at scale 1. */
+  private static final double PHONE_COLUMN_WIDTH = 16;
 
   /** The columns that a phone needs before and after a slide's events, together. */
-  private static final double AROUND = 3;
+  private static final double PHONE_MARGIN_COLUMNS = 3;
 
   private final Timeline timeline;
-  private final LabelSpacing room;
+  private final LabelSpacing labelSpacing;
 
+  /** The axis of the whole run, computed on first use. */
   private @Nullable Axis wholeAxis;
 
   // Most of a layout stays the same from one event to the next.
   private final Memo<List<Object>, Axis> partialAxes = new Memo<>();
-  private final Memo<List<Object>, Viewport> widened = new Memo<>();
-  private final Memo<List<Object>, Viewport> lectures = new Memo<>();
-  private final Memo<List<Object>, GroupRows> rows = new Memo<>();
+  private final Memo<List<Object>, Viewport> widenedViews = new Memo<>();
+  private final Memo<List<Object>, Viewport> lectureViews = new Memo<>();
+  private final Memo<List<Object>, GroupRows> groupRows = new Memo<>();
 
   Framing(Timeline timeline, TextMeasure measure) {
     this.timeline = timeline;
-    this.room = new LabelSpacing(timeline, measure);
+    this.labelSpacing = new LabelSpacing(timeline, measure);
   }
 
-  /**
-   * The viewport at an event. At a violation it includes the proof, as long as the steps stay
-   * legible.
-   */
-  Viewport view(DrawingOptions frame, Box lanes, int present, Content content) {
+  /** Returns the viewport that shows the content in the area {@code lanes}. */
+  Viewport view(DrawingOptions options, Box lanes, int present, Content content) {
     if (content instanceof Content.Replay step) {
-      List<Integer> others =
+      List<Integer> unusedLanes =
           IntStream.range(0, timeline.laneNames().size())
               .filter(lane -> !step.lanes().contains(lane))
               .boxed()
               .toList();
-      return Viewport.of(step.axis(), lanes, frame.scale(), 0, 0).without(others);
+      return Viewport.of(step.axis(), lanes, options.scale(), 0, 0).without(unusedLanes);
     }
-    Viewport view = viewOfLanes(frame, lanes, present, content);
-    ShardHistory parts =
+    Viewport view = viewOfLanes(options, lanes, present, content);
+    ShardHistory shards =
         content instanceof Content.WhatIf ? null : ShardHistory.of(timeline).orElse(null);
-    if (parts == null) {
+    if (shards == null) {
       return view;
     }
-    double scale = frame.scale();
-    return view.grouped(rows.get(List.of(lanes, scale), () -> new GroupRows(parts, lanes, scale)));
+    double scale = options.scale();
+    return view.grouped(
+        groupRows.get(List.of(lanes, scale), () -> new GroupRows(shards, lanes, scale)));
   }
 
-  private Viewport viewOfLanes(DrawingOptions frame, Box lanes, int present, Content content) {
+  /** Returns a viewport with a lane for each node, before a sharded run merges them into groups. */
+  private Viewport viewOfLanes(DrawingOptions options, Box lanes, int present, Content content) {
     if (content instanceof Content.WhatIf whatIf) {
-      return strip(frame, lanes, whatIf.layout(), whatIf.events());
+      return whatIfView(options, lanes, whatIf.layout(), whatIf.events());
     }
-    BitSet few = content.events();
-    Axis axis;
-    if (few == null) {
-      if (wholeAxis == null) {
-        wholeAxis = Axis.of(timeline, Selection.of(timeline).all(), numbered(0));
-      }
-      axis = wholeAxis;
-    } else {
-      axis =
-          axis(
-              few,
-              content instanceof Content.Lecture lecture ? lecture.cited() : numbered(present));
+    Axis axis = axisFor(content, present);
+    Viewport view = Viewport.of(axis, lanes, options.scale(), axis.at(present), options.zoom());
+    return content instanceof Content.Lecture lecture
+        ? fitLecture(view, options, present, lecture)
+        : fitRun(view, options, present, content);
+  }
+
+  private Axis axisFor(Content content, int present) {
+    BitSet events = content.events();
+    if (events != null) {
+      return partialAxis(
+          events,
+          content instanceof Content.Lecture lecture ? lecture.cited() : numberedEvents(present));
     }
-    Viewport view = Viewport.of(axis, lanes, frame.scale(), axis.at(present), frame.zoom());
-    if (content instanceof Content.Lecture && few != null) {
-      Viewport whole = view.whole();
-      if (frame.width() < frame.height() && whole.columnWidth() < PHONE_STEP * frame.scale()) {
-        // A phone follows the present event, because the whole lecture would be too dense.
-        // Its steps shrink if that keeps the slide's first numbered event in sight.
-        List<Integer> marks = content.marks();
-        int first = (marks == null ? numbered(present) : marks).stream().reduce(present, Math::min);
-        double fitting =
-            lanes.width() / (axis.at(present) - axis.at(first) + AROUND) / frame.scale();
-        double step = fitting > Viewport.DENSE ? Math.min(fitting, PHONE_STEP) : PHONE_STEP;
-        double zoom = step * frame.scale() / view.readable();
-        return Viewport.of(axis, lanes, frame.scale(), 0, zoom).endingAt(present);
-      }
-      return lectures.get(List.of(whole, few), () -> withoutIdleClients(room.in(whole, few), few));
+    if (wholeAxis == null) {
+      wholeAxis = Axis.of(timeline, Selection.of(timeline).all(), numberedEvents(0));
     }
-    BitSet placed = few == null ? withCurrent(Selection.of(timeline).all(), present) : few;
-    boolean proves = !content.equals(Content.Run.WHOLE) && !timeline.trace().findings().isEmpty();
-    view = widened(whole(view, frame, proves ? PROOF : NARROWER), placed);
-    boolean ends = few != null && view.leastZoom() < 1;
-    if (timeline.size() > 0 && (ends || !view.shows(present))) {
+    return wholeAxis;
+  }
+
+  private Viewport fitLecture(
+      Viewport view, DrawingOptions options, int present, Content.Lecture lecture) {
+    Viewport whole = view.whole();
+    boolean isPortrait = options.width() < options.height();
+    if (isPortrait && whole.columnWidth() < PHONE_COLUMN_WIDTH * options.scale()) {
+      return scrollLectureOnPhone(view, present, lecture);
+    }
+    BitSet events = lecture.events();
+    return lectureViews.get(
+        List.of(whole, events), () -> withoutIdleClients(labelSpacing.in(whole, events), events));
+  }
+
+  /**
+   * Scrolls to the current event, and narrows the columns if that keeps the slide's first numbered
+   * event visible.
+   */
+  private Viewport scrollLectureOnPhone(Viewport view, int present, Content.Lecture lecture) {
+    Axis axis = view.axis();
+    List<Integer> marks = lecture.marks();
+    int first =
+        (marks == null ? numberedEvents(present) : marks).stream().reduce(present, Math::min);
+    double columns = axis.at(present) - axis.at(first) + PHONE_MARGIN_COLUMNS;
+    double fittingWidth = view.area().width() / columns / view.scale();
+    double columnWidth =
+        fittingWidth > Viewport.DENSE
+            ? Math.min(fittingWidth, PHONE_COLUMN_WIDTH)
+            : PHONE_COLUMN_WIDTH;
+    double zoom = columnWidth * view.scale() / view.readable();
+    return Viewport.of(axis, view.area(), view.scale(), 0, zoom).endingAt(present);
+  }
+
+  /**
+   * Zooms and scrolls a recorded run or an excerpt of it, and removes the lanes that it doesn't
+   * need.
+   */
+  private Viewport fitRun(Viewport initial, DrawingOptions options, int present, Content content) {
+    BitSet excerpt = content.events();
+    BitSet drawn = excerpt == null ? withCurrent(Selection.of(timeline).all(), present) : excerpt;
+    boolean isProof = !content.equals(Content.Run.WHOLE) && !timeline.trace().findings().isEmpty();
+    double minZoom = isProof ? MIN_ZOOM_TO_FIT_PROOF : MIN_ZOOM_TO_FIT_RUN;
+    Viewport view = widenForLabels(zoomOutIfLegible(initial, options, minZoom), drawn);
+
+    boolean isLongExcerpt = excerpt != null && view.leastZoom() < 1;
+    if (timeline.size() > 0 && (isLongExcerpt || !view.shows(present))) {
       view = view.endingAt(present);
     }
-    view = withoutIdleClients(view.panned(frame.pan()), placed);
-    if (few != null) {
-      view = view.without(Selection.of(timeline).idle(few));
+    view = withoutIdleClients(view.panned(options.pan()), drawn);
+    if (excerpt != null) {
+      view = view.without(Selection.of(timeline).idle(excerpt));
     }
-    // Any partition of three servers isolates one, which is fenced off wherever its lane is.
-    boolean uncut =
-        few != null && view.cuts().stream().allMatch(c -> few.get(c.start(), c.end()).isEmpty());
-    boolean three = view.lanes().size() == 3 && view.lanes().containsAll(timeline.peerLanes());
-    return view.ribbon() > 0 && (three || uncut) ? view.inPlainOrder() : view;
+    return canKeepLaneOrder(view, excerpt) ? view.inPlainOrder() : view;
   }
 
-  /** The viewport of a what-if, whose lanes keep their order from run to run. */
-  private Viewport strip(DrawingOptions frame, Box lanes, WhatIfLayout strip, BitSet kept) {
-    Viewport view = Viewport.of(strip.axis(), lanes, frame.scale(), strip.middle(), frame.zoom());
-    view = whole(view, frame, strip.divergence() < 0 ? NARROWEST : 0);
-    BitSet few = strip.message() < 0 ? null : kept;
-    view = withoutIdleClients(view.inPlainOrder(), few);
-    return few != null ? view.without(idle(strip.message(), few)) : view;
+  /**
+   * Lanes are normally reordered so that each side of a partition is contiguous. Returns true for a
+   * run with terms or views in which that is unnecessary.
+   */
+  private boolean canKeepLaneOrder(Viewport view, @Nullable BitSet excerpt) {
+    boolean hasTerms = view.ribbon() > 0;
+    boolean avoidsPartitions =
+        excerpt != null
+            && view.cuts().stream().allMatch(cut -> excerpt.get(cut.start(), cut.end()).isEmpty());
+    // Any partition of three servers isolates one, which can be outlined wherever its lane is.
+    boolean hasThreeLanes =
+        view.lanes().size() == 3 && view.lanes().containsAll(timeline.peerLanes());
+    return hasTerms && (hasThreeLanes || avoidsPartitions);
   }
 
-  /** The servers that a what-if omits: dead ones, and bystanders in a crowded diagram. */
-  private List<Integer> idle(int message, BitSet kept) {
-    List<Integer> idle = new ArrayList<>(Protocol.of(timeline).relevance().optionalServers());
-    boolean many = idle.size() > 3 || Selection.of(timeline).steps().isPresent();
-    var spare = many ? Selection.of(timeline).bystanders(kept) : List.of();
-    idle.removeIf(lane -> !spare.contains(lane) && timeline.killedAt(lane) > message);
-    idle.removeAll(kept.stream().map(timeline::lane).boxed().toList());
-    idle.removeAll(timeline.arrows().leaving(message).map(Arrow::to).toList());
-    return idle;
+  /**
+   * Returns the viewport of a what-if. Its lanes are never reordered, so that runs can be compared.
+   */
+  private Viewport whatIfView(
+      DrawingOptions options, Box lanes, WhatIfLayout layout, BitSet drawn) {
+    Viewport view =
+        Viewport.of(layout.axis(), lanes, options.scale(), layout.middle(), options.zoom());
+    double minZoom = layout.isOutcome() ? 0 : MIN_ZOOM_TO_FIT_WHAT_IF;
+    view = zoomOutIfLegible(view, options, minZoom).inPlainOrder();
+    if (layout.message() < 0) {
+      return withoutIdleClients(view, /* shown= */ null);
+    }
+    return withoutIdleClients(view, drawn).without(omittedServers(layout.message(), drawn));
   }
 
-  /** Hides the lanes of clients that have no visible events. */
+  /**
+   * Returns the servers that a what-if omits: dead ones, and bystanders in a crowded diagram. A
+   * server stays if it has a drawn event or is the receiver of the chosen message.
+   */
+  private List<Integer> omittedServers(int chosenSend, BitSet drawn) {
+    List<Integer> omitted = new ArrayList<>(Protocol.of(timeline).relevance().optionalServers());
+    boolean crowded = omitted.size() > 3 || Selection.of(timeline).steps().isPresent();
+    List<Integer> bystanders = crowded ? Selection.of(timeline).bystanders(drawn) : List.of();
+    omitted.removeIf(lane -> !bystanders.contains(lane) && timeline.killedAt(lane) > chosenSend);
+    omitted.removeAll(drawn.stream().map(timeline::lane).boxed().toList());
+    omitted.removeAll(timeline.arrows().leaving(chosenSend).map(Arrow::to).toList());
+    return omitted;
+  }
+
+  /**
+   * Hides the lanes of clients that have no visible events or messages.
+   *
+   * @param shown the events that count; null for all
+   */
   private Viewport withoutIdleClients(Viewport view, @Nullable BitSet shown) {
-    // Bars count all events, and have no messages.
+    // A dense view is a histogram of all events, without arrows.
     IntPredicate drawn = i -> shown == null || view.dense() || shown.get(i);
-    BitSet busy = new BitSet();
+    BitSet activeLanes = new BitSet();
     IntStream lanes = IntStream.range(view.first(), view.end()).filter(drawn).map(timeline::lane);
-    lanes.filter(timeline::isClient).forEach(busy::set);
+    lanes.filter(timeline::isClient).forEach(activeLanes::set);
     Stream<Arrow> arrows = view.dense() ? Stream.empty() : view.arrows().stream();
     arrows
-        .filter(a -> drawn.test(a.start()))
-        .forEach(a -> List.of(a.from(), a.to()).forEach(busy::set));
+        .filter(arrow -> drawn.test(arrow.start()))
+        .forEach(arrow -> List.of(arrow.from(), arrow.to()).forEach(activeLanes::set));
     IntStream all = IntStream.range(0, timeline.laneNames().size());
-    return view.without(all.filter(i -> timeline.isClient(i) && !busy.get(i)).boxed().toList());
+    return view.without(
+        all.filter(i -> timeline.isClient(i) && !activeLanes.get(i)).boxed().toList());
   }
 
-  private Viewport widened(Viewport view, @Nullable BitSet shown) {
-    return widened.get(Arrays.asList(view, shown), () -> room.in(view, shown));
+  private Viewport widenForLabels(Viewport view, @Nullable BitSet shown) {
+    return widenedViews.get(Arrays.asList(view, shown), () -> labelSpacing.in(view, shown));
   }
 
-  private Axis axis(BitSet kept, Set<Integer> marked) {
+  private Axis partialAxis(BitSet kept, Set<Integer> marked) {
     return partialAxes.get(List.of(kept, marked), () -> Axis.of(timeline, kept, marked));
   }
 
   /**
    * The indexes of the drawn events. A run shows the current event even if it had no effect.
    *
-   * @param near the result of {@link #near} for the wanted content
+   * @param resolved the result of {@link #near} for the wanted content
    */
-  BitSet shown(int present, Content wanted, Content near) {
+  BitSet shown(int present, Content wanted, Content resolved) {
     BitSet events =
-        Objects.requireNonNullElseGet(near.events(), () -> Selection.of(timeline).all());
+        Objects.requireNonNullElseGet(resolved.events(), () -> Selection.of(timeline).all());
     return wanted instanceof Content.Run ? withCurrent(events, present) : events;
   }
 
@@ -197,15 +266,20 @@ final class Framing {
     return shown;
   }
 
-  /** Zooms out to the whole run, if the steps need to shrink only to the factor {@code least}. */
-  private static Viewport whole(Viewport view, DrawingOptions frame, double least) {
-    return frame.zoom() == 1 && view.leastZoom() >= least ? view.whole() : view;
+  /**
+   * Zooms out to the whole run, unless the user has zoomed or that needs less than {@code minZoom}.
+   */
+  private static Viewport zoomOutIfLegible(Viewport view, DrawingOptions options, double minZoom) {
+    return options.zoom() == 1 && view.leastZoom() >= minZoom ? view.whole() : view;
   }
 
-  /** Replaces a proof by its events, unless the user zooms or the run has only one layout. */
-  Content near(DrawingOptions frame, int present, Content content) {
+  /**
+   * Resolves {@code Run.PROOF} to the excerpt that proves the violation. The content is unchanged
+   * if the user has zoomed, or if the run has shards, whose diagram always has the same events.
+   */
+  Content near(DrawingOptions options, int present, Content content) {
     if (!content.equals(Content.Run.PROOF)
-        || frame.zoom() != 1
+        || options.zoom() != 1
         || ShardHistory.of(timeline).isPresent()) {
       return content;
     }
@@ -215,7 +289,7 @@ final class Framing {
   }
 
   /** The numbered events, which need room for a label. */
-  private Set<Integer> numbered(int present) {
+  private Set<Integer> numberedEvents(int present) {
     return Set.copyOf(evidence(present).steps().values());
   }
 
@@ -225,23 +299,33 @@ final class Framing {
         .orElse(Evidence.NONE);
   }
 
-  /** A run's proof, or its lecture in the textbook layout unless bars need labels. */
+  /**
+   * Returns the content of a run's thumbnail. Without lecture notes, that is its proof or else the
+   * whole run. A lecture borrows the compact layout of a what-if, unless it has shards or needs
+   * room to label the clients' operations.
+   *
+   * @param labelled true if the thumbnail is large enough for text
+   */
   Content thumbnail(boolean labelled) {
     LectureStops stops = LectureStops.of(timeline);
     if (stops.notes().isEmpty()) {
       Set<Integer> proof = Evidence.of(timeline).numbers().keySet();
       Selection selection = Selection.of(timeline);
       return new Content.Lecture(
-          proof.isEmpty() ? selection.all() : selection.alone(proof), proof, null, true, false);
+          proof.isEmpty() ? selection.all() : selection.alone(proof),
+          proof,
+          /* marks= */ null,
+          /* numbered= */ true,
+          /* asks= */ false);
     }
-    Content.Lecture whole = Content.Lecture.at(null, false, stops, timeline).unmarked();
+    Content.Lecture whole = Content.Lecture.withoutNote(stops, timeline).unmarked();
     whole.events().andNot(timeline.arrows().events(Arrow::loopback));
     if (ShardHistory.of(timeline).isPresent() || (labelled && timeline.hasClients())) {
       return whole;
     }
-    Axis axis = new Columns(timeline, whole.events(), Set.of(), null).axis();
-    WhatIfLayout layout =
-        new WhatIfLayout(axis, 0, -1, new WhatIfLayout.Choice(false, false, List.of()));
+    Axis axis = Columns.forOutcome(timeline, whole.events(), Set.of()).axis();
+    var noChoice = new WhatIfLayout.Choice(/* asks= */ false, /* manual= */ false, List.of());
+    WhatIfLayout layout = new WhatIfLayout(axis, /* middle= */ 0, /* message= */ -1, noChoice);
     return new Content.WhatIf(whole.events(), labelled ? List.of() : null, layout);
   }
 }

@@ -20,14 +20,14 @@ import paxoslab.visualizer.playback.state.ShardHistory;
  */
 final class GroupCrashMarks extends Marks {
   /** Half the width of a cross. */
-  private static final double CROSS = 6;
+  private static final double CROSS_RADIUS = 6;
 
-  private final ShardHistory parts;
+  private final ShardHistory shards;
   private final GroupRows rows;
 
   GroupCrashMarks(Plan plan, GroupRows rows) {
     super(plan);
-    this.parts = rows.parts();
+    this.shards = rows.parts();
     this.rows = rows;
   }
 
@@ -40,12 +40,12 @@ final class GroupCrashMarks extends Marks {
   }
 
   private boolean hasRow(int crash) {
-    int group = parts.groupOf(timeline.lane(crash));
+    int group = shards.groupOf(timeline.lane(crash));
     return group >= 0 && rows.isShown(group);
   }
 
   private boolean isDrawn(int crash) {
-    return hasRow(crash) && view.shows(crash, end(crash));
+    return hasRow(crash) && view.shows(crash, downUntil(crash));
   }
 
   boolean drawsAny() {
@@ -58,8 +58,8 @@ final class GroupCrashMarks extends Marks {
     return lanes.distinct().sorted().mapToObj(timeline::laneName).toList();
   }
 
-  /** The index of the server's restart, or the present one if it is still down. */
-  private int end(int crash) {
+  /** The index of the server's restart, or of the current event if it is still down. */
+  private int downUntil(int crash) {
     return timeline
         .cached("restarts", () -> timeline.where(TraceEvent.Restart.class::isInstance))
         .stream()
@@ -69,34 +69,34 @@ final class GroupCrashMarks extends Marks {
   }
 
   void draw() {
-    // Events that are left out take no room, so several crashes may have one place.
+    // Omitted events take no room, so several crashes may share a position, and then a label.
     Map<Point, Set<String>> servers = new LinkedHashMap<>();
     Map<Point, Integer> firstCrashes = new HashMap<>();
     for (int crash : crashes().filter(this::isDrawn).toArray()) {
       int lane = timeline.lane(crash);
-      double y = rows.box(parts.groupOf(lane)).bottom();
+      double y = rows.box(shards.groupOf(lane)).bottom();
       Point from = new Point(view.clamp(view.x(crash)), y);
-      Point to = new Point(Math.min(plan.curtainEdge(), view.clamp(view.x(end(crash)))), y);
+      Point to = new Point(Math.min(plan.curtainEdge(), view.clamp(view.x(downUntil(crash)))), y);
       curtain.from(crash, () -> sketch.line(from, to, 3, theme.second()));
       firstCrashes.putIfAbsent(from, crash);
       if (view.shows(crash)) {
-        servers.computeIfAbsent(from, its -> new LinkedHashSet<>()).add(timeline.laneName(lane));
+        servers.computeIfAbsent(from, any -> new LinkedHashSet<>()).add(timeline.laneName(lane));
       }
     }
     servers.forEach(
-        (at, names) -> curtain.from(firstCrashes.getOrDefault(at, 0), () -> mark(at, names)));
+        (at, names) -> curtain.from(firstCrashes.getOrDefault(at, 0), () -> drawCross(at, names)));
   }
 
-  private void mark(Point at, Set<String> servers) {
-    double size = sketch.px(CROSS);
+  private void drawCross(Point at, Set<String> servers) {
+    double size = sketch.px(CROSS_RADIUS);
     sketch.add(new Mark.Cross(at, size, sketch.px(2.5), theme.text()));
     Font font = sketch.font(14, false);
     String text = String.join(", ", servers) + " crashed";
-    double aside = sketch.width(text, font) / 2;
+    double halfWidth = sketch.width(text, font) / 2;
     // Only inside the box, because a label below it would seem to belong to the next group.
     List<Point> centres = new ArrayList<>();
-    for (double right : new double[] {0, aside, -aside}) {
-      centres.add(at.plus(right, -size - 0.7 * font.size()));
+    for (double shift : new double[] {0, halfWidth, -halfWidth}) {
+      centres.add(at.plus(shift, -size - 0.7 * font.size()));
     }
     labels.over(centres, text, font, theme.second(), 20);
   }

@@ -11,184 +11,207 @@ import paxoslab.visualizer.playback.state.ShardHistory;
 import paxoslab.visualizer.playback.state.ShardHistory.Move;
 
 /**
- * The vertical layout of a shard diagram: a row for each client, then a box for each group that
- * ever owned a shard, with a slot for each of those shards. The violation's shard is lowest, so
- * that shards which move together don't cross.
+ * The vertical layout of a shard diagram: a row for each client, then a box for each replica group
+ * that ever owned a shard or whose rejection is part of the violation.
+ *
+ * <p>A box has a slot for each shard that its group ever owned. An <i>object</i> is a key that the
+ * violation concerns. It is drawn as a wide <i>band</i> with a caption line below, at the bottom of
+ * the box. The other shards are thin <i>strands</i> above. All boxes use this order, so shards that
+ * move together don't cross.
+ *
+ * <p>Heights are given in units, which are stretched or shrunk to fit the available area.
  */
 final class GroupRows {
-  private static final double CLIENT = 54;
-  private static final double APART = 14;
-  private static final double INSIDE = 12;
-  private static final double STRAND = 10;
+  private static final double CLIENT_HEIGHT = 54;
+  private static final double BOX_GAP = 14;
+  private static final double BOX_PADDING = 12;
+  private static final double THIN_STRAND_SPACING = 10;
 
-  /** The height of the violation's shard, and of the caption line below it. */
-  private static final double WIDE = 36;
-
-  private static final double NOTE = 26;
+  private static final double BAND_HEIGHT = 36;
+  private static final double CAPTION_HEIGHT = 26;
 
   /**
-   * The minimum height of a caption line above another object, whose symbols reach into it. Fonts
-   * don't shrink with the layout.
+   * The height that a caption between two bands should keep, in pixels at scale 1. The lower band's
+   * symbols reach into it, and fonts don't shrink with the units.
    */
-  private static final double LEAST = 34;
+  private static final double MIN_INNER_CAPTION_HEIGHT = 34;
 
-  private static final double MOST = 1.5;
+  /** The maximum height of a unit, in pixels at scale 1. */
+  private static final double MAX_STRETCH = 1.5;
 
-  private final ShardHistory parts;
+  private final ShardHistory history;
   private final Box area;
 
   /** The height of one unit, in pixels. */
   private final double unit;
 
-  /** The extra pixels, beyond its units, of a caption line above another object. */
-  private final double more;
+  /** The pixels that are added to each caption between two bands to keep it high enough. */
+  private final double extraCaptionPixels;
 
   private final List<Integer> clients;
 
-  /** By group, the parts that it ever had. */
-  private final List<TreeSet<Integer>> held = new ArrayList<>();
+  /** For each group, the shards that it ever owned. */
+  private final List<TreeSet<Integer>> ownedShards = new ArrayList<>();
 
-  /** By group, the objects that the diagram is about and that it ever had. */
+  /** For each group, the objects in those shards. */
   private final List<List<String>> objects = new ArrayList<>();
 
-  /** By group, the other parts that it ever had. */
-  private final List<List<Integer>> strands = new ArrayList<>();
+  /** For each group, those of its shards that contain none of the objects. */
+  private final List<List<Integer>> thinShards = new ArrayList<>();
 
-  GroupRows(ShardHistory parts, Box area, double scale) {
-    this.parts = parts;
+  GroupRows(ShardHistory history, Box area, double scale) {
+    this.history = history;
     this.area = area;
     this.clients =
-        parts.operations().stream().map(one -> one.client()).distinct().sorted().toList();
-    parts.groups().forEach(group -> held.add(new TreeSet<>()));
-    IntStream.range(0, parts.declared().count()).forEach(held.get(parts.first())::add);
-    parts.moves().forEach(move -> held.get(move.from()).addAll(move.parts()));
-    parts.moves().forEach(move -> held.get(move.to()).addAll(move.parts()));
-    for (TreeSet<Integer> its : held) {
-      objects.add(parts.objects().stream().filter(one -> its.contains(parts.part(one))).toList());
-      strands.add(its.stream().filter(part -> !parts.isTopic(part)).toList());
+        history.operations().stream()
+            .map(operation -> operation.client())
+            .distinct()
+            .sorted()
+            .toList();
+    history.groups().forEach(group -> ownedShards.add(new TreeSet<>()));
+    IntStream.range(0, history.declared().count()).forEach(ownedShards.get(history.first())::add);
+    history.moves().forEach(move -> ownedShards.get(move.from()).addAll(move.parts()));
+    history.moves().forEach(move -> ownedShards.get(move.to()).addAll(move.parts()));
+    for (TreeSet<Integer> shards : ownedShards) {
+      objects.add(
+          history.objects().stream()
+              .filter(object -> shards.contains(history.part(object)))
+              .toList());
+      thinShards.add(shards.stream().filter(shard -> !history.isTopic(shard)).toList());
     }
-    double whole = clients.size() * CLIENT + APART;
-    int above = 0;
-    for (int group = 0; group < held.size(); group++) {
-      whole += isShown(group) ? units(group) + APART : 0;
-      above += above(group);
+    double totalUnits = clients.size() * CLIENT_HEIGHT + BOX_GAP;
+    int innerCaptions = 0;
+    for (int group = 0; group < ownedShards.size(); group++) {
+      totalUnits += isShown(group) ? heightInUnits(group) + BOX_GAP : 0;
+      innerCaptions += innerCaptionCount(group);
     }
-    double even = Math.min(MOST * scale, area.height() / whole);
-    this.more = Math.max(0, Math.min(LEAST * scale, 2 * NOTE * even) - NOTE * even);
-    this.unit = even - above * more / whole;
+    double uniformUnit = Math.min(MAX_STRETCH * scale, area.height() / totalUnits);
+    // Enlarge cramped captions, to at most twice their height, and shrink the unit to pay for that.
+    double captionPixels =
+        Math.min(MIN_INNER_CAPTION_HEIGHT * scale, 2 * CAPTION_HEIGHT * uniformUnit);
+    this.extraCaptionPixels = Math.max(0, captionPixels - CAPTION_HEIGHT * uniformUnit);
+    this.unit = uniformUnit - innerCaptions * extraCaptionPixels / totalUnits;
   }
 
   boolean isShown(int group) {
-    return !held.get(group).isEmpty() || parts.rejects(group);
+    return !ownedShards.get(group).isEmpty() || history.rejects(group);
   }
 
-  /** The number of a group's objects that are above another one. */
-  private int above(int group) {
+  /** The number of a group's caption lines that lie between two bands. */
+  private int innerCaptionCount(int group) {
     return Math.max(0, objects.get(group).size() - 1);
   }
 
   private double height(int group) {
-    return units(group) * unit + above(group) * more;
+    return heightInUnits(group) * unit + innerCaptionCount(group) * extraCaptionPixels;
   }
 
-  private double units(int group) {
-    int rows = Math.max(objects.get(group).size(), parts.rejects(group) ? 1 : 0);
-    return 2 * INSIDE + strands.get(group).size() * STRAND + rows * (WIDE + NOTE);
+  private double heightInUnits(int group) {
+    int rows = Math.max(objects.get(group).size(), history.rejects(group) ? 1 : 0);
+    return 2 * BOX_PADDING
+        + thinShards.get(group).size() * THIN_STRAND_SPACING
+        + rows * (BAND_HEIGHT + CAPTION_HEIGHT);
   }
 
   /** The bounds of a group's box. */
   Box box(int group) {
-    double y = area.y() + (clients.size() * CLIENT + APART) * unit;
+    double y = area.y() + (clients.size() * CLIENT_HEIGHT + BOX_GAP) * unit;
     for (int above = 0; above < group; above++) {
-      y += isShown(above) ? height(above) + APART * unit : 0;
+      y += isShown(above) ? height(above) + BOX_GAP * unit : 0;
     }
     return new Box(area.x(), y, area.width(), height(group));
   }
 
-  /** The middle of an object's strand while a group has it. */
+  /** The middle of an object's band in a group's box. */
   double y(String object, int group) {
-    List<String> own = objects.get(group);
-    int below = own.size() - 1 - own.indexOf(object);
-    double units = INSIDE + NOTE + WIDE / 2 + below * (WIDE + NOTE);
-    return box(group).bottom() - units * unit - below * more;
+    List<String> groupObjects = objects.get(group);
+    int bandsBelow = groupObjects.size() - 1 - groupObjects.indexOf(object);
+    double units =
+        BOX_PADDING
+            + CAPTION_HEIGHT
+            + BAND_HEIGHT / 2
+            + bandsBelow * (BAND_HEIGHT + CAPTION_HEIGHT);
+    return box(group).bottom() - units * unit - bandsBelow * extraCaptionPixels;
   }
 
-  /** The upper end of the first object. */
+  /** The upper edge of the topmost band. */
   double top() {
     IntStream owners =
-        IntStream.range(0, held.size()).filter(group -> !objects.get(group).isEmpty());
+        IntStream.range(0, ownedShards.size()).filter(group -> !objects.get(group).isEmpty());
     DoubleStream tops =
         owners.mapToDouble(group -> y(objects.get(group).get(0), group) - wide() / 2);
     return tops.min().orElse(area.bottom());
   }
 
-  /** The middle of another part while a group has it. */
-  double y(int part, int group) {
-    return box(group).y() + (INSIDE + (strands.get(group).indexOf(part) + 0.5) * STRAND) * unit;
+  /** The middle of a shard's thin strand in a group's box. */
+  double y(int shard, int group) {
+    return box(group).y()
+        + (BOX_PADDING + (thinShards.get(group).indexOf(shard) + 0.5) * THIN_STRAND_SPACING) * unit;
   }
 
   double wide() {
-    return WIDE * unit;
+    return BAND_HEIGHT * unit;
   }
 
-  /** The height of the caption line below the violation's shard. */
+  /** The height of the caption line below a band. */
   double note() {
-    return NOTE * unit;
+    return CAPTION_HEIGHT * unit;
   }
 
-  /** The thickness of the other parts. */
+  /** The line width of a thin strand. */
   double thick() {
-    return STRAND * 0.3 * unit;
+    return THIN_STRAND_SPACING * 0.3 * unit;
   }
 
   /** The visible lanes from the top. A group is represented by its first server. */
   List<Integer> lanes() {
-    IntStream shown = IntStream.range(0, held.size()).filter(this::isShown);
-    Stream<Integer> servers = shown.mapToObj(group -> parts.groups().get(group).nodes().get(0));
+    IntStream shown = IntStream.range(0, ownedShards.size()).filter(this::isShown);
+    Stream<Integer> servers = shown.mapToObj(group -> history.groups().get(group).nodes().get(0));
     return Stream.concat(clients.stream(), servers).toList();
   }
 
   boolean hasPlace(int lane) {
-    int group = parts.groupOf(lane);
+    int group = history.groupOf(lane);
     return group < 0 ? clients.contains(lane) : isShown(group);
   }
 
   /**
-   * The y coordinate of an event. If its group no longer has the shard, it is in the vacated slot.
+   * The y coordinate of an event. A server's event is on the upper edge of its object's band, or in
+   * the middle of the empty slot if the shard has moved away.
    */
   double eventY(int lane, int index) {
-    int group = parts.groupOf(lane);
+    int group = history.groupOf(lane);
     if (group < 0) {
       return y(lane);
     }
-    String object = parts.object(index);
-    List<Move> moves = parts.moves(parts.part(object));
+    String object = history.object(index);
+    List<Move> moves = history.moves(history.part(object));
     List<Move> before = moves.stream().filter(move -> move.leaves() < index).toList();
-    boolean left = !before.isEmpty() && before.get(before.size() - 1).to() != group;
+    boolean hasMovedAway = !before.isEmpty() && before.get(before.size() - 1).to() != group;
     if (!objects.get(group).contains(object)) {
       return y(lane);
     }
-    return y(object, group) - (left ? 0 : wide() / 2);
+    return y(object, group) - (hasMovedAway ? 0 : wide() / 2);
   }
 
   /** The y coordinate of a lane's events. In a group, it is at the violation's shard. */
   double y(int lane) {
-    int group = parts.groupOf(lane);
+    int group = history.groupOf(lane);
     if (group < 0) {
       return area.y() + (clients.indexOf(lane) + 0.5) * row();
     }
     Box box = box(group);
-    return objects.get(group).contains(parts.object())
-        ? y(parts.object(), group) - wide() / 2
+    return objects.get(group).contains(history.object())
+        ? y(history.object(), group) - wide() / 2
         : box.y() + box.height() / 2;
   }
 
   /** The height of a client's row. */
   double row() {
-    return CLIENT * unit;
+    return CLIENT_HEIGHT * unit;
   }
 
   ShardHistory parts() {
-    return parts;
+    return history;
   }
 }

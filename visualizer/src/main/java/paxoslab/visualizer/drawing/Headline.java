@@ -2,9 +2,7 @@ package paxoslab.visualizer.drawing;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.VirtualTime;
@@ -18,22 +16,23 @@ import paxoslab.visualizer.playback.narration.Slide;
 
 /**
  * Draws the header of a full diagram: the run's title, and a sentence on the violation or else the
- * current event. Below it is a box for each proof step, or for each answer to a question.
+ * current event. Below it is a box for each proof step, or for each answer to a question. Constants
+ * are in pixels at scale 1.
  */
 final class Headline extends Marks {
-  private static final double TITLE = 30;
-  private static final double SENTENCE = 72;
-  private static final double LARGE = 28;
-  private static final double SMALL = 16;
+  private static final double TITLE_BASELINE = 30;
+  private static final double SENTENCE_BASELINE = 72;
+  private static final double MAX_FONT_SIZE = 28;
+  private static final double MIN_FONT_SIZE = 16;
 
   /** Maximum number of boxes in a row; more would be too narrow for their text. */
   private static final int MAX_BOXES_PER_ROW = 4;
 
   private static final double GAP = 12;
-  private static final double PAD = 14;
-  private static final double DISC = 12.5;
-  private static final double TEXT = 15;
-  private static final double LINE = 21;
+  private static final double PADDING = 14;
+  private static final double DISC_RADIUS = 12.5;
+  private static final double BOX_FONT_SIZE = 15;
+  private static final double LINE_HEIGHT = 21;
 
   Headline(Plan plan) {
     super(plan.atStep());
@@ -47,46 +46,56 @@ final class Headline extends Marks {
   static double height(Sketch sketch, List<Slide> slides) {
     double bottom =
         slides.stream()
-            .flatMap(slide -> places(sketch, slide.boxes()).stream())
+            .flatMap(slide -> layOutBoxes(sketch, slide.boxes()).stream())
             .mapToDouble(Box::bottom)
             .max()
             .orElse(0);
-    return Math.max(bottom / sketch.px(1) + GAP, SENTENCE + LINE + SMALL);
+    return Math.max(bottom / sketch.px(1) + GAP, SENTENCE_BASELINE + LINE_HEIGHT + MIN_FONT_SIZE);
   }
 
   void draw(Slide slide) {
-    double width = sketch.frame().width();
-    double left = sketch.px(Sizes.INSET);
-    Font small = sketch.font(14, false);
-    // A reader must not conclude that what isn't drawn didn't happen.
-    boolean omits = !plan.isSlide() && omitsMessagesOrTimers();
-    String place =
-        Stream.of(omits ? "selected events only" : "", place())
-            .filter(part -> !part.isEmpty())
-            .collect(Collectors.joining(" · "));
-    double right = width - left - sketch.width(place, small);
-    sketch.words(right, sketch.px(TITLE), place, small, theme.muted());
-    Header header = timeline.trace().header();
-    String ranWith = timeline.trace().played().map(" · "::concat).orElse("");
-    String title = (header.scenario() + "  " + header.title()).strip() + ranWith;
-    sketch.fitted(
-        left, sketch.px(TITLE), right - left - small.size(), title, small, theme.second());
+    drawTitleLine();
 
-    boolean wrong = slide.violation() != null;
-    double indent = wrong ? sketch.px(38) : 0;
-    if (wrong) {
-      sketch.triangle(new Point(left + sketch.px(13), sketch.px(SENTENCE - 9)), 14);
+    double left = sketch.px(Sizes.INSET);
+    boolean isViolation = slide.violation() != null;
+    double indent = isViolation ? sketch.px(38) : 0;
+    if (isViolation) {
+      sketch.triangle(new Point(left + sketch.px(13), sketch.px(SENTENCE_BASELINE - 9)), 14);
     }
-    int ink = wrong ? theme.violation() : theme.text();
-    sentence(slide.sentence(), left + indent, width - 2 * left - indent, ink);
-    // A step's boxes have the places that they will have at the verdict.
-    List<Box> places =
-        places(
+    int ink = isViolation ? theme.violation() : theme.text();
+    drawSentence(slide.sentence(), left + indent, sketch.frame().width() - 2 * left - indent, ink);
+
+    // While a proof is revealed step by step, lay out all of its boxes so that none moves later.
+    List<Box> bounds =
+        layOutBoxes(
             sketch,
             curtain.isOpen() ? slide.boxes() : ProofPoint.of(plan.focus().orElseThrow(), timeline));
     for (int i = 0; i < slide.boxes().size(); i++) {
-      box(slide, i, places.get(i));
+      drawBox(slide, i, bounds.get(i));
     }
+  }
+
+  /** Writes the run's title on the left, and the current event's id and time on the right. */
+  private void drawTitleLine() {
+    List<String> remarks = new ArrayList<>();
+    if (!plan.isSlide() && omitsMessagesOrTimers()) {
+      remarks.add("selected events only");
+    }
+    // A missed deadline is the absence of an event, so it has no id or time.
+    if (timeline.size() > 0 && !MissedDeadline.endsAt(plan.present(), timeline)) {
+      remarks.add(describeCurrentEvent());
+    }
+    String status = String.join(" · ", remarks);
+    Font font = sketch.font(14, false);
+    double margin = sketch.px(Sizes.INSET);
+    double baseline = sketch.px(TITLE_BASELINE);
+    double statusLeft = sketch.frame().width() - margin - sketch.width(status, font);
+    sketch.words(statusLeft, baseline, status, font, theme.muted());
+
+    Header header = timeline.trace().header();
+    String ranWith = timeline.trace().played().map(" · "::concat).orElse("");
+    String title = (header.scenario() + "  " + header.title()).strip() + ranWith;
+    sketch.fitted(margin, baseline, statusLeft - margin - font.size(), title, font, theme.second());
   }
 
   private boolean omitsMessagesOrTimers() {
@@ -96,25 +105,22 @@ final class Headline extends Marks {
             .anyMatch(i -> !plan.isInKeptStep(i) || !view.shows(i));
   }
 
-  private String place() {
-    if (timeline.size() == 0 || MissedDeadline.endsAt(plan.present(), timeline)) {
-      return ""; // A missing event has no time.
-    }
+  private String describeCurrentEvent() {
     int id = timeline.event(plan.present()).id();
     String time = VirtualTime.precise(timeline.time(plan.present()));
     return "event %d of %d, %s".formatted(id, timeline.event(timeline.size() - 1).id(), time);
   }
 
   /** Writes the sentence on one line, shrinking the font as needed, or else on two. */
-  private void sentence(String text, double left, double room, int ink) {
-    Font font = sketch.font(LARGE, true);
+  private void drawSentence(String text, double left, double room, int ink) {
+    Font font = sketch.font(MAX_FONT_SIZE, true);
     List<String> lines = sketch.lines(text, font, room);
-    for (double size = LARGE - 2; lines.size() > 1 && size >= SMALL; size -= 2) {
+    for (double size = MAX_FONT_SIZE - 2; lines.size() > 1 && size >= MIN_FONT_SIZE; size -= 2) {
       font = sketch.font(size, true);
       lines = sketch.lines(text, font, room);
     }
     // Two lines of the smallest letters just fit between the title and the boxes.
-    double baseline = sketch.px(SENTENCE) - (lines.size() > 1 ? font.size() * 1.05 : 0);
+    double baseline = sketch.px(SENTENCE_BASELINE) - (lines.size() > 1 ? font.size() * 1.05 : 0);
     for (String line : lines.subList(0, Math.min(2, lines.size()))) {
       sketch.words(left, baseline, line, font, ink);
       baseline += font.size() * 1.25;
@@ -123,11 +129,17 @@ final class Headline extends Marks {
 
   // ---- boxes ----
 
-  private static List<String> wrapped(Sketch sketch, String text, double wide) {
-    return sketch.lines(text, sketch.font(TEXT, false), wide - sketch.px(3 * PAD + 2 * DISC));
+  private static List<String> wrapCaption(Sketch sketch, String text, double boxWidth) {
+    return sketch.lines(
+        text,
+        sketch.font(BOX_FONT_SIZE, false),
+        boxWidth - sketch.px(3 * PADDING + 2 * DISC_RADIUS));
   }
 
-  /** The boxes row by row. A reason without a number is a long sentence, and has its own row. */
+  /**
+   * Distributes the numbered boxes evenly over rows. An unnumbered box holds a long explanation,
+   * and gets its own row.
+   */
   private static List<List<ProofPoint>> rows(List<ProofPoint> boxes) {
     List<ProofPoint> numbered = boxes.stream().filter(box -> box.number() > 0).toList();
     double count = numbered.size();
@@ -140,54 +152,55 @@ final class Headline extends Marks {
     return rows;
   }
 
-  /** The place of each box. Those in a row are as high as the highest. */
-  private static List<Box> places(Sketch sketch, List<ProofPoint> boxes) {
-    List<Box> places = new ArrayList<>();
-    double top = sketch.px(SENTENCE + GAP + 4);
+  /** Returns the bounds of each box. All boxes in a row have the height of the tallest. */
+  private static List<Box> layOutBoxes(Sketch sketch, List<ProofPoint> boxes) {
+    List<Box> bounds = new ArrayList<>();
+    double top = sketch.px(SENTENCE_BASELINE + GAP + 4);
     for (List<ProofPoint> row : rows(boxes)) {
       double width =
           (sketch.frame().width() - sketch.px(2 * Sizes.INSET + GAP * (row.size() - 1)))
               / row.size();
       int lines =
           row.stream()
-              .mapToInt(box -> wrapped(sketch, box.caption(), width).size())
+              .mapToInt(box -> wrapCaption(sketch, box.caption(), width).size())
               .max()
               .orElse(1);
-      double height = sketch.px(lines * LINE + PAD * 1.4);
+      double height = sketch.px(lines * LINE_HEIGHT + PADDING * 1.4);
       for (int i = 0; i < row.size(); i++) {
-        places.add(
+        bounds.add(
             new Box(sketch.px(Sizes.INSET) + i * (width + sketch.px(GAP)), top, width, height));
       }
       top += height + sketch.px(GAP);
     }
-    return places;
+    return bounds;
   }
 
-  private void box(Slide slide, int place, Box box) {
-    ProofPoint point = slide.boxes().get(place);
+  private void drawBox(Slide slide, int position, Box box) {
+    ProofPoint point = slide.boxes().get(position);
     double middle = box.y() + box.height() / 2;
-    boolean right = slide.right() == place + 1;
-    sketch.frame(box, right ? 3 : 1.5, 0, right ? theme.text() : theme.border());
+    boolean isCorrectAnswer = slide.right() == position + 1;
+    sketch.frame(
+        box, isCorrectAnswer ? 3 : 1.5, 0, isCorrectAnswer ? theme.text() : theme.border());
 
-    Font font = sketch.font(TEXT, false);
-    Point sign = new Point(box.x() + sketch.px(PAD + DISC), middle);
+    Font font = sketch.font(BOX_FONT_SIZE, false);
+    Point numberCentre = new Point(box.x() + sketch.px(PADDING + DISC_RADIUS), middle);
     if (slide.kind() != Slide.Kind.STATEMENT) {
-      sketch.centred(sign, point.number() + ".", font, theme.second());
+      sketch.centred(numberCentre, point.number() + ".", font, theme.second());
     } else if (point.number() > 0) {
-      boolean wrong =
+      boolean isPartOfBug =
           curtain.isOpen()
               && plan.focus()
-                  .filter(found -> ProofPoint.wrong(found, timeline).test(point.index()))
+                  .filter(violation -> ProofPoint.wrong(violation, timeline).test(point.index()))
                   .isPresent();
-      int disc = wrong ? theme.violation() : theme.text();
-      sketch.disc(sign, String.valueOf(point.number()), DISC, disc);
+      int discInk = isPartOfBug ? theme.violation() : theme.text();
+      sketch.disc(numberCentre, String.valueOf(point.number()), DISC_RADIUS, discInk);
     }
-    double left = box.x() + sketch.px(point.number() > 0 ? 2 * (DISC + PAD) : PAD);
-    List<String> lines = wrapped(sketch, point.caption(), box.width());
-    double baseline = middle - sketch.px(LINE) * (lines.size() / 2.0 - 0.75);
+    double left = box.x() + sketch.px(point.number() > 0 ? 2 * (DISC_RADIUS + PADDING) : PADDING);
+    List<String> lines = wrapCaption(sketch, point.caption(), box.width());
+    double baseline = middle - sketch.px(LINE_HEIGHT) * (lines.size() / 2.0 - 0.75);
     for (String line : lines) {
       sketch.words(left, baseline, line, font, theme.text());
-      baseline += sketch.px(LINE);
+      baseline += sketch.px(LINE_HEIGHT);
     }
   }
 }

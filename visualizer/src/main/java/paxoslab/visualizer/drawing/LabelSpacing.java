@@ -23,7 +23,11 @@ import paxoslab.visualizer.playback.state.ObjectHistory.Held;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.ShardHistory;
 
-/** Widens the steps of a diagram so that the labels which explain the run fit. */
+/**
+ * Stretches the time axis of a diagram where important labels need room, such as those of client
+ * operations, pauses, partitions and promises that report a value. Lengths are in pixels at scale
+ * 1.
+ */
 record LabelSpacing(Timeline timeline, TextMeasure measure) {
   /** Diagram columns are widened only if at most this many completed operations are drawn. */
   private static final int MAX_OPERATIONS = 24;
@@ -33,12 +37,12 @@ record LabelSpacing(Timeline timeline, TextMeasure measure) {
   /**
    * The fraction of a label's width that its arrow must span. The rest overhangs into free space.
    */
-  private static final double SHARE = 0.8;
+  private static final double MIN_ARROW_SPAN = 0.8;
 
-  private static final double MARGIN = 40;
+  private static final double MOVE_LABEL_MARGIN = 40;
 
   /** The gap between two evidence labels. */
-  private static final double BESIDE = 24;
+  private static final double EVIDENCE_LABEL_GAP = 24;
 
   /**
    * A copy of the view with wider steps where labels need them.
@@ -48,100 +52,112 @@ record LabelSpacing(Timeline timeline, TextMeasure measure) {
   Viewport in(Viewport view, @Nullable BitSet shown) {
     List<ClientOperation> operations =
         Operations.of(timeline).all().stream()
-            .filter(one -> !one.isPending() && (shown == null || shown.get(one.call())))
+            .filter(
+                operation ->
+                    !operation.isPending() && (shown == null || shown.get(operation.call())))
             .toList();
     if (view.dense() || operations.size() > MAX_OPERATIONS) {
       return view;
     }
-    Viewport wide = view;
+    Viewport widened = view;
     // Iterate, because widening one step narrows the others while the whole run is visible.
     for (int round = 0; round < ROUNDS; round++) {
       // Operation labels take precedence over pause labels.
-      Viewport next = wider(round == 0 ? withRoomForPauses(wide) : wide, operations, shown);
+      Viewport next =
+          widenOnce(round == 0 ? withRoomForPauses(widened) : widened, operations, shown);
       next = view.isWhole() ? next.whole() : next;
       if (next.dense()) {
-        return wide; // Legible steps matter more than labels.
+        return widened; // Legible steps matter more than labels.
       }
-      wide = next;
+      widened = next;
     }
-    return wide;
+    return widened;
   }
 
   private Viewport withRoomForPauses(Viewport view) {
-    Viewport wide = view;
+    Viewport widened = view;
     for (Pause pause : view.axis().pauses()) {
       double needed = PauseMarks.needed(pause, view, measure);
-      wide = wide.wider(pause.before(), pause.after(), needed);
+      widened = widened.wider(pause.before(), pause.after(), needed);
     }
-    return wide;
+    return widened;
   }
 
-  private Viewport wider(Viewport view, List<ClientOperation> operations, @Nullable BitSet shown) {
-    Viewport wide = view;
-    for (ClientOperation one : operations) {
-      double needed = OperationMarks.needed(one, timeline, measure, view.scale());
-      wide = wide.wider(one.call(), one.result(), needed);
+  private Viewport widenOnce(
+      Viewport view, List<ClientOperation> operations, @Nullable BitSet shown) {
+    Viewport widened = view;
+    for (ClientOperation operation : operations) {
+      double needed = OperationMarks.needed(operation, timeline, measure, view.scale());
+      widened = widened.wider(operation.call(), operation.result(), needed);
     }
-    ShardHistory parts = ShardHistory.of(timeline).orElse(null);
-    if (parts != null && view.isWhole()) {
-      return withRoomForMoves(withRoomForProof(wide, parts), parts);
+    ShardHistory shards = ShardHistory.of(timeline).orElse(null);
+    if (shards != null && view.isWhole()) {
+      return withRoomForMoves(withRoomForProof(widened, shards), shards);
     } else if (shown == null) {
-      return wide;
+      return widened;
     }
     for (Arrow arrow : view.arrows()) {
       if (arrow.end() >= 0 && shown.get(arrow.end()) && timeline.bringsValue(arrow.start())) {
-        List<String> words = Labels.halves(MessageLabel.of(arrow, timeline).text());
-        double needed = SHARE * width(words.get(words.size() - 1), view);
-        wide = wide.wider(arrow.start(), arrow.end(), needed);
+        List<String> rows = Labels.halves(MessageLabel.of(arrow, timeline).text());
+        double needed = MIN_ARROW_SPAN * labelWidth(rows.get(rows.size() - 1), view);
+        widened = widened.wider(arrow.start(), arrow.end(), needed);
       }
     }
     return view.isWhole()
-        ? withRoomForStarts(withRoomForObject(withRoomForCuts(wide, shown)), shown)
-        : wide;
+        ? withRoomForStarts(withRoomForObject(withRoomForCuts(widened, shown)), shown)
+        : widened;
   }
 
   /** Makes room for the evidence labels, which sit side by side below their object. */
-  private Viewport withRoomForProof(Viewport view, ShardHistory parts) {
-    Viewport wide = view;
-    Map<String, Map.Entry<Integer, String>> last = new HashMap<>();
+  private Viewport withRoomForProof(Viewport view, ShardHistory shards) {
+    Viewport widened = view;
+    Map<String, Map.Entry<Integer, String>> lastLabelByObject = new HashMap<>();
     for (Map.Entry<Integer, String> captioned :
         FindingText.told(timeline, timeline.size()).entrySet()) {
-      Map.Entry<Integer, String> before = last.put(parts.object(captioned.getKey()), captioned);
+      Map.Entry<Integer, String> before =
+          lastLabelByObject.put(shards.object(captioned.getKey()), captioned);
       if (before != null) {
-        double both = strong(before.getValue(), view) + strong(captioned.getValue(), view);
-        wide = wide.wider(before.getKey(), captioned.getKey(), both / 2 + view.scale() * BESIDE);
+        double totalWidth =
+            boldWidth(before.getValue(), view) + boldWidth(captioned.getValue(), view);
+        widened =
+            widened.wider(
+                before.getKey(),
+                captioned.getKey(),
+                totalWidth / 2 + view.scale() * EVIDENCE_LABEL_GAP);
       }
     }
-    return wide;
+    return widened;
   }
 
-  private double strong(String words, Viewport view) {
-    return measure.width(words, new Font(16 * view.scale(), true));
+  private double boldWidth(String text, Viewport view) {
+    return measure.width(text, new Font(16 * view.scale(), true));
   }
 
   /** Makes room for the label of the first move, which sits to its left. */
-  private Viewport withRoomForMoves(Viewport view, ShardHistory parts) {
-    return parts.moves().stream()
+  private Viewport withRoomForMoves(Viewport view, ShardHistory shards) {
+    return shards.moves().stream()
         .findFirst()
-        .map(move -> width(move.caption(), view) - view.x(move.leaves()) + view.area().x())
-        .map(missing -> view.leading(missing + view.scale() * MARGIN))
+        .map(move -> labelWidth(move.caption(), view) - view.x(move.leaves()) + view.area().x())
+        .map(missing -> view.leading(missing + view.scale() * MOVE_LABEL_MARGIN))
         .orElse(view);
   }
 
-  /** Makes room for the object's last value, which is limited by the end of the diagram. */
+  /**
+   * Makes room for the last box in the row of values below the lanes, which ends with the diagram.
+   */
   private Viewport withRoomForObject(Viewport view) {
     List<Held> values = ObjectHistory.of(timeline).values();
     if (values.size() < 2) {
       return view;
     }
     Held last = values.get(values.size() - 1);
-    double needed = OperationMarks.needed(last, measure, view.scale());
+    double needed = ObjectValueMarks.neededWidth(last, measure, view.scale());
     return view.wider(last.from(), timeline.size(), needed);
   }
 
   /** Makes room for a partition's label, between its start and the first message that it drops. */
   private Viewport withRoomForCuts(Viewport view, BitSet shown) {
-    Viewport wide = view;
+    Viewport widened = view;
     boolean captioned = Selection.of(timeline).areSteps(shown);
     for (Cut cut : timeline.cuts()) {
       int next = shown.nextSetBit(cut.start() + 1);
@@ -150,10 +166,12 @@ record LabelSpacing(Timeline timeline, TextMeasure measure) {
       }
       boolean drawn = shown.get(cut.start()) || !captioned;
       if (drawn && next >= 0 && next < cut.end()) {
-        wide = wide.wider(cut.start(), next, 1.2 * width(cut.words(timeline, lane -> true), view));
+        widened =
+            widened.wider(
+                cut.start(), next, 1.2 * labelWidth(cut.words(timeline, lane -> true), view));
       }
     }
-    return wide;
+    return widened;
   }
 
   /** Makes room for the label of a start call, left of its symbol where no message leaves. */
@@ -162,13 +180,13 @@ record LabelSpacing(Timeline timeline, TextMeasure measure) {
     for (int i = shown.nextSetBit(0); i >= 0; i = shown.nextSetBit(i + 1)) {
       if (timeline.event(i) instanceof TraceEvent.Call call && call.op().equals("start")) {
         double left = view.x(i) - view.area().x();
-        missing = Math.max(missing, width(EventMarks.started(call, timeline), view) - left);
+        missing = Math.max(missing, labelWidth(EventMarks.started(call, timeline), view) - left);
       }
     }
     return view.leading(missing);
   }
 
-  private double width(String words, Viewport view) {
-    return measure.width(words, new Font(14 * view.scale(), false)) + 8 * view.scale();
+  private double labelWidth(String text, Viewport view) {
+    return measure.width(text, new Font(14 * view.scale(), false)) + 8 * view.scale();
   }
 }

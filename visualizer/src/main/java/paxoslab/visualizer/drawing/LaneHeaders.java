@@ -2,8 +2,10 @@ package paxoslab.visualizer.drawing;
 
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.Fate;
+import paxoslab.trace.Finding;
 import paxoslab.trace.Header.Group;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
@@ -11,6 +13,7 @@ import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Sketch;
 import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.drawing.layout.TableMoment;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.AcceptorState;
@@ -24,139 +27,151 @@ import paxoslab.visualizer.playback.state.StateTable;
 import paxoslab.visualizer.playback.state.ValueLabel;
 
 /**
- * Draws the table left of the lanes: each node's name, and its current state, such as its promise
- * and vote.
+ * Draws the table to the left of a diagram's lanes, which shows each node's name and current state:
+ *
+ * <pre>
+ * p0     5     "x" at 5
+ * learned "x"
+ * p1     crashed, disk only
+ * </pre>
+ *
+ * <p>A server's row has the cells of the protocol's {@link StateTable} (here the promise and the
+ * vote), or a {@link RowStatus} in their place, followed by its log. If the lane is high enough,
+ * <i>detail lines</i> below the name show what the server has learned and stored. Lengths in
+ * constants are pixels at scale 1.
  */
 final class LaneHeaders extends Marks {
-
-  private static final double NAME = 56;
-  private static final double GROUPS = 100;
-
-  /** A narrower diagram has room only for names. */
-  private static final double NARROW = 640;
-
-  /** A diagram wider than ROOMY lists disk contents in full, in a header of width DISK. */
-  private static final double ROOMY = 800;
-
-  private static final double DISK = 300;
-
-  /** From this width on, the column of logs is as wide as up to five short entries need. */
-  private static final double WITH_LOG = 930;
-
-  private static final double[] LOG = {0, 112, 138, 178, 178, 200};
-
-  /** A whole log may take this share of the width. */
-  private static final double LOG_SHARE = 0.24;
-
-  /** The number of initial events or accept requests that are scanned to size the columns. */
-  private static final int EARLY = 2_000;
-
-  /** The width of a column that a lab declares. */
-  private static final double COLUMN = 72;
-
-  /** The width of a column with a key's value. */
-  private static final double KEY = 128;
-
-  /** A lower lane has no room for a second line below its name. */
-  private static final double SECOND_LINE = 50;
-
-  private static final double ABOVE_OBJECT = 64;
-
+  /** The number of characters to which a value is abbreviated. */
   static final int VALUE = 14;
 
-  /**
-   * The distance by which a line of the header may overlap the lanes, which start with free space.
-   */
-  private static final double BESIDE = 16;
+  private static final double NAME_WIDTH = 56;
+  private static final double GROUP_NAME_WIDTH = 100;
+  private static final double COLUMN_WIDTH = 72;
+  private static final double KEY_COLUMN_WIDTH = 128;
+  private static final double WIDTH_WITH_DISKS = 300;
+  private static final double LINE_HEIGHT = 19;
 
-  /** The spacing of the lines below a name. */
-  private static final double LINE = 19;
+  // The widths that the whole diagram needs before the headers may take more room.
+  private static final double MIN_WIDTH_FOR_TABLE = 640;
+  private static final double MIN_WIDTH_FOR_DISKS = 800;
+  private static final double MIN_WIDTH_FOR_LONG_LOGS = 930;
 
-  /** The distance by which the last line may hang below its lane without touching the next name. */
-  private static final double BELOW_LANE = 12;
+  /** The usual width of the log column, indexed by the number of entries. */
+  private static final double[] LOG_WIDTHS = {0, 112, 138, 178, 178, 200};
+
+  /** The fraction of the diagram's width up to which that column grows to show whole logs. */
+  private static final double MAX_LOG_FRACTION = 0.24;
+
+  /** The number of initial events or accept requests that are scanned to size the columns. */
+  private static final int MAX_SCANNED = 2_000;
+
+  private static final double MIN_LANE_HEIGHT_FOR_DETAILS = 50;
+  private static final double MIN_LANE_HEIGHT_ABOVE_VALUE_ROW = 64;
+
+  /** How far a detail line may extend into the lanes, which start with free space. */
+  private static final double LANE_OVERLAP = 16;
+
+  /** How far a detail line may hang below its lane without touching the next name. */
+  private static final double MAX_OVERHANG = 12;
 
   private final double width;
-  private final double logs;
-  private final double firstColumn = sketch.px(Sizes.INSET + NAME);
+  private final double cellsLeft = sketch.px(Sizes.INSET + NAME_WIDTH);
+
+  /** The x coordinate of the log column; equal to the width if there is none. */
+  private final double logsLeft;
+
+  /** The Paxos instance that the table shows; -1 for none. */
   private final int instance;
-  private final StateTable holdings;
+
+  private final StateTable table;
   private final TableMoment moment;
-  private final int columns;
+  private final int columnCount;
   final LogBoxes entries;
 
-  /** The baseline of the next line below a lane's name, and the limit for such lines. */
-  private double next;
-
-  private double bottom;
+  // While a row is drawn: the baseline of its next detail line, and where its room for them ends.
+  private double nextBaseline;
+  private double baselineLimit;
 
   LaneHeaders(Plan plan, double width) {
     super(plan);
     this.width = width;
-    this.holdings = plan.holdings();
-    this.instance = holdings.instance();
-    this.moment = TableMoment.of(plan, holdings);
-    // The logs take the space of votes that aren't part of the proof.
-    double own = width > sketch.px(GROUPS) ? logColumn(sketch, timeline) : 0;
-    boolean votes =
+    this.table = plan.holdings();
+    this.instance = table.instance();
+    Finding violation = plan.hidesFuture() ? null : plan.focus().orElse(null);
+    this.moment =
+        curtain.isOpen() && !plan.isWhatIf()
+            ? TableMoment.choose(timeline, plan.present(), content, table, violation)
+            : TableMoment.current(plan.present());
+
+    // If votes are irrelevant to the violation, the logs replace all columns but the first.
+    double logWidth = width > sketch.px(GROUP_NAME_WIDTH) ? logColumnWidth(sketch, timeline) : 0;
+    boolean needsVotes =
         !plan.isWordedProof()
             || plan.focus().filter(found -> found.facts().fields().contains("vote")).isPresent();
-    this.columns = Math.min(own > 0 && !votes ? 1 : Integer.MAX_VALUE, holdings.heads().size());
-    this.logs = width - own - sketch.px(COLUMN * (holdings.heads().size() - columns));
-    this.entries = new LogBoxes(plan, moment.index(), logs, width - sketch.px(14));
+    int allColumns = table.heads().size();
+    this.columnCount = logWidth > 0 && !needsVotes ? Math.min(1, allColumns) : allColumns;
+    this.logsLeft = width - logWidth - sketch.px(COLUMN_WIDTH * (allColumns - columnCount));
+    this.entries = new LogBoxes(plan, moment.index(), logsLeft, width - sketch.px(14));
   }
 
-  /**
-   * The width of the lane headers. They show only names if the diagram is narrow or has no table.
-   */
+  /** Returns the width of the headers, which is the same at every event of a run. */
   static double width(Sketch sketch, Timeline timeline) {
     StateTable table = Protocol.of(timeline).holdings(0, -1);
     int columns = table.heads().size();
     if (isNarrow(sketch) || columns == 0) {
       return names(sketch, timeline);
-    } else if (!table.hasBallots()) {
-      return sketch.px(
-              Sizes.INSET + NAME + columns * (table instanceof StateTable.Declared ? COLUMN : KEY))
-          + logColumn(sketch, timeline);
+    } else if (table.hasBallots()) {
+      return paxosTableWidth(sketch, timeline);
     }
-    List<TraceEvent> early = timeline.trace().events().subList(0, Math.min(timeline.size(), EARLY));
-    double vote =
-        RunIndex.all(timeline.trace().events(), TraceEvent.Send.class)
+    double columnWidth = table instanceof StateTable.Declared ? COLUMN_WIDTH : KEY_COLUMN_WIDTH;
+    return sketch.px(Sizes.INSET + NAME_WIDTH + columns * columnWidth)
+        + logColumnWidth(sketch, timeline);
+  }
+
+  private static double paxosTableWidth(Sketch sketch, Timeline timeline) {
+    List<TraceEvent> events = timeline.trace().events();
+    // Allow for a ballot of at least two digits.
+    double widestVote =
+        RunIndex.all(events, TraceEvent.Send.class)
             .map(TraceEvent.Send::msg)
             .filter(AcceptArgs.class::isInstance)
             .map(AcceptArgs.class::cast)
-            .limit(EARLY)
+            .limit(MAX_SCANNED)
             .map(
                 accept ->
                     ValueLabel.of(accept.v(), VALUE, timeline) + " at " + Math.max(10, accept.n()))
             .distinct()
             .mapToDouble(text -> sketch.width(text, sketch.font(16, true)))
-            .reduce(sketch.px(COLUMN + BESIDE), Math::max);
-    boolean roomy = sketch.frame().width() > sketch.px(ROOMY);
-    boolean disks = roomy && early.stream().anyMatch(TraceEvent.Disk.class::isInstance);
-    return Math.max(
-        disks ? sketch.px(DISK) : 0, sketch.px(Sizes.INSET + NAME + COLUMN + BESIDE) + vote);
+            .reduce(sketch.px(COLUMN_WIDTH + LANE_OVERLAP), Math::max);
+    double width = sketch.px(Sizes.INSET + NAME_WIDTH + COLUMN_WIDTH + LANE_OVERLAP) + widestVote;
+    boolean showsDisks =
+        sketch.frame().width() > sketch.px(MIN_WIDTH_FOR_DISKS)
+            && events.stream().limit(MAX_SCANNED).anyMatch(TraceEvent.Disk.class::isInstance);
+    return showsDisks ? Math.max(sketch.px(WIDTH_WITH_DISKS), width) : width;
   }
 
-  /** The width of the logs' column; 0 if they stay empty. */
-  private static double logColumn(Sketch sketch, Timeline run) {
+  /** Returns the width of the log column; 0 if all logs are empty at the end of the run. */
+  private static double logColumnWidth(Sketch sketch, Timeline run) {
     var sizes =
         run.peerLanes().stream().map(lane -> ServerTable.of(run).log().at(run.size(), lane).size());
-    int most = sketch.frame().width() < sketch.px(WITH_LOG) ? 1 : LOG.length - 1;
-    double usual = sketch.px(LOG[Math.min(most, sizes.reduce(0, Math::max))]);
-    // A short log is what its diagram is about, so even a narrow one has room for all of it.
-    double whole = LogBoxes.wholeWidth(sketch, run) + sketch.px(14);
-    boolean fits =
-        whole <= Math.min(sketch.px(LOG[LOG.length - 1]), LOG_SHARE * sketch.frame().width());
-    return usual > 0 && fits ? Math.max(usual, whole) : usual;
+    double diagramWidth = sketch.frame().width();
+    int maxEntries = diagramWidth < sketch.px(MIN_WIDTH_FOR_LONG_LOGS) ? 1 : LOG_WIDTHS.length - 1;
+    double usualWidth = sketch.px(LOG_WIDTHS[Math.min(maxEntries, sizes.reduce(0, Math::max))]);
+    // Show short logs in full, even in a narrow diagram.
+    double fullWidth = LogBoxes.wholeWidth(sketch, run) + sketch.px(14);
+    double maxWidth =
+        Math.min(sketch.px(LOG_WIDTHS[LOG_WIDTHS.length - 1]), MAX_LOG_FRACTION * diagramWidth);
+    return usualWidth > 0 && fullWidth <= maxWidth ? Math.max(usualWidth, fullWidth) : usualWidth;
   }
 
   static boolean isNarrow(Sketch sketch) {
-    return sketch.frame().width() < sketch.px(NARROW);
+    return sketch.frame().width() < sketch.px(MIN_WIDTH_FOR_TABLE);
   }
 
   /** The width of the lane headers with names only. */
   static double names(Sketch sketch, Timeline timeline) {
-    return sketch.px(ShardHistory.of(timeline).isPresent() ? GROUPS : Sizes.INSET + NAME + 4);
+    return sketch.px(
+        ShardHistory.of(timeline).isPresent() ? GROUP_NAME_WIDTH : Sizes.INSET + NAME_WIDTH + 4);
   }
 
   /** Covers whatever sticks out of the lanes, and draws the headers. */
@@ -167,187 +182,233 @@ final class LaneHeaders extends Marks {
     sketch.box(new Box(0, top, left, height), 0, theme.ground());
     double right = view.area().right() + sketch.px(10);
     sketch.box(new Box(right, top, sketch.frame().width() - right, height), 0, theme.ground());
-    // A step's caption may name any lane, so small names are better than missing ones.
-    double smallest = plan.isReplay() ? 8 : sketch.px(14);
-    double size = Math.min(sketch.px(20), Math.max(smallest, view.laneHeight()));
-    double free = top;
-    boolean first = true;
+
+    // A replay's caption may mention any node, so small names are better than missing ones.
+    double minFontSize = plan.isReplay() ? 8 : sketch.px(14);
+    double fontSize = Math.min(sketch.px(20), Math.max(minFontSize, view.laneHeight()));
+    double previousNameBottom = top;
+    boolean needsHeadings = true;
     for (int lane : view.lanes()) {
-      double baseline = view.y(lane) + size * 0.36;
-      if (baseline - size < free) {
+      double baseline = view.y(lane) + fontSize * 0.36;
+      if (baseline - fontSize < previousNameBottom) {
         continue; // With this many lanes, not all names fit.
       }
-      free = baseline - size * 0.1;
-      boolean cells = width > sketch.px(GROUPS) && !timeline.isClient(lane);
-      double above = baseline - Math.max(sketch.px(34), size * 1.7);
-      if (cells && first) {
-        titles(above);
-        if (!moment.legendNote().isEmpty()) {
+      previousNameBottom = baseline - fontSize * 0.1;
+      if (needsHeadings && showsState(lane)) {
+        drawHeadings(baseline - Math.max(sketch.px(34), fontSize * 1.7));
+        if (moment.legendNote() != null) {
           plan.notes().add(moment.legendNote());
         }
+        needsHeadings = false;
       }
-      head(lane, baseline, size, cells);
-      first &= !cells;
+      drawRow(lane, baseline, fontSize);
     }
+  }
+
+  private boolean showsState(int lane) {
+    return width > sketch.px(GROUP_NAME_WIDTH) && !timeline.isClient(lane);
+  }
+
+  private boolean hasRoomForDetails() {
+    return view.laneHeight() >= sketch.px(MIN_LANE_HEIGHT_FOR_DETAILS);
   }
 
   /** True if a status such as "forgotten" replaces the ballots in every row. */
   private boolean hasOnlyStatuses() {
-    return holdings.hasBallots()
-        && view.lanes().stream().allMatch(l -> timeline.isClient(l) || rowStatus(l).isPresent());
+    return table.hasBallots()
+        && view.lanes().stream()
+            .allMatch(lane -> timeline.isClient(lane) || rowStatus(lane).isPresent());
   }
 
-  private void titles(double wanted) {
+  private void drawHeadings(double preferredBaseline) {
     Font font = sketch.font(14, false);
     // Near the top edge, the headings move closer to their columns.
-    double baseline = Math.max(font.size(), wanted);
-    if (baseline > wanted + font.size() || hasOnlyStatuses()) {
+    double baseline = Math.max(font.size(), preferredBaseline);
+    if (baseline > preferredBaseline + font.size() || hasOnlyStatuses()) {
       return; // There is no room above the lanes, or no row has ballots.
     }
-    if (holdings.hasBallots() && Acceptors.of(timeline).manyInstances()) {
+    if (table.hasBallots() && Acceptors.of(timeline).manyInstances()) {
       sketch.words(sketch.px(Sizes.INSET), baseline, "#" + instance, font, theme.second());
     }
-    for (int i = 0; i < columns; i++) {
+    for (int i = 0; i < columnCount; i++) {
       sketch.fitted(
-          left(i), baseline, left(i + 1) - left(i), holdings.heads().get(i), font, theme.muted());
+          columnLeft(i),
+          baseline,
+          columnLeft(i + 1) - columnLeft(i),
+          table.heads().get(i),
+          font,
+          theme.muted());
     }
-    if (logs < width) {
+    if (logsLeft < width) {
       entries.drawHead(baseline);
     }
-    // A trace has no server's memory, so the columns say where their contents come from.
-    double above = baseline - sketch.px(LINE);
-    if (above - font.size() >= view.area().y() - sketch.px(Sizes.STRIP / (plan.isReplay() ? 2 : 4))
-        && !(content instanceof Content.Lecture)) {
-      // A truncated phrase would mislead.
-      if (columns > 0 && sketch.width(holdings.source(), font) <= logs - firstColumn) {
-        sketch.words(firstColumn, above, holdings.source(), font, theme.muted());
+    // The state is inferred from messages or disk writes, so name its source above the headings.
+    double above = baseline - sketch.px(LINE_HEIGHT);
+    double top = view.area().y() - sketch.px(Sizes.STRIP / (plan.isReplay() ? 2 : 4));
+    if (above - font.size() >= top && !(content instanceof Content.Lecture)) {
+      if (columnCount > 0 && sketch.width(table.source(), font) <= logsLeft - cellsLeft) {
+        sketch.words(cellsLeft, above, table.source(), font, theme.muted());
       }
-      if (logs < width) {
+      if (logsLeft < width) {
         entries.drawSource(above);
       }
     }
   }
 
   /** The x coordinate of a column. The last column takes the remaining width. */
-  private double left(int column) {
-    return column == columns ? logs : firstColumn + sketch.px(column * COLUMN);
+  private double columnLeft(int column) {
+    return column == columnCount ? logsLeft : cellsLeft + sketch.px(column * COLUMN_WIDTH);
   }
 
   /** Draws a server's cells, and highlights those that the current event changed. */
-  private void row(int lane, double baseline) {
-    // A term counts from the arrival that begins a step, so the vote beside it has to as well.
-    boolean wholeStep = plan.focus().isPresent() && view.ribbon() > 0;
-    int index = wholeStep ? Disks.of(timeline).afterWrites(plan.present()) : moment.index();
-    for (int i = 0; i < columns; i++) {
-      String cell = holdings.at(index, lane, i);
+  private void drawCells(int lane, double baseline) {
+    // A new term appears as soon as its message arrives, but the vote only once it is written.
+    // At a violation, include the writes that follow, so that the two cells agree.
+    boolean includesWrites = plan.focus().isPresent() && view.ribbon() > 0;
+    int index = includesWrites ? Disks.of(timeline).afterWrites(plan.present()) : moment.index();
+    for (int i = 0; i < columnCount; i++) {
+      String cell = table.at(index, lane, i);
       if (cell.equals(StateTable.UNKNOWN)) {
         plan.notes().add(StateTable.UNKNOWN + ": unknown");
       }
       boolean changed =
-          holdings.changes(plan.present(), lane, i)
-              && cell.equals(holdings.at(plan.present(), lane, i));
+          table.changes(plan.present(), lane, i) && cell.equals(table.at(plan.present(), lane, i));
       Font font = sketch.font(16, changed);
-      boolean counts = holdings.heads().get(i).equals(Roles.of(timeline).time());
+      boolean isTermColumn = table.heads().get(i).equals(Roles.of(timeline).time());
       Roles.Role role = Roles.of(timeline).at(plan.present(), lane);
-      boolean leads = counts && role.leads() && (plan.isSlide() || content instanceof Content.Run);
-      String held = cell + (leads ? " leads" : "");
-      String text = sketch.fit(held, font, left(i + 1) - left(i) - sketch.px(4));
+      boolean leads =
+          isTermColumn && role.leads() && (plan.isSlide() || content instanceof Content.Run);
+      String fullText = cell + (leads ? " leads" : "");
+      String text = sketch.fit(fullText, font, columnLeft(i + 1) - columnLeft(i) - sketch.px(4));
       if (changed) {
         double pad = sketch.px(6);
-        double wide = sketch.width(text, font) + 2 * pad;
+        double boxWidth = sketch.width(text, font) + 2 * pad;
         sketch.box(
-            new Box(left(i) - pad, baseline - sketch.px(20), wide, sketch.px(28)), 4, theme.now());
+            new Box(columnLeft(i) - pad, baseline - sketch.px(20), boxWidth, sketch.px(28)),
+            4,
+            theme.now());
       }
       sketch.words(
-          left(i),
+          columnLeft(i),
           baseline,
           text,
           font,
-          counts ? theme.words(palette.number(role.number())) : theme.text());
+          isTermColumn ? theme.words(palette.number(role.number())) : theme.text());
     }
   }
 
-  private void head(int lane, double baseline, double size, boolean cells) {
+  private void drawRow(int lane, double baseline, double fontSize) {
     double left = sketch.px(Sizes.INSET);
-    double room = (cells ? firstColumn : width) - left - sketch.px(4);
-    // A group's box may replace its servers' lanes.
-    Group group = view.rows() == null ? null : timeline.group(lane).orElse(null);
-    sketch.fitted(left, baseline, room, view.name(lane), new Font(size, true), theme.text());
-    int now = Math.max(plan.present(), moment.index());
-    boolean stopped =
-        timeline.size() > 0
-            && (plan.isReplay() ? protocol.isDown(now, lane) : timeline.killedAt(lane) <= now);
-    RowStatus words = cells && instance >= 0 ? rowStatus(lane).orElse(null) : null;
-    boolean crashed = stopped && (words == null || !words.saysCrashed());
-    boolean second = view.laneHeight() >= sketch.px(SECOND_LINE);
-    // On a slide, the last lane has room for two lines as well.
-    next = baseline + sketch.px(plan.isSlide() ? 20 : 22);
-    double below = next;
-    double low = view.y(lane) + view.laneHeight() / 2 + sketch.px(BELOW_LANE);
-    // The last lane ends with the diagram.
-    double beyond = BELOW_LANE;
-    if (!plan.isWhatIf()) {
-      beyond = plan.hasRuler() ? 0 : -4;
-    }
-    bottom = Math.min(low, view.area().bottom() + sketch.px(beyond));
-    // The object's name may be right below the lanes.
-    boolean crowded = plan.hasObject() && view.laneHeight() < sketch.px(ABOVE_OBJECT);
-    if (group != null) {
-      String servers = group.nodes().size() + " servers";
-      sketch.fitted(left, next, width - left, servers, sketch.font(14, false), theme.second());
-    } else if (second && !crowded && (crashed || timeline.isClient(lane))) {
-      String role = crashed ? "crashed" : "client";
-      sketch.words(left, next, role, sketch.font(14, false), theme.second());
-    }
-    if (!cells) {
+    double room = (showsState(lane) ? cellsLeft : width) - left - sketch.px(4);
+    sketch.fitted(left, baseline, room, view.name(lane), new Font(fontSize, true), theme.text());
+
+    double subtitleBaseline = baseline + sketch.px(plan.isSlide() ? 20 : 22);
+    nextBaseline = subtitleBaseline;
+    baselineLimit = bottomOfRow(lane);
+    RowStatus status = showsState(lane) && instance >= 0 ? rowStatus(lane).orElse(null) : null;
+    boolean needsCrashedSubtitle = isDown(lane) && (status == null || !status.saysCrashed());
+    drawSubtitle(lane, needsCrashedSubtitle);
+    if (!showsState(lane)) {
       return;
     }
-    if (words == null || (holdings instanceof StateTable.DoneAndMin && second)) {
-      row(lane, baseline);
-      if (words != null) {
-        line("", words.text(), true, words.ink());
-      }
-    } else {
-      Font font = sketch.font(15, true);
-      sketch.fitted(firstColumn, baseline, width - firstColumn, words.text(), font, words.ink());
-    }
+
+    drawCellsOrStatus(lane, baseline, status);
     if (instance >= 0) {
-      String fate = fate(Acceptors.of(timeline).at(now, instance, lane), words != null);
-      boolean many =
-          holdings instanceof StateTable.DoneAndMin && Acceptors.of(timeline).manyInstances();
-      if (second && !fate.isEmpty() && !plan.isOutcome() && !many) {
-        // Below a column it would read as a part of that, and beside "crashed" as one phrase.
-        if (stopped && next + sketch.px(LINE) <= bottom) {
-          next += sketch.px(LINE);
-        }
-        double x = stopped && next == below ? firstColumn : left;
-        sketch.fitted(x, next, width - x, fate, sketch.font(14, true), plan.chosenInk(instance));
-        next += sketch.px(LINE);
-      }
-      line("", ForgettingTracker.of(timeline).at(now, lane), false, theme.text());
+      drawInstanceOutcome(lane, status, subtitleBaseline);
+      drawDetail(
+          ForgettingTracker.of(timeline).at(latestIndex(), lane),
+          sketch.font(14, false),
+          theme.text());
     }
-    if (logs < width) {
+    if (logsLeft < width) {
       entries.draw(lane, baseline);
     }
-    if (second && plan.present() >= protocol.listsDiskFrom(lane, plan::isKept)) {
-      // The disk's lines also have a label below the name.
-      if (crashed && next == below) {
-        next += sketch.px(LINE);
+    if (hasRoomForDetails() && plan.present() >= protocol.listsDiskFrom(lane, plan::isKept)) {
+      if (needsCrashedSubtitle && nextBaseline == subtitleBaseline) {
+        nextBaseline += sketch.px(LINE_HEIGHT); // The tag "disk" would overwrite the subtitle.
       }
-      held(lane);
-    } else if (second && !stopped && plan.isDiagnosis()) {
-      String written = Disks.of(timeline).unreported(moment.index(), lane);
-
-      line("wrote", written, false, theme.text());
+      drawStorage(lane);
+    } else if (hasRoomForDetails() && !isDown(lane) && plan.isDiagnosis()) {
+      String writesSinceLastSend = Disks.of(timeline).unreported(moment.index(), lane);
+      drawTaggedDetail("wrote", writesSinceLastSend, sketch.font(14, false), theme.text());
     }
   }
 
-  /** A remark on the instance's outcome at one peer; "" for none. */
-  private String fate(AcceptorState state, boolean hasStatus) {
-    if (state.chosen() != null) {
-      return "learned " + ValueLabel.of(state.chosen(), VALUE, timeline);
+  /** The current event or the one that the table shows, whichever is later. */
+  private int latestIndex() {
+    return Math.max(plan.present(), moment.index());
+  }
+
+  /** True if a node is shown as crashed. Outside a replay, only a permanent crash counts. */
+  private boolean isDown(int lane) {
+    int index = latestIndex();
+    return timeline.size() > 0
+        && (plan.isReplay() ? protocol.isDown(index, lane) : timeline.killedAt(lane) <= index);
+  }
+
+  private double bottomOfRow(int lane) {
+    double bottom = view.y(lane) + view.laneHeight() / 2 + sketch.px(MAX_OVERHANG);
+    double lastLaneOverhang = MAX_OVERHANG;
+    if (!plan.isWhatIf()) {
+      lastLaneOverhang = plan.hasRuler() ? 0 : -4;
     }
-    return state.fate() == Fate.FORGOTTEN && !hasStatus ? "forgotten" : "";
+    return Math.min(bottom, view.area().bottom() + sketch.px(lastLaneOverhang));
+  }
+
+  /** Writes "crashed", "client" or the size of a replica group directly below the name. */
+  private void drawSubtitle(int lane, boolean crashed) {
+    double left = sketch.px(Sizes.INSET);
+    Font font = sketch.font(14, false);
+    Group group = view.rows() == null ? null : timeline.group(lane).orElse(null);
+    // A subtitle must not touch the heading of the row of values below the lanes.
+    boolean crowded =
+        plan.hasObject() && view.laneHeight() < sketch.px(MIN_LANE_HEIGHT_ABOVE_VALUE_ROW);
+    if (group != null) {
+      String servers = group.nodes().size() + " servers";
+      sketch.fitted(left, nextBaseline, width - left, servers, font, theme.second());
+    } else if (hasRoomForDetails() && !crowded && (crashed || timeline.isClient(lane))) {
+      sketch.words(left, nextBaseline, crashed ? "crashed" : "client", font, theme.second());
+    }
+  }
+
+  private void drawCellsOrStatus(int lane, double baseline, @Nullable RowStatus status) {
+    if (status == null) {
+      drawCells(lane, baseline);
+    } else if (table instanceof StateTable.DoneAndMin && hasRoomForDetails()) {
+      drawCells(lane, baseline);
+      drawDetail(status.text(), sketch.font(14, true), status.ink());
+    } else {
+      Font font = sketch.font(15, true);
+      sketch.fitted(cellsLeft, baseline, width - cellsLeft, status.text(), font, status.ink());
+    }
+  }
+
+  /**
+   * Adds a detail line if the peer has learned the value of the table's instance, or has forgotten
+   * it.
+   */
+  private void drawInstanceOutcome(int lane, @Nullable RowStatus status, double subtitleBaseline) {
+    AcceptorState state = Acceptors.of(timeline).at(latestIndex(), instance, lane);
+    boolean hasOutcome =
+        state.chosen() != null || (state.fate() == Fate.FORGOTTEN && status == null);
+    boolean spansInstances =
+        table instanceof StateTable.DoneAndMin && Acceptors.of(timeline).manyInstances();
+    if (!hasOutcome || spansInstances || !hasRoomForDetails() || plan.isOutcome()) {
+      return;
+    }
+    String text =
+        state.chosen() == null
+            ? "forgotten"
+            : "learned " + ValueLabel.of(state.chosen(), VALUE, timeline);
+    // Write below the subtitle "crashed" if there is room, and otherwise beside it.
+    if (isDown(lane) && nextBaseline + sketch.px(LINE_HEIGHT) <= baselineLimit) {
+      nextBaseline += sketch.px(LINE_HEIGHT);
+    }
+    double x =
+        isDown(lane) && nextBaseline == subtitleBaseline ? cellsLeft : sketch.px(Sizes.INSET);
+    sketch.fitted(
+        x, nextBaseline, width - x, text, sketch.font(14, true), plan.chosenInk(instance));
+    nextBaseline += sketch.px(LINE_HEIGHT);
   }
 
   private Optional<RowStatus> rowStatus(int lane) {
@@ -355,30 +416,45 @@ final class LaneHeaders extends Marks {
   }
 
   /** Lists the contents of a peer's store and disk, as far as there is room. */
-  private void held(int lane) {
-    int room = (int) Math.ceil((bottom - next) / sketch.px(LINE));
-    for (StorageLine one :
-        StorageLine.fit(
-            StorageLine.all(plan, holdings, moment.index(), lane, logs < width), room)) {
-      line(one.kind(), one.text(), one.strong(), one.muted() ? theme.muted() : theme.text());
+  private void drawStorage(int lane) {
+    int maxLines = (int) Math.ceil((baselineLimit - nextBaseline) / sketch.px(LINE_HEIGHT));
+    boolean wide = logsLeft < width;
+    List<StorageLine> lines = StorageLine.all(plan, table, moment.index(), lane, wide);
+    for (StorageLine line : StorageLine.fit(lines, maxLines)) {
+      int ink = line.muted() ? theme.muted() : theme.text();
+      drawTaggedDetail(line.tag(), line.text(), sketch.font(14, line.bold()), ink);
     }
   }
 
+  private void drawDetail(String text, Font font, int ink) {
+    drawTaggedDetail(/* tag= */ null, text, font, ink);
+  }
+
   /**
-   * Writes the next line below a name, if there is room. A list is cut after its last whole item.
+   * Writes the next detail line if there is room, with its tag in the name column. A list that is
+   * too long is cut after a whole item.
    */
-  private void line(String kind, String all, boolean strong, int ink) {
-    if (next < bottom && !all.isEmpty()) {
-      Font font = sketch.font(14, strong);
-      String text = all;
-      double room = width - firstColumn + sketch.px(BESIDE);
-      int end = all.lastIndexOf(", ");
-      for (; end > 0 && sketch.width(text, font) > room; end = all.lastIndexOf(", ", end - 1)) {
-        text = all.substring(0, end) + ", …";
-      }
-      sketch.fitted(sketch.px(Sizes.INSET), next, sketch.px(NAME - 4), kind, font, theme.muted());
-      sketch.fitted(firstColumn, next, room, text, font, ink);
-      next += sketch.px(LINE);
+  private void drawTaggedDetail(@Nullable String tag, String text, Font font, int ink) {
+    if (nextBaseline >= baselineLimit || text.isEmpty()) {
+      return;
     }
+    double room = width - cellsLeft + sketch.px(LANE_OVERLAP);
+    String shortened = text;
+    int end = text.lastIndexOf(", ");
+    while (end > 0 && sketch.width(shortened, font) > room) {
+      shortened = text.substring(0, end) + ", …";
+      end = text.lastIndexOf(", ", end - 1);
+    }
+    if (tag != null) {
+      sketch.fitted(
+          sketch.px(Sizes.INSET),
+          nextBaseline,
+          sketch.px(NAME_WIDTH - 4),
+          tag,
+          font,
+          theme.muted());
+    }
+    sketch.fitted(cellsLeft, nextBaseline, room, shortened, font, ink);
+    nextBaseline += sketch.px(LINE_HEIGHT);
   }
 }

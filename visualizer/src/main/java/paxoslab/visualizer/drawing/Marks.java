@@ -9,17 +9,31 @@ import paxoslab.visualizer.drawing.layout.Curtain;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.Protocol;
 
-/** Base class of the painters of a diagram's parts. Holds the plan and its most used members. */
+/**
+ * Base class of the painters that each draw one part of a space-time diagram. It gives them short
+ * names for the most used members of the {@link Plan}.
+ */
 abstract class Marks {
   final Plan plan;
+
+  /** Collects the shapes. Its {@code px} method scales a length, and an "ink" is an ARGB colour. */
   final Sketch sketch;
+
   final Theme theme;
+
+  /** Maps events to x coordinates, and nodes' lanes to y coordinates. */
   final Viewport view;
+
   final Timeline timeline;
   final Content content;
+
+  /** Collects the labels, which are placed after all shapes have been drawn. */
   final Labels labels;
+
   final Protocol protocol;
   final Palette palette;
+
+  /** Hides later events while a violation is revealed step by step. */
   final Curtain curtain;
 
   Marks(Plan plan) {

@@ -15,19 +15,19 @@ import paxoslab.visualizer.drawing.layout.Pause;
 
 /** Draws a break in the lanes where a long time passes, labelled with its duration. */
 final class PauseMarks extends Marks {
-  private static final double FONT = 14;
-  private static final double ASIDE = 15;
+  private static final double FONT_SIZE = 14;
+  private static final double LABEL_SHIFT = 15;
 
-  /** The label's rank, which is low because events matter more than their absence. */
-  private static final double RANK = 39;
+  /** The label's priority, which is low because the labels of events matter more. */
+  private static final double LABEL_RANK = 39;
 
   PauseMarks(Plan plan) {
     super(plan);
   }
 
-  /** The width of a pause in pixels. */
+  /** The width in pixels that a pause needs for its label. */
   static double needed(Pause pause, Viewport view, TextMeasure measure) {
-    Font font = new Font(FONT * view.scale(), false);
+    Font font = new Font(FONT_SIZE * view.scale(), false);
     return measure.width(pause.words(view.timeline()), font) + 3 * Sizes.DISC * view.scale();
   }
 
@@ -44,7 +44,7 @@ final class PauseMarks extends Marks {
         double before =
             plan.isOutcome() ? after - Columns.PAUSE * view.columnWidth() : view.x(pause.before());
         double middle = (before + after) / 2;
-        view.lanes().forEach(lane -> labels.reserve(cut(middle, lane)));
+        view.lanes().forEach(lane -> labels.reserve(laneGap(middle, lane)));
         if (!plan.isHidden(pause.after())) {
           curtain.from(pause.after(), () -> draw(pause, middle));
         }
@@ -52,35 +52,44 @@ final class PauseMarks extends Marks {
     }
   }
 
-  private Box cut(double middle, int lane) {
-    double high = Math.max(sketch.px(14), view.ribbon() + 2);
-    return Box.around(new Point(middle, view.y(lane)), sketch.px(16), high);
+  private Box laneGap(double middle, int lane) {
+    double height = Math.max(sketch.px(14), view.ribbon() + 2);
+    return Box.around(new Point(middle, view.y(lane)), sketch.px(16), height);
   }
 
   private void draw(Pause pause, double middle) {
     // A wait for an event that never came is the violation itself.
-    boolean last = pause.after() == timeline.size();
-    Font font = sketch.font(last ? 16 : FONT, last);
+    boolean isMissedDeadline = pause.after() == timeline.size();
+    Font font = sketch.font(isMissedDeadline ? 16 : FONT_SIZE, isMissedDeadline);
     List<Point> places = new ArrayList<>();
-    String words = pause.words(timeline);
-    boolean passes = !last && !pause.isWait(timeline);
-    int waits = last ? plan.focus().map(Finding::peer).orElse(-1) : timeline.lane(pause.after());
+    String text = pause.words(timeline);
+    boolean isOnlyElapsedTime = !isMissedDeadline && !pause.isWait(timeline);
+    int waitingLane =
+        isMissedDeadline
+            ? plan.focus().map(Finding::peer).orElse(-1)
+            : timeline.lane(pause.after());
     for (int lane : view.lanes()) {
       double y = view.y(lane);
-      sketch.box(cut(middle, lane), 0, theme.ground());
+      sketch.box(laneGap(middle, lane), 0, theme.ground());
       sign(sketch, new Point(middle, y));
       // On another lane, a label with a name would seem to describe the wrong peer.
-      if (lane == waits || last || passes) {
-        places.addAll(lane == waits ? 0 : places.size(), beside(new Point(middle, y), font));
+      if (lane == waitingLane || isMissedDeadline || isOnlyElapsedTime) {
+        places.addAll(
+            lane == waitingLane ? 0 : places.size(), labelPositions(new Point(middle, y), font));
       }
     }
-    boolean needless = plan.isReplay() || (plan.isWordedProof() && !last);
-    if ((plan.isManual() || plan.chosenMessage() < 0) && !plan.isOutcome() && !needless) {
+    boolean isLabelRedundant = plan.isReplay() || (plan.isWordedProof() && !isMissedDeadline);
+    if ((plan.isManual() || plan.chosenMessage() < 0) && !plan.isOutcome() && !isLabelRedundant) {
       labels.near(
-          places, words, font, last ? theme.text() : theme.second(), last ? Labels.PROOF : RANK);
+          places,
+          text,
+          font,
+          isMissedDeadline ? theme.text() : theme.second(),
+          isMissedDeadline ? Labels.PROOF : LABEL_RANK);
     }
   }
 
+  /** Draws the two slashes that mark a break in a lane. */
   static void sign(Sketch sketch, Point at) {
     for (double side : new double[] {-4, 4}) {
       Point middle = at.plus(sketch.px(side), 0);
@@ -100,14 +109,15 @@ final class PauseMarks extends Marks {
   /**
    * The label positions below and above a break, nearest first, including slightly shifted ones.
    */
-  private List<Point> beside(Point middle, Font font) {
+  private List<Point> labelPositions(Point middle, Font font) {
     List<Point> places = new ArrayList<>();
     double first = sketch.px(10) + font.size() * 0.7;
     double farthest = Math.max(sketch.px(60), view.laneHeight() / 2);
-    for (double off = first; off < farthest; off += font.size() * 1.2) {
-      for (double aside : new double[] {0, -ASIDE, ASIDE, -2 * ASIDE, 2 * ASIDE}) {
-        places.add(middle.plus(sketch.px(aside), off));
-        places.add(middle.plus(sketch.px(aside), -off));
+    for (double distance = first; distance < farthest; distance += font.size() * 1.2) {
+      for (double shift :
+          new double[] {0, -LABEL_SHIFT, LABEL_SHIFT, -2 * LABEL_SHIFT, 2 * LABEL_SHIFT}) {
+        places.add(middle.plus(sketch.px(shift), distance));
+        places.add(middle.plus(sketch.px(shift), -distance));
       }
     }
     return places;

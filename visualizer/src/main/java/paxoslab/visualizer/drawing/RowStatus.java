@@ -13,10 +13,12 @@ import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.Disks;
 
 /**
- * The text beside a peer's name that replaces the dashes of an empty acceptor, where dashes would
- * wrongly suggest that the peer holds nothing.
+ * A status such as "forgotten" or "crashed, disk only" in a Paxos peer's row of the state table. It
+ * explains why the peer has no known promise or vote, where empty cells would suggest that it never
+ * had any.
  *
- * @param saysCrashed true if the text says that the peer is down, so that its name needn't
+ * @param ink the colour of the text
+ * @param saysCrashed true if the text says that the peer is down, so that the row needn't repeat it
  */
 record RowStatus(String text, int ink, boolean saysCrashed) {
 
@@ -24,38 +26,50 @@ record RowStatus(String text, int ink, boolean saysCrashed) {
     this(text, ink, false);
   }
 
+  /**
+   * Returns a peer's status in an instance after the event {@code index}; empty if its cells
+   * suffice.
+   */
   static Optional<RowStatus> of(Plan plan, int index, int instance, int lane) {
     Timeline timeline = plan.timeline();
     Theme theme = plan.sketch().theme();
     AcceptorState state = Acceptors.of(timeline).at(index, instance, lane);
-    Finding kept =
+    // The violation, if it is that a peer still references the value of a forgotten instance.
+    Finding leak =
         plan.focus()
-            .filter(f -> plan.curtain().isOpen() && f.rule().equals(Rules.VALUES_RELEASED.id()))
+            .filter(
+                finding ->
+                    plan.curtain().isOpen() && finding.rule().equals(Rules.VALUES_RELEASED.id()))
             .orElse(null);
-    if (state.fate() == Fate.FORGOTTEN && kept != null && kept.peer() == lane) {
+    if (state.fate() == Fate.FORGOTTEN && leak != null && leak.peer() == lane) {
       return Optional.of(new RowStatus("holds a value", theme.violation()));
-    } else if (state.fate() == Fate.FORGOTTEN && kept != null && kept.peer() < lane) {
-      // The peers are searched in their order, and the first value that is found ends the run.
+    } else if (state.fate() == Fate.FORGOTTEN && leak != null && leak.peer() < lane) {
+      // The check visits the peers in order, and stops at the first leak.
       return Optional.of(new RowStatus("not checked", theme.muted()));
     }
-    boolean silent = state.np() < 0 && state.na() < 0 && state.chosen() == null;
-    if (!silent || timeline.size() == 0) {
+    boolean isEmpty = state.np() < 0 && state.na() < 0 && state.chosen() == null;
+    if (!isEmpty || timeline.size() == 0) {
       return Optional.empty();
     } else if (state.fate() == Fate.FORGOTTEN) {
-      // Beside done and min, the lane's head says so itself.
-      boolean ballots = plan.holdings().hasBallots();
-      return Optional.of(new RowStatus("forgotten", theme.muted())).filter(any -> ballots);
+      // A table of done and min keeps its cells, and LaneHeaders adds "forgotten" below them.
+      return plan.holdings().hasBallots()
+          ? Optional.of(new RowStatus("forgotten", theme.muted()))
+          : Optional.empty();
     }
-    var disk = Disks.of(timeline).at(index, lane);
-    boolean holds = disk.stream().anyMatch(entry -> entry.durable() != null);
-    String left = holds ? ", disk only" : ", empty disk";
-    return crash(timeline, index, lane)
-        .map(TraceEvent.Kill.class::isInstance)
-        .map(down -> new RowStatus((down ? "crashed" : "restarted") + left, theme.muted(), down));
+    TraceEvent memoryLoss = lastMemoryLoss(timeline, index, lane).orElse(null);
+    if (memoryLoss == null) {
+      return Optional.empty();
+    }
+    boolean isDown = memoryLoss instanceof TraceEvent.Kill;
+    boolean hasSyncedData =
+        Disks.of(timeline).at(index, lane).stream().anyMatch(entry -> entry.durable() != null);
+    String text =
+        (isDown ? "crashed" : "restarted") + (hasSyncedData ? ", disk only" : ", empty disk");
+    return Optional.of(new RowStatus(text, theme.muted(), isDown));
   }
 
-  /** The latest crash or restart of a peer that has lost its memory; empty for all others. */
-  private static Optional<TraceEvent> crash(Timeline timeline, int index, int lane) {
+  /** Returns a peer's latest crash or restart, if that erased its memory. */
+  private static Optional<TraceEvent> lastMemoryLoss(Timeline timeline, int index, int lane) {
     return timeline
         .last(index, lane, Origins::isCrash)
         .filter(

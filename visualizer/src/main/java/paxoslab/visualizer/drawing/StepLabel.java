@@ -16,7 +16,13 @@ import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.ValueLabel;
 
-/** The short label beside an event's symbol. Its text is empty for most events. */
+/**
+ * The short label beside an event's symbol, such as {@code learns "x"} or {@code retry}. Numbered
+ * events and those that a lecture points to get one, and the text of most others is empty.
+ *
+ * <p>A <i>what-if</i> reruns a test after the user has chosen to drop, delay or duplicate one
+ * message. The diagrams that compare the outcomes have their own rules for labels.
+ */
 record StepLabel(Kind kind, String text) {
   /** What the label says about a message, so that the message's arrow needn't repeat it. */
   enum Kind {
@@ -29,94 +35,115 @@ record StepLabel(Kind kind, String text) {
     OTHER
   }
 
-  private static StepLabel of(String text) {
+  private static final StepLabel NONE = plain("");
+
+  private static StepLabel plain(String text) {
     return new StepLabel(Kind.OTHER, text);
   }
 
+  /** Returns an event's label. A text that the what-if or a violation supplies takes precedence. */
   static StepLabel at(int index, Plan plan) {
-    String given = plan.whatIfSteps().labels().getOrDefault(index, plan.told().get(index));
-    return given != null ? of(given) : own(index, plan);
+    String supplied = plan.whatIfSteps().labels().getOrDefault(index, plan.told().get(index));
+    return supplied != null ? plain(supplied) : derive(index, plan);
   }
 
-  private static StepLabel own(int index, Plan plan) {
+  private static StepLabel derive(int index, Plan plan) {
     Timeline timeline = plan.timeline();
 
     TraceEvent event = timeline.event(index);
     // In a Paxos run, a call already has a label beside its symbol.
-    boolean call = event instanceof TraceEvent.Call called && !called.isStores();
+    boolean isPaxosCall = event instanceof TraceEvent.Call called && !called.isStores();
     boolean numbered = plan.evidence().containsKey(index);
-    // Two chosen values are more informative than the rule that an acceptor violates.
-    boolean proves =
+    // A proof keeps its usual labels in a comparison, unless it can show two chosen values instead.
+    boolean provesFailure =
         plan.proof().numbers().containsKey(index) && timeline.trace().failure().isPresent();
-    if (plan.isOutcome() && numbered && (!proves || Milestone.choosesTwice(timeline))) {
+    if (plan.isOutcome() && numbered && (!provesFailure || Milestone.choosesTwice(timeline))) {
       return inComparison(index, plan);
     }
-    boolean worded = call || event instanceof TraceEvent.Result;
+    boolean hasOwnLabel = isPaxosCall || event instanceof TraceEvent.Result;
     boolean showsLabel =
         plan.isSlide()
-            ? plan.cited().contains(index) && !worded
+            ? plan.cited().contains(index) && !hasOwnLabel
             : numbered && (plan.hasDisc(index) || !plan.isWordedProof());
-    String words = showsLabel ? EventLabels.inShort(event, timeline) : "";
-    if (!words.isEmpty() && plan.isBeforeThrow(index)) {
-      return of(words + ", then throws");
+    if (!showsLabel) {
+      return NONE;
     }
-    // A number at a reply stands for the step that it confirms.
-    int asked =
-        showsLabel && words.isEmpty() && !plan.isSlide() ? Origins.trigger(timeline, index) : -1;
-    boolean confirms = event instanceof TraceEvent.Reply;
-    return of(asked < 0 || !confirms ? words : ServerTable.of(timeline).actionLabel(asked));
+    String text = EventLabels.inShort(event, timeline);
+    if (!text.isEmpty()) {
+      return plain(plan.isBeforeThrow(index) ? text + ", then throws" : text);
+    }
+    // Label a numbered reply with what the server did when it received the request.
+    boolean isNumberedReply = !plan.isSlide() && event instanceof TraceEvent.Reply;
+    int requestArrival = isNumberedReply ? Origins.trigger(timeline, index) : -1;
+    return requestArrival < 0 ? NONE : plain(ServerTable.of(timeline).actionLabel(requestArrival));
   }
 
   /**
-   * The label of a step that a comparison captions beside the diagram. It prefers the message sent
-   * there.
+   * Labels a numbered event in the outcome of a what-if, where a full caption appears beside the
+   * diagram.
    */
   private static StepLabel inComparison(int index, Plan plan) {
     Timeline timeline = plan.timeline();
 
     TraceEvent event = timeline.event(index);
-    Arrow own = plan.ending(index).orElse(null);
+    Arrow chosenArrow = plan.ending(index).orElse(null);
     boolean rejected =
-        timeline.arrows().ending(index).anyMatch(a -> a.refusal(timeline).isPresent());
-    if (own != null && (own.copy() || own.isDelayed(timeline))) {
-      String text = (own.copy() ? "duplicate" : "1 s late") + (rejected ? ", rejected" : "");
-      return new StepLabel(own.copy() ? Kind.OTHER : Kind.LATE, text);
-    } else if (rejected && (own != null || timeline.phase(index) == Phase.STORE)) {
-      return of("rejects");
+        timeline.arrows().ending(index).anyMatch(arrow -> arrow.refusal(timeline).isPresent());
+    if (chosenArrow != null && (chosenArrow.copy() || chosenArrow.isDelayed(timeline))) {
+      String text =
+          (chosenArrow.copy() ? "duplicate" : "1 s late") + (rejected ? ", rejected" : "");
+      return new StepLabel(chosenArrow.copy() ? Kind.OTHER : Kind.LATE, text);
+    } else if (rejected && (chosenArrow != null || timeline.phase(index) == Phase.STORE)) {
+      return plain("rejects");
     } else if (event instanceof TraceEvent.Result learned && learned.isChosen()) {
       String verb = timeline.matter().isJustLearned(index) ? "learns " : "knows ";
-      return of(verb + ValueLabel.of(learned.value(), Wording.LABEL_VALUE, timeline));
+      return plain(verb + ValueLabel.of(learned.value(), Wording.LABEL_VALUE, timeline));
     } else if (event instanceof TraceEvent.Call
         || (plan.focus().isEmpty() && event instanceof TraceEvent.Result)) {
-      return of(""); // These events have their own labels.
+      return NONE; // These events have their own labels.
     }
-    // Beside a cluster with the rule, the first violation matters more than the chosen value.
+    // When a run is compared with one that obeys a rule, the step that breaks the rule is
+    // labelled with that action, even if it also makes a value chosen.
     Set<Integer> wrong = plan.isManual() ? plan.whatIfSteps().wrong() : Set.of();
-    boolean offends = wrong.contains(index) && wrong.stream().anyMatch(later -> later > index);
+    boolean precedesAnotherWrongStep =
+        wrong.contains(index) && wrong.stream().anyMatch(later -> later > index);
+    if (precedesAnotherWrongStep || !(event instanceof TraceEvent.Reply)) {
+      return forSentMessage(index, plan);
+    }
     return Milestone.decisions(timeline, Acceptors.of(timeline).instance(index)).stream()
-        .filter(one -> one.index() == index && event instanceof TraceEvent.Reply && !offends)
-        .map(chosen -> of(chosen.sentence()))
+        .filter(decision -> decision.index() == index)
+        .map(chosen -> plain(chosen.sentence()))
         .findFirst()
-        .orElseGet(() -> ofSending(index, plan));
+        .orElseGet(() -> forSentMessage(index, plan));
   }
 
-  private static StepLabel ofSending(int index, Plan plan) {
+  /**
+   * Names the message that an event sends if that is informative, and otherwise describes the
+   * event.
+   */
+  private static StepLabel forSentMessage(int index, Plan plan) {
     Timeline timeline = plan.timeline();
     TraceEvent event = timeline.event(index);
     Record sent = timeline.carries(index);
-    boolean leads = Roles.of(timeline).begins(timeline).anyMatch(i -> i == index);
-    boolean asks = event instanceof TraceEvent.Send && !timeline.isClient(timeline.lane(index));
-    boolean differs =
+    boolean becomesLeader = Roles.of(timeline).begins(timeline).anyMatch(i -> i == index);
+    boolean isServerRequest =
+        event instanceof TraceEvent.Send && !timeline.isClient(timeline.lane(index));
+    boolean isAfterDivergence =
         plan.content() instanceof Content.WhatIf whatIf && index >= whatIf.layout().divergence();
     boolean namesMessage =
-        (asks && !leads) || (plan.focus().isEmpty() && timeline.bringsValue(index) && differs);
+        (isServerRequest && !becomesLeader)
+            || (plan.focus().isEmpty() && timeline.bringsValue(index) && isAfterDivergence);
     if (sent == null || !namesMessage) {
-      return of(EventLabels.inShort(event, timeline));
+      return plain(EventLabels.inShort(event, timeline));
     }
     int message = plan.chosenMessage();
     int request = message < 0 ? -1 : timeline.matter().sentAt(message);
-    boolean same = sent.equals(timeline.carries(request));
-    return same && differs && asks && timeline.lane(request) == timeline.lane(index)
+    boolean isRetry =
+        sent.equals(timeline.carries(request))
+            && isAfterDivergence
+            && isServerRequest
+            && timeline.lane(request) == timeline.lane(index);
+    return isRetry
         ? new StepLabel(Kind.RETRY, "retry")
         : new StepLabel(Kind.MESSAGE, MessageLabel.of(sent, timeline).text());
   }

@@ -13,19 +13,21 @@ import paxoslab.visualizer.playback.Arrow;
 
 /** Draws the messages of a replayed step in full colour, over the fainter ones of earlier steps. */
 final class StepMarks extends Marks {
-  private static final double EARLIER = 0.6;
-  private static final double DIMMED = 0.15;
+  private static final double EARLIER_OPACITY = 0.6;
+  private static final double DIMMED_OPACITY = 0.15;
 
-  /** The fraction of its route that a message in flight is drawn, so that its receiver is clear. */
-  private static final double IN_FLIGHT = 0.92;
+  /**
+   * How much of its route a message in flight covers: almost all, so that its receiver is clear.
+   */
+  private static final double IN_FLIGHT_FRACTION = 0.92;
 
-  /** Among more messages, it would be unclear which of them an earlier step's label names. */
-  private static final int CROWDED = 14;
+  /** With more arrows than this, only those of the current step are labelled. */
+  private static final int MAX_ARROWS_WITH_EARLIER_LABELS = 14;
 
   private final Content.Replay step;
 
-  /** Messages that leave or arrive together share a label if they say the same. */
-  private record SharedLabel(String text, int asked, boolean current, int ink) {}
+  /** The requests of one broadcast, or their replies, share a label if they have the same text. */
+  private record SharedLabel(String text, int requestColumn, boolean current, int ink) {}
 
   StepMarks(Plan plan, Content.Replay step) {
     super(plan);
@@ -35,7 +37,7 @@ final class StepMarks extends Marks {
   void draw() {
     List<Route> routes =
         step.earlier().and(step.current()).arrows().stream().map(this::route).toList();
-    Map<SharedLabel, List<Line>> named = new LinkedHashMap<>();
+    Map<SharedLabel, List<Line>> linesByLabel = new LinkedHashMap<>();
     for (Route route : Route.apart(routes, sketch.px(Sizes.DISC), plan)) {
       Arrow arrow = route.arrow();
       if (plan.isHidden(arrow.start())) {
@@ -43,16 +45,17 @@ final class StepMarks extends Marks {
       }
       boolean current = step.current().arrows().contains(arrow);
       Line line = labels.line(draw(route, current));
-      if (current || (routes.size() <= CROWDED && !plan.isInBar(arrow))) {
-        int asked = timeline.column(Math.max(0, timeline.matter().sentAt(arrow.start())));
+      if (current || (routes.size() <= MAX_ARROWS_WITH_EARLIER_LABELS && !plan.isInBar(arrow))) {
+        int requestColumn = timeline.column(Math.max(0, timeline.matter().sentAt(arrow.start())));
         int ink = current ? theme.text() : theme.muted();
-        named
+        linesByLabel
             .computeIfAbsent(
-                new SharedLabel(plan.label(arrow), asked, current, ink), any -> new ArrayList<>())
+                new SharedLabel(plan.label(arrow), requestColumn, current, ink),
+                any -> new ArrayList<>())
             .add(line);
       }
     }
-    named.forEach(
+    linesByLabel.forEach(
         (label, lines) ->
             labels.on(
                 lines,
@@ -74,16 +77,16 @@ final class StepMarks extends Marks {
     Arrow arrow = route.arrow();
     int ink = palette.arrow(arrow);
     if (!plan.isLit(arrow.start())) {
-      ink = theme.faint(ink, DIMMED);
+      ink = theme.faint(ink, DIMMED_OPACITY);
     } else if (!current) {
-      ink = theme.faint(ink, EARLIER);
+      ink = theme.faint(ink, EARLIER_OPACITY);
     }
-    boolean flies = arrow.isUnderWay(plan.present());
-    Route drawn = flies ? new Route(arrow, route.until(IN_FLIGHT)) : route;
+    boolean inFlight = arrow.isUnderWay(plan.present());
+    Route drawn = inFlight ? new Route(arrow, route.until(IN_FLIGHT_FRACTION)) : route;
     sketch.add(
         new Mark.Path(
-            drawn.points(), sketch.px(current ? 3.25 : 2.25), flies ? sketch.px(6) : 0, ink));
-    if (flies) {
+            drawn.points(), sketch.px(current ? 3.25 : 2.25), inFlight ? sketch.px(6) : 0, ink));
+    if (inFlight) {
       ArrowMarks.head(sketch, drawn, ink);
     } else {
       ArrowMarks.end(plan, drawn, ink);

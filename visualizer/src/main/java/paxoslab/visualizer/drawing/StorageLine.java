@@ -15,41 +15,46 @@ import paxoslab.wire.Value;
 /**
  * A line below a peer's name that shows the contents of its store or disk.
  *
- * <p>A line "wrote …" shows a write that is unsynced, or after whose sync the server has sent
- * nothing.
+ * @param tag the word before the text: "log" for a key's value according to the chosen operations,
+ *     "disk" for a synced value, or "writing" for an unsynced one; null on a continuation line
+ * @param bold true if the value has just changed
+ * @param muted true if the text is drawn in grey
  */
-record StorageLine(String kind, String text, boolean strong, boolean muted) {
+record StorageLine(@Nullable String tag, String text, boolean bold, boolean muted) {
 
   /**
    * A peer's lines, with its disk as it is after an event.
    *
    * @param wide true if the fields of a record share one line
    */
-  static List<StorageLine> all(Plan plan, StateTable holdings, int index, int lane, boolean wide) {
+  static List<StorageLine> all(Plan plan, StateTable table, int index, int lane, boolean wide) {
     Timeline timeline = plan.timeline();
     List<StorageLine> lines = new ArrayList<>();
     ServerStores stores = ServerStores.of(timeline);
     Map<String, String> store = stores.at(plan.present(), lane);
-    if (holdings instanceof StateTable.Keys table) {
-      store.keySet().removeAll(table.keys());
+    if (table instanceof StateTable.Keys keyTable) {
+      store.keySet().removeAll(keyTable.keys());
     }
     store.replaceAll((key, value) -> key + " = " + stores.quoted(value, LaneHeaders.VALUE));
     // The trace shows what a server has learned, and not whether it has applied that.
-    store.values().forEach(text -> lines.add(new StorageLine("log", text, false, false)));
+    store
+        .values()
+        .forEach(
+            text -> lines.add(new StorageLine("log", text, /* bold= */ false, /* muted= */ false)));
 
     Protocol protocol = Protocol.of(timeline);
     for (Disks.Entry entry : Disks.of(timeline).at(index, lane)) {
       boolean changed = entry.changed() >= plan.present();
-      TraceEvent.Disk open = entry.unsynced();
-      if (isListed(plan, holdings, entry.durable())) {
-        String kind = "disk";
+      TraceEvent.Disk unsynced = entry.unsynced();
+      if (isListed(plan, table, entry.durable())) {
+        String tag = "disk";
         for (String part : protocol.saved(entry, wide)) {
-          lines.add(new StorageLine(kind, part, changed && open == null, false));
-          kind = "";
+          lines.add(new StorageLine(tag, part, changed && unsynced == null, /* muted= */ false));
+          tag = null;
         }
       }
-      if (open != null && isListed(plan, holdings, open.value())) {
-        lines.add(new StorageLine("writing", protocol.unsynced(entry), changed, true));
+      if (unsynced != null && isListed(plan, table, unsynced.value())) {
+        lines.add(new StorageLine("writing", protocol.unsynced(entry), changed, /* muted= */ true));
       }
     }
     lines.removeIf(line -> line.text().isEmpty());
@@ -57,27 +62,29 @@ record StorageLine(String kind, String text, boolean strong, boolean muted) {
   }
 
   /**
-   * Truncates to {@code room} lines and marks the cut, because the list would otherwise read as the
-   * whole disk.
+   * Truncates to {@code maxLines} lines and marks the cut, because the list would otherwise read as
+   * the whole disk.
    */
-  static List<StorageLine> fit(List<StorageLine> all, int room) {
-    if (room <= 0) {
+  static List<StorageLine> fit(List<StorageLine> all, int maxLines) {
+    if (maxLines <= 0) {
       return List.of();
-    } else if (all.size() <= room) {
+    } else if (all.size() <= maxLines) {
       return all;
-    } else if (room == 1) {
+    } else if (maxLines == 1) {
       StorageLine first = all.get(0);
-      return List.of(new StorageLine(first.kind, first.text + ", …", first.strong, first.muted));
+      return List.of(new StorageLine(first.tag, first.text + ", …", first.bold, first.muted));
     }
-    List<StorageLine> lines = new ArrayList<>(all.subList(0, room - 1));
-    lines.add(new StorageLine("", "and " + (all.size() - lines.size()) + " more", false, true));
+    List<StorageLine> lines = new ArrayList<>(all.subList(0, maxLines - 1));
+    String omitted = "and " + (all.size() - lines.size()) + " more";
+    lines.add(new StorageLine(/* tag= */ null, omitted, /* bold= */ false, /* muted= */ true));
     return lines;
   }
 
-  /** True if a disk value is listed. A lecture lists only what the table's columns also show. */
-  private static boolean isListed(Plan plan, StateTable holdings, @Nullable Value value) {
-    return !plan.isSlide()
-        || holdings instanceof StateTable.Declared
-        || value instanceof Value.Struct;
+  /**
+   * True if a disk value is listed. A slide lists only records, unless the lab declares its own
+   * columns.
+   */
+  private static boolean isListed(Plan plan, StateTable table, @Nullable Value value) {
+    return !plan.isSlide() || table instanceof StateTable.Declared || value instanceof Value.Struct;
   }
 }

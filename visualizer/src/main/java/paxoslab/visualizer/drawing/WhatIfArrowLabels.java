@@ -20,146 +20,204 @@ import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.state.ServerTable;
 
-/** Decides which message arrows of a what-if get a label, words it, and places it. */
+/**
+ * Chooses and positions the labels on the arrows of a <i>what-if</i>, a run in which the user
+ * drops, delays or duplicates one <i>chosen</i> message. Its <i>outcome</i> diagram shows the
+ * consequences as numbered steps. In a <i>manual</i> run, the user decides about every message.
+ *
+ * <p>{@link WhatIfArrows} calls {@link #name} for the arrows that it draws, and {@link #place} at
+ * the end, so that the messages of a broadcast can share one label. A label's <i>rank</i> is its
+ * priority when labels compete for room.
+ */
 final class WhatIfArrowLabels extends Marks {
-  /** The rank of an important label: it is placed early, but hides no other message. */
+  /** The rank of an important label. At twice this rank, a label may also cover other arrows. */
   static final double IMPORTANT_RANK = 2 * Labels.PROOF - 2;
 
   final Font font;
   final Font strong;
-  private final WhatIfLayout strip;
+  private final WhatIfLayout layout;
   private final boolean manual = plan.isManual();
 
-  private final double radius;
+  /** The radius around a send event that its label leaves free. */
+  private final double symbolRadius;
+
   private final BitSet proposals = timeline.where(Call.class::isInstance);
 
   /** Messages of one ballot with the same text share one label. */
-  private final Map<ArrowLabel, List<Line>> labelLines = new LinkedHashMap<>();
+  private final Map<ArrowLabel, List<Line>> linesByLabel = new LinkedHashMap<>();
 
+  /**
+   * A collected label.
+   *
+   * @param canLabelAtSender true for a request whose label may go beside its send event
+   */
   private record ArrowLabel(
-      String text, MessageLabel label, int ballot, boolean asks, int ink, double rank) {}
+      String text,
+      MessageLabel message,
+      int ballot,
+      boolean canLabelAtSender,
+      int ink,
+      double rank) {}
 
-  WhatIfArrowLabels(Plan plan, WhatIfLayout strip) {
+  WhatIfArrowLabels(Plan plan, WhatIfLayout layout) {
     super(plan);
-    this.strip = strip;
+    this.layout = layout;
     this.font = sketch.font(plan.isOutcome() ? 14 : 15, false);
-    this.radius = Math.max(sketch.px(WhatIfArrows.CROSS), view.ribbon() / 2);
+    this.symbolRadius = Math.max(sketch.px(WhatIfArrows.CROSS), view.ribbon() / 2);
     this.strong = sketch.font(16, true);
   }
 
   /** Places the labels that {@link #name} has collected. */
   void place() {
-    labelLines.forEach(this::write);
+    linesByLabel.forEach(this::placeLabel);
   }
 
   /**
-   * Places a label. Requests and reported values are labelled outside the lanes, where they cross
-   * nothing.
+   * Places a label at the sender, on the side facing away from the arrows, or else on the arrows.
    */
-  private void write(ArrowLabel word, List<Line> lines) {
-    Line way = lines.stream().max(Comparator.comparing(line -> line.end().y())).orElseThrow();
-    Point at = way.points().get(0);
-    boolean report =
-        manual
-            && word.label().kind() == MessageLabel.Kind.PROMISE
-            && !word.label().value().isEmpty();
-    boolean fan = word.asks() && !sketch.isDown() && (manual || plan.isOutcome());
-    if (fan && manual && at.y() > view.y(0) && at.y() < way.end().y()) {
-      labels.ahead(at, word.text(), font, word.ink(), word.rank());
-    } else if (report || fan) {
-      // The call's label is on the left of a ballot's first messages.
-      boolean first = fan && word.label().kind() == MessageLabel.Kind.PREPARE && manual;
-      Side side = way.end().y() < at.y() ? Side.BELOW : Side.MIDDLE;
-      at = at.plus(first ? sketch.px(2 * WhatIfArrows.TRACK) : 0, 0);
-      labels.atOrBeside(at, radius, side, lines, word.text(), font, word.ink(), word.rank());
+  private void placeLabel(ArrowLabel label, List<Line> lines) {
+    Line lowest = lines.stream().max(Comparator.comparing(line -> line.end().y())).orElseThrow();
+    Point start = lowest.points().get(0);
+    MessageLabel message = label.message();
+    boolean promiseAtSender =
+        manual && message.kind() == MessageLabel.Kind.PROMISE && !message.value().isEmpty();
+    boolean requestAtSender =
+        label.canLabelAtSender() && !sketch.isDown() && (manual || plan.isOutcome());
+    if (requestAtSender && manual && start.y() > view.y(0) && start.y() < lowest.end().y()) {
+      // The sender has lanes on both sides, so neither side is free of arrows.
+      labels.ahead(start, label.text(), font, label.ink(), label.rank());
+    } else if (promiseAtSender || requestAtSender) {
+      // Shift a prepare's label to the right, clear of the label of the call that proposes.
+      boolean followsCall =
+          requestAtSender && message.kind() == MessageLabel.Kind.PREPARE && manual;
+      Point anchor = start.plus(followsCall ? sketch.px(2 * WhatIfArrows.TRACK) : 0, 0);
+      Side side = lowest.end().y() < start.y() ? Side.BELOW : Side.MIDDLE;
+      labels.atOrBeside(
+          anchor, symbolRadius, side, lines, label.text(), font, label.ink(), label.rank());
     } else {
-      labels.on(lines, word.text(), font, word.ink(), word.rank());
+      labels.on(lines, label.text(), font, label.ink(), label.rank());
     }
   }
 
+  /** Writes what happened to a message, such as "lost", beside a point of its arrow. */
   void labelFate(Point at, Side side, String fate) {
-    // In a manual run, a label over another message would be mistaken for that one's fate.
+    // In a manual run, the label must not cover another arrow, which it would seem to describe.
     double rank = manual ? IMPORTANT_RANK + 1 : 2 * IMPORTANT_RANK + 1;
-    Font letters = manual ? font : strong;
-    if (!fate.isEmpty()) {
-      labels.at(at, sketch.px(1.5 * WhatIfArrows.CROSS), side, fate, letters, theme.text(), rank);
-    }
+    labels.at(
+        at,
+        sketch.px(1.5 * WhatIfArrows.CROSS),
+        side,
+        fate,
+        manual ? font : strong,
+        theme.text(),
+        rank);
   }
 
-  /** Labels a message along a line, unless something else already names it. */
-  void name(Arrow arrow, Line line, String fate) {
-    String text = text(arrow);
-    boolean important =
-        !fate.isEmpty()
-            || timeline.bringsValue(arrow.start())
-            || arrow.copy()
-            || (plan.isOutcome() && isTwin(arrow));
-    // Labels of terms and steps take precedence over labels of replies.
-    double usual = arrow.kind() == Kind.REQUEST || manual ? Labels.PROOF - 2 : 0;
+  /** Labels a message along a line, unless the label would be redundant. */
+  void name(Arrow arrow, Line line) {
     if (WhatIfArrows.isHighlighted(arrow, plan)) {
       nameChosen(arrow, line);
-    } else if (!fate.isEmpty() || !isAlreadyLabelled(arrow)) {
-      int ballot = timeline.matter().ballot(arrow.start());
-      // A label in its message's colour isn't mistaken for a neighbour's.
-      int ink = theme.words(palette.arrow(arrow));
-      // A turning point may already label the send. In a manual run, that is enough.
-      boolean free =
-          strip.steps().turningPoints().keySet().stream()
-              .noneMatch(i -> plan.isWith(i, arrow.start()));
-      boolean asks =
-          arrow.kind() == Kind.REQUEST && fate.isEmpty() && arrow.phase() != Phase.DECIDE;
-      ArrowLabel word =
-          new ArrowLabel(
-              text + fate,
-              MessageLabel.of(arrow, timeline),
-              ballot,
-              asks && free,
-              ink,
-              important ? IMPORTANT_RANK : usual);
-      if (free || !asks || !manual) {
-        labelLines.computeIfAbsent(word, any -> new ArrayList<>()).add(line);
-      }
+      return;
+    } else if (isLabelRedundant(arrow)) {
+      return;
+    }
+    boolean expectsResult = arrow.kind() == Kind.REQUEST && arrow.phase() != Phase.DECIDE;
+    boolean sendHasLabel =
+        layout.steps().turningPoints().keySet().stream()
+            .anyMatch(index -> plan.isWith(index, arrow.start()));
+    if (manual && expectsResult && sendHasLabel) {
+      return;
+    }
+    collect(arrow, line, text(arrow), expectsResult && !sendHasLabel, rank(arrow));
+  }
+
+  /** Labels a message that arrives after the user has delayed it. */
+  void labelDelayed(Arrow arrow, Line line) {
+    if (WhatIfArrows.isHighlighted(arrow, plan)) {
+      nameChosen(arrow, line);
+    } else {
+      collect(arrow, line, text(arrow) + ", late", /* canLabelAtSender= */ false, IMPORTANT_RANK);
     }
   }
 
+  private void collect(Arrow arrow, Line line, String text, boolean canLabelAtSender, double rank) {
+    int ballot = timeline.matter().ballot(arrow.start());
+    // A label in its message's colour isn't mistaken for a neighbour's.
+    int ink = theme.words(palette.arrow(arrow));
+    ArrowLabel label =
+        new ArrowLabel(text, MessageLabel.of(arrow, timeline), ballot, canLabelAtSender, ink, rank);
+    linesByLabel.computeIfAbsent(label, any -> new ArrayList<>()).add(line);
+  }
+
+  private double rank(Arrow arrow) {
+    if (timeline.bringsValue(arrow.start())
+        || arrow.copy()
+        || (plan.isOutcome() && accompaniesChosenMessage(arrow))) {
+      return IMPORTANT_RANK;
+    }
+    // Labels of terms and steps take precedence over labels of replies.
+    return arrow.kind() == Kind.REQUEST || manual ? Labels.PROOF - 2 : 0;
+  }
+
   /**
-   * True if the what-if choice, a step number, a rejection's symbol or a bar already labels the
-   * message, or it needs no label.
+   * True if a message is routine, or is described elsewhere: at the chosen message, at a numbered
+   * step, at a rejection, or on the bar of a client's operation.
    */
-  private boolean isAlreadyLabelled(Arrow arrow) {
-    int sent = arrow.start();
-    int own = manual ? strip.asked() : strip.message();
-    boolean before = manual ? arrow.end() < 0 : sent < own && arrow.kind() == Kind.REQUEST;
-    boolean beside = plan.isWith(own, sent) || (own >= 0 && before);
-    boolean alike = beside && Objects.equals(timeline.carries(own), timeline.carries(sent));
-    boolean labelled =
-        isNamedAtNumber(arrow)
-            || plan.labelsAtNumber(sent).anyMatch(step -> step.kind() == StepLabel.Kind.RETRY);
-    // With a second proposer, a dot is enough for a vote.
-    boolean plain =
-        arrow.kind() == Kind.REPLY && !timeline.bringsValue(sent) && !reportsNothing(arrow);
-    boolean crowded = !manual || proposals.cardinality() > 1;
-    boolean irrelevant = plain && crowded && arrow.phase() != Phase.STORE;
-    irrelevant |= manual && arrow.phase() == Phase.DECIDE && arrow.isHeard();
-    return (alike && !arrow.copy())
-        || labelled
-        || irrelevant
+  private boolean isLabelRedundant(Arrow arrow) {
+    return isRoutine(arrow)
+        || repeatsChosenMessage(arrow)
+        || isNamedAtNumber(arrow)
+        || plan.labelsAtNumber(arrow.start()).anyMatch(step -> step.kind() == StepLabel.Kind.RETRY)
         || arrow.rejected()
         || plan.isInBar(arrow);
   }
 
+  /** True for a nearby message with the same content as the one that the user decides about. */
+  private boolean repeatsChosenMessage(Arrow arrow) {
+    int send = arrow.start();
+    int chosenSend = manual ? layout.asked() : layout.message();
+    boolean isInFlight = arrow.end() < 0;
+    boolean isEarlierRequest = send < chosenSend && arrow.kind() == Kind.REQUEST;
+    boolean isNearby =
+        plan.isWith(chosenSend, send)
+            || (chosenSend >= 0 && (manual ? isInFlight : isEarlierRequest));
+    return isNearby
+        && !arrow.copy()
+        && Objects.equals(timeline.carries(chosenSend), timeline.carries(send));
+  }
+
+  private boolean isRoutine(Arrow arrow) {
+    if (manual && arrow.phase() == Phase.DECIDE && arrow.isHeard()) {
+      return true;
+    }
+    // A vote has a dot. Only a manual run with a single proposal has room to label it as well.
+    boolean isPlainPaxosReply =
+        arrow.kind() == Kind.REPLY
+            && arrow.phase() != Phase.STORE
+            && !timeline.bringsValue(arrow.start())
+            && !reportsNothing(arrow);
+    return isPlainPaxosReply && (!manual || proposals.cardinality() > 1);
+  }
+
   /** Labels the chosen message at its send, unless a client's bar already names it. */
   void nameChosen(Arrow arrow, Line line) {
-    boolean said = isNamedAtNumber(arrow);
-    if (!arrow.copy() && !said && (!plan.isOfBar(arrow) || arrow.kind() == Kind.REPLY)) {
+    boolean isAlreadyNamed = isNamedAtNumber(arrow);
+    if (!arrow.copy() && !isAlreadyNamed && (!plan.isOfBar(arrow) || arrow.kind() == Kind.REPLY)) {
       Point start = view.at(arrow.start(), arrow.from());
       Side side = view.y(arrow.to()) < start.y() ? Side.BELOW : Side.MIDDLE;
-      List<Line> way = List.of(line);
+      List<Line> lines = List.of(line);
       if (plan.isNumbered(arrow.start())) {
-        labels.on(way, text(arrow), strong, theme.text(), IMPORTANT_RANK + 1);
+        labels.on(lines, text(arrow), strong, theme.text(), IMPORTANT_RANK + 1);
       } else {
         labels.atOrBeside(
-            start, radius, side, way, text(arrow), strong, theme.text(), 2 * IMPORTANT_RANK);
+            start,
+            symbolRadius,
+            side,
+            lines,
+            text(arrow),
+            strong,
+            theme.text(),
+            2 * IMPORTANT_RANK);
       }
     }
   }
@@ -167,18 +225,18 @@ final class WhatIfArrowLabels extends Marks {
   /** True if the numbered step that sends a message already has its label. */
   private boolean isNamedAtNumber(Arrow arrow) {
     StepLabel same = new StepLabel(StepLabel.Kind.MESSAGE, MessageLabel.of(arrow, timeline).text());
-    boolean reworded = arrow.copy() || arrow.kind() == Kind.REPLY;
-    return !reworded && plan.labelsAtNumber(arrow.start()).anyMatch(same::equals);
+    boolean hasDifferentText = arrow.copy() || arrow.kind() == Kind.REPLY;
+    return !hasDifferentText && plan.labelsAtNumber(arrow.start()).anyMatch(same::equals);
   }
 
-  /** True for a promise without a value on which the outcome of a what-if depends. */
+  /** True for a promise that reports no value and arrives at a numbered step of an outcome. */
   private boolean reportsNothing(Arrow arrow) {
-    boolean outcome =
+    boolean isOtherMessageInOutcome =
         plan.isOutcome() && !plan.isManual() && !WhatIfArrows.isHighlighted(arrow, plan);
-    boolean promise =
+    boolean isPromise =
         arrow.phase() == Phase.PREPARE && arrow.kind() == Kind.REPLY && !arrow.rejected();
-    return outcome
-        && promise
+    return isOtherMessageInOutcome
+        && isPromise
         && !timeline.bringsValue(arrow.start())
         && arrow.isHeard()
         && plan.isNumbered(arrow.end());
@@ -190,16 +248,19 @@ final class WhatIfArrowLabels extends Marks {
   }
 
   /** True for another message with the same sender, receiver and step as the chosen one. */
-  private boolean isTwin(Arrow arrow) {
-    return plan.isWith(strip.message(), arrow.start())
-        && timeline.arrows().leaving(strip.message()).anyMatch(chosen -> chosen.to() == arrow.to());
+  private boolean accompaniesChosenMessage(Arrow arrow) {
+    return plan.isWith(layout.message(), arrow.start())
+        && timeline
+            .arrows()
+            .leaving(layout.message())
+            .anyMatch(chosen -> chosen.to() == arrow.to());
   }
 
   String text(Arrow arrow) {
-    return arrow.copy() ? protocol.duplicate(original(arrow)) : original(arrow);
+    return arrow.copy() ? protocol.duplicate(originalText(arrow)) : originalText(arrow);
   }
 
-  private String original(Arrow arrow) {
+  private String originalText(Arrow arrow) {
     MessageLabel label = MessageLabel.of(arrow, timeline);
     // The label of a promise may be placed at another lane, so it names its sender.
     String sender = plan.instance(arrow) + timeline.laneName(arrow.from());

@@ -24,16 +24,23 @@ import paxoslab.visualizer.playback.Round;
 import paxoslab.visualizer.playback.state.ServerTable;
 
 /**
- * Draws the message arrows of a what-if. The chosen message is thick and has the text colour. An
- * overtaken message waits beside its sender's lane, because a straight arrow would cross all
- * others.
+ * Draws the message arrows of a <i>what-if</i>, a run in which the user drops, delays or duplicates
+ * one <i>chosen</i> message. Its <i>outcome</i> diagram shows the consequences as numbered steps.
+ * In a <i>manual</i> run, the user decides about every message.
+ *
+ * <p>The chosen message is thick, and has a question mark until the user decides. A delivered
+ * message is a solid arrow, and one in flight is dashed. A lost message ends at a cross, and a
+ * delayed one at a clock. A message that is overtaken by others <i>waits</i> on a dotted track
+ * beside its sender's lane, because a straight arrow would cross them all.
+ *
+ * <p>Lengths are in pixels at scale 1, unless they are in columns of the time axis.
  */
 final class WhatIfArrows extends Marks {
   /** The distance of the first waiting message from its lane. Each further one adds half of it. */
   static final double TRACK = 14;
 
   /** The fraction of the last gap between lanes that an undelivered arrow stops short by. */
-  private static final double AHEAD = 0.4;
+  private static final double STOP_SHORT_FRACTION = 0.4;
 
   static final double CROSS = 7;
 
@@ -50,8 +57,8 @@ final class WhatIfArrows extends Marks {
   private static final double REPLY_WIDTH = 2;
 
   private final boolean manual = plan.isManual();
-  private final WhatIfLayout strip;
-  private final WhatIfArrowLabels names;
+  private final WhatIfLayout layout;
+  private final WhatIfArrowLabels arrowLabels;
   private final Map<Arrow, Wait> waits = new HashMap<>();
 
   /**
@@ -60,42 +67,47 @@ final class WhatIfArrows extends Marks {
    */
   private record Wait(Point start, Point end, Line line) {}
 
-  WhatIfArrows(Plan plan, WhatIfLayout strip) {
+  WhatIfArrows(Plan plan, WhatIfLayout layout) {
     super(plan);
-    this.strip = strip;
-    this.names = new WhatIfArrowLabels(plan, strip);
+    this.layout = layout;
+    this.arrowLabels = new WhatIfArrowLabels(plan, layout);
   }
 
   void draw() {
-    int earlier = 0;
+    int scrolledOutCount = 0;
     double edge = view.area().x() + view.columnWidth(); // Left of it, only an arrowhead fits.
-    Predicate<Arrow> drawn = a -> isSeen(a.start()) && !a.loopback() && !view.isFolded(a.to());
-    List<Arrow> seen = timeline.arrows().stream().filter(drawn).toList();
-    for (Arrow arrow : seen.stream().filter(a -> a.start() != strip.asked()).toList()) {
-      if (!isSeen(arrow.end())) {
+    Predicate<Arrow> drawn =
+        arrow -> isDrawn(arrow.start()) && !arrow.loopback() && !view.isFolded(arrow.to());
+    List<Arrow> arrows = timeline.arrows().stream().filter(drawn).toList();
+    for (Arrow arrow : arrows.stream().filter(arrow -> arrow.start() != layout.asked()).toList()) {
+      if (!isDrawn(arrow.end())) {
         drawInFlight(arrow);
       } else if (!view.shows(arrow.end())
           || (!view.shows(arrow.start()) && view.x(arrow.end()) < edge)) {
-        earlier++;
+        scrolledOutCount++;
       } else if (arrow.isHeard() || (isChosen(arrow) && !arrow.isLost())) {
-        arrives(arrow);
+        drawDelivered(arrow);
       } else {
-        stops(arrow);
+        drawStopped(arrow);
       }
     }
     // The question mark must avoid all other messages, so it is placed last.
-    seen.stream().filter(a -> a.start() == strip.asked()).forEach(this::asked);
-    names.place();
-    if (earlier > 0) {
-      String text = "◂ " + earlier + " earlier message" + (earlier == 1 ? "" : "s");
-      Point corner = new Point(view.area().x(), view.area().bottom() + sketch.px(10));
-      sketch.words(corner.x(), corner.y(), text, names.font, theme.second());
-      labels.reserve(
-          new Box(0, corner.y() - names.font.size(), sketch.frame().width(), names.font.size()));
+    arrows.stream().filter(arrow -> arrow.start() == layout.asked()).forEach(this::drawQuestion);
+    arrowLabels.place();
+    if (scrolledOutCount > 0) {
+      drawScrolledOutNote(scrolledOutCount);
     }
   }
 
-  private boolean isSeen(int index) {
+  private void drawScrolledOutNote(int count) {
+    String text = "◂ " + count + " earlier message" + (count == 1 ? "" : "s");
+    Font font = arrowLabels.font;
+    double baseline = view.area().bottom() + sketch.px(10);
+    sketch.words(view.area().x(), baseline, text, font, theme.second());
+    labels.reserve(new Box(0, baseline - font.size(), sketch.frame().width(), font.size()));
+  }
+
+  private boolean isDrawn(int index) {
     return index >= 0 && plan.isKept(index) && !plan.isHidden(index);
   }
 
@@ -103,125 +115,171 @@ final class WhatIfArrows extends Marks {
     return isHighlighted(arrow, plan);
   }
 
-  /** True for the chosen message. In a manual run the user chooses them all, so none is. */
+  /**
+   * True for the chosen message. A manual run has no single chosen message, and highlights none.
+   */
   static boolean isHighlighted(Arrow arrow, Plan plan) {
     return plan.isChosen(arrow) && !plan.isManual();
   }
 
+  /** True if the user has delayed the message. */
   private boolean isLate(Arrow arrow) {
-    return strip.choice() != null && strip.choice().late().contains(arrow.start());
+    return layout.choice() != null && layout.choice().late().contains(arrow.start());
   }
 
   private int ink(Arrow arrow) {
-    boolean own = isChosen(arrow) || arrow.start() == strip.asked();
-    int ink = own ? theme.text() : palette.arrow(arrow);
-    // Fade surplus votes, which clutter, and other losses, which look like the user's choice.
-    boolean yes = arrow.phase() != Phase.STORE && !arrow.rejected() && isSeen(arrow.end());
-    boolean spare = yes && Round.isSurplusReply(timeline, arrow);
-    return !own && (spare || (arrow.isLost() && plan.isOutcome())) ? theme.faint(ink, 0.7) : ink;
+    boolean highlighted = isChosen(arrow) || arrow.start() == layout.asked();
+    int ink = highlighted ? theme.text() : palette.arrow(arrow);
+    // Fade surplus votes, and any loss that could be mistaken for the one that the user chose.
+    boolean isFinishedPaxosMessage =
+        arrow.phase() != Phase.STORE && !arrow.rejected() && isDrawn(arrow.end());
+    boolean isSurplus = isFinishedPaxosMessage && Round.isSurplusReply(timeline, arrow);
+    return !highlighted && (isSurplus || (arrow.isLost() && plan.isOutcome()))
+        ? theme.faint(ink, 0.7)
+        : ink;
   }
 
-  private void asked(Arrow arrow) {
-    double ahead = strip.middle() - view.axis().at(plan.present());
-    Point to = view.at(plan.present(), arrow.to()).plus(ahead * view.columnWidth(), 0);
+  /** Draws the message that the user must decide about, with a question mark on its arrow. */
+  private void drawQuestion(Arrow arrow) {
+    double columnsAhead = layout.middle() - view.axis().at(plan.present());
+    Point to = view.at(plan.present(), arrow.to()).plus(columnsAhead * view.columnWidth(), 0);
     Point from = departurePoint(arrow, to.x());
-    Line line = point(arrow, from, tip(arrow, from, to, 0), 3, 6);
-    // Requests fan out towards their receivers, and replies converge there.
+    Line line = drawArrow(arrow, from, tip(arrow, from, to, 0), 3, 6);
+    // Put the question mark where a broadcast's arrows are far apart: away from the requester.
     double share = Math.min(0.5, view.laneHeight() / 2 / Math.abs(to.y() - from.y()));
     Point best = to.toward(from, arrow.kind() == Kind.REPLY ? 1 - share : share);
-    double disc = sketch.px(Sizes.DISC);
+    double discRadius = sketch.px(Sizes.DISC);
     Stream<Point> places = Stream.of(best, to.toward(from, 0.7), to.toward(from, 0.3));
-    Predicate<Point> clear = at -> labels.isClear(Box.around(at, 2 * disc, disc), line);
-    Point sign = places.filter(clear).findFirst().orElse(best);
-    sketch.disc(sign, "?", Sizes.DISC, theme.text());
-    labels.reserve(Box.around(sign, 2 * disc, 2 * disc));
+    Predicate<Point> clear = at -> labels.isClear(Box.around(at, 2 * discRadius, discRadius), line);
+    Point questionMark = places.filter(clear).findFirst().orElse(best);
+    sketch.disc(questionMark, "?", Sizes.DISC, theme.text());
+    labels.reserve(Box.around(questionMark, 2 * discRadius, 2 * discRadius));
     Font large = sketch.font(18, true);
-    double rank =
-        manual ? IMPORTANT_RANK + 1 : 2 * IMPORTANT_RANK; // Else it would hide its arrowhead.
-    double apart = manual ? disc : 1.8 * disc;
-    List<Line> way = List.of(line);
-    labels.atOrBeside(sign, apart, Side.AFTER, way, names.text(arrow), large, theme.text(), rank);
+    // The higher rank lets a label cover arrows, which in a manual run would hide the arrowhead.
+    double rank = manual ? IMPORTANT_RANK + 1 : 2 * IMPORTANT_RANK;
+    double labelDistance = manual ? discRadius : 1.8 * discRadius;
+    List<Line> lines = List.of(line);
+    labels.atOrBeside(
+        questionMark,
+        labelDistance,
+        Side.AFTER,
+        lines,
+        arrowLabels.text(arrow),
+        large,
+        theme.text(),
+        rank);
   }
 
-  /**
-   * Draws a message in flight. In a manual run it points to its receiver, unless it only confirms a
-   * decision or would crowd a proof.
-   */
+  /** Draws a message whose arrival or loss isn't among the drawn events, if it is worth showing. */
   private void drawInFlight(Arrow arrow) {
-    boolean irrelevant =
-        arrow.kind() == Kind.REPLY && arrow.phase() == Phase.DECIDE && !isLate(arrow);
-    int sent = arrow.start();
-    Point from = view.at(sent, arrow.from());
-    boolean waits = plan.isManual() && plan.findings().isEmpty() && view.shows(sent) && !irrelevant;
-    boolean important = ServerTable.of(timeline).asksForVote(sent) || timeline.bringsValue(sent);
-    Point to = shortOf(arrow, from, from.x() + view.columnWidth());
-    Fate fate = isChosen(arrow) && !arrow.copy() ? plan.whatIfSteps().fate() : null;
-    boolean putOff = waits && isLate(arrow) && arrow.end() < 0;
-    if (fate == Fate.LAST) {
-      late(arrow);
-    } else if (fate == Fate.LOST || fate == Fate.LATE || putOff) {
-      stops(arrow);
-    } else if (fate != null || (!plan.isOutcome() && !manual && important)) {
-      name(arrow, point(arrow, from, to, 2, 4), ""); // The run may continue with this message.
-    } else if (waits && Round.isSurplusReply(timeline, arrow)) {
-      Point tip = from.toward(to, sketch.px(3 * TRACK) / from.distance(to));
-      sketch.line(from, tip, 1.5, theme.muted()); // Whether it arrives makes no difference.
-    } else if (waits) {
-      name(arrow, point(arrow, from, to, 2, 4), "");
+    int send = arrow.start();
+    if (isChosen(arrow) && !arrow.copy()) {
+      switch (plan.whatIfSteps().fate()) {
+        case LAST -> drawArrivalAfterLastStep(arrow);
+        case LOST, LATE -> drawStopped(arrow);
+        case ARRIVES, TWICE -> drawPending(arrow);
+      }
+    } else if (manual) {
+      drawInFlightInManualRun(arrow);
+    } else if (!plan.isOutcome()
+        && (ServerTable.of(timeline).asksForVote(send) || timeline.bringsValue(send))) {
+      drawPending(arrow); // This message may determine how the run continues.
     }
+  }
+
+  private void drawInFlightInManualRun(Arrow arrow) {
+    boolean onlyAcksDecision =
+        arrow.kind() == Kind.REPLY && arrow.phase() == Phase.DECIDE && !isLate(arrow);
+    boolean wouldCrowdProof = !plan.findings().isEmpty();
+    if (onlyAcksDecision || wouldCrowdProof || !view.shows(arrow.start())) {
+      return;
+    }
+    if (isLate(arrow) && arrow.end() < 0) {
+      drawStopped(arrow);
+    } else if (Round.isSurplusReply(timeline, arrow)) {
+      // Whether it arrives makes no difference, so a short stub is enough.
+      Point from = view.at(arrow.start(), arrow.from());
+      Point to = shortOf(arrow, from, from.x() + view.columnWidth());
+      Point tip = from.toward(to, sketch.px(3 * TRACK) / from.distance(to));
+      sketch.line(from, tip, 1.5, theme.muted());
+    } else {
+      drawPending(arrow);
+    }
+  }
+
+  /** Draws a dashed arrow that points at its receiver without reaching it. */
+  private void drawPending(Arrow arrow) {
+    Point from = view.at(arrow.start(), arrow.from());
+    Point to = shortOf(arrow, from, from.x() + view.columnWidth());
+    Line line = drawArrow(arrow, from, to, /* width= */ 2, /* dash= */ 4);
+    arrowLabels.name(arrow, lineToLabel(arrow, line));
   }
 
   /** Draws the chosen message arriving in its own step, after all drawn events. */
-  private void late(Arrow arrow) {
-    double disc = sketch.px(Sizes.DISC);
-    Point end = new Point(view.area().right() - disc, view.y(arrow.to()));
-    Wait wait = waits(arrow, end.x() - sketch.px(2 * TRACK));
-    point(arrow, wait.end(), Sketch.back(end, wait.end().angleTo(end), disc), width(arrow), 0);
-    clock(wait.end(), "");
+  private void drawArrivalAfterLastStep(Arrow arrow) {
+    double discRadius = sketch.px(Sizes.DISC);
+    Point end = new Point(view.area().right() - discRadius, view.y(arrow.to()));
+    Wait wait = drawWait(arrow, end.x() - sketch.px(2 * TRACK));
+    drawArrow(
+        arrow,
+        wait.end(),
+        Sketch.back(end, wait.end().angleTo(end), discRadius),
+        lineWidth(arrow),
+        0);
+    drawClock(wait.end());
     String number = "" + (plan.evidence().size() + 1);
     sketch.disc(end, number, Sizes.DISC, theme.text());
-    labels.reserve(Box.around(end, 2 * disc, 2 * disc));
+    labels.reserve(Box.around(end, 2 * discRadius, 2 * discRadius));
     String fate = arrow.refusal(timeline).isPresent() ? "1 s late, rejected" : "1 s late";
     Side side = arrow.to() > arrow.from() ? Side.BELOW : Side.MIDDLE;
-    labels.at(end, disc, side, fate, names.strong, theme.text(), 2 * IMPORTANT_RANK);
-    names.nameChosen(arrow, wait.line());
+    labels.at(end, discRadius, side, fate, arrowLabels.strong, theme.text(), 2 * IMPORTANT_RANK);
+    arrowLabels.nameChosen(arrow, wait.line());
   }
 
   /** Draws a lost message ending at a cross, or a delayed one ending at a clock. */
-  private void stops(Arrow arrow) {
+  private void drawStopped(Arrow arrow) {
     boolean lost = arrow.isLost() || (isChosen(arrow) && plan.whatIfSteps().fate() == Fate.LOST);
-    boolean late = !isSeen(arrow.end()) && !lost;
-    double column = view.x(arrow.start()) + columnsToStop(arrow, late) * view.columnWidth();
-    if (isSeen(arrow.end())) {
-      column = Math.max(view.x(arrow.end()), column);
+    boolean late = !isDrawn(arrow.end()) && !lost;
+    double endX = view.x(arrow.start()) + columnsToStop(arrow, late) * view.columnWidth();
+    if (isDrawn(arrow.end())) {
+      endX = Math.max(view.x(arrow.end()), endX);
     }
-    boolean cut = !late && Route.isCut(arrow, timeline);
-    Point from = departurePoint(arrow, cut || late ? 0 : column);
-    Point to = cut ? Route.of(arrow, view).end() : shortOf(arrow, from, column);
-    boolean labelled = manual || isChosen(arrow);
-    sketch.dashed(from, to, width(arrow), late ? 4 : 0, ink(arrow));
-    String whither = ", to " + timeline.laneName(arrow.to());
+    boolean partitioned = !late && Route.isCut(arrow, timeline);
+    Point from = departurePoint(arrow, partitioned || late ? 0 : endX);
+    Point to = partitioned ? Route.of(arrow, view).end() : shortOf(arrow, from, endX);
+    sketch.dashed(from, to, lineWidth(arrow), late ? 4 : 0, ink(arrow));
     if (late) {
-      clock(to, "late" + whither);
+      drawClock(to);
+      arrowLabels.labelFate(to, Side.AFTER, "late, to " + timeline.laneName(arrow.to()));
     } else if (!lost && Route.isTooLate(arrow, timeline)) {
-      clock(to, labelled ? "too late" : "");
-    } else {
-      double size = sketch.px(isChosen(arrow) ? 1.3 * CROSS : CROSS);
-      sketch.add(new Mark.Cross(to, size, 0.4 * size, labelled ? theme.text() : ink(arrow)));
-      labels.reserve(Box.around(to, 2 * size, 2 * size));
-      String fate = lost ? "lost" : "receiver down";
-      names.labelFate(to, Side.AFTER, labelled ? fate : "");
-      if (!labelled
-          && plan.isOutcome()
-          && arrow.isLost()
-          && plan.isWith(strip.message(), arrow.start())) {
-        labels.at(
-            to, size, Side.AFTER, "lost" + whither, names.font, theme.second(), IMPORTANT_RANK);
+      drawClock(to);
+      if (isDecidedByUser(arrow)) {
+        arrowLabels.labelFate(to, Side.AFTER, "too late");
       }
+    } else {
+      drawCross(arrow, to, lost ? "lost" : "receiver down");
     }
-    Line line = line(arrow, from, to);
-    if (labelled) {
-      name(arrow, line, "");
+    Line line = registerLine(arrow, from, to);
+    if (isDecidedByUser(arrow)) {
+      arrowLabels.name(arrow, lineToLabel(arrow, line));
+    }
+  }
+
+  private boolean isDecidedByUser(Arrow arrow) {
+    return manual || isChosen(arrow);
+  }
+
+  private void drawCross(Arrow arrow, Point at, String fate) {
+    double size = sketch.px(isChosen(arrow) ? 1.3 * CROSS : CROSS);
+    sketch.add(
+        new Mark.Cross(at, size, 0.4 * size, isDecidedByUser(arrow) ? theme.text() : ink(arrow)));
+    labels.reserve(Box.around(at, 2 * size, 2 * size));
+    if (isDecidedByUser(arrow)) {
+      arrowLabels.labelFate(at, Side.AFTER, fate);
+    } else if (plan.isOutcome() && arrow.isLost() && plan.isWith(layout.message(), arrow.start())) {
+      // It was sent together with the chosen message, so name its receiver to tell the two apart.
+      String text = "lost, to " + timeline.laneName(arrow.to());
+      labels.at(at, size, Side.AFTER, text, arrowLabels.font, theme.second(), IMPORTANT_RANK);
     }
   }
 
@@ -233,43 +291,48 @@ final class WhatIfArrows extends Marks {
     if (manual) {
       return late ? TO_CLOCK : 1;
     }
-    boolean next = Math.abs(view.y(arrow.to()) - view.y(arrow.from())) < 1.5 * view.laneHeight();
-    next |= arrow.kind() == Kind.REPLY && !arrow.isOfClient(timeline);
+    boolean isToNextLane =
+        Math.abs(view.y(arrow.to()) - view.y(arrow.from())) < 1.5 * view.laneHeight();
+    boolean crossesNoLane =
+        isToNextLane || (arrow.kind() == Kind.REPLY && !arrow.isOfClient(timeline));
     if (!isChosen(arrow)) {
-      return next ? FLAT : STEEP;
+      return crossesNoLane ? FLAT : STEEP;
     }
-    boolean outer = arrow.from() == 0 || arrow.from() == timeline.peerLanes().size() - 1;
-    outer |= arrow.phase() == Phase.STORE && !timeline.isClient(arrow.to());
-    return next && outer ? CHOSEN_FLAT : CHOSEN_STEEP;
+    boolean isFromOuterLane = arrow.from() == 0 || arrow.from() == timeline.peerLanes().size() - 1;
+    boolean isNonPaxosToServer = arrow.phase() == Phase.STORE && !timeline.isClient(arrow.to());
+    return crossesNoLane && (isFromOuterLane || isNonPaxosToServer) ? CHOSEN_FLAT : CHOSEN_STEEP;
   }
 
-  private void clock(Point at, String fate) {
+  private void drawClock(Point at) {
     double size = sketch.px(1.5 * CROSS);
     PauseMarks.clock(sketch, at, size, theme.text());
     labels.reserve(Box.around(at, 2 * size, 2 * size));
-    names.labelFate(at, Side.AFTER, fate);
   }
 
-  private void arrives(Arrow arrow) {
+  private void drawDelivered(Arrow arrow) {
     boolean numbered = plan.isNumbered(arrow.end());
     Point lane = view.at(arrow.end(), arrow.to());
     Point from = departurePoint(arrow, lane.x());
     Point tip = tip(arrow, from, lane, numbered ? Sizes.DISC : WhatIfMarks.VOTE);
-    name(arrow, point(arrow, from, tip, width(arrow), 0), isLate(arrow) ? ", late" : "");
+    Line line = lineToLabel(arrow, drawArrow(arrow, from, tip, lineWidth(arrow), 0));
+    if (isLate(arrow)) {
+      arrowLabels.labelDelayed(arrow, line);
+    } else {
+      arrowLabels.name(arrow, line);
+    }
     if (waits.containsKey(arrow) && isChosen(arrow) && arrow.isDelayed(timeline)) {
-      clock(
-          from,
-          plan.labelsAtNumber(arrow.end()).anyMatch(step -> step.kind() == StepLabel.Kind.LATE)
-              ? ""
-              : "1 s late");
+      drawClock(from);
+      if (plan.labelsAtNumber(arrow.end()).noneMatch(step -> step.kind() == StepLabel.Kind.LATE)) {
+        arrowLabels.labelFate(from, Side.AFTER, "1 s late");
+      }
     }
     boolean copy = arrow.copy() && isChosen(arrow);
     if ((copy || !arrow.isHeard()) && !numbered && !timeline.isClient(arrow.to())) {
-      names.labelFate(lane, Side.MIDDLE, copy ? "duplicate" : "too late");
+      arrowLabels.labelFate(lane, Side.MIDDLE, copy ? "duplicate" : "too late");
     }
   }
 
-  private double width(Arrow arrow) {
+  private double lineWidth(Arrow arrow) {
     if (isChosen(arrow)) {
       return CHOSEN_WIDTH;
     }
@@ -277,14 +340,15 @@ final class WhatIfArrows extends Marks {
   }
 
   /** Draws a line with an arrowhead. A dash length of 0 gives a solid line. */
-  private Line point(Arrow arrow, Point from, Point tip, double width, double dash) {
+  private Line drawArrow(Arrow arrow, Point from, Point tip, double width, double dash) {
     double angle = from.angleTo(tip);
     sketch.dashed(from, Sketch.back(tip, angle, sketch.px(width)), width, dash, ink(arrow));
     sketch.head(tip, angle, sketch.px(width > REQUEST_WIDTH ? 17 : 13), arrow.kind(), ink(arrow));
-    return line(arrow, from, tip);
+    return registerLine(arrow, from, tip);
   }
 
-  private Line line(Arrow arrow, Point from, Point to) {
+  /** Records a drawn line, so that the mouse can find it and labels avoid it. */
+  private Line registerLine(Arrow arrow, Point from, Point to) {
     plan.routes().add(new Route(arrow, List.of(from, to)));
     return labels.line(List.of(from, to));
   }
@@ -293,56 +357,70 @@ final class WhatIfArrows extends Marks {
    * The position of an arrowhead, outside a symbol of the given radius and outside a client's bar.
    */
   private Point tip(Arrow arrow, Point from, Point lane, double radius) {
-    Point edge = lane.plus(0, Math.signum(from.y() - lane.y()) * bar(arrow));
-    double sign = sketch.px(radius);
-    return sign < bar(arrow) ? edge : Sketch.back(lane, from.angleTo(lane), sign);
+    Point edge = lane.plus(0, Math.signum(from.y() - lane.y()) * receiverHalfHeight(arrow));
+    double radiusPixels = sketch.px(radius);
+    return radiusPixels < receiverHalfHeight(arrow)
+        ? edge
+        : Sketch.back(lane, from.angleTo(lane), radiusPixels);
   }
 
   /** The end point of a message that stops short of its receiver's lane. */
-  private Point shortOf(Arrow arrow, Point from, double column) {
-    Point lane = new Point(column, view.y(arrow.to()));
-    double ahead = AHEAD * (view.laneHeight() - bar(arrow)) + bar(arrow);
-    double high = Math.abs(lane.y() - from.y());
+  private Point shortOf(Arrow arrow, Point from, double arrivalX) {
+    Point lane = new Point(arrivalX, view.y(arrow.to()));
+    double gap =
+        STOP_SHORT_FRACTION * (view.laneHeight() - receiverHalfHeight(arrow))
+            + receiverHalfHeight(arrow);
+    double height = Math.abs(lane.y() - from.y());
     // The receiver of a peer's reply is obvious, so the arrow crosses no other lane.
-    boolean brief = arrow.kind() == Kind.REPLY && !arrow.isOfClient(timeline);
-    return lane.toward(from, (ahead + (brief ? Math.max(0, high - view.laneHeight()) : 0)) / high);
+    boolean isServerReply = arrow.kind() == Kind.REPLY && !arrow.isOfClient(timeline);
+    return lane.toward(
+        from, (gap + (isServerReply ? Math.max(0, height - view.laneHeight()) : 0)) / height);
   }
 
-  /** The distance that a client's bar, or a term's ribbon, extends from the receiver's lane. */
-  private double bar(Arrow arrow) {
+  /**
+   * Half the height of what covers the receiver's lane: an operation's bar, or a term's coloured
+   * ribbon.
+   */
+  private double receiverHalfHeight(Arrow arrow) {
     return (timeline.isClient(arrow.to()) ? OperationMarks.height(sketch, view) : view.ribbon())
         / 2;
   }
 
-  /** The point from which a message goes straight to its receiver, after its wait if it has one. */
-  private Point departurePoint(Arrow arrow, double column) {
+  /**
+   * Draws a message's wait if it needs one, and returns the point from which it goes straight to
+   * its receiver.
+   */
+  private Point departurePoint(Arrow arrow, double arrivalX) {
     Point start = view.at(arrow.start(), arrow.from());
     // In the outcome of a what-if, a wait would be mistaken for the delay that the user chose.
     boolean straight = plan.isOutcome() && !plan.isManual() && !arrow.isDelayed(timeline);
-    straight |= column - start.x() <= Columns.PROMPT * view.columnWidth();
-    return straight ? start : waits(arrow, view.clamp(column - view.columnWidth() / 2)).end();
+    straight |= arrivalX - start.x() <= Columns.PROMPT * view.columnWidth();
+    return straight ? start : drawWait(arrow, view.clamp(arrivalX - view.columnWidth() / 2)).end();
   }
 
-  private Wait waits(Arrow arrow, double until) {
+  /** Draws a message's wait on the nearest track that no other waiting message occupies. */
+  private Wait drawWait(Arrow arrow, double endX) {
     Point start = new Point(view.clamp(view.x(arrow.start())), view.y(arrow.from()));
-    Predicate<Wait> meets = o -> o.end().x() > start.x() && o.start().x() < until;
-    Stream<Wait> others = waits.values().stream().filter(o -> !o.start().equals(start));
-    List<Double> taken = others.filter(meets).map(o -> o.end().y()).toList();
-    double apart = Math.signum(view.y(arrow.to()) - start.y()) * sketch.px(TRACK);
-    // Where lanes have the colours of terms, a wait keeps off them.
+    Predicate<Wait> overlaps = other -> other.end().x() > start.x() && other.start().x() < endX;
+    Stream<Wait> others = waits.values().stream().filter(other -> !other.start().equals(start));
+    List<Double> occupiedTracks = others.filter(overlaps).map(other -> other.end().y()).toList();
+    double offset = Math.signum(view.y(arrow.to()) - start.y()) * sketch.px(TRACK);
+    // Keep the track clear of the coloured ribbon that shows a lane's term.
     double tracks = isChosen(arrow) ? 1.5 : 1;
-    double y = start.y() + apart * (view.ribbon() > 0 ? 2 : tracks);
-    while (taken.contains(y)) {
-      y += apart / 2;
+    double y = start.y() + offset * (view.ribbon() > 0 ? 2 : tracks);
+    while (occupiedTracks.contains(y)) {
+      y += offset / 2;
     }
-    Point bend = new Point(Math.min(until, start.x() + sketch.px(TRACK)), y);
-    List<Point> way = List.of(view.shows(arrow.start()) ? start : bend, bend, new Point(until, y));
-    sketch.add(new Mark.Path(way, sketch.px(isChosen(arrow) ? 3 : 2), sketch.px(4), ink(arrow)));
-    return waits.computeIfAbsent(arrow, any -> new Wait(start, way.get(2), labels.line(way)));
+    Point bend = new Point(Math.min(endX, start.x() + sketch.px(TRACK)), y);
+    List<Point> path = List.of(view.shows(arrow.start()) ? start : bend, bend, new Point(endX, y));
+    sketch.add(new Mark.Path(path, sketch.px(isChosen(arrow) ? 3 : 2), sketch.px(4), ink(arrow)));
+    return waits.computeIfAbsent(arrow, any -> new Wait(start, path.get(2), labels.line(path)));
   }
 
-  /** Labels a message. One that has waited is labelled at its wait, near its sender. */
-  private void name(Arrow arrow, Line way, String fate) {
-    names.name(arrow, waits.containsKey(arrow) ? waits.get(arrow).line() : way, fate);
+  /**
+   * A message that has waited is labelled on its track, near its sender, rather than on its arrow.
+   */
+  private Line lineToLabel(Arrow arrow, Line arrowLine) {
+    return waits.containsKey(arrow) ? waits.get(arrow).line() : arrowLine;
   }
 }

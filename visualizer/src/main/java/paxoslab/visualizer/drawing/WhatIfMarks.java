@@ -16,62 +16,89 @@ import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.narration.Milestone;
 import paxoslab.wire.Messages;
 
-/** Draws the symbols of a what-if: votes, decisions and turning points. */
+/**
+ * Draws the symbols on the lanes of a what-if, a run in which the user chooses what happens to
+ * messages. It draws a dot for each vote, a ring where a value becomes chosen, and a label at each
+ * rejection and turning point, such as a proposer adopting a reported value.
+ */
 final class WhatIfMarks extends Marks {
   static final double VOTE = 6.5;
 
-  private static final double RING = 12;
+  private static final double RING_RADIUS = 12;
 
-  /** The rank of a turning point's label: it is placed early, but hides no message. */
-  private static final double TURN = 2 * Labels.PROOF - 1;
+  /**
+   * The base priority of labels. At this rank a label covers no arrow, but at a multiple it may.
+   */
+  private static final double LABEL_RANK = 2 * Labels.PROOF - 1;
 
-  private final WhatIfLayout strip;
+  private enum Remark {
+    TURNING_POINT,
+    REJECTION
+  }
 
-  WhatIfMarks(Plan plan, WhatIfLayout strip) {
+  private final WhatIfLayout layout;
+
+  WhatIfMarks(Plan plan, WhatIfLayout layout) {
     super(plan);
-    this.strip = strip;
+    this.layout = layout;
   }
 
   void draw() {
-    timeline.arrows().stream().filter(this::isVote).forEach(this::vote);
-    List<Arrow> chosen = timeline.arrows().leaving(strip.message()).toList();
-    if (strip.steps().fate() == WhatIfLayout.Fate.TWICE && chosen.size() == 1) {
+    timeline.arrows().stream().filter(this::isVote).forEach(this::drawVote);
+    List<Arrow> chosen = timeline.arrows().leaving(layout.message()).toList();
+    if (layout.steps().fate() == WhatIfLayout.Fate.TWICE && chosen.size() == 1) {
       // The run ended before the duplicate arrived.
-      Point from = view.at(strip.message(), chosen.get(0).from());
+      Point from = view.at(layout.message(), chosen.get(0).from());
       Point to = from.plus(view.columnWidth(), (view.y(chosen.get(0).to()) - from.y()) / 3);
       sketch.dashed(from, to, 3, 4, theme.text());
-      labels.at(to, 0, Side.AFTER, "duplicate", sketch.font(16, true), theme.text(), 2 * TURN);
+      labels.at(
+          to, 0, Side.AFTER, "duplicate", sketch.font(16, true), theme.text(), 2 * LABEL_RANK);
     }
-    strip.steps().turningPoints().forEach((index, words) -> turn(index, words, false));
-    Stream<Arrow> drawn = timeline.arrows().stream().filter(a -> plan.isKept(a.start()));
+    layout
+        .steps()
+        .turningPoints()
+        .forEach((index, text) -> labelStep(index, text, Remark.TURNING_POINT));
+    Stream<Arrow> drawn = timeline.arrows().stream().filter(arrow -> plan.isKept(arrow.start()));
     drawn
-        .filter(a -> !a.loopback() && !a.isOfClient(timeline) && a.refusal(timeline).isPresent())
-        .forEach(a -> turn(a.end(), "rejects", true));
+        .filter(
+            arrow ->
+                !arrow.loopback()
+                    && !arrow.isOfClient(timeline)
+                    && arrow.refusal(timeline).isPresent())
+        .forEach(arrow -> labelStep(arrow.end(), "rejects", Remark.REJECTION));
     if (!plan.isOutcome()) {
-      Milestone.decisions(timeline, plan.lastInstance()).forEach(this::decision);
+      Milestone.decisions(timeline, plan.lastInstance()).forEach(this::drawDecision);
     }
   }
 
   /** Labels an unnumbered step, on the side of its lane that faces away from the middle. */
-  private void turn(int index, String words, boolean rejects) {
-    boolean seen = plan.isInKeptStep(index) && !plan.isHidden(index) && view.shows(index);
-    if (seen && !plan.isNumbered(index)) {
+  private void labelStep(int index, String text, Remark remark) {
+    boolean rejects = remark == Remark.REJECTION;
+    boolean visible = plan.isInKeptStep(index) && !plan.isHidden(index) && view.shows(index);
+    if (visible && !plan.isNumbered(index)) {
       Point at = view.at(index, timeline.lane(index));
-      // Among terms and logs, only the labels of numbered steps are emphasized.
-      boolean loud = view.ribbon() == 0;
-      if (!loud) {
+      // Lanes that show terms are already busy, so this label is small there.
+      boolean emphasized = view.ribbon() == 0;
+      if (!emphasized) {
         sketch.add(new Mark.Disc(at, sketch.px(4), theme.second()));
         labels.reserve(Box.around(at, sketch.px(8), sketch.px(8)));
       }
       Side side = at.y() > view.area().y() + view.area().height() / 2 ? Side.BELOW : Side.MIDDLE;
-      Font font = sketch.font(loud ? 16 : 14, loud);
-      boolean adopts = loud && !rejects;
-      int usualInk = loud ? theme.text() : theme.second();
-      int ink = adopts ? theme.words(theme.accept()) : usualInk;
-      if (adopts && isInner(timeline.lane(index))) {
-        labels.ahead(at, words, font, ink, 2 * TURN);
+      Font font = sketch.font(emphasized ? 16 : 14, emphasized);
+      boolean highlighted = emphasized && !rejects;
+      int usualInk = emphasized ? theme.text() : theme.second();
+      int ink = highlighted ? theme.words(theme.accept()) : usualInk;
+      if (highlighted && isInner(timeline.lane(index))) {
+        labels.ahead(at, text, font, ink, 2 * LABEL_RANK);
       } else {
-        labels.at(at, sketch.px(RING), side, words, font, ink, rejects ? TURN : 3 * TURN);
+        labels.at(
+            at,
+            sketch.px(RING_RADIUS),
+            side,
+            text,
+            font,
+            ink,
+            rejects ? LABEL_RANK : 3 * LABEL_RANK);
       }
     }
   }
@@ -81,47 +108,64 @@ final class WhatIfMarks extends Marks {
   }
 
   private boolean isVote(Arrow reply) {
-    boolean counts = reply.phase() == Phase.PREPARE || reply.phase() == Phase.ACCEPT;
+    boolean isVotingPhase = reply.phase() == Phase.PREPARE || reply.phase() == Phase.ACCEPT;
     boolean yes = Messages.isYes(timeline.carries(reply.start()));
-    return counts && yes && !protocol.relevance().isFolded(reply) && !plan.isHidden(reply.start());
+    return isVotingPhase
+        && yes
+        && !protocol.relevance().isFolded(reply)
+        && !plan.isHidden(reply.start());
   }
 
   /**
    * Draws a vote. A proposer's own vote is at its request, or beside the symbol of its start call.
    */
-  private void vote(Arrow reply) {
-    int got = Origins.trigger(timeline, reply.start());
-    boolean own = reply.loopback() && got >= 0 && (plan.isManual() || !plan.isKept(got));
-    int index = own ? timeline.matter().sentAt(reply.start()) : got;
+  private void drawVote(Arrow reply) {
+    int requestArrival = Origins.trigger(timeline, reply.start());
+    boolean isOwnVote =
+        reply.loopback()
+            && requestArrival >= 0
+            && (plan.isManual() || !plan.isKept(requestArrival));
+    int index = isOwnVote ? timeline.matter().sentAt(reply.start()) : requestArrival;
     if (index >= 0 && plan.isInKeptStep(index) && view.shows(index)) {
       int first = timeline.firstOfStep(index);
-      boolean starts = timeline.event(first) instanceof TraceEvent.Call && plan.isKept(first);
-      Point at = view.at(index, reply.from()).plus(starts ? sketch.px(2.4 * VOTE) : 0, 0);
+      boolean hasStartSymbol =
+          timeline.event(first) instanceof TraceEvent.Call && plan.isKept(first);
+      Point at = view.at(index, reply.from()).plus(hasStartSymbol ? sketch.px(2.4 * VOTE) : 0, 0);
       sketch.add(new Mark.Disc(at, sketch.px(VOTE), theme.phase(reply.phase())));
     }
   }
 
   /**
-   * Marks the acceptance that completes a majority. No peer knows of it yet, so no event shows it.
+   * Marks the acceptance that completes a majority, and so chooses a value before any peer knows
+   * it.
    */
-  private void decision(Milestone chosen) {
+  private void drawDecision(Milestone chosen) {
     int index = chosen.index();
-    boolean seen = plan.isKept(index) && !plan.isHidden(index) && view.shows(index);
-    boolean votes = timeline.event(index) instanceof TraceEvent.Reply;
-    if (seen && votes && !plan.isNumbered(index)) {
-      boolean later = Milestone.decisions(timeline, 0).get(0).index() < index;
-      int ink = later && Milestone.choosesTwice(timeline) ? theme.violation() : theme.decided();
+    boolean visible = plan.isKept(index) && !plan.isHidden(index) && view.shows(index);
+    boolean isAcceptance = timeline.event(index) instanceof TraceEvent.Reply;
+    if (visible && isAcceptance && !plan.isNumbered(index)) {
+      boolean followsAnotherDecision = Milestone.decisions(timeline, 0).get(0).index() < index;
+      int ink =
+          followsAnotherDecision && Milestone.choosesTwice(timeline)
+              ? theme.violation()
+              : theme.decided();
       Point at = view.at(index, timeline.lane(index));
       sketch.add(new Mark.Disc(at, sketch.px(7), ink));
-      sketch.add(new Mark.Ring(at, sketch.px(RING), sketch.px(2), ink));
-      labels.reserve(Box.around(at, sketch.px(2 * RING), sketch.px(2 * RING)));
+      sketch.add(new Mark.Ring(at, sketch.px(RING_RADIUS), sketch.px(2), ink));
+      labels.reserve(Box.around(at, sketch.px(2 * RING_RADIUS), sketch.px(2 * RING_RADIUS)));
       int lane = timeline.lane(index);
       if (isInner(lane)) {
-        labels.ahead(at, chosen.value() + " chosen", sketch.font(15, true), ink, 2 * TURN);
+        labels.ahead(at, chosen.value() + " chosen", sketch.font(15, true), ink, 2 * LABEL_RANK);
       } else {
         Side side = lane == 0 ? Side.MIDDLE : Side.BELOW;
         labels.at(
-            at, sketch.px(RING), side, chosen.sentence(), sketch.font(17, true), ink, 2 * TURN);
+            at,
+            sketch.px(RING_RADIUS),
+            side,
+            chosen.sentence(),
+            sketch.font(17, true),
+            ink,
+            2 * LABEL_RANK);
       }
     }
   }

@@ -20,7 +20,7 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.selection.Selection;
 import paxoslab.visualizer.playback.state.Acceptors;
 
-/** What is drawn where there is more than there is room for. */
+/** Tests diagrams whose content exceeds the available room. */
 class CrowdedDrawingTest {
   private static final TextMeasure MEASURE =
       (text, font) -> text.length() * font.size() * (font.bold() ? 0.68 : 0.6);
@@ -30,7 +30,7 @@ class CrowdedDrawingTest {
   }
 
   @Test
-  void timesThatDifferReadDifferently() {
+  void distinctTimesHaveDistinctLabels() {
     Trace trace = Runs.of("B11", Runs.reference());
     Timeline timeline = new Timeline(trace);
     DrawingOptions frame = new DrawingOptions(900, 500, Theme.DARK, 1);
@@ -42,7 +42,7 @@ class CrowdedDrawingTest {
   }
 
   @Test
-  void theHeadsOfTwoRunsTellOfTheInstanceThatIsAskedAbout() {
+  void whatIfHeadersShowTheInstanceOfTheChosenMessage() {
     Timeline timeline = new Timeline(Runs.of("B11", Runs.reference()));
     Diagram run = new Diagram(timeline, MEASURE);
     DrawingOptions frame = new DrawingOptions(900, 500, Theme.DARK, 1);

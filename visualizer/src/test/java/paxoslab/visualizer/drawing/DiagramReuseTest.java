@@ -69,7 +69,7 @@ class DiagramReuseTest {
     Path file = ProjectRoot.ofProcess().resolve(name);
     Labs.use(TraceFile.header(file).lab(), ProjectRoot.ofProcess());
     Timeline run = new Timeline(TraceFile.open(file).trace(), Notes.of(file));
-    Content content = Content.Lecture.at(null, false, LectureStops.of(run), run);
+    Content content = Content.Lecture.withoutNote(LectureStops.of(run), run);
     Diagram diagram = new Diagram(run, measure);
 
     int[] skipped =

@@ -85,13 +85,13 @@ class DiagramsMatchTracesTest {
 
   @ParameterizedTest
   @MethodSource("bugs")
-  void theDiagramsOfASeededBugAreTrue(SeededBug bug) {
+  void theDiagramsOfASeededBugMatchItsTrace(SeededBug bug) {
     assertThat(problems(new Timeline(bug.run()))).as("%s", bug).isEmpty();
   }
 
   @ParameterizedTest
   @MethodSource("saved")
-  void theDiagramsOfASavedRunAreTrue(Path file) throws IOException {
+  void theDiagramsOfASavedRunMatchItsTrace(Path file) throws IOException {
     Labs.use(TraceFile.header(file).lab(), ROOT);
     Timeline run = new Timeline(TraceFile.open(file).trace(), Notes.of(file));
 
@@ -128,7 +128,7 @@ class DiagramsMatchTracesTest {
   }
 
   @Test
-  void ofTwoFindingsAtOneEventADiagramShowsTheOneThatFailedTheRun() {
+  void withTwoViolationsAtOneEventTheOneThatFailedTheRunIsShown() {
     TraceBuilder b = new TraceBuilder("T", "test", 3);
     int start = b.start(0, 0, "x");
     b.finding("max-law", start, 0, "The violation.", List.of(start));

@@ -60,7 +60,7 @@ public final class Figure {
     return axis;
   }
 
-  /** A moment after all: so nothing is in the future, and no event is the one that is looked at. */
+  /** Adds a moment after the last event, so that no event is current or in the future. */
   private static Trace withEnd(Trace trace) {
     TraceEvent last = trace.events().get(trace.events().size() - 1);
     List<TraceEvent> events = new ArrayList<>(trace.events());
@@ -83,7 +83,7 @@ public final class Figure {
     return roomy;
   }
 
-  /** How many texts there are; how many times of the ruler find room says nothing. */
+  /** Counts the texts, apart from the times on the ruler. */
   private static long labels(Drawing drawing) {
     return drawing.marks(Mark.Words.class).stream()
         .filter(words -> words.left().y() < drawing.height() - RULER)
@@ -136,7 +136,7 @@ public final class Figure {
     sketch.add(new Mark.Path(around, 1, 0, Theme.LIGHT.border()));
   }
 
-  /** Without the ruler's part that tells of the moment after all. */
+  /** Omits the part of the ruler that shows the added final moment. */
   private static Drawing cut(Drawing drawing, Box picture, double end) {
     List<Mark> seen =
         drawing.marks().stream()

@@ -28,7 +28,7 @@ class GroupCrashMarksTest {
   }
 
   @Test
-  void aGroupNamesItsServersThatCrashAndTheLegendThoseWithoutARow(@TempDir Path folder)
+  void crashedServersAreNamedInTheirGroupsBoxOrElseInTheLegend(@TempDir Path folder)
       throws IOException {
     Path root = ProjectRoot.ofProcess();
     Labs.use("shards", root);

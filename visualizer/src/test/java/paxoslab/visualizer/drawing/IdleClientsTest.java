@@ -60,7 +60,7 @@ class IdleClientsTest {
   }
 
   @Test
-  void clientsOfWhichNothingIsInSightAreOnlyNamedInTheLegend() {
+  void clientsWithoutVisibleEventsAreOnlyNamedInTheLegend() {
     assertThat(texts(draw(run, run.size() - 1)))
         .contains("s0", "s1", "s2", "c4")
         .anyMatch(text -> text.equals("not shown: c0, c1, c2, c3 and 15 more"))
@@ -68,7 +68,7 @@ class IdleClientsTest {
   }
 
   @Test
-  void whoDoesSomethingInSightKeepsALane() {
+  void aClientWithAVisibleEventKeepsItsLane() {
     assertThat(texts(draw(run, 0)))
         .contains("c0", "c1", "c4")
         .anyMatch(t -> t.startsWith("not shown"));
@@ -76,7 +76,7 @@ class IdleClientsTest {
   }
 
   @Test
-  void serversHaveTheRoomThatIsSaved() {
+  void serverLanesGrowWhenIdleClientsAreHidden() {
     List<Mark.Words> names = draw(run, run.size() - 1).marks(Mark.Words.class);
     double first = baseline(names, "s0");
     assertThat(baseline(names, "s1") - first).isGreaterThan(100);
@@ -108,7 +108,7 @@ class IdleClientsTest {
   }
 
   @Test
-  void aWholeRunInBarsHasALaneForEachThatDoesSomething() {
+  void theHistogramOfAWholeRunHasALaneForEachActiveClient() {
     Diagram diagram = new Diagram(run, MEASURE);
     DrawingOptions narrow = new DrawingOptions(300, 720, Theme.DARK, 1);
     DrawingOptions whole = narrow.zoomed(diagram.zoom(narrow, 0));

@@ -64,7 +64,7 @@ class LabPictureTest {
   }
 
   @Test
-  void inAWidePictureALogStandsInItsServersRow() throws IOException {
+  void aWideDiagramShowsEachLogInItsServersRow() throws IOException {
     List<Mark.Words> words = draw(run("raft", "figure-8b-early-commit")).marks(Mark.Words.class);
     Mark.Words entry =
         words.stream().filter(one -> one.text().equals("term 2: new")).findFirst().get();
@@ -93,7 +93,7 @@ class LabPictureTest {
   }
 
   @Test
-  void waitsAndCutsThatProveNothingAreDrawnOnlyInTheWholeRun() throws IOException {
+  void waitsAndPartitionsOutsideTheProofAreDrawnOnlyInTheWholeRun() throws IOException {
     Timeline run = run("raft", "forgotten-vote");
     String[] others = {"timer fires", "disk sync", "s2 can't reach s0"};
     assertThat(texts(draw(run))).doesNotContain(others);
@@ -125,7 +125,7 @@ class LabPictureTest {
   }
 
   @Test
-  void thePictureOfAProofStaysWhereItIsWhileSomebodySteps() throws IOException {
+  void theDiagramOfAProofDoesNotMoveBetweenEvents() throws IOException {
     Timeline run = run("raft", "forgotten-vote");
     int broken = Findings.main(run.trace()).map(run::indexOf).orElseThrow();
     List<Point> atTheMistake = numbers(run, broken, Content.Run.PROOF);
@@ -165,7 +165,7 @@ class LabPictureTest {
 
   /** The client adds 5 under a new number each time that the answer is lost. */
   @Test
-  void eachRequestForAnOperationIsSeenWithWhatItDid(@TempDir Path folder) throws IOException {
+  void eachRequestForAnOperationIsShownWithItsEffect(@TempDir Path folder) throws IOException {
     Path gallery = ProjectRoot.ofProcess().resolve("labs/counter/gallery/late-copy.jsonl");
     List<String> run = new ArrayList<>(List.of(Files.readAllLines(gallery).get(0)));
     run.add(event(0, 0, "call\",\"peer\":1,\"op\":\"add\",\"seq\":0,\"key\":\"\"," + value(5)));
@@ -214,7 +214,7 @@ class LabPictureTest {
   }
 
   @Test
-  void timeThatPassesIsNamedUnlessServersTalkAllTheTime() throws IOException {
+  void pausesAreLabelledUnlessServersCommunicateConstantly() throws IOException {
     assertThat(texts(draw(run("counter", "late-copy")))).contains("1.499 s later");
     assertThat(pauses(draw(run("backup", "split-brain")))).isEmpty();
   }
@@ -227,7 +227,7 @@ class LabPictureTest {
 
   /** As if c1 had asked before b1 became the primary, and had no answer. */
   @Test
-  void whoWaitsInVainIsSeenToWaitWhileAnotherTakesCharge(@TempDir Path folder) throws IOException {
+  void aClientWithoutAReplyIsShownWaitingDuringAFailover(@TempDir Path folder) throws IOException {
     Path gallery = ProjectRoot.ofProcess().resolve("labs/backup/gallery/split-brain.jsonl");
     String run = Files.readString(gallery);
     String call =
@@ -269,7 +269,7 @@ class LabPictureTest {
   }
 
   @Test
-  void unfoldedTheServersOfGroupsHaveLanesAndTheirMessages() throws IOException {
+  void unfoldedGroupsShowEachServersLaneAndMessages() throws IOException {
     Timeline run = run("shards", "append-twice").unfolded();
     Diagram diagram = new Diagram(run, (text, font) -> text.length() * font.size() * 0.5);
     Drawing open = diagram.draw(DrawingOptions.of(1920, 1080, THEME), run.size() / 2);
@@ -284,7 +284,7 @@ class LabPictureTest {
 
   /** The wrong answer is a later finding, and a note has its words. */
   @Test
-  void theCauseOfAWrongAnswerStandsBelowEachKey() throws IOException {
+  void theCauseOfAWrongResultAppearsBelowEachKey() throws IOException {
     Timeline run = run("shards", "half-a-swap");
     Drawing drawing = draw(run, run.size() - 1);
     assertThat(drawing.marks(Mark.Words.class))
@@ -301,7 +301,7 @@ class LabPictureTest {
 
   /** As if that were why c0 has no answer. */
   @Test
-  void aGroupThatRefusesAClientForEverIsSeenToDoSo() throws IOException {
+  void rejectionsThatBlockAClientForeverAreDrawn() throws IOException {
     Trace twice = run("shards", "append-twice").trace();
     TraceEvent refusal =
         twice.events().stream()
@@ -345,14 +345,14 @@ class LabPictureTest {
   }
 
   @Test
-  void whatASentenceTellsOneByOneStandsAtItsSigns(@TempDir Path folder) throws IOException {
+  void aViolationsEventCaptionsAppearAtTheirSymbols(@TempDir Path folder) throws IOException {
     assertThat(texts(draw(new Timeline(ShardRuns.halfASwap(folder)))))
         .contains("\"1\"?", "g1 changed b", "g1 gave a away")
         .doesNotContain("g2 isn't told that c0's swap(a, b) is done");
   }
 
   @Test
-  void whatAServerHadHeardIsShownWhereItBreaksARule(@TempDir Path folder) throws IOException {
+  void aViolationShowsWhatItsServerHadReceived(@TempDir Path folder) throws IOException {
     Trace run = ShardRuns.olderCopy(folder);
     Finding found = run.findings().get(0);
     TraceEvent heard =
@@ -379,7 +379,7 @@ class LabPictureTest {
 
   /** Here g1b is behind, and hands over the shard once more. */
   @Test
-  void anOlderCopyLeavesWhereTheShardWas(@TempDir Path folder) throws IOException {
+  void aStaleHandOverLeavesFromTheShardsFormerSlot(@TempDir Path folder) throws IOException {
     Drawing drawing = draw(new Timeline(ShardRuns.olderCopy(folder)));
     assertThat(texts(drawing)).contains("g1b hands over \"\", which lacks \"1\"");
     List<Mark.Line> sent =
@@ -402,7 +402,7 @@ class LabPictureTest {
   }
 
   @Test
-  void theNameOfATermStandsInItsRibbon() throws IOException {
+  void aTermIsLabelledInsideItsRibbon() throws IOException {
     Drawing drawing = draw(run("raft", "figure-8b-early-commit"));
     List<Mark.Words> words = drawing.marks(Mark.Words.class);
     List<Double> lanes =
@@ -419,8 +419,7 @@ class LabPictureTest {
   }
 
   @Test
-  void aMistakeInAnElectionIsDrawnWithoutClientsAndWithAFenceAroundWhoIsCutOff()
-      throws IOException {
+  void anElectionBugIsDrawnWithoutClientsAndWithTheIsolatedServerFenced() throws IOException {
     Labs.use("raft", ProjectRoot.ofProcess());
     Drawing drawing =
         draw(
@@ -437,7 +436,7 @@ class LabPictureTest {
   }
 
   @Test
-  void aLeaderSaysWhatItCommits() throws IOException {
+  void aLeadersCommitIsLabelled() throws IOException {
     assertThat(texts(draw(run("raft", "figure-8b-early-commit")))).contains("announces the commit");
   }
 
@@ -453,9 +452,9 @@ class LabPictureTest {
     assertThat(List.of(1, 2, 3, 4).stream().map(Theme.DARK::term)).doesNotHaveDuplicates();
   }
 
-  /** Between s0 and s1, or s1 and s2, a wall would seem to part those. */
+  /** A wall between s0 and s1, or s1 and s2, would seem to separate those two. */
   @Test
-  void aOneWayCutAcrossAnotherLaneIsDrawnAboveAll() throws IOException {
+  void aOneWayPartitionAcrossAnotherLaneIsDrawnAboveTheLanes() throws IOException {
     List<Mark.Words> words = whole(run("raft", "forgotten-vote")).marks(Mark.Words.class);
     assertThat(words.stream().sorted(Comparator.comparing(word -> word.left().y())))
         .extracting(Mark.Words::text)
@@ -463,7 +462,7 @@ class LabPictureTest {
   }
 
   @Test
-  void theSidesOfACutNetworkStandTogether() throws IOException {
+  void lanesOnOneSideOfAPartitionAreAdjacent() throws IOException {
     Timeline run = run("backup", "split-brain");
     assertThat(run.laneNames()).containsExactly("v0", "b0", "b1", "c0", "c1");
     assertThat(LaneOrder.of(run).ranks()).containsExactly(0, 3, 1, 4, 2);
@@ -473,7 +472,8 @@ class LabPictureTest {
   }
 
   @Test
-  void aValueThatAGroupMayNeverHaveStoredIsOnlyExpected(@TempDir Path folder) throws IOException {
+  void aValueThatAGroupMayNeverHaveStoredIsLabelledAsExpected(@TempDir Path folder)
+      throws IOException {
     assertThat(texts(draw(new Timeline(ShardRuns.withoutKeys(folder)))))
         .containsAnyOf("should be \"1\"", "\"1\"?");
   }

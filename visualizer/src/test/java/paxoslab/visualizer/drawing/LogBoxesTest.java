@@ -19,7 +19,7 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.wire.Value;
 
-/** In the logs beside the lanes, red is what the accused server has, or lacks. */
+/** Tests the logs beside the lanes, in which only the blamed server has red marks. */
 class LogBoxesTest {
   private static final Theme THEME = Theme.DARK;
 
@@ -44,7 +44,7 @@ class LogBoxesTest {
   }
 
   @Test
-  void othersThatHaveTheSameEntryAreNotAccused() throws IOException {
+  void anEntryIsRedOnlyAtTheBlamedServer() throws IOException {
     Drawing picture = drawn("s4 committed \"old\" too early.", 4, 0);
 
     assertThat(picture.marks(Mark.Words.class))
@@ -70,7 +70,7 @@ class LogBoxesTest {
   }
 
   @Test
-  void aDiskThatNeverHoldsAnEntryIsNotNamedAsTheirSource() throws IOException {
+  void aDiskWithoutEntriesIsNotNamedAsTheSourceOfTheLogs() throws IOException {
     Labs.use("raft", ProjectRoot.ofProcess());
     Path file = ProjectRoot.ofProcess().resolve("labs/raft/gallery/figure-8b-early-commit.jsonl");
     Trace run = TraceFile.open(file).trace();

@@ -105,7 +105,7 @@ class LongRunDrawingTest {
   }
 
   @Test
-  void everyZoomBetweenStaysWithinBounds() {
+  void everyIntermediateZoomStaysWithinBounds() {
     Diagram diagram = new Diagram(longer, MEASURE);
     for (double zoom = 4; zoom > diagram.zoom(FRAME, 0); zoom /= 2) {
       Drawing drawing = diagram.drawLanes(FRAME.zoomed(zoom), PLACE, Content.Run.PROOF);
@@ -126,7 +126,7 @@ class LongRunDrawingTest {
   }
 
   @Test
-  void aPlaceOnTheBarsIsAnEventThere() {
+  void aPointOnTheHistogramSelectsAnEventAtThatPosition() {
     Diagram diagram = new Diagram(longer, MEASURE);
     DrawingOptions whole = FRAME.zoomed(diagram.zoom(FRAME, 0));
     assertThat(diagram.layOut(whole, 0, Content.Run.PROOF).eventAt(770, 300).getAsInt())
@@ -134,7 +134,7 @@ class LongRunDrawingTest {
     assertThat(diagram.layOut(whole, 0, Content.Run.PROOF).eventAt(20, 300)).isEmpty();
   }
 
-  /** The picture of a run in which a rule breaks at an event, as some others prove. */
+  /** The diagram of a run with a violation at one event, and with others as its evidence. */
   private Drawing proof(int at, Integer... evidence) {
     String text =
         "broken by event " + Stream.of(evidence).map(String::valueOf).collect(joining(", event "));
@@ -161,7 +161,7 @@ class LongRunDrawingTest {
   }
 
   @Test
-  void ofAProofThatIsTooLongTheEndIsInSightAndTheRestPointedAt() {
+  void anOverlongProofShowsItsEndAndPointsToTheRest() {
     Drawing drawing = proof(6_000, 31, 5_990, 6_000);
     assertThat(discs(drawing)).hasSize(3);
     assertThat(drawing.marks(Mark.Area.class))

@@ -52,7 +52,7 @@ class LostMessagesTest {
   }
 
   @Test
-  void aMessageUnderWayIsAtNoPeerInBetween() throws IOException {
+  void aMessageInFlightDoesNotEndOnAnIntermediateLane() throws IOException {
     Path file = ProjectRoot.ofProcess().resolve("docs/gallery/03-why-promises.jsonl");
     Timeline run = new Timeline(TraceFile.open(file).trace());
     DrawingOptions frame = new DrawingOptions(1280, 500, Theme.LIGHT, 1.5);
@@ -79,7 +79,7 @@ class LostMessagesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"03-why-promises", "10-why-a-majority", "15-minority"})
-  void aClassSeesNoLossAndNoOpenOperationBeyondThePresent(String name) throws IOException {
+  void aLectureDrawsNoLossOrPendingBarBeyondTheCurrentEvent(String name) throws IOException {
     Path file = ProjectRoot.ofProcess().resolve("docs/gallery").resolve(name + ".jsonl");
     Timeline run = new Timeline(TraceFile.open(file).trace());
     Diagram diagram = new Diagram(run, (text, font) -> text.length() * font.size() * 0.55);

@@ -33,7 +33,7 @@ import paxoslab.visualizer.playback.narration.ProofPoint;
 import paxoslab.visualizer.sample.TraceBuilder;
 import paxoslab.wire.Value;
 
-/** What stands around the lanes agrees with them, in runs that the galleries lack. */
+/** The ruler, table and legend agree with the lanes, in runs that the galleries lack. */
 class MarginsTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
   private static final DrawingOptions FRAME = DrawingOptions.of(1280, 720, Theme.LIGHT);
@@ -72,7 +72,7 @@ class MarginsTest {
   }
 
   @Test
-  void whereRequestsHaveNumbersTooTheLegendExplainsThatOfAnInstance() {
+  void theLegendExplainsInstanceNumbersIfRequestsAreNumberedToo() {
     TraceBuilder b = TraceBuilder.store("T", "test", 1, 1);
     b.proposes(0, 0, new Value.Text("x"), TraceEvent.NONE);
 
@@ -91,7 +91,7 @@ class MarginsTest {
   }
 
   @Test
-  void belowGroupsABracketJoinsTwoCallsOfOneTime() throws IOException {
+  void aShardDiagramBracketsTwoSimultaneousCalls() throws IOException {
     Labs.use("shards", ROOT);
     Path file = ROOT.resolve("labs/shards/gallery/half-a-swap.jsonl");
     Timeline run = new Timeline(TraceFile.open(file).trace());
@@ -107,7 +107,7 @@ class MarginsTest {
   }
 
   @Test
-  void onlyATraceThatIsCutSaysSo() {
+  void onlyATruncatedTraceIsLabelledAsTruncated() {
     assertThat(cardsAfterLogging(200_001)).anyMatch(card -> card.contains("full after 2 "));
     assertThat(cardsAfterLogging(10)).noneMatch(card -> card.contains("full after"));
   }
@@ -123,7 +123,7 @@ class MarginsTest {
   }
 
   @Test
-  void onlyAtAViolationADiskShowsTheWritesOfTheStepAndSaysSo() throws IOException {
+  void aDiskIncludesTheStepsLaterWritesOnlyAtAViolation() throws IOException {
     Trace trace = TraceFile.open(ROOT.resolve("docs/gallery/17-all-crash.jsonl")).trace();
     Timeline whole = new Timeline(trace);
     int write = whole.where(TraceEvent.Disk.class::isInstance).nextSetBit(0);
@@ -140,7 +140,7 @@ class MarginsTest {
   }
 
   @Test
-  void underAMissedDeadlineOfMinTheTableShowsTheEnd() {
+  void ifMinMissesADeadlineTheTableShowsTheFinalState() {
     TraceBuilder b = new TraceBuilder("T", "test", 2);
     b.start(0, 0, "x");
     int done = b.done(0, 7);
@@ -161,7 +161,7 @@ class MarginsTest {
   }
 
   @Test
-  void theTableIsNotAboutAnInstanceThatWasOnlyAskedFor() {
+  void theTableIgnoresAnInstanceThatWasOnlyQueried() {
     TraceBuilder b = new TraceBuilder("T", "test", 2);
     int start = b.start(0, 3, "x");
     b.pending(1, 9, TraceEvent.NONE);
@@ -235,7 +235,7 @@ class MarginsTest {
   }
 
   @Test
-  void theNameOfTheObjectTouchesNoHeadOfALane() throws IOException {
+  void theObjectsNameOverlapsNoLaneHeader() throws IOException {
     Labs.use("backup", ROOT);
     Path file = ROOT.resolve("labs/backup/gallery/split-brain.jsonl");
     Timeline run = new Timeline(TraceFile.open(file).trace(), Notes.of(file));

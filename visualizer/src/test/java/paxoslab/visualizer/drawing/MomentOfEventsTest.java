@@ -42,7 +42,7 @@ class MomentOfEventsTest {
   }
 
   @Test
-  void thePrimaryOfViewZeroLeadsOnlyOnceItHasHeardSo(@TempDir Path folder) throws IOException {
+  void thePrimaryOfViewZeroLeadsOnlyAfterItLearnsTheView(@TempDir Path folder) throws IOException {
     String text =
         Files.readAllLines(recorded("backup", "one-deposit")).get(0)
             + """
@@ -74,7 +74,8 @@ class MomentOfEventsTest {
   }
 
   @Test
-  void aServerIsInTheViewOfAStateOnlyIfItAcknowledgesIt(@TempDir Path folder) throws IOException {
+  void aStateTransferChangesTheReceiversViewOnlyIfAcknowledged(@TempDir Path folder)
+      throws IOException {
     String text =
         Files.readAllLines(recorded("backup", "one-deposit")).get(0)
             + """

@@ -56,7 +56,7 @@ class MultiPaxosSlidesTest {
   }
 
   @Test
-  void soDoesAPhone() throws IOException {
+  void theLastSlideOnHolesShowsTheFinishedLogOnAPhone() throws IOException {
     Stop last = stop("02-hole", false);
 
     assertThat(texts(last.diagram().drawColumns(PHONE, last.index, last.content)))
@@ -70,7 +70,7 @@ class MultiPaxosSlidesTest {
   }
 
   @Test
-  void aClassCanCountFourMessagesForEachOfTwoCommands() throws IOException {
+  void aSlideDrawsFourMessagesForEachOfTwoCommands() throws IOException {
     Stop last = stop("01-steady-state", false);
 
     assertThat(last.slide().routes())

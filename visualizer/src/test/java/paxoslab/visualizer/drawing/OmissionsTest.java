@@ -20,14 +20,14 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.sample.TraceBuilder;
 import paxoslab.wire.Value;
 
-/** What a diagram leaves out must not seem not to have happened. */
+/** A diagram must not suggest that the events which it omits never happened. */
 class OmissionsTest {
   private static final DrawingOptions FRAME = new DrawingOptions(1280, 720, Theme.DARK, 1);
 
   private final TraceBuilder b = new TraceBuilder("A01", "One proposer", 4);
 
   @Test
-  void aLaneWithoutMessagesSaysSoIfItsServerSentSome() {
+  void aLaneWhoseMessagesAreAllOmittedHasANote() {
     int first = b.send(0, 1, new PrepareArgs(0, 3), b.start(0, 0, "x"));
     int omitted = b.after(500).send(2, 1, new PrepareArgs(0, 5), -1);
     int last = b.after(500).deliver(first);
@@ -49,7 +49,7 @@ class OmissionsTest {
   }
 
   @Test
-  void theHeadlineAdmitsAReplyWhoseArrivalIsLeftOut() {
+  void theHeadlineNotesOmissionsIfAReplyIsNotDrawn() {
     int own = b.deliver(b.send(0, 0, new PrepareArgs(0, 3), b.start(0, 0, "x")));
     b.deliverReply(b.reply(own, new PrepareReply(true, 3, -1, null)));
     int last = b.after(1_000).start(1, 0, "y");
@@ -59,7 +59,7 @@ class OmissionsTest {
   }
 
   @Test
-  void theHeadlineAdmitsTimersThatAreLeftOut() {
+  void theHeadlineNotesOmissionsIfTimersAreNotDrawn() {
     int last = -1;
     for (int i = 0; i < 50; i++) {
       last = b.timer(0, last);
@@ -70,7 +70,7 @@ class OmissionsTest {
   }
 
   @Test
-  void messagesThatTakeNoTimeMakeNoOtherSlow() {
+  void instantMessagesDoNotCauseOthersToBeLabelledSlow() {
     int start = b.start(0, 0, "x");
     b.deliver(b.send(0, 0, new PrepareArgs(0, 3), start));
     b.deliver(b.send(1, 1, new PrepareArgs(0, 4), b.start(1, 0, "y")));
@@ -91,7 +91,7 @@ class OmissionsTest {
   }
 
   @Test
-  void theRequestWhoseReplyFailsATestHasItsLabelInACrowd() {
+  void theRequestWhoseReplyFailsATestIsLabelledInACrowdedDiagram() {
     int last = -1;
     for (int ballot = 1; ballot <= 4; ballot++) {
       var accept = new AcceptArgs(0, ballot, new Value.Text("a long value"));
@@ -126,7 +126,7 @@ class OmissionsTest {
   }
 
   @Test
-  void theLastWriteBeforeAnExceptionIsNotWhatThrows() {
+  void theLastWriteBeforeAnExceptionIsNotLabelledAsItsCause() {
     int last = b.write(0, "round", 1);
     b.finding("exception-escaped", last, 0, "p0 threw", List.of(last));
 

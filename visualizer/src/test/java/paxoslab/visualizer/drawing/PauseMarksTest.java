@@ -23,7 +23,7 @@ class PauseMarksTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"05-duel", "06-lost-reply", "07-partition"})
-  void noWordLiesOnTheBreakOfALane(String name) throws IOException {
+  void noLabelCoversAPauseSymbol(String name) throws IOException {
     Timeline run =
         new Timeline(
             TraceFile.open(ProjectRoot.ofProcess().resolve("docs/gallery/" + name + ".jsonl"))
@@ -42,7 +42,7 @@ class PauseMarksTest {
   }
 
   @Test
-  void theWordsOfTwoWaitsStandInTheirOrderAndNotAboveEachOther() throws IOException {
+  void labelsOfTwoPausesAreSideBySideInTimeOrder() throws IOException {
     List<Mark.Words> waits =
         RouteTest.lastStop("06-lost-reply", 1280, 720).marks(Mark.Words.class).stream()
             .filter(words -> words.text().startsWith("p0 waits"))

@@ -107,7 +107,7 @@ class RouteTest {
   }
 
   @Test
-  void aMessageKeepsClearOfTheSquareAtWhichAnotherPeerIsCalled() throws IOException {
+  void aDeliveredMessageAvoidsAnotherPeersCallSymbol() throws IOException {
     Drawing drawing = lastStop("09-forgetting", 1920, 1080);
     List<Mark.Box> squares =
         drawing.marks(Mark.Box.class).stream()
@@ -123,7 +123,7 @@ class RouteTest {
   }
 
   @Test
-  void aMessageInFlightKeepsClearOfSuchASquareToo() {
+  void aMessageInFlightAvoidsAnotherPeersCallSymbol() {
     TraceBuilder b = new TraceBuilder("T", "test", 3);
     b.send(0, 2, new PrepareArgs(0, 0), b.start(0, 0, "x"));
     int second = b.start(1, 0, "y");

@@ -36,7 +36,7 @@ class RowStatusTest {
   }
 
   @Test
-  void aKeptValueStandsInItsPeersRowAndLaterPeersWereNotChecked() throws IOException {
+  void aLeakedValueIsShownInItsPeersRowAndLaterPeersAsNotChecked() throws IOException {
     Trace run = gallery("09-forgetting");
     int last = run.events().size() - 1;
     assertThat(texts(run, last)).contains("forgotten").doesNotContain("not checked");
@@ -51,7 +51,7 @@ class RowStatusTest {
   }
 
   @Test
-  void theTableHasNoHeadsIfNoRowHasBallots() throws IOException {
+  void theTableHasNoHeadingsIfNoRowHasBallots() throws IOException {
     Trace run = gallery("17-all-crash");
 
     assertThat(texts(run, 50)).contains("promised");
@@ -75,7 +75,7 @@ class RowStatusTest {
   }
 
   @Test
-  void afterACrashThereIsTheDiskAloneUntilThePeerAnswers() throws IOException {
+  void aCrashedPeersRowSaysDiskOnlyUntilItReplies() throws IOException {
     Trace run = gallery("17-all-crash");
     assertThat(texts(run, 50)).doesNotContain("crashed, disk only");
     assertThat(texts(run, 57)).contains("crashed, disk only");
@@ -113,7 +113,7 @@ class RowStatusTest {
   }
 
   @Test
-  void whatARestartedPeerMayHaveReadFromItsDiskIsUnknown() throws IOException {
+  void stateThatARestartedPeerMayHaveRestoredIsShownAsUnknown() throws IOException {
     var holdings = new StateTable.Votes(new Timeline(gallery("17-all-crash")), 0);
     int crash = holdings.timeline().where(TraceEvent.Kill.class::isInstance).nextSetBit(0);
     int lane = holdings.timeline().lane(crash);

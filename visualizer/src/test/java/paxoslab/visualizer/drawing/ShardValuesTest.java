@@ -81,8 +81,7 @@ class ShardValuesTest {
   }
 
   @Test
-  void aStoryDoubtsTheValueOfEachServerThatHasNotReportedIt(@TempDir Path folder)
-      throws IOException {
+  void aServersValueIsMarkedUnconfirmedUnlessItReportedIt(@TempDir Path folder) throws IOException {
     Timeline run = new Timeline(ShardRuns.readAndHandedOver("1", "1", folder));
     ShardCaptions words = new ShardCaptions(run, ShardHistory.of(run).orElseThrow());
 
@@ -92,8 +91,7 @@ class ShardValuesTest {
   }
 
   @Test
-  void aStrandArrivesWhenItsHandOverDoesHoweverNarrowThePicture(@TempDir Path folder)
-      throws IOException {
+  void aStrandArrivesWithItsHandOverAtAnyDiagramWidth(@TempDir Path folder) throws IOException {
     Timeline run = new Timeline(ShardRuns.readAndHandedOver("1", "1", folder));
     DiagramLayout layout =
         new Diagram(run, (text, font) -> text.length() * font.size() * 0.5)

@@ -64,7 +64,7 @@ class StepPropertiesTest {
 
   @ParameterizedTest
   @MethodSource("labs")
-  void passingRunsReplayAlsoIfTheyAreCutOff(String lab) {
+  void passingRunsReplayEvenIfTruncated(String lab) {
     Assignment assignment = Assignment.of(lab, ROOT);
     try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner = new LessonRunner(assignment.solution("reference", ROOT), pool);
@@ -78,7 +78,7 @@ class StepPropertiesTest {
 
   @ParameterizedTest
   @MethodSource("labs")
-  void failingRunsReplayAlsoIfTheyAreCutOff(String lab) {
+  void failingRunsReplayEvenIfTruncated(String lab) {
     List<SeededBug> bugs =
         SeededBug.all().stream()
             .filter(bug -> lab.equals(bug.lab().isEmpty() ? bug.fault().part() : bug.lab()))

@@ -33,9 +33,9 @@ import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.sample.StoreSample;
 import paxoslab.visualizer.sample.TraceBuilder;
 
-/** A store's run is told by what its clients did, and by what its servers hold. */
+/** The diagram of a store shows its clients' operations and its servers' values. */
 class StorePictureTest {
-  /** So much of a sign's edge a message may touch. */
+  /** How far an arrow may overlap the edge of a symbol. */
   private static final double EDGE = 1.75;
 
   private static final TextMeasure MEASURE =
@@ -56,7 +56,7 @@ class StorePictureTest {
   }
 
   @Test
-  void operationsAreBarsAndWhatTheKeyHeldStandsBelow() {
+  void operationsAreBarsWithTheKeysValuesBelow() {
     Timeline run = new Timeline(StoreSample.healthy());
     Drawing drawing = draw(run, run.size() - 1);
     assertThat(texts(drawing))
@@ -87,7 +87,7 @@ class StorePictureTest {
   }
 
   @Test
-  void ofRequestsThatAreLostInARowTheFirstIsDrawnAndTellsHowManyThereAre() {
+  void consecutiveLostRequestsAreOneArrowWithACount() {
     TraceBuilder b = TraceBuilder.store("M02", "Lost", 2, 1);
     int cause = b.asks(2, "append", 0, "k", "a");
     for (int server : new int[] {0, 1, 0}) {
@@ -110,7 +110,7 @@ class StorePictureTest {
   }
 
   @Test
-  void aPictureWithoutEventsStillShowsTheKey() {
+  void aDiagramWithoutEventsStillShowsTheKey() {
     Timeline run = new Timeline(StoreSample.healthy());
     DrawingOptions frame = new DrawingOptions(1280, 500, THEME, 1.5);
     Content none = new Content.Lecture(new BitSet(), Set.of(), null, true, false);
@@ -119,7 +119,7 @@ class StorePictureTest {
   }
 
   @Test
-  void thePresentIsMarkedWhereTheStepIsDrawnThoughItsLastEventIsNot() {
+  void thePlayheadMarksADrawnStepEvenIfItsLastEventIsOmitted() {
     Timeline run = new Timeline(StoreSample.healthy());
     int last = run.lastOfStep(Operations.of(run).all().get(0).call());
     BitSet kept = new BitSet();
@@ -160,7 +160,7 @@ class StorePictureTest {
   }
 
   @Test
-  void noMessageRunsThroughWhatAnotherServerHears() throws IOException {
+  void noArrowCrossesAnotherServersSymbol() throws IOException {
     Path file = ProjectRoot.ofProcess().resolve("docs/gallery/13-race.jsonl");
     Timeline run = new Timeline(TraceFile.open(file).trace());
     LectureStops stops = LectureStops.of(Figure.diagramNotes(file), run);
@@ -221,7 +221,7 @@ class StorePictureTest {
   }
 
   @Test
-  void whatAClientWaitedForIsDrawnAndWhatItWasToldMeanwhile() throws IOException {
+  void aWaitingClientsOperationIsDrawnWithItsInterimReplies() throws IOException {
     Drawing drawing = lastStop("15-minority");
     assertThat(texts(drawing)).contains("retry", "c0: no reply from s1");
     assertThat(drawing.marks(Mark.Cross.class)).as("lost at the cut, and in the legend").hasSize(3);
@@ -235,7 +235,7 @@ class StorePictureTest {
   }
 
   @Test
-  void clientsHaveThinLanesAndNamesOfManyDoNotCoverEachOther() {
+  void manyClientsHaveThinLanesAndNamesThatDoNotOverlap() {
     TraceBuilder b = TraceBuilder.store("", "", 3, 20);
     for (int client = 3; client < 23; client++) {
       b.asks(client, "get", 0, "k", null);

@@ -16,7 +16,7 @@ import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
 
-/** The words that decide how a run goes on can be read in its picture, however small that is. */
+/** The labels that explain a run appear in its diagram, even in a small one. */
 class TellingWordsTest {
   @ParameterizedTest
   @CsvSource(
@@ -30,7 +30,7 @@ class TellingWordsTest {
         "labs/raft/gallery/forgotten-vote, writes to its disk",
         "docs/gallery/17-all-crash, |restarts, empty disk|",
       })
-  void pictureSaysWhyTheRunWentOnSo(String name, String words) throws IOException {
+  void diagramHasTheLabelsThatExplainTheRun(String name, String words) throws IOException {
     Timeline run =
         new Timeline(TraceFile.open(ProjectRoot.ofProcess().resolve(name + ".jsonl")).trace());
     Drawing drawing =
@@ -39,13 +39,13 @@ class TellingWordsTest {
     assertThat(drawing.marks(Mark.Words.class)).extracting(Mark.Words::text).contains(words);
   }
 
-  /** A lecture keeps the places of all its words, so they have to find room together. */
+  /** Labels keep their positions throughout a lecture, so they must all fit at the same time. */
   @ParameterizedTest
   @CsvSource({
     "docs/gallery/07-partition, reports 4 \"together\"",
     "docs/gallery/15-minority, \"alone\"",
   })
-  void lectureSaysWhichValueCountsInTheEnd(String name, String words) throws IOException {
+  void lectureLabelsTheValueThatPrevails(String name, String words) throws IOException {
     Path file = ProjectRoot.ofProcess().resolve(name + ".jsonl");
     Timeline run = new Timeline(TraceFile.open(file).trace());
     LectureStops stops = LectureStops.of(Figure.diagramNotes(file), run);

@@ -28,7 +28,7 @@ import paxoslab.visualizer.drawing.layout.WhatIfLayout;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.selection.Selection;
 
-/** The picture of a run by hand in which p2 proposes while an accept of p0 is late. */
+/** Tests the diagram of a manual run in which p2 proposes while an accept of p0 is delayed. */
 class WhatIfArrowsTest {
   private static final TextMeasure MEASURE = (text, font) -> text.length() * font.size() * 0.5;
 
@@ -87,7 +87,7 @@ class WhatIfArrowsTest {
   }
 
   @Test
-  void whatWasChosenAndWhatCameOfItHaveWords() {
+  void theUsersChoicesAndTheirConsequencesAreLabelled() {
     assertThat(words(12))
         .extracting(Mark.Words::text)
         .contains("lost", "late, to p1", "adopts \"x\"")
@@ -121,7 +121,7 @@ class WhatIfArrowsTest {
   }
 
   @Test
-  void aLateMessageIsSeenToWaitAlsoIfItArrivesNext() {
+  void aDelayedMessageIsDrawnWaitingEvenIfItArrivesNext() {
     run = live.branchFrom(live.original(), LiveStep.start(0, 0, "x"));
     choose(Kind.DROP, "prepare 3 from p0 to p2");
     choose(Kind.DELAY, "prepare 3 from p0 to p1");
@@ -130,7 +130,7 @@ class WhatIfArrowsTest {
   }
 
   @Test
-  void ofAPrepareThatComesTwiceOnlyTheCopyIsRefused() {
+  void onlyTheSecondCopyOfADuplicatedPrepareIsRejected() {
     choose(Kind.TWICE, "prepare 5 from p2 to p1");
     assertThat(words(12)).extracting(Mark.Words::text).containsOnlyOnce("duplicate", "rejects");
   }

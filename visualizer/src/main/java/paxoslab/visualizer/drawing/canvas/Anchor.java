@@ -8,8 +8,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The target of a label, which determines its candidate positions. Equal anchors give equal
- * candidates.
+ * The thing that a label describes, such as a symbol or an arrow. Each kind of anchor lists the
+ * candidate positions for its label, from which {@link LabelSearch} picks a free one. Equal anchors
+ * give equal candidates, so placements can be cached.
  */
 sealed interface Anchor {
   /** The gap between a label and a line, at scale 1. */
@@ -21,7 +22,10 @@ sealed interface Anchor {
   /** The gap between a label beside its message and any other message. */
   double OTHERS = 10;
 
-  /** Fractions of a line's length, from its middle outwards, and then those between them. */
+  /**
+   * The positions to try along a line, as fractions of its length: from the middle outwards, in two
+   * passes.
+   */
   List<Double> ALONG =
       List.of(
           0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82, 0.46, 0.54, 0.38, 0.62, 0.3, 0.7,
@@ -30,7 +34,9 @@ sealed interface Anchor {
   /**
    * The area for labels.
    *
-   * @param leads false where a leader line would be mistaken for a message
+   * @param leads true if a thin leader line may join a label to its target; false where it would be
+   *     mistaken for a message
+   * @param isDown true if time runs down the page
    */
   record Area(Box bounds, double scale, boolean leads, boolean isDown) {
     double px(double length) {
@@ -59,44 +65,52 @@ sealed interface Anchor {
     return List.of();
   }
 
-  /** Beside a symbol with a radius, or else at some messages. */
-  record AtPoint(Point at, double radius, Side best, List<Line> lines) implements Anchor {
+  /** Places a label around a symbol of the given radius, or else along one of the lines. */
+  record AtPoint(Point at, double radius, Side preferred, List<Line> lines) implements Anchor {
     @Override
     public Stream<Spot> spots(Box size, Area area) {
-      Stream<Spot> around = Stream.of(best.sides).map(side -> around(side, size, area));
+      Stream<Spot> around =
+          preferred.directions().stream().map(direction -> around(direction, size, area));
       return Stream.concat(
           around, Stream.concat(beside(lines, size, area), along(lines, 0, size, area)));
     }
 
-    private Spot around(int[] side, Box size, Area area) {
-      boolean flush = side[0] < 0 ? best == Side.LEFT : !area.leads();
-      double aboveOrBelow = flush ? 0 : -radius;
-      double aside = side[1] == 0 ? radius + area.px(APART) : aboveOrBelow;
-      double x = at.x() + side[0] * (size.width() / 2 + aside);
-      double y = at.y() + side[1] * (radius + size.height() / 2 + area.px(APART));
-      // At either end of the lanes, keep the label at its symbol.
-      double edge = area.px(MARGIN + 1);
-      double most = Math.max(at.x(), area.bounds().right() - edge) - size.width() / 2;
-      double least = area.bounds().x() + edge + size.width() / 2;
-      x = area.leads() || side[0] != 0 ? x : Math.max(x, least);
-      return new Spot(new Point(side[0] < 0 ? x : Math.min(x, most), y), at, null, false);
+    private Spot around(Side.Direction direction, Box size, Area area) {
+      // A diagonal label begins either at the symbol's centre, or at its far edge.
+      boolean startsAtCentre = direction.dx < 0 ? preferred == Side.LEFT : !area.leads();
+      double diagonalGap = startsAtCentre ? 0 : -radius;
+      double gap = direction.dy == 0 ? radius + area.px(APART) : diagonalGap;
+      double x = at.x() + direction.dx * (size.width() / 2 + gap);
+      double y = at.y() + direction.dy * (radius + size.height() / 2 + area.px(APART));
+
+      // Near either end of the lanes, shift the label inwards so that it stays in the area.
+      double margin = area.px(MARGIN + 1);
+      if (direction.dx == 0 && !area.leads()) {
+        x = Math.max(x, area.bounds().x() + margin + size.width() / 2);
+      }
+      if (direction.dx >= 0) {
+        x = Math.min(x, Math.max(at.x(), area.bounds().right() - margin) - size.width() / 2);
+      }
+      return new Spot(new Point(x, y), at, /* line= */ null, /* covers= */ false);
     }
   }
 
-  /** Right of a point from which messages leave to both sides, close to its lane. */
+  /**
+   * Places a label right of a point and close to its lane, between the arrows that fan out from it.
+   */
   record Ahead(Point at) implements Anchor {
     @Override
     public Stream<Spot> spots(Box size, Area area) {
       double gap = area.px(OTHERS);
       return DoubleStream.iterate(
-              gap, off -> off < area.px(5 * OTHERS), off -> off + area.px(MARGIN))
-          .mapToObj(off -> at.plus(off + size.width() / 2, size.height() / 2 + gap))
+              gap, offset -> offset < area.px(5 * OTHERS), offset -> offset + area.px(MARGIN))
+          .mapToObj(offset -> at.plus(offset + size.width() / 2, size.height() / 2 + gap))
           .flatMap(below -> Stream.of(new Point(below.x(), 2 * at.y() - below.y()), below))
-          .map(centre -> Spot.at(centre, false));
+          .map(centre -> Spot.at(centre, /* covers= */ false));
     }
   }
 
-  /** On one of some lines, or else centred on one of some points. */
+  /** Places a label on one of the lines, or else centres it on one of the points. */
   record AtPlaces(List<Line> lines, List<Point> centres, boolean covers) implements Anchor {
     @Override
     public Stream<Spot> spots(Box size, Area area) {
@@ -105,22 +119,27 @@ sealed interface Anchor {
     }
   }
 
-  /** For messages with one label: on the longest, else beside one, else at a loop. */
+  /**
+   * Places the shared label of several messages on the longest arrow that has room, or else beside
+   * one. A message from a node to itself is the last choice.
+   */
   record OnLines(List<Line> lines) implements Anchor {
     @Override
     public Stream<Spot> spots(Box size, Area area) {
       List<Line> loops = lines.stream().filter(Line::isLoop).toList();
-      Comparator<Line> longest = Comparator.comparingDouble(Line::length).reversed();
-      List<Line> others = lines.stream().filter(line -> !line.isLoop()).sorted(longest).toList();
-      List<Line> roomy =
+      Comparator<Line> longestFirst = Comparator.comparingDouble(Line::length).reversed();
+      List<Line> others =
+          lines.stream().filter(line -> !line.isLoop()).sorted(longestFirst).toList();
+      List<Line> longEnough =
           others.stream().filter(line -> line.isLongFor(size, area.scale())).toList();
       Stream<Spot> beside = Stream.concat(beside(others, size, area), beside(loops, size, area));
-      return Stream.concat(along(roomy, 0, size, area), beside);
+      return Stream.concat(along(longEnough, 0, size, area), beside);
     }
   }
 
   /**
-   * Inside a stretch of a lane's ribbon.
+   * Places a label inside a stretch of a ribbon, the coloured band that shows a lane's term or
+   * view.
    *
    * @param isDown true if time runs downwards, so that x and y are swapped
    */
@@ -129,17 +148,17 @@ sealed interface Anchor {
     public Stream<Spot> spots(Box size, Area area) {
       return DoubleStream.iterate(start.x(), x -> x <= right, x -> x + area.px(APART))
           .mapToObj(x -> isDown ? new Point(start.y(), x) : new Point(x, start.y()))
-          .map(at -> new Spot(at, at, lane, true));
+          .map(at -> new Spot(at, at, lane, /* covers= */ true));
     }
   }
 
   /**
-   * Above or below a stretch of a ribbon, or slightly before it.
+   * Places a label above or below a stretch of a ribbon, or slightly before it.
    *
-   * @param off the distance from the lane
+   * @param offset the distance from the lane
    * @param others the lane's other stretches, which the label must not seem to belong to
    */
-  record BesideRibbon(InRibbon ribbon, double off, List<Box> others) implements Anchor {
+  record BesideRibbon(InRibbon ribbon, double offset, List<Box> others) implements Anchor {
     @Override
     public Stream<Spot> spots(Box size, Area area) {
       Point start = ribbon.start();
@@ -153,15 +172,16 @@ sealed interface Anchor {
       return DoubleStream.concat(flush, DoubleStream.concat(along, before))
           .filter(x -> ribbon.isDown() || isClear(start.x() + x, size.width() / 2 - step))
           .boxed()
-          .flatMap(x -> Stream.of(start.plus(x, -off), start.plus(x, off)))
-          .map(at -> new Spot(place(at), place(start), null, false));
+          .flatMap(x -> Stream.of(start.plus(x, -offset), start.plus(x, offset)))
+          .map(at -> new Spot(toPage(at), toPage(start), /* line= */ null, /* covers= */ false));
     }
 
     private boolean isClear(double middle, double half) {
-      return others.stream().noneMatch(it -> it.x() < middle + half && middle - half < it.right());
+      return others.stream()
+          .noneMatch(other -> other.x() < middle + half && middle - half < other.right());
     }
 
-    private Point place(Point at) {
+    private Point toPage(Point at) {
       return ribbon.isDown() ? new Point(at.y(), at.x()) : at;
     }
   }
@@ -177,12 +197,13 @@ sealed interface Anchor {
             i -> along(lines.get(i % lines.size()), ALONG.get(i / lines.size()), side, size, area));
   }
 
-  private static Spot along(Line line, double share, int side, Box size, Area area) {
-    Line.Spot on = line.spot(share);
+  private static Spot along(Line line, double fraction, int side, Box size, Area area) {
+    Line.Spot on = line.spot(fraction);
     // Beside a slanted line, the label's corner must clear the line.
     Box room = size.grown(area.px(MARGIN));
     double corner = (Math.abs(on.right()) * room.width() + Math.abs(on.down()) * room.height()) / 2;
-    double off = side * (corner + area.px(APART - MARGIN));
-    return new Spot(on.at().plus(on.right() * off, on.down() * off), on.at(), line, side == 0);
+    double offset = side * (corner + area.px(APART - MARGIN));
+    return new Spot(
+        on.at().plus(on.right() * offset, on.down() * offset), on.at(), line, side == 0);
   }
 }

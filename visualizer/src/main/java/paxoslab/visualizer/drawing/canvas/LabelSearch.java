@@ -14,37 +14,55 @@ import paxoslab.visualizer.drawing.canvas.Anchor.Spot;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 
 /**
- * Finds a place for each label. The label with the highest rank chooses first, and takes the first
- * candidate where it touches no other line, symbol or label. A label without a place is left out,
- * unless it is part of a proof: then a thin line leads to the nearest free place.
+ * Finds a position for each label of a diagram. The search is greedy: in order of descending rank,
+ * each label takes the first of its {@link Anchor}'s candidates where it touches no other line,
+ * symbol or label.
+ *
+ * <p>An ordinary label that finds no room is left out. Depending on its rank, an important label
+ * has further options: it may move away and point to its target with a thin <i>leader line</i>, use
+ * a shorter fallback text, or cover other arrows. All important labels are settled before the
+ * ordinary ones.
+ *
+ * <p>A method whose name starts with {@code try} records the placement and returns true if it
+ * succeeds.
  */
 final class LabelSearch {
-  /** From this rank on, a label is part of a proof and must be shown. */
+  /** From this rank on, a label explains a violation and may get a leader line. */
   static final double PROOF = 100;
 
-  /** The rank of a server's role, which comes before all labels outside a proof. */
+  /** The rank of a label that names a server's role, such as leader. */
   static final double ROLE = PROOF - 1.5;
 
   /** The rank of a message that a lecture is about. Without room, its label hides other lines. */
   static final double CITED = PROOF + 1.5;
 
+  /** The rank of a label of the current step, which is shown even if it overlaps other labels. */
   static final double CURRENT = 5 * PROOF;
 
-  /** A label with more characters than this would hide its message, so it takes two rows. */
-  private static final int LONG = 36;
+  /** From this rank on, a label is important. */
+  private static final double MIN_IMPORTANT_RANK = PROOF - 2;
 
-  private static final double ROW = 1.3;
+  /**
+   * From this rank on, a label may cover arrows in a vertical diagram or one without leader lines.
+   */
+  private static final double MIN_COVERING_RANK = 2 * PROOF;
+
+  /** A label with more characters than this would hide its message, so it takes two rows. */
+  private static final int MAX_ROW_CHARS = 36;
+
+  private static final double LINE_SPACING = 1.3;
 
   /** A label wraps after a comma, or before a quoted value. */
-  private static final Pattern BREAK = Pattern.compile("(?<=,) | (?=\")");
+  private static final Pattern LINE_BREAK = Pattern.compile("(?<=,) | (?=\")");
 
-  /** The maximum length of a leader line in rows, and the number of directions tried. */
-  private static final int FARTHEST = 6;
+  /** The maximum length of a leader line, in rows of text. */
+  private static final int MAX_LEADER_ROWS = 6;
 
+  /** The number of directions in which a leader line is tried. */
   private static final int DIRECTIONS = 32;
 
   /**
-   * More than fit on any screen. Each is compared with every line, and a flood has many of both.
+   * Bounds the work for a run with a flood of messages. No screen has room for this many labels.
    */
   static final int MAX_LABELS = 1_000;
 
@@ -68,10 +86,14 @@ final class LabelSearch {
    * All inputs of the placement.
    *
    * @param edges outlines that a message's label must not straddle
-   * @param taken areas to keep free
+   * @param occupied areas to keep free
    */
   record Input(
-      Anchor.Area area, List<Label> labels, List<Line> lines, List<Line> edges, List<Box> taken) {}
+      Anchor.Area area,
+      List<Label> labels,
+      List<Line> lines,
+      List<Line> edges,
+      List<Box> occupied) {}
 
   /**
    * The place of a label.
@@ -84,16 +106,16 @@ final class LabelSearch {
   record Placement(
       int label, List<String> rows, Box box, Point meant, boolean covers, List<Point> leader) {}
 
-  /** A label in one row or two, with the size that it has then. */
-  private record Form(int index, Label label, List<String> rows, Box size) {}
+  /** A label's text, wrapped into one or two rows and measured. The index refers to the input. */
+  private record TextBlock(int index, Label label, List<String> rows, Box size) {}
 
   private final TextMeasure measure;
   private final Anchor.Area area;
   private final List<Label> labels;
   private final List<Line> lines;
   private final List<Line> edges;
-  private final List<Box> taken;
-  private final List<Placement> placed = new ArrayList<>();
+  private final List<Box> occupied;
+  private final List<Placement> placements = new ArrayList<>();
 
   private LabelSearch(Input input, TextMeasure measure) {
     this.measure = measure;
@@ -101,7 +123,7 @@ final class LabelSearch {
     this.labels = input.labels();
     this.lines = new ArrayList<>(input.lines());
     this.edges = input.edges();
-    this.taken = new ArrayList<>(input.taken());
+    this.occupied = new ArrayList<>(input.occupied());
   }
 
   /** The labels that find a place, in painting order. */
@@ -118,137 +140,165 @@ final class LabelSearch {
             .sorted(rank.reversed())
             .limit(MAX_LABELS)
             .toList();
-    List<Integer> first = all.stream().filter(i -> labels.get(i).rank() >= PROOF - 2).toList();
-    // A label that has room where it belongs isn't pushed aside by one that may go elsewhere.
-    for (int i : first.stream().filter(i -> !placeEarly(i)).toList()) {
-      Label label = labels.get(i);
-      if (label.rank() < PROOF || !area.leads() || !lead(i)) {
-        Label other = label.fallback();
-        while (other != null && !place(form(i, other, List.of(other.text())))) {
-          other = other.fallback();
-        }
-        boolean isStep = area.isDown() && label.rank() >= 2 * PROOF;
-        if (other == null && (label.rank() == CITED || isStep)) {
-          cover(i);
-        }
+    List<Integer> important =
+        all.stream().filter(i -> labels.get(i).rank() >= MIN_IMPORTANT_RANK).toList();
+    // Use two passes, so that a displaced label can't take the proper position of another one.
+    List<Integer> displaced = new ArrayList<>();
+    for (int index : important) {
+      if (!tryFirstPass(index)) {
+        displaced.add(index);
       }
     }
-    all.stream().skip(first.size()).forEach(this::place);
-    return placed;
+    displaced.forEach(this::placeDisplaced);
+    all.stream().skip(important.size()).forEach(this::tryPlace);
+    return placements;
   }
 
-  private boolean placeEarly(int index) {
-    if (labels.get(index).rank() == CURRENT) {
-      return place(index) || cover(index) || lead(index) || force(index);
+  private boolean tryFirstPass(int index) {
+    double rank = labels.get(index).rank();
+    if (rank == CURRENT) {
+      return tryPlace(index) || tryCoverArrows(index) || tryLeaderLine(index) || forcePlace(index);
     }
-    return place(index) || (mustCover(index) && cover(index));
+    boolean mayCoverArrows = !area.leads() && rank >= MIN_COVERING_RANK;
+    return tryPlace(index) || (mayCoverArrows && tryCoverArrows(index));
+  }
+
+  /** Tries the remaining options for an important label that has no room at its anchor. */
+  private void placeDisplaced(int index) {
+    Label label = labels.get(index);
+    if (label.rank() >= PROOF && area.leads() && tryLeaderLine(index)) {
+      return;
+    }
+    for (Label fallback = label.fallback(); fallback != null; fallback = fallback.fallback()) {
+      if (tryPlace(measureBlock(index, fallback, List.of(fallback.text())))) {
+        return;
+      }
+    }
+    if (label.rank() == CITED || (area.isDown() && label.rank() >= MIN_COVERING_RANK)) {
+      tryCoverArrows(index);
+    }
   }
 
   /** Places a label inside the bounds, over as few other labels and symbols as possible. */
-  private boolean force(int index) {
-    Form form = forms(index).get(0);
+  private boolean forcePlace(int index) {
+    TextBlock block = wrappings(index).get(0);
     Box bounds = area.bounds();
     Function<Spot, Box> inside =
         spot -> {
-          Box box = form.size().at(spot.centre());
+          Box box = block.size().at(spot.centre());
           double x = Math.max(bounds.x(), Math.min(box.x(), bounds.right() - box.width()));
           double y = Math.max(bounds.y(), Math.min(box.y(), bounds.bottom() - box.height()));
           return new Box(x, y, box.width(), box.height());
         };
     Optional<Spot> best =
-        spots(form)
+        spots(block)
             .min(
                 Comparator.comparing(
-                    inside.andThen(box -> taken.stream().filter(box::overlaps).count())));
-    best.ifPresent(spot -> take(form, inside.apply(spot), spot.meant(), true, List.of()));
+                    inside.andThen(box -> occupied.stream().filter(box::overlaps).count())));
+    best.ifPresent(
+        spot -> occupy(block, inside.apply(spot), spot.meant(), /* covers= */ true, List.of()));
     return best.isPresent();
   }
 
-  /** The rows of a text that has no room in one. */
+  /** Splits a text into two rows at its first possible line break, if it has one. */
   static List<String> halves(String text) {
-    return List.of(BREAK.split(text, 2));
+    return List.of(LINE_BREAK.split(text, 2));
   }
 
-  private List<Form> forms(int index) {
+  /** Returns the ways to wrap a label, with the single row first. */
+  private List<TextBlock> wrappings(int index) {
     Label label = labels.get(index);
-    // A ribbon is too low for two rows.
+    // A role is written in the coloured ribbon on a lane, which is too low for two rows.
     List<String> rows = label.rank() == ROLE ? List.of(label.text()) : halves(label.text());
-    boolean wide = label.text().length() > LONG && !label.anchor().lines().isEmpty();
-    return Stream.of(wide ? rows : List.of(label.text()), rows)
+    boolean mustWrap = label.text().length() > MAX_ROW_CHARS && !label.anchor().lines().isEmpty();
+    return Stream.of(mustWrap ? rows : List.of(label.text()), rows)
         .distinct()
-        .map(its -> form(index, label, its))
+        .map(wrapped -> measureBlock(index, label, wrapped))
         .toList();
   }
 
-  private Form form(int index, Label label, List<String> rows) {
-    double wide =
+  private TextBlock measureBlock(int index, Label label, List<String> rows) {
+    double width =
         rows.stream().mapToDouble(row -> measure.width(row, label.font())).max().orElse(0);
-    double high = rows.size() * label.font().size() * ROW;
-    return new Form(index, label, rows, new Box(0, 0, wide + 2 * area.px(Anchor.APART), high));
+    double height = rows.size() * label.font().size() * LINE_SPACING;
+    return new TextBlock(
+        index, label, rows, new Box(0, 0, width + 2 * area.px(Anchor.APART), height));
   }
 
-  private Stream<Spot> spots(Form form) {
-    return form.label().anchor().spots(form.size(), area);
+  private Stream<Spot> spots(TextBlock block) {
+    return block.label().anchor().spots(block.size(), area);
   }
 
-  private boolean place(int index) {
-    return forms(index).stream().anyMatch(this::place);
+  private boolean tryPlace(int index) {
+    return wrappings(index).stream().anyMatch(this::tryPlace);
   }
 
-  private boolean place(Form form) {
-    Optional<Spot> free = spots(form).filter(spot -> fits(form, spot)).findFirst();
+  private boolean tryPlace(TextBlock block) {
+    Optional<Spot> free = spots(block).filter(spot -> fits(block, spot)).findFirst();
     free.ifPresent(
         spot -> {
-          Box box = form.size().at(spot.centre());
-          take(form, box, spot.meant(), spot.covers(), pointer(form.label(), spot, box));
+          Box box = block.size().at(spot.centre());
+          occupy(
+              block,
+              box,
+              spot.meant(),
+              spot.covers(),
+              disambiguatingLine(block.label(), spot, box));
         });
     return free.isPresent();
   }
 
-  /** A short line to its own symbol, if another one on that lane is nearer to a label's middle. */
-  private List<Point> pointer(Label label, Spot spot, Box box) {
-    if (!area.leads() || !(label.anchor() instanceof Anchor.AtPoint own) || spot.line() != null) {
+  /**
+   * Returns the ends of a short line from a symbol to its label, if the label's centre is closer to
+   * another symbol on the same lane. Otherwise, returns no points.
+   */
+  private List<Point> disambiguatingLine(Label label, Spot spot, Box box) {
+    if (!area.leads()
+        || !(label.anchor() instanceof Anchor.AtPoint anchor)
+        || spot.line() != null) {
       return List.of();
     }
-    Point at = own.at();
-    double off = Math.abs(at.x() - spot.centre().x());
-    boolean unclear =
+    Point at = anchor.at();
+    double ownDistance = Math.abs(at.x() - spot.centre().x());
+    boolean isAmbiguous =
         labels.stream()
             .anyMatch(
-                one ->
-                    one.anchor() instanceof Anchor.AtPoint other
+                candidate ->
+                    candidate.anchor() instanceof Anchor.AtPoint other
                         && other.at().y() == at.y()
-                        && Math.abs(other.at().x() - spot.centre().x()) < off);
+                        && Math.abs(other.at().x() - spot.centre().x()) < ownDistance);
     double side = Math.signum(spot.centre().x() - at.x());
-    Point edge = box.nearest(at.plus(side * 2 * own.radius(), 0));
-    return unclear ? List.of(at.toward(edge, own.radius() / at.distance(edge)), edge) : List.of();
-  }
-
-  /** True for a required label where leader lines aren't allowed. */
-  private boolean mustCover(int index) {
-    return !area.leads() && labels.get(index).rank() >= 2 * PROOF;
+    Point edge = box.nearest(at.plus(side * 2 * anchor.radius(), 0));
+    return isAmbiguous
+        ? List.of(at.toward(edge, anchor.radius() / at.distance(edge)), edge)
+        : List.of();
   }
 
   /** Places a label over as few messages as possible. */
-  private boolean cover(int index) {
+  private boolean tryCoverArrows(int index) {
     Label label = labels.get(index);
-    boolean ofPoint = label.anchor().lines().isEmpty();
-    Form form = form(index, label, ofPoint ? List.of(label.text()) : halves(label.text()));
-    Function<Spot, Box> box = spot -> form.size().at(spot.centre());
+    boolean labelsPoint = label.anchor().lines().isEmpty();
+    TextBlock block =
+        measureBlock(index, label, labelsPoint ? List.of(label.text()) : halves(label.text()));
+    Function<Spot, Box> box = spot -> block.size().at(spot.centre());
     Optional<Spot> best =
-        spots(form)
+        spots(block)
             .filter(spot -> mayCover(box.apply(spot)))
             .min(
                 Comparator.comparing(
-                    box.andThen(at -> lines.stream().filter(l -> l.touches(at)).count())));
-    best.ifPresent(spot -> take(form, box.apply(spot), spot.meant(), true, List.of()));
+                    box.andThen(at -> lines.stream().filter(line -> line.touches(at)).count())));
+    best.ifPresent(
+        spot -> occupy(block, box.apply(spot), spot.meant(), /* covers= */ true, List.of()));
     return best.isPresent();
   }
 
-  /** On a lane or a partition's wall a label would read as its name. */
+  /**
+   * True if a box covers only arrows. On a lane or a partition's boundary, a label would seem to
+   * name it.
+   */
   private boolean mayCover(Box box) {
     return area.bounds().holds(box)
-        && taken.stream().noneMatch(box::overlaps)
+        && occupied.stream().noneMatch(box::overlaps)
         && lines.stream().noneMatch(line -> line.isLevel() && line.touches(box));
   }
 
@@ -256,45 +306,61 @@ final class LabelSearch {
    * False if a label has no room, is separated from its message by a lane, hides the message's end,
    * straddles an edge, or seems to belong to another message.
    */
-  private boolean fits(Form form, Spot spot) {
-    Box box = form.size().at(spot.centre());
-    Line own = spot.line();
-    if (form.label().anchor() instanceof Anchor.BesideRibbon) {
-      // On another server's ribbon it would be that server's role.
-      return isFree(box, null) && edges.stream().noneMatch(edge -> edge.touches(box));
+  private boolean fits(TextBlock block, Spot spot) {
+    Box box = block.size().at(spot.centre());
+    if (block.label().anchor() instanceof Anchor.BesideRibbon) {
+      // On another server's ribbon, the label would seem to give that server's role.
+      return isFree(box, /* ignoredLine= */ null) && !touchesEdge(box);
     }
-    return isFree(box, spot.covers() ? own : null)
-        && (own == null
-            || (edges.stream().noneMatch(edge -> edge.touches(box))
-                && !box.grown(area.px(Anchor.MARGIN)).isCutBy(own.end(), own.end())
-                && (spot.covers()
-                    || lines.stream().noneMatch(line -> misleads(line, form.label(), spot, box)))));
+    Line ownLine = spot.line();
+    if (!isFree(box, spot.covers() ? ownLine : null)) {
+      return false;
+    } else if (ownLine == null) {
+      return true;
+    }
+    boolean hidesArrowhead =
+        box.grown(area.px(Anchor.MARGIN)).isCutBy(ownLine.end(), ownLine.end());
+    if (hidesArrowhead || touchesEdge(box)) {
+      return false;
+    }
+    return spot.covers()
+        || lines.stream().noneMatch(line -> misleads(line, block.label(), spot, box));
   }
 
+  private boolean touchesEdge(Box box) {
+    return edges.stream().anyMatch(edge -> edge.touches(box));
+  }
+
+  /**
+   * True if a line makes it unclear what a label describes: it is a lane between the label and its
+   * target, or a nearby arrow that doesn't have the same label.
+   */
   private boolean misleads(Line line, Label label, Spot spot, Box box) {
-    Predicate<Label> alike =
-        l -> l.text().equals(label.text()) && l.anchor().lines().contains(line);
-    return line.isLevel()
-        ? line != spot.line() && line.isCrossedBy(spot.centre(), spot.meant())
-        : line.touches(box.grown(area.px(Anchor.OTHERS))) && labels.stream().noneMatch(alike);
+    if (line.isLevel()) {
+      return line != spot.line() && line.isCrossedBy(spot.centre(), spot.meant());
+    }
+    Predicate<Label> givesLineSameText =
+        other -> other.text().equals(label.text()) && other.anchor().lines().contains(line);
+    return line.touches(box.grown(area.px(Anchor.OTHERS)))
+        && labels.stream().noneMatch(givesLineSameText);
   }
 
   /**
    * True if a label can be placed in this box. It uses loops, because it runs for thousands of
    * candidates.
    */
-  private boolean isFree(Box box, @Nullable Line own) {
+  private boolean isFree(Box box, @Nullable Line ignoredLine) {
     Box room = box.grown(area.px(Anchor.MARGIN));
     if (!area.bounds().holds(room)) {
       return false;
     }
-    for (Box other : taken) {
+    for (Box other : occupied) {
       if (room.overlaps(other)) {
         return false;
       }
     }
     for (Line line : lines) {
-      if (line != own && line.touches(room)) {
+      if (line != ignoredLine && line.touches(room)) {
         return false;
       }
     }
@@ -302,20 +368,21 @@ final class LabelSearch {
   }
 
   /** Puts a label at the nearest free place, with a thin line to what it describes. */
-  private boolean lead(int index) {
+  private boolean tryLeaderLine(int index) {
     Label label = labels.get(index);
     // At a crossing, it would be unclear which message the line leads to.
     Box crossing = new Box(0, 0, area.px(Anchor.MARGIN), area.px(Anchor.MARGIN));
     Stream<Spot> spots = label.anchor().spots(crossing, area).limit(Anchor.ALONG.size());
     Predicate<Spot> clear = at -> at.line() == null || isFree(crossing.at(at.meant()), at.line());
-    List<Point> meant = spots.filter(clear).map(Spot::meant).distinct().toList();
-    List<Form> forms = forms(index);
-    for (int step = DIRECTIONS; step <= 2 * FARTHEST * DIRECTIONS; step++) {
-      double far = step / DIRECTIONS * label.font().size() * ROW / 2;
+    List<Point> targets = spots.filter(clear).map(Spot::meant).distinct().toList();
+    List<TextBlock> blocks = wrappings(index);
+    // Search in circles around the targets. Each circle is half a row wider than the last.
+    for (int step = DIRECTIONS; step <= 2 * MAX_LEADER_ROWS * DIRECTIONS; step++) {
+      double distance = step / DIRECTIONS * label.font().size() * LINE_SPACING / 2;
       double angle = 2 * Math.PI * (0.25 + (double) step / DIRECTIONS);
-      for (Point at : meant) {
-        for (Form form : forms) {
-          if (lead(form, at, far, angle)) {
+      for (Point at : targets) {
+        for (TextBlock block : blocks) {
+          if (tryLeaderLine(block, at, distance, angle)) {
             return true;
           }
         }
@@ -324,35 +391,36 @@ final class LabelSearch {
     return false;
   }
 
-  private boolean lead(Form form, Point meant, double far, double angle) {
-    Box size = form.size();
-    double x = meant.x() + Math.cos(angle) * (size.width() / 2 + far);
-    double y = meant.y() + Math.sin(angle) * (size.height() / 2 + far);
+  private boolean tryLeaderLine(TextBlock block, Point target, double distance, double angle) {
+    Box size = block.size();
+    double x = target.x() + Math.cos(angle) * (size.width() / 2 + distance);
+    double y = target.y() + Math.sin(angle) * (size.height() / 2 + distance);
     Box box = size.at(new Point(x, y));
-    if (!isFree(box, null)) {
+    if (!isFree(box, /* ignoredLine= */ null)) {
       return false;
     }
-    List<Line> own = form.label().anchor().lines();
-    Point edge = box.nearest(meant);
-    if (area.isDown() && Math.abs(edge.x() - meant.x()) < area.px(Anchor.MARGIN)) {
-      return false; // The lane would hide the line, and the label would name another step on it.
+    List<Line> ownLines = block.label().anchor().lines();
+    Point edge = box.nearest(target);
+    if (area.isDown() && Math.abs(edge.x() - target.x()) < area.px(Anchor.MARGIN)) {
+      return false; // The leader line would run along a vertical lane and be invisible.
     }
     // The line leaves room for a symbol, and crosses no lane and no other label.
-    Point from = meant.toward(edge, own.isEmpty() ? area.px(6) / meant.distance(edge) : 0);
-    Stream<Line> lanes = lines.stream().filter(line -> line.isLevel() && !own.contains(line));
+    Point from = target.toward(edge, ownLines.isEmpty() ? area.px(6) / target.distance(edge) : 0);
+    Stream<Line> lanes = lines.stream().filter(line -> line.isLevel() && !ownLines.contains(line));
     boolean free =
         lanes.noneMatch(lane -> lane.isCrossedBy(from, edge))
-            && taken.stream().noneMatch(b -> !b.isCutBy(meant, meant) && b.isCutBy(from, edge));
+            && occupied.stream()
+                .noneMatch(other -> !other.isCutBy(target, target) && other.isCutBy(from, edge));
     if (free) {
-      lines.add(Line.of(List.of(meant, edge)));
-      take(form, box, meant, false, List.of(from, edge));
+      lines.add(Line.of(List.of(target, edge)));
+      occupy(block, box, target, /* covers= */ false, List.of(from, edge));
     }
     return free;
   }
 
-  private void take(Form form, Box box, Point meant, boolean covers, List<Point> leader) {
-    double aside = form.label().font().size() * 0.4;
-    taken.add(new Box(box.x() - aside, box.y(), box.width() + 2 * aside, box.height()));
-    placed.add(new Placement(form.index(), form.rows(), box, meant, covers, leader));
+  private void occupy(TextBlock block, Box box, Point target, boolean covers, List<Point> leader) {
+    double margin = block.label().font().size() * 0.4;
+    occupied.add(new Box(box.x() - margin, box.y(), box.width() + 2 * margin, box.height()));
+    placements.add(new Placement(block.index(), block.rows(), box, target, covers, leader));
   }
 }

@@ -7,7 +7,7 @@ import java.util.function.BiPredicate;
 /** A polyline in a diagram, which the labels of other lines must not cover. */
 public record Line(List<Point> points, Box around) {
   /** The length of an arrow that must stay visible beside a label on it. */
-  private static final double SEEN = 75;
+  private static final double MIN_VISIBLE_LENGTH = 75;
 
   static Line of(List<Point> points) {
     double left = points.isEmpty() ? 0 : points.get(0).x();
@@ -45,28 +45,30 @@ public record Line(List<Point> points, Box around) {
   record Spot(Point at, double right, double down) {}
 
   /** The point at a fraction of the line's length. */
-  Spot spot(double share) {
-    double rest = share * length();
-    int piece = 1;
-    while (piece < points.size() - 1 && rest > points.get(piece - 1).distance(points.get(piece))) {
-      rest -= points.get(piece - 1).distance(points.get(piece));
-      piece++;
+  Spot spot(double fraction) {
+    double remaining = fraction * length();
+    int segment = 1;
+    while (segment < points.size() - 1
+        && remaining > points.get(segment - 1).distance(points.get(segment))) {
+      remaining -= points.get(segment - 1).distance(points.get(segment));
+      segment++;
     }
-    Point from = points.get(piece - 1);
-    Point to = points.get(piece);
+    Point from = points.get(segment - 1);
+    Point to = points.get(segment);
     double length = Math.max(0.001, from.distance(to));
-    Point at = from.toward(to, rest / length);
-    double forwards = to.x() < from.x() ? -length : length;
-    return new Spot(at, (to.y() - from.y()) / forwards, (from.x() - to.x()) / forwards);
+    Point at = from.toward(to, remaining / length);
+    double signedLength = to.x() < from.x() ? -length : length;
+    return new Spot(at, (to.y() - from.y()) / signedLength, (from.x() - to.x()) / signedLength);
   }
 
   /** True if a label on the line leaves most of it visible, and enough to follow it. */
-  boolean isLongFor(Box word, double scale) {
-    double hidden = Math.min(word.width() / around.width(), word.height() / around.height());
-    return hidden < 0.5 && (1 - hidden) * length() > SEEN * scale;
+  boolean isLongFor(Box label, double scale) {
+    double hiddenFraction =
+        Math.min(label.width() / around.width(), label.height() / around.height());
+    return hiddenFraction < 0.5 && (1 - hiddenFraction) * length() > MIN_VISIBLE_LENGTH * scale;
   }
 
-  /** True for a lane, and for the wall between the sides of a partition. */
+  /** True for a horizontal or vertical line, such as a lane or the boundary of a partition. */
   boolean isLevel() {
     return Math.min(around.width(), around.height()) <= 1;
   }
@@ -80,14 +82,14 @@ public record Line(List<Point> points, Box around) {
 
   boolean isCrossedBy(Point from, Point to) {
     Line2D other = new Line2D.Double(from.x(), from.y(), to.x(), to.y());
-    return hasPiece((a, b) -> other.intersectsLine(a.x(), a.y(), b.x(), b.y()));
+    return anySegment((a, b) -> other.intersectsLine(a.x(), a.y(), b.x(), b.y()));
   }
 
   boolean touches(Box box) {
-    return around.overlaps(box) && hasPiece(box::isCutBy);
+    return around.overlaps(box) && anySegment(box::isCutBy);
   }
 
-  private boolean hasPiece(BiPredicate<Point, Point> wanted) {
+  private boolean anySegment(BiPredicate<Point, Point> wanted) {
     for (int i = 1; i < points.size(); i++) {
       if (wanted.test(points.get(i - 1), points.get(i))) {
         return true;

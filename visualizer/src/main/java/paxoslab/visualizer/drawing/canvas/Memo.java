@@ -7,8 +7,8 @@ import java.util.function.Supplier;
 
 /** Remembers the results for the last few keys. Keys must not change afterwards. */
 public final class Memo<K, V> {
-  /** A page alternates between a wide and a narrow diagram, each in two themes. */
-  private static final int SIZE = 6;
+  /** Enough for an exported page, which alternates between two diagram sizes in two themes. */
+  private static final int MAX_ENTRIES = 6;
 
   private final Deque<Map.Entry<K, V>> recent = new ArrayDeque<>();
 
@@ -20,7 +20,7 @@ public final class Memo<K, V> {
     }
     V value = compute.get();
     recent.addFirst(Map.entry(key, value));
-    if (recent.size() > SIZE) {
+    if (recent.size() > MAX_ENTRIES) {
       recent.removeLast();
     }
     return value;

@@ -9,7 +9,10 @@ import paxoslab.visualizer.playback.state.Roles;
 
 /** The colours of a run's messages, log entries and terms, the same in every view. */
 public record Palette(Timeline run, Theme theme) {
-  /** The colour of a rejection, else of the message's phase, else of its term. */
+  /**
+   * Returns an arrow's colour. Rejections have their own; others have that of their Paxos phase or
+   * their term.
+   */
   public int arrow(Arrow arrow) {
     Protocol protocol = Protocol.of(run);
     Phase phase = protocol.phase(arrow);
@@ -33,7 +36,9 @@ public record Palette(Timeline run, Theme theme) {
     return cell.decided() ? theme.decided() : theme.accept();
   }
 
-  /** The colour of a term, view or ballot. Colour means either phase or term, never both. */
+  /**
+   * Returns the colour of a term, view or ballot. It is neutral if the run uses colours for phases.
+   */
   public int number(int number) {
     if (number < 0) {
       return theme.muted();

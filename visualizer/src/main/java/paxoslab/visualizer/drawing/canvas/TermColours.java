@@ -9,12 +9,13 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.state.Roles;
 
 /**
- * The colours of a run's terms, views or ballots. Ballots skip numbers, so a number gives up its
- * usual colour if one of the four before it in this run has that.
+ * Assigns colours to a run's terms, views or ballots, so that any five consecutive ones differ. A
+ * number usually gets the colour at its remainder modulo five. Ballots skip numbers, so one of the
+ * previous four may have that colour, and then the next free one is used.
  */
 public final class TermColours {
-  /** By number, the term whose usual colour it has. */
-  private final Map<Integer, Integer> like = new HashMap<>();
+  /** Maps each term to the index of its colour in the theme. */
+  private final Map<Integer, Integer> colourIndexes = new HashMap<>();
 
   public static TermColours of(Timeline run) {
     return run.cached(TermColours.class, () -> new TermColours(Roles.of(run).numbers()));
@@ -27,7 +28,7 @@ public final class TermColours {
       while (recent.contains(colour)) {
         colour = (colour + 1) % Theme.TERMS;
       }
-      like.put(number, colour);
+      colourIndexes.put(number, colour);
       recent.addLast(colour);
       if (recent.size() == Theme.TERMS) {
         recent.removeFirst();
@@ -36,6 +37,6 @@ public final class TermColours {
   }
 
   public int ink(int number, Theme theme) {
-    return theme.term(like.getOrDefault(number, number));
+    return theme.term(colourIndexes.getOrDefault(number, number));
   }
 }

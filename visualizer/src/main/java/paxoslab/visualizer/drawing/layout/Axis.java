@@ -9,23 +9,25 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.EventLabels;
 
 /**
- * The positions of events along the lanes, in column widths.
+ * The time axis of a diagram, which gives each event a position. Each <i>step</i>, a stimulus at a
+ * node with the node's immediate reaction, has one column. The unit is the width of an ordinary
+ * column, and is unrelated to elapsed time.
  *
  * @param middles the centre of each column
  * @param pauses the long waits, which take no more room than short ones
  */
 public record Axis(Timeline timeline, double[] middles, double length, List<Pause> pauses) {
 
-  private static final double MARKED = 2.2;
+  private static final double NUMBERED_WIDTH = 2.2;
 
-  /** A label with more letters is wider than its step. */
-  private static final int LONG_LABEL = 20;
+  /** A label with more characters is wider than its step. */
+  private static final int MAX_SHORT_LABEL_CHARS = 20;
 
   /** The width of a step that consists only of an ignored reply. */
-  private static final double IDLE = 0.4;
+  private static final double IDLE_WIDTH = 0.4;
 
   /** The room for the label of a run's initial call. */
-  private static final double LEAD = 1;
+  private static final double LEADING_WIDTH = 1;
 
   /** A copy with free columns after the last one. */
   public Axis until(double newEnd) {
@@ -38,51 +40,54 @@ public record Axis(Timeline timeline, double[] middles, double length, List<Paus
    * @param marked the indexes of the events that may get a number, which need more room
    */
   public static Axis of(Timeline timeline, BitSet kept, Set<Integer> marked) {
+    // The array first collects each column's width, which the second loop turns into its centre.
     double[] middles = new double[timeline.columnCount()];
     for (int i = kept.nextSetBit(0); i >= 0; i = kept.nextSetBit(i + 1)) {
-      double wide = 1;
+      double width = 1;
       if (marked.contains(i)) {
-        wide = MARKED;
+        width = NUMBERED_WIDTH;
       } else if (timeline.isIdle(i)) {
-        wide = IDLE;
+        width = IDLE_WIDTH;
       }
-      middles[timeline.column(i)] = Math.max(middles[timeline.column(i)], wide);
+      middles[timeline.column(i)] = Math.max(middles[timeline.column(i)], width);
     }
     int first = kept.nextSetBit(0);
-    double before = first >= 0 && timeline.event(first) instanceof TraceEvent.Call ? LEAD : 0;
-    for (int c = 0; c < middles.length; c++) {
-      double wide = middles[c];
-      middles[c] = before + wide / 2;
-      before += wide;
+    double left =
+        first >= 0 && timeline.event(first) instanceof TraceEvent.Call ? LEADING_WIDTH : 0;
+    for (int column = 0; column < middles.length; column++) {
+      double width = middles[column];
+      middles[column] = left + width / 2;
+      left += width;
     }
     int last = kept.length() - 1;
 
     // A message sent at the last event needs room.
-    double after = last >= 0 && timeline.carries(last) != null ? 1 : 0;
+    double trailingWidth = last >= 0 && timeline.carries(last) != null ? 1 : 0;
     if (!MissedDeadline.of(timeline).isEmpty()) {
-      after = MARKED;
+      trailingWidth = NUMBERED_WIDTH;
     }
     // So does the last step's label, if it is long.
     boolean numbered = last >= 0 && marked.contains(last);
     boolean hasLongLabel =
-        numbered && EventLabels.inShort(timeline.event(last), timeline).length() > LONG_LABEL;
+        numbered
+            && EventLabels.inShort(timeline.event(last), timeline).length() > MAX_SHORT_LABEL_CHARS;
     if (hasLongLabel) {
-      after += MARKED;
+      trailingWidth += NUMBERED_WIDTH;
     }
-    double length = last < 0 ? 0 : middles[timeline.column(last)] + after;
-    return new Axis(timeline, middles, length, Pause.among(kept, timeline, false));
+    double length = last < 0 ? 0 : middles[timeline.column(last)] + trailingWidth;
+    return new Axis(timeline, middles, length, Pause.find(kept, timeline, Pause.Detail.FEW));
   }
 
   /** A copy with free columns before the first one. */
   public Axis leading(double columns) {
-    return moved(0, 1, columns);
+    return withExtraRoom(0, 1, columns);
   }
 
   /** A copy with extra room from a column on, spread evenly over the given number of gaps. */
-  private Axis moved(int first, double gaps, double columns) {
+  private Axis withExtraRoom(int first, double gaps, double columns) {
     double[] moved = middles.clone();
-    for (int c = first; c < moved.length; c++) {
-      moved[c] += columns * Math.min(1, (c - first + 1) / gaps);
+    for (int column = first; column < moved.length; column++) {
+      moved[column] += columns * Math.min(1, (column - first + 1) / gaps);
     }
     return new Axis(timeline, moved, length + columns, pauses);
   }
@@ -95,7 +100,7 @@ public record Axis(Timeline timeline, double[] middles, double length, List<Paus
     }
     int first = timeline.column(from);
     int last = to < timeline.size() ? timeline.column(to) : timeline.columnCount();
-    return moved(first + 1, Math.max(1, last - first), missing);
+    return withExtraRoom(first + 1, Math.max(1, last - first), missing);
   }
 
   /** The middle of an event's column; one past the last event is the diagram's end. */
@@ -104,12 +109,12 @@ public record Axis(Timeline timeline, double[] middles, double length, List<Paus
   }
 
   /** The index of the first event that lies at or after a place. */
-  public int firstFrom(double place) {
+  public int firstFrom(double position) {
     int low = 0;
     int high = timeline.size();
     while (low < high) {
       int middle = (low + high) >>> 1;
-      if (at(middle) >= place) {
+      if (at(middle) >= position) {
         high = middle;
       } else {
         low = middle + 1;

@@ -14,19 +14,22 @@ import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.selection.Selection;
 import paxoslab.visualizer.playback.state.ShardHistory;
 
-/** The part of a run that a diagram shows. Events are given by index. */
+/**
+ * The part of a run that a diagram shows, and the style in which it is shown. Events are given by
+ * index. The <i>proof</i> of a violation is the list of numbered events that demonstrate it.
+ */
 public sealed interface Content {
 
   /** The proof of a violation if the event is one of its steps, and otherwise the whole run. */
   static Content around(int index, Timeline run) {
-    Finding found = Evidence.about(run, index).orElse(null);
-    // A report's command opens the violating event, which may lie long before a missed deadline.
-    boolean proves =
-        found != null
-            && (run.indexOf(found) == index
-                || run.indexOf(found.at()) == index
-                || Evidence.of(found, run).numbers().getOrDefault(index, 0) > 0);
-    return proves ? Run.PROOF : Run.WHOLE;
+    Finding violation = Evidence.about(run, index).orElse(null);
+    // For a missed deadline, the event that the report names may be long before the end.
+    boolean isPartOfProof =
+        violation != null
+            && (run.indexOf(violation) == index
+                || run.indexOf(violation.at()) == index
+                || Evidence.of(violation, run).numbers().getOrDefault(index, 0) > 0);
+    return isPartOfProof ? Run.PROOF : Run.WHOLE;
   }
 
   /** The events to draw; null if the diagram selects them. */
@@ -39,7 +42,7 @@ public sealed interface Content {
     return null;
   }
 
-  /** True while a class guesses what happens next, so that violations are hidden. */
+  /** True while the audience is asked what happens next, so that violations must be hidden. */
   default boolean asks() {
     return false;
   }
@@ -47,7 +50,7 @@ public sealed interface Content {
   /** A run's events that have an effect. Those after the current one are faint. */
   enum Run implements Content {
     WHOLE,
-    /** Of a failing run, only the events that prove its violation. */
+    /** Only the events that prove the run's violation. */
     PROOF
   }
 
@@ -74,7 +77,17 @@ public sealed interface Content {
     /** More columns are too narrow to read from the back of a classroom. */
     private static final int MAX_COLUMNS = 30;
 
-    /** The lecture at a note, or between two notes for null. */
+    /** The lecture while no note is shown. */
+    public static Lecture withoutNote(LectureStops stops, Timeline run) {
+      return at(/* note= */ null, /* asks= */ false, stops, run);
+    }
+
+    /**
+     * The lecture at a note.
+     *
+     * @param note the current note; null if there is none
+     * @param asks true while the note's question is unanswered
+     */
     public static Lecture at(@Nullable Note note, boolean asks, LectureStops stops, Timeline run) {
       Set<Integer> cited = Evidence.topic(stops, run);
       int last = run.lastOfStep(Collections.max(cited));
@@ -82,17 +95,20 @@ public sealed interface Content {
       if (ShardHistory.of(run).isEmpty()) {
         // Without its arrival, a slide's message would seem to be in flight on all later slides.
         events.or(
-            run.arrows().events(a -> cited.contains(a.start()) && !a.copy() && a.end() <= last));
+            run.arrows()
+                .events(
+                    arrow ->
+                        cited.contains(arrow.start()) && !arrow.copy() && arrow.end() <= last));
       }
       if (note == null || (note.marks().isEmpty() && stops.hasViolation(note, run))) {
-        return new Lecture(events, cited, null, true, asks);
+        return new Lecture(events, cited, /* marks= */ null, /* numbered= */ true, asks);
       }
       return new Lecture(events, cited, LectureStops.marks(note, run), note.labelsMarks(), asks);
     }
 
     /** A copy without numbers and without a question mark. */
     public Lecture unmarked() {
-      return new Lecture(events, cited, List.of(), numbered, false);
+      return new Lecture(events, cited, List.of(), numbered, /* asks= */ false);
     }
   }
 
@@ -105,12 +121,12 @@ public sealed interface Content {
     /** The Paxos instance of the table; -1 for the latest. */
     int instance();
 
-    /** The same step while a class guesses the next event. */
+    /** The same step as a quiz, in which the audience guesses the next event. */
     Stepwise asking();
   }
 
   /**
-   * A step of a failing run: the diagram of its violation, without all that comes later.
+   * A step of a failing run. It shows the diagram of the violation with the later events hidden.
    *
    * @param verdict the event at which that diagram is complete
    * @param last the last event that is revealed; -1 for none
@@ -119,12 +135,13 @@ public sealed interface Content {
       implements Stepwise {
     @Override
     public Reveal asking() {
-      return new Reveal(verdict, last, earlier, current, instance, true);
+      return new Reveal(verdict, last, earlier, current, instance, /* asks= */ true);
     }
   }
 
   /**
-   * Any other step or event, after the earlier steps of its page.
+   * A step or event outside a violation's diagram. Such steps are grouped into pages that fit the
+   * screen, and each is drawn over the earlier steps of its page.
    *
    * @param axis the places of all events of the page
    * @param lanes the lanes that the page needs
@@ -146,7 +163,7 @@ public sealed interface Content {
 
     @Override
     public Replay asking() {
-      return new Replay(axis, lanes, earlier, current, Map.of(), instance, true);
+      return new Replay(axis, lanes, earlier, current, Map.of(), instance, /* asks= */ true);
     }
   }
 

@@ -16,9 +16,9 @@ import paxoslab.visualizer.playback.Arrow;
  */
 public record Curtain(Sketch sketch, Labels labels, Content.@Nullable Reveal step) {
   /** The opacity of the veil, as the alpha channel of a colour. */
-  private static final int VEIL = 0xb0000000;
+  private static final int VEIL_ALPHA = 0xb0000000;
 
-  /** True if the verdict is visible, and with it all that is red. */
+  /** True if nothing is hidden, so that the violation and its red marks are visible. */
   public boolean isOpen() {
     return step == null;
   }
@@ -52,6 +52,7 @@ public record Curtain(Sketch sketch, Labels labels, Content.@Nullable Reveal ste
     when(reveals(index), painter);
   }
 
+  /** Runs a painter whose marks and labels are visible only once the violation is revealed. */
   public void atVerdict(Runnable painter) {
     when(isOpen(), painter);
   }
@@ -68,12 +69,10 @@ public record Curtain(Sketch sketch, Labels labels, Content.@Nullable Reveal ste
     }
   }
 
-  /**
-   * Dims the lanes from an edge on, and so the rest of what lasts, such as a term or a partition.
-   */
+  /** Dims the lanes right of {@code edge}, which fades the future part of a term or a partition. */
   public void drawVeil(Box lanes, double edge) {
     if (edge < lanes.right()) {
-      int ink = (sketch.theme().ground() & 0xffffff) | VEIL;
+      int ink = (sketch.theme().ground() & 0xffffff) | VEIL_ALPHA;
       sketch.box(
           new Box(edge, lanes.y() - 1, lanes.right() - edge + 1, lanes.height() + 2), 0, ink);
     }

@@ -10,7 +10,7 @@ import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
- * The things that one or more steps add to a diagram.
+ * The arrows and event symbols that one or more steps of a replay add to a diagram.
  *
  * @param points the indexes of the events that have a symbol
  */

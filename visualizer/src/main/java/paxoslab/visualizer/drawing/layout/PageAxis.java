@@ -12,73 +12,76 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.state.Operations;
 
 /**
- * Places the events of a page of steps in their order, as far left as possible. Simultaneous events
- * of different nodes may share a place, so a broadcast is no wider than one message. Lengths are in
- * columns.
+ * Builds the time axis for one page (screenful) of a replay. It places the events in order, each as
+ * far left as possible. Simultaneous events of different nodes may share a position, so a broadcast
+ * is no wider than one message. Lengths are in columns.
  */
 public final class PageAxis {
   /** The least length of a page, so that a few steps aren't stretched over all of it. */
-  private static final double LENGTH = 7;
+  private static final double MIN_LENGTH = 7;
 
   private static final double MARGIN = 2;
-  private static final double FLIGHT = 2;
-  private static final double SAME_LANE = 0.5;
-  private static final double WAIT = 1.5;
-  private static final double OPERATION = 5;
+  private static final double MESSAGE_WIDTH = 2;
+  private static final double STEP_GAP = 0.5;
+  private static final double WIDE_GAP = 1.5;
+  private static final double MIN_OPERATION_WIDTH = 5;
 
-  /** In virtual microseconds. A longer wait gets a break in the lanes. */
-  private static final long MIN_PAUSE = 50_000;
+  /** A wait of at least this much virtual time gets a break in the lanes. */
+  private static final long MIN_PAUSE_MICROS = 50_000;
 
   private PageAxis() {}
 
   public static Axis of(BitSet events, Timeline run) {
-    double[] places = new double[run.columnCount()];
-    Map<Integer, Double> free = new HashMap<>();
-    Map<Integer, Double> called = new HashMap<>();
+    double[] positions = new double[run.columnCount()];
+    Map<Integer, Double> nextFreeByLane = new HashMap<>();
+    Map<Integer, Double> callPositionByLane = new HashMap<>();
     List<Pause> pauses = new ArrayList<>();
-    double afterReturn = 0;
-    double end = MARGIN;
-    int before = -1;
+    double minCallPosition = 0;
+    double position = MARGIN;
+    int previous = -1;
     for (int index : events.stream().toArray()) {
       int lane = run.lane(index);
       int column = run.column(index);
       TraceEvent event = run.event(index);
-      if (before < 0) {
+      if (previous < 0) {
         // The rest of the run lies out of sight.
-        Arrays.fill(places, 0, column, -MARGIN);
-      } else if (column > run.column(before)) {
-        Arrays.fill(places, run.column(before), column, end);
-        long elapsed = run.time(index) - run.time(before);
-        if (elapsed >= MIN_PAUSE) {
-          pauses.add(new Pause(before, index));
+        Arrays.fill(positions, 0, column, -MARGIN);
+      } else if (column > run.column(previous)) {
+        Arrays.fill(positions, run.column(previous), column, position);
+        long elapsed = run.time(index) - run.time(previous);
+        if (elapsed >= MIN_PAUSE_MICROS) {
+          pauses.add(new Pause(previous, index));
         }
-        if (elapsed >= MIN_PAUSE || lane < 0 || run.lane(before) < 0) {
-          end += WAIT;
+        if (elapsed >= MIN_PAUSE_MICROS || lane < 0 || run.lane(previous) < 0) {
+          position += WIDE_GAP;
         } else if (elapsed > 0) {
-          end += SAME_LANE;
+          position += STEP_GAP;
         }
-        end = Math.max(end, free.getOrDefault(lane, 0.0));
+        position = Math.max(position, nextFreeByLane.getOrDefault(lane, 0.0));
         if (run.sent(index) >= 0) {
-          end = Math.max(end, places[run.column(run.sent(index))] + FLIGHT);
+          position = Math.max(position, positions[run.column(run.sent(index))] + MESSAGE_WIDTH);
         }
       }
+      // A client's operation needs room for its bar, and starts clear of the completed ones.
       if (event instanceof TraceEvent.Call call && call.isStores()) {
-        end = Math.max(end, afterReturn);
-        called.put(lane, end);
+        position = Math.max(position, minCallPosition);
+        callPositionByLane.put(lane, position);
       } else if (Operations.isAskedOrDone(event)) {
-        end = Math.max(end, called.getOrDefault(lane, 0.0) + OPERATION);
-        afterReturn = end + WAIT;
+        position =
+            Math.max(position, callPositionByLane.getOrDefault(lane, 0.0) + MIN_OPERATION_WIDTH);
+        minCallPosition = position + WIDE_GAP;
       }
-      boolean wide =
+      boolean hasWideSymbol =
           Origins.isCrash(event)
               || event instanceof TraceEvent.Drop
               || event instanceof TraceEvent.Call;
-      free.merge(lane, end + (wide ? FLIGHT : SAME_LANE), Math::max);
-      places[column] = end;
-      before = index;
+      nextFreeByLane.merge(lane, position + (hasWideSymbol ? MESSAGE_WIDTH : STEP_GAP), Math::max);
+      positions[column] = position;
+      previous = index;
     }
-    double length = Math.max(LENGTH, end + MARGIN);
-    Arrays.fill(places, before < 0 ? 0 : run.column(before) + 1, places.length, length + MARGIN);
-    return new Axis(run, places, length, pauses);
+    double length = Math.max(MIN_LENGTH, position + MARGIN);
+    Arrays.fill(
+        positions, previous < 0 ? 0 : run.column(previous) + 1, positions.length, length + MARGIN);
+    return new Axis(run, positions, length, pauses);
   }
 }

@@ -13,7 +13,8 @@ import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ShardHistory;
 
 /**
- * A long time between two adjacent steps, or after the last one.
+ * A long stretch of virtual time between two adjacent drawn steps, or after the last one. A diagram
+ * marks it with a break in the lanes, because its axis isn't proportional to time.
  *
  * @param before the index of the last event before it
  * @param after the index of the first event after it; the number of events if none comes
@@ -29,50 +30,71 @@ public record Pause(int before, int after) {
   private static final int MAX_PAUSES = 3;
 
   /** This many equally long pauses are the run's normal rhythm, such as its timeouts. */
-  private static final int USUAL = 20;
+  private static final int MIN_ROUTINE_COUNT = 20;
+
+  /** How many pauses a diagram wants to mark. */
+  enum Detail {
+    /** Marks only the longest pauses, and usually none if a leader is serving clients. */
+    FEW,
+    /** Marks one more pause, with or without a leader. */
+    MANY
+  }
 
   /**
-   * The longest pauses between the given events. Network-wide events don't end a pause. With a
-   * leader or with shards, the servers talk constantly, so only a client's futile wait counts.
-   *
-   * @param any true to count other pauses in those runs as well
+   * Returns the longest pauses between the given events, and the wait for a missed deadline.
+   * Changes of the network don't end a pause. A run with shards has none, because its servers
+   * communicate constantly.
    */
-  static List<Pause> among(BitSet events, Timeline timeline, boolean any) {
-    int[] steps = events.stream().filter(i -> timeline.lane(i) >= 0).toArray();
-    boolean missesDeadline = MissedDeadline.endsAt(timeline.size() - 1, timeline);
-    boolean isProof = Selection.of(timeline).areSteps(events);
-    boolean busy = Roles.of(timeline).begins(timeline).findAny().isPresent();
-    boolean asked = IntStream.of(steps).anyMatch(i -> timeline.isClient(timeline.lane(i)));
-    if (ShardHistory.of(timeline).isPresent()
-        || (busy && asked && !missesDeadline && !any && !isProof)) {
+  static List<Pause> find(BitSet events, Timeline timeline, Detail detail) {
+    if (ShardHistory.of(timeline).isPresent()) {
       return List.of();
     }
-    List<Pause> all = new ArrayList<>();
-    for (int i = 1; i < steps.length; i++) {
-      if (timeline.time(steps[i]) > timeline.time(steps[i - 1])) {
-        all.add(new Pause(steps[i - 1], steps[i]));
+    int[] nodeEvents = events.stream().filter(i -> timeline.lane(i) >= 0).toArray();
+    boolean hasLeader = Roles.of(timeline).begins(timeline).findAny().isPresent();
+    boolean showsClient =
+        IntStream.of(nodeEvents).anyMatch(i -> timeline.isClient(timeline.lane(i)));
+    int maxCount = MAX_PAUSES;
+    if (detail == Detail.MANY) {
+      maxCount = MAX_PAUSES + 1;
+    } else if (hasLeader && showsClient) {
+      // A leader is never silent, so a gap matters only if it helps to explain a violation.
+      boolean explainsViolation =
+          MissedDeadline.endsAt(timeline.size() - 1, timeline)
+              || Selection.of(timeline).areSteps(events);
+      if (!explainsViolation) {
+        return List.of();
+      }
+      maxCount = 1;
+    }
+    List<Pause> pauses = longestGaps(nodeEvents, maxCount, timeline);
+    if (nodeEvents.length > 0 && !MissedDeadline.of(timeline).isEmpty()) {
+      pauses.add(new Pause(nodeEvents[nodeEvents.length - 1], timeline.size()));
+    }
+    return pauses;
+  }
+
+  /**
+   * Returns up to {@code maxCount} unusually long gaps between the events, or more if there is a
+   * tie.
+   */
+  private static List<Pause> longestGaps(int[] events, int maxCount, Timeline timeline) {
+    List<Pause> gaps = new ArrayList<>();
+    for (int i = 1; i < events.length; i++) {
+      if (timeline.time(events[i]) > timeline.time(events[i - 1])) {
+        gaps.add(new Pause(events[i - 1], events[i]));
       }
     }
-    long[] times = all.stream().mapToLong(one -> one.micros(timeline)).sorted().toArray();
-    if (times.length > 0) {
-      long usual = times.length > 1 ? times[times.length / 4] : 0;
-      int count = MAX_PAUSES;
-      if (any) {
-        count = MAX_PAUSES + 1;
-      } else if (busy && asked) {
-        count = 1;
-      }
-      long longest = times[Math.max(0, times.length - count)];
-      long least = Math.max(LEAST, Math.max(LONG * usual, longest));
-      all.removeIf(one -> one.micros(timeline) < least);
-      if (all.size() >= USUAL) {
-        all.clear();
+    long[] durations = gaps.stream().mapToLong(gap -> gap.micros(timeline)).sorted().toArray();
+    if (durations.length > 0) {
+      long lowerQuartile = durations.length > 1 ? durations[durations.length / 4] : 0;
+      long cutoff = durations[Math.max(0, durations.length - maxCount)];
+      long minMicros = Math.max(LEAST, Math.max(LONG * lowerQuartile, cutoff));
+      gaps.removeIf(gap -> gap.micros(timeline) < minMicros);
+      if (gaps.size() >= MIN_ROUTINE_COUNT) {
+        gaps.clear();
       }
     }
-    if (steps.length > 0 && !MissedDeadline.of(timeline).isEmpty()) {
-      all.add(new Pause(steps[steps.length - 1], timeline.size()));
-    }
-    return all;
+    return gaps;
   }
 
   long micros(Timeline timeline) {
@@ -80,39 +102,39 @@ public record Pause(int before, int after) {
   }
 
   /** The duration of the timer or the timed-out call that ends the pause. */
-  private long waited(Timeline timeline) {
+  private long timerMicros(Timeline timeline) {
     boolean isTimer = timeline.event(after) instanceof TraceEvent.Timer;
     int began = isTimer ? timeline.cause(after) : timeline.sent(after);
     return began < 0 ? 0 : timeline.time(after) - timeline.time(began);
   }
 
-  /** True if one timer or timeout of a node spans it, so that this node has waited. */
+  /** True if the pause is one node's wait for a timer or timeout of about the same length. */
   public boolean isWait(Timeline timeline) {
     TraceEvent next = after < timeline.size() ? timeline.event(after) : null;
     // A node that sends requests meanwhile doesn't wait, and a leader sends them all the time.
     return (next instanceof TraceEvent.Timer || next instanceof TraceEvent.Timeout)
         && !Roles.of(timeline).at(before, next.peer()).leads()
-        && waited(timeline) >= micros(timeline)
-        && waited(timeline) < micros(timeline) + Math.max(LEAST, micros(timeline) / 10)
+        && timerMicros(timeline) >= micros(timeline)
+        && timerMicros(timeline) < micros(timeline) + Math.max(LEAST, micros(timeline) / 10)
         && IntStream.range(before, after)
             .filter(i -> timeline.time(i) > timeline.time(before) && timeline.time(i) < next.t())
             .mapToObj(timeline::event)
             .noneMatch(event -> event instanceof TraceEvent.Send && event.peer() == next.peer());
   }
 
-  /** Such as {@code p0 waits 660 ms}. */
+  /** Returns the pause's label, such as {@code p0 waits 660 ms}. */
   public String words(Timeline timeline) {
     if (after == timeline.size()) {
       return "the test still waits after " + MissedDeadline.of(timeline);
     }
     TraceEvent next = timeline.event(after);
     return isWait(timeline)
-        ? timeline.laneName(next.peer()) + " waits " + length(waited(timeline))
-        : length(micros(timeline)) + " later";
+        ? timeline.laneName(next.peer()) + " waits " + formatDuration(timerMicros(timeline))
+        : formatDuration(micros(timeline)) + " later";
   }
 
   /** Formats to the millisecond, even for seconds, because a reader compares it with the ruler. */
-  private static String length(long micros) {
+  private static String formatDuration(long micros) {
     return VirtualTime.precise(Math.round(micros / 1_000.0) * 1_000);
   }
 }

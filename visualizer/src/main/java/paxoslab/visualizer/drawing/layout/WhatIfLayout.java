@@ -6,23 +6,26 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The layout of a what-if run: alone, or as one of two runs that share their columns until they
- * diverge.
+ * The layout of a <i>what-if</i>, a run in which the user chooses whether a message arrives, is
+ * lost, is delayed or is duplicated. The diagram shows either the run up to that choice, or one
+ * outcome in a comparison of two runs.
  *
- * @param middle the axis position to keep visible, the same for both runs; at a question, where its
- *     message would arrive
- * @param message the send index of the message whose fate is or was chosen; -1 for none
- * @param choice the open choice, in which case the future isn't drawn; else null
- * @param divergence in a captioned comparison, the index of the first event that differs, or 0 if
- *     none does; else -1
- * @param steps the steps that the comparison captions
+ * @param middle the axis position to keep visible; during a question, where the message would
+ *     arrive
+ * @param message the index of the event that sends the chosen message; -1 for none
+ * @param choice the state of the user's choices; null if there is none left to make
+ * @param divergence in a comparison, the index of the first event that differs, or 0 if none does;
+ *     -1 outside a comparison
+ * @param steps the labels and highlights of individual steps
  */
 public record WhatIfLayout(
     Axis axis, double middle, int message, @Nullable Choice choice, int divergence, Steps steps) {
   /**
-   * The steps of a comparison, by event index: those that are part of a bug, labels that can't be
-   * derived from the run, and labels of turning points, which need no symbol.
+   * The labels and highlights of individual steps, by event index.
    *
+   * @param wrong the steps that are part of a bug
+   * @param labels the texts that replace the steps' usual labels
+   * @param turningPoints the labels of unnumbered steps that change the course of the run
    * @param outcome the index of the step that says how the run ends; -1 for none
    * @param fate the chosen message's fate, which the drawn events may not reveal
    */
@@ -40,15 +43,13 @@ public record WhatIfLayout(
     }
   }
 
-  /**
-   * The fate of the chosen message. LAST means that it arrives in an extra step after all drawn
-   * events.
-   */
+  /** What happens to the chosen message. */
   public enum Fate {
     ARRIVES,
     LOST,
     LATE,
     TWICE,
+    /** It is delayed, and its arrival is drawn as an extra step after all other events. */
     LAST
   }
 
@@ -71,7 +72,7 @@ public record WhatIfLayout(
     return choice != null && choice.manual();
   }
 
-  /** True if captions beside the diagram state each step and the result. */
+  /** True if the diagram shows one outcome of a comparison, with captions beside it. */
   public boolean isOutcome() {
     return divergence >= 0;
   }
@@ -81,7 +82,10 @@ public record WhatIfLayout(
     return choice != null && choice.asks() ? message : -1;
   }
 
-  /** True for one of two clusters that got the same messages, with and without a rule. */
+  /**
+   * True in a comparison of two manual runs with the same choices, where only one obeys a protocol
+   * rule.
+   */
   public boolean isOneOfTwoClusters() {
     return isManual() && isOutcome();
   }

@@ -12,8 +12,8 @@ import paxoslab.visualizer.playback.source.Snippet;
 /** Draws the student's lines that a violation points to. */
 public final class CodeDrawing {
   private static final double MARGIN = 24;
-  private static final double SIZE = 17;
-  private static final double LEADING = 1.6;
+  private static final double MAX_FONT_SIZE = 17;
+  private static final double LINE_SPACING = 1.6;
 
   private CodeDrawing() {}
 
@@ -23,34 +23,37 @@ public final class CodeDrawing {
     return sketch.finish();
   }
 
-  /** Draws below a height, in the largest type that fits. */
+  /** Draws the lines below the y coordinate {@code top}, in the largest font that fits. */
   public static void draw(Snippet code, Sketch sketch, double top) {
     Theme theme = sketch.theme();
     double left = sketch.px(MARGIN);
     double width = sketch.frame().width() - 2 * left;
     long rows = code.rows().size() + code.rows().stream().filter(Snippet.Row::gap).count();
-    double size = Math.min(sketch.px(SIZE), (sketch.frame().height() - top) / (rows + 1) / LEADING);
+    double fontSize =
+        Math.min(
+            sketch.px(MAX_FONT_SIZE), (sketch.frame().height() - top) / (rows + 1) / LINE_SPACING);
     for (Snippet.Row row : code.rows()) {
-      double ems = indent(row) + sketch.width(row.text(), Mark.Font.code(SIZE)) / SIZE;
-      size = Math.min(size, width / ems);
+      double widthInEms =
+          indent(row) + sketch.width(row.text(), Mark.Font.code(MAX_FONT_SIZE)) / MAX_FONT_SIZE;
+      fontSize = Math.min(fontSize, width / widthInEms);
     }
-    double baseline = top + size / 2;
+    double baseline = top + fontSize / 2;
     for (Snippet.Row row : code.rows()) {
-      Mark.Font font = Mark.Font.code(size);
-      baseline += size * LEADING;
+      Mark.Font font = Mark.Font.code(fontSize);
+      baseline += fontSize * LINE_SPACING;
       if (row.gap()) {
         sketch.words(left, baseline, "…", font, theme.muted());
-        baseline += size * LEADING;
+        baseline += fontSize * LINE_SPACING;
       }
 
       if (row.marked()) {
         sketch.box(
-            new Box(left / 2, baseline - 1.15 * size, width + left, size * LEADING),
+            new Box(left / 2, baseline - 1.15 * fontSize, width + left, fontSize * LINE_SPACING),
             0,
             theme.faint(theme.violation(), 0.22));
       }
       sketch.words(left, baseline, String.valueOf(row.number()), font, theme.muted());
-      sketch.words(left + indent(row) * size, baseline, row.text(), font, theme.text());
+      sketch.words(left + indent(row) * fontSize, baseline, row.text(), font, theme.text());
     }
   }
 

@@ -31,7 +31,7 @@ class LabelsTest {
   }
 
   @Test
-  void aMessageHasItsWordInTheMiddleUnlessAnotherCrossesThere() {
+  void aLabelIsCentredOnItsArrowUnlessAnotherCrossesThere() {
     Line free = line(0, 40, SIDE, 40);
     Line crossed = line(0, 140, SIDE, 140);
     line(100, 100, 100, SIDE);
@@ -56,7 +56,7 @@ class LabelsTest {
   }
 
   @Test
-  void noWordHidesWhereItsMessageArrives() {
+  void noLabelHidesItsArrowhead() {
     Line message = line(20, 100, 180, 100);
     labels.reserve(new Box(0, 95, 125, 10));
     labels.on(List.of(message), "accept 3", FONT, 0, 0);
@@ -66,7 +66,7 @@ class LabelsTest {
   }
 
   @Test
-  void whoIsCutOffIsToldBesideAWallThatHasNoRoom() {
+  void aPartitionsLabelGoesBesideItsWallIfThereIsNoRoomOnIt() {
     Line begins = line(0, 100, 60, 100);
 
     labels.reserve(new Box(0, 0, 70, SIDE));
@@ -75,7 +75,7 @@ class LabelsTest {
   }
 
   @Test
-  void ofLabelsForOnePlaceTheMostImportantIsWritten() {
+  void theHighestRankWinsWhenLabelsCompeteForOnePlace() {
     List<Point> place = List.of(new Point(100, 100));
     labels.near(place, "low", FONT, 1, 1);
     labels.near(place, "high", FONT, 1, 3);
@@ -97,7 +97,7 @@ class LabelsTest {
   }
 
   @Test
-  void whatProvesSomethingIsLedToAFreeStretchOfItsMessage() {
+  void aProofLabelWithoutRoomGetsALeaderLineToAFreePartOfItsArrow() {
     Line crowded = line(60, 100, 130, 100);
     labels.reserve(new Box(40, 80, 45, 40));
     labels.reserve(new Box(105, 80, 45, 40));
@@ -110,7 +110,7 @@ class LabelsTest {
   }
 
   @Test
-  void noPointerCrossesALane() {
+  void noLeaderLineCrossesALane() {
     line(0, 60, SIDE, 60);
     line(0, 140, SIDE, 140);
     labels.reserve(new Box(0, 62, SIDE, 76));
@@ -119,14 +119,14 @@ class LabelsTest {
   }
 
   @Test
-  void aValueStandsBelowTheRestIfThereIsNoRoomForOneRow() {
+  void aLabelWrapsBeforeItsValueIfOneRowDoesNotFit() {
     assertThat(Labels.halves("accept 6 \"v0\"")).containsExactly("accept 6", "\"v0\"");
     assertThat(Labels.halves("promise 6, had 3 \"x\""))
         .containsExactly("promise 6,", "had 3 \"x\"");
   }
 
   @Test
-  void twoRowsNearWhatTheyMeanAreBetterThanOneFarAway() {
+  void aLabelWrapsRatherThanMovingFarFromItsTarget() {
     labels.reserve(new Box(0, 35, 68, SIDE));
     labels.reserve(new Box(132, 35, 68, SIDE));
     labels.reserve(new Box(80, 76, 40, 48));
@@ -135,7 +135,7 @@ class LabelsTest {
   }
 
   @Test
-  void oneWordForSeveralPeersStandsOnTheLongestLine() {
+  void aSharedLabelGoesOnTheLongestArrow() {
     Line near = line(10, 10, 60, 40);
     Line far = line(10, 10, 60, 180);
     labels.on(List.of(near, far), "prepare 3", FONT, 0, 0);
@@ -145,14 +145,14 @@ class LabelsTest {
   }
 
   @Test
-  void ofAStartTheWordStandsToTheLeftSinceItsMessagesLeaveToTheRight() {
+  void aStartCallIsLabelledOnItsLeft() {
     line(100, 100, SIDE, 20);
     labels.at(new Point(100, 100), 5, Side.LEFT, "start x", FONT, 0, 0);
     assertThat(box(written().get(0)).right()).isLessThanOrEqualTo(100);
   }
 
   @Test
-  void aShortSlantedMessageHasItsWordBesideItWithoutAPointer() {
+  void aShortSlantedArrowIsLabelledAlongsideWithoutALeaderLine() {
     Line slanted = line(88, 88, 112, 112);
     labels.on(List.of(slanted), "accept 3", FONT, 0, Labels.PROOF);
     assertThat(written())
@@ -162,7 +162,7 @@ class LabelsTest {
   }
 
   @Test
-  void noWordStandsBesideItsMessageWhereAnotherIsAsNear() {
+  void aLabelAvoidsPlacesEquallyCloseToAnotherArrow() {
     Line own = line(80, 60, 120, 140);
     line(120, 60, 80, 140);
     labels.on(List.of(own), "prepare 4", FONT, 0, 0);
@@ -174,7 +174,7 @@ class LabelsTest {
   }
 
   @Test
-  void withoutRoomAtOtherMessagesAWordStandsAboveTheOneToThePeerItself() {
+  void aSharedLabelGoesAboveTheLoopbackIfOtherArrowsHaveNoRoom() {
     Line other = line(60, 100, 80, SIDE);
     Line loop = labels.line(List.of(new Point(60, 100), new Point(100, 80), new Point(140, 100)));
     labels.reserve(new Box(0, 101, SIDE, SIDE));
@@ -211,7 +211,7 @@ class LabelsTest {
   }
 
   @Test
-  void ofAFloodOfLabelsOnlyTheMostImportantAreTried() {
+  void beyondTheLabelLimitOnlyTheHighestRanksAreTried() {
     Point outside = new Point(-SIDE, -SIDE);
     labels.near(List.of(new Point(100, 50)), "last", FONT, 1, 0);
     for (int i = 0; i < LabelSearch.MAX_LABELS; i++) {

@@ -35,7 +35,8 @@ class PauseTest {
             500_000);
     BitSet all = new BitSet();
     all.set(0, events.size());
-    return Pause.among(all, new Timeline(new Trace(header, List.of(), events, List.of())), false);
+    return Pause.find(
+        all, new Timeline(new Trace(header, List.of(), events, List.of())), Pause.Detail.FEW);
   }
 
   @Test
@@ -44,7 +45,7 @@ class PauseTest {
   }
 
   @Test
-  void whatARunDoesAllTheTimeIsNoPause() {
+  void regularlyRecurringGapsAreNotPauses() {
     assertThat(pauses(1_000)).isEmpty();
   }
 }
