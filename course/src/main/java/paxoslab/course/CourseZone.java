@@ -28,21 +28,27 @@ public record CourseZone(@Nullable ZoneId named, List<OffsetDateTime> dueDates) 
   /** This machine's zone, for a course without dates. */
   public static final CourseZone HERE = new CourseZone(null, List.of());
 
-  private static final DateTimeFormatter TEXT =
+  private static final DateTimeFormatter DATE_AND_TIME =
       DateTimeFormatter.ofPattern("EEEE d MMMM yyyy, HH:mm", Locale.ENGLISH);
 
   private static final DateTimeFormatter DAY =
       DateTimeFormatter.ofPattern("d MMMM yyyy", Locale.ENGLISH);
 
-  /** A note for the staff on how times are interpreted; empty if the rubric names a zone. */
+  /** The {@link #assumedZoneNotice}, or an empty string. */
   public String notice() {
+    return assumedZoneNotice().orElse("");
+  }
+
+  /** A note for the staff on how times are interpreted; empty if the rubric names a zone. */
+  public Optional<String> assumedZoneNotice() {
     if (named != null) {
-      return "";
+      return Optional.empty();
     }
-    return dueDates.isEmpty()
-        ? "times without a zone are read in this machine's, " + RegionalSettings.USER_ZONE
-        : "times without a zone have the offset of the nearest due date;"
-            + " course.json can name your \"zone\": \"Europe/Berlin\"";
+    return Optional.of(
+        dueDates.isEmpty()
+            ? "times without a zone are read in this machine's, " + RegionalSettings.USER_ZONE
+            : "times without a zone have the offset of the nearest due date;"
+                + " course.json can name your \"zone\": \"Europe/Berlin\"");
   }
 
   /** True for one of the course's due dates. Ignores their seconds, because platforms omit them. */
@@ -60,8 +66,8 @@ public record CourseZone(@Nullable ZoneId named, List<OffsetDateTime> dueDates) 
   /** Formats a time, such as {@code Thursday 8 October 2026, 23:59 (UTC+02:00)}. */
   public String text(Instant moment) {
     OffsetDateTime time = at(moment);
-    String name = time.getOffset().equals(ZoneOffset.UTC) ? "" : time.getOffset().getId();
-    return TEXT.format(time) + " (UTC" + name + ")";
+    String offset = time.getOffset().equals(ZoneOffset.UTC) ? "" : time.getOffset().getId();
+    return DATE_AND_TIME.format(time) + " (UTC" + offset + ")";
   }
 
   /** Formats a due date taken from a valid rubric. */

@@ -15,7 +15,7 @@ public final class CsvTable {
   private static final String FORMULA_STARTS = "=+-@\t\r\n";
 
   /** The byte order mark, without which Excel assumes a legacy encoding. */
-  private static final String MARK = "\uFEFF";
+  private static final String BYTE_ORDER_MARK = "\uFEFF";
 
   private final StringBuilder text = new StringBuilder();
 
@@ -40,12 +40,12 @@ public final class CsvTable {
   /** Escapes a formula, and replaces null characters, which end the cell in some readers. */
   public static String harmless(String cell) {
     String clean = cell.replace('\0', ' ');
-    String seen = clean.stripLeading();
-    boolean formula =
+    String unindented = clean.stripLeading();
+    boolean isFormula =
         clean.strip().length() > 1
             && (FORMULA_STARTS.indexOf(clean.charAt(0)) >= 0
-                || FORMULA_STARTS.indexOf(seen.charAt(0)) >= 0);
-    return formula ? "'" + clean : clean;
+                || FORMULA_STARTS.indexOf(unindented.charAt(0)) >= 0);
+    return isFormula ? "'" + clean : clean;
   }
 
   public byte[] bytes() {
@@ -54,6 +54,6 @@ public final class CsvTable {
 
   /** The file with a byte order mark, for opening in Excel. */
   public byte[] forExcel() {
-    return (MARK + text).getBytes(StandardCharsets.UTF_8);
+    return (BYTE_ORDER_MARK + text).getBytes(StandardCharsets.UTF_8);
   }
 }

@@ -17,6 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import paxoslab.course.DateVocabulary.Meridiem;
 
 /**
  * Parses the times in one column of a table. Platforms format them for people, in the language of
@@ -33,7 +34,7 @@ public record DateColumn(List<@Nullable Instant> moments, Set<Integer> unread) {
           "(?<![\\d.:])(\\d{1,2})[:.h](\\d\\d)(?:[:.](\\d\\d)(?:\\.\\d+)?)?(?![\\d.:])");
 
   /** An all-numeric date, with the year first or last. */
-  private static final Pattern NUMBERS =
+  private static final Pattern NUMERIC_DATE =
       Pattern.compile("(\\d{1,4})([-/.]) ?(\\d{1,2})\\2 ?(\\d{1,4})[t, ]*");
 
   private static final Pattern WITH_OFFSET =
@@ -44,9 +45,17 @@ public record DateColumn(List<@Nullable Instant> moments, Set<Integer> unread) {
 
   private static final Pattern OFFSET = Pattern.compile("^([+-]\\d\\d):?(\\d\\d)$");
 
+  /** The order of day and month in an all-numeric date such as 10/09/2026. */
+  public enum DateOrder {
+    DAY_FIRST,
+    MONTH_FIRST
+  }
+
   public static DateColumn of(List<String> cells, CourseZone zone) {
-    List<Optional<Instant>> dayFirst = cells.stream().map(c -> moment(c, false, zone)).toList();
-    List<Optional<Instant>> monthFirst = cells.stream().map(c -> moment(c, true, zone)).toList();
+    List<Optional<Instant>> dayFirst =
+        cells.stream().map(cell -> parseCell(cell, DateOrder.DAY_FIRST, zone)).toList();
+    List<Optional<Instant>> monthFirst =
+        cells.stream().map(cell -> parseCell(cell, DateOrder.MONTH_FIRST, zone)).toList();
     // A date that parses in only one day/month order decides the order for the whole column.
     boolean isDayFirst = readsMore(dayFirst, monthFirst);
     boolean isMonthFirst = readsMore(monthFirst, dayFirst);
@@ -68,9 +77,11 @@ public record DateColumn(List<@Nullable Instant> moments, Set<Integer> unread) {
     return new DateColumn(moments, unread);
   }
 
-  private static boolean readsMore(List<Optional<Instant>> one, List<Optional<Instant>> other) {
-    return IntStream.range(0, one.size())
-        .anyMatch(i -> one.get(i).isPresent() && other.get(i).isEmpty());
+  /** True if some cell has a time in {@code readings} but none in {@code others}. */
+  private static boolean readsMore(
+      List<Optional<Instant>> readings, List<Optional<Instant>> others) {
+    return IntStream.range(0, readings.size())
+        .anyMatch(i -> readings.get(i).isPresent() && others.get(i).isEmpty());
   }
 
   /** Parses a single time; empty if there is none or it is ambiguous. */
@@ -82,10 +93,10 @@ public record DateColumn(List<@Nullable Instant> moments, Set<Integer> unread) {
     return cell.isBlank() || cell.strip().equals("-");
   }
 
-  private static Optional<Instant> moment(String cell, boolean monthFirst, CourseZone zone) {
+  private static Optional<Instant> parseCell(String cell, DateOrder order, CourseZone zone) {
     return withOffset(cell)
         .map(OffsetDateTime::toInstant)
-        .or(() -> local(cell, monthFirst).map(zone::moment));
+        .or(() -> local(cell, order).map(zone::moment));
   }
 
   /**
@@ -113,24 +124,28 @@ public record DateColumn(List<@Nullable Instant> moments, Set<Integer> unread) {
   }
 
   /** Parses a local time without an offset. */
-  public static Optional<LocalDateTime> local(String cell, boolean monthFirst) {
+  public static Optional<LocalDateTime> local(String cell, DateOrder order) {
     String text = DateVocabulary.plain(cell);
-    MatchResult clock = CLOCK.matcher(text).results().reduce((one, next) -> next).orElse(null);
+    MatchResult clock =
+        CLOCK.matcher(text).results().reduce((earlier, later) -> later).orElse(null);
     if (clock == null) {
       return Optional.empty();
     }
     String before = text.substring(0, clock.start()).strip();
-    Optional<Integer> half = DateVocabulary.half(before, text.substring(clock.end()).strip());
-    Matcher numbers = NUMBERS.matcher(before);
+    Optional<Meridiem> meridiem =
+        DateVocabulary.meridiem(before, text.substring(clock.end()).strip());
+    Matcher numbers = NUMERIC_DATE.matcher(before);
     Optional<LocalDate> date =
-        numbers.matches() ? date(numbers, monthFirst) : DateVocabulary.date(before);
+        numbers.matches() ? numericDate(numbers, order) : DateVocabulary.date(before);
     int hour = Integer.parseInt(clock.group(1));
     // Some languages have no AM/PM marker, which makes 9:05 ambiguous.
-    boolean isClear = numbers.matches() || clock.group(1).length() == 2;
-    if (date.isEmpty() || half.isEmpty() || (half.get() < 0 && !isClear)) {
+    boolean looksLike24HourClock = numbers.matches() || clock.group(1).length() == 2;
+    if (date.isEmpty()
+        || meridiem.isEmpty()
+        || (meridiem.get() == Meridiem.NONE && !looksLike24HourClock)) {
       return Optional.empty();
     }
-    int hours = half.get() < 0 || hour > 12 ? hour : hour % 12 + 12 * half.get();
+    int hours = meridiem.get().hourOfDay(hour);
     int seconds = clock.group(3) == null ? 0 : Integer.parseInt(clock.group(3));
     try {
       return Optional.of(date.get().atTime(hours, Integer.parseInt(clock.group(2)), seconds));
@@ -139,19 +154,19 @@ public record DateColumn(List<@Nullable Instant> moments, Set<Integer> unread) {
     }
   }
 
-  private static Optional<LocalDate> date(MatchResult numbers, boolean monthFirst) {
+  private static Optional<LocalDate> numericDate(MatchResult numbers, DateOrder order) {
     int first = Integer.parseInt(numbers.group(1));
     int second = Integer.parseInt(numbers.group(3));
     int last = Integer.parseInt(numbers.group(4));
     // Dates with dots always have the day first.
-    boolean isMonth = monthFirst && !numbers.group(2).equals(".");
+    boolean startsWithMonth = order == DateOrder.MONTH_FIRST && !numbers.group(2).equals(".");
     try {
       if (numbers.group(1).length() == 4) {
         return Optional.of(LocalDate.of(first, second, last));
       }
       int year = last < 100 ? 2000 + last : last;
       return Optional.of(
-          isMonth ? LocalDate.of(year, first, second) : LocalDate.of(year, second, first));
+          startsWithMonth ? LocalDate.of(year, first, second) : LocalDate.of(year, second, first));
     } catch (DateTimeException e) {
       return Optional.empty();
     }

@@ -1,5 +1,7 @@
 package paxoslab.course;
 
+import com.google.gson.annotations.SerializedName;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -16,12 +18,23 @@ import paxoslab.course.RosterTable.Row;
  * @param delivered the submission time as a platform gave it; empty for a time from the staff
  */
 public record DateNotes(
-    boolean isExtension, String unreadTime, String unreadDue, String delivered) {
+    boolean isExtension,
+    @SerializedName("unreadTime") String unreadTime,
+    @SerializedName("unreadDue") String unreadDue,
+    @SerializedName("delivered") String delivered) {
   public static final DateNotes NONE = new DateNotes(false, "", "", "");
 
   /** The columns that hold these notes in a results folder's saved roster. */
   public static final List<String> COLUMNS =
       List.of("is_extension", "unread_time", "unread_due", "delivered");
+
+  static DateNotes forPlatformTime(Instant time) {
+    return new DateNotes(false, "", "", time.toString());
+  }
+
+  static DateNotes forUnreadablePlatformTime(String cell) {
+    return new DateNotes(false, cell, "", cell);
+  }
 
   /** Describes a cell's location and content for a message to the staff. */
   public static String cell(RosterTable table, Row row, int column) {

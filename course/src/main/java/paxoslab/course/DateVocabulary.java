@@ -22,9 +22,10 @@ import java.util.stream.Stream;
 /**
  * One language's names for months, weekdays and AM/PM, in lower case, for parsing dates.
  *
- * @param halves the AM marker, then the PM marker
+ * @param amPmMarkers the AM marker, then the PM marker
  */
-record DateVocabulary(Map<String, Month> months, Map<DayOfWeek, String> days, List<String> halves) {
+record DateVocabulary(
+    Map<String, Month> months, Map<DayOfWeek, String> days, List<String> amPmMarkers) {
   /** The supported languages, likeliest first, because loading all of them takes seconds. */
   private static final List<String> LANGUAGES =
       List.of(
@@ -33,9 +34,9 @@ record DateVocabulary(Map<String, Month> months, Map<DayOfWeek, String> days, Li
               .split(" "));
 
   /** Languages that write the AM/PM marker before the time. */
-  private static final List<String> HALF_FIRST = List.of("ja", "zh", "ko");
+  private static final List<String> MARKER_FIRST_LANGUAGES = List.of("ja", "zh", "ko");
 
-  private static final Map<String, DateVocabulary> READ = new HashMap<>();
+  private static final Map<String, DateVocabulary> LOADED = new HashMap<>();
 
   /** A month number with a word for "month", as in Japanese, Chinese, Korean and Vietnamese. */
   private static final Pattern NUMBERED_MONTH =
@@ -44,11 +45,11 @@ record DateVocabulary(Map<String, Month> months, Map<DayOfWeek, String> days, Li
   private static final Pattern YEAR = Pattern.compile("(?<!\\d)20\\d\\d(?!\\d)");
   private static final Pattern DAY = Pattern.compile("(?<!\\d)\\d{1,2}(?!\\d)");
 
-  private static synchronized DateVocabulary of(String language) {
-    return READ.computeIfAbsent(language, tag -> in(Locale.forLanguageTag(tag)));
+  private static synchronized DateVocabulary forLanguage(String language) {
+    return LOADED.computeIfAbsent(language, tag -> load(Locale.forLanguageTag(tag)));
   }
 
-  private static DateVocabulary in(Locale language) {
+  private static DateVocabulary load(Locale language) {
     Map<String, Month> months = new LinkedHashMap<>();
     for (Month month : Month.values()) {
       Stream.of(TextStyle.FULL, TextStyle.FULL_STANDALONE, TextStyle.SHORT)
@@ -58,8 +59,9 @@ record DateVocabulary(Map<String, Month> months, Map<DayOfWeek, String> days, Li
     for (DayOfWeek day : DayOfWeek.values()) {
       days.put(day, plain(day.getDisplayName(TextStyle.FULL, language)));
     }
-    String[] halves = new DateFormatSymbols(language).getAmPmStrings();
-    return new DateVocabulary(months, days, Stream.of(halves).map(DateVocabulary::plain).toList());
+    String[] amPmMarkers = new DateFormatSymbols(language).getAmPmStrings();
+    return new DateVocabulary(
+        months, days, Stream.of(amPmMarkers).map(DateVocabulary::plain).toList());
   }
 
   /** Converts text to lower case and removes the dots of abbreviations. */
@@ -87,22 +89,22 @@ record DateVocabulary(Map<String, Month> months, Map<DayOfWeek, String> days, Li
       String month = numbered.group(1) == null ? numbered.group(2) : numbered.group(1);
       return date(year.group(), Integer.parseInt(month), numbered.replaceFirst(" "));
     }
-    Set<LocalDate> found = new TreeSet<>();
+    Set<LocalDate> candidates = new TreeSet<>();
     String[] possibleMonths = rest.split("[^\\p{L}\\p{M}]+");
     for (String language : LANGUAGES) {
-      DateVocabulary words = of(language);
+      DateVocabulary vocabulary = forLanguage(language);
       for (String word : possibleMonths) {
-        Month month = words.months.get(word);
+        Month month = vocabulary.months.get(word);
         LocalDate date =
             month == null ? null : date(year.group(), month.getValue(), rest).orElse(null);
-        if (date != null && text.contains(words.days.getOrDefault(date.getDayOfWeek(), " "))) {
+        if (date != null && text.contains(vocabulary.days.getOrDefault(date.getDayOfWeek(), " "))) {
           return Optional.of(date);
         } else if (date != null) {
-          found.add(date);
+          candidates.add(date);
         }
       }
     }
-    return found.size() == 1 ? found.stream().findFirst() : Optional.empty();
+    return candidates.size() == 1 ? candidates.stream().findFirst() : Optional.empty();
   }
 
   private static Optional<LocalDate> date(String year, int month, String rest) {
@@ -116,27 +118,50 @@ record DateVocabulary(Map<String, Month> months, Map<DayOfWeek, String> days, Li
     }
   }
 
+  /** The AM/PM marker of a time. */
+  enum Meridiem {
+    AM,
+    PM,
+    /** The time has no marker. */
+    NONE;
+
+    /** Converts an hour that was written with this marker to the 24-hour clock. */
+    int hourOfDay(int hour) {
+      if (this == NONE || hour > 12) {
+        return hour;
+      }
+      return hour % 12 + (this == PM ? 12 : 0);
+    }
+  }
+
   /**
    * Finds the AM/PM marker in the text before or after a time.
    *
-   * @return 0 for AM, 1 for PM, -1 if there is no marker; empty for an unknown marker
+   * @return empty if the time is followed by text that is not a known marker
    */
-  static Optional<Integer> half(String before, String after) {
+  static Optional<Meridiem> meridiem(String before, String after) {
     if (after.isEmpty()) {
-      int half = -1;
-      for (String language : HALF_FIRST) {
-        List<String> markers = of(language).halves;
-        if (before.contains(markers.get(0))) {
-          half = Math.max(half, 0);
-        } else if (before.contains(markers.get(1))) {
-          half = 1;
-        }
-      }
-      return Optional.of(half);
+      return Optional.of(leadingMeridiem(before));
     }
-    return LANGUAGES.stream()
-        .map(language -> of(language).halves.indexOf(after))
-        .filter(half -> half >= 0)
-        .findFirst();
+    for (String language : LANGUAGES) {
+      int index = forLanguage(language).amPmMarkers.indexOf(after);
+      if (index >= 0) {
+        return Optional.of(index == 0 ? Meridiem.AM : Meridiem.PM);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Meridiem leadingMeridiem(String beforeTime) {
+    Meridiem found = Meridiem.NONE;
+    for (String language : MARKER_FIRST_LANGUAGES) {
+      List<String> markers = forLanguage(language).amPmMarkers;
+      if (beforeTime.contains(markers.get(0))) {
+        found = Meridiem.AM;
+      } else if (beforeTime.contains(markers.get(1))) {
+        return Meridiem.PM;
+      }
+    }
+    return found;
   }
 }

@@ -35,7 +35,7 @@ public final class Digests {
   private static final int MAX_FILES = 5_000;
 
   /** Packages that can't affect a test's outcome, so changing them doesn't force a regrade. */
-  private static final Set<String> WITHOUT_EFFECT =
+  private static final Set<String> IGNORED_PACKAGES =
       Set.of("bench", "bundle", "cli", "gradebook", "net", "pipeline");
 
   private static final Pattern DOCUMENT =
@@ -65,10 +65,10 @@ public final class Digests {
     SortedMap<String, String> files = new TreeMap<>();
     for (Path module : modules) {
       if (Files.isDirectory(module)) {
-        files.putAll(byName(module, Digests::hasEffect));
+        files.putAll(digestsByPath(module, Digests::affectsResults));
       } else {
         try (FileSystem jar = FileSystems.newFileSystem(module)) {
-          files.putAll(byName(jar.getPath("/"), Digests::hasEffect));
+          files.putAll(digestsByPath(jar.getPath("/"), Digests::affectsResults));
         }
       }
     }
@@ -77,7 +77,7 @@ public final class Digests {
 
   /** A digest of a folder with tests, such as a lab's, without its documents and lectures. */
   public static String ofLessons(Path sources) throws IOException {
-    return ofText(byName(sources, Digests::mayAffectTests).toString()).substring(0, 12);
+    return ofText(digestsByPath(sources, Digests::mayAffectTests).toString()).substring(0, 12);
   }
 
   private static boolean mayAffectTests(Path file) {
@@ -87,20 +87,26 @@ public final class Digests {
     return !file.startsWith("hidden/gallery") && !DOCUMENT.matcher(file.toString()).find();
   }
 
-  /** False also for the manifest and the sources, which only a packaged jar has. */
-  private static boolean hasEffect(Path file) {
+  /**
+   * True for a class or resource that tests depend on. Ignores the manifest and the sources, which
+   * only a packaged jar has.
+   */
+  private static boolean affectsResults(Path file) {
     return file.startsWith("paxoslab")
-        && !WITHOUT_EFFECT.contains(file.getName(1).toString())
+        && !IGNORED_PACKAGES.contains(file.getName(1).toString())
         && !file.toString().endsWith(".java");
   }
 
-  /** Each file's digest, alike on all systems: sorted as strings, and without such as .DS_Store. */
-  private static SortedMap<String, String> byName(Path top, Predicate<Path> counts)
+  /**
+   * Each file's digest, by relative path. To give the same map on every operating system, it uses
+   * forward slashes and skips hidden files such as .DS_Store.
+   */
+  private static SortedMap<String, String> digestsByPath(Path root, Predicate<Path> isIncluded)
       throws IOException {
     SortedMap<String, String> digests = new TreeMap<>();
-    for (Path file : Folders.files(top, Integer.MAX_VALUE, false)) {
-      Path name = top.relativize(file);
-      if (counts.test(name)
+    for (Path file : Folders.files(root, Integer.MAX_VALUE, false)) {
+      Path name = root.relativize(file);
+      if (isIncluded.test(name)
           && !file.getFileName().toString().startsWith(".")
           && Files.isRegularFile(file)) {
         digests.put(
@@ -123,21 +129,21 @@ public final class Digests {
   }
 
   /** A digest of file names and contents. Skips hidden folders and doesn't follow links. */
-  static String ofTree(Path path, Predicate<Path> counts) {
+  static String ofTree(Path path, Predicate<Path> isIncluded) {
     try {
       MessageDigest digest = Digest.sha256();
       List<Path> files =
           Folders.files(path, Integer.MAX_VALUE, false).stream()
-              .filter(file -> counts.test(path.relativize(file)))
+              .filter(file -> isIncluded.test(path.relativize(file)))
               .limit(MAX_FILES)
               .toList();
       for (Path file : files) {
-        BasicFileAttributes is =
+        BasicFileAttributes attributes =
             Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
         String name = path.relativize(file).toString().replace('\\', '/');
-        String head = name + '\0' + (is.isRegularFile() ? is.size() : -1) + '\0';
+        String head = name + '\0' + (attributes.isRegularFile() ? attributes.size() : -1) + '\0';
         digest.update(head.getBytes(StandardCharsets.UTF_8));
-        if (is.isRegularFile() && Files.isReadable(file)) {
+        if (attributes.isRegularFile() && Files.isReadable(file)) {
           try (InputStream in = Files.newInputStream(file)) {
             digest.update(in.readNBytes(MAX_BYTES));
           }
@@ -149,7 +155,7 @@ public final class Digests {
     }
   }
 
-  private static String hex(MessageDigest digest, byte[] last) {
-    return HexFormat.of().formatHex(digest.digest(last), 0, 16);
+  private static String hex(MessageDigest digest, byte[] finalBytes) {
+    return HexFormat.of().formatHex(digest.digest(finalBytes), 0, 16);
   }
 }

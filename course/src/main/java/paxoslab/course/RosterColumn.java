@@ -34,8 +34,8 @@ public enum RosterColumn {
   REPLY_TO("reply_to");
 
   /** A holder class, because the enum constants need the pattern before static fields are set. */
-  private static final class Signs {
-    static final Pattern OTHER = Pattern.compile("[^\\p{L}\\p{M}\\p{N}]");
+  private static final class Patterns {
+    static final Pattern NOT_ALPHANUMERIC = Pattern.compile("[^\\p{L}\\p{M}\\p{N}]");
   }
 
   private final List<String> names;
@@ -45,8 +45,8 @@ public enum RosterColumn {
   }
 
   public static Optional<RosterColumn> named(String name) {
-    String plain = plain(name);
-    return Stream.of(values()).filter(column -> column.names.contains(plain)).findFirst();
+    String normalized = plain(name);
+    return Stream.of(values()).filter(column -> column.names.contains(normalized)).findFirst();
   }
 
   /** The index of this column in a header; -1 if it isn't there. */
@@ -62,7 +62,7 @@ public enum RosterColumn {
   /** Normalizes text for comparison, keeping only its case-folded letters and digits. */
   public static String plain(String text) {
     String lower = caseless(Normalizer.normalize(text, Normalizer.Form.NFKC));
-    return Signs.OTHER.matcher(lower).replaceAll("");
+    return Patterns.NOT_ALPHANUMERIC.matcher(lower).replaceAll("");
   }
 
   /**

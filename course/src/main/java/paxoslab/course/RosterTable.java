@@ -24,7 +24,10 @@ public record RosterTable(String file, List<String> header, List<Row> rows) {
   private static final char[] SEPARATORS = {',', ';', '\t'};
 
   /** The header must be within this many rows from the top. */
-  private static final int HEAD = 10;
+  private static final int MAX_HEADER_ROW = 10;
+
+  /** In choosing the header, a known column name counts as much as this many filled cells. */
+  private static final int KNOWN_NAME_WEIGHT = 100;
 
   /**
    * One row.
@@ -43,23 +46,24 @@ public record RosterTable(String file, List<String> header, List<Row> rows) {
   /**
    * Reads a table that a program wrote, ignoring cells beyond the last column.
    *
-   * @param known recognizes column names. The header is the first row with the most known names, or
-   *     else with the most filled cells
+   * @param isColumnName recognizes column names. The header is the first row with the most known
+   *     names, or else with the most filled cells
    */
-  public static RosterTable read(Path file, Predicate<String> known) throws IOException {
-    return read(file.toString(), Files.readAllBytes(file), known);
+  public static RosterTable read(Path file, Predicate<String> isColumnName) throws IOException {
+    return read(file.toString(), Files.readAllBytes(file), isColumnName);
   }
 
-  public static RosterTable read(String file, byte[] bytes, Predicate<String> known) {
-    return parse(file, bytes, known).rectangular();
+  public static RosterTable read(String file, byte[] bytes, Predicate<String> isColumnName) {
+    return parse(file, bytes, isColumnName).rectangular();
   }
 
   /**
    * Reads a table that people edit. A separator typed inside a value shifts all later cells, so a
    * row with more cells than the header is rejected.
    */
-  public static RosterTable readTyped(Path file, Predicate<String> known) throws IOException {
-    RosterTable table = parse(file.toString(), Files.readAllBytes(file), known);
+  public static RosterTable readTyped(Path file, Predicate<String> isColumnName)
+      throws IOException {
+    RosterTable table = parse(file.toString(), Files.readAllBytes(file), isColumnName);
     int columns = table.header.size();
     if (!table.hasTrailingSeparators()) {
       for (Row row : table.rows) {
@@ -76,8 +80,8 @@ public record RosterTable(String file, List<String> header, List<Row> rows) {
   }
 
   /**
-   * True if all rows end with the same empty surplus, as some programs write them. A space after a
-   * separator suggests a split value instead, such as "Lovelace, Ada".
+   * True if all rows end with the same number of empty extra cells, as some programs write them. A
+   * space after a separator suggests a split value instead, such as "Lovelace, Ada".
    */
   private boolean hasTrailingSeparators() {
     return rows.stream()
@@ -92,34 +96,35 @@ public record RosterTable(String file, List<String> header, List<Row> rows) {
   /**
    * Finds the separator and the header. Rows keep the number of cells that they have in the file.
    */
-  private static RosterTable parse(String file, byte[] bytes, Predicate<String> known) {
+  private static RosterTable parse(String file, byte[] bytes, Predicate<String> isColumnName) {
     if (bytes.length > 1 && bytes[0] == 'P' && bytes[1] == 'K') {
       throw new CourseException(file + ": a spreadsheet or a zip; save the table as CSV");
     }
     String text = DecodedText.of(bytes).text();
-    List<Row> best = List.of();
-    long most = 0;
-    String trouble = "an empty table";
+    List<Row> rowsFromHeader = List.of();
+    long bestScore = 0;
+    String problem = "an empty table";
     for (char separator : SEPARATORS) {
       try {
-        List<Row> rows = rows(text, separator);
-        for (int i = 0; i < Math.min(HEAD, rows.size()); i++) {
+        List<Row> rows = parseRows(text, separator);
+        for (int i = 0; i < Math.min(MAX_HEADER_ROW, rows.size()); i++) {
           List<String> cells = rows.get(i).cells;
           long filled = cells.stream().filter(cell -> !cell.isBlank()).count();
-          long names = 100 * cells.stream().filter(known).count() + filled;
-          if (names > most) {
-            best = rows.subList(i, rows.size());
-            most = names;
+          long score = KNOWN_NAME_WEIGHT * cells.stream().filter(isColumnName).count() + filled;
+          if (score > bestScore) {
+            rowsFromHeader = rows.subList(i, rows.size());
+            bestScore = score;
           }
         }
       } catch (IOException | UncheckedIOException | IllegalStateException e) {
-        trouble = "not a CSV file: " + e.getMessage();
+        problem = "not a CSV file: " + e.getMessage();
       }
     }
-    if (best.isEmpty()) {
-      throw new CourseException(file + ": " + trouble);
+    if (rowsFromHeader.isEmpty()) {
+      throw new CourseException(file + ": " + problem);
     }
-    return new RosterTable(file, best.get(0).cells, best.subList(1, best.size()));
+    return new RosterTable(
+        file, rowsFromHeader.get(0).cells, rowsFromHeader.subList(1, rowsFromHeader.size()));
   }
 
   /** Pads or cuts each row to the last named column. */
@@ -139,16 +144,16 @@ public record RosterTable(String file, List<String> header, List<Row> rows) {
     return new RosterTable(file, List.copyOf(names), fitted);
   }
 
-  private static List<Row> rows(String text, char separator) throws IOException {
+  private static List<Row> parseRows(String text, char separator) throws IOException {
     CSVFormat format =
         CSVFormat.DEFAULT.builder().setDelimiter(separator).setIgnoreEmptyLines(true).build();
     List<Row> rows = new ArrayList<>();
     try (CSVParser parser = CSVParser.parse(text, format)) {
-      for (CSVRecord read : parser) {
+      for (CSVRecord record : parser) {
         // A table that was copied from a page or a chat may keep its code fence.
-        boolean isFence = read.size() == 1 && read.get(0).startsWith("```");
-        if (!isFence && !read.stream().allMatch(String::isBlank)) {
-          rows.add(new Row(parser.getCurrentLineNumber(), read.toList()));
+        boolean isFence = record.size() == 1 && record.get(0).startsWith("```");
+        if (!isFence && !record.stream().allMatch(String::isBlank)) {
+          rows.add(new Row(parser.getCurrentLineNumber(), record.toList()));
         }
       }
     }

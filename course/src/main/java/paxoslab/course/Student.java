@@ -7,13 +7,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One student's identity, submission and dates. Unknown strings are empty.
+ * What a roster, or a learning platform's download of submissions, says about one student: who they
+ * are, what they submitted, and their dates. Most sources give only a few of the fields. As in a
+ * table, an unknown string is empty.
  *
- * @param submission the submission's name
+ * @param submission the name of the student's submission, such as {@code Jane Doe_12345}
  * @param name the student's name, or the submission's if unknown
- * @param id the learning platform's id: Canvas's "ID", or the number in Moodle's "Identifier"
- * @param sisId Canvas's "SIS User ID"
- * @param login Canvas's "SIS Login ID"
+ * @param id the learning platform's id: Canvas's "ID", or the number in Moodle's "Identifier". See
+ *     also {@link #UNSURE}
+ * @param sisId the id in the university's student information system: Canvas's "SIS User ID"
+ * @param login the user name, such as Canvas's "SIS Login ID"
+ * @param submitted when the student submitted; null if unknown
  * @param due this student's due date; null if the course's applies
  * @param lateDays this student's free late days; null if the course's number applies
  * @param replyTo the file name prefix by which the platform routes feedback to the student
@@ -39,10 +43,13 @@ public record Student(
   /** The {@link #person} of a student who is not in the list of people. */
   public static final int NOBODY = -1;
 
-  /** Prefixes an id that may be a group's rather than the student's. */
+  /**
+   * Prefixes an id taken from a folder name in a Moodle download, because that number may be a
+   * group's rather than the student's.
+   */
   public static final String UNSURE = "?";
 
-  /** A student who hasn't been looked up yet. */
+  /** Creates a student who hasn't been looked up in the course's list of people yet. */
   public Student(
       String submission,
       String name,
@@ -72,14 +79,27 @@ public record Student(
         DateNotes.NONE);
   }
 
+  /** A student without dates, late days or a feedback prefix. */
+  public static Student undated(
+      String submission,
+      String name,
+      String email,
+      String id,
+      String sisId,
+      String login,
+      String section) {
+    return new Student(submission, name, email, id, sisId, login, section, null, null, null, "");
+  }
+
+  /** A student known only by the name of their submission. */
   public static Student of(String submission) {
-    return new Student(submission, submission, "", "", "", "", "", null, null, null, "");
+    return of(submission, submission, /* email= */ "");
   }
 
   /** A student known only by the name and email in a table of grades; both may be empty. */
   public static Student of(String submission, String name, String email) {
-    String known = name.isEmpty() ? submission : name;
-    return new Student(submission, known, email, "", "", "", "", null, null, null, "");
+    String shownName = name.isEmpty() ? submission : name;
+    return undated(submission, shownName, email, "", "", "", "");
   }
 
   /** True if only the submission's name is known. */
@@ -93,10 +113,10 @@ public record Student(
   public String inFull() {
     return isUnknown() && !isNameless() && !submission.isEmpty()
         ? name + " (" + submission + ")"
-        : inShort();
+        : nameWithIdentifier();
   }
 
-  private String inShort() {
+  private String nameWithIdentifier() {
     return Stream.of(email, id, sisId, login)
         .filter(text -> !text.isEmpty())
         .findFirst()
@@ -120,54 +140,49 @@ public record Student(
   }
 
   /**
-   * True if the name in Canvas's download differs from the student's, such as {@code team7_12345}
-   * for Jane Doe. That is a group's submission, with one member's id.
+   * True if Canvas's download names the submission after someone other than this student, such as
+   * {@code team7_12345} for Jane Doe. Canvas names a group's submission after the group and one
+   * member's id.
    */
   public boolean isOneOfAGroup() {
-    String own = submission.replaceFirst("_\\d+$", "");
-    return !replyTo.isEmpty() && !isAnonymous() && !letters(own).equals(letters(name));
+    String nameInDownload = submission.replaceFirst("_\\d+$", "");
+    return !replyTo.isEmpty()
+        && !isAnonymous()
+        && !sortedLetters(nameInDownload).equals(sortedLetters(name));
   }
 
   /** A name's letters, sorted so that the order of its parts doesn't matter. */
-  private static List<Integer> letters(String text) {
+  private static List<Integer> sortedLetters(String text) {
     return RosterColumn.plain(text).codePoints().sorted().boxed().toList();
   }
 
+  /** True if the student has no id, login or email. */
   public boolean isUnknown() {
     return (id + sisId + login + email).isEmpty();
   }
 
-  /** The due date that applies to this student, given the course's; null if there is none. */
-  public @Nullable Instant dueOr(@Nullable Instant usual) {
-    boolean counts =
-        due != null && (!dateNotes.isExtension() || (usual != null && due.isAfter(usual)));
-    return counts ? due : usual;
+  /**
+   * The due date that applies to this student; null if there is none. Their own date replaces the
+   * course's, except that a platform's extension applies only if it is later.
+   */
+  public @Nullable Instant dueOr(@Nullable Instant courseDue) {
+    boolean ownDateApplies =
+        due != null && (!dateNotes.isExtension() || (courseDue != null && due.isAfter(courseDue)));
+    return ownDateApplies ? due : courseDue;
   }
 
   /**
-   * Returns this student with missing dates filled in from {@code other}.
+   * Returns this student with missing dates, late days and feedback prefix filled in from {@code
+   * other}, an earlier row about the same student.
    *
-   * @param givenColumns the columns in which an empty cell is deliberate and clears the value. An
-   *     empty cell never clears a platform's extension or an unreadable date
+   * @param givenColumns the columns of this student's table. An empty cell in one of them is
+   *     deliberate and stays empty, unless {@code other} has a platform's extension or an
+   *     unreadable date there
    */
   public Student dated(Student other, Set<RosterColumn> givenColumns) {
-    DateNotes others = other.dateNotes;
-    boolean hasTime =
-        submitted != null
-            || !dateNotes.unreadTime().isEmpty()
-            || (givenColumns.contains(RosterColumn.SUBMITTED) && others.unreadTime().isEmpty());
-    boolean hasDue;
-    if (due != null) {
-      hasDue = others.isExtension() || other.due == null || due.equals(dueOr(other.due));
-    } else {
-      boolean clearsDue =
-          givenColumns.contains(RosterColumn.DUE)
-              && !others.isExtension()
-              && others.unreadDue().isEmpty();
-      hasDue = clearsDue || !dateNotes.unreadDue().isEmpty();
-    }
-    Student withTime = hasTime ? this : other;
-    Student withDue = hasDue ? this : other;
+    Student timeSource = overridesTimeOf(other, givenColumns) ? this : other;
+    Student dueSource = overridesDueOf(other, givenColumns) ? this : other;
+    boolean overridesLateDays = lateDays != null || givenColumns.contains(RosterColumn.LATE_DAYS);
     return new Student(
         submission,
         name,
@@ -176,19 +191,37 @@ public record Student(
         sisId,
         login,
         section,
-        withTime.submitted,
-        withDue.due,
-        lateDays != null || givenColumns.contains(RosterColumn.LATE_DAYS)
-            ? lateDays
-            : other.lateDays,
+        timeSource.submitted,
+        dueSource.due,
+        overridesLateDays ? lateDays : other.lateDays,
         replyTo.isEmpty() ? other.replyTo : replyTo,
         person,
         doubt,
         new DateNotes(
-            withDue.dateNotes.isExtension(),
-            withTime.dateNotes.unreadTime(),
-            withDue.dateNotes.unreadDue(),
-            withTime.dateNotes.delivered()));
+            dueSource.dateNotes.isExtension(),
+            timeSource.dateNotes.unreadTime(),
+            dueSource.dateNotes.unreadDue(),
+            timeSource.dateNotes.delivered()));
+  }
+
+  private boolean overridesTimeOf(Student other, Set<RosterColumn> givenColumns) {
+    if (submitted != null || !dateNotes.unreadTime().isEmpty()) {
+      return true;
+    }
+    return givenColumns.contains(RosterColumn.SUBMITTED) && other.dateNotes.unreadTime().isEmpty();
+  }
+
+  private boolean overridesDueOf(Student other, Set<RosterColumn> givenColumns) {
+    if (due != null) {
+      // A platform's extension must not shorten a deadline that the staff have set.
+      boolean otherHasFixedDue = other.due != null && !other.dateNotes.isExtension();
+      return !otherHasFixedDue || due.equals(dueOr(other.due));
+    }
+    boolean clearsDue =
+        givenColumns.contains(RosterColumn.DUE)
+            && !other.dateNotes.isExtension()
+            && other.dateNotes.unreadDue().isEmpty();
+    return clearsDue || !dateNotes.unreadDue().isEmpty();
   }
 
   /**
@@ -198,12 +231,14 @@ public record Student(
    * @param cell the location and text of that time
    */
   public Student deliveredAt(@Nullable Instant time, String cell) {
-    return time == null
-        ? withDates(null, due, new DateNotes(false, cell, "", cell))
-        : withDates(time, due, new DateNotes(false, "", "", time.toString()));
+    if (time == null) {
+      return withDates(null, due, DateNotes.forUnreadablePlatformTime(cell));
+    }
+    return withDates(time, due, DateNotes.forPlatformTime(time));
   }
 
-  public Student withDates(@Nullable Instant itsTime, @Nullable Instant itsDue, DateNotes notes) {
+  public Student withDates(
+      @Nullable Instant newSubmitted, @Nullable Instant newDue, DateNotes notes) {
     return new Student(
         submission,
         name,
@@ -212,8 +247,8 @@ public record Student(
         sisId,
         login,
         section,
-        itsTime,
-        itsDue,
+        newSubmitted,
+        newDue,
         lateDays,
         replyTo,
         person,
@@ -222,13 +257,13 @@ public record Student(
   }
 
   /** Returns this student with a {@link #person} number and a {@link #doubt}. */
-  public Student in(int number, String why) {
-    return with(submission, name, id, number, why);
+  public Student in(int newPerson, String newDoubt) {
+    return withIdentity(submission, name, id, newPerson, newDoubt);
   }
 
   /** Returns this student with a different submission and name. */
-  public Student as(String itsSubmission, String known) {
-    return with(itsSubmission, known, id, person, doubt);
+  public Student as(String newSubmission, String newName) {
+    return withIdentity(newSubmission, newName, id, person, doubt);
   }
 
   /** Returns this student with the free late days and the feedback prefix of one submission. */
@@ -250,13 +285,26 @@ public record Student(
         dateNotes);
   }
 
-  public Student withId(String itsId) {
-    return with(submission, name, itsId, person, doubt);
+  public Student withId(String newId) {
+    return withIdentity(submission, name, newId, person, doubt);
   }
 
-  private Student with(String work, String known, String itsId, int number, String why) {
+  private Student withIdentity(
+      String newSubmission, String newName, String newId, int newPerson, String newDoubt) {
     return new Student(
-        work, known, email, itsId, sisId, login, section, submitted, due, lateDays, replyTo, number,
-        why, dateNotes);
+        newSubmission,
+        newName,
+        email,
+        newId,
+        sisId,
+        login,
+        section,
+        submitted,
+        due,
+        lateDays,
+        replyTo,
+        newPerson,
+        newDoubt,
+        dateNotes);
   }
 }

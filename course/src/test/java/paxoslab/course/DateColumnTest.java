@@ -49,7 +49,7 @@ class DateColumnTest {
         "2026-10-10T13:07:00Z",
         "2026-10-10 15:07:00 +0200"
       })
-  void isReadInTheLanguageOfWhoeverExportedIt(String cell) {
+  void timeIsParsedInEachExportLanguage(String cell) {
     assertThat(DateColumn.of(List.of(cell, "-", ""), BERLIN))
         .isEqualTo(
             new DateColumn(
@@ -57,7 +57,7 @@ class DateColumnTest {
   }
 
   @Test
-  void noonAndMidnightAreTwelve() {
+  void twelvePmIsNoonAndTwelveAmIsMidnight() {
     assertThat(
             DateColumn.of(
                     List.of(
@@ -76,7 +76,7 @@ class DateColumnTest {
   }
 
   @Test
-  void aDateWithoutATimeIsUnread() {
+  void aDateWithoutATimeIsUnreadable() {
     assertThat(DateColumn.of(List.of("2026-10-10"), BERLIN).unread()).containsExactly(0);
   }
 
@@ -85,13 +85,16 @@ class DateColumnTest {
     LocalDateTime september = LocalDateTime.parse("2026-09-10T08:00");
     LocalDateTime october = LocalDateTime.parse("2026-10-09T08:00");
 
-    assertThat(DateColumn.local("10.09.2026 08:00", true)).contains(september);
-    assertThat(DateColumn.local("10/09/2026 08:00", false)).contains(september);
-    assertThat(DateColumn.local("10/09/2026 08:00", true)).contains(october);
+    assertThat(DateColumn.local("10.09.2026 08:00", DateColumn.DateOrder.MONTH_FIRST))
+        .contains(september);
+    assertThat(DateColumn.local("10/09/2026 08:00", DateColumn.DateOrder.DAY_FIRST))
+        .contains(september);
+    assertThat(DateColumn.local("10/09/2026 08:00", DateColumn.DateOrder.MONTH_FIRST))
+        .contains(october);
   }
 
   @Test
-  void anotherRowTellsWhetherTheMonthComesFirst() {
+  void unambiguousRowDecidesTheDateOrderOfTheColumn() {
     assertThat(DateColumn.of(List.of("10/09/2026 08:00", "10/13/2026 08:00"), BERLIN).moments())
         .startsWith(Instant.parse("2026-10-09T06:00:00Z"));
     assertThat(DateColumn.of(List.of("10/09/2026 08:00", "13/09/2026 08:00"), BERLIN).moments())
@@ -99,7 +102,7 @@ class DateColumnTest {
   }
 
   @Test
-  void whatCanBeTwoTimesIsNamedAndNotGuessed() {
+  void ambiguousTimeIsReportedAsUnreadable() {
     assertThat(DateColumn.of(List.of("", "10/09/2026 08:00"), BERLIN))
         .isEqualTo(new DateColumn(Arrays.asList(null, null), Set.of(1)));
     assertThat(DateColumn.of(List.of("s\u00E1bado, 10 de outubro de 2026, 3:07"), BERLIN).unread())
@@ -118,7 +121,7 @@ class DateColumnTest {
   }
 
   @Test
-  void withoutAZoneTheNearestDueDateTellsTheOffset() {
+  void withoutAZoneTheNearestDueDateGivesTheOffset() {
     CourseZone zone =
         new CourseZone(
             null,

@@ -39,7 +39,7 @@ class DigestsTest {
   }
 
   @Test
-  void digestOfALabIgnoresItsRecordedRunsButNoSource() throws IOException {
+  void digestOfALabIgnoresRecordedRunsButCoversAllSources() throws IOException {
     Path gallery = Files.createDirectory(folder.resolve("gallery"));
     String before = Digests.ofLessons(folder);
 
@@ -49,10 +49,10 @@ class DigestsTest {
     assertThat(Digests.ofLessons(folder)).isNotEqualTo(before);
   }
 
-  /** Else grades from before a corrected invariant would count as current. */
+  /** Otherwise grades from before a corrected invariant would count as current. */
   @ParameterizedTest
   @ValueSource(classes = {World.class, GradedSuite.class, Digests.class})
-  void changeInAnyModuleChangesTheDigestOfTheLab(Class<?> ofModule) throws Exception {
+  void changeInAnyModuleChangesTheGradersDigest(Class<?> ofModule) throws Exception {
     Path module = Path.of(ofModule.getProtectionDomain().getCodeSource().getLocation().toURI());
     Path copy = copyOf(module);
     assertThat(digestWith(copy)).isEqualTo(BUILD);
@@ -74,7 +74,7 @@ class DigestsTest {
     return copy;
   }
 
-  /** The digest of a lab that finds these classes before its own. */
+  /** The grader's digest when these classes come first on its class path. */
   private static Object digestWith(Path classes) throws IOException, ReflectiveOperationException {
     List<URL> classPath = new ArrayList<>(List.of(classes.toUri().toURL()));
     for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
@@ -89,7 +89,7 @@ class DigestsTest {
   }
 
   @Test
-  void jarIsTheSameBuildAsItsDirectory() throws IOException {
+  void jarHasTheSameDigestAsItsDirectory() throws IOException {
     Path jar = folder.resolve("tests.jar");
     try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(jar))) {
       write(zip, "paxoslab/net/Control.class", "net");
@@ -107,7 +107,7 @@ class DigestsTest {
   }
 
   @Test
-  void packagedJarIsTheSameBuildAsItsModules() throws IOException {
+  void packagedJarHasTheSameDigestAsItsModules() throws IOException {
     List<Path> modules = List.of(folder.resolve("sim"), folder.resolve("graded"));
     Path jar = folder.resolve("harness.jar");
     try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(jar))) {
