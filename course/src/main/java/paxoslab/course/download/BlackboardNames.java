@@ -2,7 +2,9 @@ package paxoslab.course.download;
 
 import java.io.IOException;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import paxoslab.course.Student;
@@ -23,46 +25,56 @@ record BlackboardNames(Map<String, Student> students) {
 
   static BlackboardNames in(Download download) throws IOException {
     Map<String, Student> students = new LinkedHashMap<>();
-    Map<String, String> open = new LinkedHashMap<>();
+    Set<String> unresolved = new LinkedHashSet<>();
     String assignment = "";
     for (String name : download.names()) {
       Part part = DownloadFormat.BLACKBOARD.read(name).orElse(null);
       if (part == null) {
         continue;
       }
-      String whole = part.student().name();
-      open.put(whole, whole);
+      String assignmentAndLogin = part.student().name();
+      unresolved.add(assignmentAndLogin);
       if (part.fileName() == null && !download.isDirectory(name)) {
         Matcher person =
             PERSON.matcher(DecodedText.of(download.file(name).bytes(MAX_BYTES)).text());
-        if (person.find() && whole.endsWith("_" + person.group(2))) {
+        if (person.find() && assignmentAndLogin.endsWith("_" + person.group(2))) {
           String login = person.group(2);
           students.put(
-              whole, DownloadFormat.student(login, person.group(1).strip(), "", login, ""));
-          assignment = whole.substring(0, whole.length() - login.length());
+              assignmentAndLogin,
+              DownloadFormat.student(login, person.group(1).strip(), "", login, ""));
+          assignment =
+              assignmentAndLogin.substring(0, assignmentAndLogin.length() - login.length());
         }
       }
     }
-    open.keySet().removeAll(students.keySet());
-    for (String whole : open.keySet()) {
-      String common = assignment.isEmpty() ? common(open.keySet()) : assignment;
-      String login = whole.startsWith(common) ? whole.substring(common.length()) : whole;
-      students.put(whole, DownloadFormat.student(login, login, "", login, ""));
+    // Without a text file, the login is what remains after the assignment's name.
+    unresolved.removeAll(students.keySet());
+    for (String assignmentAndLogin : unresolved) {
+      String prefix = assignment.isEmpty() ? commonPrefix(unresolved) : assignment;
+      String login =
+          assignmentAndLogin.startsWith(prefix)
+              ? assignmentAndLogin.substring(prefix.length())
+              : assignmentAndLogin;
+      students.put(assignmentAndLogin, DownloadFormat.student(login, login, "", login, ""));
     }
     return new BlackboardNames(students);
   }
 
   /** The names' longest common prefix that ends in an underscore and is shorter than each name. */
-  private static String common(Iterable<String> names) {
-    String common = names.iterator().next();
+  private static String commonPrefix(Iterable<String> names) {
+    String prefix = names.iterator().next();
     for (String name : names) {
-      while (!name.startsWith(common) || name.equals(common)) {
-        common = common.substring(0, common.lastIndexOf('_', common.length() - 2) + 1);
+      while (!name.startsWith(prefix) || name.equals(prefix)) {
+        prefix = prefix.substring(0, prefix.lastIndexOf('_', prefix.length() - 2) + 1);
       }
     }
-    return common;
+    return prefix;
   }
 
+  /**
+   * Replaces the {@code ASSIGNMENT_LOGIN} that stands in for an entry's student with the actual
+   * student.
+   */
   Part named(Part part) {
     Student student = students.getOrDefault(part.student().name(), part.student());
     return new Part(student, part.attempt(), part.fileName(), part.isFile());

@@ -36,9 +36,9 @@ record Download(Closeable source, SortedMap<String, Download.Content> files) imp
     InputStream open() throws IOException;
 
     /** Reads at most this many bytes from the start. */
-    default byte[] bytes(int most) throws IOException {
+    default byte[] bytes(int maxBytes) throws IOException {
       try (InputStream in = open()) {
-        return in.readNBytes(most);
+        return in.readNBytes(maxBytes);
       }
     }
   }
@@ -48,25 +48,27 @@ record Download(Closeable source, SortedMap<String, Download.Content> files) imp
     return Objects.requireNonNull(files.get(name));
   }
 
-  /**
-   * Opens a download.
-   *
-   * @param whole false to list only two levels of a directory, which may hold hundreds of cloned
-   *     repositories
-   */
-  static Download open(Path path, boolean whole) throws IOException {
+  /** How much of a directory to list. A zip is always listed in full. */
+  enum Depth {
+    /** Enough to recognize the platform, and fast even for hundreds of cloned repositories. */
+    TWO_LEVELS,
+    ALL_LEVELS
+  }
+
+  static Download open(Path path, Depth depth) throws IOException {
     if (Files.isDirectory(path)) {
       // The path may be a link to the directory.
-      Path top = path.toRealPath();
+      Path root = path.toRealPath();
       Download download = new Download(() -> {}, new TreeMap<>());
-      for (Path file : Folders.files(top, whole ? Integer.MAX_VALUE : 2, true)) {
-        if (whole
+      int levels = depth == Depth.ALL_LEVELS ? Integer.MAX_VALUE : 2;
+      for (Path file : Folders.files(root, levels, true)) {
+        if (depth == Depth.ALL_LEVELS
             && Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)
             && !Files.isReadable(file)) {
           throw new AccessDeniedException(file.toString());
         }
         download.add(
-            top.relativize(file).toString(),
+            root.relativize(file).toString(),
             Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS),
             () -> Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS));
       }
@@ -85,14 +87,15 @@ record Download(Closeable source, SortedMap<String, Download.Content> files) imp
 
   private void add(String path, boolean isFile, Content content) {
     String name = path.replace('\\', '/').replaceFirst("^\\./", "");
-    String whole = isFile ? name : name.replaceFirst("/*$", "/");
+    String normalized = isFile ? name : name.replaceFirst("/*$", "/");
     // Drop a hidden file but keep its folder.
-    String seen = HIDDEN.matcher(whole).replaceFirst("");
-    if (!seen.isEmpty()) {
-      files.put(seen, content);
+    String visiblePath = HIDDEN.matcher(normalized).replaceFirst("");
+    if (!visiblePath.isEmpty()) {
+      files.put(visiblePath, content);
     }
   }
 
+  /** The names of the top-level files and folders, sorted. */
   List<String> names() {
     return files.keySet().stream()
         .map(name -> name.replaceFirst("(?s)/.*", ""))

@@ -15,7 +15,12 @@ import paxoslab.course.Student;
 import paxoslab.intake.Intake;
 
 /**
- * The supported learning platforms, each with the pattern of the file names in its downloads.
+ * The supported learning platforms, each with the pattern of the file names in its downloads. A
+ * download is the zip or directory with all submissions for one assignment.
+ *
+ * <p>{@link #of} recognizes the platform from a download's top-level names. {@link #read} then
+ * extracts the student, the upload time and the original file name from each. The comment on each
+ * platform shows an example of such a name.
  *
  * @see <a
  *     href="https://github.com/moodle/moodle/blob/main/mod/assign/classes/downloader.php">Moodle</a>
@@ -30,13 +35,13 @@ public enum DownloadFormat {
       "Moodle download",
       "(?<name>.*?)(?:_(?<id>\\d+))?_assignsubmission_(?<plugin>[a-z]+)(?:_(?<file>.*))?") {
     @Override
-    Part part(Matcher name) {
-      String id = Objects.requireNonNullElse(name.group("id"), "");
-      String person = name.group("name").strip();
+    Part part(Matcher match) {
+      String id = Objects.requireNonNullElse(match.group("id"), "");
+      String person = match.group("name").strip();
       // A group's folder looks the same but has the group's number.
       String number = id.isEmpty() ? "" : Student.UNSURE + id;
       Student student = student(id.isEmpty() ? person : person + "_" + id, person, number, "", "");
-      return new Part(student, "", name.group("file"), name.group("plugin").equals("file"));
+      return new Part(student, "", match.group("file"), match.group("plugin").equals("file"));
     }
   },
 
@@ -45,44 +50,48 @@ public enum DownloadFormat {
       "Canvas download",
       "(?:LATE_)?(?<name>anon|.+?)(?:_LATE)?_(?<id>\\d+|(?<=anon_)\\w+?)"
           + "(?:_(?<attachment>\\d+)_(?<file>.+)|_(?:text|link)\\.html)") {
-    /** Requires a majority, because other names can match by chance. */
+    /**
+     * Requires most names to match, because this pattern is loose enough to match some by chance.
+     */
     @Override
     boolean isFor(List<String> names) {
       return 2 * count(names) > names.size();
     }
 
     @Override
-    Part part(Matcher name) {
-      String user = name.group("name");
-      String submission = user + "_" + name.group("id");
-      String attachment = name.group("attachment");
+    Part part(Matcher match) {
+      String user = match.group("name");
+      String submission = user + "_" + match.group("id");
+      String attachment = match.group("attachment");
       String replyTo = attachment == null ? "" : submission + "_" + attachment;
       // In anonymous grading the number is not a gradebook id.
       Student student =
           user.equalsIgnoreCase("anon")
               ? student(submission, submission, "", "", replyTo)
-              : student(submission, user, name.group("id"), "", replyTo);
-      return new Part(student, "", name.group("file"), attachment != null);
+              : student(submission, user, match.group("id"), "", replyTo);
+      return new Part(student, "", match.group("file"), attachment != null);
     }
   },
 
   /**
-   * {@code Paxos_jdoe_attempt_2026-11-02-23-59-10_PaxosPeer.java}, plus a text file per attempt.
-   * Everything before the attempt serves as the student's name until {@link BlackboardNames} splits
-   * it.
+   * {@code Paxos_jdoe_attempt_2026-11-02-23-59-10_PaxosPeer.java}, plus a text file per attempt
+   * (upload). {@code Paxos_jdoe} serves as the student's name until {@link BlackboardNames} splits
+   * it into assignment and login.
    */
   BLACKBOARD(
       "Blackboard download",
       "(?<name>.+?_.+?)_attempt_(?<attempt>\\d{4}(?:-\\d{1,2}){5})(?:_(?<file>.+)|\\.txt)") {
     @Override
-    Part part(Matcher name) {
-      String file = name.group("file");
-      Student student = student(name.group("name"), name.group("name"), "", "", "");
+    Part part(Matcher match) {
+      String file = match.group("file");
+      Student student = student(match.group("name"), match.group("name"), "", "", "");
+      // Turns 2026-11-2-23-59-10 into 2026-11-02 23:59:10.
       String time =
-          name.group("attempt")
+          match
+              .group("attempt")
               .replaceAll("-(\\d)(?!\\d)", "-0$1")
               .replaceFirst("-(\\d+)-(\\d+)-(\\d+)$", " $1:$2:$3");
-      return new Part(student, time(time), file, file != null);
+      return new Part(student, isoTime(time), file, file != null);
     }
   },
 
@@ -94,15 +103,16 @@ public enum DownloadFormat {
       "Brightspace download",
       "(?<id>\\d+)-\\d+ - (?<name>.+?) - (?<attempt>[^-]*\\d{4} [^-]*?)(?: - (?<file>.+))?") {
     @Override
-    Part part(Matcher name) {
-      String person = name.group("name").strip();
-      Student student = student(person + "_" + name.group("id"), person, "", "", "");
-      // Restore the colon, which Brightspace omits because file names can't contain one.
+    Part part(Matcher match) {
+      String person = match.group("name").strip();
+      Student student = student(person + "_" + match.group("id"), person, "", "", "");
+      // Turns 926 PM into 09:26 PM. Brightspace omits the colon, which file names can't contain.
       String time =
-          name.group("attempt")
+          match
+              .group("attempt")
               .replaceFirst("(?<!\\d)(\\d)(?=\\d\\d\\D*$)", "0$1")
               .replaceFirst("(?<!\\d)(\\d\\d)(\\d\\d)(?=\\D*$)", "$1:$2");
-      return new Part(student, time(time), name.group("file"), true);
+      return new Part(student, isoTime(time), match.group("file"), true);
     }
   },
 
@@ -110,20 +120,21 @@ public enum DownloadFormat {
   SAKAI_GROUPS(
       "Sakai download", "(?<name>.+) \\(\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}\\)") {
     @Override
-    Part part(Matcher name) {
-      return new Part(student(name.group(), "", "", "", ""), "", null, true);
+    Part part(Matcher match) {
+      return Part.undatedUpload(submissionOnly(match.group()), null);
     }
   },
 
   /** {@code Doe, Jane(jdoe)}, a folder or a file name prefix. */
   SAKAI("Sakai download", "(?<name>[^,]*,.*?)\\((?<login>[^()]+)\\)(?:_(?<file>.+))?") {
     @Override
-    Part part(Matcher name) {
-      String person = name.group("name").strip().replaceFirst("^([^,]*),\\s*(.*)$", "$2 $1");
-      String login = name.group("login");
-      String submission = name.group("name") + "(" + login + ")";
-      return new Part(
-          student(submission, person.strip(), "", login, ""), "", name.group("file"), true);
+    Part part(Matcher match) {
+      // Turns "Doe, Jane" into "Jane Doe".
+      String person = match.group("name").strip().replaceFirst("^([^,]*),\\s*(.*)$", "$2 $1");
+      String login = match.group("login");
+      String submission = match.group("name") + "(" + login + ")";
+      return Part.undatedUpload(
+          student(submission, person.strip(), "", login, ""), match.group("file"));
     }
   },
 
@@ -137,12 +148,14 @@ public enum DownloadFormat {
     }
 
     @Override
-    Part part(Matcher name) {
-      return new Part(Student.of(name.group()), "", null, true);
+    Part part(Matcher match) {
+      return Part.undatedUpload(Student.of(match.group()), null);
     }
   },
 
-  /** A zip with a folder, an archive or a source file for each submission. */
+  /**
+   * The fallback if no platform matches: a folder, an archive or a source file for each submission.
+   */
   PLAIN("zip", "(?<name>[^.].*?)(?<end>\\.zip|\\.tar|\\.tar\\.gz|\\.tgz|\\.java(?:\\.txt)?)?") {
     @Override
     boolean isFor(List<String> names) {
@@ -150,10 +163,10 @@ public enum DownloadFormat {
     }
 
     @Override
-    Part part(Matcher name) {
-      boolean counts = name.group("end") != null || Intake.isArchive(name.group());
-      Student student = student(name.group("name"), "", "", "", "");
-      return new Part(student, "", counts ? name.group() : null, true);
+    Part part(Matcher match) {
+      boolean isArchiveOrSource = match.group("end") != null || Intake.isArchive(match.group());
+      Student student = submissionOnly(match.group("name"));
+      return Part.undatedUpload(student, isArchiveOrSource ? match.group() : null);
     }
   };
 
@@ -162,6 +175,7 @@ public enum DownloadFormat {
 
   private static final Pattern LATE = Pattern.compile("^LATE_|_LATE_\\d");
 
+  /** What messages call such a download. */
   final String title;
 
   private final Pattern pattern;
@@ -174,28 +188,46 @@ public enum DownloadFormat {
   /**
    * The parsed name of a top-level file or folder in a download.
    *
-   * @param attempt the attempt's local time (the last attempt counts); empty if the platform omits
-   *     it
-   * @param fileName the file's original name; null for a folder
-   * @param isFile false for anything but a submitted file, such as online text
+   * @param attempt the local time of the upload in ISO 8601, so that later attempts sort later. It
+   *     is empty if the name has no time, and starts with {@link #UNCLEAR} if the time is
+   *     unreadable
+   * @param fileName the file's original name; null if there is none, as for a folder
+   * @param isFile true for uploaded files and their folders; false for other entries, such as text
+   *     that the student typed online
    */
-  public record Part(Student student, String attempt, @Nullable String fileName, boolean isFile) {}
+  public record Part(Student student, String attempt, @Nullable String fileName, boolean isFile) {
+    /** An uploaded file or folder whose name has no time. */
+    static Part undatedUpload(Student student, @Nullable String fileName) {
+      return new Part(student, "", fileName, true);
+    }
+  }
 
-  abstract Part part(Matcher name);
+  /** Interprets a name that matches this platform's pattern. */
+  abstract Part part(Matcher match);
 
-  /** Creates a student whose submission name is valid on every file system. */
+  /** Creates a student of whom only the submission's name is known. */
+  private static Student submissionOnly(String submission) {
+    return student(submission, "", "", "", "");
+  }
+
+  /**
+   * Creates a student whose submission name is valid on every file system. Unknown fields are
+   * empty.
+   */
   static Student student(String submission, String name, String id, String login, String replyTo) {
     String safe =
         Normalizer.normalize(submission, Normalizer.Form.NFC)
             .replaceAll("[\\\\/:*?\"<>|\\p{Cntrl}]", "_")
             .replaceAll("^\\.|[. ]+$", "_");
-    String file = safe.isEmpty() ? "_" : safe;
-    String known = name.isEmpty() ? file : name;
-    return new Student(file, known, "", id, "", login, "", null, null, null, replyTo);
+    String submissionName = safe.isEmpty() ? "_" : safe;
+    String shownName = name.isEmpty() ? submissionName : name;
+    return new Student(submissionName, shownName, "", id, "", login, "", null, null, null, replyTo);
   }
 
-  private static String time(String text) {
-    return DateColumn.local(text, false).map(LocalDateTime::toString).orElse(UNCLEAR + text);
+  private static String isoTime(String text) {
+    return DateColumn.local(text, DateColumn.DateOrder.DAY_FIRST)
+        .map(LocalDateTime::toString)
+        .orElse(UNCLEAR + text);
   }
 
   /**
@@ -209,6 +241,7 @@ public enum DownloadFormat {
         .orElse(PLAIN);
   }
 
+  /** True if a download with these top-level names may come from this platform. */
   boolean isFor(List<String> names) {
     return count(names) > 0;
   }
@@ -217,7 +250,10 @@ public enum DownloadFormat {
     return names.stream().filter(name -> read(name).isPresent()).count();
   }
 
-  /** True if the download lists this submission's members, who may change while its name stays. */
+  /**
+   * True if the submission's name is from a platform whose downloads list each team's members. The
+   * members can change while the name stays the same.
+   */
   public static boolean listsMembers(String submission) {
     return Stream.of(GRADESCOPE, SAKAI_GROUPS)
         .anyMatch(format -> format.read(submission).isPresent());
@@ -228,6 +264,7 @@ public enum DownloadFormat {
     return this == CANVAS && LATE.matcher(name).find();
   }
 
+  /** Parses a top-level name; empty if it doesn't match this platform's pattern. */
   public Optional<Part> read(String name) {
     Matcher matcher = pattern.matcher(name);
     return matcher.matches() ? Optional.of(part(matcher)) : Optional.empty();

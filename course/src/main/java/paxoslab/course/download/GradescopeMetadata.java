@@ -38,10 +38,11 @@ record GradescopeMetadata(Iterator<Event> events) {
     options.setCodePointLimit(Integer.MAX_VALUE);
     Map<String, List<Student>> submissions = new LinkedHashMap<>();
     try {
-      var read = new GradescopeMetadata(new Yaml(options).parse(new StringReader(text)).iterator());
-      while (read.events.hasNext()) {
-        if (read.events.next() instanceof MappingStartEvent) {
-          read.submissions(submissions);
+      var reader =
+          new GradescopeMetadata(new Yaml(options).parse(new StringReader(text)).iterator());
+      while (reader.events.hasNext()) {
+        if (reader.events.next() instanceof MappingStartEvent) {
+          reader.readSubmissions(submissions);
         }
       }
     } catch (MarkedYAMLException e) {
@@ -51,64 +52,64 @@ record GradescopeMetadata(Iterator<Event> events) {
     return submissions;
   }
 
-  private void submissions(Map<String, List<Student>> found) {
-    for (String name = key(); name != null; name = key()) {
-      List<Map<String, String>> people = List.of(Map.of());
+  private void readSubmissions(Map<String, List<Student>> studentsBySubmission) {
+    for (String submission = nextKey(); submission != null; submission = nextKey()) {
+      List<Map<String, String>> submitters = List.of(Map.of());
       String created = "";
       if (events.next() instanceof MappingStartEvent) {
-        for (String field = key(); field != null; field = key()) {
+        for (String field = nextKey(); field != null; field = nextKey()) {
           switch (field) {
-            case "submitters" -> people = people();
-            case "created_at" -> created = text();
-            default -> text();
+            case "submitters" -> submitters = readSubmitters();
+            case "created_at" -> created = nextValue();
+            default -> nextValue();
           }
         }
       }
       List<Student> students = new ArrayList<>();
-      for (Map<String, String> is : people) {
-        String own = is.getOrDefault("name", "");
-        String known = own.isEmpty() ? name : own;
-        String email = is.getOrDefault("email", "");
-        String sid = is.getOrDefault("sid", "");
-        Student student = new Student(name, known, email, "", sid, "", "", null, null, null, "");
-        String cell = "%s: \"%s\" as created_at of %s".formatted(FILE, created, name);
-        students.add(created.isEmpty() ? student : student.deliveredAt(time(created), cell));
+      for (Map<String, String> fields : submitters) {
+        String studentName = fields.getOrDefault("name", "");
+        String shownName = studentName.isEmpty() ? submission : studentName;
+        String email = fields.getOrDefault("email", "");
+        String sid = fields.getOrDefault("sid", "");
+        Student student = Student.undated(submission, shownName, email, "", sid, "", "");
+        String cell = "%s: \"%s\" as created_at of %s".formatted(FILE, created, submission);
+        students.add(created.isEmpty() ? student : student.deliveredAt(parseTime(created), cell));
       }
-      found.put(name, students);
+      studentsBySubmission.put(submission, students);
     }
   }
 
   /** The fields of each submitter, or a single empty map if there are no submitters. */
-  private List<Map<String, String>> people() {
-    List<Map<String, String>> people = new ArrayList<>();
+  private List<Map<String, String>> readSubmitters() {
+    List<Map<String, String>> submitters = new ArrayList<>();
     if (events.next() instanceof SequenceStartEvent) {
       while (events.next() instanceof MappingStartEvent) {
-        Map<String, String> is = new HashMap<>();
-        for (String field = key(); field != null; field = key()) {
-          is.put(field, text());
+        Map<String, String> fields = new HashMap<>();
+        for (String field = nextKey(); field != null; field = nextKey()) {
+          fields.put(field, nextValue());
         }
-        people.add(is);
+        submitters.add(fields);
       }
     }
-    return people.isEmpty() ? List.of(Map.of()) : people;
+    return submitters.isEmpty() ? List.of(Map.of()) : submitters;
   }
 
   /** The next key of a map, without a Ruby symbol's colon; null at the end of the map. */
-  private @Nullable String key() {
+  private @Nullable String nextKey() {
     return events.next() instanceof ScalarEvent key ? key.getValue().replaceFirst("^:", "") : null;
   }
 
   /** The next value; empty if it is a list or a map, which is skipped. */
-  private String text() {
+  private String nextValue() {
     Event value = events.next();
-    int depth = depth(value);
+    int depth = depthChange(value);
     while (depth > 0) {
-      depth += depth(events.next());
+      depth += depthChange(events.next());
     }
     return value instanceof ScalarEvent text ? text.getValue() : "";
   }
 
-  private static int depth(Event event) {
+  private static int depthChange(Event event) {
     if (event.is(Event.ID.MappingStart) || event.is(Event.ID.SequenceStart)) {
       return 1;
     }
@@ -116,7 +117,7 @@ record GradescopeMetadata(Iterator<Event> events) {
   }
 
   /** Parses a time. In YAML, a time without an offset is UTC. */
-  private static @Nullable Instant time(String text) {
+  private static @Nullable Instant parseTime(String text) {
     return DateColumn.withOffset(text)
         .or(() -> DateColumn.withOffset(text + "Z"))
         .map(time -> time.toInstant().truncatedTo(ChronoUnit.SECONDS))

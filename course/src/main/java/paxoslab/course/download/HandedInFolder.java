@@ -16,8 +16,8 @@ import paxoslab.trace.files.WrittenFiles;
 /**
  * The subfolder of the results that has an archive of each submission in a platform's download. A
  * directory with a submission's name is a version that the staff repaired, and it is used until the
- * student resubmits. New archives wait in a scratch folder until {@link #commit}, so a refused
- * command replaces none.
+ * student resubmits. New archives are staged in a scratch folder until {@link #commit}, so a
+ * rejected command replaces none.
  */
 public final class HandedInFolder implements Closeable {
   static final String NAME = "handed-in";
@@ -26,7 +26,7 @@ public final class HandedInFolder implements Closeable {
   private final Path folder;
   private final Path scratch;
 
-  /** The names of the submissions whose archives wait, by the archives' paths. */
+  /** The submission name of each staged archive. */
   private final Map<Path, String> staged = new LinkedHashMap<>();
 
   public HandedInFolder(ResultFolder results) {
@@ -51,13 +51,16 @@ public final class HandedInFolder implements Closeable {
         .findFirst();
   }
 
-  /** Copies a submission's archive from another results folder; returns as {@link #stage}. */
+  /**
+   * Copies a submission's archive from another results folder, and {@link #stage stages} the copy.
+   */
   public Path stageCopy(String name, Path archive) throws IOException {
     return stage(name, Files.copy(archive, newScratchFolder().resolve(archive.getFileName())));
   }
 
   /**
-   * Takes an archive in a scratch folder. Returns it, or the staff's repaired copy of this version.
+   * Stages an archive that is in a scratch folder. Returns the path to grade: the staff's repaired
+   * copy of this version if there is one, or else the archive.
    */
   Path stage(String name, Path archive) throws IOException {
     staged.values().remove(name);
@@ -77,7 +80,10 @@ public final class HandedInFolder implements Closeable {
     return isStaged ? folder.resolve(submission.getFileName()) : submission;
   }
 
-  /** Moves the new archives into place, and the repairs of replaced ones aside. */
+  /**
+   * Moves the staged archives into place. If one replaces a version that the staff repaired, the
+   * repair is moved to {@code .mended}.
+   */
   public void commit(Consumer<String> notes) throws IOException {
     for (Map.Entry<Path, String> entry : staged.entrySet()) {
       Path archive = entry.getKey();
@@ -96,7 +102,7 @@ public final class HandedInFolder implements Closeable {
     close();
   }
 
-  /** Deletes the archives that still wait, including those that a killed run left. */
+  /** Deletes the archives that are still staged, including those that a killed command left. */
   @Override
   public void close() throws IOException {
     staged.clear();

@@ -32,14 +32,14 @@ import paxoslab.intake.DecodedText;
 record SakaiFiles(RosterTable table, CourseZone zone) {
   static final String TABLE = "grades.csv";
 
-  private static final String TIME = "timestamp.txt";
-  private static final String MEMBERS = "members.txt";
+  private static final String TIME_FILE = "timestamp.txt";
+  private static final String MEMBERS_FILE = "members.txt";
   private static final int MAX_BYTES = 100_000;
 
   // A student's columns are display id, id, last name and first name. A group's are title, id and
   // members.
-  private static final int ID = 1;
-  private static final int NAMES = 2;
+  private static final int ID_COLUMN = 1;
+  private static final int NAMES_COLUMN = 2;
 
   /** The id at the end of a folder's name. */
   private static final Pattern IN_BRACKETS = Pattern.compile(".*\\((.*)\\)", Pattern.DOTALL);
@@ -58,43 +58,52 @@ record SakaiFiles(RosterTable table, CourseZone zone) {
   /**
    * The students who made a submission.
    *
-   * @param named the student or group from the folder's name
+   * @param fromFolderName the student or group from the folder's name
    * @param files the submission's files, by relative path
    */
-  List<Student> students(Student named, Map<String, Download.Content> files) throws IOException {
-    boolean isGroup = named.login().isEmpty();
+  List<Student> students(Student fromFolderName, Map<String, Download.Content> files)
+      throws IOException {
+    boolean isGroup = fromFolderName.login().isEmpty();
     String id =
-        isGroup ? IN_BRACKETS.matcher(named.submission()).replaceFirst("$1") : named.login();
+        isGroup
+            ? IN_BRACKETS.matcher(fromFolderName.submission()).replaceFirst("$1")
+            : fromFolderName.login();
     Optional<Row> row =
         table.rows().stream()
-            .filter(one -> one.cells().size() > NAMES && cell(one, ID).equalsIgnoreCase(id))
+            .filter(
+                candidate ->
+                    candidate.cells().size() > NAMES_COLUMN
+                        && cell(candidate, ID_COLUMN).equalsIgnoreCase(id))
             .findFirst();
     List<Student> students =
         isGroup
-            ? members(named, text(files, MEMBERS), row)
-            : List.of(row.map(its -> listed(named, its)).orElse(named));
-    String stamp = text(files, TIME);
+            ? members(fromFolderName, readText(files, MEMBERS_FILE), row)
+            : List.of(
+                row.map(found -> withIdsFromRow(fromFolderName, found)).orElse(fromFolderName));
+    String timeInFile = readText(files, TIME_FILE);
     int column = timeColumn();
-    String written = column < 0 ? "" : row.map(its -> cell(its, column)).orElse("");
-    if (written.isEmpty() && stamp.isEmpty()) {
+    String timeInTable = column < 0 ? "" : row.map(found -> cell(found, column)).orElse("");
+    if (timeInTable.isEmpty() && timeInFile.isEmpty()) {
       return students;
     }
-    // The staff may have corrected the table, so its time wins. An unreadable one holds the grade.
-    Instant time = DateColumn.in(written.isEmpty() ? stamp : written, zone).orElse(null);
-    String place =
-        written.isEmpty()
-            ? "%s/%s: \"%s\"".formatted(named.submission(), TIME, stamp)
+    // The staff may have corrected the table, so its time wins. An unreadable time puts the grade
+    // on hold.
+    Instant time =
+        DateColumn.in(timeInTable.isEmpty() ? timeInFile : timeInTable, zone).orElse(null);
+    String location =
+        timeInTable.isEmpty()
+            ? "%s/%s: \"%s\"".formatted(fromFolderName.submission(), TIME_FILE, timeInFile)
             : DateNotes.cell(table, row.orElseThrow(), column);
-    return students.stream().map(one -> one.deliveredAt(time, place)).toList();
+    return students.stream().map(student -> student.deliveredAt(time, location)).toList();
   }
 
   /** The column with the times, by its English name or by its content; -1 if there is none. */
   private int timeColumn() {
-    int named = RosterColumn.SUBMITTED.in(table.header());
-    if (named >= 0) {
-      return named;
+    int namedColumn = RosterColumn.SUBMITTED.in(table.header());
+    if (namedColumn >= 0) {
+      return namedColumn;
     }
-    return IntStream.range(NAMES + 1, table.header().size())
+    return IntStream.range(NAMES_COLUMN + 1, table.header().size())
         .filter(
             column ->
                 table.rows().stream()
@@ -103,26 +112,29 @@ record SakaiFiles(RosterTable table, CourseZone zone) {
         .orElse(-1);
   }
 
-  private static Student listed(Student named, Row row) {
+  private static Student withIdsFromRow(Student student, Row row) {
     return DownloadFormat.student(
-        named.submission(), named.name(), cell(row, ID), cell(row, 0), "");
+        student.submission(), student.name(), cell(row, ID_COLUMN), cell(row, 0), "");
   }
 
   /**
    * A group's members. The file has logins ({@code Doe, Jane(jdoe); Roe, Ray(rroe)}), so it is
    * preferred to the table, which has only names.
    */
-  private static List<Student> members(Student group, String file, Optional<Row> row) {
-    Matcher encoded = CHARACTER.matcher(file);
+  private static List<Student> members(Student group, String membersText, Optional<Row> row) {
+    Matcher encoded = CHARACTER.matcher(membersText);
     String decoded =
         encoded.replaceAll(
-            one -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(one.group(1)))));
-    String all = decoded.isEmpty() ? row.map(its -> cell(its, NAMES)).orElse("") : decoded;
+            reference ->
+                Matcher.quoteReplacement(Character.toString(Integer.parseInt(reference.group(1)))));
+    String memberList =
+        decoded.isEmpty() ? row.map(found -> cell(found, NAMES_COLUMN)).orElse("") : decoded;
     List<Student> members = new ArrayList<>();
-    for (String member : Stream.of(all.split(";")).map(String::strip).toList()) {
-      Optional<Student> known = DownloadFormat.SAKAI.read(member).map(DownloadFormat.Part::student);
-      String name = known.map(Student::name).orElse(member);
-      String login = known.map(Student::login).orElse("");
+    for (String member : Stream.of(memberList.split(";")).map(String::strip).toList()) {
+      Optional<Student> parsed =
+          DownloadFormat.SAKAI.read(member).map(DownloadFormat.Part::student);
+      String name = parsed.map(Student::name).orElse(member);
+      String login = parsed.map(Student::login).orElse("");
       if (!member.isEmpty()) {
         members.add(DownloadFormat.student(group.submission(), name, "", login, ""));
       }
@@ -134,7 +146,8 @@ record SakaiFiles(RosterTable table, CourseZone zone) {
     return row.cells().get(column).strip();
   }
 
-  private static String text(Map<String, Download.Content> files, String name) throws IOException {
+  private static String readText(Map<String, Download.Content> files, String name)
+      throws IOException {
     Download.Content file = files.get(name);
     return file == null ? "" : DecodedText.of(file.bytes(MAX_BYTES)).text().strip();
   }

@@ -18,7 +18,7 @@ import paxoslab.intake.Intake;
 final class SubmissionFolderDetector {
   private final Path path;
 
-  /** The classes of which a submission has one each. */
+  /** The main class of each lab. A submission has at most one of each. */
   private final Set<String> mainClasses = new LinkedHashSet<>(List.of("PaxosPeer"));
 
   /**
@@ -36,10 +36,10 @@ final class SubmissionFolderDetector {
     if (sources(download.in(folder)).isEmpty()) {
       return true;
     }
-    try (Download whole = Download.open(path, true)) {
+    try (Download whole = Download.open(path, Download.Depth.ALL_LEVELS)) {
       Download files = whole.in(folder);
       for (String mainClass : mainClasses) {
-        if (holdsSeveral(files, mainClass)) {
+        if (hasSeveralSubmissions(files, mainClass)) {
           return true;
         }
       }
@@ -62,23 +62,25 @@ final class SubmissionFolderDetector {
    * True if at least two entries contain the class. A top-level file that is named after it doesn't
    * count, because the same student's older version may be next to it.
    */
-  private static boolean holdsSeveral(Download files, String mainClass) throws IOException {
-    int holders = 0;
+  private static boolean hasSeveralSubmissions(Download files, String mainClass)
+      throws IOException {
+    int submissions = 0;
     for (String name : files.names()) {
-      if (!isNamedAfter(name, mainClass) && holds(files, name, mainClass)) {
-        holders++;
+      if (!isNamedAfter(name, mainClass) && mayContainClass(files, name, mainClass)) {
+        submissions++;
       }
     }
-    return holders > 1 && !files.names().contains("pom.xml");
+    return submissions > 1 && !files.names().contains("pom.xml");
   }
 
-  private static boolean holds(Download files, String name, String mainClass) throws IOException {
+  private static boolean mayContainClass(Download files, String name, String mainClass)
+      throws IOException {
     for (Map.Entry<String, Download.Content> file : files.files(name).entrySet()) {
-      String inner = name + "/" + file.getKey();
-      String last = inner.replaceFirst("(?s)/$", "").replaceFirst("(?s).*/", "");
-      if (isNamedAfter(last, mainClass) || Intake.isArchive(last)) {
+      String filePath = name + "/" + file.getKey();
+      String fileName = filePath.replaceFirst("(?s)/$", "").replaceFirst("(?s).*/", "");
+      if (isNamedAfter(fileName, mainClass) || Intake.isArchive(fileName)) {
         return true;
-      } else if (file.getKey().isEmpty() && Intake.isSource(last)) {
+      } else if (file.getKey().isEmpty() && Intake.isSource(fileName)) {
         String source = DecodedText.of(file.getValue().bytes(Intake.MOST_BYTES)).text();
         return Pattern.compile("\\bclass\\s+" + Pattern.quote(mainClass) + "\\b")
             .matcher(source)

@@ -13,7 +13,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import paxoslab.course.CourseException;
 import paxoslab.course.CourseZone;
 import paxoslab.course.Student;
@@ -27,7 +26,7 @@ public final class Submissions {
   private static final int MAX_NAMES_IN_NOTE = 3;
 
   /** The longest name in bytes. It leaves room for {@code .html} within the usual limit of 255. */
-  private static final int LONGEST_NAME = 250;
+  private static final int MAX_NAME_BYTES = 250;
 
   private Submissions() {}
 
@@ -38,15 +37,16 @@ public final class Submissions {
   public static List<Submission> of(List<Path> paths) {
     Map<String, Submission> byName = new TreeMap<>();
     for (Path path : paths) {
-      Submission found = submission(path.toAbsolutePath().normalize());
-      Submission other = byName.put(Intake.folded(found.name()), found);
-      if (other != null && other.path().equals(found.path())) {
+      Submission submission = submission(path.toAbsolutePath().normalize());
+      Submission other = byName.put(Intake.folded(submission.name()), submission);
+      if (other != null && other.path().equals(submission.path())) {
         throw new CourseException(
-            found.path() + " is named twice, perhaps as an entry of a directory; name it once");
+            submission.path()
+                + " is named twice, perhaps as an entry of a directory; name it once");
       } else if (other != null) {
         throw new CourseException(
             "two submissions are called %s: %s and %s; rename one"
-                .formatted(found.name(), other.path(), found.path()));
+                .formatted(submission.name(), other.path(), submission.path()));
       }
     }
     return byName.values().stream().sorted(Comparator.comparing(Submission::name)).toList();
@@ -91,34 +91,33 @@ public final class Submissions {
     }
     Found found =
         contents.isPresent()
-            ? unpacked(download, contents.get(), handedIn)
-            : inPlainDirectory(download);
+            ? unpack(download, contents.get(), handedIn)
+            : listPlainDirectory(download);
     if (found.paths.isEmpty()) {
       throw new CourseException(download + ": there are no submissions in it");
     }
     return found;
   }
 
-  private static Found unpacked(Path download, UnpackedDownload contents, HandedInFolder handedIn)
+  private static Found unpack(Path download, UnpackedDownload contents, HandedInFolder handedIn)
       throws IOException {
     List<String> notes = new ArrayList<>(List.of(contents.inWords()));
     notes.addAll(notGradedNote(contents.aside));
     List<Path> unpacked = contents.unpack(handedIn);
-    Stream.of(contents.zoneNotice(), contents.lateMarks())
-        .filter(note -> !note.isEmpty())
-        .forEach(notes::add);
+    contents.zoneNotice().ifPresent(notes::add);
+    contents.lateMarks().ifPresent(notes::add);
     return new Found(unpacked, contents.students(), notes);
   }
 
-  private static Found inPlainDirectory(Path directory) throws IOException {
+  private static Found listPlainDirectory(Path directory) throws IOException {
     List<Path> entries = new ArrayList<>();
     List<String> notGraded = new ArrayList<>();
     try (DirectoryStream<Path> found = Files.newDirectoryStream(directory)) {
       for (Path entry : found) {
         String name = entry.getFileName().toString();
         if (!name.startsWith(".")) {
-          boolean counts = Intake.isArchive(name) || Intake.isSource(name);
-          if (Files.isRegularFile(entry) && !counts) {
+          boolean mayBeSubmission = Intake.isArchive(name) || Intake.isSource(name);
+          if (Files.isRegularFile(entry) && !mayBeSubmission) {
             notGraded.add(name);
           } else {
             entries.add(entry);
@@ -149,8 +148,8 @@ public final class Submissions {
    * @param path a submission, or a directory of submissions
    */
   public static void requireApart(Path path, Path results) throws IOException {
-    Path submissions = real(path);
-    Path out = real(results);
+    Path submissions = realPath(path);
+    Path out = realPath(results);
     if (submissions.startsWith(out.resolve(HandedInFolder.NAME))) {
       return;
     }
@@ -162,26 +161,26 @@ public final class Submissions {
   }
 
   /** Resolves all links in a path whose last elements may not exist yet. */
-  private static Path real(Path path) throws IOException {
-    Path whole = path.toAbsolutePath().normalize();
-    Path there = whole;
-    while (there.getParent() != null && !Files.exists(there)) {
-      there = there.getParent();
+  private static Path realPath(Path path) throws IOException {
+    Path absolute = path.toAbsolutePath().normalize();
+    Path existingAncestor = absolute;
+    while (existingAncestor.getParent() != null && !Files.exists(existingAncestor)) {
+      existingAncestor = existingAncestor.getParent();
     }
-    return there.toRealPath().resolve(there.relativize(whole)).normalize();
+    return existingAncestor.toRealPath().resolve(existingAncestor.relativize(absolute)).normalize();
   }
 
   private static Submission submission(Path path) {
     Path last = path.getFileName();
     String file = last == null ? "" : last.toString();
-    String archive = suffix(file);
+    String archiveSuffix = suffix(file);
     String name =
-        archive.isEmpty() && !Files.isDirectory(path)
+        archiveSuffix.isEmpty() && !Files.isDirectory(path)
             ? file.replaceFirst("(?i)(?<=.)\\.java(\\.txt)?$", "")
-            : file.substring(0, file.length() - archive.length());
+            : file.substring(0, file.length() - archiveSuffix.length());
     if (name.isEmpty() || name.startsWith(".")) {
       throw new CourseException(path + ": no name for a submission; rename it");
-    } else if (name.getBytes(StandardCharsets.UTF_8).length > LONGEST_NAME) {
+    } else if (name.getBytes(StandardCharsets.UTF_8).length > MAX_NAME_BYTES) {
       throw new CourseException(path + ": its name is too long for a file of results; shorten it");
     }
     if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {

@@ -1,18 +1,17 @@
 package paxoslab.course.download;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -20,7 +19,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
-import paxoslab.bundle.ZipFile;
 import paxoslab.course.CourseException;
 import paxoslab.course.CourseZone;
 import paxoslab.course.Student;
@@ -30,33 +28,49 @@ import paxoslab.intake.Intake;
 import paxoslab.report.ScoredBug;
 
 /**
- * Splits a learning platform's download into one submission per student or group. Names and
- * contents come from students, so the contents are only repacked as separate zips for {@code
- * intake} to check.
+ * Splits a learning platform's download, the zip or directory with a whole class's files, into one
+ * submission per student or group.
+ *
+ * <p>{@link #of} recognizes the platform, and groups the top-level files and folders (the
+ * <i>entries</i>) by submission. If a student uploaded several times, it keeps only the last
+ * attempt. {@link #unpack} then writes one archive per submission. File names and contents come
+ * from students and can't be trusted, so nothing is extracted here; {@link Intake} checks each
+ * archive later.
  */
 final class UnpackedDownload {
+  private static final int MAX_NAMES_IN_SUMMARY = 3;
+
   private final Path path;
   private final DownloadFormat format;
   private final CourseZone zone;
+
+  /** The folder in the download that wraps all entries; the empty path if there is none. */
   private final String root;
 
-  /** The names in the download that belong to each submission. */
-  private final Map<String, List<String>> parts = new LinkedHashMap<>();
+  /** The names of the entries in each submission's last attempt. */
+  private final Map<String, List<String>> entriesBySubmission = new LinkedHashMap<>();
 
+  /** The authors of each submission that has files. */
   private final Map<String, List<Student>> students = new LinkedHashMap<>();
+
+  /** The submissions that the download mentions but has no files for. */
   private final List<String> withoutFile = new ArrayList<>();
 
-  /** Every student named in the download, by submission. */
-  private final Map<String, Student> all = new TreeMap<>();
+  /** The student or group in each submission's entry names, whether or not it has files. */
+  private final Map<String, Student> studentsFromNames = new TreeMap<>();
 
-  /** Entries that belong to no submission or aren't submitted files. */
+  /** The entries that belong to no submission or aren't submitted files. */
   final List<String> aside = new ArrayList<>();
 
-  /** The names of online texts that hold code. */
-  private final Set<String> pasted = new HashSet<>();
+  /**
+   * The entries in which a student typed code or a repository's URL into the platform's text box.
+   */
+  private final Set<String> textsWithCode = new HashSet<>();
 
+  /** Null unless the download is from Blackboard. */
   private @Nullable BlackboardNames blackboard;
 
+  /** The number of attempts that were left out because the student made a later one. */
   private int earlierAttempts;
 
   /** Students whose last attempt is marked late but has no time. */
@@ -80,18 +94,21 @@ final class UnpackedDownload {
   static Optional<UnpackedDownload> of(Path path, CourseZone zone, List<String> mainClasses)
       throws IOException {
     SubmissionFolderDetector detector = new SubmissionFolderDetector(path, mainClasses);
-    try (Download download = Download.open(path, false)) {
+    try (Download download = Download.open(path, Download.Depth.TWO_LEVELS)) {
       List<String> names = download.names();
       DownloadFormat format = DownloadFormat.of(names);
       String root = "";
       if (format == DownloadFormat.PLAIN
           && names.size() == 1
           && download.isDirectory(names.get(0))) {
-        DownloadFormat inner = formatOfOnlyFolder(path, download, names.get(0));
-        boolean folderOfAll = inner != DownloadFormat.PLAIN || !Files.isDirectory(path);
-        if (folderOfAll && (inner != format || detector.isCourse(download, names.get(0)))) {
-          format = inner;
-          root = names.get(0);
+        String folder = names.get(0);
+        DownloadFormat innerFormat = formatOfOnlyFolder(path, download, folder);
+        boolean isZip = !Files.isDirectory(path);
+        boolean wrapsAllSubmissions =
+            innerFormat != DownloadFormat.PLAIN || (isZip && detector.isCourse(download, folder));
+        if (wrapsAllSubmissions) {
+          format = innerFormat;
+          root = folder;
         }
       }
       if (format == DownloadFormat.PLAIN && !detector.isCourse(download, root)) {
@@ -99,16 +116,16 @@ final class UnpackedDownload {
       } else if (format == DownloadFormat.PLAIN && Files.isDirectory(path)) {
         return Optional.empty();
       }
-      UnpackedDownload delivery = new UnpackedDownload(path, format, root, zone);
-      delivery.sort(download.in(root));
-      return Optional.of(delivery);
+      UnpackedDownload contents = new UnpackedDownload(path, format, root, zone);
+      contents.groupEntries(download.in(root));
+      return Optional.of(contents);
     }
   }
 
   /**
    * Detects the platform when the only entry is a folder, which may be a download or one student's
-   * project. A name in a project can match a platform's pattern by chance, but then the code is in
-   * other entries.
+   * project. A name in a project can match a platform's pattern by chance, so if any entries
+   * contain code, one of those must match.
    */
   private static DownloadFormat formatOfOnlyFolder(Path path, Download download, String folder)
       throws IOException {
@@ -117,101 +134,131 @@ final class UnpackedDownload {
     if (format == DownloadFormat.PLAIN || names.contains("pom.xml")) {
       return DownloadFormat.PLAIN;
     }
-    try (Download whole = Download.open(path, true)) {
+    try (Download whole = Download.open(path, Download.Depth.ALL_LEVELS)) {
       Download inside = whole.in(folder);
-      List<String> code = names.stream().filter(name -> holdsCode(name, inside)).toList();
-      return code.isEmpty() || format.count(code) > 0 ? format : DownloadFormat.PLAIN;
+      List<String> entriesWithCode =
+          names.stream().filter(name -> containsCode(name, inside)).toList();
+      return entriesWithCode.isEmpty() || format.count(entriesWithCode) > 0
+          ? format
+          : DownloadFormat.PLAIN;
     }
   }
 
-  private static boolean holdsCode(String name, Download download) {
+  private static boolean containsCode(String name, Download download) {
     return download.files(name).keySet().stream()
         .map(path -> path.isEmpty() ? name : path)
         .anyMatch(path -> Intake.isSource(path) || Intake.isArchive(path));
   }
 
-  private void sort(Download download) throws IOException {
+  /** Finds each submission's entries and authors. */
+  private void groupEntries(Download download) throws IOException {
     if (format == DownloadFormat.BLACKBOARD) {
       blackboard = BlackboardNames.in(download);
     }
-    Map<String, String> attempts = new TreeMap<>();
-    Set<List<String>> seen = new HashSet<>();
+    Map<String, NavigableSet<String>> attemptTimes = new HashMap<>();
     for (String name : download.names()) {
-      Part part = read(name, download).orElse(null);
-      if (part == null) {
+      Part entry = parseEntry(name, download).orElse(null);
+      if (entry == null) {
         if (!name.equals(GradescopeMetadata.FILE) && !name.equals(SakaiFiles.TABLE)) {
           aside.add(name);
         }
         continue;
       }
-      String submission = part.student().submission();
-      all.putIfAbsent(submission, part.student());
-      if (!part.isFile() && !isPasted(name, download)) {
-        if (format != DownloadFormat.BLACKBOARD) {
-          aside.add(name);
+      String submission = entry.student().submission();
+      studentsFromNames.putIfAbsent(submission, entry.student());
+      if (!entry.isFile()) {
+        if (!hasPastedCode(name, download)) {
+          ignoreText(name);
+          continue;
         }
-        continue;
+        textsWithCode.add(name);
       }
-      seen.add(List.of(submission, part.attempt()));
-      String last = attempts.getOrDefault(submission, part.attempt());
-      if (!last.equals(part.attempt())
-          && (last + part.attempt()).contains(DownloadFormat.UNCLEAR)) {
+      addIfLastAttempt(
+          name, entry, attemptTimes.computeIfAbsent(submission, key -> new TreeSet<>()));
+    }
+    entriesBySubmission.values().forEach(this::dropTextBesideFiles);
+    earlierAttempts = attemptTimes.values().stream().mapToInt(times -> times.size() - 1).sum();
+    studentsFromNames.keySet().stream()
+        .filter(name -> !entriesBySubmission.containsKey(name))
+        .forEach(withoutFile::add);
+    if (format == DownloadFormat.GRADESCOPE) {
+      readGradescopeMetadata(download);
+    } else if (format == DownloadFormat.SAKAI || format == DownloadFormat.SAKAI_GROUPS) {
+      readSakaiFiles();
+    }
+  }
+
+  /**
+   * Adds an entry to its submission, unless a later attempt is known. Drops the entries of earlier
+   * attempts.
+   *
+   * @param attemptTimes the times of the submission's attempts so far, to which this adds the
+   *     entry's
+   */
+  private void addIfLastAttempt(String name, Part entry, NavigableSet<String> attemptTimes) {
+    String submission = entry.student().submission();
+    String time = entry.attempt();
+    String latest = attemptTimes.isEmpty() ? time : attemptTimes.last();
+    attemptTimes.add(time);
+    if (!time.equals(latest)) {
+      if (time.contains(DownloadFormat.UNCLEAR) || latest.contains(DownloadFormat.UNCLEAR)) {
         throw new CourseException(
             "%s: %s handed in several times, and it isn't clear which time is the last; unpack the"
-                    .formatted(path, part.student().name())
+                    .formatted(path, entry.student().name())
                 + " download, and delete the others");
-      } else if (part.attempt().compareTo(last) < 0) {
-        continue;
-      } else if (part.attempt().compareTo(last) > 0) {
-        parts.remove(submission);
-        students.remove(submission);
       }
-      attempts.put(submission, part.attempt());
-      parts.computeIfAbsent(submission, s -> new ArrayList<>()).add(name);
-      students.putIfAbsent(submission, List.of(handedIn(part, name)));
-      if (format.isMarkedLate(name)) {
-        markedLate.add(part.student().name());
+      if (time.compareTo(latest) < 0) {
+        return;
       }
+      entriesBySubmission.remove(submission);
+      students.remove(submission);
     }
-    parts.values().forEach(this::dropTextBesideFiles);
-    earlierAttempts = seen.size() - attempts.size();
-    all.keySet().stream().filter(s -> !parts.containsKey(s)).forEach(withoutFile::add);
-    if (format == DownloadFormat.GRADESCOPE) {
-      metadata(download);
-    } else if (format == DownloadFormat.SAKAI || format == DownloadFormat.SAKAI_GROUPS) {
-      readSakaisFiles();
+    entriesBySubmission.computeIfAbsent(submission, key -> new ArrayList<>()).add(name);
+    students.putIfAbsent(submission, List.of(studentWithTime(entry, name)));
+    if (format.isMarkedLate(name)) {
+      markedLate.add(entry.student().name());
+    }
+  }
+
+  /** Lists a text as not graded, except for the one that Blackboard adds to every attempt. */
+  private void ignoreText(String name) {
+    if (format != DownloadFormat.BLACKBOARD) {
+      aside.add(name);
     }
   }
 
   /** The student, with this attempt's time if the platform gives it. */
-  private Student handedIn(Part part, String name) {
-    if (part.attempt().isEmpty()) {
-      return part.student();
+  private Student studentWithTime(Part entry, String name) {
+    if (entry.attempt().isEmpty()) {
+      return entry.student();
     }
-    boolean isClear = !part.attempt().startsWith(DownloadFormat.UNCLEAR);
-    Instant time = isClear ? zone.moment(LocalDateTime.parse(part.attempt())) : null;
-    return part.student().deliveredAt(time, "the time in the name \"%s\"".formatted(name));
+    boolean isReadable = !entry.attempt().startsWith(DownloadFormat.UNCLEAR);
+    Instant time = isReadable ? zone.moment(LocalDateTime.parse(entry.attempt())) : null;
+    return entry.student().deliveredAt(time, "the time in the name \"%s\"".formatted(name));
   }
 
-  private void readSakaisFiles() throws IOException {
-    try (Download whole = Download.open(path, true)) {
+  private void readSakaiFiles() throws IOException {
+    try (Download whole = Download.open(path, Download.Depth.ALL_LEVELS)) {
       Download download = whole.in(root);
       SakaiFiles sakai = SakaiFiles.in(download, zone);
-      for (Map.Entry<String, List<String>> submission : parts.entrySet()) {
-        Student named = Objects.requireNonNull(all.get(submission.getKey()));
+      for (Map.Entry<String, List<String>> submission : entriesBySubmission.entrySet()) {
+        Student fromFolderName = Objects.requireNonNull(studentsFromNames.get(submission.getKey()));
+        // A submission that the staff added has none of Sakai's files with members and times.
         if (format.read(submission.getValue().get(0)).isPresent()) {
           students.put(
-              submission.getKey(), sakai.students(named, files(submission.getValue(), download)));
+              submission.getKey(),
+              sakai.students(fromFolderName, collectFiles(submission.getValue(), download)));
         }
       }
     }
   }
 
+  /** Removes the typed texts from a submission's entries if it also has uploaded files. */
   private void dropTextBesideFiles(List<String> names) {
-    List<String> texts = names.stream().filter(pasted::contains).toList();
+    List<String> texts = names.stream().filter(textsWithCode::contains).toList();
     if (texts.size() < names.size()) {
       names.removeAll(texts);
-      aside.addAll(format == DownloadFormat.BLACKBOARD ? List.of() : texts);
+      texts.forEach(this::ignoreText);
     }
   }
 
@@ -219,64 +266,72 @@ final class UnpackedDownload {
    * Parses an entry's name. An entry that doesn't match the platform's pattern still counts if it
    * could be a submission, because the staff may have added one that arrived by email.
    */
-  private Optional<Part> read(String name, Download download) {
-    Optional<Part> known = format.read(name);
-    if (known.isPresent() && format != DownloadFormat.PLAIN) {
-      return known.map(part -> blackboard == null ? part : blackboard.named(part));
+  private Optional<Part> parseEntry(String name, Download download) {
+    Optional<Part> parsed = format.read(name);
+    if (parsed.isPresent() && format != DownloadFormat.PLAIN) {
+      return parsed.map(entry -> blackboard == null ? entry : blackboard.named(entry));
     }
-    boolean counts =
-        (format == DownloadFormat.PLAIN && download.isDirectory(name)) || holdsCode(name, download);
-    return counts ? DownloadFormat.PLAIN.read(name) : Optional.empty();
+    boolean mayBeSubmission =
+        (format == DownloadFormat.PLAIN && download.isDirectory(name))
+            || containsCode(name, download);
+    return mayBeSubmission ? DownloadFormat.PLAIN.read(name) : Optional.empty();
   }
 
-  /** True for an online text that contains code, which the staff must review. */
-  private boolean isPasted(String name, Download download) throws IOException {
+  private static boolean hasPastedCode(String name, Download download) throws IOException {
     for (Download.Content text : download.files(name).values()) {
       if (PastedCode.isIn(text)) {
-        pasted.add(name);
         return true;
       }
     }
     return false;
   }
 
-  private void metadata(Download download) throws IOException {
+  private void readGradescopeMetadata(Download download) throws IOException {
     byte[] file = download.file(GradescopeMetadata.FILE).bytes(Integer.MAX_VALUE);
-    Map<String, List<Student>> known = GradescopeMetadata.of(DecodedText.of(file).text());
-    students.replaceAll((name, found) -> known.getOrDefault(name, found));
-    known.keySet().stream().filter(n -> !parts.containsKey(n)).forEach(withoutFile::add);
+    Map<String, List<Student>> metadata = GradescopeMetadata.of(DecodedText.of(file).text());
+    students.replaceAll((name, found) -> metadata.getOrDefault(name, found));
+    metadata.keySet().stream()
+        .filter(name -> !entriesBySubmission.containsKey(name))
+        .forEach(withoutFile::add);
   }
 
   List<Student> students() {
     return students.values().stream().flatMap(List::stream).toList();
   }
 
-  /** A note on the zone of the times in the file names; empty if they have no times. */
-  String zoneNotice() {
+  /**
+   * A note on the zone that was assumed for the times in the file names, if one had to be assumed.
+   */
+  Optional<String> zoneNotice() {
     boolean hasTimes = format == DownloadFormat.BLACKBOARD || format == DownloadFormat.BRIGHTSPACE;
-    return hasTimes ? zone.notice() : "";
+    return hasTimes ? zone.assumedZoneNotice() : Optional.empty();
   }
 
-  /** A note on submissions that are marked late without a time; empty if there are none. */
-  String lateMarks() {
-    return markedLate.isEmpty()
-        ? ""
-        : "marked as late by Canvas, which doesn't say by how much, so the mark deducts nothing: "
-            + String.join(", ", markedLate);
+  /** A note on submissions that are marked late without a time, if there are any. */
+  Optional<String> lateMarks() {
+    if (markedLate.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "marked as late by Canvas, which doesn't say by how much, so the mark deducts nothing: "
+            + String.join(", ", markedLate));
   }
 
-  /** A summary, such as {@code Moodle download: 118 submissions, 3 without a file}. */
+  /**
+   * A summary, such as {@code Moodle download: 118 submissions, 1 without a file (Jane Doe_12)}.
+   */
   String inWords() {
-    String all = ScoredBug.counted(parts.size() + withoutFile.size(), "submission");
-    String some = String.join(", ", withoutFile.stream().limit(3).toList());
-    String without =
-        ", %d without a file (%s%s)"
-            .formatted(withoutFile.size(), some, withoutFile.size() > 3 ? ", …" : "");
-    String earlier =
-        earlierAttempts == 0
-            ? ""
-            : "; " + ScoredBug.counted(earlierAttempts, "earlier attempt") + " left out";
-    return format.title + ": " + all + (withoutFile.isEmpty() ? "" : without) + earlier;
+    int total = entriesBySubmission.size() + withoutFile.size();
+    String summary = format.title + ": " + ScoredBug.counted(total, "submission");
+    if (!withoutFile.isEmpty()) {
+      String names = String.join(", ", withoutFile.stream().limit(MAX_NAMES_IN_SUMMARY).toList());
+      String ellipsis = withoutFile.size() > MAX_NAMES_IN_SUMMARY ? ", …" : "";
+      summary += ", %d without a file (%s%s)".formatted(withoutFile.size(), names, ellipsis);
+    }
+    if (earlierAttempts > 0) {
+      summary += "; " + ScoredBug.counted(earlierAttempts, "earlier attempt") + " left out";
+    }
+    return summary;
   }
 
   /**
@@ -286,81 +341,52 @@ final class UnpackedDownload {
    * @return the paths of the submissions
    */
   List<Path> unpack(HandedInFolder folder) throws IOException {
-    Path unpacking = folder.newScratchFolder();
+    Path scratch = folder.newScratchFolder();
     List<Path> unpacked = new ArrayList<>();
-    try (Download all = Download.open(path, true)) {
-      Download download = all.in(root);
-      for (Map.Entry<String, List<String>> submission : parts.entrySet()) {
+    try (Download whole = Download.open(path, Download.Depth.ALL_LEVELS)) {
+      Download download = whole.in(root);
+      for (Map.Entry<String, List<String>> submission : entriesBySubmission.entrySet()) {
         String name = submission.getKey();
-        SortedMap<String, Download.Content> files = files(submission.getValue(), download);
-        boolean isText = pasted.containsAll(submission.getValue());
-        Path fresh = unpack(name, files, isText, unpacking);
-        unpacked.add(folder.stage(name, fresh));
+        SortedMap<String, Download.Content> files = collectFiles(submission.getValue(), download);
+        boolean isOnlineText = textsWithCode.containsAll(submission.getValue());
+        Path archive = SubmissionPacker.pack(name, files, isOnlineText, scratch);
+        unpacked.add(folder.stage(name, archive));
       }
     }
 
     for (String name : withoutFile) {
-      // The staff have added a submission that the student sent them directly.
+      // The staff may have added files that the student sent them directly.
       Optional<Path> added = folder.repaired(name);
       if (added.isPresent()) {
         unpacked.add(added.get());
-        students.putIfAbsent(name, List.of(all.getOrDefault(name, Student.of(name))));
+        students.putIfAbsent(name, List.of(studentsFromNames.getOrDefault(name, Student.of(name))));
       }
     }
     return unpacked;
   }
 
-  private SortedMap<String, Download.Content> files(List<String> names, Download download) {
+  /**
+   * The files in a submission's entries, by the paths under which the student uploaded them. A
+   * second file with the same path goes into a folder {@code 2}, and so on.
+   */
+  private SortedMap<String, Download.Content> collectFiles(List<String> names, Download download) {
     SortedMap<String, Download.Content> files = new TreeMap<>();
     for (String name : names) {
-      String own = read(name, download).map(Part::fileName).orElse("");
-      download
-          .files(name)
-          .forEach(
-              (path, content) -> {
-                if (path.endsWith("/")) {
-                  return;
-                }
-                String whole = (own + "/" + path).replaceAll("^/|/$", "");
-                // An online text has no file name.
-                String plain = whole.isEmpty() ? name : whole;
-                String free = plain;
-                for (int i = 2; files.containsKey(free); i++) {
-                  free = i + "/" + plain;
-                }
-                files.put(free, content);
-              });
+      String originalName = parseEntry(name, download).map(Part::fileName).orElse("");
+      for (Map.Entry<String, Download.Content> file : download.files(name).entrySet()) {
+        if (file.getKey().endsWith("/")) {
+          continue;
+        }
+        String originalPath = (originalName + "/" + file.getKey()).replaceAll("^/|/$", "");
+        // A typed text has no file name.
+        String wantedPath = originalPath.isEmpty() ? name : originalPath;
+        String freePath = wantedPath;
+        for (int i = 2; files.containsKey(freePath); i++) {
+          freePath = i + "/" + wantedPath;
+        }
+        files.put(freePath, file.getValue());
+      }
     }
     return files;
-  }
-
-  private static Path unpack(
-      String name, SortedMap<String, Download.Content> files, boolean isText, Path folder)
-      throws IOException {
-    List<Map.Entry<String, Download.Content>> archives =
-        files.entrySet().stream().filter(f -> !Submissions.suffix(f.getKey()).isEmpty()).toList();
-    if (archives.size() == 1
-        && files.keySet().stream().noneMatch(SubmissionFolderDetector::isSource)) {
-      Path target = folder.resolve(name + Submissions.suffix(archives.get(0).getKey()));
-      try (InputStream in = archives.get(0).getValue().open()) {
-        Files.copy(in, target, StandardCopyOption.REPLACE_EXISTING);
-      }
-      return target;
-    }
-    SortedMap<String, byte[]> contents = new TreeMap<>();
-    for (Map.Entry<String, Download.Content> file : files.entrySet()) {
-      contents.put(file.getKey(), content(file.getKey(), isText, file.getValue()));
-    }
-    Path target = folder.resolve(name + ".zip");
-    ZipFile.write(target, ZipFile.pack(contents, Set.of()), true);
-    return target;
-  }
-
-  /** A file's bytes, or a placeholder if the grader would ignore the file anyway. */
-  private static byte[] content(String name, boolean isText, Download.Content content)
-      throws IOException {
-    return isText || Intake.opens(name)
-        ? content.bytes(Intake.MOST_BYTES + 1)
-        : "See the download.\n".getBytes(StandardCharsets.UTF_8);
   }
 }

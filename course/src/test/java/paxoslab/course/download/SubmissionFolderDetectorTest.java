@@ -57,7 +57,7 @@ class SubmissionFolderDetectorTest {
   }
 
   @Test
-  void twoCopiesOfTheMainFileAreBothNamed() throws IOException {
+  void errorNamesBothCopiesOfTheMainFile() throws IOException {
     source("RaftServer.java", "RaftServer");
     source("RaftServer (1).java", "RaftServer");
 

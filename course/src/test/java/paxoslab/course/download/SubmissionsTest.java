@@ -46,7 +46,7 @@ class SubmissionsTest {
   }
 
   @Test
-  void twoOfOneNameAreRefusedNamingBoth() throws IOException {
+  void submissionsWithTheSameNameAreRejectedWithBothPaths() throws IOException {
     List<Path> paths = List.of(file("a/ada.zip"), file("b/ada.tar"));
 
     assertThatThrownBy(() -> Submissions.of(paths))
@@ -57,7 +57,7 @@ class SubmissionsTest {
   }
 
   @Test
-  void namesThatAreOneFileOnSomeSystemsTellNoSubmissionsApart() throws IOException {
+  void namesThatCollideOnSomeFileSystemsAreRejected() throws IOException {
     for (List<Path> paths :
         List.of(
             List.of(file("Ada.zip"), file("ada.tar")),
@@ -66,9 +66,9 @@ class SubmissionsTest {
     }
   }
 
-  /** The folder for its results could have it, but no page of grades. */
+  /** The name fits a result's folder, but is too long with the extension of its page. */
   @Test
-  void oneWithATooLongNameIsRefusedBeforeAnythingIsGraded() throws IOException {
+  void overlongNameIsRejectedBeforeGrading() throws IOException {
     Path longest = Files.createDirectory(folder.resolve("n".repeat(250)));
     Path longer = Files.createDirectory(folder.resolve("n".repeat(251)));
 
@@ -78,7 +78,7 @@ class SubmissionsTest {
   }
 
   @Test
-  void oneThatIsNotThereIsRefused() {
+  void missingSubmissionIsRejected() {
     Path missing = folder.resolve("nobody.zip");
 
     assertThatThrownBy(() -> Submissions.of(List.of(missing)))
@@ -86,14 +86,14 @@ class SubmissionsTest {
   }
 
   @Test
-  void oneWithoutANameIsRefused() throws IOException {
+  void submissionWithoutANameIsRejected() throws IOException {
     Path hidden = file(".zip");
 
     assertThatThrownBy(() -> Submissions.of(List.of(hidden))).hasMessageContaining("no name");
   }
 
   @Test
-  void sourcesOfOneSubmissionAreNotTakenForMany() throws IOException {
+  void sourceFilesOfOneSubmissionAreNotTreatedAsSeparateSubmissions() throws IOException {
     file("PaxosPeer.java");
 
     assertThatThrownBy(
@@ -115,7 +115,7 @@ class SubmissionsTest {
   }
 
   @Test
-  void shardsShareAllSubmissionsAndNoneTwice() {
+  void eachSubmissionIsInExactlyOneShard() {
     List<Submission> all = new ArrayList<>();
     for (int i = 0; i < 10; i++) {
       all.add(new Submission("s" + i, folder));
@@ -131,14 +131,14 @@ class SubmissionsTest {
   }
 
   @Test
-  void shardOfAnotherFormIsRefused() {
+  void malformedShardIsRejected() {
     for (String wrong : List.of("", "3", "0/3", "4/3", "1/0", "a/b", "-1/3")) {
       assertThatThrownBy(() -> Shard.parse(wrong)).as(wrong).hasMessageContaining("such as 2/3");
     }
   }
 
   @Test
-  void sameOneTwiceIsToldAsThat() throws IOException {
+  void pathGivenTwiceIsReportedAsADuplicate() throws IOException {
     Path ada = file("ada.zip");
     assertThatThrownBy(() -> Submissions.of(List.of(ada, folder.resolve("x/../ada.zip"))))
         .isInstanceOf(CourseException.class)
@@ -146,7 +146,7 @@ class SubmissionsTest {
   }
 
   @Test
-  void resultsAndSubmissionsAreKeptApart() throws IOException {
+  void overlappingResultAndSubmissionFoldersAreRejected() throws IOException {
     Path in = Files.createDirectories(folder.resolve("in"));
     Submissions.requireApart(in, folder.resolve("out"));
     assertThatThrownBy(() -> Submissions.requireApart(in, in))

@@ -53,7 +53,7 @@ class UnpackedDownloadTest {
     return bytes.toByteArray();
   }
 
-  /** The download as a zip and as a folder; both must tell the same. */
+  /** The download as a zip and as a folder; both must give the same result. */
   private UnpackedDownload delivery() throws IOException {
     Path folder = dir.resolve("download");
     for (Map.Entry<String, byte[]> file : files.entrySet()) {
@@ -94,7 +94,7 @@ class UnpackedDownloadTest {
     put("Jane Doe_102_assignsubmission_file/PaxosPeer.java", PEER);
     put("Jane Doe_102_assignsubmission_file/util/Helper.java", HEAD + "class Helper {}");
     put("Jane Doe_102_assignsubmission_onlinetext/onlinetext.html", "Hi");
-    // Up to Moodle 4.0 the folder's name had a line at its end.
+    // Up to Moodle 4.0 the folder's name ended in an underscore.
     put("Zo\u00eb D\u00f6_103_assignsubmission_file_/PaxosPeer.java", PEER);
     put("Kim Lee_104_assignsubmission_onlinetext/onlinetext.html", "Sorry");
 
@@ -112,7 +112,7 @@ class UnpackedDownloadTest {
   }
 
   @Test
-  void sakaisTableTellsNamesAndTimes() throws IOException {
+  void namesAndTimesAreReadFromTheSakaiTable() throws IOException {
     put("Paxos/Doe, Jane(jdoe)/Submission attachment(s)/PaxosPeer.java", PEER);
     put("Paxos/Doe, Jane(jdoe)/timestamp.txt", "2026-10-01T10:00:00Z");
     put("Paxos/M\u00fcller, J\u00f6rg(jm)/Submission attachment(s)/PaxosPeer.java", PEER);
@@ -135,7 +135,7 @@ class UnpackedDownloadTest {
   }
 
   @Test
-  void sakaisGroupsHaveMembersAndTimesInAnyLanguage() throws IOException {
+  void sakaiGroupMembersAndTimesAreReadInAnyLanguage() throws IOException {
     String id = "7c9e6679-7425-40de-944b-e07fc1f90ae";
     String one = "Red, Green (" + id + "1)";
     String two = "Blue (" + id + "2)";
@@ -159,16 +159,16 @@ class UnpackedDownloadTest {
   }
 
   @Test
-  void studentWhoseFirstNameIsADotIsNoHiddenFile() throws IOException {
+  void folderOfAStudentWhoseFirstNameIsADotIsNotSkippedAsHidden() throws IOException {
     put(". Kumar_102_assignsubmission_file/PaxosPeer.java", PEER);
     put("./Kim Lee_103_assignsubmission_file/PaxosPeer.java", PEER);
 
     assertThat(sources(delivery())).containsOnlyKeys("_ Kumar_102", "Kim Lee_103");
   }
 
-  /** The staff put the code there, where the student has handed in its address. */
+  /** The student submitted a URL, and the staff add the code by hand. */
   @Test
-  void linkOnCanvasNeedsALookUntilItsCodeIsThere() throws IOException {
+  void linkOnCanvasNeedsReviewUntilTheStaffAddItsCode() throws IOException {
     put("roeray_12348_678_PaxosPeer.java", PEER);
     put("leekim_12350_text.html", "<p>Sorry, I was ill</p>");
     put(
@@ -188,7 +188,7 @@ class UnpackedDownloadTest {
   }
 
   @Test
-  void studentWithAnEmptyFolderHandedInNothingAndStaysInTheGrades() throws IOException {
+  void emptyFolderIsKeptAsAnEmptySubmission() throws IOException {
     put("Jane Doe_102_assignsubmission_file/PaxosPeer.java", PEER);
     put("Kim Lee_104_assignsubmission_file/", "");
     put("Ray Roe_105_assignsubmission_file/.DS_Store", "\0");
@@ -205,7 +205,7 @@ class UnpackedDownloadTest {
   }
 
   @Test
-  void downloadMayLieBehindALink() throws IOException {
+  void downloadIsReadThroughASymbolicLink() throws IOException {
     put("Jane Doe_102_assignsubmission_file/PaxosPeer.java", PEER);
     delivery();
     Path link = Files.createSymbolicLink(dir.resolve("latest"), dir.resolve("download"));
@@ -215,7 +215,7 @@ class UnpackedDownloadTest {
   }
 
   @Test
-  void moodleCanAlsoPutAllFilesIntoOneFolder() throws IOException {
+  void flatMoodleDownloadIsSplitByStudent() throws IOException {
     put("Jane Doe_102_assignsubmission_file_PaxosPeer.java", PEER);
     put("Jane Doe_102_assignsubmission_file_My_Helper.java", HEAD + "class My_Helper {}");
     put("Team 7_9_assignsubmission_file_PaxosPeer.java", PEER);
@@ -226,7 +226,7 @@ class UnpackedDownloadTest {
   }
 
   @Test
-  void canvasPutsAllFilesIntoOneFolder() throws IOException {
+  void flatCanvasDownloadIsSplitByStudent() throws IOException {
     put("doejane_LATE_12345_678901_PaxosPeer-2.java", PEER);
     put("doejane_LATE_12345_678902_Helper.java", HEAD + "class Helper {}");
     files.put(
@@ -247,12 +247,12 @@ class UnpackedDownloadTest {
         .extracting(Student::replyTo)
         .contains("doejane_12345_678901", "leekim_12346_678903");
     assertThat(canvas.students()).extracting(Student::submitted).containsOnlyNulls();
-    assertThat(canvas.lateMarks()).endsWith("so the mark deducts nothing: doejane");
+    assertThat(canvas.lateMarks().orElseThrow()).endsWith("so the mark deducts nothing: doejane");
   }
 
   /** Canvas names a group's file after the group, with the number of one member. */
   @Test
-  void canvasGroupsAndHiddenNamesAreRecognized() throws IOException {
+  void canvasGroupsAndAnonymousStudentsAreRecognized() throws IOException {
     put("anon_aB3dE_9001_PaxosPeer.java", PEER);
     put("LATE_anon_Xy9Zk_9002_PaxosPeer.java", PEER);
     put("doejane_12345_9003_PaxosPeer.java", PEER);
@@ -271,7 +271,7 @@ class UnpackedDownloadTest {
   }
 
   @Test
-  void ofBlackboardsAttemptsTheLastOneCounts() throws IOException {
+  void lastBlackboardAttemptCounts() throws IOException {
     put("Paxos_Lab_jdoe_attempt_2026-11-02-09-00-00.txt", "Name: Jane Doe (jdoe)");
     put("Paxos_Lab_jdoe_attempt_2026-11-02-09-00-00_PaxosPeer.java", PEER);
     put("Paxos_Lab_jdoe_attempt_2026-11-02-09-00-00_Old.java", HEAD + "class Old {}");
@@ -291,10 +291,10 @@ class UnpackedDownloadTest {
     assertThat(sources(blackboard)).isEqualTo(Map.of("jdoe", List.of("PaxosPeer.java")));
   }
 
-  /** An assignment's name and a login may both have underscores; the texts tell the login. */
+  /** An assignment's name and a login may both have underscores; the text files give the login. */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void blackboardsStudentsStayApartWhateverTheirLogins(boolean withTexts) throws IOException {
+  void blackboardLoginsWithUnderscoresStayDistinct(boolean withTexts) throws IOException {
     for (String login : List.of("j_doe", "m_doe", "doe")) {
       String attempt = "Paxos_Lab_" + login + "_attempt_2026-11-02-09-00-00";
       put(attempt + "_PaxosPeer.java", PEER);
@@ -315,7 +315,7 @@ class UnpackedDownloadTest {
   }
 
   @Test
-  void ofBrightspacesAttemptsTheLastOneCounts() throws IOException {
+  void lastBrightspaceAttemptCounts() throws IOException {
     put("index.html", "");
     put("397063-2557369 - Mary-Ann Smith - Nov 2, 2026 926 AM/Old.java", HEAD + "class Old {}");
     put("397063-2557369 - Mary-Ann Smith - Nov 2, 2026 1026 PM/PaxosPeer.java", PEER);
@@ -341,7 +341,7 @@ class UnpackedDownloadTest {
   }
 
   @Test
-  void brightspaceWritesTimesInItsReadersLanguage() throws IOException {
+  void brightspaceTimesAreParsedInOtherLanguages() throws IOException {
     put("397063-2557369 - Kim Lee - 2 nov. 2026 2126/PaxosPeer.java", PEER);
     put("397064-2557369 - Ray Roe - 2. Dezember 2026 0926/PaxosPeer.java", PEER);
 
@@ -352,7 +352,7 @@ class UnpackedDownloadTest {
   }
 
   @Test
-  void attemptsInAnUnclearOrderAreNotGuessed() {
+  void attemptsThatCannotBeOrderedAreRejected() {
     put("397063-2557369 - Kim Lee - 2 Frimaire 2026 926 PM/PaxosPeer.java", PEER);
     put("397063-2557369 - Kim Lee - 3 Frimaire 2026 926 PM/PaxosPeer.java", PEER);
 
@@ -361,7 +361,7 @@ class UnpackedDownloadTest {
   }
 
   @Test
-  void codeInAnOnlineTextNeedsALook() throws IOException {
+  void codeInAnOnlineTextNeedsReview() throws IOException {
     String code = "<p>public&nbsp;class <b>PaxosPeer</b> implements Paxos {</p>";
     put("Jane Doe_102_assignsubmission_onlinetext/onlinetext.html", code);
     put("Kim Lee_104_assignsubmission_onlinetext/onlinetext.html", "I had no class on Monday");
@@ -384,10 +384,10 @@ class UnpackedDownloadTest {
                     .endsWith("it has no Java file at all, only onlinetext.html"));
   }
 
-  /** What a student has sent by mail lies beside the others' folders. */
+  /** The staff have put an emailed file beside the other students' folders. */
   @ParameterizedTest
   @ValueSource(strings = {"_102_assignsubmission_file", ""})
-  void looseFileIsASubmissionOfItsOwn(String platform) throws IOException {
+  void looseFileIsASeparateSubmission(String platform) throws IOException {
     put("all/Jane Doe" + platform + "/src/PaxosPeer.java", PEER);
     files.put(
         "all/Ray Roe.zip", zip(Map.of("PaxosPeer.java", PEER.getBytes(StandardCharsets.UTF_8))));
@@ -408,7 +408,7 @@ class UnpackedDownloadTest {
   }
 
   @Test
-  void singleSubmissionIsNotTakenForACourse() throws IOException {
+  void singleSubmissionGivenAsADownloadIsRejected() throws IOException {
     put("PaxosPeer.java", PEER);
     put("old/PaxosPeer.java", PEER);
 
@@ -420,7 +420,7 @@ class UnpackedDownloadTest {
   }
 
   @Test
-  void brokenMetadataAreToldWithTheirLine() throws IOException {
+  void malformedMetadataIsReportedWithItsLine() throws IOException {
     put("x/submission_metadata.yml", "submission_1:\n  :submitters:\n  - :name: \"Jane\n");
     put("x/submission_1/PaxosPeer.java", PEER);
 
@@ -430,7 +430,7 @@ class UnpackedDownloadTest {
   }
 
   @Test
-  void gradescopeTellsNamesGroupsAndTimes() throws IOException {
+  void namesGroupsAndTimesAreReadFromGradescopeMetadata() throws IOException {
     String folder = "assignment_42_export/";
     put(
         folder + "submission_metadata.yml",
@@ -504,7 +504,7 @@ class UnpackedDownloadTest {
   }
 
   @Test
-  void whatSomebodyMendedByHandStays() throws IOException {
+  void manualRepairSurvivesUnpackingAgain() throws IOException {
     put("Jane Doe_102_assignsubmission_file/PaxosPeer.rar", "Rar!");
     UnpackedDownload moodle = delivery();
     Path mended = Files.createDirectories(dir.resolve("handed-in/Jane Doe_102"));
@@ -521,7 +521,7 @@ class UnpackedDownloadTest {
   }
 
   @Test
-  void fileThatAKilledRunBeganToWriteIsNotInTheWay() throws IOException {
+  void partialFileFromAKilledRunDoesNotBlockUnpacking() throws IOException {
     put("Jane Doe_17_assignsubmission_file/PaxosPeer.java", PEER);
     Path begun = Files.createDirectories(dir.resolve("handed-in/.unpacking")).resolve("gone.zip");
     Files.writeString(begun, "PK");
@@ -531,7 +531,7 @@ class UnpackedDownloadTest {
   }
 
   @Test
-  void folderWithASubmissionInEachEntryIsNoDownload() throws IOException {
+  void plainDirectoryOfSubmissionsIsNotTreatedAsADownload() throws IOException {
     for (String name : List.of("ada", "bob_12_repo")) {
       Files.createDirectories(dir.resolve("in").resolve(name));
     }
@@ -539,7 +539,7 @@ class UnpackedDownloadTest {
   }
 
   @Test
-  void namesOfSubmissionsAreSafeAndTheSameEachTime() throws IOException {
+  void unpackedArchivesHaveSafeNamesAndReproducibleBytes() throws IOException {
     put("..\\evil_1_assignsubmission_file/PaxosPeer.java", PEER);
     put("a:b_2_assignsubmission_file/PaxosPeer.java", PEER);
     UnpackedDownload zip =
