@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -21,10 +20,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
-import paxoslab.course.RosterColumn;
 import paxoslab.course.Student;
 import paxoslab.course.people.SamePerson.Question;
 import paxoslab.course.people.SubmissionIndex.Work;
@@ -32,8 +29,23 @@ import paxoslab.course.results.ResultFolder;
 import paxoslab.trace.files.WholeFile;
 
 /**
- * The course's list of people, stored in the results folder. Every download and roster is looked up
- * here, so this is the only place that decides who a student is.
+ * The course's list of people, saved as {@code .people.json} in the results folder. It recognizes
+ * the same student across rosters, learning platforms' downloads and labs, although names, emails
+ * and ids may differ between them.
+ *
+ * <p>Each mention of a student, in a table row or in a submission's name, is stored as a {@link
+ * PersonLine}. The methods here use two kinds of numbers:
+ *
+ * <ul>
+ *   <li>A <i>mention</i> is an index into the list of all mentions. It never changes.
+ *   <li>A <i>person</i> is the index of the first mention of that person. It can change when new
+ *       information shows that two people are the same.
+ * </ul>
+ *
+ * <p>If it is unclear whether two people are the same, this class writes a <i>question</i> into
+ * {@code people.csv}, which the staff answer with yes or no. The work is delegated to {@link
+ * KnownPeople} (who is who), {@link SubmissionIndex} (who submitted what), {@link MixedUpResults}
+ * and {@link PendingDates}.
  */
 public final class CoursePeople {
 
@@ -43,13 +55,12 @@ public final class CoursePeople {
   private static final int VERSION = 1;
 
   /**
-   * The content of the JSON file.
+   * The content of the JSON file. The nullable fields are missing in files from earlier releases.
    *
-   * @param listed the lines of the class list
-   * @param mixedUp null in a file from an earlier version
-   * @param pending null in a file from an earlier version
-   * @param facts the versions and deadlines, which refer to the lines and so must be saved with
-   *     them; null in a file from an earlier version
+   * @param lines all mentions
+   * @param tables the mentions in each table or download
+   * @param listed the class list
+   * @param works the submissions
    */
   private record Saved(
       String format,
@@ -64,18 +75,28 @@ public final class CoursePeople {
       @Nullable JsonElement facts) {}
 
   private final KnownPeople known = new KnownPeople();
-  private final SubmissionIndex works = new SubmissionIndex(known);
-  private final MixedUpResults mixedUp = new MixedUpResults(known, works);
-  public final PendingDates pending = new PendingDates(known);
-  private @Nullable JsonElement savedFacts;
+  private final SubmissionIndex submissions = new SubmissionIndex(known);
 
-  /** The lines of the class list. */
-  private List<Integer> last = List.of();
+  /** Submissions that need regrading because two students were once treated as one person. */
+  private final MixedUpResults mixedUp = new MixedUpResults(known, submissions);
+
+  /** Dates from rosters for submissions that haven't arrived yet. */
+  public final PendingDates pending = new PendingDates(known);
 
   /**
-   * Loads a folder's list, or builds it from the files that an earlier version wrote there.
+   * The students' submitted versions and deadlines, as JSON that {@code CourseFacts} interprets.
+   * They refer to mentions, so they are saved in the same file.
+   */
+  private @Nullable JsonElement savedFacts;
+
+  /** The students on the current roster, as mentions in the roster's order. */
+  private List<Integer> classList = List.of();
+
+  /**
+   * Loads a folder's list and the staff's answers. If there is no list, builds one from the files
+   * that an earlier release wrote there.
    *
-   * @param labs each lab's results folder by its name in the list, in course order
+   * @param labs each lab's results folder by the lab's name, in course order
    * @param sheets the most recent worksheets from the learning platforms
    * @throws CourseException if one of the staff's answers is invalid
    */
@@ -105,11 +126,12 @@ public final class CoursePeople {
     saved.lines.forEach(people.known::add);
     people.known.tables.putAll(saved.tables);
     people.known.answers.addAll(saved.answers);
-    people.last = Objects.requireNonNullElse(saved.listed, List.of());
+    people.classList = Objects.requireNonNullElse(saved.listed, List.of());
     people.savedFacts = saved.facts;
-    saved.works.forEach(people.works::put);
+    saved.works.forEach(people.submissions::put);
     people.pending.entries.addAll(Objects.requireNonNullElse(saved.pending, List.of()));
     if (saved.mixedUp == null) {
+      // The file is from a release that could mix up students with similar ids.
       people.mixedUp.findIgnored();
     } else {
       people.mixedUp.entries.addAll(saved.mixedUp);
@@ -126,20 +148,22 @@ public final class CoursePeople {
    * answer.
    */
   public void save(ResultFolder results, JsonElement facts) throws IOException {
-    List<Question> open = questions();
-    open.stream().filter(one -> !known.answers.contains(one)).forEach(known.answers::add);
-    PeopleFile.write(results.root(), this, known.answers, open);
+    List<Question> unanswered = questions();
+    unanswered.stream()
+        .filter(question -> !known.answers.contains(question))
+        .forEach(known.answers::add);
+    PeopleFile.write(results.root(), this, known.answers, unanswered);
     Path file = results.root().resolve(FILE);
-    List<Work> all = new ArrayList<>(works.all());
-    all.sort(Comparator.comparing(Work::lab).thenComparing(Work::folder));
+    List<Work> sortedSubmissions = new ArrayList<>(submissions.all());
+    sortedSubmissions.sort(Comparator.comparing(Work::lab).thenComparing(Work::folder));
     Saved saved =
         new Saved(
             FORMAT,
             VERSION,
             known.lines,
             known.tables,
-            last,
-            all,
+            classList,
+            sortedSubmissions,
             known.answers,
             List.copyOf(mixedUp.entries),
             List.copyOf(pending.entries),
@@ -147,24 +171,30 @@ public final class CoursePeople {
     WholeFile.writeSafely(file, (new Gson().toJson(saved) + "\n").getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Makes a roster the class list. A table of dates only adds its new students to the list. */
+  /**
+   * Replaces the class list with a roster's students. A table with the staff's own dates may list
+   * only some students, so it extends the class list instead.
+   */
   public void list(RosterFile file) {
     List<Integer> rows = lines(file);
-    List<Integer> classList = new ArrayList<>(file.mayBePartial() ? last : List.of());
-    Set<Integer> listed = known.people(classList);
-    Set<String> teams = works.namesWithListedAuthors();
+    List<Integer> updated = new ArrayList<>(file.mayBePartial() ? classList : List.of());
+    Set<Integer> alreadyListed = known.people(updated);
+    Set<String> submissionsWithAuthors = submissions.namesWithListedAuthors();
     for (int row : rows) {
-      PersonLine line = known.lines.get(row);
-      boolean standsForTeam =
-          file.mayBePartial() && !line.identifiesPerson() && teams.contains(line.folder());
-      if (!standsForTeam && !listed.contains(personAt(row))) {
-        classList.add(row);
+      PersonLine mention = known.lines.get(row);
+      // A row that only gives dates for a known submission is not another student.
+      boolean onlyNamesSubmission =
+          file.mayBePartial()
+              && !mention.identifiesPerson()
+              && submissionsWithAuthors.contains(mention.folder());
+      if (!onlyNamesSubmission && !alreadyListed.contains(personAt(row))) {
+        updated.add(row);
       }
     }
-    last = classList;
+    classList = updated;
   }
 
-  /** Adds a table; returns the line of each row. */
+  /** Adds a table unless it is known; returns the mention in each row. */
   public List<Integer> lines(RosterFile file) {
     return known.rows(known.table(file));
   }
@@ -173,36 +203,33 @@ public final class CoursePeople {
     return known.lines.size();
   }
 
-  /** The number of the person whom a line mentions. */
-  public int personAt(int line) {
-    return known.same().of(line);
+  /** The person to whom a mention refers. */
+  public int personAt(int mention) {
+    return known.same().of(mention);
   }
 
-  public boolean isNamedInRoster(int line) {
-    return known.isNamedInRoster(line);
+  public boolean isNamedInRoster(int mention) {
+    return known.isNamedInRoster(mention);
   }
 
   /** Each person's rows in a table. A row that names only a submission is about all its authors. */
   public Map<Integer, List<Student>> rowsByPerson(String lab, RosterFile file) {
     Map<Integer, List<Student>> rows = new LinkedHashMap<>();
-    List<Integer> lines = lines(file);
-    for (int i = 0; i < lines.size(); i++) {
+    List<Integer> mentions = lines(file);
+    for (int i = 0; i < mentions.size(); i++) {
       Student row = file.rows().get(i).student();
       Set<Integer> authors =
-          isNamedInRoster(lines.get(i)) ? Set.of() : works.by(lab, row.submission());
-      for (int person : authors.isEmpty() ? Set.of(personAt(lines.get(i))) : authors) {
+          isNamedInRoster(mentions.get(i)) ? Set.of() : submissions.by(lab, row.submission());
+      for (int person : authors.isEmpty() ? Set.of(personAt(mentions.get(i))) : authors) {
         rows.computeIfAbsent(person, key -> new ArrayList<>()).add(row);
       }
     }
     return rows;
   }
 
-  /** Adds a roster in which several rows may be the same person. */
+  /** Replaces the class list with rows of which several may be the same person. */
   void list(List<Student> rows) {
-    last =
-        rows.stream()
-            .map(row -> known.add(PersonLine.row(new RosterEntry(row, List.of()), false)))
-            .toList();
+    classList = rows.stream().map(row -> known.add(PersonLine.fromStudent(row))).toList();
   }
 
   /** Adds rows from a table other than the roster; returns their person numbers. */
@@ -217,59 +244,67 @@ public final class CoursePeople {
 
   /** The people on the class list. */
   public Set<Integer> listed() {
-    return known.people(last);
+    return known.people(classList);
   }
 
   /**
-   * Adds another folder's list.
+   * Merges another results folder's list into this one.
    *
-   * @param withResults true if its results were copied under their names
-   * @return the index here of each of its lines
+   * @return for each of the other list's mentions, its index in this list
    */
-  public List<Integer> add(CoursePeople other, boolean withResults) {
+  public List<Integer> add(CoursePeople other, SubmissionIndex.MergeMode mode) {
     KnownPeople.Added added = known.add(other.known);
-    last = last.isEmpty() ? other.last.stream().map(added.lines()::get).toList() : last;
-    works.add(other.works, added, withResults);
+    if (classList.isEmpty()) {
+      classList = other.classList.stream().map(added.lines()::get).toList();
+    }
+    submissions.add(other.submissions, added, mode);
     other.pending.entries.forEach(
         entry -> pending.entries.add(entry.at(added.lines().get(entry.line()))));
     return added.lines();
   }
 
   /**
-   * Takes each result that unrelated people share away from them; returns the names of those
-   * results.
+   * Finds the results that are assigned to several unrelated people, who were once treated as one
+   * person. Unassigns them, marks the submissions for regrading, and returns the results' names.
    */
   public Set<String> separateMixedUp(String lab) {
     return mixedUp.separate(lab);
   }
 
   /**
-   * Updates the index from a lab's results. Those that are not {@code explained} by a version may
-   * be new to it.
+   * Updates the submissions from a lab's results folder, where the staff may have added or deleted
+   * results.
+   *
+   * @param results the names of all results in the folder
+   * @param accountedFor those for which the caller already knows the submission
    */
-  public void findResults(String lab, List<String> results, Set<String> explained) {
-    works.found(lab, results, explained);
+  public void findResults(String lab, List<String> results, Set<String> accountedFor) {
+    submissions.found(lab, results, accountedFor);
     mixedUp.forgetGraded(lab);
   }
 
   /**
    * Records who made a lab's submissions.
    *
-   * @param handedIn the students as the download names them, at least one per submission
-   * @param given the roster given with them, or null
+   * @param downloadEntries the students as the download names them, at least one per submission
+   * @param roster the roster given with them, or null
    * @param chosen the submissions to prefer if their students submitted several
    */
   public void handedIn(
-      String lab, List<Student> handedIn, @Nullable RosterFile given, Collection<String> chosen) {
-    works.handedIn(lab, handedIn, given);
-    chosen.forEach(folder -> works.choose(lab, folder));
+      String lab,
+      List<Student> downloadEntries,
+      @Nullable RosterFile roster,
+      Collection<String> chosen) {
+    submissions.handedIn(lab, downloadEntries, roster);
+    chosen.forEach(name -> submissions.choose(lab, name));
   }
 
   /**
-   * Records which of this run's submissions contain a lab. Call it for the labs in course order.
+   * Records that the named submissions contain code for a lab. Call it for the labs in course
+   * order, because only each submission's last lab is kept.
    */
-  public void hold(String lab, Collection<String> submissions) {
-    submissions.forEach(one -> works.lastLabs.put(one, lab));
+  public void hold(String lab, Collection<String> names) {
+    names.forEach(name -> submissions.lastLabs.put(name, lab));
   }
 
   /** The people who have ever had this name, email, login or id. */
@@ -278,7 +313,7 @@ public final class CoursePeople {
   }
 
   public SubmissionIndex works() {
-    return works;
+    return submissions;
   }
 
   /**
@@ -294,53 +329,45 @@ public final class CoursePeople {
     return known.student(person);
   }
 
-  /** Describes the two people in a question. If they were merged, it uses their earlier names. */
-  List<String> describe(Question two) {
-    boolean areOne = known.same().of(two.one()) == known.same().of(two.other());
-    return Stream.of(two.one(), two.other())
-        .map(
-            line ->
-                areOne
-                    ? known.lines.get(line).completing(Student.of(""), true)
-                    : student(known.same().of(line)))
-        .map(one -> one.name().isEmpty() ? one.submission() : one.inFull())
-        .toList();
+  /**
+   * Names the two people in a question. If they have since been merged, each is named as originally
+   * mentioned.
+   */
+  List<String> describe(Question question) {
+    boolean areMerged = personAt(question.one()) == personAt(question.other());
+    List<String> names = new ArrayList<>();
+    for (int mention : List.of(question.one(), question.other())) {
+      Student student =
+          areMerged ? known.lines.get(mention).toStudent() : student(personAt(mention));
+      names.add(student.name().isEmpty() ? student.submission() : student.inFull());
+    }
+    return names;
   }
 
   /** The pairs who may be the same person, where at least one of the two has a submission. */
   List<Question> questions() {
-    Set<Integer> busy = new HashSet<>();
-    works.all().forEach(work -> busy.addAll(known.people(work.by())));
+    Set<Integer> authors = new HashSet<>();
+    submissions.all().forEach(submission -> authors.addAll(known.people(submission.by())));
     return known.same().questions().stream()
-        .filter(two -> busy.contains(two.one()) || busy.contains(two.other()))
+        .filter(question -> authors.contains(question.one()) || authors.contains(question.other()))
         .toList();
   }
 
   /** The unanswered questions, formatted for the staff. */
   public List<String> open() {
     return questions().stream()
-        .map(two -> String.join(": the same person as ", describe(two)) + "?")
+        .map(question -> String.join(": the same person as ", describe(question)) + "?")
         .toList();
   }
 
   /** Lists the submissions to regrade because their students were wrongly treated as one person. */
   public List<String> mixedUp() {
-    List<String> lines = new ArrayList<>();
-    for (MixedUpResults.Entry entry : mixedUp.entries) {
-      String where = entry.folder() + (entry.lab().isEmpty() ? "" : ", lab " + entry.lab());
-      mixedUp.waiting(entry).forEach(who -> lines.add(student(who).inFull() + ": " + where));
-    }
-    return lines;
+    return mixedUp.describe();
   }
 
   /** True if the name refers to a mixed-up submission or one of its students. */
   public boolean isMixedUp(String lab, String name) {
-    return mixedUp.entries.stream()
-        .filter(entry -> entry.lab().equals(lab))
-        .anyMatch(
-            entry ->
-                RosterColumn.caseless(entry.folder()).equals(RosterColumn.caseless(name))
-                    || !Collections.disjoint(mixedUp.waiting(entry), named(name)));
+    return mixedUp.includes(lab, name);
   }
 
   /** The file with the questions for the staff. */
@@ -348,20 +375,23 @@ public final class CoursePeople {
     return results.root().resolve(PeopleFile.NAME);
   }
 
-  /** For each person whose identity is unclear, the reason. */
+  /** For each person in an unanswered question, a remark such as {@code may be Jane Doe (jdoe)}. */
   public Map<Integer, String> doubts() {
-    Map<Integer, Set<String>> others = new TreeMap<>();
-    for (Question two : questions()) {
-      add(others, two.one(), two.other());
-      add(others, two.other(), two.one());
+    Map<Integer, Set<String>> possibleMatches = new TreeMap<>();
+    for (Question question : questions()) {
+      addMatch(possibleMatches, question.one(), question.other());
+      addMatch(possibleMatches, question.other(), question.one());
     }
     Map<Integer, String> doubts = new TreeMap<>();
-    others.forEach((who, all) -> doubts.put(who, "may be " + String.join(" or ", all)));
+    possibleMatches.forEach(
+        (person, names) -> doubts.put(person, "may be " + String.join(" or ", names)));
     return doubts;
   }
 
-  private void add(Map<Integer, Set<String>> others, int one, int other) {
-    others.computeIfAbsent(one, o -> new LinkedHashSet<>()).add(student(other).inFull());
+  private void addMatch(Map<Integer, Set<String>> possibleMatches, int person, int match) {
+    possibleMatches
+        .computeIfAbsent(person, key -> new LinkedHashSet<>())
+        .add(student(match).inFull());
   }
 
   /**
@@ -369,15 +399,17 @@ public final class CoursePeople {
    * was mixed up.
    */
   public List<Student> students(Collection<Integer> others) {
-    Set<Integer> all = new LinkedHashSet<>(listed());
-    all.addAll(others);
+    Set<Integer> people = new LinkedHashSet<>(listed());
+    people.addAll(others);
     Map<Integer, String> doubts = doubts();
     for (MixedUpResults.Entry entry : mixedUp.entries) {
-      for (int who : mixedUp.waiting(entry)) {
-        all.add(who);
-        doubts.putIfAbsent(who, entry.folder() + " must be graded again");
+      for (int person : mixedUp.waiting(entry)) {
+        people.add(person);
+        doubts.putIfAbsent(person, entry.folder() + " must be graded again");
       }
     }
-    return all.stream().map(who -> student(who).in(who, doubts.getOrDefault(who, ""))).toList();
+    return people.stream()
+        .map(person -> student(person).in(person, doubts.getOrDefault(person, "")))
+        .toList();
   }
 }

@@ -8,8 +8,10 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.RosterColumn;
 import paxoslab.course.Student;
@@ -18,184 +20,238 @@ import paxoslab.course.people.PersonLine.Kind;
 import paxoslab.course.people.SamePerson.Question;
 
 /**
- * Stores every {@link PersonLine} ever seen, and looks people up in them. Lines are only added, so
- * giving an old roster again loses nothing. Their grouping into people is recomputed after each
- * change, so that later information applies to all labs.
+ * Stores every mention of a student that was ever seen in a table or a download, and looks people
+ * up by name or by identifier (an id, login or email).
+ *
+ * <p>A mention is referred to by its index in {@link #lines}, and a person by the index of their
+ * first mention. Mentions are never removed, so giving an old roster again loses nothing. {@link
+ * SamePerson} groups them into people. That grouping is recomputed after each change, so that later
+ * information applies to all labs.
  */
 final class KnownPeople {
+  /** The name of the table without rows, which is not stored. */
+  static final String EMPTY_TABLE = "";
+
+  /** All distinct mentions, oldest first. */
   final List<PersonLine> lines = new ArrayList<>();
 
   /**
-   * The lines of each table and download. Two lines in one are different people unless they share a
-   * key.
+   * The mentions in each table or download, under the generated names t1, t2 and so on. Two
+   * mentions in one table are different people unless they share an identifier.
    */
   final Map<String, List<Integer>> tables = new LinkedHashMap<>();
 
-  /** All questions that the staff were ever asked, with their answers. */
+  /**
+   * Every question that the staff were asked on whether two people are the same, with any answer.
+   */
   final List<Question> answers = new ArrayList<>();
 
-  private final Map<PersonLine, Integer> places = new HashMap<>();
-  private @Nullable SamePerson same;
-  private final Map<Integer, List<Integer>> linesOf = new HashMap<>();
-  private final Map<Object, Set<Integer>> known = new HashMap<>();
+  private final Map<PersonLine, Integer> mentionIndexes = new HashMap<>();
 
-  /** Adds a line unless it is known; returns its index. */
-  int add(PersonLine line) {
-    Integer place = places.putIfAbsent(line, lines.size());
-    if (place == null) {
-      lines.add(line);
-      same = null;
+  /** Null if it is stale, in which case the three maps below are stale too. */
+  private @Nullable SamePerson grouping;
+
+  private final Map<Integer, List<Integer>> mentionsByPerson = new HashMap<>();
+  private final Map<Key, Set<Integer>> peopleByIdentifier = new HashMap<>();
+
+  /** Keyed by each of a name's {@link PersonName#keys normalized forms}. */
+  private final Map<String, Set<Integer>> peopleByName = new HashMap<>();
+
+  /** Adds a mention unless it is known; returns its index. */
+  int add(PersonLine mention) {
+    Integer existing = mentionIndexes.putIfAbsent(mention, lines.size());
+    if (existing != null) {
+      return existing;
     }
-    return place == null ? lines.size() - 1 : place;
+    lines.add(mention);
+    grouping = null;
+    return lines.size() - 1;
   }
 
-  /** Adds a table; returns its name. */
+  /** Adds a table and its rows unless they are known; returns the table's name. */
   String table(RosterFile file) {
-    boolean isLasting = file.source() == RosterFile.Source.LASTING;
-    boolean hasStaffsIds = file.givenColumns().contains(RosterColumn.ID);
+    boolean hasIdsFromStaff = file.givenColumns().contains(RosterColumn.ID);
     return table(
         file.rows().stream()
-            .map(row -> PersonLine.row(row, isLasting))
-            .map(line -> add(hasStaffsIds ? line.fromStaffTable() : line))
+            .map(row -> PersonLine.row(row, file.source()))
+            .map(mention -> add(hasIdsFromStaff ? mention.fromStaffTable() : mention))
             .toList());
   }
 
-  /** Adds lines that belong to one table or download; returns its name. */
-  String table(List<Integer> its) {
-    if (its.isEmpty()) {
-      return "";
+  /** Records that these mentions form one table or download; returns its name. */
+  String table(List<Integer> rows) {
+    if (rows.isEmpty()) {
+      return EMPTY_TABLE;
     }
     for (Map.Entry<String, List<Integer>> table : tables.entrySet()) {
-      if (table.getValue().equals(its)) {
+      if (table.getValue().equals(rows)) {
         return table.getKey();
       }
     }
     String name = "t" + (tables.size() + 1);
-    tables.put(name, its);
-    same = null;
+    tables.put(name, rows);
+    grouping = null;
     return name;
   }
 
-  /**
-   * Merges another list into this one.
-   *
-   * @return the new indexes of its lines and the new names of its tables
-   */
+  /** Merges another results folder's mentions, tables and answered questions into these. */
   Added add(KnownPeople other) {
-    List<Integer> at = other.lines.stream().map(this::add).toList();
-    Map<String, String> names = new HashMap<>(Map.of("", ""));
+    List<Integer> newIndexes = other.lines.stream().map(this::add).toList();
+    Map<String, String> newNames = new HashMap<>(Map.of(EMPTY_TABLE, EMPTY_TABLE));
     other.tables.forEach(
-        (name, rows) -> names.put(name, table(rows.stream().map(at::get).toList())));
-    for (Question one : other.answers) {
-      Question here = new Question(at.get(one.one()), at.get(one.other()), one.isSame());
-      if (here.isSame() != null && !answers.contains(here)) {
-        answers.add(here);
+        (name, rows) -> newNames.put(name, table(rows.stream().map(newIndexes::get).toList())));
+    for (Question question : other.answers) {
+      Question renumbered =
+          new Question(
+              newIndexes.get(question.one()), newIndexes.get(question.other()), question.isSame());
+      if (renumbered.isSame() != null && !answers.contains(renumbered)) {
+        answers.add(renumbered);
       }
     }
-    same = null;
-    return new Added(at, names);
+    grouping = null;
+    return new Added(newIndexes, newNames);
   }
 
-  /** Maps another list's line indexes and table names to this list's. */
+  /** Maps the mention indexes and table names of a merged folder to those that they have here. */
   record Added(List<Integer> lines, Map<String, String> tables) {}
 
-  boolean isNamedInRoster(int line) {
-    return lines.get(line).isRow() && lines.get(line).identifiesPerson();
+  /** True if the mention is a table row rather than a name in a download. */
+  boolean isRow(int mention) {
+    return lines.get(mention).isRow();
+  }
+
+  /** True if the mention is a table row with a name or an identifier. */
+  boolean isNamedInRoster(int mention) {
+    return isRow(mention) && lines.get(mention).identifiesPerson();
   }
 
   List<Integer> rows(String table) {
     return tables.getOrDefault(table, List.of());
   }
 
-  /** The current grouping of lines into people. Also rebuilds the lookup maps if they are stale. */
+  /** The ids in these mentions that may be valid for only one assignment, as Moodle's are. */
+  Set<String> perAssignmentIds(Collection<Integer> indexes) {
+    return indexes.stream()
+        .map(lines::get)
+        .flatMap(mention -> mention.keys().stream().filter(id -> !mention.isLasting(id)))
+        .map(Key::text)
+        .collect(Collectors.toSet());
+  }
+
+  /** The current grouping of mentions into people. */
   SamePerson same() {
-    SamePerson now = same;
-    if (now == null) {
-      now = new SamePerson(lines, tables.values(), answers);
-      same = now;
-      linesOf.clear();
-      known.clear();
-      for (int i = 0; i < lines.size(); i++) {
-        int who = now.of(i);
-        PersonLine line = lines.get(i);
-        linesOf.computeIfAbsent(who, w -> new ArrayList<>()).add(i);
-        line.keys().forEach(key -> know(key, who));
-        PersonName.keys(line.name()).forEach(name -> know(name, who));
+    regroupIfStale();
+    return Objects.requireNonNull(grouping);
+  }
+
+  private void regroupIfStale() {
+    if (grouping != null) {
+      return;
+    }
+    grouping = new SamePerson(lines, tables.values(), answers);
+    mentionsByPerson.clear();
+    peopleByIdentifier.clear();
+    peopleByName.clear();
+    for (int i = 0; i < lines.size(); i++) {
+      int person = grouping.of(i);
+      PersonLine mention = lines.get(i);
+      mentionsByPerson.computeIfAbsent(person, key -> new ArrayList<>()).add(i);
+      for (Key identifier : mention.keys()) {
+        peopleByIdentifier.computeIfAbsent(identifier, key -> new TreeSet<>()).add(person);
+      }
+      for (String name : PersonName.keys(mention.name())) {
+        peopleByName.computeIfAbsent(name, key -> new TreeSet<>()).add(person);
       }
     }
-    return now;
   }
 
-  private void know(Object text, int who) {
-    known.computeIfAbsent(text, t -> new TreeSet<>()).add(who);
-  }
-
-  Set<Integer> people(Collection<Integer> some) {
+  /** The people to whom these mentions refer, in order. */
+  Set<Integer> people(Collection<Integer> indexes) {
     Set<Integer> people = new LinkedHashSet<>();
-    some.forEach(line -> people.add(same().of(line)));
+    indexes.forEach(mention -> people.add(same().of(mention)));
     return people;
   }
 
-  /** The people who share an id, login or email with one of these lines. */
-  Set<Integer> sharingAKey(Collection<Integer> some) {
-    same();
-    Set<Integer> found = new TreeSet<>();
-    for (int line : some) {
-      lines.get(line).keys().forEach(key -> found.addAll(known.getOrDefault(key, Set.of())));
+  /** The people who share an identifier with one of these mentions. */
+  Set<Integer> sharingAKey(Collection<Integer> indexes) {
+    Set<Integer> people = new TreeSet<>();
+    for (int mention : indexes) {
+      lines
+          .get(mention)
+          .keys()
+          .forEach(identifier -> people.addAll(peopleWithIdentifier(identifier)));
     }
-    return found;
+    return people;
   }
 
-  /** The person number for a row of any table, or {@link Student#NOBODY}. */
+  /**
+   * Finds the person in a row of any table, or returns {@link Student#NOBODY}. An identifier that
+   * only one person has decides. Otherwise the name must single out one person.
+   */
   int person(Student row) {
-    PersonLine line = PersonLine.row(new RosterEntry(row, List.of()), false);
-    SamePerson now = same();
-    Set<Integer> found = new TreeSet<>();
-    for (Key key : line.keys()) {
-      Set<Integer> its = known.getOrDefault(key, Set.of());
-      if (its.size() == 1) {
-        return its.iterator().next();
+    PersonLine mention = PersonLine.fromStudent(row);
+    Set<Integer> sharingIdentifier = new TreeSet<>();
+    for (Key identifier : mention.keys()) {
+      Set<Integer> owners = peopleWithIdentifier(identifier);
+      if (owners.size() == 1) {
+        return owners.iterator().next();
       }
-      found.addAll(its);
+      sharingIdentifier.addAll(owners);
     }
-    Set<Integer> named = new TreeSet<>();
-    PersonName.keys(line.name()).forEach(n -> named.addAll(known.getOrDefault(n, Set.of())));
-    if (!found.isEmpty()) {
-      named.retainAll(found);
+    Set<Integer> candidates = peopleWithName(mention.name());
+    if (!sharingIdentifier.isEmpty()) {
+      candidates.retainAll(sharingIdentifier);
     }
-    return named.size() == 1 ? now.of(named.iterator().next()) : Student.NOBODY;
+    return candidates.size() == 1 ? same().of(candidates.iterator().next()) : Student.NOBODY;
   }
 
   /** The people who have ever had this name, email, login or id. */
   Set<Integer> named(String text) {
-    same();
-    List<Object> texts = new ArrayList<>(PersonName.keys(text));
+    Set<Integer> people = peopleWithName(text);
     for (Kind kind : Kind.values()) {
-      texts.add(new Key(kind, RosterColumn.caseless(text)));
-      texts.add(new Key(kind, PersonLine.number(text)));
+      people.addAll(peopleWithIdentifier(new Key(kind, RosterColumn.caseless(text))));
+      people.addAll(peopleWithIdentifier(new Key(kind, PersonLine.number(text))));
     }
-    Set<Integer> found = new TreeSet<>();
-    texts.forEach(one -> found.addAll(known.getOrDefault(one, Set.of())));
-    return found;
+    return people;
   }
 
-  /** A person's details according to the newest tables. */
+  private Set<Integer> peopleWithIdentifier(Key identifier) {
+    regroupIfStale();
+    return peopleByIdentifier.getOrDefault(identifier, Set.of());
+  }
+
+  private Set<Integer> peopleWithName(String name) {
+    regroupIfStale();
+    Set<Integer> people = new TreeSet<>();
+    PersonName.keys(name).forEach(form -> people.addAll(peopleByName.getOrDefault(form, Set.of())));
+    return people;
+  }
+
+  /**
+   * Combines a person's mentions into one record. Newer mentions win, except that a download never
+   * replaces the name from a table, and an identifier that stands in for a name never replaces a
+   * real name.
+   */
   Student student(int person) {
-    same();
-    Student is = Student.of("");
-    Set<List<String>> seen = new HashSet<>();
-    boolean isListed = false;
-    boolean hasName = false;
-    for (int at : linesOf.getOrDefault(person, List.of())) {
-      PersonLine line = lines.get(at);
+    regroupIfStale();
+    Student student = Student.of("");
+    Set<List<String>> seenNamesAndEmails = new HashSet<>();
+    boolean hasTableRow = false;
+    boolean hasRealName = false;
+    for (int index : mentionsByPerson.getOrDefault(person, List.of())) {
+      PersonLine mention = lines.get(index);
       // An old roster that is given again must not bring back an old name.
-      boolean isNew = seen.add(List.of(line.name(), line.email())) && !line.name().isEmpty();
-      boolean mayRename = (line.isRow() || !isListed) && (line.hasName() || !hasName);
-      boolean takesName = is.name().isEmpty() || (isNew && mayRename);
-      isListed |= line.isRow();
-      hasName |= line.hasName();
-      is = line.completing(is, takesName);
+      boolean isNew =
+          seenNamesAndEmails.add(List.of(mention.name(), mention.email()))
+              && !mention.name().isEmpty();
+      boolean mayRename = (mention.isRow() || !hasTableRow) && (mention.hasName() || !hasRealName);
+      boolean replacesName = student.name().isEmpty() || (isNew && mayRename);
+      hasTableRow |= mention.isRow();
+      hasRealName |= mention.hasName();
+      student = mention.completing(student, replacesName);
     }
-    return is.name().isEmpty() ? is.as(is.submission(), is.submission()) : is;
+    return student.name().isEmpty()
+        ? student.as(student.submission(), student.submission())
+        : student;
   }
 }

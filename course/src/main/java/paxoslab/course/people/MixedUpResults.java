@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import paxoslab.course.RosterColumn;
 import paxoslab.course.people.SamePerson.Question;
 import paxoslab.course.people.SubmissionIndex.Work;
 
@@ -24,63 +25,65 @@ final class MixedUpResults {
   final Set<Entry> entries = new LinkedHashSet<>();
 
   private final KnownPeople known;
-  private final SubmissionIndex works;
+  private final SubmissionIndex index;
 
-  MixedUpResults(KnownPeople known, SubmissionIndex works) {
+  MixedUpResults(KnownPeople known, SubmissionIndex index) {
     this.known = known;
-    this.works = works;
+    this.index = index;
   }
 
   /**
    * Finds submissions that were ignored as a late resubmission by someone with a similar id. They
-   * occur only in lists from versions that didn't distinguish such ids.
+   * occur only in lists from earlier releases, which didn't distinguish ids such as u1234 and
+   * g1234.
    */
   void findIgnored() {
-    for (Work work : works.all()) {
-      if (work.place().isEmpty()) {
-        Set<Integer> graded = works.results(work.lab()).keySet();
-        if (Collections.disjoint(graded, known.people(work.by()))
-            && !Collections.disjoint(graded, known.sharingAKey(work.by()))) {
-          entries.add(new Entry(work.lab(), work.folder()));
+    for (Work submission : index.all()) {
+      if (!submission.hasResult()) {
+        Set<Integer> peopleWithResults = index.results(submission.lab()).keySet();
+        if (Collections.disjoint(peopleWithResults, known.people(submission.by()))
+            && !Collections.disjoint(peopleWithResults, known.sharingAKey(submission.by()))) {
+          entries.add(new Entry(submission.lab(), submission.folder()));
         }
       }
     }
   }
 
   /**
-   * Takes each result that unrelated people share away from them; returns the names of those
-   * results.
+   * Finds the results that are assigned to several unrelated people. Unassigns them, marks the
+   * submissions for regrading, and returns the results' names.
    */
   Set<String> separate(String lab) {
-    Map<String, List<Work>> places =
-        works.all().stream()
-            .filter(work -> work.lab().equals(lab) && !work.place().isEmpty())
+    Map<String, List<Work>> byResultName =
+        index.all().stream()
+            .filter(submission -> submission.lab().equals(lab) && submission.hasResult())
             .collect(Collectors.groupingBy(Work::place, TreeMap::new, Collectors.toList()));
-    places.values().removeIf(this::areOfOneTeam);
-    for (Work work : places.values().stream().flatMap(List::stream).toList()) {
-      entries.add(new Entry(lab, work.folder()));
-      works.place(lab, work.folder(), "");
+    byResultName.values().removeIf(this::areOfOneTeam);
+    for (Work submission : byResultName.values().stream().flatMap(List::stream).toList()) {
+      entries.add(new Entry(lab, submission.folder()));
+      index.clearResult(lab, submission.folder());
     }
-    return new HashSet<>(places.keySet());
+    return new HashSet<>(byResultName.keySet());
   }
 
   /** True if shared members or unanswered questions connect all these submissions. */
-  private boolean areOfOneTeam(List<Work> all) {
-    if (all.size() == 1) {
+  private boolean areOfOneTeam(List<Work> submissions) {
+    if (submissions.size() == 1) {
       return true;
     }
     List<Set<Integer>> links = new ArrayList<>();
-    all.forEach(work -> links.add(known.people(work.by())));
-    for (Question open : known.same().questions()) {
-      links.add(Set.of(open.one(), open.other()));
+    submissions.forEach(submission -> links.add(known.people(submission.by())));
+    for (Question question : known.same().questions()) {
+      links.add(Set.of(question.one(), question.other()));
     }
     Set<Integer> team = new HashSet<>(links.get(0));
-    int before;
+    int sizeBefore;
     do {
-      before = team.size();
+      sizeBefore = team.size();
       links.stream().filter(link -> !Collections.disjoint(team, link)).forEach(team::addAll);
-    } while (team.size() > before);
-    return all.stream().allMatch(work -> team.containsAll(known.people(work.by())));
+    } while (team.size() > sizeBefore);
+    return submissions.stream()
+        .allMatch(submission -> team.containsAll(known.people(submission.by())));
   }
 
   /** Forgets the submissions of a lab whose students have results again. */
@@ -88,10 +91,35 @@ final class MixedUpResults {
     entries.removeIf(entry -> entry.lab.equals(lab) && waiting(entry).isEmpty());
   }
 
+  /** One line for each student who is waiting for a regrade, with their submission and its lab. */
+  List<String> describe() {
+    List<String> lines = new ArrayList<>();
+    for (Entry entry : entries) {
+      String submission = entry.folder + (entry.lab.isEmpty() ? "" : ", lab " + entry.lab);
+      for (int person : waiting(entry)) {
+        lines.add(known.student(person).inFull() + ": " + submission);
+      }
+    }
+    return lines;
+  }
+
+  /**
+   * True if the name refers to one of these submissions, or to a student who is waiting for its
+   * regrade.
+   */
+  boolean includes(String lab, String name) {
+    return entries.stream()
+        .filter(entry -> entry.lab.equals(lab))
+        .anyMatch(
+            entry ->
+                RosterColumn.caseless(entry.folder).equals(RosterColumn.caseless(name))
+                    || !Collections.disjoint(waiting(entry), known.named(name)));
+  }
+
   /** The authors of a submission who have no result in its lab. */
   Set<Integer> waiting(Entry entry) {
-    Set<Integer> people = new LinkedHashSet<>(works.by(entry.lab, entry.folder));
-    people.removeAll(works.results(entry.lab).keySet());
+    Set<Integer> people = new LinkedHashSet<>(index.by(entry.lab, entry.folder));
+    people.removeAll(index.results(entry.lab).keySet());
     return people;
   }
 }

@@ -38,7 +38,9 @@ final class MoodleLayout {
           .map(RosterColumn::plain)
           .toList();
 
-  /** The columns whose right neighbour is found by position. */
+  /**
+   * The columns whose right neighbour is found by position, so no unknown column may follow them.
+   */
   private static final List<String> ANCHORS = List.of("identifier", "grade", "lastmodifiedgrade");
 
   /** A word for "participant" and a number. Excludes ids such as u1234 from the staff's tables. */
@@ -48,38 +50,39 @@ final class MoodleLayout {
 
   /** The index of the grade column; empty if the table is not a Moodle worksheet. */
   static OptionalInt grade(RosterTable table) {
-    boolean numbered =
+    boolean hasParticipantNumbers =
         !table.rows().isEmpty()
             && RosterColumn.SUBMISSION.in(table.header()) < 0
             && table.rows().stream().allMatch(row -> row.cells().get(0).matches(IDENTIFIER));
-    if (!numbered) {
+    if (!hasParticipantNumbers) {
       return OptionalInt.empty();
     }
     List<String> names = table.header().stream().map(RosterColumn::plain).toList();
-    int named = Collections.indexOfSubList(names, List.of("grade", "maximumgrade"));
+    int namedColumn = Collections.indexOfSubList(names, List.of("grade", "maximumgrade"));
     return IntStream.range(2, names.size() - 2)
-        .filter(grade -> named < 0 ? isGradeBesideMaximum(table, grade) : grade == named)
+        .filter(
+            grade -> namedColumn < 0 ? isGradeBesideMaximum(table, grade) : grade == namedColumn)
         // Other numeric columns can only come earlier.
         .max();
   }
 
   private static boolean isGradeBesideMaximum(RosterTable table, int grade) {
-    String most = table.rows().get(0).cells().get(grade + 1).strip();
+    String maximum = table.rows().get(0).cells().get(grade + 1).strip();
     // A roster may have numbers in such columns as late_days and section.
     return table.header().subList(grade, grade + 3).stream().noneMatch(RosterColumn::isName)
-        && Worksheet.NUMBER.matcher(most).matches()
+        && Worksheet.NUMBER.matcher(maximum).matches()
         && table.rows().stream()
             .map(Row::cells)
             .allMatch(
                 cells ->
-                    cells.get(grade + 1).strip().equals(most)
+                    cells.get(grade + 1).strip().equals(maximum)
                         && (cells.get(grade).isBlank()
                             || Worksheet.NUMBER.matcher(cells.get(grade).strip()).matches()));
   }
 
   /** Undoes a user's edits: restores Moodle's column order and drops trailing rows such as sums. */
   static RosterTable asExported(RosterTable table) {
-    List<Integer> order = order(table.header().stream().map(RosterColumn::plain).toList());
+    List<Integer> order = moodleOrder(table.header().stream().map(RosterColumn::plain).toList());
     List<Row> rows = new ArrayList<>();
     for (Row row : table.rows()) {
       List<String> cells = new ArrayList<>(order.stream().map(row.cells()::get).toList());
@@ -87,27 +90,29 @@ final class MoodleLayout {
       rows.add(new Row(row.line(), cells));
     }
     // Every participant's number has the same prefix.
-    while (rows.size() > 1 && !form(rows.get(rows.size() - 1)).equals(form(rows.get(0)))) {
+    while (rows.size() > 1
+        && !identifierShape(rows.get(rows.size() - 1)).equals(identifierShape(rows.get(0)))) {
       rows.remove(rows.size() - 1);
     }
     return new RosterTable(table.file(), order.stream().map(table.header()::get).toList(), rows);
   }
 
-  private static String form(Row row) {
+  /** A row's first cell with each number replaced by 0, such as {@code participant0}. */
+  private static String identifierShape(Row row) {
     return RosterColumn.plain(row.cells().get(0)).replaceAll("\\d+", "0");
   }
 
   /**
    * The column indexes in Moodle's order. An unknown column follows its left neighbour, or goes
-   * last if it would be in the way.
+   * last if it would otherwise be first or follow one of the {@link #ANCHORS}.
    */
-  private static List<Integer> order(List<String> names) {
+  private static List<Integer> moodleOrder(List<String> names) {
     int[] ranks = new int[names.size()];
     for (int i = 0; names.containsAll(ANCHORS) && i < ranks.length; i++) {
       boolean isInTheWay = i == 0 || ANCHORS.contains(names.get(i - 1));
-      int known = COLUMNS.indexOf(names.get(i));
-      if (known >= 0) {
-        ranks[i] = known;
+      int knownRank = COLUMNS.indexOf(names.get(i));
+      if (knownRank >= 0) {
+        ranks[i] = knownRank;
       } else if (isInTheWay) {
         ranks[i] = COLUMNS.size();
       } else {

@@ -23,9 +23,16 @@ import paxoslab.course.RosterTable.Row;
 import paxoslab.course.Student;
 
 /**
- * Reads submission times, due dates and extensions from Moodle's grading worksheet. The column
- * names are in the exporting user's language, but their order is fixed: the assignment's dates (if
- * any student has an override), the grade, the submission time, the grading time, and comments.
+ * Reads submission times, due dates and extensions from Moodle's grading worksheet.
+ *
+ * <p>Moodle can give a student a personal deadline in two ways. An <i>extension</i> appears in the
+ * text of the status cell. An <i>override</i> appears in the due date column.
+ *
+ * <p>The headers are in the exporting user's language. A column is found by its English header if
+ * possible, and otherwise by its content and position. The order is fixed: the status; when
+ * submissions open, are due and close (only if some student has an override); the grade; the
+ * submission time; the grading time; and comments. A method that looks for a column returns -1 if
+ * there is none.
  *
  * @param grade the index of the grade column
  * @see <a
@@ -41,22 +48,36 @@ record MoodleTimes(RosterTable table, int grade) {
   private static final Pattern NUMBER = Pattern.compile("\\p{Nd}+");
 
   /**
-   * The dash between the parts of a submission's status. Moodle 4.5 and later also end with one.
+   * The dash between the parts of a status, as in "Submitted - 2 days late". From Moodle 4.5 on, a
+   * status also ends with a dash.
    */
-  private static final Pattern BESIDE = Pattern.compile("\\h\\p{Pd}\\h");
+  private static final Pattern STATUS_SEPARATOR = Pattern.compile("\\h\\p{Pd}\\h");
 
   /** The number of date columns: when submissions open, are due and close. */
-  private static final int DATES = 3;
+  private static final int DATE_COLUMNS = 3;
 
   /** The submission time's offset from the grade, past the maximum and "can be changed". */
-  private static final int TO_SUBMITTED = 3;
+  private static final int SUBMITTED_OFFSET = 3;
 
-  /** One student's date; {@code unread} describes its cell if that is unreadable. */
-  private record Read(@Nullable Instant moment, String unread) {
-    static final Read NONE = new Read(null, "");
+  /** A full date has a day, a year, an hour and a minute. Its month may be a word. */
+  private static final int MIN_NUMBERS_IN_DATE = 4;
 
-    Read or(Read other) {
-      return equals(NONE) ? other : this;
+  /**
+   * One student's date.
+   *
+   * @param moment null if the date is absent or unreadable
+   * @param unreadable the cell's location and text if it is unreadable; otherwise empty, as in
+   *     {@link DateNotes}
+   */
+  private record DateCell(@Nullable Instant moment, String unreadable) {
+    static final DateCell NONE = new DateCell(null, "");
+
+    boolean isAbsent() {
+      return equals(NONE);
+    }
+
+    DateCell or(DateCell fallback) {
+      return isAbsent() ? fallback : this;
     }
   }
 
@@ -67,85 +88,104 @@ record MoodleTimes(RosterTable table, int grade) {
    * @param students one per row
    */
   List<Student> dated(List<Student> students, CourseZone zone) {
-    List<Read> ownTimes = read(RosterColumn.SUBMITTED.in(table.header()), zone);
-    List<Read> times = read(submitted(), zone);
-    List<Read> ownDue = read(called("due"), zone);
-    List<Read> overrides = overrides(zone);
-    int status = status();
-    // Moodle writes the assignment's own date for all students without an override.
-    Instant usual =
-        overrides.stream()
-            .flatMap(date -> Stream.ofNullable(date.moment))
-            .filter(zone::isDueDate)
-            .min(Comparator.naturalOrder())
-            .orElse(null);
+    List<DateCell> staffTimes = readColumn(RosterColumn.SUBMITTED.in(table.header()), zone);
+    List<DateCell> moodleTimes = readColumn(submittedColumn(), zone);
+    List<DateCell> staffDueDates = readColumn(columnNamed("due"), zone);
+    List<DateCell> moodleDueDates = readDueDates(zone);
+    int statusColumn = statusColumn();
+    Instant courseDue = findCourseDue(moodleDueDates, zone);
     List<Student> dated = new ArrayList<>();
     for (int i = 0; i < students.size(); i++) {
-      Read time = ownTimes.get(i).or(times.get(i));
-      Read extension = status < 0 ? Read.NONE : extension(table.rows().get(i), status, zone);
-      Instant date = overrides.get(i).moment;
-      Read override = date != null && date.equals(usual) ? Read.NONE : overrides.get(i);
-      // If no row has the course's date, this may be an outdated one, so let it only extend.
-      boolean onlyExtends =
-          override.moment != null && (usual == null || usual.isBefore(override.moment));
+      DateCell time = staffTimes.get(i).or(moodleTimes.get(i));
+      String platformTime = staffTimes.get(i).isAbsent() ? Objects.toString(time.moment, "") : "";
+
+      DateCell extension =
+          statusColumn < 0 ? DateCell.NONE : readExtension(table.rows().get(i), statusColumn, zone);
+      boolean hasCourseDue = courseDue != null && courseDue.equals(moodleDueDates.get(i).moment);
+      DateCell override = hasCourseDue ? DateCell.NONE : moodleDueDates.get(i);
+      DateCell due = staffDueDates.get(i).or(extension).or(override);
       boolean isExtension =
-          ownDue.get(i).equals(Read.NONE) && (!extension.equals(Read.NONE) || onlyExtends);
-      Read due = ownDue.get(i).or(extension).or(override);
-      String delivered = ownTimes.get(i).equals(Read.NONE) ? Objects.toString(time.moment, "") : "";
-      DateNotes notes = new DateNotes(isExtension, time.unread, due.unread, delivered);
+          staffDueDates.get(i).isAbsent()
+              && (!extension.isAbsent() || countsAsExtension(override, courseDue));
+
+      DateNotes notes = new DateNotes(isExtension, time.unreadable, due.unreadable, platformTime);
       dated.add(students.get(i).withDates(time.moment, due.moment, notes));
     }
     return dated;
   }
 
+  /**
+   * Moodle writes the assignment's due date for all students without an override. Returns that
+   * date, or null if no row has one of the due dates in the course's rubric.
+   */
+  private static @Nullable Instant findCourseDue(List<DateCell> dueDates, CourseZone zone) {
+    return dueDates.stream()
+        .flatMap(date -> Stream.ofNullable(date.moment))
+        .filter(zone::isDueDate)
+        .min(Comparator.naturalOrder())
+        .orElse(null);
+  }
+
+  /**
+   * True if an override may only extend the deadline. If no row has the course's due date, Moodle's
+   * dates may be outdated, so they must not shorten it.
+   */
+  private static boolean countsAsExtension(DateCell override, @Nullable Instant courseDue) {
+    return override.moment != null && (courseDue == null || courseDue.isBefore(override.moment));
+  }
+
   /** The dates in a column; all absent if the index is -1. */
-  private List<Read> read(int column, CourseZone zone) {
+  private List<DateCell> readColumn(int column, CourseZone zone) {
     if (column < 0) {
-      return Collections.nCopies(table.rows().size(), Read.NONE);
+      return Collections.nCopies(table.rows().size(), DateCell.NONE);
     }
     DateColumn times = DateColumn.of(cells(column), zone);
     return IntStream.range(0, table.rows().size())
         .mapToObj(
             i ->
                 times.unread().contains(i)
-                    ? unread(table.rows().get(i), column)
-                    : new Read(times.moments().get(i), ""))
+                    ? unreadableCell(table.rows().get(i), column)
+                    : new DateCell(times.moments().get(i), ""))
         .toList();
   }
 
-  private Read unread(Row row, int column) {
-    return new Read(null, DateNotes.cell(table, row, column));
+  private DateCell unreadableCell(Row row, int column) {
+    return new DateCell(null, DateNotes.cell(table, row, column));
   }
 
   /** The column with the submission times; -1 if the assignment takes no submissions. */
-  private int submitted() {
-    int named = called("Last modified (submission)");
-    if (named >= 0 || called("Last modified (grade)") >= 0) {
-      return named;
+  private int submittedColumn() {
+    int byEnglishName = columnNamed("Last modified (submission)");
+    if (byEnglishName >= 0 || columnNamed("Last modified (grade)") >= 0) {
+      return byEnglishName;
     }
-    // The columns before it have no digits. Its own cells may be unreadable as dates.
-    int first =
-        next(
-            grade + TO_SUBMITTED,
-            column ->
-                isMoodles(column)
-                    && cells(column).stream()
-                        .anyMatch(cell -> cell.equals("-") || NUMBER.matcher(cell).find()));
-    return first < 0 || next(first + 1, this::isTimes) < 0 ? -1 : first;
+    // Look for digits rather than dates, because the times may be unreadable.
+    int candidate = findColumn(grade + SUBMITTED_OFFSET, this::hasDigitsOrDash);
+    // If no other column of times follows, the candidate is the grading time.
+    return candidate < 0 || findColumn(candidate + 1, this::isTimeColumn) < 0 ? -1 : candidate;
+  }
+
+  /** Moodle writes a dash for a missing time. */
+  private boolean hasDigitsOrDash(int column) {
+    return isMoodleColumn(column)
+        && cells(column).stream().anyMatch(cell -> cell.equals("-") || NUMBER.matcher(cell).find());
   }
 
   /** The column with the time of each grade; -1 if there is none. */
   int graded() {
-    int named = called("Last modified (grade)");
-    return named >= 0 ? named : next(Math.max(grade + 2, submitted() + 1), this::isTimes);
+    int byEnglishName = columnNamed("Last modified (grade)");
+    return byEnglishName >= 0
+        ? byEnglishName
+        : findColumn(Math.max(grade + 2, submittedColumn() + 1), this::isTimeColumn);
   }
 
-  private int next(int from, IntPredicate wanted) {
+  private int findColumn(int from, IntPredicate wanted) {
     return IntStream.range(from, table.header().size()).filter(wanted).findFirst().orElse(-1);
   }
 
-  private int called(String name) {
-    return next(1, i -> RosterColumn.plain(table.header().get(i)).equals(RosterColumn.plain(name)));
+  private int columnNamed(String name) {
+    return findColumn(
+        1, i -> RosterColumn.plain(table.header().get(i)).equals(RosterColumn.plain(name)));
   }
 
   private List<String> cells(int column) {
@@ -153,25 +193,25 @@ record MoodleTimes(RosterTable table, int grade) {
   }
 
   /** False for a roster column that a user has added. */
-  private boolean isMoodles(int column) {
+  private boolean isMoodleColumn(int column) {
     return RosterColumn.named(table.header().get(column)).isEmpty();
   }
 
-  private boolean isTimes(int column) {
-    return isMoodles(column)
+  private boolean isTimeColumn(int column) {
+    return isMoodleColumn(column)
         && cells(column).stream().allMatch(cell -> cell.equals("-") || CLOCK.matcher(cell).find());
   }
 
   /** The column with the status; -1 if it has no English name and nobody has an extension. */
-  private int status() {
-    int named = called("Status");
-    int column = named >= 0 ? named : next(1, this::mentionsExtension);
+  private int statusColumn() {
+    int byEnglishName = columnNamed("Status");
+    int column = byEnglishName >= 0 ? byEnglishName : findColumn(1, this::mentionsExtension);
     return column < grade ? column : -1;
   }
 
   private boolean mentionsExtension(int column) {
     for (String cell : cells(column)) {
-      String[] parts = BESIDE.split(cell, 2);
+      String[] parts = STATUS_SEPARATOR.split(cell, 2);
       if (parts.length > 1 && hasExtension(parts[1])) {
         return true;
       }
@@ -180,71 +220,73 @@ record MoodleTimes(RosterTable table, int grade) {
   }
 
   /**
-   * True if a status mentions an extension. Its other parts contain at most durations, such as "2
-   * days 3 hours late".
+   * True if a status mentions an extension. In any language, a date or a year reveals one, because
+   * the other parts of a status contain at most durations, such as "2 days 3 hours late".
    */
   private static boolean hasExtension(String status) {
     List<String> numbers = numbers(status);
-    return isDate(status)
-        || (numbers.size() > 1 && numbers.stream().anyMatch(number -> number.length() == 4))
-        || status.toLowerCase(Locale.ROOT).contains("extension");
+    boolean hasYear =
+        numbers.size() > 1 && numbers.stream().anyMatch(number -> number.length() == 4);
+    return isDate(status) || hasYear || status.toLowerCase(Locale.ROOT).contains("extension");
   }
 
-  private Read extension(Row row, int column, CourseZone zone) {
+  private DateCell readExtension(Row row, int column, CourseZone zone) {
     String status = row.cells().get(column).replaceFirst("[\\p{Pd}\\h]+$", "");
     if (!hasExtension(status)) {
-      return Read.NONE;
+      return DateCell.NONE;
     }
     // The date is the last part, or the last two if the site writes a dash before the time of day.
-    List<String> parts = List.of(BESIDE.split(status));
+    List<String> parts = List.of(STATUS_SEPARATOR.split(status));
     for (int from = parts.size() - 1; from >= Math.max(0, parts.size() - 2); from--) {
       Optional<Instant> date =
           DateColumn.in(String.join(", ", parts.subList(from, parts.size())), zone);
       if (date.isPresent()) {
-        return new Read(date.get(), "");
+        return new DateCell(date.get(), "");
       }
     }
-    return unread(row, column);
+    return unreadableCell(row, column);
   }
 
   /**
    * Each student's due date. Moodle adds the three date columns only if someone has an override.
    */
-  private List<Read> overrides(CourseZone zone) {
-    int named = called("Due date");
-    List<Integer> filled =
+  private List<DateCell> readDueDates(CourseZone zone) {
+    int byEnglishName = columnNamed("Due date");
+    List<Integer> columnsWithDates =
         IntStream.range(1, grade)
-            .filter(column -> isMoodles(column) && column != status())
+            .filter(column -> isMoodleColumn(column) && column != statusColumn())
             .filter(column -> cells(column).stream().anyMatch(MoodleTimes::isDate))
             .boxed()
             .toList();
-    if (named >= 0 || filled.isEmpty()) {
-      return read(named, zone);
+    if (byEnglishName >= 0 || columnsWithDates.isEmpty()) {
+      return readColumn(byEnglishName, zone);
     }
-    // An unset date is an empty cell. The status column before the dates is never empty.
-    int opens = filled.get(0);
-    while (cells(opens - 1).stream().allMatch(String::isEmpty)) {
-      opens--;
+    // The due date is the second of the three date columns. To find the first, walk left past unset
+    // dates, whose cells are empty. This stops at the status column, which is never empty.
+    int opensColumn = columnsWithDates.get(0);
+    while (cells(opensColumn - 1).stream().allMatch(String::isEmpty)) {
+      opensColumn--;
     }
-    int end = opens + DATES;
-    if (filled.get(0) < end && end <= grade) {
-      return read(opens + 1, zone);
+    int end = opensColumn + DATE_COLUMNS;
+    if (columnsWithDates.get(0) < end && end <= grade) {
+      return readColumn(opensColumn + 1, zone);
     }
-    // Columns were deleted or moved, so any of them could hold the due dates.
-    return table.rows().stream()
-        .map(
-            row ->
-                filled.stream()
-                    .filter(column -> !row.cells().get(column).isBlank())
-                    .map(column -> unread(row, column))
-                    .findFirst()
-                    .orElse(Read.NONE))
-        .toList();
+    // Columns were deleted or moved, so any date could be the due date. The staff must decide.
+    return table.rows().stream().map(row -> firstDateAsUnreadable(row, columnsWithDates)).toList();
+  }
+
+  private DateCell firstDateAsUnreadable(Row row, List<Integer> columnsWithDates) {
+    for (int column : columnsWithDates) {
+      if (!row.cells().get(column).isBlank()) {
+        return unreadableCell(row, column);
+      }
+    }
+    return DateCell.NONE;
   }
 
   /** True for a full date and time in any language, but not for a group named "Tuesday 14:00". */
   private static boolean isDate(String text) {
-    return CLOCK.matcher(text).find() && numbers(text).size() >= 4;
+    return CLOCK.matcher(text).find() && numbers(text).size() >= MIN_NUMBERS_IN_DATE;
   }
 
   private static List<String> numbers(String text) {

@@ -1,5 +1,6 @@
 package paxoslab.course.people;
 
+import com.google.gson.annotations.SerializedName;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -26,7 +27,7 @@ public final class PendingDates {
    * @param moodleNumber the student's number in the Moodle assignment; empty for other tables
    */
   record Entry(
-      int line,
+      @SerializedName("line") int line,
       String submission,
       String moodleNumber,
       @Nullable String submitted,
@@ -69,14 +70,14 @@ public final class PendingDates {
     }
 
     /** False if the dates and the download come from different Moodle assignments. */
-    boolean fits(Student delivered) {
+    boolean fits(Student downloadEntry) {
       return moodleNumber.isEmpty()
-          || !delivered.isFromMoodle()
-          || moodleNumber.equals(delivered.number());
+          || !downloadEntry.isFromMoodle()
+          || moodleNumber.equals(downloadEntry.number());
     }
 
-    Entry at(int otherLine) {
-      return new Entry(otherLine, submission, moodleNumber, submitted, due, lateDays, notes);
+    Entry at(int newIndex) {
+      return new Entry(newIndex, submission, moodleNumber, submitted, due, lateDays, notes);
     }
   }
 
@@ -87,57 +88,62 @@ public final class PendingDates {
     this.known = known;
   }
 
-  private List<Entry> of(int person) {
+  private List<Entry> entriesOf(int person) {
     return entries.stream().filter(entry -> known.same().of(entry.line) == person).toList();
   }
 
   /** The pending dates that match one of a person's submissions. */
-  public List<Student> of(int person, List<Student> delivered) {
-    return of(person).stream()
-        .filter(entry -> delivered.stream().anyMatch(entry::fits))
+  public List<Student> of(int person, List<Student> downloadEntries) {
+    return entriesOf(person).stream()
+        .filter(entry -> downloadEntries.stream().anyMatch(entry::fits))
         .map(Entry::dates)
         .toList();
   }
 
   /** Adds a table's rows. An earlier date is kept if the table has no column for it. */
   public void add(RosterFile table) {
-    List<Integer> lines = known.rows(known.table(table));
-    boolean isMoodles = table.source() == RosterFile.Source.MOODLE;
+    List<Integer> mentions = known.rows(known.table(table));
+    boolean isFromMoodle = table.source() == RosterFile.Source.MOODLE;
     List<Entry> added = new ArrayList<>();
-    for (int i = 0; i < lines.size(); i++) {
+    for (int i = 0; i < mentions.size(); i++) {
       Student row = table.rows().get(i).student();
-      String number = isMoodles ? row.number() : "";
-      List<Entry> earlier = of(known.same().of(lines.get(i)));
+      String number = isFromMoodle ? row.number() : "";
+      List<Entry> earlier = entriesOf(known.same().of(mentions.get(i)));
       for (Entry old : earlier) {
-        boolean isSameWork = earlier.size() == 1 || old.submission.equals(row.submission());
-        if (isSameWork && (old.moodleNumber.isEmpty() || old.moodleNumber.equals(number))) {
+        boolean isSameSubmission = earlier.size() == 1 || old.submission.equals(row.submission());
+        if (isSameSubmission && (old.moodleNumber.isEmpty() || old.moodleNumber.equals(number))) {
           row = row.dated(old.dates(), table.givenColumns());
           entries.remove(old);
         }
       }
-      added.add(Entry.from(lines.get(i), number, row));
+      added.add(Entry.from(mentions.get(i), number, row));
     }
     added.stream().filter(entry -> !entry.isEmpty()).forEach(entries::add);
   }
 
   /** Forgets the dates for the submissions that a person has just made. */
-  public void arrived(int person, List<Student> delivered) {
-    Collection<String> names = delivered.stream().map(Student::submission).toList();
-    List<Entry> its =
-        of(person).stream().filter(e -> delivered.stream().anyMatch(e::fits)).toList();
-    List<Entry> named = its.stream().filter(entry -> names.contains(entry.submission)).toList();
-    (named.isEmpty() ? its : named).forEach(entries::remove);
+  public void arrived(int person, List<Student> downloadEntries) {
+    Collection<String> names = downloadEntries.stream().map(Student::submission).toList();
+    List<Entry> matching =
+        entriesOf(person).stream()
+            .filter(entry -> downloadEntries.stream().anyMatch(entry::fits))
+            .toList();
+    List<Entry> sameName =
+        matching.stream().filter(entry -> names.contains(entry.submission)).toList();
+    (sameName.isEmpty() ? matching : sameName).forEach(entries::remove);
   }
 
   /** Adds a row that an earlier release saved beside the results. */
   public void addIfAbsent(int person, Student row) {
     Entry entry = Entry.from(person, "", row).withoutDeadline();
-    if (!entry.isEmpty() && of(person).isEmpty()) {
+    if (!entry.isEmpty() && entriesOf(person).isEmpty()) {
       entries.add(entry);
     }
   }
 
-  /** Forgets the rows whose times belong to a known version of their person. */
+  /**
+   * Forgets each row whose submission time is already recorded for one of the person's submissions.
+   */
   public void forgetTimes(BiPredicate<Integer, Instant> isUsed) {
     entries.removeIf(
         entry ->
@@ -156,7 +162,7 @@ public final class PendingDates {
         .forEach(entries::add);
   }
 
-  /** The free late days that wait for each person's next submission. */
+  /** By person, the free late days to apply to their next submission. */
   public Map<Integer, Integer> freeDays() {
     Map<Integer, Integer> days = new HashMap<>();
     for (Entry entry : entries) {

@@ -21,8 +21,10 @@ import paxoslab.trace.files.WholeFile;
 final class PeopleFile {
   static final String NAME = "people.csv";
 
+  private static final String ANSWER_COLUMN = "same person";
+  private static final String NUMBER_COLUMN = "question";
   private static final List<String> COLUMNS =
-      List.of("student", "may be", "same person", "question");
+      List.of("student", "may be", ANSWER_COLUMN, NUMBER_COLUMN);
 
   private static final Map<String, Boolean> ANSWERS =
       Map.of("yes", true, "y", true, "ja", true, "no", false, "n", false, "nein", false);
@@ -35,31 +37,31 @@ final class PeopleFile {
     if (!Files.isRegularFile(file)) {
       return;
     }
-    RosterTable table = RosterTable.readTyped(file, name -> COLUMNS.contains(plain(name)));
-    List<String> header = table.header().stream().map(PeopleFile::plain).toList();
-    if (!header.containsAll(COLUMNS.subList(2, 4))) {
+    RosterTable table = RosterTable.readTyped(file, name -> COLUMNS.contains(normalize(name)));
+    List<String> header = table.header().stream().map(PeopleFile::normalize).toList();
+    if (!header.containsAll(List.of(ANSWER_COLUMN, NUMBER_COLUMN))) {
       throw new CourseException(file + ": the columns must be " + String.join(", ", COLUMNS));
     }
     for (RosterTable.Row row : table.rows()) {
-      String place = file + ":" + row.line() + ": ";
-      String answer = plain(row.cells().get(header.indexOf(COLUMNS.get(2))));
+      String location = file + ":" + row.line() + ": ";
+      String answer = normalize(row.cells().get(header.indexOf(ANSWER_COLUMN)));
       String number =
-          row.cells().get(header.indexOf(COLUMNS.get(3))).strip().replaceFirst("[.,]0+$", "");
+          row.cells().get(header.indexOf(NUMBER_COLUMN)).strip().replaceFirst("[.,]0+$", "");
       if (!answer.isEmpty() && !ANSWERS.containsKey(answer)) {
-        throw new CourseException(place + "'" + answer + "' is not an answer; write yes or no");
+        throw new CourseException(location + "'" + answer + "' is not an answer; write yes or no");
       } else if (!number.matches("\\d{1,6}")
           || Integer.parseInt(number) > questions.size()
           || Integer.parseInt(number) == 0) {
         throw new CourseException(
-            place + "there is no question " + number + "; delete the row, and run this again");
+            location + "there is no question " + number + "; delete the row, and run this again");
       }
-      int at = Integer.parseInt(number) - 1;
-      Question asked = questions.get(at);
-      questions.set(at, new Question(asked.one(), asked.other(), ANSWERS.get(answer)));
+      int index = Integer.parseInt(number) - 1;
+      Question asked = questions.get(index);
+      questions.set(index, new Question(asked.one(), asked.other(), ANSWERS.get(answer)));
     }
   }
 
-  private static String plain(String cell) {
+  private static String normalize(String cell) {
     return cell.strip().toLowerCase(Locale.ROOT);
   }
 
@@ -71,22 +73,22 @@ final class PeopleFile {
   static void write(Path folder, CoursePeople people, List<Question> questions, List<Question> open)
       throws IOException {
     CsvTable table = new CsvTable().row(COLUMNS);
-    List<String> rows = new ArrayList<>();
+    List<String> writtenNumbers = new ArrayList<>();
     for (int i = 0; i < questions.size(); i++) {
-      Question one = questions.get(i);
-      if (one.isSame() != null || open.contains(one)) {
+      Question question = questions.get(i);
+      if (question.isSame() != null || open.contains(question)) {
         String number = String.valueOf(i + 1);
-        rows.add(number);
-        List<String> both = people.describe(one);
-        table.row(List.of(both.get(0), both.get(1), answer(one.isSame()), number));
+        writtenNumbers.add(number);
+        List<String> names = people.describe(question);
+        table.row(List.of(names.get(0), names.get(1), answerText(question.isSame()), number));
       }
     }
-    if (!rows.isEmpty() || Files.exists(folder.resolve(NAME))) {
+    if (!writtenNumbers.isEmpty() || Files.exists(folder.resolve(NAME))) {
       WholeFile.writeSafely(folder.resolve(NAME), table.forExcel());
     }
   }
 
-  private static String answer(@Nullable Boolean isSame) {
+  private static String answerText(@Nullable Boolean isSame) {
     if (isSame == null) {
       return "";
     }

@@ -13,13 +13,13 @@ import paxoslab.course.Student;
 import paxoslab.course.results.ResultFolder;
 
 /**
- * Builds the list of people for a results folder from an earlier version, using its rosters and
+ * Builds the list of people for a results folder from an earlier release, using its rosters and
  * result names. It doesn't modify the folder.
  *
- * @param inDownloads the result names without their numbers, such as {@code Jane Doe} for {@code
- *     Jane Doe_12345}
+ * @param namesInDownloads the result names without their numbers, such as {@code Jane Doe} for
+ *     {@code Jane Doe_12345}
  */
-record PeopleMigration(CoursePeople people, Set<String> inDownloads) {
+record PeopleMigration(CoursePeople people, Set<String> namesInDownloads) {
   /**
    * Builds the list.
    *
@@ -29,71 +29,73 @@ record PeopleMigration(CoursePeople people, Set<String> inDownloads) {
   static CoursePeople in(
       ResultFolder results, Map<String, ResultFolder> labs, List<Worksheet> sheets)
       throws IOException {
-    PeopleMigration old = new PeopleMigration(new CoursePeople(), new HashSet<>());
+    PeopleMigration migration = new PeopleMigration(new CoursePeople(), new HashSet<>());
     for (ResultFolder lab : labs.values()) {
       lab.names().stream()
-          .map(PeopleMigration::asInADownload)
+          .map(PeopleMigration::studentFromResultName)
           .filter(Student::isFromMoodle)
-          .forEach(one -> old.inDownloads.add(one.name()));
+          .forEach(student -> migration.namesInDownloads.add(student.name()));
     }
     for (Map.Entry<String, ResultFolder> lab : labs.entrySet()) {
-      old.add(lab.getKey(), lab.getValue(), !lab.getValue().equals(results));
+      migration.addLab(lab.getKey(), lab.getValue(), !lab.getValue().equals(results));
     }
-    List<Student> last = old.listed(roster(results).students());
-    if (!labs.containsValue(results) && !last.isEmpty()) {
-      old.people.list(last);
+    List<Student> classList = migration.withoutRepeatedNames(savedRoster(results).students());
+    if (!labs.containsValue(results) && !classList.isEmpty()) {
+      migration.people.list(classList);
     }
-    sheets.forEach(sheet -> old.people.list(RosterFile.of(sheet, CourseZone.HERE)));
-    return old.people;
+    sheets.forEach(sheet -> migration.people.list(RosterFile.of(sheet, CourseZone.HERE)));
+    return migration.people;
   }
 
-  private static Roster roster(ResultFolder results) throws IOException {
+  private static Roster savedRoster(ResultFolder results) throws IOException {
     Path file = results.roster();
     return Files.isRegularFile(file) ? Roster.written(file) : Roster.EMPTY;
   }
 
-  private static Student asInADownload(String result) {
+  private static Student studentFromResultName(String result) {
     String name = result.replaceFirst("_\\d{3,}$", "");
     String number = result.substring(name.length()).replace("_", Student.UNSURE);
     return Student.of(result, name, "").withId(number);
   }
 
   /** Drops rows that only repeat a name from a download, often next to the student's real row. */
-  private List<Student> listed(List<Student> rows) {
+  private List<Student> withoutRepeatedNames(List<Student> rows) {
     return rows.stream()
-        .filter(row -> !row.isUnknown() || !inDownloads.contains(row.name()))
+        .filter(row -> !row.isUnknown() || !namesInDownloads.contains(row.name()))
         .toList();
   }
 
   /**
-   * Matches each submission again by its name and number, unless the roster has better information.
-   * Earlier versions assigned a submission to all namesakes and forgot students' former names.
+   * Adds a lab's students and results. Earlier releases assigned a submission to all namesakes and
+   * forgot students' former names. So each submission is matched to its student again by its name
+   * and number, unless the saved roster has better information.
    */
-  private void add(String lab, ResultFolder results, boolean inCourse) throws IOException {
-    Roster roster = roster(results);
-    List<Student> handedIn = new ArrayList<>();
-    Set<String> again = new HashSet<>();
+  private void addLab(String lab, ResultFolder results, boolean isOneOfSeveralLabs)
+      throws IOException {
+    Roster roster = savedRoster(results);
+    List<Student> downloadEntries = new ArrayList<>();
+    Set<String> rematched = new HashSet<>();
     for (String result : results.names()) {
-      Student named = asInADownload(result);
-      List<Student> rows = listed(roster.students(result));
-      boolean isAgain =
+      Student fromName = studentFromResultName(result);
+      List<Student> rows = withoutRepeatedNames(roster.students(result));
+      boolean needsRematch =
           rows.size() == 1
-              ? named.isFromMoodle() && rows.get(0).number().equals(named.number())
-              : rows.stream().allMatch(row -> PersonName.alike(row.name(), named.name()));
-      handedIn.add(isAgain ? named : Student.of(result));
-      if (isAgain) {
-        again.add(result);
+              ? fromName.isFromMoodle() && rows.get(0).number().equals(fromName.number())
+              : rows.stream().allMatch(row -> PersonName.alike(row.name(), fromName.name()));
+      downloadEntries.add(needsRematch ? fromName : Student.of(result));
+      if (needsRematch) {
+        rematched.add(result);
       }
     }
     RosterFile table =
         RosterFile.of(
-            listed(roster.students()).stream()
+            withoutRepeatedNames(roster.students()).stream()
                 // A course also saved its other labs' rows here, including a student's duplicates.
-                .filter(row -> !inCourse || !row.submission().isEmpty())
-                .map(row -> again.contains(row.submission()) ? row.as("", row.name()) : row)
+                .filter(row -> !isOneOfSeveralLabs || !row.submission().isEmpty())
+                .map(row -> rematched.contains(row.submission()) ? row.as("", row.name()) : row)
                 .toList());
     people.list(table);
-    people.works().handedIn(lab, handedIn, table);
+    people.works().handedIn(lab, downloadEntries, table);
     results.names().forEach(result -> people.works().place(lab, result, result));
   }
 }

@@ -9,7 +9,9 @@ import java.util.stream.Stream;
 import paxoslab.course.people.PersonLine.Key;
 
 /**
- * Collects the field values from all of one person's lines, for comparison with another person's.
+ * Collects the names, ids, logins and emails from all mentions of one person, for comparison with
+ * another person's. A field can have several values, and two people agree in a field if they share
+ * a value.
  */
 final class PersonFacts {
   /** How well two people's fields match, best first. */
@@ -18,20 +20,22 @@ final class PersonFacts {
     SAME,
     /** Some fields differ, as after a change of name, email or login, but as many others agree. */
     CHANGED,
+    /** A permanent id differs, or more fields differ than agree. */
     CONTRADICTED
   }
 
   private enum Field {
     /** Any id without letters. */
     NUMBER,
+    /** An id such as u1234. */
     LETTERED_ID,
     DIGITS_OF_LETTERED_ID,
     /** An id that a learning platform keeps for the whole term. */
     LASTING_ID,
     /** An id from the staff's own table. */
-    STAFFS_ID,
+    ID_FROM_STAFF,
     /** Moodle's per-assignment number, taken from the name of a submission. */
-    MOODLES_NUMBER,
+    MOODLE_NUMBER,
     SIS_ID,
     LOGIN,
     EMAIL,
@@ -44,48 +48,49 @@ final class PersonFacts {
   private final Map<Field, Set<String>> values = new EnumMap<>(Field.class);
 
   /**
-   * Collects the fields of one line.
+   * Collects the fields of one mention.
    *
-   * @param shared keys to ignore because several people have them
+   * @param shared identifiers to ignore because several people have them
    */
-  PersonFacts(PersonLine line, Set<Key> shared) {
-    String lettered = line.letteredId();
-    for (Key key : line.keys().stream().filter(key -> !shared.contains(key)).toList()) {
-      put(field(key, line), key.text());
+  PersonFacts(PersonLine mention, Set<Key> shared) {
+    String lettered = mention.letteredId();
+    for (Key identifier :
+        mention.keys().stream().filter(identifier -> !shared.contains(identifier)).toList()) {
+      put(field(identifier, mention), identifier.text());
     }
-    if (line.isLasting()) {
+    if (mention.isLasting()) {
       Stream.of(Field.NUMBER, Field.LETTERED_ID)
           .forEach(field -> get(field).forEach(id -> put(Field.LASTING_ID, id)));
     } else {
-      put(Field.STAFFS_ID, line.isStaffsId() ? line.digitsOfId() : lettered);
-      put(Field.MOODLES_NUMBER, PersonLine.number(line.number()));
+      put(Field.ID_FROM_STAFF, mention.isStaffsId() ? mention.digitsOfId() : lettered);
+      put(Field.MOODLE_NUMBER, PersonLine.number(mention.number()));
     }
-    if (line.hasName()) {
-      for (String name : PersonName.keys(line.name())) {
+    if (mention.hasName()) {
+      for (String name : PersonName.keys(mention.name())) {
         put(Field.NAME, name);
-        put(Field.NAME_IN_A_TABLE, line.isRow() ? name : "");
-        if (line.isRow() || name.contains(" ")) {
+        put(Field.NAME_IN_A_TABLE, mention.isRow() ? name : "");
+        if (mention.isRow() || name.contains(" ")) {
           Stream.of(name.split(" ")).forEach(word -> put(Field.WORD_OF_NAME, word));
         }
       }
     }
   }
 
-  private static Field field(Key key, PersonLine line) {
-    return switch (key.kind()) {
-      case ID -> idField(key.text(), line);
+  private static Field field(Key identifier, PersonLine mention) {
+    return switch (identifier.kind()) {
+      case ID -> idField(identifier.text(), mention);
       case SIS_ID -> Field.SIS_ID;
       case LOGIN -> Field.LOGIN;
       case EMAIL -> Field.EMAIL;
     };
   }
 
-  private static Field idField(String id, PersonLine line) {
-    String lettered = line.letteredId();
+  private static Field idField(String id, PersonLine mention) {
+    String lettered = mention.letteredId();
     if (id.equals(lettered)) {
       return Field.LETTERED_ID;
     }
-    if (!lettered.isEmpty() && id.equals(line.digitsOfId())) {
+    if (!lettered.isEmpty() && id.equals(mention.digitsOfId())) {
       return Field.DIGITS_OF_LETTERED_ID;
     }
     return Field.NUMBER;
@@ -93,7 +98,7 @@ final class PersonFacts {
 
   private void put(Field field, String text) {
     if (!text.isEmpty()) {
-      values.computeIfAbsent(field, f -> new HashSet<>()).add(text);
+      values.computeIfAbsent(field, key -> new HashSet<>()).add(text);
     }
   }
 
@@ -119,20 +124,22 @@ final class PersonFacts {
     if (differ(Field.LASTING_ID, other) || differ(Field.SIS_ID, other)) {
       return Fit.CONTRADICTED;
     }
-    long keys =
-        Stream.of(Field.SIS_ID, Field.LOGIN, Field.EMAIL).filter(f -> agree(f, other)).count();
+    long agreeingIdentifiers =
+        Stream.of(Field.SIS_ID, Field.LOGIN, Field.EMAIL)
+            .filter(field -> agree(field, other))
+            .count();
     boolean isRenamed = differ(Field.NAME, other) && bothHave(Field.WORD_OF_NAME, other);
     // Tables may number their rows arbitrarily, so such an id alone doesn't prove a name change.
     boolean idCounts =
         sharesId(other)
-            && (keys > 0
+            && (agreeingIdentifiers > 0
                 || agree(Field.LASTING_ID, other)
                 || !(isRenamed && bothHave(Field.NAME_IN_A_TABLE, other)));
     long differences =
         Stream.of(
                 differ(Field.EMAIL, other),
                 differ(Field.LOGIN, other),
-                staffsIdsDiffer(other),
+                idsFromStaffDiffer(other),
                 isRenamed,
                 // A name with no word in common counts twice.
                 isRenamed && differ(Field.WORD_OF_NAME, other))
@@ -141,24 +148,25 @@ final class PersonFacts {
     if (differences == 0) {
       return Fit.SAME;
     }
-    long agreements = idCounts ? keys + 1 : keys;
+    long agreements = idCounts ? agreeingIdentifiers + 1 : agreeingIdentifiers;
     return differences <= agreements ? Fit.CHANGED : Fit.CONTRADICTED;
   }
 
   /** True if both have the same kind of id, login or email, which outweighs a matching name. */
   boolean haveKeysOfOneKind(PersonFacts other) {
-    return staffsIdsDiffer(other)
+    return idsFromStaffDiffer(other)
         || Stream.of(Field.LASTING_ID, Field.SIS_ID, Field.LOGIN, Field.EMAIL)
             .anyMatch(field -> bothHave(field, other));
   }
 
   /** Ignores ids that the staff copied from Moodle, because those differ between assignments. */
-  private boolean staffsIdsDiffer(PersonFacts other) {
-    return differ(Field.STAFFS_ID, other)
+  private boolean idsFromStaffDiffer(PersonFacts other) {
+    return differ(Field.ID_FROM_STAFF, other)
         && Stream.of(this, other)
             .allMatch(
-                one ->
-                    Collections.disjoint(one.get(Field.STAFFS_ID), one.get(Field.MOODLES_NUMBER)));
+                facts ->
+                    Collections.disjoint(
+                        facts.get(Field.ID_FROM_STAFF), facts.get(Field.MOODLE_NUMBER)));
   }
 
   private boolean bothHave(Field field, PersonFacts other) {

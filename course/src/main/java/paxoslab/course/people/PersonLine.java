@@ -1,6 +1,10 @@
 package paxoslab.course.people;
 
+import com.google.gson.annotations.SerializedName;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -8,34 +12,41 @@ import paxoslab.course.RosterColumn;
 import paxoslab.course.Student;
 
 /**
- * One mention of a person: a row in a table or a name in a download. Unknown strings are empty.
+ * One mention of a person: a row in a roster or other table, or a submitter's name in a learning
+ * platform's download. {@link SamePerson} decides which mentions refer to the same person by
+ * comparing their names and {@link #keys}. Mentions are saved as JSON, and unknown strings are
+ * empty.
  *
  * @param isRow true for a table row, false for a name in a download
- * @param id the id in the learning platform's table
- * @param number the person's number in the submission's name
- * @param isLasting true if the platform keeps these numbers for the whole term; Moodle assigns new
+ * @param id the id that the table or the learning platform gives the person
+ * @param number the person's number in the submission's name, such as 12345 in {@code Jane
+ *     Doe_12345}
+ * @param isLasting true if the platform keeps those two ids for the whole term; Moodle assigns new
  *     ones in each assignment
- * @param folder the name of the line's submission, which may reveal who made it
- * @param groups cells of the row, one of which may be the name of the person's group
- * @param isStaffsId true if the id comes from a table that the staff wrote
+ * @param sisId the id in the university's student information system
+ * @param folder the name of the person's submission, which may reveal who made it
+ * @param groups the cells of the row that may name the person's group. There are several if the
+ *     group column couldn't be recognized
+ * @param isStaffsId true if the id is a plain number from a table that the staff wrote
  */
 record PersonLine(
     boolean isRow,
     String name,
     String email,
     String id,
-    String number,
-    boolean isLasting,
+    @SerializedName("number") String number,
+    @SerializedName("isLasting") boolean isLasting,
     String sisId,
     String login,
     String section,
-    String folder,
+    @SerializedName("folder") String folder,
     List<String> groups,
-    boolean isStaffsId) {
-  private static final Pattern NUMBERED = Pattern.compile("(.+)_(\\d{3,})", Pattern.DOTALL);
+    @SerializedName("isStaffsId") boolean isStaffsId) {
+  /** A submission name such as {@code Jane Doe_12345}. */
+  private static final Pattern NAME_AND_NUMBER = Pattern.compile("(.+)_(\\d{3,})", Pattern.DOTALL);
 
   /** An id such as u1234, whose letters are part of it, unlike the word in "Participant 17". */
-  private static final Pattern LETTERED = Pattern.compile("[^\\s/\\d]*\\p{L}[^\\s/\\d]*\\d.*");
+  private static final Pattern LETTERED_ID = Pattern.compile("[^\\s/\\d]*\\p{L}[^\\s/\\d]*\\d.*");
 
   /** The kinds of identifiers that are unique to a person. */
   enum Kind {
@@ -48,31 +59,32 @@ record PersonLine(
   /** An id, login or email. */
   record Key(Kind kind, String text) {}
 
-  /**
-   * Creates a line from a table row.
-   *
-   * @param isLasting true if the table's ids are the same in all labs
-   */
-  static PersonLine row(RosterEntry row, boolean isLasting) {
-    Student is = row.student();
-    Matcher numbered = NUMBERED.matcher(is.submission());
-    boolean isNumbered = numbered.matches() && PersonName.alike(numbered.group(1), is.name());
+  /** Creates a mention from a row of a table whose origin is unknown. */
+  static PersonLine fromStudent(Student row) {
+    return row(new RosterEntry(row, List.of()), RosterFile.Source.STAFF);
+  }
+
+  /** Creates a mention from a table row. */
+  static PersonLine row(RosterEntry row, RosterFile.Source source) {
+    Student student = row.student();
+    Matcher numbered = NAME_AND_NUMBER.matcher(student.submission());
+    boolean isNumbered = numbered.matches() && PersonName.alike(numbered.group(1), student.name());
     return new PersonLine(
-        true,
-        is.isNameless() ? "" : is.name(),
-        is.email(),
-        is.id(),
+        /* isRow= */ true,
+        student.isNameless() ? "" : student.name(),
+        student.email(),
+        student.id(),
         isNumbered ? numbered.group(2) : "",
-        isLasting,
-        is.sisId(),
-        is.login(),
-        is.section(),
-        is.submission(),
+        source == RosterFile.Source.LASTING,
+        student.sisId(),
+        student.login(),
+        student.section(),
+        student.submission(),
         row.groups().stream().filter(group -> !group.isBlank()).toList(),
         false);
   }
 
-  /** This line, marked as coming from a table that the staff wrote. */
+  /** This mention with its id, if that is a plain number, marked as written by the staff. */
   PersonLine fromStaffTable() {
     return new PersonLine(
         isRow,
@@ -89,41 +101,43 @@ record PersonLine(
         id.matches("\\d+"));
   }
 
-  /** Creates a line from a student named in a download. */
-  static PersonLine handedIn(Student is) {
-    boolean isMoodles = is.isFromMoodle();
-    Matcher numbered = NUMBERED.matcher(is.submission());
+  /** Creates a mention from a student named in a download. */
+  static PersonLine handedIn(Student student) {
+    boolean isFromMoodle = student.isFromMoodle();
+    Matcher numbered = NAME_AND_NUMBER.matcher(student.submission());
     // Brightspace's id appears in no table, but it is in the file names of every lab.
-    boolean isInNames = is.isUnknown() && !is.isNameless() && numbered.matches();
-    String number = "";
-    if (isMoodles) {
-      number = is.number();
-    } else if (isInNames) {
-      number = numbered.group(2);
+    boolean hasIdOnlyInName = student.isUnknown() && !student.isNameless() && numbered.matches();
+    String parsedNumber = "";
+    if (isFromMoodle) {
+      parsedNumber = student.number();
+    } else if (hasIdOnlyInName) {
+      parsedNumber = numbered.group(2);
     }
     return new PersonLine(
-        false,
-        is.isNameless() ? "" : is.name(),
-        is.email(),
-        isMoodles ? "" : is.id(),
-        number,
-        !isMoodles,
-        is.sisId(),
-        is.login(),
-        is.section(),
-        is.submission(),
+        /* isRow= */ false,
+        student.isNameless() ? "" : student.name(),
+        student.email(),
+        isFromMoodle ? "" : student.id(),
+        parsedNumber,
+        !isFromMoodle,
+        student.sisId(),
+        student.login(),
+        student.section(),
+        student.submission(),
         List.of(),
         false);
   }
 
-  /** This line with a different name and number, used to remove a group's. */
-  PersonLine as(String itsName, String itsNumber) {
+  /**
+   * This mention with a different name and number, for removing a group's name or number from it.
+   */
+  PersonLine as(String newName, String newNumber) {
     return new PersonLine(
         isRow,
-        itsName,
+        newName,
         email,
         id,
-        itsNumber,
+        newNumber,
         isLasting,
         sisId,
         login,
@@ -133,42 +147,54 @@ record PersonLine(
         isStaffsId);
   }
 
+  /** All possible group names in these mentions, as a set that ignores letter case. */
+  static Set<String> groupNames(List<PersonLine> mentions) {
+    Set<String> names = new TreeSet<>(Comparator.comparing(RosterColumn::caseless));
+    mentions.forEach(mention -> names.addAll(mention.groups));
+    return names;
+  }
+
+  /** The student as this mention alone describes them. */
+  Student toStudent() {
+    return completing(Student.of(""), /* replacesName= */ true);
+  }
+
   /**
-   * Merges this line into what is known about the person.
+   * Updates what is known about a person with this mention's non-empty fields. The result has no
+   * dates.
    *
-   * @param isNewer true if this line's name and email replace the known ones
+   * @param replacesName true if this mention's name and email replace the known ones too
    */
-  Student completing(Student is, boolean isNewer) {
-    // Leave out Moodle's number from the submission's name, because it may be a group's.
-    return new Student(
-        or(folder, is.submission()),
-        isNewer ? name : is.name(),
-        isNewer && !email.isEmpty() ? email : or(is.email(), email),
-        or(id, is.id()),
-        or(sisId, is.sisId()),
-        or(login, is.login()),
-        or(section, is.section()),
-        null,
-        null,
-        null,
-        "");
+  Student completing(Student student, boolean replacesName) {
+    // The number in the submission's name is not used as an id, because it may be a group's.
+    return Student.undated(
+        firstNonEmpty(folder, student.submission()),
+        replacesName ? name : student.name(),
+        replacesName && !email.isEmpty() ? email : firstNonEmpty(student.email(), email),
+        firstNonEmpty(id, student.id()),
+        firstNonEmpty(sisId, student.sisId()),
+        firstNonEmpty(login, student.login()),
+        firstNonEmpty(section, student.section()));
   }
 
-  private static String or(String text, String other) {
-    return text.isEmpty() ? other : text;
+  private static String firstNonEmpty(String text, String fallback) {
+    return text.isEmpty() ? fallback : text;
   }
 
-  /** False if the table had no name, so that an identifier stands in for it. */
+  /** False if the name is missing, or an identifier stands in for it. */
   boolean hasName() {
     return !List.of("", email, login, id, sisId).contains(name);
   }
 
-  /** False for a line that has only the name of a submission. */
+  /** False for a mention that has only the name of a submission. */
   boolean identifiesPerson() {
     return !name.isEmpty() || !keys().isEmpty();
   }
 
-  /** The line's normalized ids, login and email. */
+  /**
+   * The normalized ids, login and email. An id such as u1234 appears both with and without its
+   * letters.
+   */
   List<Key> keys() {
     return Stream.of(
             new Key(Kind.ID, letteredId()),
@@ -177,23 +203,23 @@ record PersonLine(
             new Key(Kind.SIS_ID, number(sisId)),
             new Key(Kind.LOGIN, RosterColumn.caseless(login)),
             new Key(Kind.EMAIL, RosterColumn.caseless(email)))
-        .filter(key -> !key.text.isEmpty())
+        .filter(identifier -> !identifier.text.isEmpty())
         .toList();
   }
 
   /** The whole id if it begins with letters; else empty. */
   String letteredId() {
-    return LETTERED.matcher(id).matches() ? number(id) : "";
+    return LETTERED_ID.matcher(id).matches() ? number(id) : "";
   }
 
-  /** The id from its first digit on, as another table may have it. */
+  /** The id from its first digit on, because another table may write u1234 as 1234. */
   String digitsOfId() {
     return number(id.replaceFirst("^\\D+(?=\\d)", ""));
   }
 
-  /** True for a key that normally stays the same for the whole term. */
-  boolean isLasting(Key key) {
-    return key.kind != Kind.ID || isLasting;
+  /** True for an identifier that normally stays the same for the whole term. */
+  boolean isLasting(Key identifier) {
+    return identifier.kind != Kind.ID || isLasting;
   }
 
   /** Normalizes an id, because spreadsheets drop leading zeros and change punctuation. */
@@ -201,14 +227,14 @@ record PersonLine(
     return RosterColumn.plain(text).replaceFirst("^0+(?=\\d)", "");
   }
 
-  /** True if two lines of one table may be the same person: no name, id or SIS id differs. */
+  /** True if two rows of one table may be the same person: no name, id or SIS id differs. */
   boolean mayRepeat(PersonLine other) {
     return (name.isEmpty() || other.name.isEmpty() || PersonName.alike(name, other.name))
         && mayEqual(id, other.id)
         && mayEqual(sisId, other.sisId);
   }
 
-  private static boolean mayEqual(String one, String other) {
-    return one.isEmpty() || other.isEmpty() || number(one).equals(number(other));
+  private static boolean mayEqual(String first, String second) {
+    return first.isEmpty() || second.isEmpty() || number(first).equals(number(second));
   }
 }

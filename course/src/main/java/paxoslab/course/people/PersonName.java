@@ -16,13 +16,14 @@ import paxoslab.course.RosterColumn;
  * even as a word boundary, because registrars write names in capitals.
  */
 public final class PersonName {
-  private static final Pattern BETWEEN = Pattern.compile("[^\\p{L}\\p{N}]+");
+  private static final Pattern WORD_SEPARATOR = Pattern.compile("[^\\p{L}\\p{N}]+");
   private static final Pattern ACCENTS = Pattern.compile("\\p{M}+");
 
   /** Words that students attach to their name in a file name, as in JaneDoePaxos. */
-  private static final String SUBJECT = "(?:paxos|peer|raft|lab|submission|solution|\\d)+";
+  private static final String FILLER_WORDS = "(?:paxos|peer|raft|lab|submission|solution|\\d)+";
 
-  private static final Pattern ATTACHED = Pattern.compile("^" + SUBJECT + "|" + SUBJECT + "$");
+  private static final Pattern ATTACHED_FILLER =
+      Pattern.compile("^" + FILLER_WORDS + "|" + FILLER_WORDS + "$");
 
   /** Names with more words are only rotated, because they have too many permutations. */
   private static final int MAX_PERMUTED_WORDS = 4;
@@ -32,8 +33,8 @@ public final class PersonName {
   private PersonName() {}
 
   /** True for {@code Jane Doe}, {@code DOE, Jane} and {@code doejane}, with or without accents. */
-  public static boolean alike(String one, String other) {
-    return !Collections.disjoint(keys(one), keys(other));
+  public static boolean alike(String first, String second) {
+    return !Collections.disjoint(keys(first), keys(second));
   }
 
   /** A name's normalized forms. Two names are {@link #alike} if they share one. */
@@ -49,11 +50,12 @@ public final class PersonName {
    * Doe - PaxosPeer}. Returns 0 unless the whole name, of at least two words, is there.
    */
   static int lettersIn(String file, String name) {
-    Set<String> there = pieces(file);
+    Set<String> filePieces = pieces(file);
     for (List<String> spelling : spellings(name)) {
       Set<String> words = new TreeSet<>(spelling);
       if (words.size() > 1
-          && (there.containsAll(words) || !Collections.disjoint(there, joined(spelling)))) {
+          && (filePieces.containsAll(words)
+              || !Collections.disjoint(filePieces, joined(spelling)))) {
         return words.stream().mapToInt(String::length).sum();
       }
     }
@@ -68,7 +70,7 @@ public final class PersonName {
         for (int to = from + 1; to <= Math.min(words.size(), from + MAX_JOINED_WORDS); to++) {
           String piece = String.join("", words.subList(from, to));
           pieces.add(piece);
-          pieces.add(ATTACHED.matcher(piece).replaceAll(""));
+          pieces.add(ATTACHED_FILLER.matcher(piece).replaceAll(""));
         }
       }
     }
@@ -77,45 +79,48 @@ public final class PersonName {
 
   /** A name's words joined without spaces, in every order; empty for a single word. */
   static Set<String> joined(String name) {
-    Set<String> all = new HashSet<>();
-    spellings(name).stream().filter(w -> w.size() > 1).forEach(w -> all.addAll(joined(w)));
-    return all;
+    Set<String> forms = new HashSet<>();
+    spellings(name).stream()
+        .filter(words -> words.size() > 1)
+        .forEach(words -> forms.addAll(joined(words)));
+    return forms;
   }
 
   private static List<String> joined(List<String> words) {
     if (words.size() < 2) {
       return words;
     }
-    List<String> all = new ArrayList<>();
-    List<String> turned = new ArrayList<>(words);
+    List<String> forms = new ArrayList<>();
+    List<String> rotated = new ArrayList<>(words);
     for (int i = 0; i < words.size(); i++) {
       if (words.size() > MAX_PERMUTED_WORDS) {
-        all.add(String.join("", turned));
+        forms.add(String.join("", rotated));
       } else {
-        joined(turned.subList(1, turned.size())).forEach(rest -> all.add(turned.get(0) + rest));
+        joined(rotated.subList(1, rotated.size()))
+            .forEach(rest -> forms.add(rotated.get(0) + rest));
       }
-      Collections.rotate(turned, 1);
+      Collections.rotate(rotated, 1);
     }
-    return all;
+    return forms;
   }
 
   /**
    * A text's words without accents, in each likely spelling: {@code Jörg} may become {@code Joerg}.
    */
   private static List<List<String>> spellings(String text) {
-    String whole = RosterColumn.caseless(Normalizer.normalize(text, Normalizer.Form.NFKC));
-    String german = whole.replace("ä", "ae").replace("ö", "oe").replace("ü", "ue");
-    return Stream.of(whole, german).distinct().map(PersonName::words).toList();
+    String folded = RosterColumn.caseless(Normalizer.normalize(text, Normalizer.Form.NFKC));
+    String german = folded.replace("ä", "ae").replace("ö", "oe").replace("ü", "ue");
+    return Stream.of(folded, german).distinct().map(PersonName::words).toList();
   }
 
   private static List<String> words(String text) {
-    String plain =
+    String unaccented =
         ACCENTS
             .matcher(Normalizer.normalize(text, Normalizer.Form.NFKD))
             .replaceAll("")
             .replace('ø', 'o')
             .replace('ł', 'l')
             .replace("æ", "ae");
-    return BETWEEN.splitAsStream(plain).filter(word -> !word.isEmpty()).toList();
+    return WORD_SEPARATOR.splitAsStream(unaccented).filter(word -> !word.isEmpty()).toList();
   }
 }

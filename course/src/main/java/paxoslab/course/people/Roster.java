@@ -28,7 +28,7 @@ import paxoslab.course.Student;
  * students may share a submission.
  */
 public final class Roster {
-  public static final Roster EMPTY = new Roster(List.of(), false);
+  public static final Roster EMPTY = partial(List.of());
 
   /** Columns that are accepted in a roster but not written to the saved one. */
   private static final Set<RosterColumn> READ_ONLY =
@@ -36,17 +36,24 @@ public final class Roster {
 
   private final List<Student> students;
   private final Map<String, List<Student>> bySubmission;
-  private final boolean isWhole;
+  private final boolean isComplete;
 
   /**
-   * Creates a roster.
-   *
-   * @param isWhole true if a submission not listed here belongs to nobody, because its students
-   *     have since made another
+   * A roster in which a submission that is not listed belongs to nobody, because its students have
+   * since made another.
    */
-  public Roster(List<Student> students, boolean isWhole) {
+  public static Roster complete(List<Student> students) {
+    return new Roster(students, /* isComplete= */ true);
+  }
+
+  /** A roster in which a submission that is not listed belongs to a student of the same name. */
+  private static Roster partial(List<Student> students) {
+    return new Roster(students, /* isComplete= */ false);
+  }
+
+  private Roster(List<Student> students, boolean isComplete) {
     this.students = students;
-    this.isWhole = isWhole;
+    this.isComplete = isComplete;
     bySubmission = students.stream().collect(Collectors.groupingBy(Student::submission));
   }
 
@@ -56,27 +63,27 @@ public final class Roster {
 
   /** The students who share a submission. */
   public List<Student> students(String submission) {
-    List<Student> unknown = isWhole ? List.of() : List.of(Student.of(submission));
-    return bySubmission.getOrDefault(submission, unknown);
+    List<Student> fallback = isComplete ? List.of() : List.of(Student.of(submission));
+    return bySubmission.getOrDefault(submission, fallback);
   }
 
   /** Concatenates two rosters, such as those from different machines. */
   public Roster and(Roster other) {
-    return new Roster(Stream.concat(students.stream(), other.students.stream()).toList(), false);
+    return partial(Stream.concat(students.stream(), other.students.stream()).toList());
   }
 
   /** Returns this roster with each student's id replaced by the one in a worksheet. */
   public Roster numbered(Worksheet sheet, CoursePeople people) {
-    Map<Integer, String> numbers = new HashMap<>();
-    sheet.people().forEach(listed -> numbers.put(people.person(listed), listed.id()));
-    Set<String> taken = new HashSet<>(numbers.values());
+    Map<Integer, String> idsByPerson = new HashMap<>();
+    sheet.people().forEach(listed -> idsByPerson.put(people.person(listed), listed.id()));
+    Set<String> taken = new HashSet<>(idsByPerson.values());
     List<Student> numbered = new ArrayList<>();
-    for (Student is : students) {
+    for (Student student : students) {
       // A student without a row must not get the row of another student with a similar id.
-      String own = taken.contains(is.number()) ? "" : is.id();
-      numbered.add(is.withId(numbers.getOrDefault(is.person(), own)));
+      String fallbackId = taken.contains(student.number()) ? "" : student.id();
+      numbered.add(student.withId(idsByPerson.getOrDefault(student.person(), fallbackId)));
     }
-    return new Roster(numbered, isWhole);
+    return new Roster(numbered, isComplete);
   }
 
   public byte[] csv() throws IOException {
@@ -113,11 +120,11 @@ public final class Roster {
     List<RosterEntry> rows = RosterFile.own(table, CourseZone.HERE).rows();
     List<Student> students = new ArrayList<>();
     for (RosterTable.Row row : table.rows()) {
-      Student is = rows.get(students.size()).student();
+      Student student = rows.get(students.size()).student();
       DateNotes notes = DateNotes.read(column -> table.cell(row, column));
-      students.add(is.withDates(is.submitted(), is.due(), notes));
+      students.add(student.withDates(student.submitted(), student.due(), notes));
     }
-    return new Roster(students, false);
+    return partial(students);
   }
 
   static RosterTable table(Path file) throws IOException {
@@ -125,10 +132,10 @@ public final class Roster {
   }
 
   /** Rejects a long number that a spreadsheet has rounded to scientific notation. */
-  static String number(String text, String place) {
+  static String number(String text, String location) {
     if (text.matches("\\d([.,]\\d+)?E\\+\\d+")) {
       throw new CourseException(
-          place
+          location
               + text
               + " is a number that a spreadsheet has rounded; take the file as it was exported");
     }

@@ -31,21 +31,31 @@ import paxoslab.course.Student;
 import paxoslab.intake.DecodedText;
 
 /**
- * Parses the file that the user named as the roster: a CSV table, a learning platform's export, or
- * Gradescope's metadata for one submission. Several students may share a submission.
+ * The parsed content of the file given with {@code --roster}. {@link #read} accepts three kinds of
+ * file: a grade table exported from Moodle or Canvas (see {@link Worksheet}), Gradescope's JSON
+ * metadata for one submission, and a CSV table that the staff wrote, such as
  *
- * @param unused the names of unrecognized columns
- * @param givenColumns the recognized columns, in which an empty cell is deliberate
+ * <pre>
+ * submission,name,due
+ * team7,Jane Doe,2026-10-03T23:59:00+02:00
+ * team7,Ray Roe,
+ * </pre>
+ *
+ * @param rows the students; several may share a submission
+ * @param unused the names of the columns that were ignored
+ * @param givenColumns the recognized columns of a table that the staff wrote. An empty cell in one
+ *     of them is deliberate, and can clear an earlier value. The set is empty for the other kinds
+ *     of file
  */
 public record RosterFile(
     List<RosterEntry> rows, List<String> unused, Set<RosterColumn> givenColumns, Source source) {
   /** The origin of a table, which determines how long its ids stay valid. */
   enum Source {
-    /** The staff, who may have copied numbers from anywhere. */
+    /** The staff, who may have copied the ids from anywhere. */
     STAFF,
     /** Moodle, whose student numbers, groups and times apply to one assignment only. */
     MOODLE,
-    /** A platform that keeps its numbers for the whole term. */
+    /** Canvas or Gradescope, which keep a student's id for the whole term. */
     LASTING
   }
 
@@ -63,7 +73,8 @@ public record RosterFile(
 
   /** A roster with only students, and no information about columns or groups. */
   static RosterFile of(List<Student> students) {
-    List<RosterEntry> rows = students.stream().map(one -> new RosterEntry(one, List.of())).toList();
+    List<RosterEntry> rows =
+        students.stream().map(student -> new RosterEntry(student, List.of())).toList();
     return new RosterFile(rows, List.of(), Set.of(), Source.STAFF);
   }
 
@@ -81,7 +92,7 @@ public record RosterFile(
       throw new CourseException(file + ": no such roster");
     }
     if (file.toString().endsWith(".json")) {
-      return metadata(file, Set.copyOf(submissions));
+      return readGradescopeMetadata(file, Set.copyOf(submissions));
     }
     RosterTable table = Roster.table(file);
     Optional<Worksheet> worksheet = Worksheet.of(table);
@@ -90,7 +101,7 @@ public record RosterFile(
     }
     RosterFile roster = own(table, zone);
     requireOneRowEach(table, roster.rows);
-    roster.rows.removeIf(row -> isSum(row.student()));
+    roster.rows.removeIf(row -> isTotalRow(row.student()));
     return roster;
   }
 
@@ -105,6 +116,7 @@ public record RosterFile(
     return DecodedText.of(Files.readAllBytes(file)).doubt();
   }
 
+  /** Parses a table whose headers are those of {@link RosterColumn}. */
   static RosterFile own(RosterTable table, CourseZone zone) {
     Map<RosterColumn, Integer> columns = new EnumMap<>(RosterColumn.class);
     List<String> unused = new ArrayList<>();
@@ -125,16 +137,18 @@ public record RosterFile(
     }
     List<RosterEntry> students = new ArrayList<>();
     for (Row row : table.rows()) {
-      String place = table.file() + ":" + row.line() + ": ";
+      String location = table.file() + ":" + row.line() + ": ";
       String group = cell(row, columns, RosterColumn.GROUP);
       students.add(
           new RosterEntry(
-              student(row, columns, place, zone), group.isEmpty() ? List.of() : List.of(group)));
+              parseStudent(row, columns, location, zone),
+              group.isEmpty() ? List.of() : List.of(group)));
     }
     return new RosterFile(students, unused, columns.keySet(), Source.STAFF);
   }
 
-  private static boolean isSum(Student row) {
+  /** True for a row of totals that someone added in a spreadsheet. */
+  private static boolean isTotalRow(Student row) {
     return row.email().isEmpty() && row.name().matches("(?i)(total|sum):?");
   }
 
@@ -142,19 +156,21 @@ public record RosterFile(
    * Rejects duplicate rows, which would give a student two scores, perhaps with different dates.
    */
   private static void requireOneRowEach(RosterTable table, List<RosterEntry> rows) {
-    List<Integer> who = new CoursePeople().people(rows.stream().map(RosterEntry::student).toList());
-    Map<List<Object>, Integer> seen = new HashMap<>();
+    // A temporary list of people finds the rows that describe the same person.
+    List<Integer> people =
+        new CoursePeople().people(rows.stream().map(RosterEntry::student).toList());
+    Map<List<Object>, Integer> firstRows = new HashMap<>();
     for (int i = 0; i < rows.size(); i++) {
       Student student = rows.get(i).student();
-      Integer other = seen.putIfAbsent(List.of(who.get(i), student.submission()), i);
-      if (other != null && !student.submission().isEmpty()) {
+      Integer earlierRow = firstRows.putIfAbsent(List.of(people.get(i), student.submission()), i);
+      if (earlierRow != null && !student.submission().isEmpty()) {
         throw new CourseException(
             "%s:%d: %s appears twice, also in line %d; leave one row out"
                 .formatted(
                     table.file(),
                     table.rows().get(i).line(),
                     student.name(),
-                    table.rows().get(other).line()));
+                    table.rows().get(earlierRow).line()));
       }
     }
   }
@@ -164,56 +180,64 @@ public record RosterFile(
     return index == null ? "" : row.cells().get(index).strip();
   }
 
-  private static Student student(
-      Row row, Map<RosterColumn, Integer> columns, String place, CourseZone zone) {
+  private static Student parseStudent(
+      Row row, Map<RosterColumn, Integer> columns, String location, CourseZone zone) {
     Function<RosterColumn, String> cells = column -> cell(row, columns, column);
     // Brightspace prefixes "#" to values that a spreadsheet must not treat as numbers.
-    Function<RosterColumn, String> keys =
-        column -> Roster.number(cells.apply(column).replaceFirst("^#", ""), place);
-    String submission = Roster.number(cells.apply(RosterColumn.SUBMISSION), place);
-    String both = cells.apply(RosterColumn.FIRST_NAME) + " " + cells.apply(RosterColumn.LAST_NAME);
+    Function<RosterColumn, String> identifiers =
+        column -> Roster.number(cells.apply(column).replaceFirst("^#", ""), location);
+    String submission = Roster.number(cells.apply(RosterColumn.SUBMISSION), location);
+    String firstAndLastName =
+        cells.apply(RosterColumn.FIRST_NAME) + " " + cells.apply(RosterColumn.LAST_NAME);
     String name =
-        cells.apply(RosterColumn.NAME).isEmpty() ? both.strip() : cells.apply(RosterColumn.NAME);
-    String id = keys.apply(RosterColumn.ID);
+        cells.apply(RosterColumn.NAME).isEmpty()
+            ? firstAndLastName.strip()
+            : cells.apply(RosterColumn.NAME);
+    String id = identifiers.apply(RosterColumn.ID);
     String email = cells.apply(RosterColumn.EMAIL);
     if (email.isEmpty() && id.contains("@")) {
       // GitHub Classroom's "identifier" is whatever the teacher typed, which may be an email.
       email = id;
       id = "";
     }
-    String sisId = keys.apply(RosterColumn.SIS_ID);
-    String login = keys.apply(RosterColumn.LOGIN);
-    String known =
+    String sisId = identifiers.apply(RosterColumn.SIS_ID);
+    String login = identifiers.apply(RosterColumn.LOGIN);
+    String shownName =
         Stream.of(name, submission, email, login, id, sisId)
             .filter(text -> !text.isEmpty())
             .findFirst()
             .orElseThrow(
                 () ->
                     new CourseException(
-                        place + "no submission and no name; write the submission's name"));
+                        location + "no submission and no name; write the submission's name"));
     return new Student(
         submission,
-        known,
+        shownName,
         email,
         id,
         sisId,
         login,
         cells.apply(RosterColumn.SECTION),
-        instant(cells.apply(RosterColumn.SUBMITTED), place + "submitted", zone),
-        instant(cells.apply(RosterColumn.DUE), place + "due", zone),
-        lateDays(cells.apply(RosterColumn.LATE_DAYS), place),
+        instant(cells.apply(RosterColumn.SUBMITTED), location + "submitted", zone),
+        instant(cells.apply(RosterColumn.DUE), location + "due", zone),
+        lateDays(cells.apply(RosterColumn.LATE_DAYS), location),
         cells.apply(RosterColumn.REPLY_TO));
   }
 
-  static @Nullable Integer lateDays(String cell, String place) {
+  /**
+   * Parses a number of free late days, which a spreadsheet may write as 2.0; null for an empty
+   * cell.
+   */
+  static @Nullable Integer lateDays(String cell, String location) {
     String days = cell.replaceFirst("^(\\d+)[.,]0+$", "$1");
     if (!days.matches("\\d{0,4}")) {
-      throw new CourseException(place + "late_days is '" + days + "', not a whole number");
+      throw new CourseException(location + "late_days is '" + days + "', not a whole number");
     }
     return days.isEmpty() ? null : Integer.valueOf(days);
   }
 
-  static @Nullable Instant instant(String text, String place, CourseZone zone) {
+  /** Parses a time; null for an empty cell. An error message begins with {@code location}. */
+  static @Nullable Instant instant(String text, String location, CourseZone zone) {
     if (text.isEmpty()) {
       return null;
     }
@@ -222,29 +246,24 @@ public record RosterFile(
             () ->
                 new CourseException(
                     "%s is '%s'; write it with its offset, as in 2026-10-01T23:59:00+02:00"
-                        .formatted(place, text)));
+                        .formatted(location, text)));
   }
 
-  private static RosterFile metadata(Path file, Set<String> submissions) throws IOException {
+  private static RosterFile readGradescopeMetadata(Path file, Set<String> submissions)
+      throws IOException {
     if (submissions.size() != 1) {
       throw new CourseException(
           "%s: metadata describes one submission, but there are %d; give a .csv with a row for each"
               .formatted(file, submissions.size()));
     }
     try {
-      JsonObject all = JsonParser.parseString(Files.readString(file)).getAsJsonObject();
+      JsonObject metadata = JsonParser.parseString(Files.readString(file)).getAsJsonObject();
       String submission = submissions.iterator().next();
-      Instant submitted = instant(text(all, "created_at"), file + ": created_at", CourseZone.HERE);
-      // A student's own date includes their extension. A group gets one score, so use its latest.
-      Instant due =
-          users(all).stream()
-              .map(user -> dueDate(user).isEmpty() ? dueDate(all) : dueDate(user))
-              .flatMap(
-                  date -> Stream.ofNullable(instant(date, file + ": due_date", CourseZone.HERE)))
-              .max(Comparator.naturalOrder())
-              .orElse(null);
+      Instant submitted =
+          instant(text(metadata, "created_at"), file + ": created_at", CourseZone.HERE);
+      Instant due = latestDueDate(metadata, file);
       List<RosterEntry> students = new ArrayList<>();
-      for (JsonObject user : users(all)) {
+      for (JsonObject user : users(metadata)) {
         String name = text(user, "name").isEmpty() ? submission : text(user, "name");
         String email = text(user, "email");
         String id = text(user, "id");
@@ -259,12 +278,25 @@ public record RosterFile(
     }
   }
 
+  /**
+   * Each user's own due date includes their extension. A group gets one score, so the latest
+   * applies.
+   */
+  private static @Nullable Instant latestDueDate(JsonObject metadata, Path file) {
+    return users(metadata).stream()
+        .map(user -> dueDate(user).isEmpty() ? dueDate(metadata) : dueDate(user))
+        .flatMap(date -> Stream.ofNullable(instant(date, file + ": due_date", CourseZone.HERE)))
+        .max(Comparator.naturalOrder())
+        .orElse(null);
+  }
+
   private static String dueDate(JsonObject json) {
     return json.get("assignment") instanceof JsonObject dates ? text(dates, "due_date") : "";
   }
 
-  private static List<JsonObject> users(JsonObject all) {
-    return all.get("users") instanceof JsonArray users && !users.isEmpty()
+  /** The submitters, or a single user without fields if the metadata lists none. */
+  private static List<JsonObject> users(JsonObject metadata) {
+    return metadata.get("users") instanceof JsonArray users && !users.isEmpty()
         ? users.asList().stream().map(JsonElement::getAsJsonObject).toList()
         : List.of(new JsonObject());
   }

@@ -1,5 +1,6 @@
 package paxoslab.course.people;
 
+import com.google.gson.annotations.SerializedName;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
@@ -21,349 +23,390 @@ import paxoslab.course.people.PersonLine.Key;
 import paxoslab.course.people.PersonLine.Kind;
 
 /**
- * Groups {@link PersonLine}s into people with a union-find. Lines are joined if the staff say so,
- * or if they share an id, login or email that other fields don't contradict ({@link PersonFacts}).
- * A shared name joins them if nobody else has it and no id, login or email differs. Every other
- * possible match becomes a question for the staff.
+ * Decides which mentions of students, from all rosters and downloads, refer to the same person.
+ *
+ * <p>It is a union-find over the mentions' indexes, and a person is represented by the index of
+ * their first mention. Each mention starts as a separate person. The constructor then joins people,
+ * from the strongest evidence to the weakest:
+ *
+ * <ol>
+ *   <li>They share an identifier (an id, login or email), and no other field differs.
+ *   <li>The staff have answered that they are the same.
+ *   <li>They share an identifier, and few enough fields differ (see {@link PersonFacts#fit}).
+ *   <li>One is known only by a submission's name, such as {@code paxos-jdoe}, which points to the
+ *       other.
+ *   <li>They share a name that nobody else has, and no identifier differs.
+ * </ol>
+ *
+ * <p>Every remaining possible match becomes a {@link Question} for the staff.
  */
 final class SamePerson {
   /**
-   * A question for the staff on whether two lines are the same person, with its answer.
+   * A question for the staff on whether two mentions are the same person.
    *
-   * @param one a line of one person
-   * @param other a line of the other
-   * @param isSame null until the staff answer
+   * @param isSame the answer; null until the staff give one
    */
-  record Question(int one, int other, @Nullable Boolean isSame) {}
+  record Question(
+      @SerializedName("one") int one,
+      @SerializedName("other") int other,
+      @Nullable Boolean isSame) {}
 
-  /** The combined data from all of one person's lines. */
+  /** The combined data from all mentions of one person. */
   private static final class Person {
+    /** The tables with any mention of the person: the union of the next two sets. */
     final Set<Integer> tables = new HashSet<>();
 
-    /** The tables in which the person has a row and, as ~index, the downloads that name them. */
-    final Set<Integer> lists = new HashSet<>();
+    /** The tables in which the person has a roster row. */
+    final Set<Integer> rosters = new HashSet<>();
+
+    /** The tables in which a download names the person. */
+    final Set<Integer> downloads = new HashSet<>();
 
     final PersonFacts facts;
-    final Set<String> names = new LinkedHashSet<>();
-    final Set<String> folders = new LinkedHashSet<>();
+    final Set<String> normalizedNames = new LinkedHashSet<>();
+    final Set<String> submissions = new LinkedHashSet<>();
 
-    Person(PersonFacts facts) {
-      this.facts = facts;
+    Person(PersonLine mention, Set<Key> ambiguous) {
+      facts = new PersonFacts(mention, ambiguous);
+      normalizedNames.addAll(PersonName.keys(mention.name()));
+      if (!mention.login().isEmpty() && !mention.name().isEmpty()) {
+        // Some universities have Brightspace write the login before the name.
+        normalizedNames.addAll(PersonName.keys(mention.login() + " " + mention.name()));
+      }
+      if (!mention.folder().isEmpty()) {
+        submissions.add(mention.folder());
+      }
     }
 
-    void add(Person other) {
+    boolean hasName() {
+      return !normalizedNames.isEmpty();
+    }
+
+    void absorb(Person other) {
       tables.addAll(other.tables);
-      lists.addAll(other.lists);
+      rosters.addAll(other.rosters);
+      downloads.addAll(other.downloads);
       facts.add(other.facts);
-      names.addAll(other.names);
-      folders.addAll(other.folders);
+      normalizedNames.addAll(other.normalizedNames);
+      submissions.addAll(other.submissions);
     }
   }
 
-  private final List<PersonLine> lines;
+  /**
+   * Within a table, rows are compared only with rows and download names only with download names,
+   * because a download may have an outdated name.
+   */
+  private record ScopedIdentifier(boolean isRow, Key identifier) {}
+
+  private final List<PersonLine> mentions;
   private final int[] parent;
 
-  /** Keyed by the index of the person's first line. */
+  /** Keyed by the index of the person's first mention. */
   private final Map<Integer, Person> people = new TreeMap<>();
 
   private final List<Question> answers;
-  private final Set<List<Integer>> questions = new LinkedHashSet<>();
+  private final Set<Question> possibleMatches = new LinkedHashSet<>();
 
   /**
    * Computes the grouping.
    *
-   * @param tables the lines of each table or download. Two lines in one are different people unless
-   *     they share a key
+   * @param tables the mentions that appeared together: in a roster, in a download, or in a download
+   *     and its own roster. Two mentions in one table are different people unless they share an
+   *     identifier
    */
-  SamePerson(List<PersonLine> lines, Collection<List<Integer>> tables, List<Question> answers) {
-    this.lines = lines;
+  SamePerson(List<PersonLine> mentions, Collection<List<Integer>> tables, List<Question> answers) {
+    this.mentions = mentions;
     this.answers = answers;
-    parent = new int[lines.size()];
-    Set<Key> shared = shared(tables);
+    parent = new int[mentions.size()];
+    Set<Key> ambiguous = ambiguousIdentifiers(tables);
     for (int i = 0; i < parent.length; i++) {
       parent[i] = i;
-      people.put(i, person(lines.get(i), shared));
+      people.put(i, new Person(mentions.get(i), ambiguous));
     }
     int table = 0;
     for (List<Integer> rows : tables) {
-      addTable(table++, rows, shared);
+      addTable(table++, rows, ambiguous);
     }
-    Map<Object, List<Integer>> alike = new LinkedHashMap<>();
-    for (int i = 0; i < parent.length; i++) {
-      PersonLine line = lines.get(i);
-      List<Object> keys = new ArrayList<>(line.keys());
-      keys.removeIf(shared::contains);
-      if (line.name().isEmpty() && !line.folder().isEmpty()) {
-        keys.add(RosterColumn.caseless(line.folder()));
-      }
-      for (Object key : keys) {
-        alike.computeIfAbsent(key, k -> new ArrayList<>()).add(i);
-      }
-    }
-    joinByKeys(alike, Fit.SAME);
+
+    Map<Object, List<Integer>> byIdentifier = mentionsByIdentifier(ambiguous);
+    joinByIdentifiers(byIdentifier, Fit.SAME);
     for (Question answer : answers) {
       if (Boolean.TRUE.equals(answer.isSame)) {
         join(answer.one, answer.other);
       }
     }
     // Match without ids first: two tables are likelier to swap people's ids than their emails.
-    Map<Object, List<Integer>> withoutIds = new LinkedHashMap<>(alike);
+    Map<Object, List<Integer>> withoutIds = new LinkedHashMap<>(byIdentifier);
     withoutIds.keySet().removeIf(SamePerson::isId);
-    joinByKeys(withoutIds, Fit.CHANGED);
-    joinByKeys(alike, Fit.CHANGED);
-    forPairs(alike, this::ask);
-    joinByFolders();
+    joinByIdentifiers(withoutIds, Fit.CHANGED);
+    joinByIdentifiers(byIdentifier, Fit.CHANGED);
+    forEachPair(byIdentifier, this::askStaff);
+    joinBySubmissionNames();
     joinByNames();
   }
 
-  /** Records who is in a table, and joins its duplicate rows. */
-  private void addTable(int table, List<Integer> rows, Set<Key> shared) {
-    Map<List<Object>, Integer> first = new HashMap<>();
-    for (int row : rows) {
-      PersonLine line = lines.get(row);
-      get(row).tables.add(table);
-      get(row).lists.add(line.isRow() ? table : ~table);
-      line.keys().stream()
-          .filter(key -> !shared.contains(key))
-          .forEach(key -> join(row, first.computeIfAbsent(List.of(line.isRow(), key), k -> row)));
+  /** The person to whom a mention refers. */
+  int of(int mention) {
+    int root = mention;
+    while (parent[root] != root) {
+      parent[root] = parent[parent[root]];
+      root = parent[root];
     }
+    return root;
   }
 
-  /**
-   * Joins people who share a key and whose other fields match at least as well as {@code least}.
-   */
-  private void joinByKeys(Map<Object, List<Integer>> alike, Fit least) {
-    int before;
-    do {
-      // Repeat, because a join may explain another difference: a new email, and later a new name.
-      before = people.size();
-      forPairs(
-          alike,
-          (one, other) -> {
-            if (get(one).facts.fit(get(other).facts).compareTo(least) <= 0
-                && !areTwoRows(one, other)
-                && !isDenied(one, other)) {
-              join(one, other);
-            }
-          });
-    } while (people.size() < before);
-  }
-
-  /** Visits the pairs of different people who share a key. */
-  private void forPairs(Map<Object, List<Integer>> alike, BiConsumer<Integer, Integer> visitor) {
-    alike.forEach(
-        (key, its) -> {
-          List<Integer> all = its.stream().map(this::of).distinct().toList();
-          for (int i = 1; i < all.size(); i++) {
-            for (int earlier : all.subList(0, i)) {
-              int one = of(earlier);
-              int other = of(all.get(i));
-              if (one != other && (!isId(key) || get(one).facts.sharesId(get(other).facts))) {
-                visitor.accept(one, other);
-              }
-            }
-          }
-        });
-  }
-
-  private static boolean isId(Object key) {
-    return key instanceof Key id && id.kind() == Kind.ID;
-  }
-
-  /** The person that a line belongs to, as the index of that person's first line. */
-  int of(int line) {
-    int at = line;
-    while (parent[at] != at) {
-      parent[at] = parent[parent[at]];
-      at = parent[at];
-    }
-    return at;
-  }
-
-  /** The pairs that may be the same person. */
+  /** The pairs that may be the same person, but were not joined. */
   List<Question> questions() {
-    return questions.stream()
-        .map(two -> new Question(of(two.get(0)), of(two.get(1)), null))
-        .filter(two -> two.one != two.other && !areApart(two.one, two.other))
+    return possibleMatches.stream()
+        .map(pair -> new Question(of(pair.one), of(pair.other), null))
+        .filter(pair -> pair.one != pair.other && !areCertainlyDifferent(pair.one, pair.other))
         .distinct()
         .toList();
   }
 
-  /** The keys that two different people in one table share, such as a group's email. */
-  private Set<Key> shared(Collection<List<Integer>> tables) {
-    Set<Key> shared = new HashSet<>();
+  /**
+   * The identifiers that prove nothing because two people in one table share them, such as a
+   * group's email.
+   */
+  private Set<Key> ambiguousIdentifiers(Collection<List<Integer>> tables) {
+    Set<Key> ambiguous = new HashSet<>();
     for (List<Integer> rows : tables) {
-      Map<List<Object>, PersonLine> seen = new HashMap<>();
+      Map<ScopedIdentifier, PersonLine> seen = new HashMap<>();
       for (int row : rows) {
-        PersonLine line = lines.get(row);
-        for (Key key : line.keys()) {
-          // Compare rows and download names separately, because a download may have an outdated
-          // name.
-          PersonLine other = seen.putIfAbsent(List.of(line.isRow(), key), line);
-          if (other != null && !other.mayRepeat(line)) {
-            shared.add(key);
+        PersonLine mention = mentions.get(row);
+        for (Key identifier : mention.keys()) {
+          PersonLine earlier =
+              seen.putIfAbsent(new ScopedIdentifier(mention.isRow(), identifier), mention);
+          if (earlier != null && !earlier.mayRepeat(mention)) {
+            ambiguous.add(identifier);
           }
         }
       }
     }
-    return shared;
+    return ambiguous;
   }
 
-  private static Person person(PersonLine line, Set<Key> shared) {
-    Person person = new Person(new PersonFacts(line, shared));
-    person.names.addAll(PersonName.keys(line.name()));
-    if (!line.login().isEmpty() && !line.name().isEmpty()) {
-      // Some universities have Brightspace write the login before the name.
-      person.names.addAll(PersonName.keys(line.login() + " " + line.name()));
-    }
-    if (!line.folder().isEmpty()) {
-      person.folders.add(line.folder());
-    }
-    return person;
-  }
-
-  private void join(int one, int other) {
-    int a = Math.min(of(one), of(other));
-    int b = Math.max(of(one), of(other));
-    if (a != b) {
-      parent[b] = a;
-      Person joined = people.remove(b);
-      Person stays = people.get(a);
-      if (joined != null && stays != null) {
-        stays.add(joined);
-      }
-    }
-  }
-
-  private Person get(int person) {
-    return Objects.requireNonNull(people.get(of(person)));
-  }
-
-  /**
-   * True if these are certainly two people. Being in the same download is not enough if one has no
-   * name, because that may be the other's second submission.
-   */
-  private boolean areApart(int one, int other) {
-    return (shareATable(one, other) && !get(one).names.isEmpty() && !get(other).names.isEmpty())
-        || get(one).lists.stream().anyMatch(list -> list >= 0 && get(other).lists.contains(list))
-        || isDenied(one, other);
-  }
-
-  private boolean areTwoRows(int one, int other) {
-    return !Collections.disjoint(get(one).lists, get(other).lists);
-  }
-
-  /** True if the staff have said that these are two people. */
-  private boolean isDenied(int one, int other) {
-    return answers.stream()
-        .filter(answer -> Boolean.FALSE.equals(answer.isSame))
-        .anyMatch(no -> List.of(of(no.one), of(no.other)).containsAll(List.of(one, other)));
-  }
-
-  private boolean shareATable(int one, int other) {
-    return !Collections.disjoint(get(of(one)).tables, get(of(other)).tables);
-  }
-
-  /** True if both have the same kind of key, such as an email. A match would have joined them. */
-  private boolean differ(int one, int other) {
-    return get(one).facts.haveKeysOfOneKind(get(other).facts);
-  }
-
-  /** Finds the owners of submissions whose only clue is the submission's own name. */
-  private void joinByFolders() {
-    List<Integer> nameless =
-        people.entrySet().stream()
-            .filter(one -> one.getValue().names.isEmpty() && !one.getValue().folders.isEmpty())
-            .map(Map.Entry::getKey)
-            .toList();
-    if (nameless.isEmpty()) {
-      return;
-    }
-    SubmissionNameMatcher texts = new SubmissionNameMatcher();
-    for (int i = 0; i < parent.length; i++) {
-      if (!get(of(i)).names.isEmpty()) {
-        texts.add(of(i), lines.get(i));
-      }
-    }
-    Map<Integer, Map<Integer, Integer>> claims = new LinkedHashMap<>();
-    for (int one : nameless) {
-      SubmissionNameMatcher.Found found = texts.find(get(one).folders);
-      List<Integer> who =
-          found.people().stream().filter(p -> !areApart(one, p) && !differ(one, p)).toList();
-      if (who.size() == 1 && !found.isGuess()) {
-        claims.computeIfAbsent(who.get(0), w -> new LinkedHashMap<>()).put(one, found.rank());
-      } else if (!found.isTeam()) {
-        who.forEach(other -> ask(one, other));
-      }
-    }
-    claims.forEach(this::settle);
-  }
-
-  /**
-   * Assigns a person the submissions that seem to be theirs, surest first. The staff must confirm a
-   * second one from the same download.
-   *
-   * @param claims each submission's {@link SubmissionNameMatcher.Found#rank}
-   */
-  private void settle(int person, Map<Integer, Integer> claims) {
-    for (int rank : new TreeSet<>(claims.values())) {
-      List<Integer> all =
-          claims.keySet().stream().filter(one -> rank == claims.getOrDefault(one, -1)).toList();
-      for (int one : all) {
-        if (shareATable(one, person)
-            || all.stream().anyMatch(other -> other != one && shareATable(one, other))) {
-          ask(one, person);
-        } else {
-          join(one, person);
+  /** Records who is in a table, and joins its duplicate rows. */
+  private void addTable(int table, List<Integer> rows, Set<Key> ambiguous) {
+    Map<ScopedIdentifier, Integer> firstRows = new HashMap<>();
+    for (int row : rows) {
+      PersonLine mention = mentions.get(row);
+      Person person = details(row);
+      person.tables.add(table);
+      (mention.isRow() ? person.rosters : person.downloads).add(table);
+      for (Key identifier : mention.keys()) {
+        if (!ambiguous.contains(identifier)) {
+          ScopedIdentifier scoped = new ScopedIdentifier(mention.isRow(), identifier);
+          join(row, firstRows.computeIfAbsent(scoped, key -> row));
         }
       }
     }
   }
 
-  private void ask(int one, int other) {
-    questions.add(List.of(Math.min(one, other), Math.max(one, other)));
+  /**
+   * Indexes the mentions by {@link Key}. For a mention without a name, the submission's name (a
+   * string) serves as one more identifier.
+   */
+  private Map<Object, List<Integer>> mentionsByIdentifier(Set<Key> ambiguous) {
+    Map<Object, List<Integer>> byIdentifier = new LinkedHashMap<>();
+    for (int i = 0; i < parent.length; i++) {
+      PersonLine mention = mentions.get(i);
+      List<Object> identifiers = new ArrayList<>(mention.keys());
+      identifiers.removeIf(ambiguous::contains);
+      if (mention.name().isEmpty() && !mention.folder().isEmpty()) {
+        identifiers.add(RosterColumn.caseless(mention.folder()));
+      }
+      for (Object identifier : identifiers) {
+        byIdentifier.computeIfAbsent(identifier, key -> new ArrayList<>()).add(i);
+      }
+    }
+    return byIdentifier;
+  }
+
+  /** Joins people who share an identifier and whose other fields match well enough. */
+  private void joinByIdentifiers(Map<Object, List<Integer>> byIdentifier, Fit worstAccepted) {
+    int countBefore;
+    do {
+      // Repeat, because a join may explain another difference: a new email, and later a new name.
+      countBefore = people.size();
+      forEachPair(
+          byIdentifier,
+          (a, b) -> {
+            boolean fits = details(a).facts.fit(details(b).facts).compareTo(worstAccepted) <= 0;
+            if (fits && !shareRoster(a, b) && !shareDownload(a, b) && !isDeniedByStaff(a, b)) {
+              join(a, b);
+            }
+          });
+    } while (people.size() < countBefore);
+  }
+
+  /** Visits the pairs of different people who share an identifier. The visitor may join them. */
+  private void forEachPair(
+      Map<Object, List<Integer>> byIdentifier, BiConsumer<Integer, Integer> visitor) {
+    for (Map.Entry<Object, List<Integer>> entry : byIdentifier.entrySet()) {
+      List<Integer> owners = entry.getValue().stream().map(this::of).distinct().toList();
+      for (int i = 1; i < owners.size(); i++) {
+        for (int earlier : owners.subList(0, i)) {
+          int a = of(earlier);
+          int b = of(owners.get(i));
+          // The ids u1234 and g1234 are both indexed under 1234, but don't match.
+          if (a != b && (!isId(entry.getKey()) || details(a).facts.sharesId(details(b).facts))) {
+            visitor.accept(a, b);
+          }
+        }
+      }
+    }
+  }
+
+  private static boolean isId(Object key) {
+    return key instanceof Key identifier && identifier.kind() == Kind.ID;
+  }
+
+  /**
+   * Joins each submitter without a name to the named person to whom the submission's name points.
+   */
+  private void joinBySubmissionNames() {
+    List<Integer> nameless =
+        people.keySet().stream()
+            .filter(person -> !details(person).hasName() && !details(person).submissions.isEmpty())
+            .toList();
+    if (nameless.isEmpty()) {
+      return;
+    }
+    SubmissionNameMatcher matcher = new SubmissionNameMatcher();
+    for (int i = 0; i < parent.length; i++) {
+      if (details(i).hasName()) {
+        matcher.add(of(i), mentions.get(i));
+      }
+    }
+    Map<Integer, SortedMap<Integer, List<Integer>>> byPersonAndRank = new LinkedHashMap<>();
+    for (int submitter : nameless) {
+      SubmissionNameMatcher.Found match = matcher.find(details(submitter).submissions);
+      List<Integer> candidates =
+          match.people().stream()
+              .filter(person -> !areCertainlyDifferent(submitter, person))
+              .filter(person -> !identifiersConflict(submitter, person))
+              .toList();
+      if (candidates.size() == 1 && !match.isGuess()) {
+        byPersonAndRank
+            .computeIfAbsent(candidates.get(0), key -> new TreeMap<>())
+            .computeIfAbsent(match.rank(), key -> new ArrayList<>())
+            .add(submitter);
+      } else if (!match.isTeam()) {
+        candidates.forEach(candidate -> askStaff(submitter, candidate));
+      }
+    }
+    // The most reliable matches have the lowest rank, so they are joined first.
+    byPersonAndRank.forEach(
+        (person, byRank) ->
+            byRank.values().forEach(submitters -> joinSubmitters(person, submitters)));
+  }
+
+  /**
+   * Joins a person to nameless submitters who match them equally well. If that would give the
+   * person two submissions in one download, asks the staff instead.
+   */
+  private void joinSubmitters(int person, List<Integer> submitters) {
+    for (int submitter : submitters) {
+      if (shareTable(submitter, person)
+          || submitters.stream()
+              .anyMatch(other -> other != submitter && shareTable(submitter, other))) {
+        askStaff(submitter, person);
+      } else {
+        join(submitter, person);
+      }
+    }
   }
 
   /** Joins people who share a name that nobody else has, and asks about the other namesakes. */
   private void joinByNames() {
     Map<Integer, Set<Integer>> namesakes;
-    int before;
+    int countBefore;
     do {
       // Repeat, because a join may rule out other matches.
-      before = people.size();
+      countBefore = people.size();
       namesakes = namesakes();
       for (Set<Integer> group : namesakes.values()) {
-        if (people.keySet().containsAll(group)
-            && group.stream().map(namesakes::get).allMatch(group::equals)
-            && areOne(group)) {
-          group.forEach(one -> join(Collections.min(group), one));
+        boolean isNotJoinedYet = people.keySet().containsAll(group);
+        boolean matchOnlyEachOther = group.stream().map(namesakes::get).allMatch(group::equals);
+        if (isNotJoinedYet && matchOnlyEachOther && !anyIdentifiersConflict(group)) {
+          group.forEach(person -> join(Collections.min(group), person));
         }
       }
-    } while (people.size() < before);
-    namesakes.forEach((one, all) -> all.stream().filter(o -> o > one).forEach(o -> ask(one, o)));
-  }
-
-  private boolean areOne(Collection<Integer> group) {
-    return group.stream()
-        .allMatch(one -> group.stream().noneMatch(o -> !o.equals(one) && differ(one, o)));
+    } while (people.size() < countBefore);
+    namesakes.forEach((a, group) -> group.stream().filter(b -> b > a).forEach(b -> askStaff(a, b)));
   }
 
   /** Maps each person to everyone who may be the same person by name, including themselves. */
   private Map<Integer, Set<Integer>> namesakes() {
-    Map<String, Set<Integer>> names = new HashMap<>();
-    for (int one : people.keySet()) {
-      get(one).names.forEach(name -> names.computeIfAbsent(name, n -> new TreeSet<>()).add(one));
+    Map<String, Set<Integer>> peopleByName = new HashMap<>();
+    for (int person : people.keySet()) {
+      for (String name : details(person).normalizedNames) {
+        peopleByName.computeIfAbsent(name, key -> new TreeSet<>()).add(person);
+      }
     }
     Map<Integer, Set<Integer>> namesakes = new TreeMap<>();
-    for (Set<Integer> all : names.values()) {
-      for (int one : all) {
-        for (int other : all) {
-          if (one != other && !areApart(one, other)) {
-            namesakes.computeIfAbsent(one, o -> new TreeSet<>(Set.of(o))).add(other);
+    for (Set<Integer> sameName : peopleByName.values()) {
+      for (int a : sameName) {
+        for (int b : sameName) {
+          if (a != b && !areCertainlyDifferent(a, b)) {
+            namesakes.computeIfAbsent(a, self -> new TreeSet<>(Set.of(self))).add(b);
           }
         }
       }
     }
     return namesakes;
+  }
+
+  private void join(int a, int b) {
+    int kept = Math.min(of(a), of(b));
+    int absorbed = Math.max(of(a), of(b));
+    if (kept != absorbed) {
+      details(kept).absorb(details(absorbed));
+      people.remove(absorbed);
+      parent[absorbed] = kept;
+    }
+  }
+
+  private void askStaff(int a, int b) {
+    possibleMatches.add(new Question(Math.min(a, b), Math.max(a, b), null));
+  }
+
+  private Person details(int mention) {
+    return Objects.requireNonNull(people.get(of(mention)));
+  }
+
+  private boolean areCertainlyDifferent(int a, int b) {
+    // A nameless entry in the same download may be the other person's second submission.
+    boolean bothHaveNames = details(a).hasName() && details(b).hasName();
+    return (bothHaveNames && shareTable(a, b)) || shareRoster(a, b) || isDeniedByStaff(a, b);
+  }
+
+  private boolean isDeniedByStaff(int a, int b) {
+    return answers.stream()
+        .filter(answer -> Boolean.FALSE.equals(answer.isSame))
+        .anyMatch(denial -> List.of(of(denial.one), of(denial.other)).containsAll(List.of(a, b)));
+  }
+
+  private boolean shareTable(int a, int b) {
+    return !Collections.disjoint(details(a).tables, details(b).tables);
+  }
+
+  private boolean shareRoster(int a, int b) {
+    return !Collections.disjoint(details(a).rosters, details(b).rosters);
+  }
+
+  private boolean shareDownload(int a, int b) {
+    return !Collections.disjoint(details(a).downloads, details(b).downloads);
+  }
+
+  /** True if both have the same kind of identifier, such as an email, yet it didn't join them. */
+  private boolean identifiersConflict(int a, int b) {
+    return details(a).facts.haveKeysOfOneKind(details(b).facts);
+  }
+
+  private boolean anyIdentifiersConflict(Collection<Integer> group) {
+    return group.stream()
+        .anyMatch(a -> group.stream().anyMatch(b -> !b.equals(a) && identifiersConflict(a, b)));
   }
 }

@@ -20,11 +20,11 @@ import paxoslab.trace.files.WholeFile;
 public record SavedWorksheets(ResultFolder results) {
   /** The worksheets, newest first. */
   public List<Worksheet> all() throws IOException {
-    List<Worksheet> all = new ArrayList<>();
+    List<Worksheet> sheets = new ArrayList<>();
     for (Path file : files()) {
-      Worksheet.read(file).ifPresent(all::add);
+      Worksheet.read(file).ifPresent(sheets::add);
     }
-    return all;
+    return sheets;
   }
 
   /** Stores a worksheet, replacing earlier exports of the same assignments. */
@@ -33,17 +33,24 @@ public record SavedWorksheets(ResultFolder results) {
     if (!earlier.isEmpty() && Files.mismatch(file(earlier.get(0)), file(sheet)) < 0) {
       return;
     }
-    int number = files().stream().mapToInt(SavedWorksheets::number).max().orElse(0) + 1;
+    int number = files().stream().mapToInt(SavedWorksheets::sequenceNumber).max().orElse(0) + 1;
     String name = ".%s-%d.csv".formatted(sheet.platform().name().toLowerCase(Locale.ROOT), number);
     WholeFile.writeSafely(results.root().resolve(name), Files.readAllBytes(file(sheet)));
     for (Worksheet old : earlier) {
-      if (old.platform() == sheet.platform()
-          && (sheet.isMoodles()
-              ? !Collections.disjoint(sheet.numbers(), old.numbers())
-              : sheet.assignments().containsAll(old.assignments()))) {
+      if (supersedes(sheet, old)) {
         HeldFiles.delete(file(old));
       }
     }
+  }
+
+  private static boolean supersedes(Worksheet sheet, Worksheet old) {
+    if (old.platform() != sheet.platform()) {
+      return false;
+    }
+    // Moodle's student ids are unique to an assignment. Canvas has a column for each assignment.
+    return sheet.isMoodles()
+        ? !Collections.disjoint(sheet.numbers(), old.numbers())
+        : sheet.assignments().containsAll(old.assignments());
   }
 
   private static Path file(Worksheet sheet) {
@@ -53,17 +60,17 @@ public record SavedWorksheets(ResultFolder results) {
   private List<Path> files() throws IOException {
     List<Path> files = new ArrayList<>();
     if (Files.isDirectory(results.root())) {
-      try (DirectoryStream<Path> all =
+      try (DirectoryStream<Path> matches =
           Files.newDirectoryStream(results.root(), ".{moodle,canvas}*.csv")) {
-        all.forEach(files::add);
+        matches.forEach(files::add);
       }
     }
-    files.sort(Comparator.comparingInt(SavedWorksheets::number).reversed());
+    files.sort(Comparator.comparingInt(SavedWorksheets::sequenceNumber).reversed());
     return files;
   }
 
   /** The file's sequence number; 0 for a file from an earlier version, which has none. */
-  private static int number(Path file) {
+  private static int sequenceNumber(Path file) {
     return Integer.parseInt("0" + String.valueOf(file.getFileName()).replaceAll("\\D", ""));
   }
 }

@@ -17,20 +17,22 @@ import paxoslab.course.RosterColumn;
  */
 final class SubmissionNameMatcher {
   /** A string to look for in a submission's name. A lower rank is more reliable. */
-  private record Text(int rank, String text) {}
+  private record Clue(int rank, String text) {}
 
-  private static final int FOLDER = 0;
-  private static final int KEY = 1;
-  private static final int PLAIN_KEY = 2;
-  private static final int MAIL = 3;
-  private static final int NAME = 5;
-  private static final int LETTERS = 6;
-  private static final int INSIDE = 7;
+  // The ranks of the kinds of match.
+  private static final int LISTED_SUBMISSION = 0;
+  private static final int IDENTIFIER = 1;
+  private static final int NORMALIZED_IDENTIFIER = 2;
+  private static final int EMAIL = 3;
+  private static final int IDENTIFIER_AS_SUFFIX = 4;
+  private static final int WHOLE_NAME = 5;
+  private static final int NAME_AMONG_WORDS = 6;
+  private static final int NAME_INSIDE_WORD = 7;
 
   /** A shorter name occurs inside too many words by chance. */
-  private static final int SHORTEST_INSIDE = 6;
+  private static final int MIN_LENGTH_INSIDE_WORD = 6;
 
-  private final Map<Text, Set<Integer>> people = new HashMap<>();
+  private final Map<Clue, Set<Integer>> people = new HashMap<>();
   private final Map<Integer, Set<String>> names = new HashMap<>();
 
   /**
@@ -42,129 +44,138 @@ final class SubmissionNameMatcher {
   record Found(Set<Integer> people, int rank, boolean isTeam) {
     /** True if the staff must confirm the match. */
     boolean isGuess() {
-      return rank == INSIDE;
+      return rank == NAME_INSIDE_WORD;
     }
   }
 
-  void add(int person, PersonLine line) {
-    if (!line.folder().isEmpty()) {
-      put(FOLDER, PersonLine.number(line.folder()), person);
+  void add(int person, PersonLine mention) {
+    if (!mention.folder().isEmpty()) {
+      put(LISTED_SUBMISSION, PersonLine.number(mention.folder()), person);
     }
-    String mail = RosterColumn.caseless(line.email());
-    Stream.of(line.login(), mail.replaceFirst("@.*", ""), line.sisId(), line.id())
+    String email = RosterColumn.caseless(mention.email());
+    Stream.of(mention.login(), email.replaceFirst("@.*", ""), mention.sisId(), mention.id())
         .forEach(
-            key -> {
-              put(KEY, RosterColumn.caseless(key), person);
-              put(PLAIN_KEY, PersonLine.number(key), person);
+            identifier -> {
+              put(IDENTIFIER, RosterColumn.caseless(identifier), person);
+              put(NORMALIZED_IDENTIFIER, PersonLine.number(identifier), person);
             });
-    put(MAIL, mail.contains("@") ? mail : "", person);
-    for (String name : PersonName.keys(line.name())) {
-      put(NAME, name, person);
-      Stream.of(name.split(" ")).forEach(word -> put(LETTERS, word, person));
+    put(EMAIL, email.contains("@") ? email : "", person);
+    for (String name : PersonName.keys(mention.name())) {
+      put(WHOLE_NAME, name, person);
+      Stream.of(name.split(" ")).forEach(word -> put(NAME_AMONG_WORDS, word, person));
     }
-    PersonName.joined(line.name()).forEach(name -> put(INSIDE, name, person));
-    names.computeIfAbsent(person, p -> new TreeSet<>()).add(line.name());
+    PersonName.joined(mention.name()).forEach(name -> put(NAME_INSIDE_WORD, name, person));
+    names.computeIfAbsent(person, key -> new TreeSet<>()).add(mention.name());
   }
 
   private void put(int rank, String text, int person) {
     if (!text.isEmpty()) {
-      people.computeIfAbsent(new Text(rank, text), t -> new TreeSet<>()).add(person);
+      people.computeIfAbsent(new Clue(rank, text), key -> new TreeSet<>()).add(person);
     }
   }
 
   private Set<Integer> get(int rank, String text) {
-    return people.getOrDefault(new Text(rank, text), Set.of());
+    return people.getOrDefault(new Clue(rank, text), Set.of());
   }
 
   /** Finds the most reliable match for any of one person's submission names. */
-  Found find(Collection<String> folders) {
+  Found find(Collection<String> submissions) {
     Found best = new Found(Set.of(), Integer.MAX_VALUE, false);
-    for (String folder : folders) {
-      Found found = find(folder);
+    for (String submission : submissions) {
+      Found found = find(submission);
       best = found.rank < best.rank ? found : best;
     }
     return best;
   }
 
-  private Found find(String folder) {
-    String whole = RosterColumn.caseless(folder);
-    Set<Integer> named = get(FOLDER, PersonLine.number(folder));
-    if (named.isEmpty()) {
+  private Found find(String submission) {
+    String folded = RosterColumn.caseless(submission);
+    Set<Integer> listedAuthors = get(LISTED_SUBMISSION, PersonLine.number(submission));
+    if (listedAuthors.isEmpty()) {
       // Gradescope's table of grades has only the number.
-      named = get(FOLDER, PersonLine.number(folder.replaceFirst("^submission_", "")));
+      listedAuthors =
+          get(LISTED_SUBMISSION, PersonLine.number(submission.replaceFirst("^submission_", "")));
     }
-    if (!named.isEmpty()) {
-      return new Found(named, FOLDER, named.size() > 1);
+    if (!listedAuthors.isEmpty()) {
+      return new Found(listedAuthors, LISTED_SUBMISSION, listedAuthors.size() > 1);
     }
-    if (folder.contains("@")) {
-      Set<Integer> mailed = new TreeSet<>();
+    if (submission.contains("@")) {
+      Set<Integer> addressOwners = new TreeSet<>();
       people.forEach(
-          (text, who) -> {
-            if (text.rank == MAIL && hasAddress(whole, text.text)) {
-              mailed.addAll(who);
+          (clue, owners) -> {
+            if (clue.rank == EMAIL && hasAddress(folded, clue.text)) {
+              addressOwners.addAll(owners);
             }
           });
-      if (!mailed.isEmpty()) {
-        return new Found(mailed, MAIL, false);
+      if (!addressOwners.isEmpty()) {
+        return new Found(addressOwners, EMAIL, false);
       }
     }
     // Prefer the longest suffix: "paxos-r-roe" belongs to "r-roe", not "roe".
-    for (int from = 0; from >= 0; from = next(whole, from)) {
-      String key = whole.substring(from);
-      for (Text text : List.of(new Text(KEY, key), new Text(PLAIN_KEY, PersonLine.number(key)))) {
-        Set<Integer> who = people.getOrDefault(text, Set.of());
-        if (!who.isEmpty() && (from == 0 || text.rank == KEY)) {
-          return new Found(who, text.rank + (from == 0 ? 0 : MAIL), false);
+    for (int from = 0; from >= 0; from = afterNextDash(folded, from)) {
+      String identifier = folded.substring(from);
+      for (Clue clue :
+          List.of(
+              new Clue(IDENTIFIER, identifier),
+              new Clue(NORMALIZED_IDENTIFIER, PersonLine.number(identifier)))) {
+        Set<Integer> owners = people.getOrDefault(clue, Set.of());
+        if (!owners.isEmpty() && (from == 0 || clue.rank == IDENTIFIER)) {
+          return new Found(owners, from == 0 ? clue.rank : IDENTIFIER_AS_SUFFIX, false);
         }
       }
     }
-    Set<Integer> called = new TreeSet<>();
-    PersonName.keys(folder).forEach(name -> called.addAll(get(NAME, name)));
-    return called.isEmpty() ? byLetters(folder) : new Found(called, NAME, false);
+    Set<Integer> namesakes = new TreeSet<>();
+    PersonName.keys(submission).forEach(name -> namesakes.addAll(get(WHOLE_NAME, name)));
+    return namesakes.isEmpty()
+        ? findAmongWords(submission)
+        : new Found(namesakes, WHOLE_NAME, false);
   }
 
   /** Matches only a whole address, so ann@uni.example is not found in joann@uni.example. */
-  private static boolean hasAddress(String folder, String address) {
-    return folder.contains(address)
-        && Pattern.compile("(?<![\\p{L}\\p{N}.])" + Pattern.quote(address)).matcher(folder).find();
+  private static boolean hasAddress(String submission, String address) {
+    return submission.contains(address)
+        && Pattern.compile("(?<![\\p{L}\\p{N}.])" + Pattern.quote(address))
+            .matcher(submission)
+            .find();
   }
 
-  private static int next(String text, int from) {
+  private static int afterNextDash(String text, int from) {
     int dash = text.indexOf('-', from);
     return dash < 0 || dash == text.length() - 1 ? -1 : dash + 1;
   }
 
   /** Finds the longest full name in a file name, as is usual for emailed or shared files. */
-  private Found byLetters(String folder) {
-    Set<String> pieces = PersonName.pieces(folder);
+  private Found findAmongWords(String submission) {
+    Set<String> pieces = PersonName.pieces(submission);
     Set<Integer> candidates = new TreeSet<>();
-    pieces.forEach(piece -> candidates.addAll(get(LETTERS, piece)));
-    TreeMap<Integer, Set<Integer>> found = new TreeMap<>();
-    for (int who : candidates) {
+    pieces.forEach(piece -> candidates.addAll(get(NAME_AMONG_WORDS, piece)));
+    TreeMap<Integer, Set<Integer>> byMatchedLetters = new TreeMap<>();
+    for (int person : candidates) {
       int letters =
-          names.getOrDefault(who, Set.of()).stream()
-              .mapToInt(name -> PersonName.lettersIn(folder, name))
+          names.getOrDefault(person, Set.of()).stream()
+              .mapToInt(name -> PersonName.lettersIn(submission, name))
               .max()
               .orElse(0);
-      found.computeIfAbsent(letters, l -> new TreeSet<>()).add(who);
+      byMatchedLetters.computeIfAbsent(letters, key -> new TreeSet<>()).add(person);
     }
-    return found.isEmpty() || found.lastKey() == 0
-        ? insideAWord(pieces)
-        : new Found(found.lastEntry().getValue(), LETTERS, false);
+    return byMatchedLetters.isEmpty() || byMatchedLetters.lastKey() == 0
+        ? findInsideWord(pieces)
+        : new Found(byMatchedLetters.lastEntry().getValue(), NAME_AMONG_WORDS, false);
   }
 
   /**
    * Guesses from a word's start or end: janedoehw3 may be Jane Doe's, but joannlee need not be Ann
    * Lee's.
    */
-  private Found insideAWord(Set<String> pieces) {
-    Set<Integer> who = new TreeSet<>();
+  private Found findInsideWord(Set<String> pieces) {
+    Set<Integer> candidates = new TreeSet<>();
     for (String piece : pieces) {
-      for (int length = SHORTEST_INSIDE; length < piece.length(); length++) {
-        who.addAll(get(INSIDE, piece.substring(0, length)));
-        who.addAll(get(INSIDE, piece.substring(piece.length() - length)));
+      for (int length = MIN_LENGTH_INSIDE_WORD; length < piece.length(); length++) {
+        candidates.addAll(get(NAME_INSIDE_WORD, piece.substring(0, length)));
+        candidates.addAll(get(NAME_INSIDE_WORD, piece.substring(piece.length() - length)));
       }
     }
-    return new Found(who, who.isEmpty() ? Integer.MAX_VALUE : INSIDE, false);
+    return new Found(
+        candidates, candidates.isEmpty() ? Integer.MAX_VALUE : NAME_INSIDE_WORD, false);
   }
 }

@@ -26,12 +26,17 @@ import paxoslab.course.Student;
 
 /**
  * A grade table exported from Moodle or Canvas. It serves as a roster, and the grader fills it in
- * for upload.
+ * for upload. This class recognizes such a table, finds its grade column, and reads its students.
+ *
+ * <p>Moodle exports one table per assignment. Its headers are in the user's language, so columns
+ * often have to be found by position (see {@link MoodleLayout}). Canvas exports the whole gradebook
+ * with one column per assignment, of which {@link #of(String)} or {@link #at} selects one.
  *
  * @param grade the index of the grade column; for Canvas, valid only once the assignment is chosen
  * @param hasShares true if grades are scaled to the platform's maximum, whatever the lab's points
  */
 public record Worksheet(Platform platform, RosterTable table, int grade, boolean hasShares) {
+  /** A student's id with an optional prefix, such as {@code Participant 17}. */
   private static final Pattern LAST_NUMBER = Pattern.compile("^\\D*(\\d+)$");
 
   /** A Canvas assignment's column name, such as {@code Paxos (4711)}. */
@@ -45,12 +50,18 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
               .split(","));
 
   /** The dummy student that Canvas creates for a teacher's preview of the course. */
-  private static final String CANVAS_TEST = "Student, Test";
+  private static final String CANVAS_TEST_STUDENT = "Student, Test";
 
+  /** Canvas's computed columns, which are not assignments. */
   private static final Pattern TOTAL =
       Pattern.compile("(?:Current|Final|Override) (?:Score|Points|Grade)");
 
   static final Pattern NUMBER = Pattern.compile("\\d+(?:[.,]\\d+)?");
+
+  // The first positions at which Moodle's table can have these columns. Column 0 has the id.
+  private static final int MOODLE_NAME_INDEX = 1;
+  private static final int MOODLE_EMAIL_INDEX = 2;
+  private static final int MOODLE_GROUP_INDEX = 3;
 
   /** The platforms that export and import a grade table. */
   public enum Platform {
@@ -70,24 +81,27 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
     }
   }
 
+  /** Reads a file; empty if it is not a grade table from one of the platforms. */
   public static Optional<Worksheet> read(Path file) throws IOException {
     return file.toString().endsWith(".json") ? Optional.empty() : of(Roster.table(file));
   }
 
   static Optional<Worksheet> of(RosterTable table) {
-    // Canvas finds its own columns only in their exact spelling.
+    // Restore the letter case of Canvas's headers, because its import requires the exact spelling.
     List<String> header =
         table.header().stream()
-            .map(n -> CANVAS_COLUMNS.stream().filter(n::equalsIgnoreCase).findFirst().orElse(n))
+            .map(
+                name ->
+                    CANVAS_COLUMNS.stream().filter(name::equalsIgnoreCase).findFirst().orElse(name))
             .toList();
     if (header.containsAll(List.of("ID", "Section"))
         && (header.contains("Student") || header.contains("LastName"))) {
       RosterTable exact = new RosterTable(table.file(), header, table.rows());
       return Optional.of(new Worksheet(Platform.CANVAS, exact, 0, false));
     }
-    RosterTable tidy = MoodleLayout.asExported(table);
-    return MoodleLayout.grade(tidy).stream()
-        .mapToObj(grade -> new Worksheet(Platform.MOODLE, tidy, grade, false))
+    RosterTable reordered = MoodleLayout.asExported(table);
+    return MoodleLayout.grade(reordered).stream()
+        .mapToObj(grade -> new Worksheet(Platform.MOODLE, reordered, grade, false))
         .findFirst();
   }
 
@@ -131,8 +145,8 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
   }
 
   /**
-   * This worksheet with grades scaled to its maximum, for course labs whose points depend on
-   * weights.
+   * This worksheet, marked so that grades are scaled to the platform's maximum. A course with
+   * several labs needs that, because a lab's weight may differ from its points.
    */
   public Worksheet withShares() {
     return new Worksheet(platform, table, grade, true);
@@ -146,18 +160,18 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
   }
 
   /**
-   * The Canvas column whose name contains this one, or else the only column if it has no grades
-   * yet.
+   * Guesses an assignment's Canvas column: the only one whose name contains the assignment's, or
+   * else the gradebook's only assignment if it has no grades yet.
    */
   public Optional<String> likely(String assignment) {
     return only(name -> RosterColumn.plain(name).contains(RosterColumn.plain(assignment)))
         // Another assignment's grades must not be replaced.
-        .or(() -> only(name -> true).filter(this::isOpen));
+        .or(() -> only(name -> true).filter(this::hasNoGrades));
   }
 
   /** The Canvas column that matches the predicate, if exactly one does. */
-  public Optional<String> only(Predicate<String> test) {
-    List<String> found = assignments().stream().filter(test).toList();
+  public Optional<String> only(Predicate<String> condition) {
+    List<String> found = assignments().stream().filter(condition).toList();
     return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
   }
 
@@ -173,7 +187,7 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
         .toList();
   }
 
-  private boolean isOpen(String column) {
+  private boolean hasNoGrades(String column) {
     return table.rows().stream()
         .filter(row -> !id(row).isEmpty())
         .allMatch(row -> table.cell(row, column).isEmpty());
@@ -195,32 +209,35 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
 
   /** The comment column, which follows the grading time; -1 if there is none. */
   public int comments() {
-    int graded = isMoodles() ? new MoodleTimes(table, grade).graded() : -1;
-    return graded < 0 || graded + 1 == table.header().size() ? -1 : graded + 1;
+    int gradingTime = isMoodles() ? new MoodleTimes(table, grade).graded() : -1;
+    return gradingTime < 0 || gradingTime + 1 == table.header().size() ? -1 : gradingTime + 1;
   }
 
   /**
-   * The students who get a new 0 in the filled table. Moodle's import skips such a grade: always in
-   * current versions, and in earlier ones if there was a comment and no grade.
+   * The students whose grade changes to 0 in {@code filled}, the copy of this table for upload.
+   * Moodle's import skips such a grade: always in current versions, and in earlier ones if there
+   * was a comment and no grade.
    */
   public List<String> newZeros(Worksheet filled) {
-    return changed(filled, (before, now) -> isMoodles() && now.equals("0"));
+    return studentsWithChangedGrade(filled, (before, after) -> isMoodles() && after.equals("0"));
   }
 
   /** The students whose existing grade the filled table changes. */
   public List<String> replaced(Worksheet filled) {
-    return changed(filled, (before, now) -> !before.isEmpty());
+    return studentsWithChangedGrade(filled, (before, after) -> !before.isEmpty());
   }
 
-  private List<String> changed(Worksheet filled, BiPredicate<String, String> counts) {
+  /** Describes each student whose grade changes, if the old and new grade satisfy the predicate. */
+  private List<String> studentsWithChangedGrade(
+      Worksheet filled, BiPredicate<String, String> isReported) {
     Map<String, String> before = grades();
-    Map<String, String> now = (isMoodles() ? filled : filled.at(column())).grades();
+    Map<String, String> after = (isMoodles() ? filled : filled.at(column())).grades();
     List<String> names = new ArrayList<>();
-    for (Student one : people()) {
-      String old = before.getOrDefault(one.id(), "");
-      String written = now.getOrDefault(one.id(), old);
-      if (!written.equals(old) && counts.test(old, written)) {
-        names.add(one.inFull() + (old.isEmpty() ? "" : ", who has " + old));
+    for (Student student : people()) {
+      String old = before.getOrDefault(student.id(), "");
+      String written = after.getOrDefault(student.id(), old);
+      if (!written.equals(old) && isReported.test(old, written)) {
+        names.add(student.inFull() + (old.isEmpty() ? "" : ", who has " + old));
       }
     }
     return names;
@@ -240,7 +257,8 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
   public boolean hasSubmissions() {
     return students(CourseZone.HERE).stream()
         .map(RosterEntry::student)
-        .anyMatch(one -> one.submitted() != null || !one.dateNotes().unreadTime().isEmpty());
+        .anyMatch(
+            student -> student.submitted() != null || !student.dateNotes().unreadTime().isEmpty());
   }
 
   /** The normalized ids of its students. */
@@ -250,17 +268,18 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
 
   /** The platform's maximum grade; 0 if the table doesn't give it. */
   public BigDecimal maximum() {
-    String cell =
-        isMoodles()
-            ? table.rows().get(0).cells().get(grade + 1)
-            : table.rows().stream()
-                .filter(
-                    row -> RosterColumn.plain(row.cells().toString()).contains("pointspossible"))
-                .map(row -> row.cells().get(grade))
-                .findFirst()
-                .orElse("");
+    String cell = isMoodles() ? table.rows().get(0).cells().get(grade + 1) : canvasMaximumCell();
     String number = cell.strip().replace(',', '.');
     return NUMBER.matcher(number).matches() ? new BigDecimal(number) : BigDecimal.ZERO;
+  }
+
+  /** Canvas gives the maximums in an extra row, labelled "Points Possible". */
+  private String canvasMaximumCell() {
+    return table.rows().stream()
+        .filter(row -> RosterColumn.plain(row.cells().toString()).contains("pointspossible"))
+        .map(row -> row.cells().get(grade))
+        .findFirst()
+        .orElse("");
   }
 
   /** The id of a row's student; empty if the row is not a student's. */
@@ -270,9 +289,9 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
     return number.find() ? number.group(1) : "";
   }
 
-  /** The worksheet's students, with the ids that it gives them. */
+  /** The worksheet's students, for callers that need only their names and ids. */
   public List<Student> people() {
-    // Moodle's dates are slow to read, and no caller needs them.
+    // Skip Moodle's dates, which are slow to read.
     return isMoodles()
         ? table.rows().stream().map(this::moodleStudent).toList()
         : canvasStudents(CourseZone.HERE).stream().map(RosterEntry::student).toList();
@@ -290,11 +309,11 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
   private List<RosterEntry> canvasStudents(CourseZone zone) {
     List<RosterEntry> students = new ArrayList<>();
     for (Row row : table.rows()) {
-      String place = place(row);
-      if (!Roster.number(table.cell(row, "ID"), place).isEmpty()
+      String location = location(row);
+      if (!Roster.number(table.cell(row, "ID"), location).isEmpty()
           && !id(row).isEmpty()
-          && !table.cell(row, "Student").equals(CANVAS_TEST)) {
-        students.add(canvasStudent(row, place, zone));
+          && !table.cell(row, "Student").equals(CANVAS_TEST_STUDENT)) {
+        students.add(canvasStudent(row, location, zone));
       }
     }
     return students;
@@ -304,25 +323,32 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
     List<Student> students =
         new MoodleTimes(table, grade)
             .dated(table.rows().stream().map(this::moodleStudent).toList(), zone);
-    List<RosterEntry> listed = new ArrayList<>();
+    List<RosterEntry> entries = new ArrayList<>();
     for (Row row : table.rows()) {
-      List<String> groups = candidates(row, RosterColumn.GROUP, 3);
-      listed.add(new RosterEntry(students.get(listed.size()), groups));
+      List<String> groups = candidateCells(row, RosterColumn.GROUP, MOODLE_GROUP_INDEX);
+      entries.add(new RosterEntry(students.get(entries.size()), groups));
     }
-    return listed;
+    return entries;
+  }
+
+  /** False for anonymous marking, where the status or the email takes the position of the name. */
+  private boolean hasMoodleNames() {
+    if (RosterColumn.NAME.in(table.header()) >= 0) {
+      return true;
+    }
+    return grade > MOODLE_NAME_INDEX + 1
+        && !table.header().get(MOODLE_NAME_INDEX).equalsIgnoreCase("Status")
+        && RosterColumn.EMAIL.in(table.header()) != MOODLE_NAME_INDEX;
   }
 
   private Student moodleStudent(Row row) {
-    // With anonymous marking there are no names, and the status comes first.
-    boolean hasNames =
-        RosterColumn.NAME.in(table.header()) >= 0
-            || (grade > 2
-                && !table.header().get(1).equalsIgnoreCase("Status")
-                && RosterColumn.EMAIL.in(table.header()) != 1);
-    String name = hasNames ? candidates(row, RosterColumn.NAME, 1).get(0).strip() : "";
-    // A name may contain "@" too.
+    boolean hasNames = hasMoodleNames();
+    String name =
+        hasNames ? candidateCells(row, RosterColumn.NAME, MOODLE_NAME_INDEX).get(0).strip() : "";
+    // Search after the name, which may contain "@" too.
+    int firstEmailIndex = hasNames ? MOODLE_EMAIL_INDEX : MOODLE_NAME_INDEX;
     String email =
-        candidates(row, RosterColumn.EMAIL, hasNames ? 2 : 1).stream()
+        candidateCells(row, RosterColumn.EMAIL, firstEmailIndex).stream()
             .filter(cell -> cell.contains("@"))
             .findFirst()
             .orElse("");
@@ -330,27 +356,28 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
   }
 
   /**
-   * The cell under a column's header. If no header is recognized, as in most of Moodle's languages,
-   * all cells from the column's first possible position up to the grade.
+   * The cells that may hold a column's value. That is a single cell if the column's header is
+   * recognized. Otherwise, as in most of Moodle's languages, it is every cell from the column's
+   * first possible position up to the grade.
    */
-  private List<String> candidates(Row row, RosterColumn column, int first) {
-    int named = column.in(table.header());
-    return named < 0
-        ? row.cells().subList(Math.min(first, grade), grade)
-        : List.of(row.cells().get(named));
+  private List<String> candidateCells(Row row, RosterColumn column, int firstPossibleIndex) {
+    int namedIndex = column.in(table.header());
+    return namedIndex < 0
+        ? row.cells().subList(Math.min(firstPossibleIndex, grade), grade)
+        : List.of(row.cells().get(namedIndex));
   }
 
-  private RosterEntry canvasStudent(Row row, String place, CourseZone zone) {
+  private RosterEntry canvasStudent(Row row, String location, CourseZone zone) {
     String name =
         table.header().contains("LastName")
             ? table.cell(row, "FirstName") + " " + table.cell(row, "LastName")
             : table.cell(row, "Student").replaceFirst("^([^,]+), (.+)$", "$2 $1");
-    String sisId = Roster.number(table.cell(row, "SIS User ID"), place);
+    String sisId = Roster.number(table.cell(row, "SIS User ID"), location);
     String login = table.cell(row, "SIS Login ID");
     String section = table.cell(row, "Section");
     Instant submitted =
-        RosterFile.instant(added(row, RosterColumn.SUBMITTED), place + "submitted", zone);
-    Instant due = RosterFile.instant(added(row, RosterColumn.DUE), place + "due", zone);
+        RosterFile.instant(addedCell(row, RosterColumn.SUBMITTED), location + "submitted", zone);
+    Instant due = RosterFile.instant(addedCell(row, RosterColumn.DUE), location + "due", zone);
     return new RosterEntry(
         new Student(
             "", name, "", id(row), sisId, login, section, submitted, due, lateDays(row), ""),
@@ -358,16 +385,16 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
   }
 
   private @Nullable Integer lateDays(Row row) {
-    return RosterFile.lateDays(added(row, RosterColumn.LATE_DAYS), place(row));
+    return RosterFile.lateDays(addedCell(row, RosterColumn.LATE_DAYS), location(row));
   }
 
   /** The cell in a roster column that the staff may have added to the platform's table. */
-  private String added(Row row, RosterColumn column) {
+  private String addedCell(Row row, RosterColumn column) {
     int index = column.in(table.header());
     return index < 0 ? "" : row.cells().get(index).strip();
   }
 
-  private String place(Row row) {
+  private String location(Row row) {
     return table.file() + ":" + row.line() + ": ";
   }
 }

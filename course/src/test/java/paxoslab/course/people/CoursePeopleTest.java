@@ -22,7 +22,7 @@ import paxoslab.course.Student;
 import paxoslab.course.download.DownloadFormat;
 import paxoslab.course.results.ResultFolder;
 
-/** One place decides who somebody is. */
+/** Tests how students are recognized across rosters and downloads. */
 class CoursePeopleTest {
   private final CoursePeople people = new CoursePeople();
 
@@ -53,7 +53,7 @@ class CoursePeopleTest {
   }
 
   @Test
-  void nameWithANewAddressIsAskedFor() {
+  void sameNameWithANewEmailRaisesAQuestion() {
     table(row("Jane Doe", "jd@u", "1"));
     people.works().handedIn("A", List.of(moodle("Jane Doe_1")), null);
     table(row("Jane Doe", "new@u", "2"));
@@ -62,7 +62,7 @@ class CoursePeopleTest {
         .containsExactly("Jane Doe (jd@u): the same person as Jane Doe (new@u)?");
   }
 
-  /** A table of the staff's; | separates its rows. */
+  /** A table that the staff wrote; | separates its rows. */
   private List<Integer> staffs(String rows) {
     String text = "submission,name,email,id,sis_id,login\n" + rows.replace('|', '\n');
     RosterTable table =
@@ -107,7 +107,7 @@ class CoursePeopleTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"team,,a@u,,,|team,,b@u,,,", "a,Kim Lee,none@u,1,,|b,Kim Lee,none@u,2,,"})
-  void rowsThatDifferOnlyInAKeyAreTwoPeople(String rows) {
+  void rowsThatDifferOnlyInAnIdentifierAreTwoPeople(String rows) {
     assertThat(staffs(rows)).doesNotHaveDuplicates();
     assertThat(people.open()).isEmpty();
   }
@@ -123,7 +123,8 @@ class CoursePeopleTest {
 
   /** An earlier list took Bob's submission for a late second one of Ann's, and didn't grade it. */
   @Test
-  void submissionThatWasIgnoredForASimilarIdIsNamed(@TempDir Path root) throws IOException {
+  void submissionOnceIgnoredForASimilarIdIsListedForRegrading(@TempDir Path root)
+      throws IOException {
     staffs("a,Ann Lee,a@u,s77,,");
     people.works().place("A", "a", "a");
     staffs("b,Bob Roe,b@u,t77,,|c,Cy Young,c@u,t78,,");
@@ -141,7 +142,7 @@ class CoursePeopleTest {
   }
 
   @Test
-  void addressInAFilesNameIsWhole() {
+  void emailInAFileNameMustMatchInFull() {
     table(row("Ann Lee", "ann@u.example", ""));
     people.works().handedIn("A", List.of(Student.of("from joann@u.example")), null);
 
@@ -158,7 +159,7 @@ class CoursePeopleTest {
   }
 
   @Test
-  void largeCourseNeedsNoAnswers() {
+  void largeCourseIsMatchedWithoutQuestions() {
     List<String> names = IntStream.range(0, 300).mapToObj(i -> "Jane Doe" + i).toList();
     table(names.stream().map(name -> row(name, name + "@u", "")).toArray(Student[]::new));
     people
@@ -175,7 +176,7 @@ class CoursePeopleTest {
   }
 
   @Test
-  void submissionWithoutATableIsItsStudents() {
+  void submissionIsMatchedToItsStudentWhenTheRosterArrivesLater() {
     people.works().handedIn("A", List.of(Student.of("paxos-jdoe"), Student.of("Lee, Kim")), null);
 
     List<Integer> known = table(row("Jane Doe", "jdoe@x", "7"), row("Kim Lee", "kl@x", "8"));
@@ -192,7 +193,7 @@ class CoursePeopleTest {
     "jane, 0",
     "Jane Doering, 0"
   })
-  void nameIsFoundInAFilesName(String file, int letters) {
+  void studentNameIsFoundInAFileName(String file, int letters) {
     assertThat(PersonName.lettersIn(file, "Jane Doe")).isEqualTo(letters);
   }
 
@@ -203,7 +204,7 @@ class CoursePeopleTest {
     "José Núñez, Jose Nunez",
     "Mary-Ann Smith, 'Smith, Mary Ann'"
   })
-  void accentsAndOrderDontCount(String one, String other) {
+  void namesMatchRegardlessOfAccentsAndWordOrder(String one, String other) {
     assertThat(PersonName.alike(one, other)).isTrue();
     assertThat(PersonName.alike(other, one)).isTrue();
     assertThat(PersonName.alike(one, "Jane Doe")).isFalse();

@@ -51,7 +51,7 @@ class MoodleTimesTest {
   }
 
   @Test
-  void timeOfAGradeIsNoTimeOfASubmission() {
+  void gradingTimeIsNotReadAsTheSubmissionTime() {
     assertThat(
             students(
                 """
@@ -63,7 +63,7 @@ class MoodleTimesTest {
   }
 
   @Test
-  void columnOfTheStaffsOwnCountsMore() {
+  void columnsAddedByTheStaffOverrideMoodleDates() {
     assertThat(
             students(
                 """
@@ -79,7 +79,7 @@ class MoodleTimesTest {
   }
 
   @Test
-  void extensionsAndDatesOfSingleStudentsCount() {
+  void extensionsAndOverridesBecomePersonalDeadlines() {
     assertThat(
             students(
                 """
@@ -92,7 +92,7 @@ class MoodleTimesTest {
         .containsExactly(SATURDAY_NOON, null, SATURDAY_NOON);
   }
 
-  /** A worksheet with headings that say nothing, as in any language; | separates the cells. */
+  /** A worksheet with unrecognizable headers, as in an unknown language; | separates the cells. */
   private static List<Student> rows(String... statusAndDates) {
     int cells = statusAndDates[0].split("\\|", -1).length;
     StringBuilder text = new StringBuilder("a;b;" + "c;".repeat(cells) + "d;e;f;g;h\n");
@@ -130,7 +130,7 @@ class MoodleTimesTest {
   }
 
   @Test
-  void cutOffDateIsNoDueDate() {
+  void cutOffDateIsNotReadAsTheDueDate() {
     assertThat(due(rows("ok|||10.10.2026 12:00", "ok|||"))).containsOnly(DUE.toInstant());
   }
 
@@ -151,7 +151,7 @@ class MoodleTimesTest {
   }
 
   @Test
-  void columnOfTheStaffCountsBeforeAnExtensionThatCannotBeRead() {
+  void staffColumnOverridesAnUnreadableExtension() {
     List<Student> students =
         students(
             """
@@ -177,7 +177,7 @@ class MoodleTimesTest {
         "ok||10/11/2026 12:00|",
         "ok|10.10.2026 12:00"
       })
-  void dueDateThatCannotBeReadIsNamed(String row) {
+  void unreadableDueDateIsReported(String row) {
     Student student = rows(row).get(0);
 
     assertThat(student.due()).isNull();
@@ -185,7 +185,7 @@ class MoodleTimesTest {
   }
 
   @Test
-  void hiddenNamesAreNotTakenFromTheStatus() {
+  void statusIsNotReadAsTheNameInAnonymousMarking() {
     assertThat(
             students(
                 """

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.course.results.ResultFolder;
 
-/** The rosters that an earlier lab left behind when it mixed students up. */
+/** The rosters that an earlier release left behind when it mixed students up. */
 class PeopleMigrationTest {
   @TempDir private Path root;
   private final Map<String, ResultFolder> labs = new LinkedHashMap<>();
@@ -44,7 +44,7 @@ class PeopleMigrationTest {
   }
 
   @Test
-  void doubledMemberOfAGroupHasOneRow() throws IOException {
+  void duplicatedGroupMemberGetsOneRow() throws IOException {
     lab(
         "A",
         "Group 1-Hugo Martin_3075,Hugo Martin,hugo@x,3075\nGroup 1-Hugo Martin_3075,Group 1-Hugo Martin,,\n");
@@ -61,7 +61,7 @@ class PeopleMigrationTest {
   }
 
   @Test
-  void namesakesWhomNoNumberTellsApartAreAskedFor() throws IOException {
+  void namesakesWithoutDistinguishingIdsRaiseAQuestion() throws IOException {
     lab(
         "A",
         "Ann Archer_90002,Ann Archer,ann@x,\nAnn Archer_90002,Ann Archer,archer@x,\nAnn Archer_90003,Ann Archer,,\n");
@@ -70,7 +70,7 @@ class PeopleMigrationTest {
   }
 
   @Test
-  void nameThatOnlyAResultStillHasLeadsToAQuestion() throws IOException {
+  void formerNameInAResultRaisesAQuestion() throws IOException {
     lab("A", "Lena Fischer_3026,Lena Fischer,fischer@x,3026\n");
     lab("B", "Lena Fischer_3126,Lena Meier,meier@x,3126\n,Lena Fischer,fischer@x,3026\n");
     Files.copy(root.resolve("B/.roster.csv"), root.resolve(".roster.csv"));

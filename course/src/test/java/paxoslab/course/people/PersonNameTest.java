@@ -28,7 +28,7 @@ class PersonNameTest {
     "'Παππάς, Νίκος', ΝίκοςΠαππάς",
     "'Ødegård, Łucja', Lucja Odegard"
   })
-  void namesMatchInEveryCase(String listed, String typed) {
+  void namesMatchRegardlessOfLetterCase(String listed, String typed) {
     for (String name : cases(listed)) {
       for (String file : cases(typed)) {
         assertThat(PersonName.alike(name, file)).as(name + " and " + file).isTrue();
@@ -41,7 +41,7 @@ class PersonNameTest {
 
   @ParameterizedTest
   @CsvSource({"John Donald, John McDonald", "Ann Lee, JoAnn Lee"})
-  void capitalInsideAWordStartsNoName(String listed, String typed) {
+  void capitalInsideAWordIsNotAWordBoundary(String listed, String typed) {
     for (String file : cases(typed)) {
       assertThat(PersonName.lettersIn(file, listed)).as(file).isZero();
     }

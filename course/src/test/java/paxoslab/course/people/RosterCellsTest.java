@@ -44,7 +44,7 @@ class RosterCellsTest {
   }
 
   @Test
-  void headersDecideBeforeContents() throws IOException {
+  void columnsAreRecognizedByHeaderBeforeContent() throws IOException {
     String text =
         """
         Identifier,Tutor,Full name,Email address,Room,Group,Grade,Maximum grade,Bonus,Week,Remark
@@ -58,7 +58,7 @@ class RosterCellsTest {
   }
 
   @Test
-  void nameIsNoAddressInAnUnknownLanguage() throws IOException {
+  void nameIsNotReadAsAnEmailUnderUnknownHeaders() throws IOException {
     String text =
         """
         Pengecam,Nama penuh,Alamat emel,Status,Gred,Gred maksimum,Boleh diubah
@@ -69,7 +69,7 @@ class RosterCellsTest {
   }
 
   @Test
-  void codeFenceIsNoStudent() throws IOException {
+  void codeFenceAroundATableIsIgnored() throws IOException {
     assertThat(Roster.table(file("```csv\nname,email\nAnn,ann@x\n```\n")).rows()).hasSize(1);
   }
 }

@@ -88,7 +88,7 @@ public class RosterTest {
   }
 
   @Test
-  void filesAreFoundByTheNamesInThem() throws IOException {
+  void submissionsAreMatchedByStudentNamesInTheirFileNames() throws IOException {
     String names = "name,email\nJane Doe,jd@x\nJ\u00f6rg M\u00fcller,jm@x\nKim Lee,kl@x\n";
 
     assertThat(
@@ -100,7 +100,7 @@ public class RosterTest {
 
   /** The number in such a folder is the group's, and another student may have it. */
   @Test
-  void numberInAFolderOfMoodlesIsNoParticipants() {
+  void numberInAMoodleFolderNameIsNotUsedAsAStudentId() {
     Student group =
         DownloadFormat.MOODLE.read("Gruppe 1_42_assignsubmission_file").orElseThrow().student();
 
@@ -109,7 +109,7 @@ public class RosterTest {
   }
 
   @Test
-  void rowTellsAllOfAStudent() throws IOException {
+  void allFieldsOfAStudentAreReadFromTheRow() throws IOException {
     Roster roster =
         read(
             "roster.csv",
@@ -160,12 +160,12 @@ public class RosterTest {
   }
 
   @Test
-  void rowOfSumsIsNoStudent() throws IOException {
+  void rowOfTotalsIsIgnored() throws IOException {
     assertThat(table("name,late_days\nAda,2\nTotal,2\n").rows()).hasSize(1);
   }
 
   @Test
-  void whoIsNotInItHasTheSubmissionsName() throws IOException {
+  void unlistedStudentIsNamedAfterTheSubmission() throws IOException {
     Student nobody = read("roster.csv", "submission\nada\n", "ada", "bob").students("bob").get(0);
 
     assertThat(nobody.name()).isEqualTo("bob");
@@ -173,7 +173,7 @@ public class RosterTest {
   }
 
   @Test
-  void studentWithTwoRowsIsNamedWithBothLines() {
+  void duplicateRowIsRejectedWithBothLineNumbers() {
     String head = "submission,name,id,submitted\r\n";
     String ada = "ada,\"Lovelace, Ada\",11,2026-10-0%dT10:00:00+02:00\r\n";
     String two = head + ada.formatted(4) + "bob,Bob,12,\r\n" + ada.formatted(2);
@@ -183,7 +183,7 @@ public class RosterTest {
   }
 
   @Test
-  void rosterThatAnEarlierLabWroteOpensWithTwoRowsOfAStudent() throws IOException {
+  void savedRosterFromAnEarlierReleaseMayHaveDuplicateRows() throws IOException {
     Path file =
         Files.writeString(folder.resolve("r.csv"), "submission,name,late_days\nada,A,0\nada,A,1\n");
 
@@ -212,7 +212,7 @@ public class RosterTest {
   }
 
   @Test
-  void submissionOfOneOfTwoStudentsWithTheSameNameIsNobodys() throws IOException {
+  void submissionThatMatchesTwoNamesakesIsAssignedToNeither() throws IOException {
     Roster roster = read("r.csv", "name,id\nJane Doe,1\nJane Doe,2\n", "Jane Doe");
 
     assertThat(roster.students("Jane Doe").get(0).doubt())
@@ -221,7 +221,7 @@ public class RosterTest {
   }
 
   @Test
-  void rosterInAnEncodingThatIsGuessedSaysSo() throws IOException {
+  void guessedEncodingProducesANote() throws IOException {
     Path file = folder.resolve("r.csv");
     Files.write(file, "name\nZo\u00eb\n".getBytes(StandardCharsets.ISO_8859_1));
     assertThat(RosterFile.encodingNote(file))
@@ -230,9 +230,9 @@ public class RosterTest {
     assertThat(RosterFile.encodingNote(file)).isEmpty();
   }
 
-  /** Only where nobody is called that to the letter may signs be left out. */
+  /** Punctuation is ignored only if no login matches exactly. */
   @Test
-  void loginsThatDifferInASignAreTwoStudents() throws IOException {
+  void loginsThatDifferInPunctuationAreTwoStudents() throws IOException {
     String rows = "name,login\nJane,j_doe\nJohn,jdoe\n";
 
     assertThat(read("r.csv", rows, "jdoe", "j_doe").students())
@@ -260,7 +260,7 @@ public class RosterTest {
   }
 
   @Test
-  void groupsWhoseNamesDifferInASignAreTwo() throws IOException {
+  void groupNamesThatDifferInPunctuationAreTwoGroups() throws IOException {
     Path file =
         Files.writeString(folder.resolve("teams.csv"), "name,group\nAnn,Team 1.1\nBob,Team 11\n");
 
@@ -270,7 +270,7 @@ public class RosterTest {
   }
 
   @Test
-  void mistakesAreToldWithTheirLine() {
+  void errorsAreReportedWithTheirLine() {
     assertThatThrownBy(() -> read("r.csv", "ada,Ada\nbob,Bob\n"))
         .hasMessageContaining("r.csv: no row names the columns; write \"submission,name,id\"");
     assertThatThrownBy(() -> read("r.csv", "submission\nada\nbob\nada\n"))
@@ -281,7 +281,7 @@ public class RosterTest {
         .hasMessageContaining("r.csv:2: late_days is 'two', not a whole number");
   }
 
-  /** Each row finds the submission by what its platform tells. */
+  /** Each row is matched by the identifier that its platform uses. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -297,7 +297,7 @@ public class RosterTest {
         "Zoe\u0308 Doe  | name\\nZO\u00cb DOE",
         "Jane Doe        | name\\n\"Doe, Jane\"",
       })
-  void rowFindsItsSubmission(String submission, String table) throws IOException {
+  void rowIsMatchedToItsSubmission(String submission, String table) throws IOException {
     Roster roster = read("r.csv", table.replace("\\n", "\n"), "other", submission.strip());
 
     assertThat(roster.students())
@@ -316,7 +316,7 @@ public class RosterTest {
   }
 
   @Test
-  void roundedNumbersAreRefused() {
+  void idsThatASpreadsheetRoundedAreRejected() {
     assertThatThrownBy(() -> read("r.csv", "name,id\nJane,1.23457E+11\n"))
         .hasMessageContaining("r.csv:2: 1.23457E+11 is a number that a spreadsheet has rounded");
   }
@@ -367,7 +367,7 @@ public class RosterTest {
   }
 
   @Test
-  void rosterWithColumnsOfNumbersIsNoWorksheet() throws IOException {
+  void rosterWithNumericColumnsIsNotMistakenForAWorksheet() throws IOException {
     assertThat(table("id,name,term,year,notes\nu7,Ann,3,2026,\ng7,Bob,1,2026,\n").rows())
         .extracting(row -> row.student().id())
         .containsExactly("u7", "g7");
@@ -392,7 +392,7 @@ public class RosterTest {
   }
 
   @Test
-  void metadataIsOfOneSubmissionOnly() {
+  void gradescopeMetadataIsRejectedForSeveralSubmissions() {
     assertThatThrownBy(() -> read("m.json", "{}", "ada", "bob"))
         .hasMessageContaining("metadata describes one submission, but there are 2");
     assertThatThrownBy(() -> read("m.json", "[", "ada"))

@@ -1,0 +1,213 @@
+package paxoslab.course.people;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import paxoslab.course.Student;
+import paxoslab.course.download.DownloadFormat;
+import paxoslab.course.people.SubmissionIndex.Work;
+
+/**
+ * Finds the authors of the submissions in one download from a learning platform, and records them
+ * in the {@link SubmissionIndex}. An instance is used once, for one lab.
+ *
+ * <p>Authors are <i>mentions</i>: indexes into {@link KnownPeople#lines}. They come from the first
+ * of these sources that has any:
+ *
+ * <ol>
+ *   <li>the roster that came with the download;
+ *   <li>the download's list of team members, on the platforms that have one;
+ *   <li>an earlier submission with the same name, in this lab or by a team in another lab;
+ *   <li>the student's name in the download.
+ * </ol>
+ */
+final class AuthorResolver {
+  private final SubmissionIndex index;
+  private final KnownPeople known;
+  private final String lab;
+
+  /** The students as the download names them, at least one per submission. */
+  private final List<Student> entries;
+
+  private final Map<String, List<Student>> entriesBySubmission = new LinkedHashMap<>();
+
+  /** The roster's name in {@link KnownPeople#tables}. */
+  private final String rosterTable;
+
+  private final boolean isMoodleWorksheet;
+  private final RosterAuthors rosterAuthors;
+
+  /** The group names in all rosters so far. */
+  private final Set<String> groupNames;
+
+  AuthorResolver(
+      SubmissionIndex index,
+      KnownPeople known,
+      String lab,
+      List<Student> entries,
+      @Nullable RosterFile roster) {
+    this.index = index;
+    this.known = known;
+    this.lab = lab;
+    this.entries = entries;
+    for (Student entry : entries) {
+      entriesBySubmission.computeIfAbsent(entry.submission(), key -> new ArrayList<>()).add(entry);
+    }
+    rosterTable = roster == null ? KnownPeople.EMPTY_TABLE : known.table(roster);
+    isMoodleWorksheet = roster != null && roster.isMoodles() && !roster.rows().isEmpty();
+    groupNames = PersonLine.groupNames(known.lines);
+    rosterAuthors = new RosterAuthors(known, known.rows(rosterTable), entriesBySubmission.keySet());
+  }
+
+  void recordAuthors() {
+    int downloadNumber = downloadNumber();
+    if (!entries.isEmpty()) {
+      correctEarlierSubmissions();
+    }
+    Set<Integer> namedByDownload = new LinkedHashSet<>();
+    entriesBySubmission.forEach(
+        (name, students) -> {
+          Work old = index.find(lab, name).orElse(Work.blank(lab, name));
+          List<Integer> authors = resolve(old, students);
+          authors.stream().filter(author -> !known.isRow(author)).forEach(namedByDownload::add);
+          String worksheet = isMoodleWorksheet ? rosterTable : old.sheet();
+          index.put(old.withDownloadNumber(downloadNumber).withAuthors(authors, worksheet));
+        });
+    addAsTable(namedByDownload);
+  }
+
+  /** The download's sequence number. Giving the last download again reuses its number. */
+  private int downloadNumber() {
+    List<Work> earlier = index.works(lab);
+    int last = earlier.stream().mapToInt(Work::run).max().orElse(0);
+    Set<String> namesInLast =
+        earlier.stream()
+            .filter(submission -> submission.run() == last)
+            .map(Work::folder)
+            .collect(Collectors.toSet());
+    return namesInLast.containsAll(entriesBySubmission.keySet()) ? last : last + 1;
+  }
+
+  /** The roster may also name the authors of submissions that aren't in this download. */
+  private void correctEarlierSubmissions() {
+    for (Work old : index.works(lab)) {
+      List<Integer> authors = rosterAuthors.bySubmissionName(old.folder(), old.by());
+      if (!entriesBySubmission.containsKey(old.folder()) && !authors.isEmpty()) {
+        index.update(lab, old.folder(), submission -> submission.withAuthors(authors, old.sheet()));
+      }
+    }
+  }
+
+  /**
+   * Finds one submission's authors.
+   *
+   * @param old what the index knew about the submission before
+   * @param students its entries in the download
+   */
+  private List<Integer> resolve(Work old, List<Student> students) {
+    // A member who has left keeps an existing grade, but gets none for a lab without a result yet.
+    List<Integer> gradedAuthors = old.hasResult() ? old.by() : List.of();
+    List<Integer> fromRoster = rosterAuthors.bySubmissionName(old.folder(), gradedAuthors);
+    if (fromRoster.isEmpty()) {
+      fromRoster = rosterAuthors.byGroupName(students.get(0).name(), gradedAuthors);
+    }
+    if (!fromRoster.isEmpty()) {
+      return hasTeamChangedForLaterLab(old) ? old.by() : fromRoster;
+    }
+    if (usesDownloadMemberList(old, students)) {
+      return membersFromDownload(students, gradedAuthors);
+    }
+    List<Integer> earlierAuthors = old.by().isEmpty() ? index.teamInAnyLab(old.folder()) : old.by();
+    if (!earlierAuthors.isEmpty()) {
+      return earlierAuthors;
+    }
+    return students.stream().map(student -> known.add(mentionWithoutGroup(student))).toList();
+  }
+
+  /**
+   * True if a roster has named this lab's team, and a later lab in the same files has a different
+   * one. The new roster is then about that lab.
+   */
+  private boolean hasTeamChangedForLaterLab(Work old) {
+    return old.by().stream().anyMatch(known::isRow)
+        && !known.people(old.by()).equals(index.by(lastLabIn(old), old.folder()));
+  }
+
+  /**
+   * True if the download lists the team's members and no roster has. Its list replaces known
+   * authors only for the last lab in the files.
+   */
+  private boolean usesDownloadMemberList(Work old, List<Student> students) {
+    return DownloadFormat.listsMembers(old.folder())
+        && !students.get(0).isNameless()
+        && old.by().stream().noneMatch(known::isRow)
+        && (old.by().isEmpty() || lastLabIn(old).equals(lab));
+  }
+
+  private String lastLabIn(Work submission) {
+    return index.lastLabs.getOrDefault(submission.folder(), lab);
+  }
+
+  /**
+   * A team's members, plus former members who are nowhere in the download and so have left the
+   * course.
+   */
+  private List<Integer> membersFromDownload(List<Student> students, List<Integer> gradedAuthors) {
+    List<Integer> members = new ArrayList<>();
+    students.forEach(student -> members.add(known.add(PersonLine.handedIn(student))));
+    List<Integer> formerMembers =
+        gradedAuthors.stream()
+            .filter(
+                author -> !members.contains(author) && !known.lines.get(author).name().isEmpty())
+            .toList();
+    if (!formerMembers.isEmpty()) {
+      Set<Integer> peopleInDownload =
+          entries.stream().map(known::person).collect(Collectors.toSet());
+      formerMembers.stream()
+          .filter(author -> !peopleInDownload.contains(known.same().of(author)))
+          .forEach(members::add);
+    }
+    return members;
+  }
+
+  /**
+   * Moodle names a group's submission {@code Team 7_123} or {@code Team 7-Jane Doe_456}. Drops the
+   * group's number from the first form, and the group's name from the second.
+   */
+  private PersonLine mentionWithoutGroup(Student student) {
+    PersonLine mention = PersonLine.handedIn(student);
+    String name = mention.name();
+    if (groupNames.contains(name)) {
+      return mention.as(name, "");
+    }
+    int dash = name.indexOf('-');
+    while (dash > 0 && !groupNames.contains(name.substring(0, dash))) {
+      dash = name.indexOf('-', dash + 1);
+    }
+    return dash > 0 ? mention.as(name.substring(dash + 1), mention.number()) : mention;
+  }
+
+  /**
+   * Records that these mentions appeared together, so that namesakes among them stay different
+   * people.
+   */
+  private void addAsTable(Set<Integer> namedByDownload) {
+    known.table(List.copyOf(namedByDownload));
+    // If the roster uses the same Moodle ids, both form one table too, because a different id then
+    // means a different person.
+    Set<Integer> numbered = new LinkedHashSet<>(namedByDownload);
+    numbered.removeIf(mention -> known.lines.get(mention).number().isEmpty());
+    List<Integer> rosterRows = known.rows(rosterTable);
+    if (!Collections.disjoint(
+        known.perAssignmentIds(rosterRows), known.perAssignmentIds(numbered))) {
+      numbered.addAll(rosterRows);
+      known.table(List.copyOf(numbered));
+    }
+  }
+}

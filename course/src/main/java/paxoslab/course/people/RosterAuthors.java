@@ -1,0 +1,94 @@
+package paxoslab.course.people;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import paxoslab.course.RosterColumn;
+
+/**
+ * Looks up a submission's authors in one roster, by its submission column or by its group column.
+ * Rows and authors are indexes into {@link KnownPeople#lines}.
+ */
+final class RosterAuthors {
+  private final KnownPeople known;
+
+  /** The names of the submissions in the download that came with the roster. */
+  private final Set<String> downloadedNames;
+
+  /** The grouping into people before the download adds its own mentions. */
+  private final SamePerson grouping;
+
+  private final Set<Integer> peopleInRoster = new HashSet<>();
+  private final Map<String, List<Integer>> rowsByNormalizedSubmission = new HashMap<>();
+  private final Map<String, List<Integer>> rowsByNormalizedGroup = new HashMap<>();
+
+  /** Takes precedence, because "Team 1.1" and "Team 11" normalize to the same string. */
+  private final Map<String, List<Integer>> rowsByExactGroup = new HashMap<>();
+
+  RosterAuthors(KnownPeople known, List<Integer> rows, Set<String> downloadedNames) {
+    this.known = known;
+    this.downloadedNames = downloadedNames;
+    grouping = known.same();
+    for (int row : rows) {
+      peopleInRoster.add(grouping.of(row));
+      PersonLine mention = known.lines.get(row);
+      addRow(rowsByNormalizedSubmission, PersonLine.number(mention.folder()), row);
+      for (String group : mention.groups()) {
+        addRow(rowsByNormalizedGroup, RosterColumn.plain(group), row);
+        addRow(rowsByExactGroup, group, row);
+      }
+    }
+  }
+
+  private static void addRow(Map<String, List<Integer>> rowsByName, String name, int row) {
+    if (!name.isEmpty()) {
+      rowsByName.computeIfAbsent(name, key -> new ArrayList<>()).add(row);
+    }
+  }
+
+  /**
+   * The rows that name a submission. Rows without a student's name or id only give dates, so they
+   * are ignored if a roster has named the previous authors.
+   */
+  List<Integer> bySubmissionName(String submission, List<Integer> previousAuthors) {
+    List<Integer> candidates = rowsByNormalizedSubmission.get(PersonLine.number(submission));
+    if (candidates == null) {
+      // Gradescope's table of grades has 123 for the folder submission_123.
+      String number = PersonLine.number(submission.replaceFirst("^submission_", ""));
+      candidates = rowsByNormalizedSubmission.getOrDefault(number, List.of());
+    }
+    List<Integer> rows =
+        candidates.stream().filter(row -> !namesOtherSubmission(row, submission)).toList();
+    boolean onlyGiveDates = rows.stream().noneMatch(known::isNamedInRoster);
+    return onlyGiveDates && previousAuthors.stream().anyMatch(known::isNamedInRoster)
+        ? List.of()
+        : rows;
+  }
+
+  /** True if the row names another submission that differs only in punctuation or case. */
+  private boolean namesOtherSubmission(int row, String submission) {
+    String nameInRow = known.lines.get(row).folder();
+    return !nameInRow.equals(submission) && downloadedNames.contains(nameInRow);
+  }
+
+  /**
+   * A group's rows, plus previous authors who have left the course; empty if the roster has no such
+   * group.
+   */
+  List<Integer> byGroupName(String group, List<Integer> previousAuthors) {
+    List<Integer> rows =
+        rowsByExactGroup.getOrDefault(
+            group, rowsByNormalizedGroup.getOrDefault(RosterColumn.plain(group), List.of()));
+    if (rows.isEmpty()) {
+      return rows;
+    }
+    List<Integer> members = new ArrayList<>(rows);
+    previousAuthors.stream()
+        .filter(author -> known.isRow(author) && !peopleInRoster.contains(grouping.of(author)))
+        .forEach(members::add);
+    return members;
+  }
+}
