@@ -13,7 +13,7 @@ public enum Base {
   BETTER;
 
   public static Optional<Base> named(String name) {
-    return Stream.of(values()).filter(one -> one.name().equalsIgnoreCase(name)).findFirst();
+    return Stream.of(values()).filter(base -> base.name().equalsIgnoreCase(name)).findFirst();
   }
 
   /**

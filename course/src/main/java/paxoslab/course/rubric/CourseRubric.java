@@ -23,22 +23,33 @@ import paxoslab.runner.LessonMethod;
 import paxoslab.scenario.Bounds;
 
 /**
- * A course's grading rules, read from a file that overrides the test suite's default rubric.
+ * A course's grading rules. They are read from a file, usually {@code course.json}, that overrides
+ * the test suite's defaults.
+ *
+ * <p>Each graded test (a {@link LessonMethod}) runs once for each of several random seeds. If the
+ * staff grade with a secret, each test has two <i>parts</i>, which share its points. The
+ * <i>visible</i> part uses the seeds that students can run, and the <i>secret</i> part uses seeds
+ * derived from the secret. {@link #parts} computes each part's points, number of seeds and limits.
  *
  * @param assignment the assignment's name in gradebooks
  * @param zone the time zone for reading learning platforms' times and showing times on pages
  * @param hints how much students learn about a failure
  * @param visibility when students see the results for a test's visible seeds
- * @param attestedShare the percentage of all points that may depend on something that only the
- *     peers' process can observe
- * @param soloPeers the number of a submission's peers that are replayed in isolation
- * @param bounds the bounds for tests that don't set their own
- * @param laws the tests that each invariant can fail; null for the suite's default
+ * @param attestedShare the maximum percentage of all points for tests that rely on the student's
+ *     process to report its own violations, such as leaked memory
+ * @param soloPeers the number of a submission's peers that are replayed in isolation to detect
+ *     cheating
+ * @param bounds the limits, such as the time to reach a decision, for tests that don't set their
+ *     own
+ * @param laws the invariants that cost points only in some tests, each with those tests; null for
+ *     the suite's default
  * @param leftOut the ids or id prefixes of the tests that the course omits
- * @param stages milestones with their own due dates, which together cover all tests; may be empty
+ * @param stages milestones with their own due dates. If there are any, only their tests are graded
  * @param lessons the settings of individual tests, by id
- * @param origins by id, the older test that each test was split from, unless the file lists it
- * @param base for a lab that builds on a consensus protocol; null if the file doesn't set it
+ * @param origins for each test that a release split off from an older one and that the file doesn't
+ *     list, the older test's id
+ * @param base whose consensus protocol a lab runs on, if it builds on one; null if the file doesn't
+ *     say
  */
 public record CourseRubric(
     String assignment,
@@ -61,15 +72,17 @@ public record CourseRubric(
   public static final CourseRubric SUITE =
       new RubricReader("the suite", List.of(), List.of(), List.of()).read("{}", "");
 
+  /** The default rubric with an assignment name. */
   public static CourseRubric suiteOf(String assignment) {
-    return SUITE.as(assignment, null, List.of());
+    return SUITE.withSchedule(assignment, null, List.of());
   }
 
-  private CourseRubric as(String another, @Nullable Instant itsDue, List<Stage> itsStages) {
+  private CourseRubric withSchedule(
+      String newAssignment, @Nullable Instant newDue, List<Stage> newStages) {
     return new CourseRubric(
-        another,
+        newAssignment,
         zone,
-        itsDue,
+        newDue,
         late,
         hints,
         visibility,
@@ -79,7 +92,7 @@ public record CourseRubric(
         bounds,
         laws,
         leftOut,
-        itsStages,
+        newStages,
         lessons,
         origins,
         base);
@@ -93,25 +106,27 @@ public record CourseRubric(
    */
   public record Stage(String name, Set<String> lessons, @Nullable Instant due) {}
 
+  /** One part of a test. Its {@code lesson} has that part's points and number of seeds. */
   public record PartPlan(SeedKind part, LessonMethod lesson) {}
 
   /** The rubric for one of the course's stages. */
   public CourseRubric at(String name) {
     for (Stage stage : stages) {
       if (stage.name().equalsIgnoreCase(name.strip())) {
-        Instant itsDue = stage.due() == null ? due : stage.due();
-        return as(assignment + ", " + stage.name(), itsDue, List.of(stage));
+        Instant stageDue = stage.due() == null ? due : stage.due();
+        return withSchedule(assignment + ", " + stage.name(), stageDue, List.of(stage));
       }
     }
-    String all = String.join(", ", stages.stream().map(Stage::name).toList());
+    String stageNames = String.join(", ", stages.stream().map(Stage::name).toList());
     throw new CourseException(
-        "the course has no stage '%s'; it has %s".formatted(name, all.isEmpty() ? "none" : all));
+        "the course has no stage '%s'; it has %s"
+            .formatted(name, stageNames.isEmpty() ? "none" : stageNames));
   }
 
   /**
    * The settings for the secret parts of tests.
    *
-   * @param share their percentage of each test's points; they also get rounding remainders
+   * @param share their percentage of each test's points, which is rounded up to whole points
    */
   public record SecretTerms(int share, Visibility visibility) {}
 
@@ -170,16 +185,21 @@ public record CourseRubric(
     }
   }
 
-  public List<LessonMethod> taught(List<LessonMethod> all) {
-    return all.stream()
-        .filter(lesson -> !isAmong(lesson, leftOut))
+  /**
+   * The tests that the course uses: those that are not left out and, if there are stages, belong to
+   * one.
+   */
+  public List<LessonMethod> taught(List<LessonMethod> tests) {
+    return tests.stream()
+        .filter(lesson -> !matchesAny(lesson, leftOut))
         .filter(
             lesson ->
-                stages.isEmpty() || stages.stream().anyMatch(s -> isAmong(lesson, s.lessons())))
+                stages.isEmpty()
+                    || stages.stream().anyMatch(stage -> matchesAny(lesson, stage.lessons())))
         .toList();
   }
 
-  private boolean isAmong(LessonMethod lesson, Set<String> prefixes) {
+  private boolean matchesAny(LessonMethod lesson, Set<String> prefixes) {
     return prefixes.stream().anyMatch(lesson.id()::startsWith)
         || prefixes.stream().anyMatch(origin(lesson.id())::startsWith);
   }
@@ -194,7 +214,7 @@ public record CourseRubric(
 
   /** A test as students run it, without a secret part. */
   public LessonMethod forStudents(LessonMethod lesson) {
-    return part(lesson, false, false);
+    return configure(lesson, totalPoints(lesson), visibleSeeds(lesson));
   }
 
   /**
@@ -202,32 +222,51 @@ public record CourseRubric(
    *
    * @param withSecret whether there is a secret; if not, the visible part is worth all points
    */
-  public List<PartPlan> parts(List<LessonMethod> chosen, boolean withSecret) {
+  public List<PartPlan> parts(List<LessonMethod> tests, boolean withSecret) {
     List<PartPlan> plans = new ArrayList<>();
-    for (LessonMethod lesson : chosen) {
-      plans.add(new PartPlan(SeedKind.VISIBLE, part(lesson, false, withSecret)));
+    for (LessonMethod test : tests) {
+      int points = totalPoints(test) - (withSecret ? secretPoints(test) : 0);
+      plans.add(new PartPlan(SeedKind.VISIBLE, configure(test, points, visibleSeeds(test))));
     }
     if (withSecret) {
-      chosen.forEach(one -> plans.add(new PartPlan(SeedKind.SECRET, part(one, true, true))));
+      for (LessonMethod test : tests) {
+        int seeds = or(terms(test.id()).secretSeeds(), visibleSeeds(test));
+        plans.add(new PartPlan(SeedKind.SECRET, configure(test, secretPoints(test), seeds)));
+      }
     }
     return plans;
   }
 
-  private LessonMethod part(LessonMethod lesson, boolean isSecret, boolean withSecret) {
-    LessonTerms terms = terms(lesson.id());
-    boolean pointsStayWithOrigin = terms(origin(lesson.id())).points() != null;
-    int all = or(terms.points(), pointsStayWithOrigin ? 0 : lesson.points());
-    int hidden = or(terms.secretPoints(), all - all * (100 - secret.share()) / 100);
-    int visible = withSecret ? all - hidden : all;
-    int points = isSecret ? hidden : visible;
-    int seeds = or(terms.seeds(), lesson.seeds());
-    LessonMethod played =
-        lesson.with(
+  private int totalPoints(LessonMethod test) {
+    Integer pointsInFile = terms(test.id()).points();
+    if (pointsInFile != null) {
+      return pointsInFile;
+    }
+    // Points that the file gives to the original of a split-off test cover both tests.
+    boolean pointsStayWithOrigin = terms(origin(test.id())).points() != null;
+    return pointsStayWithOrigin ? 0 : test.points();
+  }
+
+  private int secretPoints(LessonMethod test) {
+    int total = totalPoints(test);
+    int visible = total * (100 - secret.share()) / 100;
+    return or(terms(test.id()).secretPoints(), total - visible);
+  }
+
+  private int visibleSeeds(LessonMethod test) {
+    return or(terms(test.id()).seeds(), test.seeds());
+  }
+
+  /** The test with these points and seeds, and with the rubric's other settings for it. */
+  private LessonMethod configure(LessonMethod test, int points, int seeds) {
+    LessonTerms terms = terms(test.id());
+    LessonMethod configured =
+        test.with(
             points,
-            isSecret ? or(terms.secretSeeds(), seeds) : seeds,
-            or(terms.partial(), lesson.partial()),
-            lesson.bounds().usual(bounds).with(terms.bounds()));
-    return laws == null ? played : played.withLaws(laws);
+            seeds,
+            or(terms.partial(), test.partial()),
+            test.bounds().usual(bounds).with(terms.bounds()));
+    return laws == null ? configured : configured.withLaws(laws);
   }
 
   public Visibility visibility(String lesson, SeedKind part) {
@@ -246,11 +285,11 @@ public record CourseRubric(
   public @Nullable Instant closes(Collection<Student> students) {
     Instant last = due == null ? null : late.closes(due, late.freeDays());
     for (Student student : students) {
-      Instant own = student.dueOr(due);
-      if (own == null) {
+      Instant studentDue = student.dueOr(due);
+      if (studentDue == null) {
         return null;
       }
-      Instant end = late.closes(own, late.freeDaysOf(student));
+      Instant end = late.closes(studentDue, late.freeDaysOf(student));
       last = last == null || end.isAfter(last) ? end : last;
     }
     return last;
@@ -260,32 +299,34 @@ public record CourseRubric(
     return lessons.getOrDefault(lesson, LessonTerms.USUAL);
   }
 
-  static <T> T or(@Nullable T given, T usual) {
-    return given == null ? usual : given;
+  static <T> T or(@Nullable T given, T defaultValue) {
+    return given == null ? defaultValue : given;
   }
 
   /**
-   * A digest of the tests and their points. It omits dates and visibility, which change no result.
+   * A digest of the tests with their points, seeds and limits, which shows whether a saved result
+   * is still valid. It omits dates and visibility, which change no result.
    */
-  public String digest(List<LessonMethod> chosen) {
-    return digest(chosen, LessonMethod::points);
+  public String digest(List<LessonMethod> tests) {
+    return digest(tests, LessonMethod::points);
   }
 
-  /** The digest without the points, which change no verdict. */
-  public String verdictDigest(List<LessonMethod> chosen) {
-    return digest(chosen, lesson -> 0);
+  /** The digest without the points. While it stays the same, the same tests pass and fail. */
+  public String verdictDigest(List<LessonMethod> tests) {
+    return digest(tests, lesson -> 0);
   }
 
-  private String digest(List<LessonMethod> chosen, ToIntFunction<LessonMethod> points) {
-    StringBuilder all = new StringBuilder("solo " + soloPeers + '\n');
-    for (PartPlan plan : parts(chosen, true)) {
-      all.append(plan.part()).append(' ').append(line(plan.lesson(), points)).append('\n');
+  private String digest(List<LessonMethod> tests, ToIntFunction<LessonMethod> points) {
+    StringBuilder text = new StringBuilder("solo " + soloPeers + '\n');
+    for (PartPlan plan : parts(tests, /* withSecret= */ true)) {
+      text.append(plan.part()).append(' ').append(digestLine(plan.lesson(), points)).append('\n');
     }
-    parts(chosen, false).forEach(plan -> all.append(line(plan.lesson(), points)).append('\n'));
-    return Digests.ofText(all.toString());
+    parts(tests, /* withSecret= */ false)
+        .forEach(plan -> text.append(digestLine(plan.lesson(), points)).append('\n'));
+    return Digests.ofText(text.toString());
   }
 
-  private static String line(LessonMethod lesson, ToIntFunction<LessonMethod> points) {
+  private static String digestLine(LessonMethod lesson, ToIntFunction<LessonMethod> points) {
     return lesson.id()
         + " "
         + points.applyAsInt(lesson)

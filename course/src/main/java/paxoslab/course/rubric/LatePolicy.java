@@ -69,23 +69,25 @@ public record LatePolicy(
    * The last moment at which a submission can earn points. With no penalty and no limit, that is
    * the end of the free days.
    */
-  Instant closes(Instant due, int free) {
-    int earning;
+  Instant closes(Instant due, int studentFreeDays) {
+    int lastEarningDay;
     if (percentPerDay > 0) {
       int daysToZero = (99 + percentPerDay) / percentPerDay;
-      earning = free + daysToZero - 1;
+      lastEarningDay = studentFreeDays + daysToZero - 1;
     } else {
-      earning = mostDays == NONE.mostDays ? free : mostDays;
+      lastEarningDay = mostDays == NONE.mostDays ? studentFreeDays : mostDays;
     }
-    long days = Math.min(mostDays, earning);
+    long days = Math.min(mostDays, lastEarningDay);
     return due.plusSeconds(Math.max(days * DAY_SECONDS, graceMinutes * 60L));
   }
 
-  public BigDecimal remains(int earned, int daysLate, int free) {
+  /** The points that remain after the penalty, with at most two decimals. */
+  public BigDecimal remains(int earned, int daysLate, int studentFreeDays) {
     if (daysLate > mostDays) {
       return BigDecimal.ZERO;
     }
-    long percent = Math.max(0, 100L - (long) percentPerDay * Math.max(0, daysLate - free));
+    long percent =
+        Math.max(0, 100L - (long) percentPerDay * Math.max(0, daysLate - studentFreeDays));
     return BigDecimal.valueOf(earned * percent)
         .divide(BigDecimal.valueOf(100), 2, RoundingMode.HALF_UP)
         .stripTrailingZeros();

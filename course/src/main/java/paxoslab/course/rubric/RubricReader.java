@@ -35,36 +35,71 @@ import paxoslab.rules.Rules;
 import paxoslab.runner.LessonMethod;
 import paxoslab.scenario.Bounds;
 
-/** Parses one rubric file and collects all of its errors. An instance is used only once. */
+/**
+ * Parses a rubric file, usually {@code course.json}, into a {@link CourseRubric}. For example:
+ *
+ * <pre>
+ * {
+ *   "late": {"percentPerDay": 10},
+ *   "lessons": [{"id": "B18", "points": 20}],
+ *   "labs": [{"lab": "A", "due": "2026-10-29T23:59:00+01:00"}, {"lab": "B"}]
+ * }
+ * </pre>
+ *
+ * <p>A field in a lab's entry replaces the top-level field for that lab. The file calls graded
+ * tests "lessons"; {@link TestSettingsReader} reads their entries.
+ *
+ * <p>Parsing continues after an invalid value: {@link Fields} records the error and returns null,
+ * and one exception reports the errors at the end. An instance is used only once.
+ */
 public final class RubricReader {
-  private static final Set<String> TOP =
+  /**
+   * The maximum share of points for tests that trust the student's process to report violations.
+   */
+  private static final int DEFAULT_ATTESTED_PERCENT = 10;
+
+  /** The share of each test's points for the runs with seeds that students don't know. */
+  private static final int DEFAULT_SECRET_PERCENT = 50;
+
+  /** The number of a submission's peers that are replayed in isolation to detect cheating. */
+  private static final int DEFAULT_SOLO_PEERS = 6;
+
+  /** The parts of the Paxos lab, which the file lists as labs. */
+  private static final String PAXOS_PARTS = "(?i)[ABD]";
+
+  private static final Set<String> COURSE_FIELDS =
       fields(
           "assignment zone due labs on base late hints visibility secret attested solo bounds laws"
               + " leaveOut lessons stages topics");
 
   /** The fields of one lab's entry. All but lab and weight may also appear at the top level. */
-  private static final Set<String> LAB =
+  private static final Set<String> LAB_FIELDS =
       fields(
           "lab weight on base assignment due late hints visibility secret attested solo bounds laws"
               + " leaveOut lessons stages");
 
   private static final Set<String> ZONES = ZoneId.getAvailableZoneIds();
 
-  private static final Set<String> LATE = fields("freeDays percentPerDay mostDays graceMinutes");
-  private static final Set<String> LESSON =
-      fields(
-          "id title points secretPoints seeds secretSeeds partial decideSeconds minSeconds calls"
-              + " visibility secretVisibility");
+  private static final Set<String> LATE_FIELDS =
+      fields("freeDays percentPerDay mostDays graceMinutes");
 
   private final String file;
+
+  /** The tests to grade, by id. */
   private final Map<String, LessonMethod> suite = new LinkedHashMap<>();
-  private final Set<String> known;
+
+  /** All tests that the file may name, including those of the course's other labs. */
   private final List<LessonMethod> knownTests;
+
+  private final Set<String> knownIds;
 
   /** All due dates in the file, kept for their UTC offsets. */
   private final List<OffsetDateTime> dueDates = new ArrayList<>();
 
-  /** Each protocol has a top-level field that hands out its reference implementation. */
+  /**
+   * For each of these, a field such as {@code "paxos": "reference"} gives students the reference
+   * implementation.
+   */
   private final List<ConsensusProtocol> protocols;
 
   public RubricReader(
@@ -74,12 +109,15 @@ public final class RubricReader {
       List<ConsensusProtocol> protocols) {
     this.file = file;
     this.protocols = protocols;
-    this.known = known.stream().map(LessonMethod::id).collect(Collectors.toSet());
+    this.knownIds = known.stream().map(LessonMethod::id).collect(Collectors.toSet());
     suite.forEach(lesson -> this.suite.put(lesson.id(), lesson));
     this.knownTests = known;
   }
 
-  /** The rules that the file may name. Few files name any, so they are collected on demand. */
+  /**
+   * The invariants and API requirements that the field {@code laws} may name. Few files have it, so
+   * they are collected on demand.
+   */
   private List<RuleEntry> rules() {
     List<RuleEntry> rules = new ArrayList<>(Rules.ALL);
     knownTests.stream()
@@ -95,51 +133,53 @@ public final class RubricReader {
   }
 
   /**
-   * Parses a rubric's text. The exception has one line per error.
+   * Parses a rubric's text.
    *
-   * @param lab one of the course's labs, which may override the course's settings; or ""
+   * @param lab the lab whose settings to read. If the file has no entry with this name, only the
+   *     top-level settings apply
+   * @throws CourseException if the text is invalid, with one line per error
    */
   public CourseRubric read(String text, String lab) {
-    return read(
+    return parse(
         file,
         text,
         top -> {
-          Set<String> fields = new HashSet<>(TOP);
+          Set<String> fields = new HashSet<>(COURSE_FIELDS);
           protocols.forEach(protocol -> fields.add(protocol.name()));
-          List<Fields> labs = labs(top.only(fields));
-          labs.forEach(this::noteDue);
-          Fields own =
+          List<Fields> labs = labEntries(top.only(fields));
+          labs.forEach(this::collectDueDate);
+          Fields settings =
               labs.stream()
-                  .filter(one -> lab.equalsIgnoreCase(one.text("lab")))
+                  .filter(entry -> lab.equalsIgnoreCase(entry.text("lab")))
                   .findFirst()
-                  .map(one -> one.or(top))
+                  .map(entry -> entry.or(top))
                   .orElse(top);
-          return rubric(own);
+          return readRubric(settings);
         });
   }
 
-  private static <T> T read(String file, String text, Function<Fields, T> meaning) {
+  private static <T> T parse(String file, String text, Function<Fields, T> parser) {
     try {
-      return JsonFile.read(file, text, meaning);
+      return JsonFile.read(file, text, parser);
     } catch (IllegalArgumentException e) {
       throw new CourseException(String.valueOf(e.getMessage()));
     }
   }
 
-  private static List<Fields> labs(Fields top) {
+  private static List<Fields> labEntries(Fields top) {
     return top.named("labs", "lab", "a lab");
   }
 
   /** Reads which labs and tests a rubric names, without checking that they exist. */
   static CourseLabs labs(String file, String text) {
-    return read(
+    return parse(
         file,
         text,
         top -> {
-          List<Fields> labs = labs(top);
+          List<Fields> labs = labEntries(top);
           Map<String, Optional<Integer>> weights = new LinkedHashMap<>();
           for (Fields lab : labs) {
-            String name = lab.only(LAB).with("lab").text("lab");
+            String name = lab.only(LAB_FIELDS).with("lab").text("lab");
             Optional<Integer> weight = Optional.ofNullable(lab.whole("weight", 0));
             if (name != null && weights.put(name, weight) != null) {
               lab.wrong("lab", "lab " + name + " appears twice; remove one");
@@ -150,35 +190,43 @@ public final class RubricReader {
           }
           Set<String> lessons = new HashSet<>();
           Stream.concat(Stream.of(top), labs.stream())
-              .flatMap(fields -> lessonFields(fields).stream())
+              .flatMap(fields -> TestSettingsReader.entries(fields).stream())
               .forEach(lesson -> lessons.add(or(lesson.text("id"), "")));
           return new CourseLabs(weights, lessons);
         });
   }
 
-  private CourseRubric rubric(Fields top) {
-    for (ConsensusProtocol one : protocols) {
-      if (top.has(one.name()) && !InstalledLab.REFERENCE.equals(top.text(one.name()))) {
+  private void checkProtocolFields(Fields top) {
+    for (ConsensusProtocol protocol : protocols) {
+      if (top.has(protocol.name()) && !InstalledLab.REFERENCE.equals(top.text(protocol.name()))) {
         top.wrong(
-            one.name(),
+            protocol.name(),
             "write \"reference\" to hand out the reference %s, or leave it out"
-                .formatted(one.title()));
+                .formatted(protocol.title()));
       }
     }
-    Fields late = top.object("late").only(LATE);
+  }
+
+  /**
+   * Builds the rubric from the top-level fields, with a lab's own fields already laid over them.
+   */
+  private CourseRubric readRubric(Fields top) {
+    checkProtocolFields(top);
+    Fields late = top.object("late").only(LATE_FIELDS);
     Fields secret = top.object("secret").only(Set.of("share", "visibility"));
     Fields attested = top.object("attested").only(Set.of("share"));
     Fields solo = top.object("solo").only(Set.of("peers"));
     Fields bounds = top.object("bounds").only(Set.of("decideSeconds", "minSeconds"));
-    Map<String, LessonTerms> lessons = lessons(top);
-    int share = or(attested.whole("share", 0, 100), 10);
-    checkShare(share, lessons, attested.has("share") ? attested : top);
-    Instant due = due(top);
+    TestSettingsReader testReader = new TestSettingsReader(suite, knownIds);
+    Map<String, LessonTerms> lessons = testReader.read(top);
+    int attestedPercent = or(attested.whole("share", 0, 100), DEFAULT_ATTESTED_PERCENT);
+    testReader.checkAttestedShare(attestedPercent, lessons, attested.has("share") ? attested : top);
+    Instant due = readDue(top);
     List<Fields> stageFields = top.items("stages", "a stage");
-    List<Stage> stages = stages(stageFields);
+    List<Stage> stages = readStages(stageFields);
     return new CourseRubric(
-        assignment(top),
-        zone(top),
+        assignmentName(top),
+        readZone(top),
         due,
         new LatePolicy(
             or(late.whole("freeDays", 0), 0),
@@ -187,22 +235,25 @@ public final class RubricReader {
             or(late.whole("graceMinutes", 0), 0),
             unclearDates(top, late, stageFields)),
         or(top.hints(), Hints.FULL),
-        or(visibility(top, "visibility"), Visibility.VISIBLE),
+        or(Visibility.read(top, "visibility"), Visibility.VISIBLE),
         new SecretTerms(
-            or(secret.whole("share", 0, 100), 50),
-            or(visibility(secret, "visibility"), Visibility.AFTER_DUE_DATE)),
-        share,
-        or(solo.whole("peers", 0), 6),
+            or(secret.whole("share", 0, 100), DEFAULT_SECRET_PERCENT),
+            or(Visibility.read(secret, "visibility"), Visibility.AFTER_DUE_DATE)),
+        attestedPercent,
+        or(solo.whole("peers", 0), DEFAULT_SOLO_PEERS),
         Bounds.USUAL.with(Bounds.Changes.in(bounds)),
         top.has("laws") ? top.laws(rules()) : null,
-        prefixes(top, "leaveOut"),
+        readIdPrefixes(top, "leaveOut"),
         stages,
         lessons,
         origins(lessons.keySet()),
         top.value("base", "use own, reference or better", Base::named));
   }
 
-  /** The tests that were split off and that the file doesn't list, each with the older test. */
+  /**
+   * Maps each test that a release split off from an older test to the older one's id, unless the
+   * file lists the new test.
+   */
   private Map<String, String> origins(Set<String> listed) {
     Map<String, LessonMethod> tests = new HashMap<>();
     knownTests.forEach(test -> tests.put(test.id(), test));
@@ -213,12 +264,12 @@ public final class RubricReader {
   }
 
   /**
-   * Lists date fields in which a value may have been forgotten. They are not errors, because the
-   * file is valid for everything that doesn't depend on lateness.
+   * Lists the due dates and late settings in which a value may have been forgotten. They are not
+   * errors, but put the grades of late submissions on hold.
    */
   private List<String> unclearDates(Fields top, Fields late, List<Fields> stages) {
     List<String> unclear = new ArrayList<>();
-    BiConsumer<Fields, String> check =
+    BiConsumer<Fields, String> reportIfNull =
         (fields, name) -> {
           if (fields.isNull(name)) {
             unclear.add(
@@ -226,19 +277,24 @@ public final class RubricReader {
                     .formatted(file, fields.line(name), name));
           }
         };
-    check.accept(top, "late");
-    LATE.stream().sorted().forEach(name -> check.accept(late, name));
-    check.accept(top, "due");
-    stages.forEach(stage -> check.accept(stage, "due"));
+    reportIfNull.accept(top, "late");
+    LATE_FIELDS.stream().sorted().forEach(name -> reportIfNull.accept(late, name));
+    reportIfNull.accept(top, "due");
+    stages.forEach(stage -> reportIfNull.accept(stage, "due"));
     if (unclear.isEmpty()
         && !setsPenalty(late)
-        && LATE.stream().anyMatch(late::has)
-        && top.general().filter(course -> setsPenalty(course.object("late"))).isPresent()) {
+        && LATE_FIELDS.stream().anyMatch(late::has)
+        && coursePolicySetsPenalty(top)) {
       unclear.add(
           "%s:%d: a lab's late replaces the course's, and this one has no penalty; add percentPerDay, which may be 0"
               .formatted(file, top.line("late")));
     }
     return unclear;
+  }
+
+  /** True if these are a lab's fields, and the course's own late policy has a penalty. */
+  private static boolean coursePolicySetsPenalty(Fields lab) {
+    return lab.general().filter(course -> setsPenalty(course.object("late"))).isPresent();
   }
 
   private static boolean setsPenalty(Fields late) {
@@ -248,42 +304,45 @@ public final class RubricReader {
   /**
    * The assignment's name from the file, or else the lab's title, or else a default for the course.
    */
-  private String assignment(Fields top) {
+  private String assignmentName(Fields top) {
     String named = top.text("assignment");
     if (named != null) {
       return named;
     }
+    // The tests of the Paxos lab have no InstalledLab, and so no title.
     Set<Optional<String>> titles =
         suite.values().stream()
             .map(lesson -> Optional.ofNullable(lesson.lab()).map(InstalledLab::title))
             .collect(Collectors.toSet());
-    List<String> labs = labs(top).stream().map(lab -> or(lab.text("lab"), "")).toList();
-    boolean hasPaxos = labs.isEmpty() || labs.stream().anyMatch(lab -> lab.matches("(?i)[ABD]"));
-    return (titles.size() == 1 ? titles.iterator().next() : Optional.<String>empty())
-        .orElse(hasPaxos ? "Paxos" : "Paxos Lab");
+    List<String> labs = labEntries(top).stream().map(lab -> or(lab.text("lab"), "")).toList();
+    boolean hasPaxos = labs.isEmpty() || labs.stream().anyMatch(lab -> lab.matches(PAXOS_PARTS));
+    String courseName = hasPaxos ? "Paxos" : "Paxos Lab";
+    return titles.size() == 1 ? titles.iterator().next().orElse(courseName) : courseName;
   }
 
   /** Reads a list of test ids or id prefixes. */
-  private Set<String> prefixes(Fields fields, String name) {
+  private Set<String> readIdPrefixes(Fields fields, String name) {
     Set<String> prefixes = new HashSet<>(JsonFile.words(or(fields.text(name), "")));
     for (String prefix : prefixes) {
-      if (known.stream().noneMatch(id -> id.startsWith(prefix))) {
+      if (knownIds.stream().noneMatch(id -> id.startsWith(prefix))) {
         fields.wrong(name, "no test begins with %s; write ids, as in \"F24 G\"".formatted(prefix));
       }
     }
     return prefixes;
   }
 
-  private List<Stage> stages(List<Fields> all) {
+  /** Reads the milestones, each with its tests and an optional due date. */
+  private List<Stage> readStages(List<Fields> entries) {
     List<Stage> stages = new ArrayList<>();
-    for (Fields stage : all) {
+    for (Fields stage : entries) {
       stage.only(Set.of("stage", "lessons", "due")).with("stage", "lessons");
-      stages.add(new Stage(or(stage.text("stage"), ""), prefixes(stage, "lessons"), due(stage)));
+      stages.add(
+          new Stage(or(stage.text("stage"), ""), readIdPrefixes(stage, "lessons"), readDue(stage)));
     }
     return stages;
   }
 
-  private @Nullable Instant due(Fields fields) {
+  private @Nullable Instant readDue(Fields fields) {
     OffsetDateTime due =
         fields.value(
             "due",
@@ -297,104 +356,19 @@ public final class RubricReader {
   }
 
   /** Records a lab's due date. Errors in it are reported only when that lab is read. */
-  private void noteDue(Fields lab) {
-    Optional<OffsetDateTime> due =
-        lab.value("due", "", text -> Optional.of(DateColumn.withOffset(text)));
-    Optional.ofNullable(due).flatMap(date -> date).ifPresent(dueDates::add);
+  private void collectDueDate(Fields lab) {
+    String text = lab.value("due", /* remedy= */ "", Optional::of);
+    if (text != null) {
+      DateColumn.withOffset(text).ifPresent(dueDates::add);
+    }
   }
 
-  private CourseZone zone(Fields top) {
+  private CourseZone readZone(Fields top) {
     ZoneId named =
         top.value(
             "zone",
             "write its name, as in Europe/Berlin or America/New_York",
             name -> Stream.of(name).filter(ZONES::contains).map(ZoneId::of).findFirst());
     return new CourseZone(named, List.copyOf(dueDates));
-  }
-
-  private static @Nullable Visibility visibility(Fields fields, String name) {
-    return fields.value(
-        name, "use visible, after_due_date, after_published or hidden", Visibility::named);
-  }
-
-  private void checkShare(int share, Map<String, LessonTerms> lessons, Fields source) {
-    long all = 0;
-    long rest = 0;
-    List<String> ids = new ArrayList<>();
-    for (LessonMethod lesson : suite.values()) {
-      LessonTerms terms = lessons.getOrDefault(lesson.id(), LessonTerms.USUAL);
-      int points = or(terms.points(), lesson.points());
-      all += points;
-      if (lesson.attested() && points > 0) {
-        rest += points;
-        ids.add(lesson.id());
-      }
-    }
-    if (rest * 100 > share * all) {
-      String remedy =
-          "make it no more than %d %%, or say \"attested\": {\"share\": %d}"
-              .formatted(share, (rest * 100 + all - 1) / all);
-      source.wrong(
-          source.has("share") ? "share" : "lessons",
-          "%s have %d of %d points, and only the submission's own process can check them; %s"
-              .formatted(String.join(", ", ids), rest, all, remedy));
-    }
-  }
-
-  /** The test entries, both at the top level and under topics as in the suite's rubric. */
-  private static List<Fields> lessonFields(Fields top) {
-    List<Fields> all = top.items("lessons", "a test");
-    for (Fields topic : top.items("topics", "a topic")) {
-      all.addAll(topic.only(Set.of("topic", "stage", "lessons")).items("lessons", "a test"));
-    }
-    return all;
-  }
-
-  private Map<String, LessonTerms> lessons(Fields top) {
-    Map<String, LessonTerms> lessons = new LinkedHashMap<>();
-    for (Fields lesson : lessonFields(top)) {
-      String id = lesson.only(LESSON).with("id").text("id");
-      if (id != null && !known.contains(id)) {
-        lesson.wrong(
-            "id", "there is no test " + id + " in section 7 of handout.md or in lessons/src");
-      } else if (id != null && lessons.put(id, terms(lesson, id)) != null) {
-        lesson.wrong("id", "test " + id + " appears twice; remove one");
-      }
-    }
-    return lessons;
-  }
-
-  private LessonTerms terms(Fields lesson, String id) {
-    Integer points = lesson.whole("points", 0);
-    Integer secretPoints = lesson.whole("secretPoints", 0);
-    LessonMethod method = suite.get(id);
-    if (points == null
-        && secretPoints != null
-        && method != null
-        && secretPoints > method.points()) {
-      // The file may predate the tests that were split from this one.
-      points =
-          method.points()
-              + suite.values().stream()
-                  .filter(other -> other.splitFrom().equals(id))
-                  .mapToInt(LessonMethod::points)
-                  .sum();
-    }
-    int all = points != null || method == null ? or(points, 0) : method.points();
-    if (secretPoints != null && secretPoints > all) {
-      lesson.wrong(
-          "secretPoints",
-          "test %s has %d secretPoints of %d points; make it no more than points"
-              .formatted(id, secretPoints, all));
-    }
-    return new LessonTerms(
-        points,
-        secretPoints,
-        lesson.whole("seeds", 1),
-        lesson.whole("secretSeeds", 1),
-        lesson.flag("partial"),
-        Bounds.Changes.in(lesson),
-        visibility(lesson, "visibility"),
-        visibility(lesson, "secretVisibility"));
   }
 }

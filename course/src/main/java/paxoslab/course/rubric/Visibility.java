@@ -3,6 +3,8 @@ package paxoslab.course.rubric;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import paxoslab.config.JsonFile.Fields;
 
 /** When students may see a test part's result. The names and meanings are Gradescope's. */
 public enum Visibility {
@@ -14,7 +16,13 @@ public enum Visibility {
   HIDDEN;
 
   static Optional<Visibility> named(String name) {
-    return Stream.of(values()).filter(each -> each.toString().equals(name)).findFirst();
+    return Stream.of(values()).filter(visibility -> visibility.toString().equals(name)).findFirst();
+  }
+
+  /** Reads a field of a rubric; null if it is absent or invalid. */
+  static @Nullable Visibility read(Fields fields, String name) {
+    return fields.value(
+        name, "use visible, after_due_date, after_published or hidden", Visibility::named);
   }
 
   @Override

@@ -86,7 +86,7 @@ class CourseRubricTest {
   }
 
   @Test
-  void aSplitTestThatTheFileListsStandsAlone() {
+  void aSplitTestThatTheFileListsIsIndependentOfItsOrigin() {
     int all = total("{}");
 
     assertThat(total("{\"leaveOut\": \"B24\", \"lessons\": [{\"id\": \"B27\"}]}"))
@@ -97,7 +97,7 @@ class CourseRubricTest {
   }
 
   @Test
-  void everyMistakeIsToldWithItsLine() {
+  void everyErrorIsReportedWithItsLine() {
     String text =
         """
         {
@@ -142,7 +142,7 @@ class CourseRubricTest {
   }
 
   @Test
-  void textThatIsNotJsonIsPointedAt() {
+  void invalidJsonIsReportedWithItsPosition() {
     assertThatThrownBy(() -> read("{\n \"due\": \"x\"\n \"hints\": \"full\"\n}"))
         .message()
         .startsWith("rubric.json:3:2: this is not JSON");
@@ -158,7 +158,7 @@ class CourseRubricTest {
   }
 
   @Test
-  void fileThatIsMissingOrNoTextIsNamed() throws IOException {
+  void missingOrBinaryFileIsRejectedByName() throws IOException {
     Path missing = folder.resolve("rubric.json");
     assertThatThrownBy(() -> CourseRubric.read(missing, SUITE, SUITE, ProjectRoot.ofProcess()))
         .hasMessage(missing + ": no such rubric");
@@ -182,7 +182,7 @@ class CourseRubricTest {
   }
 
   @Test
-  void whatTheFileSaysHolds() {
+  void settingsInTheFileOverrideTheDefaults() {
     CourseRubric rubric =
         read(
             """
@@ -221,7 +221,7 @@ class CourseRubricTest {
   }
 
   @Test
-  void suitesOwnRubricMayBeChangedAndGradedWith() throws IOException {
+  void copyOfTheSuitesRubricIsAValidCourseRubric() throws IOException {
     try (InputStream own = GradedSuite.class.getResourceAsStream("rubric.json")) {
       String text = new String(own.readAllBytes(), StandardCharsets.UTF_8);
       assertThat(read(text).digest(SUITE)).isEqualTo(CourseRubric.SUITE.digest(SUITE));
@@ -234,7 +234,7 @@ class CourseRubricTest {
   }
 
   @Test
-  void partsShareEachLessonsPointsWithoutLosingAny() {
+  void visibleAndSecretPointsAddUpToEachTestsTotal() {
     for (int share : new int[] {0, 1, 33, 50, 99, 100}) {
       CourseRubric rubric = read("{\"secret\": {\"share\": " + share + "}}");
       for (LessonMethod lesson : SUITE) {
@@ -247,7 +247,7 @@ class CourseRubricTest {
   }
 
   @Test
-  void pointsThatRestOnThePeersProcessAreBounded() {
+  void shareOfAttestedPointsIsLimited() {
     assertThat(read("{}").attestedShare()).isEqualTo(10);
     String text =
         """
@@ -267,7 +267,7 @@ class CourseRubricTest {
   }
 
   @Test
-  void withoutASecretTheVisiblePartIsWorthAll() {
+  void withoutASecretTheVisiblePartIsWorthAllPoints() {
     List<PartPlan> parts = CourseRubric.SUITE.parts(SUITE, false);
 
     assertThat(parts).extracting(PartPlan::part).containsOnly(SeedKind.VISIBLE);
@@ -276,7 +276,7 @@ class CourseRubricTest {
   }
 
   @Test
-  void datesAndVisibilityChangeNoResult() {
+  void datesAndVisibilityDoNotChangeTheDigest() {
     String usual = CourseRubric.SUITE.digest(SUITE);
 
     assertThat(
@@ -291,13 +291,13 @@ class CourseRubricTest {
   }
 
   @Test
-  void spacesAndRepeatedIdsLeaveNoOtherLessonOut() {
+  void extraSpacesAndRepeatedIdsLeaveOutNoOtherTest() {
     assertThat(read("{\"leaveOut\": \" A01, A01 \"}").taught(SUITE))
         .isEqualTo(SUITE.stream().filter(lesson -> !lesson.id().equals("A01")).toList());
   }
 
   @Test
-  void howManyPeersArePlayedAloneChangesTheDigest() {
+  void numberOfSoloReplaysChangesTheDigest() {
     assertThat(read("{}").soloPeers()).isEqualTo(6);
     CourseRubric none = read("{\"solo\": {\"peers\": 0}}");
     assertThat(none.soloPeers()).isZero();
@@ -306,7 +306,7 @@ class CourseRubricTest {
   }
 
   @Test
-  void closesWhenTheLastStudentCanHandInNoMore() {
+  void assignmentClosesWhenNoStudentCanSubmitAnyMore() {
     CourseRubric rubric =
         read(
             "{\"due\": \"2026-10-01T00:00:00Z\","

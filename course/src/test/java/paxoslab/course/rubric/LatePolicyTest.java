@@ -13,7 +13,7 @@ class LatePolicyTest {
   private final LatePolicy policy = new LatePolicy(1, 10, 5, 15);
 
   @Test
-  void eachBegunDayCounts() {
+  void partOfADayCountsAsAWholeLateDay() {
     assertThat(policy.daysLate(DUE, DUE)).isZero();
     assertThat(policy.daysLate(DUE.plusSeconds(15 * 60), DUE)).isZero();
     assertThat(policy.daysLate(DUE.plusSeconds(15 * 60 + 1), DUE)).isEqualTo(1);
@@ -22,13 +22,13 @@ class LatePolicyTest {
   }
 
   @Test
-  void whoseTimeIsUnknownIsNotLate() {
+  void submissionWithoutATimeIsNotLate() {
     assertThat(policy.daysLate(null, DUE)).isZero();
     assertThat(policy.daysLate(DUE, null)).isZero();
   }
 
   @Test
-  void eachDayThatIsNotFreeTakesItsShare() {
+  void eachDayBeyondTheFreeDaysCostsItsPercentage() {
     assertThat(policy.remains(655, 1, 1)).isEqualByComparingTo("655");
     assertThat(policy.remains(655, 2, 1)).isEqualByComparingTo("589.5");
     assertThat(policy.remains(655, 2, 0)).isEqualByComparingTo("524");
@@ -36,12 +36,12 @@ class LatePolicyTest {
   }
 
   @Test
-  void tooLateEarnsNothing() {
+  void submissionBeyondTheMaximumDaysEarnsNothing() {
     assertThat(policy.remains(655, 6, 1)).isZero();
   }
 
   @Test
-  void noPolicyTakesNothing() {
+  void latenessCostsNothingWithoutAPolicy() {
     assertThat(LatePolicy.NONE.remains(7, 100, 0)).isEqualByComparingTo("7");
   }
 

@@ -1,0 +1,132 @@
+package paxoslab.course.rubric;
+
+import static paxoslab.course.rubric.CourseRubric.or;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import paxoslab.config.JsonFile.Fields;
+import paxoslab.course.rubric.CourseRubric.LessonTerms;
+import paxoslab.runner.LessonMethod;
+import paxoslab.scenario.Bounds;
+
+/**
+ * Reads and checks a rubric's settings for individual tests, such as {@code {"id": "B18", "points":
+ * 20}}. Errors are recorded in the {@link Fields}, and not thrown.
+ */
+final class TestSettingsReader {
+  private static final Set<String> TEST_FIELDS =
+      Set.of(
+          "id",
+          "title",
+          "points",
+          "secretPoints",
+          "seeds",
+          "secretSeeds",
+          "partial",
+          "decideSeconds",
+          "minSeconds",
+          "calls",
+          "visibility",
+          "secretVisibility");
+
+  /** The tests to grade, by id. */
+  private final Map<String, LessonMethod> suite;
+
+  /** All tests that the file may name, including those of the course's other labs. */
+  private final Set<String> knownIds;
+
+  TestSettingsReader(Map<String, LessonMethod> suite, Set<String> knownIds) {
+    this.suite = suite;
+    this.knownIds = knownIds;
+  }
+
+  /** The test entries, both at the top level and under topics as in the suite's rubric. */
+  static List<Fields> entries(Fields top) {
+    List<Fields> entries = top.items("lessons", "a test");
+    for (Fields topic : top.items("topics", "a topic")) {
+      entries.addAll(topic.only(Set.of("topic", "stage", "lessons")).items("lessons", "a test"));
+    }
+    return entries;
+  }
+
+  /** The settings of each test that the file lists, by id. */
+  Map<String, LessonTerms> read(Fields top) {
+    Map<String, LessonTerms> settings = new LinkedHashMap<>();
+    for (Fields entry : entries(top)) {
+      String id = entry.only(TEST_FIELDS).with("id").text("id");
+      if (id != null && !knownIds.contains(id)) {
+        entry.wrong(
+            "id", "there is no test " + id + " in section 7 of handout.md or in lessons/src");
+      } else if (id != null && settings.put(id, readEntry(entry, id)) != null) {
+        entry.wrong("id", "test " + id + " appears twice; remove one");
+      }
+    }
+    return settings;
+  }
+
+  private LessonTerms readEntry(Fields entry, String id) {
+    Integer points = entry.whole("points", 0);
+    Integer secretPoints = entry.whole("secretPoints", 0);
+    LessonMethod test = suite.get(id);
+    if (points == null && secretPoints != null && test != null && secretPoints > test.points()) {
+      // The file may predate a release that moved some of this test's points to new tests.
+      points = test.points() + pointsSplitOffFrom(id);
+    }
+    int total = or(points, test == null ? 0 : test.points());
+    if (secretPoints != null && secretPoints > total) {
+      entry.wrong(
+          "secretPoints",
+          "test %s has %d secretPoints of %d points; make it no more than points"
+              .formatted(id, secretPoints, total));
+    }
+    return new LessonTerms(
+        points,
+        secretPoints,
+        entry.whole("seeds", 1),
+        entry.whole("secretSeeds", 1),
+        entry.flag("partial"),
+        Bounds.Changes.in(entry),
+        Visibility.read(entry, "visibility"),
+        Visibility.read(entry, "secretVisibility"));
+  }
+
+  private int pointsSplitOffFrom(String id) {
+    return suite.values().stream()
+        .filter(test -> test.splitFrom().equals(id))
+        .mapToInt(LessonMethod::points)
+        .sum();
+  }
+
+  /**
+   * Checks that attested tests have at most this percentage of all points. They rely on the
+   * student's process to report its own violations, so a student could cheat in them.
+   *
+   * @param source the object at which to report an error
+   */
+  void checkAttestedShare(int maxPercent, Map<String, LessonTerms> settings, Fields source) {
+    long totalPoints = 0;
+    long attestedPoints = 0;
+    List<String> attestedIds = new ArrayList<>();
+    for (LessonMethod test : suite.values()) {
+      int points = or(settings.getOrDefault(test.id(), LessonTerms.USUAL).points(), test.points());
+      totalPoints += points;
+      if (test.attested() && points > 0) {
+        attestedPoints += points;
+        attestedIds.add(test.id());
+      }
+    }
+    if (attestedPoints * 100 > maxPercent * totalPoints) {
+      long percentRoundedUp = (attestedPoints * 100 + totalPoints - 1) / totalPoints;
+      String remedy =
+          "make it no more than %d %%, or say \"attested\": {\"share\": %d}"
+              .formatted(maxPercent, percentRoundedUp);
+      source.wrong(
+          source.has("share") ? "share" : "lessons",
+          "%s have %d of %d points, and only the submission's own process can check them; %s"
+              .formatted(String.join(", ", attestedIds), attestedPoints, totalPoints, remedy));
+    }
+  }
+}
