@@ -11,27 +11,31 @@ import paxoslab.trace.files.Folders;
 import paxoslab.trace.files.WholeFile;
 
 /**
- * The numbered folders with the results that were replaced. Commands don't share one, so that each
- * can be undone alone. A folder stays open until the new grades are written, so a resumed command
- * continues it.
+ * The folders {@code earlier/1}, {@code earlier/2} and so on, which keep the results that were
+ * replaced. Each command gets its own, so that it can be undone separately. A marker file keeps a
+ * folder open until the new grades are written, so a command that resumes after an interruption
+ * continues to fill it.
  */
 public record EarlierResults(ResultFolder results) {
-  private static final String OPEN = ".open";
+  private static final String OPEN_MARKER = ".open";
 
-  private Path all() {
+  private Path parentFolder() {
     return results.root().resolve("earlier");
   }
 
   public boolean contains(ResultFolder other) throws IOException {
-    return Files.isDirectory(all())
+    return Files.isDirectory(parentFolder())
         && Files.isDirectory(other.root())
-        && all().toRealPath().equals(other.root().toRealPath().getParent());
+        && parentFolder().toRealPath().equals(other.root().toRealPath().getParent());
   }
 
-  /** The folder that takes the results of these submissions. */
+  /**
+   * The folder for the replaced results of these submissions: the first that is new, or is open and
+   * has none of them.
+   */
   public ResultFolder next(Collection<String> submissions) {
     for (int number = 1; ; number++) {
-      ResultFolder folder = new ResultFolder(all().resolve(String.valueOf(number)));
+      ResultFolder folder = new ResultFolder(parentFolder().resolve(String.valueOf(number)));
       if (!Files.exists(folder.root())
           || (isOpen(folder) && submissions.stream().map(folder::of).noneMatch(Files::exists))) {
         return folder;
@@ -39,10 +43,13 @@ public record EarlierResults(ResultFolder results) {
     }
   }
 
-  /** Moves a result into a folder, which also keeps the dates that it had. */
+  /**
+   * Moves a result into a folder. A new folder also gets a copy of the saved roster, which has the
+   * result's dates.
+   */
   void keep(String submission, ResultFolder folder) throws IOException {
     if (!isOpen(folder)) {
-      WholeFile.write(folder.root().resolve(OPEN), "");
+      WholeFile.write(folder.root().resolve(OPEN_MARKER), "");
       if (Files.exists(results.roster())) {
         WholeFile.writeSafely(folder.roster(), Files.readAllBytes(results.roster()));
       }
@@ -52,12 +59,12 @@ public record EarlierResults(ResultFolder results) {
   }
 
   private static boolean isOpen(ResultFolder folder) {
-    return Files.exists(folder.root().resolve(OPEN));
+    return Files.exists(folder.root().resolve(OPEN_MARKER));
   }
 
   /** The folders that were filled since the grades were last written, oldest first. */
   public List<ResultFolder> recent() throws IOException {
-    return Folders.files(all(), 1, false).stream()
+    return Folders.files(parentFolder(), 1, false).stream()
         .sorted(Comparator.comparing(path -> path.toString().length()))
         .map(ResultFolder::new)
         .filter(EarlierResults::isOpen)
@@ -66,7 +73,7 @@ public record EarlierResults(ResultFolder results) {
 
   public void closeRecent() throws IOException {
     for (ResultFolder folder : recent()) {
-      HeldFiles.delete(folder.root().resolve(OPEN));
+      HeldFiles.delete(folder.root().resolve(OPEN_MARKER));
     }
   }
 }

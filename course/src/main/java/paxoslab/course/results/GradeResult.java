@@ -19,27 +19,34 @@ import paxoslab.solution.SolutionCompiler;
  * One submission's points and failures, saved as {@code result.json}. All export formats are
  * derived from it. It has no timestamps or durations, so the same grading gives the same bytes.
  *
- * @param graded the lab or part; null in results from versions that had only one part
+ * <p>Each test is graded in up to two <i>parts</i>: one with the seeds that students can run, and
+ * one with secret seeds. If one bug fails several parts, only the first has a full report, and the
+ * others refer to it.
+ *
+ * @param basis the inputs of the grading, which show whether this result is still valid
+ * @param graded the lab that was graded; null in results from early releases
  * @param reason why it was not fully graded, possibly in several lines; otherwise null
  * @param solutionSha256 a digest of its sources; null if they were unusable
  * @param leftOut notes on files that were ignored or adapted
- * @param sandbox the sandbox that the peers ran in, or why there was none; null if no peer ran
- * @param playedAlone the number of peers that were replayed in isolation
+ * @param sandbox the sandbox that the student's code ran in, or why there was none; null if no code
+ *     ran
+ * @param playedAlone the number of peers that were replayed in isolation to detect cheating
  * @param parts one per test and {@link SeedKind}, in order
  * @param leaderboard performance measures, if the peer passed the tests that they come from
  */
 public record GradeResult(
     String submission,
-    ResultInputs basis,
+    @SerializedName("basis") ResultInputs basis,
     @Nullable GradedPart graded,
     Status status,
     @Nullable String reason,
     @Nullable String solutionSha256,
     List<String> leftOut,
     @Nullable String sandbox,
-    int playedAlone,
+    @SerializedName("playedAlone") int playedAlone,
     List<PartResult> parts,
     List<Measure> leaderboard) {
+  /** The maximum points. */
   public int points() {
     return parts.stream().mapToInt(PartResult::points).sum();
   }
@@ -48,12 +55,12 @@ public record GradeResult(
     return parts.stream().mapToInt(PartResult::earned).sum();
   }
 
-  /** This result with different inputs and repriced parts. */
-  public GradeResult with(ResultInputs its, List<PartResult> repriced) {
-    return with(its, status, reason, repriced, leaderboard);
+  /** This result with different inputs, and with parts whose points may have been recomputed. */
+  public GradeResult with(ResultInputs newInputs, List<PartResult> repriced) {
+    return with(newInputs, status, reason, repriced, leaderboard);
   }
 
-  /** This result as it reads from a folder with another name. */
+  /** This result under a different submission name. */
   public GradeResult named(String name) {
     return new GradeResult(
         name,
@@ -70,75 +77,81 @@ public record GradeResult(
   }
 
   /** This result with its points, marked as incomplete. */
-  public GradeResult outOfTime(String why) {
-    return with(basis, Status.OUT_OF_TIME, why, parts, leaderboard);
+  public GradeResult outOfTime(String newReason) {
+    return with(basis, Status.OUT_OF_TIME, newReason, parts, leaderboard);
   }
 
   private GradeResult with(
-      ResultInputs its,
-      Status now,
-      @Nullable String why,
-      List<PartResult> some,
+      ResultInputs newInputs,
+      Status newStatus,
+      @Nullable String newReason,
+      List<PartResult> newParts,
       List<Measure> measures) {
     return new GradeResult(
         submission,
-        its,
+        newInputs,
         graded,
-        now,
-        why,
+        newStatus,
+        newReason,
         solutionSha256,
         leftOut,
         sandbox,
         playedAlone,
-        some,
+        newParts,
         measures);
   }
 
   /** The result for a reader who may see only some parts. Nothing in it reveals the others. */
-  public GradeResult only(Predicate<PartResult> seen) {
-    List<PartResult> some =
-        parts.stream().filter(seen).map(part -> withoutOthers(part, seen)).toList();
-    if (some.size() == parts.size()) {
+  public GradeResult only(Predicate<PartResult> isShown) {
+    List<PartResult> shown =
+        parts.stream().filter(isShown).map(part -> withoutOthers(part, isShown)).toList();
+    if (shown.size() == parts.size()) {
       return this;
     }
-    long played = some.stream().filter(PartResult::wasRun).count();
-    boolean whole = status == Status.OUT_OF_TIME && played == some.size();
+    List<Measure> measures = mayShowLeaderboard(shown, isShown) ? leaderboard : List.of();
+    if (status != Status.OUT_OF_TIME) {
+      // The output of a crashed worker may mention hidden parts.
+      return with(basis, status, status == Status.CRASHED ? null : reason, shown, measures);
+    }
+    long finished = shown.stream().filter(PartResult::wasRun).count();
+    if (finished == shown.size()) {
+      return with(basis, Status.GRADED, /* newReason= */ null, shown, measures);
+    }
     // The full reason would reveal the next part and the number of parts.
-    String told =
-        switch (status) {
-          case OUT_OF_TIME ->
-              whole ? null : "%d of %d test runs finished".formatted(played, some.size());
-          case CRASHED -> null;
-          default -> reason;
-        };
-    // A leaderboard shows that the parts on which it depends have passed.
-    boolean measured =
-        Leaderboard.isFor(parts)
-            ? Leaderboard.isFor(some)
-            : parts.stream().filter(part -> part.part() == SeedKind.VISIBLE).allMatch(seen);
-    return with(
-        basis, whole ? Status.GRADED : status, told, some, measured ? leaderboard : List.of());
+    String progress = "%d of %d test runs finished".formatted(finished, shown.size());
+    return with(basis, status, progress, shown, measures);
   }
 
   /**
-   * Removes a part's reference to a hidden part. If both failed because of the same bug, the part
-   * refers to the first visible part with that bug instead, or to none if it is the first.
+   * A leaderboard reveals that the tests on which it depends have passed, so those must be shown.
+   * The Paxos leaderboard depends on two tests, and any other on all parts with visible seeds.
    */
-  public PartResult withoutOthers(PartResult part, Predicate<PartResult> seen) {
+  private boolean mayShowLeaderboard(List<PartResult> shown, Predicate<PartResult> isShown) {
+    return Leaderboard.isFor(parts)
+        ? Leaderboard.isFor(shown)
+        : parts.stream().filter(part -> part.part() == SeedKind.VISIBLE).allMatch(isShown);
+  }
+
+  /**
+   * Redirects a part's {@link Failing#sameAs}, which may name a hidden part, to the first shown
+   * part with the same bug. Clears it if this part is that first one.
+   */
+  public PartResult withoutOthers(PartResult part, Predicate<PartResult> isShown) {
     Failing failure = part.failure();
     if (failure == null || failure.sameAs() == null) {
       return part;
     }
-    String earlier = failure.sameAs();
-    String first =
+    String originalLabel = failure.sameAs();
+    String firstShown =
         parts.stream()
-            .filter(seen)
-            .filter(p -> p.label().equals(earlier) || p.failedAs(earlier))
+            .filter(isShown)
+            .filter(
+                other -> other.label().equals(originalLabel) || other.hasSameBugAs(originalLabel))
             .map(PartResult::label)
             .findFirst()
             .filter(label -> !label.equals(part.label()))
             .orElse(null);
-    return part.with(part.points(), part.earned(), failure.withSameAs(first));
+    return part.with(part.points(), part.earned(), failure.withSameAs(firstShown));
   }
 
   public List<GradedBug> bugs() {
@@ -180,8 +193,8 @@ public record GradeResult(
    */
   public String reasonInShort() {
     List<String> lines = reason == null ? List.of() : reason.lines().map(String::strip).toList();
-    boolean withPlace = lines.size() > 1 && lines.get(0).equals(SolutionCompiler.NOT_COMPILED);
-    return lines.stream().limit(withPlace ? 2 : 1).collect(Collectors.joining(": "));
+    boolean hasLocation = lines.size() > 1 && lines.get(0).equals(SolutionCompiler.NOT_COMPILED);
+    return lines.stream().limit(hasLocation ? 2 : 1).collect(Collectors.joining(": "));
   }
 
   /** The outcome of grading a submission. */
@@ -198,7 +211,7 @@ public record GradeResult(
     /** The submission ran out of time. Tests that were not run earn nothing. */
     @SerializedName("out-of-time")
     OUT_OF_TIME,
-    /** The worker exited without a result. */
+    /** The process that graded the submission exited without a result. */
     @SerializedName("crashed")
     CRASHED;
 
@@ -211,12 +224,15 @@ public record GradeResult(
   /**
    * The result of one part of a test: its runs with the visible seeds or with the secret ones.
    *
+   * @param lesson the test's id, such as {@code B18}
+   * @param points the maximum points
    * @param passed true if it passed with every seed
    * @param seeds the seeds that were run; empty if the part didn't run
    * @param failure why it failed; null if it passed or didn't run
    * @param advice the ids of violated rules that only give warnings
-   * @param attested true if its points depend on something that only the peers' process can observe
-   * @param topicTitle null in results from earlier versions
+   * @param attested true if the test relies on the student's process to report its own violations,
+   *     such as leaked memory
+   * @param topicTitle the heading of its group of tests; null in results from earlier releases
    */
   public record PartResult(
       String lesson,
@@ -237,6 +253,7 @@ public record GradeResult(
       return topicTitle == null ? topic : topicTitle;
     }
 
+    /** The part's unique name, such as {@code B18} or {@code B18 secret}. */
     public String label() {
       return part.label(lesson);
     }
@@ -245,23 +262,23 @@ public record GradeResult(
       return !seeds.isEmpty();
     }
 
-    private boolean failedAs(String label) {
+    private boolean hasSameBugAs(String label) {
       return failure != null && label.equals(failure.sameAs());
     }
 
     /** This result with different points or a different description of the failure. */
-    public PartResult with(int most, int got, @Nullable Failing why) {
+    public PartResult with(int newPoints, int newEarned, @Nullable Failing newFailure) {
       return new PartResult(
           lesson,
           title,
           topic,
           part,
-          most,
-          got,
+          newPoints,
+          newEarned,
           passed,
           seeds,
           failedSeeds,
-          why,
+          newFailure,
           advice,
           attested,
           topicTitle);
@@ -271,15 +288,17 @@ public record GradeResult(
   /**
    * The reason why a part failed.
    *
-   * @param severity {@code hard} or {@code bound}
-   * @param where the student's line; null if unknown
+   * @param rule the id of the violated invariant or API requirement
+   * @param severity {@code bound} for a missed limit, such as on time; otherwise {@code hard}
+   * @param text the description of the violation
+   * @param where the location in the student's code; null if unknown
    * @param seed the seed of the run that the report shows
    * @param sameAs the label of an earlier part that failed because of the same bug, or null
-   * @param told the full report; null if there is nothing more, or another part has it
-   * @param attested true if only the peers' process could observe the violation
+   * @param told the full report; null if another part has it
+   * @param attested true if only the student's process could observe the violation
    * @param cause the id of another rule whose violation caused this one; null if unknown, and in
-   *     results from earlier versions
-   * @param law the invariant's sentence if the lab declares it; null for a built-in rule
+   *     results from earlier releases
+   * @param law the rule in a sentence, if a lab declares it; null for a built-in rule
    */
   public record Failing(
       String rule,
@@ -288,7 +307,7 @@ public record GradeResult(
       @Nullable String where,
       long seed,
       @Nullable String sameAs,
-      @Nullable FailureReport told,
+      @SerializedName("told") @Nullable FailureReport told,
       boolean attested,
       @Nullable String cause,
       @Nullable String law) {
@@ -305,7 +324,7 @@ public record GradeResult(
   /**
    * The full report of a failure. File names are relative to the result's folder.
    *
-   * @param blocks the report's text, by hint level
+   * @param blocks the report's text for each hint level, which sets how much students are shown
    * @param trace the file with the run's trace, or null
    * @param diagram the file with the run as SVG, or null
    * @param story the file with a step-by-step explanation as an HTML fragment, or null

@@ -20,23 +20,26 @@ import paxoslab.trace.TraceEvent;
  * @param parts the parts that failed because of it, in order; the first one has the report
  */
 public record GradedBug(List<PartResult> parts) implements ScoredBug {
+  /** Groups the failed parts by bug, in the order in which the student should fix them. */
   public static List<GradedBug> in(List<PartResult> parts) {
-    Map<String, List<PartResult>> alike = new LinkedHashMap<>();
+    Map<String, List<PartResult>> partsByBug = new LinkedHashMap<>();
     for (PartResult part : parts) {
       Failing failure = part.failure();
       if (failure != null) {
-        String first = failure.sameAs() == null ? part.label() : failure.sameAs();
-        alike.computeIfAbsent(first, k -> new ArrayList<>()).add(part);
+        String firstLabel = failure.sameAs() == null ? part.label() : failure.sameAs();
+        partsByBug.computeIfAbsent(firstLabel, key -> new ArrayList<>()).add(part);
       }
     }
     Map<String, String> topics = new LinkedHashMap<>();
     parts.forEach(part -> topics.put(part.lesson(), part.topic()));
     return ScoredBug.toMend(
-        alike.values().stream().map(GradedBug::new).toList(),
+        partsByBug.values().stream().map(GradedBug::new).toList(),
         ScoredBug.steps(topics),
         (a, b) ->
             new GradedBug(
-                parts.stream().filter(p -> a.parts.contains(p) || b.parts.contains(p)).toList()));
+                parts.stream()
+                    .filter(part -> a.parts.contains(part) || b.parts.contains(part))
+                    .toList()));
   }
 
   public PartResult first() {

@@ -22,7 +22,7 @@ public record GradedPart(String part, @Nullable String paxos, @Nullable String o
     this(part, paxos, null);
   }
 
-  /** True if servers ran on peers that were not submitted with them. */
+  /** True if the submission ran on a consensus implementation other than its own. */
   public boolean isOnOtherPeers() {
     return paxos != null && !paxos.equals(OWN);
   }

@@ -27,13 +27,14 @@ public final class Leaderboard {
   public static final String CALLS = "Calls per decision";
   public static final String LATENCY = "Virtual milliseconds per decision";
 
-  private static final Set<String> LESSONS = Set.of("G01", "G02");
+  private static final Set<String> MEASURED_TESTS = Set.of("G01", "G02");
   private static final int SEEDS = 3;
 
   private Leaderboard() {}
 
+  /** True if each of the measured tests has a part that passed. */
   public static boolean isFor(List<PartResult> parts) {
-    return LESSONS.stream()
+    return MEASURED_TESTS.stream()
         .allMatch(lesson -> parts.stream().anyMatch(p -> p.lesson().equals(lesson) && p.passed()));
   }
 
@@ -44,7 +45,7 @@ public final class Leaderboard {
     try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner = new LessonRunner(solution, pool, hosts);
       for (LessonMethod lesson : GradedSuite.lessons()) {
-        for (long seed = 1; seed <= SEEDS && LESSONS.contains(lesson.id()); seed++) {
+        for (long seed = 1; seed <= SEEDS && MEASURED_TESTS.contains(lesson.id()); seed++) {
           SeedRun run = runner.run(lesson, seed);
           if (!run.passed()) {
             return List.of();
@@ -59,8 +60,8 @@ public final class Leaderboard {
     return decisions == 0
         ? List.of()
         : List.of(
-            new Measure(CALLS, hundredths((double) calls / decisions)),
-            new Measure(LATENCY, hundredths(millis / decisions)));
+            new Measure(CALLS, roundToHundredths((double) calls / decisions)),
+            new Measure(LATENCY, roundToHundredths(millis / decisions)));
   }
 
   /**
@@ -83,7 +84,7 @@ public final class Leaderboard {
     return latencies.values();
   }
 
-  private static double hundredths(double value) {
+  private static double roundToHundredths(double value) {
     return Math.round(value * 100) / 100.0;
   }
 }

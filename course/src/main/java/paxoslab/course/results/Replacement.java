@@ -18,81 +18,83 @@ import paxoslab.trace.files.WrittenFiles;
  */
 public final class Replacement implements AutoCloseable {
   private final ResultFolder results;
-  private final Path work;
+  private final Path stagingFolder;
   private final ResultFolder earlier;
 
   /** Prepares to replace the results of these submissions. */
   public Replacement(ResultFolder results, Collection<String> submissions) {
     this.results = results;
-    this.work = results.root().resolve(".work");
+    this.stagingFolder = results.root().resolve(".work");
     this.earlier = results.earlier().next(submissions);
   }
 
+  /** Creates an empty folder in which to write a submission's new result. */
   public Path begin(String submission) throws IOException {
-    Path folder = work.resolve(submission);
+    Path folder = stagingFolder.resolve(submission);
     Folders.delete(folder);
     return Files.createDirectories(folder);
   }
 
   /** Starts a new result as a copy of another result's files. */
   public Path begin(String submission, Path other) throws IOException {
-    Path made = begin(submission);
+    Path staged = begin(submission);
     try (DirectoryStream<Path> files = Files.newDirectoryStream(other, Files::isRegularFile)) {
       for (Path file : files) {
-        Files.copy(file, made.resolve(file.getFileName()));
+        Files.copy(file, staged.resolve(file.getFileName()));
       }
     }
-    return made;
+    return staged;
   }
 
+  /** Moves a submission's finished result into place. */
   public synchronized void put(String submission) throws IOException {
-    Path made = work.resolve(submission);
-    Path place = results.of(submission);
-    if (isTheSame(submission)) {
+    Path staged = stagingFolder.resolve(submission);
+    Path target = results.of(submission);
+    if (isUnchanged(submission)) {
       // Keep the folder, because it may hold notes on the traces.
-      try (DirectoryStream<Path> files = Files.newDirectoryStream(made)) {
+      try (DirectoryStream<Path> files = Files.newDirectoryStream(staged)) {
         for (Path file : files) {
           HeldFiles.move(
-              file, place.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+              file, target.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
         }
       }
       return;
     }
     if (results.read(submission).filter(old -> old.status() != Status.CRASHED).isPresent()) {
       results.earlier().keep(submission, earlier);
-    } else if (Files.isDirectory(place)) {
+    } else if (Files.isDirectory(target)) {
       clearUnfinished(submission);
     }
-    Files.createDirectories(place.getParent());
-    HeldFiles.move(made, place);
+    Files.createDirectories(target.getParent());
+    HeldFiles.move(staged, target);
   }
 
   /** Removes a crashed or damaged result. Other files may be the staff's, so they are moved. */
   private void clearUnfinished(String submission) throws IOException {
-    Path place = results.of(submission);
+    Path target = results.of(submission);
     Path result = results.file(submission);
-    if (Folders.files(place, 1, true).stream().allMatch(result::equals)) {
-      Folders.delete(place);
+    if (Folders.files(target, 1, true).stream().allMatch(result::equals)) {
+      Folders.delete(target);
       return;
     }
     Path aside = Files.createDirectories(results.root().resolve("unfinished")).resolve(submission);
     if (Files.exists(aside)) {
       WrittenFiles.setAside(aside);
     }
-    HeldFiles.move(place, aside);
+    HeldFiles.move(target, aside);
   }
 
-  private boolean isTheSame(String submission) throws IOException {
+  private boolean isUnchanged(String submission) throws IOException {
     Path old = results.file(submission);
     return Files.isRegularFile(old)
         && Arrays.equals(
             Files.readAllBytes(old),
-            Files.readAllBytes(ResultFolder.fileIn(work.resolve(submission))));
+            Files.readAllBytes(ResultFolder.fileIn(stagingFolder.resolve(submission))));
   }
 
   /** Deletes the results that were started but not moved into place. */
   @Override
   public void close() throws IOException {
-    Folders.delete(work);
+    Folders.delete(stagingFolder);
   }
 }

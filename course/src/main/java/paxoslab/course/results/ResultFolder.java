@@ -31,11 +31,23 @@ import paxoslab.trace.files.UserFiles;
 import paxoslab.trace.files.WholeFile;
 
 /**
- * A results folder, with one folder per submission under {@code submissions}. A submission is
- * graded once it has a {@code result.json}, which is written last and atomically.
+ * The folder into which {@code ./lab grade} writes. This class knows its layout, reads and writes
+ * results, and rejects a grading that would overwrite more complete results.
+ *
+ * <pre>
+ * submissions/NAME/result.json   the result that counts for each submission
+ * other-versions/                results of drafts and resubmissions that don't count
+ * earlier/                       results that were replaced
+ * changes.csv                    the staff's manual point changes
+ * labs/LAB/                      with several labs, one such folder for each
+ * </pre>
+ *
+ * <p>A submission is graded once it has a {@code result.json}, which is written last and
+ * atomically.
  *
  * @param root the directory, which need not exist yet
- * @param userFiles takes the files that are in the way; a course and its labs share it
+ * @param userFiles moves a user's file aside if the grader needs its name. A course's folder and
+ *     those of its labs share one
  */
 public record ResultFolder(Path root, UserFiles userFiles) {
   /** The file with the staff's manual point changes. */
@@ -46,7 +58,7 @@ public record ResultFolder(Path root, UserFiles userFiles) {
 
   private static final String FORMAT = "paxoslab-grade";
   private static final int VERSION = 1;
-  private static final int MAX_NAMED = 3;
+  private static final int MAX_TESTS_IN_MESSAGE = 3;
   private static final String LOCK = ".lock";
 
   public ResultFolder(Path root) {
@@ -62,11 +74,15 @@ public record ResultFolder(Path root, UserFiles userFiles) {
     return new ResultFolder(root.resolve(LABS).resolve(name), userFiles);
   }
 
+  /** True if the directory has been used for results. */
   public boolean exists() {
     return Files.exists(root.resolve(LOCK)) || Files.isDirectory(root.resolve("submissions"));
   }
 
-  /** True if the folder has a file that only the grader writes, not just a matching subfolder. */
+  /**
+   * Stricter than {@link #exists}: true only if the folder has a file that the grader creates,
+   * because anyone may name a subfolder "submissions".
+   */
   public boolean hasOwnFiles() {
     return Files.isRegularFile(root.resolve(LOCK)) || Files.isRegularFile(root.resolve(CHANGES));
   }
@@ -86,7 +102,7 @@ public record ResultFolder(Path root, UserFiles userFiles) {
     } else if (!Files.exists(root)) {
       Files.createDirectories(root);
       if (Jail.isRoot()) {
-        // Peers may run as another user here, who must not read other students' results.
+        // Under root, students' code may run as another user, who must not read the results.
         Folders.closeToOthers(root);
       }
     }
@@ -109,7 +125,7 @@ public record ResultFolder(Path root, UserFiles userFiles) {
     return new ResultFolder(root.resolve("other-versions"));
   }
 
-  /** The students with their dates, as the last run saved them. */
+  /** The file with the students and their dates, as the last command saved them. */
   public Path roster() {
     return root.resolve(".roster.csv");
   }
@@ -127,11 +143,11 @@ public record ResultFolder(Path root, UserFiles userFiles) {
   }
 
   public List<String> names() throws IOException {
-    Path all = root.resolve("submissions");
-    if (!Files.isDirectory(all)) {
+    Path submissions = root.resolve("submissions");
+    if (!Files.isDirectory(submissions)) {
       return List.of();
     }
-    try (Stream<Path> folders = Files.list(all)) {
+    try (Stream<Path> folders = Files.list(submissions)) {
       return folders.map(folder -> folder.getFileName().toString()).sorted().toList();
     }
   }
@@ -159,8 +175,8 @@ public record ResultFolder(Path root, UserFiles userFiles) {
       return Optional.empty();
     }
     try {
-      JsonElement read = JsonParser.parseString(Files.readString(file));
-      if (!(read instanceof JsonObject json)
+      JsonElement parsed = JsonParser.parseString(Files.readString(file));
+      if (!(parsed instanceof JsonObject json)
           || !new JsonPrimitive(FORMAT).equals(json.get("format"))
           || !json.has("version")) {
         return Optional.empty();
@@ -173,9 +189,11 @@ public record ResultFolder(Path root, UserFiles userFiles) {
       }
       // Take the name from the folder, so that a copied folder counts as a separate result.
       json.addProperty("submission", submission);
-      return Optional.of(ResultsFile.GSON.fromJson(json, GradeResult.class))
-          .filter(result -> version == VERSION && result.basis() != null)
-          .filter(result -> result.status() != null && result.parts() != null);
+      GradeResult result = ResultsFile.GSON.fromJson(json, GradeResult.class);
+      // Gson leaves missing fields null.
+      boolean isComplete =
+          result.basis() != null && result.status() != null && result.parts() != null;
+      return version == VERSION && isComplete ? Optional.of(result) : Optional.empty();
     } catch (JsonParseException
         | IllegalStateException
         | NumberFormatException
@@ -197,25 +215,29 @@ public record ResultFolder(Path root, UserFiles userFiles) {
   }
 
   /**
-   * Checks that results of this lab and with these inputs can replace others without a loss.
+   * Checks that a new grading can replace the existing results without a loss. It must be for the
+   * same lab, run all of their tests, and use secret seeds if they did.
    *
    * @param existing the results that are here, or will be before the new ones
-   * @param graded null for results of a version that didn't record it
-   * @param known the ids of all existing tests; others are ignored because they can't be regraded
+   * @param graded the new grading's lab; null for results from a release that didn't record it
+   * @param inputs the new grading's inputs
+   * @param knownTests the ids of all tests that still exist. Others are ignored, because they can't
+   *     be run again
+   * @throws CourseException if a check fails
    */
   public void requireReplaceable(
       Collection<GradeResult> existing,
       @Nullable GradedPart graded,
       ResultInputs inputs,
-      Collection<String> known) {
-    List<GradeResult> all = new ArrayList<>(existing);
+      Collection<String> knownTests) {
+    List<GradeResult> results = new ArrayList<>(existing);
     if (graded != null) {
-      requireOnly(all, graded);
+      requireSameLab(results, graded);
     }
-    all.removeIf(result -> result.status() == Status.CRASHED);
-    requireNoFewer(all, inputs.lessonIds(), known);
+    results.removeIf(result -> result.status() == Status.CRASHED);
+    requireNoFewerTests(results, inputs.lessonIds(), knownTests);
     if (inputs.secret().isEmpty()) {
-      requireNoSecret(all);
+      requireNoSecret(results);
     }
   }
 
@@ -223,14 +245,14 @@ public record ResultFolder(Path root, UserFiles userFiles) {
    * Checks that the folder has no result of another lab or part, which this run would replace or
    * treat as its own.
    */
-  private void requireOnly(List<GradeResult> all, GradedPart graded) {
-    for (GradeResult result : all) {
+  private void requireSameLab(List<GradeResult> results, GradedPart graded) {
+    for (GradeResult result : results) {
       GradedPart other = result.graded();
       if (other != null && !other.part().equals(graded.part())) {
-        String part = "part-" + graded.part().toLowerCase(Locale.ROOT);
+        String suffix = "part-" + graded.part().toLowerCase(Locale.ROOT);
         throw new CourseException(
             "%s holds results of %s, but this grading is for %s; give another --out, such as %s"
-                .formatted(root, other.inWords(), graded.inWords(), unused(part)));
+                .formatted(root, other.inWords(), graded.inWords(), suggestNewFolder(suffix)));
       }
     }
   }
@@ -239,25 +261,27 @@ public record ResultFolder(Path root, UserFiles userFiles) {
    * Checks that no result here has a test that this run leaves out, so that a partial grading can't
    * replace a full one.
    */
-  private void requireNoFewer(
-      List<GradeResult> all, Collection<String> played, Collection<String> known) {
+  private void requireNoFewerTests(
+      List<GradeResult> results, Collection<String> plannedTests, Collection<String> knownTests) {
     List<String> missing =
-        all.stream()
+        results.stream()
             .flatMap(result -> result.basis().lessonIds().stream())
-            .filter(lesson -> known.contains(lesson) && !played.contains(lesson))
+            .filter(lesson -> knownTests.contains(lesson) && !plannedTests.contains(lesson))
             .distinct()
             .sorted()
             .toList();
     if (!missing.isEmpty()) {
-      String some = missing.stream().limit(MAX_NAMED).collect(Collectors.joining(", "));
-      int more = missing.size() - MAX_NAMED;
+      String examples =
+          missing.stream().limit(MAX_TESTS_IN_MESSAGE).collect(Collectors.joining(", "));
+      int more = missing.size() - MAX_TESTS_IN_MESSAGE;
       throw new CourseException(
           "%s holds results with %s%s, which this grading leaves out; give another --out, such as %s"
               .formatted(
                   root,
-                  some,
+                  examples,
                   more > 0 ? " and " + more + " more tests" : "",
-                  unused(played.size() == 1 ? played.iterator().next() : "some-lessons")));
+                  suggestNewFolder(
+                      plannedTests.size() == 1 ? plannedTests.iterator().next() : "some-lessons")));
     }
   }
 
@@ -265,14 +289,14 @@ public record ResultFolder(Path root, UserFiles userFiles) {
    * Checks that no result here used secret seeds. Called for a run without a secret, because the
    * user may have forgotten to set it.
    */
-  private void requireNoSecret(List<GradeResult> all) {
-    for (GradeResult result : all) {
+  private void requireNoSecret(List<GradeResult> results) {
+    for (GradeResult result : results) {
       if (!result.basis().secret().isEmpty()) {
         throw new CourseException(
             ("%s holds results with secret seeds, which this grading leaves out; set"
                     + " LAB_SECRET_SEED to the same secret as before, or give another --out, such as"
                     + " %s")
-                .formatted(root, unused("visible")));
+                .formatted(root, suggestNewFolder("visible")));
       }
     }
   }
@@ -289,8 +313,8 @@ public record ResultFolder(Path root, UserFiles userFiles) {
   }
 
   /** Suggests a sibling folder that doesn't exist yet. */
-  private Path unused(String what) {
-    String name = root.toAbsolutePath().normalize().getFileName() + "-" + what;
+  private Path suggestNewFolder(String suffix) {
+    String name = root.toAbsolutePath().normalize().getFileName() + "-" + suffix;
     Path free = root.resolveSibling(name);
     for (int i = 2; Files.exists(free); i++) {
       free = root.resolveSibling(name + "-" + i);
