@@ -32,18 +32,20 @@ public final class ChangesFile {
     file = results.root().resolve(ResultFolder.CHANGES);
     table =
         Files.isRegularFile(file)
-            ? RosterTable.readTyped(file, name -> COLUMNS.contains(plain(name)))
+            ? RosterTable.readTyped(file, name -> COLUMNS.contains(normalizeColumn(name)))
             : new RosterTable(file.toString(), COLUMNS, List.of());
     RosterTable normalized =
         new RosterTable(
-            table.file(), table.header().stream().map(ChangesFile::plain).toList(), table.rows());
+            table.file(),
+            table.header().stream().map(ChangesFile::normalizeColumn).toList(),
+            table.rows());
     if (!normalized.header().containsAll(COLUMNS.subList(0, 3))) {
       throw new CourseException(file + ": the columns must be " + String.join(", ", COLUMNS));
     }
     for (RosterTable.Row row : table.rows()) {
-      List<String> cells = COLUMNS.stream().map(column -> normalized.cell(row, column)).toList();
       String location = file + ":" + row.line();
-      rows.add(new PointChange.Row(cells.get(0), change(cells, location + ": "), location));
+      PointChange change = parseChange(normalized, row, location + ": ");
+      rows.add(new PointChange.Row(normalized.cell(row, "student"), change, location));
     }
   }
 
@@ -57,24 +59,25 @@ public final class ChangesFile {
   }
 
   /**
-   * Adds a part's rows, except those whose student and reason are here already.
+   * Adds the rows from a merged results folder, except those whose student and reason are here
+   * already.
    *
    * @return the rows that were left out although their points differ
    */
-  public List<PointChange.Row> addAll(ChangesFile part) {
+  public List<PointChange.Row> addAll(ChangesFile merged) {
     List<PointChange.Row> unmatched = new ArrayList<>(rows);
     List<PointChange.Row> conflicting = new ArrayList<>();
-    for (PointChange.Row row : part.rows) {
-      Optional<PointChange.Row> known =
+    for (PointChange.Row row : merged.rows) {
+      Optional<PointChange.Row> existing =
           unmatched.stream()
               .filter(
                   other ->
                       other.student().equalsIgnoreCase(row.student())
                           && other.change().reason().equals(row.change().reason()))
               .findFirst();
-      known.ifPresentOrElse(unmatched::remove, () -> rows.add(row));
-      if (known.isPresent()
-          && known.get().change().points().compareTo(row.change().points()) != 0) {
+      existing.ifPresentOrElse(unmatched::remove, () -> rows.add(row));
+      if (existing.isPresent()
+          && existing.get().change().points().compareTo(row.change().points()) != 0) {
         conflicting.add(row);
       }
     }
@@ -94,7 +97,8 @@ public final class ChangesFile {
         printer.printRecord(row.cells());
       }
       for (PointChange.Row row : added()) {
-        printer.printRecord(table.header().stream().map(column -> cell(row, plain(column))));
+        printer.printRecord(
+            table.header().stream().map(column -> cell(row, normalizeColumn(column))));
       }
     }
     WholeFile.writeSafely(file, text.toString().getBytes(StandardCharsets.UTF_8));
@@ -111,23 +115,25 @@ public final class ChangesFile {
   }
 
   /** Normalizes a column name. The first column may also be called "submission". */
-  private static String plain(String column) {
+  private static String normalizeColumn(String column) {
     return column.strip().toLowerCase(Locale.ROOT).replace("submission", COLUMNS.get(0));
   }
 
-  private static PointChange change(List<String> cells, String place) {
-    String points = cells.get(1).replace(',', '.').replace('\u2212', '-');
+  private static PointChange parseChange(RosterTable table, RosterTable.Row row, String location) {
+    String typedPoints = table.cell(row, "points");
+    String reason = table.cell(row, "reason");
+    String points = typedPoints.replace(',', '.').replace('\u2212', '-');
     if (!points.matches("[+-]?\\d{1,6}(\\.\\d{1,2})?")) {
       throw new CourseException(
-          place + "points is '" + cells.get(1) + "'; write the difference, such as +15 or -2.5");
-    } else if (cells.get(2).isEmpty()) {
-      throw new CourseException(place + "no reason; the student will read it");
-    } else if (cells.get(2).matches("\\d+") && !points.contains(".")) {
-      // If the last column is empty, a decimal comma leaves no surplus cell.
+          location + "points is '" + typedPoints + "'; write the difference, such as +15 or -2.5");
+    } else if (reason.isEmpty()) {
+      throw new CourseException(location + "no reason; the student will read it");
+    } else if (reason.matches("\\d+") && !points.contains(".")) {
+      // An unquoted "-2,5" spills into the reason. If "by" was left out, the row isn't too long.
       throw new CourseException(
           "%spoints is '%s' and reason is '%s'; write %s.%s if that is one number, and a reason in words"
-              .formatted(place, points, cells.get(2), points, cells.get(2)));
+              .formatted(location, points, reason, points, reason));
     }
-    return new PointChange(new BigDecimal(points), cells.get(2), cells.get(3));
+    return new PointChange(new BigDecimal(points), reason, table.cell(row, "by"));
   }
 }

@@ -50,6 +50,7 @@ public record Grade(
     return new Grade(result, student, due, days, score, changes, unread);
   }
 
+  /** The unreadable dates and unclear late settings, if they could change this student's score. */
   private static List<String> unreadDates(
       Student student, LatePolicy late, @Nullable Instant due, int days) {
     DateNotes notes = student.dateNotes();
@@ -65,8 +66,8 @@ public record Grade(
   }
 
   /** The grade from only the parts that a reader may see. */
-  public Grade only(Predicate<PartResult> seen, CourseRubric rubric) {
-    return of(result.only(seen), student, rubric, changes);
+  public Grade only(Predicate<PartResult> isShown, CourseRubric rubric) {
+    return of(result.only(isShown), student, rubric, changes);
   }
 
   public Grade withStudent(Student other) {
@@ -80,13 +81,13 @@ public record Grade(
 
   /** One grade per submission, with the names of a group's members joined. */
   public static List<Grade> bySubmission(List<Grade> grades) {
-    Map<String, List<Grade>> shared =
+    Map<String, List<Grade>> byResult =
         grades.stream()
             .collect(Collectors.groupingBy(Grade::name, LinkedHashMap::new, Collectors.toList()));
-    return shared.values().stream().map(Grade::together).toList();
+    return byResult.values().stream().map(Grade::withJoinedNames).toList();
   }
 
-  private static Grade together(List<Grade> grades) {
+  private static Grade withJoinedNames(List<Grade> grades) {
     Grade first = grades.get(0);
     String names =
         grades.stream().map(grade -> grade.student().name()).collect(Collectors.joining(" and "));
@@ -118,6 +119,7 @@ public record Grade(
     return student.doubt().isEmpty() && unreadDates.isEmpty() && isDecided();
   }
 
+  /** False if the result needs a review. A manual point change counts as that review. */
   private boolean isDecided() {
     return !result.status().needsStaff() || !changes.isEmpty();
   }
@@ -142,23 +144,26 @@ public record Grade(
     if (grades.isEmpty()) {
       return Optional.empty();
     }
-    List<Integer> points = grades.stream().map(g -> g.result().points()).distinct().toList();
+    List<Integer> points =
+        grades.stream().map(grade -> grade.result().points()).distinct().toList();
     if (points.size() == 1) {
-      String middle = number(middle(grades, g -> g.score().doubleValue()));
-      return Optional.of("%s of %d points".formatted(middle, points.get(0)));
+      String median = formatTenths(medianOf(grades, grade -> grade.score().doubleValue()));
+      return Optional.of("%s of %d points".formatted(median, points.get(0)));
     }
     double percent =
-        middle(grades, g -> 100 * g.score().doubleValue() / Math.max(1, g.result().points()));
-    return Optional.of("%s %% of the possible points".formatted(number(percent)));
+        medianOf(
+            grades,
+            grade -> 100 * grade.score().doubleValue() / Math.max(1, grade.result().points()));
+    return Optional.of("%s %% of the possible points".formatted(formatTenths(percent)));
   }
 
-  private static double middle(List<Grade> grades, ToDoubleFunction<Grade> what) {
-    double[] all = grades.stream().mapToDouble(what).sorted().toArray();
-    return (all[(all.length - 1) / 2] + all[all.length / 2]) / 2;
+  private static double medianOf(List<Grade> grades, ToDoubleFunction<Grade> value) {
+    double[] sorted = grades.stream().mapToDouble(value).sorted().toArray();
+    return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
   }
 
   /** Formats a number with one decimal, omitting ".0". */
-  private static String number(double value) {
+  private static String formatTenths(double value) {
     long tenths = Math.round(value * 10);
     return tenths % 10 == 0 ? String.valueOf(tenths / 10) : tenths / 10 + "." + tenths % 10;
   }
@@ -171,17 +176,17 @@ public record Grade(
   public String remark() {
     String reason = result.reasonInShort();
     String lateness = daysLate == 0 ? "" : "; " + ScoredBug.counted(daysLate, "day") + " late";
-    String more =
+    String suffix =
         (unreadDates.isEmpty() ? lateness : "; open until the staff have checked its dates")
             + changes.stream()
-                .map(one -> "; " + one.signed() + " by the staff")
+                .map(change -> "; " + change.signed() + " by the staff")
                 .collect(Collectors.joining());
     return switch (result.status()) {
-      case NEEDS_A_LOOK -> reason + more;
-      case REFUSED -> "could not be used: " + reason + more;
-      case CRASHED -> "the grading failed; ask the staff" + more;
-      case OUT_OF_TIME -> "ran out of time: " + reason + more;
-      case GRADED -> Sentence.of(result.headline()).words() + more;
+      case NEEDS_A_LOOK -> reason + suffix;
+      case REFUSED -> "could not be used: " + reason + suffix;
+      case CRASHED -> "the grading failed; ask the staff" + suffix;
+      case OUT_OF_TIME -> "ran out of time: " + reason + suffix;
+      case GRADED -> Sentence.of(result.headline()).words() + suffix;
     };
   }
 }

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import paxoslab.course.CourseException;
 import paxoslab.course.RosterColumn;
 import paxoslab.course.Student;
@@ -25,8 +24,8 @@ import paxoslab.course.people.Roster;
 public record PointChange(BigDecimal points, String reason, String by) {
 
   /**
-   * Precedes the number in the name of a team's second result, if different versions count for its
-   * members.
+   * Separates a result's name from a number, as in {@code team7~2}. A team has a second result if
+   * different versions count for its members.
    */
   public static final String SPLIT_TEAM = "~";
 
@@ -50,7 +49,7 @@ public record PointChange(BigDecimal points, String reason, String by) {
       List<Row> rows, Roster roster, CoursePeople people, String lab) {
     Map<Student, List<PointChange>> changes = new HashMap<>();
     for (Row row : rows) {
-      for (Student student : students(row.student, roster, people, lab, row.location + ": ")) {
+      for (Student student : findStudents(row.student, roster, people, lab, row.location + ": ")) {
         changes.computeIfAbsent(student, key -> new ArrayList<>()).add(row.change);
       }
     }
@@ -58,52 +57,69 @@ public record PointChange(BigDecimal points, String reason, String by) {
   }
 
   /** The students that a row refers to: all authors of a submission, or one person. */
-  private static List<Student> students(
-      String named, Roster roster, CoursePeople people, String lab, String place) {
-    List<Student> graded =
-        roster.students().stream().filter(one -> !one.submission().isEmpty()).toList();
-    String plain = RosterColumn.plain(named);
-    Set<Integer> team = people.works().by(lab, named);
-    Set<Integer> called = people.named(named);
-    List<Student> found =
-        Stream.<Predicate<Student>>of(
-                one ->
-                    one.submission().equals(named)
-                        || (one.submission().startsWith(named + SPLIT_TEAM)
-                            && team.contains(one.person())),
-                one -> team.contains(one.person()),
-                one -> RosterColumn.plain(one.submission()).equals(plain),
-                one -> called.contains(one.person()),
-                // A group's name, to which the learning platform has added a number.
-                one ->
-                    RosterColumn.plain(one.submission().replaceFirst("_\\d+$", "")).equals(plain))
-            .map(test -> graded.stream().filter(test).toList())
-            .filter(some -> !some.isEmpty())
-            .findFirst()
-            .orElse(List.of());
-    if (found.isEmpty() && people.isMixedUp(lab, named)) {
+  private static List<Student> findStudents(
+      String reference, Roster roster, CoursePeople people, String lab, String location) {
+    Set<Integer> team = people.works().by(lab, reference);
+    Set<Integer> namedPeople = people.named(reference);
+    List<Student> found = bestMatches(reference, roster, team, namedPeople);
+    if (found.isEmpty() && people.isMixedUp(lab, reference)) {
       return found;
     } else if (found.isEmpty()) {
       throw new CourseException(
-          place
-              + (called.isEmpty()
+          location
+              + (namedPeople.isEmpty()
                       ? "there is no submission or student %s; write a name, an address or a login"
                       : "%s has handed in nothing; to give points anyway, grade an empty folder with their name")
-                  .formatted(named));
+                  .formatted(reference));
     }
-    boolean isOneWork = found.stream().map(Student::submission).distinct().count() == 1;
+    boolean isOneSubmission = found.stream().map(Student::submission).distinct().count() == 1;
     // Students with an unclear identity have no grade yet, so they must not cause an error that
     // blocks everyone else.
-    boolean isOpen = found.stream().noneMatch(one -> one.doubt().isEmpty());
-    if (team.isEmpty()
-        && !isOpen
-        && (!isOneWork
-            || found.stream().filter(one -> called.contains(one.person())).count() > 1)) {
-      List<String> all = found.stream().map(Student::inFull).toList();
+    boolean areAllInDoubt = found.stream().noneMatch(student -> student.doubt().isEmpty());
+    boolean hasNamesakes =
+        found.stream().filter(student -> namedPeople.contains(student.person())).count() > 1;
+    if (team.isEmpty() && !areAllInDoubt && (!isOneSubmission || hasNamesakes)) {
+      List<String> names = found.stream().map(Student::inFull).toList();
       throw new CourseException(
           "%s%s may be %s; write an id or address that is unique"
-              .formatted(place, named, String.join(" or ", all)));
+              .formatted(location, reference, String.join(" or ", names)));
     }
     return found;
+  }
+
+  /**
+   * Tries several readings of a row's student cell, from the most exact on, and returns the
+   * students of the first that matches anyone.
+   *
+   * @param team the authors of the submission with exactly this name
+   * @param namedPeople the people with this name, email, login or id
+   */
+  private static List<Student> bestMatches(
+      String reference, Roster roster, Set<Integer> team, Set<Integer> namedPeople) {
+    String normalized = RosterColumn.plain(reference);
+    Predicate<Student> isInTeam = student -> team.contains(student.person());
+    Predicate<Student> hasExactResult =
+        student ->
+            student.submission().equals(reference)
+                || (student.submission().startsWith(reference + SPLIT_TEAM)
+                    && isInTeam.test(student));
+    Predicate<Student> hasSimilarResult =
+        student -> RosterColumn.plain(student.submission()).equals(normalized);
+    Predicate<Student> isNamed = student -> namedPeople.contains(student.person());
+    // The learning platform adds a number to a group's name.
+    Predicate<Student> isInGroup =
+        student ->
+            RosterColumn.plain(student.submission().replaceFirst("_\\d+$", "")).equals(normalized);
+
+    List<Student> graded =
+        roster.students().stream().filter(student -> !student.submission().isEmpty()).toList();
+    for (Predicate<Student> reading :
+        List.of(hasExactResult, isInTeam, hasSimilarResult, isNamed, isInGroup)) {
+      List<Student> matches = graded.stream().filter(reading).toList();
+      if (!matches.isEmpty()) {
+        return matches;
+      }
+    }
+    return List.of();
   }
 }

@@ -45,82 +45,86 @@ public record ScoreComparison(
       if (all.isEmpty()) {
         throw new CourseException(folder + ": there are no results to compare with");
       }
-      return new Before(all, ScoreHistory.of(results, null).last());
+      return new Before(all, ScoreHistory.of(results, /* replaced= */ null).last());
     }
 
-    private Optional<WrittenScore> of(Grade grade) {
-      List<WrittenScore> its =
+    private Optional<WrittenScore> scoreFor(Grade grade) {
+      List<WrittenScore> scores =
           written.stream().filter(score -> score.submission().equals(grade.name())).toList();
-      return its.stream()
+      return scores.stream()
           .filter(score -> score.isOf(grade.student()))
           .findFirst()
-          .or(() -> its.size() == 1 ? Optional.of(its.get(0)) : Optional.empty());
+          .or(() -> scores.size() == 1 ? Optional.of(scores.get(0)) : Optional.empty());
     }
   }
 
   /** The scores that differ, by submission. Group members with the same change share one entry. */
   public static List<ScoreComparison> between(Before before, List<Grade> now) {
     Map<String, GradeResult> old =
-        before.results.stream().collect(Collectors.toMap(GradeResult::submission, r -> r));
+        before.results.stream()
+            .collect(Collectors.toMap(GradeResult::submission, result -> result));
     Set<String> names = new TreeSet<>(old.keySet());
     now.forEach(grade -> names.add(grade.name()));
     List<ScoreComparison> changes = new ArrayList<>();
     for (String name : names) {
-      GradeResult had = old.get(name);
-      List<Grade> its = now.stream().filter(grade -> grade.name().equals(name)).toList();
-      if (had != null && its.isEmpty()) {
-        changes.add(new ScoreComparison(name, String.valueOf(had.earned()), null, List.of()));
+      GradeResult oldResult = old.get(name);
+      List<Grade> grades = now.stream().filter(grade -> grade.name().equals(name)).toList();
+      if (oldResult != null && grades.isEmpty()) {
+        changes.add(new ScoreComparison(name, String.valueOf(oldResult.earned()), null, List.of()));
       }
-      its.stream()
-          .flatMap(grade -> change(had, before, grade).stream())
+      grades.stream()
+          .flatMap(grade -> compare(oldResult, before, grade).stream())
           .distinct()
           .forEach(changes::add);
     }
     return changes;
   }
 
-  private static Optional<ScoreComparison> change(
-      @Nullable GradeResult had, Before before, Grade grade) {
-    if (had == null) {
+  private static Optional<ScoreComparison> compare(
+      @Nullable GradeResult oldResult, Before before, Grade grade) {
+    if (oldResult == null) {
       return Optional.of(new ScoreComparison(grade.name(), null, score(grade), List.of()));
     }
-    List<String> lessons = changed(had, grade.result());
-    WrittenScore written = before.of(grade).orElse(null);
-    String first;
-    String last;
+    List<String> changedParts = describeChangedParts(oldResult, grade.result());
+    WrittenScore written = before.scoreFor(grade).orElse(null);
+    String oldScore;
+    String newScore;
     if (written == null) {
-      first = String.valueOf(had.earned());
-      last = String.valueOf(grade.result().earned());
+      oldScore = String.valueOf(oldResult.earned());
+      newScore = String.valueOf(grade.result().earned());
     } else {
-      first = written.score().isEmpty() ? OPEN : written.score();
-      last = score(grade);
+      oldScore = written.score().isEmpty() ? OPEN : written.score();
+      newScore = score(grade);
     }
-    if (lessons.isEmpty() && first.equals(last)) {
+    if (changedParts.isEmpty() && oldScore.equals(newScore)) {
       return Optional.empty();
     }
     List<String> why =
-        lessons.isEmpty() && written != null
+        changedParts.isEmpty() && written != null
             ? List.of(WrittenScore.of(grade).why(written))
-            : lessons;
-    return Optional.of(new ScoreComparison(grade.name(), first, last, why));
+            : changedParts;
+    return Optional.of(new ScoreComparison(grade.name(), oldScore, newScore, why));
   }
 
   private static String score(Grade grade) {
     return grade.isFinal() ? grade.scoreText() : OPEN;
   }
 
-  private static List<String> changed(GradeResult before, GradeResult after) {
-    Map<String, Integer> old = earned(before);
-    Map<String, Integer> now = earned(after);
+  private static List<String> describeChangedParts(GradeResult before, GradeResult after) {
+    Map<String, Integer> old = earnedByPart(before);
+    Map<String, Integer> now = earnedByPart(after);
     Set<String> labels = new TreeSet<>(old.keySet());
     labels.addAll(now.keySet());
     return labels.stream()
         .filter(label -> !Objects.equals(old.getOrDefault(label, 0), now.getOrDefault(label, 0)))
-        .map(l -> "%s %d → %d".formatted(l, old.getOrDefault(l, 0), now.getOrDefault(l, 0)))
+        .map(
+            label ->
+                "%s %d → %d"
+                    .formatted(label, old.getOrDefault(label, 0), now.getOrDefault(label, 0)))
         .toList();
   }
 
-  private static Map<String, Integer> earned(GradeResult result) {
+  private static Map<String, Integer> earnedByPart(GradeResult result) {
     return result.parts().stream().collect(Collectors.toMap(PartResult::label, PartResult::earned));
   }
 }

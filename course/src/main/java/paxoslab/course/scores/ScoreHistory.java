@@ -31,43 +31,50 @@ import paxoslab.course.results.ResultFolder;
 import paxoslab.trace.files.WholeFile;
 
 /**
- * Appends every exported score to {@code history.csv}, with its time, user and reason.
+ * Keeps {@code history.csv}, an audit log of a results folder. Whenever grades are exported, it
+ * appends a row for each score that is new, changed or gone, with the time, the user and the
+ * reason.
+ *
+ * <p>To find and explain the changes, it compares the grades with the scores that the previous
+ * export saved in {@code .scores.json}. A score is the text of its table cell, so it is empty while
+ * the grade is on hold.
  *
  * @param results the folder with the file
  * @param last the previously exported scores
- * @param replaced the folder with the results that this run replaced, or null
+ * @param replaced the folder with the results that the current command replaced, or null
  */
 public record ScoreHistory(
     ResultFolder results, List<WrittenScore> last, @Nullable ResultFolder replaced) {
-  private static final String FILE = "history.csv";
-  private static final String LAST = ".scores.json";
+  private static final String HISTORY_FILE = "history.csv";
+  private static final String LAST_SCORES_FILE = ".scores.json";
   private static final List<String> COLUMNS =
       List.of("time", "by", "submission", "student", "before", "score", "why");
 
   /**
-   * Opens a folder's history. Call it before exporting the grades again, because in a folder from
-   * an earlier version the old export is the only record of the scores.
+   * Opens a folder's history. The previous scores come from {@code .scores.json}, or else from the
+   * history, or else from {@code grades.csv}. Call it before exporting the grades again, which
+   * overwrites that table.
    */
   public static ScoreHistory of(ResultFolder results, @Nullable ResultFolder replaced)
       throws IOException {
     Path root = results.root();
-    if (Files.isRegularFile(root.resolve(LAST))) {
-      List<WrittenScore> last = read(results);
+    if (Files.isRegularFile(root.resolve(LAST_SCORES_FILE))) {
+      List<WrittenScore> last = readLastScores(results);
       if (!last.isEmpty()) {
         return new ScoreHistory(results, last, replaced);
       }
     }
-    Path history = root.resolve(FILE);
+    Path history = root.resolve(HISTORY_FILE);
     return new ScoreHistory(
         results,
         isHistory(history)
-            ? scores(history, "student")
-            : scores(root.resolve("grades.csv"), "name"),
+            ? readScores(history, "student")
+            : readScores(root.resolve("grades.csv"), "name"),
         replaced);
   }
 
-  private static List<WrittenScore> read(ResultFolder results) throws IOException {
-    Path file = results.root().resolve(LAST);
+  private static List<WrittenScore> readLastScores(ResultFolder results) throws IOException {
+    Path file = results.root().resolve(LAST_SCORES_FILE);
     try {
       return WrittenScore.read(Files.readString(file));
     } catch (JsonParseException | CharacterCodingException e) {
@@ -76,7 +83,10 @@ public record ScoreHistory(
     }
   }
 
-  /** The staff may annotate the history, so its columns identify it, and not a checksum. */
+  /**
+   * True if the file has a history's columns. A checksum wouldn't work, because the staff may
+   * annotate the file.
+   */
   private static boolean isHistory(Path file) throws IOException {
     return Files.isRegularFile(file)
         && Files.size(file) > 0
@@ -86,153 +96,213 @@ public record ScoreHistory(
   }
 
   /** The last score of each student in a table. */
-  private static List<WrittenScore> scores(Path file, String student) throws IOException {
+  private static List<WrittenScore> readScores(Path file, String nameColumn) throws IOException {
+    if (!Files.isRegularFile(file) || Files.size(file) == 0) {
+      return List.of();
+    }
+    List<String> columns = List.of("submission", nameColumn, "score");
+    RosterTable table = RosterTable.read(file, columns::contains);
+    if (!table.header().containsAll(columns)) {
+      return List.of();
+    }
     List<WrittenScore> scores = new ArrayList<>();
-    if (Files.isRegularFile(file) && Files.size(file) > 0) {
-      List<String> columns = List.of("submission", student, "score");
-      RosterTable table = RosterTable.read(file, columns::contains);
-      for (Row row : table.header().containsAll(columns) ? table.rows() : List.<Row>of()) {
-        List<String> cells = columns.stream().map(column -> table.cell(row, column)).toList();
-        WrittenScore score = WrittenScore.of(cells.get(0), cells.get(1), cells.get(2));
-        scores.removeIf(
-            old ->
-                old.submission().equals(score.submission()) && old.person().equals(score.person()));
-        scores.add(score);
-      }
+    for (Row row : table.rows()) {
+      WrittenScore score =
+          WrittenScore.of(
+              table.cell(row, "submission"), table.cell(row, nameColumn), table.cell(row, "score"));
+      scores.removeIf(
+          old ->
+              old.submission().equals(score.submission()) && old.person().equals(score.person()));
+      scores.add(score);
     }
     return scores;
   }
 
   /**
-   * Appends a row for each new or changed score.
+   * Appends a row for each score that is new, changed or gone, and saves the scores for the next
+   * comparison.
    *
    * @return the changes to previously exported scores
    */
-  public List<ScoreChange> add(List<Grade> grades, OffsetDateTime now, String by)
+  public List<ScoreChange> add(List<Grade> grades, OffsetDateTime now, String user)
       throws IOException {
-    Path file = results.root().resolve(FILE);
-    CsvTable table = new CsvTable();
-    boolean begun = isHistory(file);
-    if (!begun) {
+    Path file = results.root().resolve(HISTORY_FILE);
+    NewRows rows = new NewRows(now, user);
+    boolean hasHistory = isHistory(file);
+    if (!hasHistory) {
       if (Files.exists(file)) {
         results.userFiles().setAside(file);
       }
-      table.row(COLUMNS);
+      rows.table.row(COLUMNS);
     }
-    String time =
-        now.truncatedTo(ChronoUnit.SECONDS).format(DateTimeFormatter.ISO_OFFSET_DATE_TIME);
-    List<WrittenScore> written = new ArrayList<>();
-    List<ScoreChange> changes = new ArrayList<>();
-    Set<WrittenScore> followed = new HashSet<>();
+    List<WrittenScore> toSave = new ArrayList<>();
+    Set<WrittenScore> matched = new HashSet<>();
     Map<String, List<Grade>> teams = grades.stream().collect(Collectors.groupingBy(Grade::name));
     Map<String, List<WrittenScore>> lastBySubmission =
         last.stream().collect(Collectors.groupingBy(WrittenScore::submission));
     for (Grade grade : grades) {
-      WrittenScore score = WrittenScore.of(grade);
-      written.add(score);
-      WrittenScore old =
-          previousScore(grade, lastBySubmission.getOrDefault(grade.name(), List.of()), teams)
-              .orElse(null);
-      String before = old == null ? "" : old.score();
-      followed.add(old);
-      if (old != null && old.isGone() && score.score().equals(before) && !before.isEmpty()) {
-        String name = grade.student().name();
-        table.row(List.of(time, by, grade.name(), name, "", before, "the result was restored"));
-      } else if (!score.score().equals(before)) {
-        String why = old == null || before.isEmpty() ? "first grade" : why(score, old);
-        String name = grade.student().name();
-        table.row(List.of(time, by, grade.name(), name, before, score.score(), why));
-        if (old != null && !before.isEmpty()) {
-          changes.add(
-              new ScoreChange(grade.name(), name, before, score.score(), score.cause(old), why));
-        }
+      WrittenScore current = WrittenScore.of(grade);
+      toSave.add(current);
+      Optional<WrittenScore> previous =
+          previousScore(grade, lastBySubmission.getOrDefault(grade.name(), List.of()), teams);
+      previous.ifPresent(matched::add);
+      logScore(current, previous.orElse(null), rows);
+    }
+    for (WrittenScore previous : last) {
+      if (!matched.contains(previous)) {
+        // Remember the score, because the staff may have moved the result out only temporarily.
+        toSave.add(previous.gone());
+        logRemoval(previous, rows);
       }
     }
-    for (WrittenScore old : last) {
-      if (followed.contains(old)) {
-        continue;
-      }
-      // Remember the score, because the staff may have moved the result out only temporarily.
-      written.add(old.gone());
-      if (!old.isGone() && !old.score().isEmpty()) {
-        String name = old.person().get(0);
-        String why =
-            Files.exists(results.file(old.submission()))
-                ? "the result is no longer this student's"
-                : "the result is missing";
-        table.row(List.of(time, by, old.submission(), name, old.score(), "", why));
-        changes.add(
-            new ScoreChange(
-                old.submission(), name, old.score(), "", ScoreChange.Cause.REMOVED, why));
-      }
-    }
-    Files.write(
-        file,
-        begun ? table.bytes() : table.forExcel(),
-        StandardOpenOption.CREATE,
-        StandardOpenOption.APPEND);
-    WholeFile.writeSafely(results.root().resolve(LAST), WrittenScore.json(written));
-    return changes;
+    byte[] bytes = hasHistory ? rows.table.bytes() : rows.table.forExcel();
+    Files.write(file, bytes, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    WholeFile.writeSafely(results.root().resolve(LAST_SCORES_FILE), WrittenScore.json(toSave));
+    return rows.changes;
   }
 
-  private String why(WrittenScore score, WrittenScore before) throws IOException {
-    Optional<GradeResult> old =
-        before.basis() != null || replaced == null
-            ? Optional.empty()
-            : replaced.read(score.submission()).filter(r -> r.earned() != score.earned());
-    return old.isPresent() ? score.whyAgain(old.get().basis()) : score.why(before);
+  /** The rows that one export appends. */
+  private static final class NewRows {
+    final CsvTable table = new CsvTable();
+
+    /** The rows that change a previously exported score. */
+    final List<ScoreChange> changes = new ArrayList<>();
+
+    private final String time;
+    private final String user;
+
+    NewRows(OffsetDateTime now, String user) {
+      time = now.truncatedTo(ChronoUnit.SECONDS).format(DateTimeFormatter.ISO_OFFSET_DATE_TIME);
+      this.user = user;
+    }
+
+    void addNew(WrittenScore score, String why) {
+      table.row(
+          List.of(time, user, score.submission(), score.studentName(), "", score.score(), why));
+    }
+
+    void addChange(ScoreChange change) {
+      table.row(
+          List.of(
+              time,
+              user,
+              change.submission(),
+              change.student(),
+              change.before(),
+              change.after(),
+              change.why()));
+      changes.add(change);
+    }
+  }
+
+  private void logScore(WrittenScore current, @Nullable WrittenScore previous, NewRows rows)
+      throws IOException {
+    if (previous == null || previous.isOnHold()) {
+      if (!current.isOnHold()) {
+        rows.addNew(current, "first grade");
+      }
+    } else if (!current.score().equals(previous.score())) {
+      rows.addChange(
+          new ScoreChange(
+              current.submission(),
+              current.studentName(),
+              previous.score(),
+              current.score(),
+              current.cause(previous),
+              explainChange(current, previous)));
+    } else if (previous.isGone()) {
+      rows.addNew(current, "the result was restored");
+    }
+  }
+
+  private void logRemoval(WrittenScore previous, NewRows rows) {
+    if (previous.isGone() || previous.isOnHold()) {
+      return;
+    }
+    String why =
+        Files.exists(results.file(previous.submission()))
+            ? "the result is no longer this student's"
+            : "the result is missing";
+    rows.addChange(
+        new ScoreChange(
+            previous.submission(),
+            previous.studentName(),
+            previous.score(),
+            "",
+            ScoreChange.Cause.REMOVED,
+            why));
+  }
+
+  private String explainChange(WrittenScore current, WrittenScore previous) throws IOException {
+    // A score from a table lacks its grading's inputs, but the replaced result has them.
+    if (previous.basis() == null && replaced != null) {
+      Optional<GradeResult> oldResult = replaced.read(current.submission());
+      if (oldResult.isPresent() && oldResult.get().earned() != current.earned()) {
+        return current.whyAgain(oldResult.get().basis());
+      }
+    }
+    return current.why(previous);
   }
 
   /**
-   * A student's previous score. Names and ids get corrected, and a group's members are unknown
-   * until there is a roster, so a score that matches nobody else is assumed to be this student's.
+   * Finds a student's previous score, although their name, group or submission may have changed.
+   *
+   * @param scores the previous scores for the grade's submission
+   * @param teams the current grades, by submission
    */
   private Optional<WrittenScore> previousScore(
       Grade grade, List<WrittenScore> scores, Map<String, List<Grade>> teams) {
-    List<Student> members =
-        teams.getOrDefault(grade.name(), List.of()).stream().map(Grade::student).toList();
-    Comparator<WrittenScore> fit =
-        Comparator.comparing((WrittenScore one) -> !one.isOfAnother(grade.student()))
-            .thenComparing(one -> !one.isGone());
-    Optional<WrittenScore> own = scores.stream().filter(s -> s.isOf(grade.student())).max(fit);
-    if (own.isPresent() && !own.get().isGone()) {
-      return own;
+    Student student = grade.student();
+    Comparator<WrittenScore> likelihood =
+        Comparator.comparing((WrittenScore score) -> !score.isOfAnother(student))
+            .thenComparing(score -> !score.isGone());
+    Optional<WrittenScore> inSameSubmission =
+        scores.stream().filter(score -> score.isOf(student)).max(likelihood);
+    if (inSameSubmission.isPresent() && !inSameSubmission.get().isGone()) {
+      return inSameSubmission;
     }
     // The student may have joined or left a group, or a differently named submission may count now.
-    Optional<WrittenScore> moved =
-        last.stream()
-            .filter(old -> !old.isGone() && Objects.equals(old.who(), grade.student().person()))
-            .filter(
-                old ->
-                    teams.getOrDefault(old.submission(), List.of()).stream()
-                        .map(Grade::student)
-                        .noneMatch(old::isOf))
-            .findFirst();
-    List<WrittenScore> free =
-        scores.stream().filter(score -> members.stream().noneMatch(score::isOf)).toList();
-    if (moved.isPresent()) {
-      return moved;
-    } else if (own.isPresent()) {
-      return own;
+    for (WrittenScore score : last) {
+      if (!score.isGone()
+          && Objects.equals(score.who(), student.person())
+          && isUnclaimed(score, teams)) {
+        return Optional.of(score);
+      }
     }
+    if (inSameSubmission.isPresent()) {
+      return inSameSubmission;
+    }
+    // Names get corrected, and a group's members are unknown until there is a roster. So a single
+    // score that matches nobody is assumed to be this student's.
+    List<WrittenScore> unclaimed =
+        scores.stream().filter(score -> isUnclaimed(score, teams)).toList();
     boolean isOnlyCandidate =
-        free.size() == 1 && (scores.size() == 1 || !free.get(0).isOfAnother(grade.student()));
-    return isOnlyCandidate ? Optional.of(free.get(0)) : Optional.empty();
+        unclaimed.size() == 1 && (scores.size() == 1 || !unclaimed.get(0).isOfAnother(student));
+    return isOnlyCandidate ? Optional.of(unclaimed.get(0)) : Optional.empty();
+  }
+
+  /** True if a previous score matches none of its submission's current authors. */
+  private static boolean isUnclaimed(WrittenScore score, Map<String, List<Grade>> teams) {
+    return teams.getOrDefault(score.submission(), List.of()).stream()
+        .map(Grade::student)
+        .noneMatch(score::isOf);
   }
 
   /** Combines the histories of the merged folders, unless the target already has one. */
-  public static void merge(ResultFolder results, List<ResultFolder> parts) throws IOException {
-    Path file = results.root().resolve(FILE);
+  public static void merge(ResultFolder results, List<ResultFolder> sources) throws IOException {
+    Path file = results.root().resolve(HISTORY_FILE);
     if (Files.exists(file)) {
       return;
     }
     List<List<String>> rows = new ArrayList<>();
     List<WrittenScore> last = new ArrayList<>();
-    for (ResultFolder part : parts) {
-      Path theirs = part.root().resolve(FILE);
-      if (Files.isRegularFile(theirs)) {
-        RosterTable.read(theirs, COLUMNS::contains).rows().forEach(row -> rows.add(row.cells()));
-        last.addAll(of(part, null).last);
+    for (ResultFolder source : sources) {
+      Path sourceHistory = source.root().resolve(HISTORY_FILE);
+      if (Files.isRegularFile(sourceHistory)) {
+        RosterTable.read(sourceHistory, COLUMNS::contains)
+            .rows()
+            .forEach(row -> rows.add(row.cells()));
+        last.addAll(of(source, /* replaced= */ null).last);
       }
     }
     if (!rows.isEmpty()) {
@@ -242,7 +312,7 @@ public record ScoreHistory(
       CsvTable table = new CsvTable().row(COLUMNS);
       rows.forEach(table::row);
       WholeFile.writeSafely(file, table.forExcel());
-      WholeFile.writeSafely(results.root().resolve(LAST), WrittenScore.json(last));
+      WholeFile.writeSafely(results.root().resolve(LAST_SCORES_FILE), WrittenScore.json(last));
     }
   }
 }

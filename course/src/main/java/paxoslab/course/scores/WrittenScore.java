@@ -1,6 +1,7 @@
 package paxoslab.course.scores;
 
 import com.google.gson.JsonParseException;
+import com.google.gson.annotations.SerializedName;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +25,8 @@ import paxoslab.report.ScoredBug;
  * @param byHand the manual changes, each as its points, a space and the reason
  * @param who the person's number in {@link paxoslab.course.people.CoursePeople}; null in a file
  *     from an earlier version
- * @param basis null if only the score is known, from an earlier version's table
+ * @param basis the inputs of its grading; null if the score was read from a table, which has no
+ *     details
  * @param isGone true once a command has reported that the result is missing
  */
 record WrittenScore(
@@ -34,19 +36,19 @@ record WrittenScore(
     int earned,
     int daysLate,
     List<String> byHand,
-    @Nullable Integer who,
-    @Nullable ResultInputs basis,
+    @SerializedName("who") @Nullable Integer who,
+    @SerializedName("basis") @Nullable ResultInputs basis,
     boolean isGone) {
   static WrittenScore of(Grade grade) {
-    Student is = grade.student();
+    Student student = grade.student();
     return new WrittenScore(
         grade.name(),
-        List.of(is.name(), is.email(), is.id(), is.sisId(), is.login()),
+        List.of(student.name(), student.email(), student.id(), student.sisId(), student.login()),
         grade.isFinal() ? grade.scoreText() : "",
         grade.result().earned(),
         grade.daysLate(),
-        grade.changes().stream().map(c -> c.signed() + " " + c.reason()).toList(),
-        is.person(),
+        grade.changes().stream().map(change -> change.signed() + " " + change.reason()).toList(),
+        student.person(),
         grade.result().basis(),
         false);
   }
@@ -57,20 +59,28 @@ record WrittenScore(
         submission, List.of(name, "", "", "", ""), score, 0, 0, List.of(), null, null, false);
   }
 
+  String studentName() {
+    return person.get(0);
+  }
+
+  boolean isOnHold() {
+    return score.isEmpty();
+  }
+
   WrittenScore gone() {
     return new WrittenScore(submission, person, score, earned, daysLate, byHand, who, basis, true);
   }
 
   /** The main reason why this score differs from the previous one. */
   Cause cause(WrittenScore before) {
-    ResultInputs old = before.basis;
-    if (score.isEmpty()) {
+    ResultInputs oldInputs = before.basis;
+    if (isOnHold()) {
       return Cause.OPEN;
-    } else if (basis == null || old == null) {
+    } else if (basis == null || oldInputs == null) {
       return Cause.REGRADED;
     } else if (earned == before.earned && daysLate == before.daysLate) {
       return byHand.equals(before.byHand) ? Cause.DATES : Cause.BY_HAND;
-    } else if (!basis.submission().equals(old.submission())) {
+    } else if (!basis.submission().equals(oldInputs.submission())) {
       return Cause.VERSION;
     }
     return earned == before.earned ? Cause.DATES : Cause.REGRADED;
@@ -78,21 +88,22 @@ record WrittenScore(
 
   /** The scores in a file that {@link #json} wrote. */
   static List<WrittenScore> read(String json) {
-    WrittenScore[] all = ResultsFile.GSON.fromJson(json, WrittenScore[].class);
-    if (all == null
-        || Stream.of(all).anyMatch(s -> s == null || s.person == null || s.person.size() != 5)) {
+    WrittenScore[] scores = ResultsFile.GSON.fromJson(json, WrittenScore[].class);
+    if (scores == null
+        || Stream.of(scores)
+            .anyMatch(saved -> saved == null || saved.person == null || saved.person.size() != 5)) {
       throw new JsonParseException("not a list of scores");
     }
-    return List.of(all);
+    return List.of(scores);
   }
 
   static byte[] json(List<WrittenScore> scores) {
     return (ResultsFile.GSON.toJson(scores) + "\n").getBytes(StandardCharsets.UTF_8);
   }
 
-  /** True for the score of this member of a group. */
+  /** True if the score has this student's person number or name. */
   boolean isOf(Student student) {
-    return Objects.equals(who, student.person()) || PersonName.alike(person.get(0), student.name());
+    return Objects.equals(who, student.person()) || PersonName.alike(studentName(), student.name());
   }
 
   /** True if the score is known to belong to someone else. */
@@ -112,17 +123,17 @@ record WrittenScore(
 
   /** Lists the reasons why this score differs from the previous one. */
   String why(WrittenScore before) {
-    ResultInputs old = before.basis;
-    if (basis == null || old == null) {
+    ResultInputs oldInputs = before.basis;
+    if (basis == null || oldInputs == null) {
       return "dates, roster or changes by hand";
     }
     List<String> reasons = new ArrayList<>();
-    if (score.isEmpty()) {
+    if (isOnHold()) {
       reasons.add("open until the staff have reviewed it");
     }
     // Don't mention a new result that has the same points and the same days late.
     if (earned != before.earned || cause(before) == Cause.VERSION) {
-      reasons.add(whyAgain(old));
+      reasons.add(whyAgain(oldInputs));
     }
     if (daysLate != before.daysLate) {
       reasons.add(ScoredBug.counted(daysLate, "day") + " late, before: " + before.daysLate);

@@ -26,7 +26,7 @@ import paxoslab.course.people.RosterTest;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.trace.files.WholeFile;
 
-/** A change by hand is looked up in the list of people. */
+/** Tests how manual point changes are read and matched to students. */
 class PointChangeTest {
   private static final String ROSTER =
       """
@@ -78,7 +78,7 @@ class PointChangeTest {
   }
 
   @Test
-  void changeThatMeansNobodyOrSeveralIsRefused() {
+  void changeThatMatchesNobodyOrSeveralStudentsIsRejected() {
     for (String both : List.of("Jane Doe", "doe1")) {
       assertThatThrownBy(() -> changes(both))
           .hasMessageContaining(

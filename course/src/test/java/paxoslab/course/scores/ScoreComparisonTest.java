@@ -83,7 +83,7 @@ class ScoreComparisonTest {
   }
 
   @Test
-  void onlyWhoseScoreChangedIsListed() {
+  void onlyChangedScoresAreListed() {
     assertThat(
             ScoreComparison.between(
                 before(result("ada", 5, 10), result("bob", 5, 0)),
@@ -92,7 +92,7 @@ class ScoreComparisonTest {
   }
 
   @Test
-  void lessonsThatSwapPointsAreListedThoughTheSumIsTheSame() {
+  void testsThatSwapPointsAreListedThoughTheSumIsTheSame() {
     assertThat(
             ScoreComparison.between(
                 before(result("ada", 5, 0)), List.of(grade(result("ada", 0, 5)))))
@@ -100,7 +100,7 @@ class ScoreComparisonTest {
   }
 
   @Test
-  void whoIsInOneOnlyIsListed() {
+  void submissionInOnlyOneGradingIsListed() {
     assertThat(
             ScoreComparison.between(
                 before(result("ada", 5, 0)), List.of(grade(result("bob", 0, 5)))))

@@ -56,7 +56,7 @@ class ScoresKeptTest {
   }
 
   @Test
-  void historyHoldsNoFormulaAndEachScoreOnce() throws IOException {
+  void historyEscapesFormulasAndLogsEachScoreOnce() throws IOException {
     history(grade(student("=1+1", ""), "1"));
     history(grade(student("=1+1", ""), "1"));
 
@@ -84,7 +84,7 @@ class ScoresKeptTest {
   }
 
   @Test
-  void allReasonsOfAScoreAreNamedAndNoOthers() {
+  void historyListsExactlyTheReasonsForAChange() {
     WrittenScore first = written(10, "1", "+5 talked");
 
     assertThat(written(12, "2", "+5 talked", "-1 a fault").why(first))
@@ -106,10 +106,10 @@ class ScoresKeptTest {
             "Max,0,,the result is missing");
   }
 
-  /** Labs before had no history, or none of the reasons. */
+  /** Earlier releases kept no history, or didn't save the details behind a score. */
   @ParameterizedTest
   @ValueSource(strings = {"grades.csv", "history.csv"})
-  void folderOfAnEarlierLabHasHadScores(String file) throws IOException {
+  void previousScoresAreReadFromAnEarlierReleasesTables(String file) throws IOException {
     String name = file.startsWith("grades") ? "name" : "student";
     Files.writeString(root.resolve(file), "\uFEFFsubmission," + name + ",score\nada,ada,12\n");
 
@@ -118,7 +118,7 @@ class ScoresKeptTest {
   }
 
   @Test
-  void anotherLabIsNoOtherRubric() {
+  void newGraderVersionIsNotReportedAsADifferentRubric() {
     ResultInputs now = new ResultInputs("lab 2", "rubric 2", "", "A01", "ada");
 
     assertThat(now.differencesTo(new ResultInputs("lab 1", "rubric 1", "", "A01", "ada")))
@@ -128,7 +128,7 @@ class ScoresKeptTest {
   }
 
   @Test
-  void resultThatTheDiskDamagedIsNamedAndNotFatal() throws IOException {
+  void corruptResultIsSkippedAndListedAsDamaged() throws IOException {
     Files.createDirectories(results().of("ada"));
     Files.write(results().file("ada"), new byte[] {'{', (byte) 0xff, '}'});
 
