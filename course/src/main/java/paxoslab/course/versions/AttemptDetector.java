@@ -27,7 +27,11 @@ public record AttemptDetector(String name, @Nullable InstalledLab lab) {
   /** The files of part B. */
   public static final List<String> STORE = List.of("KvServer.java", "KvStoreClient.java");
 
-  private static final Pattern DISK = Pattern.compile(" disk \\( \\) | : : disk ");
+  /**
+   * Matches {@code disk()} or {@code ::disk} in tokenized source, which shows that part D (crash
+   * recovery) is begun.
+   */
+  private static final Pattern DISK_CALL = Pattern.compile(" disk \\( \\) | : : disk ");
 
   /** What a submission contains for one lab. */
   public enum Content {
@@ -60,15 +64,15 @@ public record AttemptDetector(String name, @Nullable InstalledLab lab) {
 
   /** The digests by which a result may identify this lab's sources in a submission. */
   List<String> digests(Submission submission, Intake intake) {
-    List<String> own = List.of(Digest.ofTexts(sources(intake)));
+    List<String> ownDigest = List.of(Digest.ofTexts(sources(intake)));
     if (lab == null || !lab.kit().needsPeers()) {
-      return own;
+      return ownDigest;
     }
     try {
       return lab.sources(submission.path().toString(), submission.path()).digests();
     } catch (SolutionException e) {
       // The submission lacks the base lab, so only this lab's classes can have been graded.
-      return own;
+      return ownDigest;
     }
   }
 
@@ -92,21 +96,21 @@ public record AttemptDetector(String name, @Nullable InstalledLab lab) {
 
   private boolean isPartBegun(Map<String, String> sources) {
     return switch (name) {
-      case "B" -> STORE.stream().anyMatch(file -> isWritten(file, sources));
+      case "B" -> STORE.stream().anyMatch(file -> isMoreThanStub(file, sources));
       case "D" ->
-          sources.values().stream().anyMatch(text -> DISK.matcher(Intake.tokens(text)).find());
-      default -> isWritten("PaxosPeer.java", sources);
+          sources.values().stream().anyMatch(text -> DISK_CALL.matcher(Intake.tokens(text)).find());
+      default -> isMoreThanStub("PaxosPeer.java", sources);
     };
   }
 
   private static boolean isBegun(InstalledLab lab, Map<String, String> sources) {
-    return lab.kit().files().stream().anyMatch(file -> isWritten(file, sources))
+    return lab.kit().files().stream().anyMatch(file -> isMoreThanStub(file, sources))
         && Continuation.of(lab.folder())
-            .map(later -> sources.values().stream().anyMatch(later::isBegunIn))
+            .map(continuation -> sources.values().stream().anyMatch(continuation::isBegunIn))
             .orElse(true);
   }
 
-  private static boolean isWritten(String file, Map<String, String> sources) {
+  private static boolean isMoreThanStub(String file, Map<String, String> sources) {
     return sources.containsKey(file) && !StubCheck.isStub(sources.getOrDefault(file, ""));
   }
 }

@@ -14,20 +14,21 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import paxoslab.course.InstantJson;
 import paxoslab.course.people.CoursePeople;
+import paxoslab.course.people.SubmissionIndex.MergeMode;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.intake.Intake;
 
 /**
- * What a results folder knows besides its results and manual changes: the people, the versions that
- * they handed in, and their personal deadlines. {@link DeliveryRecorder} and {@link ResultImporter}
- * add facts, and {@link GradeCalculator} reads them.
+ * Everything that a results folder stores besides results and manual changes: the people, each
+ * version that they submitted, and their personal deadlines. {@link DeliveryRecorder} and {@link
+ * ResultImporter} add facts, and {@link GradeCalculator} reads them.
  */
 public final class CourseFacts {
   public final CoursePeople people;
   final LabSchedule schedule;
   private final Map<String, LabFacts> labs = new TreeMap<>();
 
-  /** Takes the facts that were saved with a list of people. */
+  /** Loads the facts that were saved with a list of people. */
   public CourseFacts(CoursePeople people, LabSchedule schedule) {
     this.people = people;
     this.schedule = schedule;
@@ -62,8 +63,8 @@ public final class CourseFacts {
   }
 
   /**
-   * The submissions that counted when the grades were last written, each with the labs for which it
-   * did.
+   * The submissions on which the last written grades were based, each with the labs for which it
+   * counted.
    */
   public List<InspectedSubmission> countingSubmissions() {
     Map<SubmissionId, InspectedSubmission> submissions = new LinkedHashMap<>();
@@ -85,8 +86,8 @@ public final class CourseFacts {
   }
 
   /**
-   * Names the results of first submissions. They are sure to count, so they can go straight into
-   * {@code submissions}.
+   * Assigns a result name to each student's only version, unless it is a draft. Such a version is
+   * sure to count, so its result can go straight into the folder {@code submissions}.
    */
   public void reserveResultNames(String lab, Collection<String> existingNames) {
     Set<String> taken = new TreeSet<>(Comparator.comparing(Intake::folded));
@@ -103,9 +104,14 @@ public final class CourseFacts {
     }
   }
 
-  /** Records where the counting results go. Save this before moving them. */
+  /**
+   * Records the folder name of each result that counts. Save the facts before moving the results
+   * there.
+   */
   public void recordResultNames(String lab, LabOutcome outcome) {
-    outcome.decisions().forEach(decision -> people.works().place(lab, decision.files().name(), ""));
+    outcome
+        .decisions()
+        .forEach(decision -> people.works().clearResult(lab, decision.files().name()));
     for (VersionDecision decision : outcome.decisions()) {
       String name = decision.files().name();
       if (decision.verdict == VersionVerdict.COUNTS) {
@@ -136,34 +142,39 @@ public final class CourseFacts {
                     && !results.results().containsKey(version.files));
   }
 
-  /**
-   * Adds another folder's facts to a folder without results, which keeps the other's names for
-   * results.
-   */
+  /** Adds another folder's facts to a folder without results. The results keep their names. */
   public void addToNewFolder(CourseFacts other) {
-    addUnknown(other, people.add(other.people, true));
+    addMissingFacts(other, people.add(other.people, MergeMode.WITH_RESULTS));
   }
 
   /** Adds another folder's facts. This folder's teams and names for results stay. */
   public void addToUsedFolder(CourseFacts other) {
-    addUnknown(other, people.add(other.people, false))
-        .forEach(
-            (lab, added) -> {
-              added.versions().forEach(version -> version.resultName = null);
-              added
-                  .versionsBy(version -> version.files)
-                  .forEach(
-                      (files, versions) -> {
-                        List<Integer> authors = people.works().authors(lab, files.name());
-                        if (!authors.isEmpty()) {
-                          lab(lab).replaceAuthors(versions, authors, people);
-                        }
-                      });
-            });
+    addMissingFacts(other, people.add(other.people, MergeMode.AUTHORS_ONLY))
+        .forEach(this::adoptVersions);
   }
 
-  /** Returns the added versions by lab; {@code lines} maps the other list of people to this one. */
-  private Map<String, LabFacts> addUnknown(CourseFacts other, List<Integer> lines) {
+  /**
+   * Drops the result names of merged versions, and gives them the authors that this folder knows.
+   */
+  private void adoptVersions(String lab, LabFacts added) {
+    added.versions().forEach(version -> version.resultName = null);
+    Map<SubmissionId, List<SubmittedVersion>> byFiles = added.versionsBy(version -> version.files);
+    byFiles.forEach(
+        (files, versions) -> {
+          List<Integer> authors = people.works().authors(lab, files.name());
+          if (!authors.isEmpty()) {
+            lab(lab).replaceAuthors(versions, authors, people);
+          }
+        });
+  }
+
+  /**
+   * Copies the versions and deadlines that only the other folder has; returns the added versions by
+   * lab.
+   *
+   * @param newIndexes for each mention in the other folder's list of people, its index here
+   */
+  private Map<String, LabFacts> addMissingFacts(CourseFacts other, List<Integer> newIndexes) {
     Map<String, LabFacts> addedByLab = new HashMap<>();
     for (String lab : schedule.labs()) {
       Set<SubmissionId> knownFiles = submissions(lab).keySet();
@@ -171,8 +182,8 @@ public final class CourseFacts {
       LabFacts added = new LabFacts();
       for (SubmittedVersion version : other.lab(lab).versions()) {
         if (!knownFiles.contains(version.files)) {
-          SubmittedVersion copy = version.copyFor(lines.get(version.author));
-          // The other folder never compared it with the versions here.
+          SubmittedVersion copy = version.copyFor(newIndexes.get(version.author));
+          // An imported version is presumed to count, but it was never compared with those here.
           copy.isImported &= !knownPeople.contains(people.personAt(copy.author));
           copy.lastVerdict = null;
           added.versions().add(copy);
@@ -180,7 +191,7 @@ public final class CourseFacts {
       }
       lab(lab).versions().addAll(added.versions());
       for (PersonalDeadline deadline : other.lab(lab).deadlines()) {
-        PersonalDeadline copy = deadline.copyFor(lines.get(deadline.student()));
+        PersonalDeadline copy = deadline.copyFor(newIndexes.get(deadline.student()));
         if (!lab(lab).deadlines().contains(copy)) {
           lab(lab).deadlines().add(copy);
         }

@@ -66,15 +66,16 @@ public record CourseTables(
    * @param sheets the worksheets, newest first
    */
   public List<Use> uses(List<Worksheet> sheets) {
-    List<Use> uses = new ArrayList<>();
-    sheets.forEach(sheet -> uses.addAll(sheet.isMoodles() ? inMoodle(sheet) : inCanvas(sheet)));
+    List<Use> uploads = new ArrayList<>();
+    sheets.forEach(
+        sheet -> uploads.addAll(sheet.isMoodles() ? moodleUploads(sheet) : canvasUploads(sheet)));
     Set<String> files = new HashSet<>();
     List<String> order = List.copyOf(labs.keySet());
-    return uses.stream()
-        .filter(use -> files.add(use.file()))
+    return uploads.stream()
+        .filter(upload -> files.add(upload.file()))
         .sorted(
             Comparator.comparing(
-                use -> use.isTotal() ? order.size() : order.indexOf(use.labs.get(0))))
+                upload -> upload.isTotal() ? order.size() : order.indexOf(upload.labs.get(0))))
         .toList();
   }
 
@@ -82,64 +83,68 @@ public record CourseTables(
    * Assigns a worksheet to the labs that most of its submissions contain. Students often submit the
    * whole project, and a few will have changed an earlier lab or started the next one.
    */
-  private List<Use> inMoodle(Worksheet sheet) {
-    Map<String, Integer> all = counts(people.works().all());
-    Map<String, Integer> here = counts(people.works().in(sheet.numbers()));
-    if (here.isEmpty()) {
+  private List<Use> moodleUploads(Worksheet sheet) {
+    Map<String, Integer> totalCounts = countByLab(people.works().all());
+    Map<String, Integer> sheetCounts = countByLab(people.works().in(sheet.numbers()));
+    if (sheetCounts.isEmpty()) {
+      // An assignment for which nobody submits anything is meant for the course total.
       return sheet.hasSubmissions() ? List.of() : List.of(new Use(sheet, List.of()));
     }
-    int best = Collections.max(here.values());
-    List<String> many =
-        withoutEarlier(
-            labs.keySet().stream().filter(lab -> 2 * here.getOrDefault(lab, 0) > best).toList(),
+    int highestCount = Collections.max(sheetCounts.values());
+    List<String> frequentLabs =
+        withoutEarlierLabs(
+            labs.keySet().stream()
+                .filter(lab -> 2 * sheetCounts.getOrDefault(lab, 0) > highestCount)
+                .toList(),
             sheet);
-    List<String> own =
-        many.stream()
-            .filter(lab -> 2 * here.getOrDefault(lab, 0) > all.getOrDefault(lab, 0))
+    List<String> labsMostlyHere =
+        frequentLabs.stream()
+            .filter(lab -> 2 * sheetCounts.getOrDefault(lab, 0) > totalCounts.getOrDefault(lab, 0))
             .toList();
-    if (own.size() == labs.size()) {
+    if (labsMostlyHere.size() == labs.size()) {
       return List.of(new Use(sheet, List.of()));
     }
-    return List.of(new Use(sheet.withShares(), own.isEmpty() ? many : own));
+    return List.of(
+        new Use(sheet.withShares(), labsMostlyHere.isEmpty() ? frequentLabs : labsMostlyHere));
   }
 
   /** Drops the labs that were merely included with a later one, long after their own due date. */
-  private List<String> withoutEarlier(List<String> some, Worksheet sheet) {
-    List<CourseRubric> rules = some.stream().map(labs::get).toList();
+  private List<String> withoutEarlierLabs(List<String> candidates, Worksheet sheet) {
+    List<CourseRubric> rubrics = candidates.stream().map(labs::get).toList();
     List<Instant> times =
-        rules.stream()
+        rubrics.stream()
             .limit(1)
             .flatMap(rubric -> sheet.students(rubric.zone()).stream())
             .flatMap(row -> Stream.ofNullable(row.student().submitted()))
             .sorted()
             .toList();
     if (times.isEmpty()) {
-      return some;
+      return candidates;
     }
     Instant median = times.get(times.size() / 2);
-    return IntStream.range(0, some.size())
+    return IntStream.range(0, candidates.size())
         .filter(
             i ->
-                rules.stream()
+                rubrics.stream()
                     .skip(i + 1L)
                     .noneMatch(
-                        later -> LabSchedule.isNearer(later.due(), rules.get(i).due(), median)))
-        .mapToObj(some::get)
+                        later -> LabSchedule.isNearer(later.due(), rubrics.get(i).due(), median)))
+        .mapToObj(candidates::get)
         .toList();
   }
 
   /** Counts the submissions that have a result, by lab. */
-  private Map<String, Integer> counts(List<Work> works) {
+  private Map<String, Integer> countByLab(List<Work> submissions) {
     Map<String, Integer> counts = new HashMap<>();
-    works.stream()
-        .filter(work -> !work.place().isEmpty() && labs.containsKey(work.lab()))
-        .forEach(work -> counts.merge(work.lab(), 1, Integer::sum));
+    submissions.stream()
+        .filter(submission -> !submission.place().isEmpty() && labs.containsKey(submission.lab()))
+        .forEach(submission -> counts.merge(submission.lab(), 1, Integer::sum));
     return counts;
   }
 
   /** Matches Canvas columns by name, taking care not to overwrite others, such as a quiz's. */
-  private List<Use> inCanvas(Worksheet sheet) {
-    List<Use> uses = new ArrayList<>();
+  private List<Use> canvasUploads(Worksheet sheet) {
+    List<Use> uploads = new ArrayList<>();
     for (Map.Entry<String, CourseRubric> entry : labs.entrySet()) {
       String lab = entry.getKey();
       String assignment = entry.getValue().assignment();
@@ -149,16 +154,21 @@ public record CourseTables(
         column = sheet.only(name -> isNamedAfter(name, lab));
       }
       if (column.isPresent()) {
-        uses.add(new Use(sheet.at(column.get()).withShares(), List.of(lab)));
+        uploads.add(new Use(sheet.at(column.get()).withShares(), List.of(lab)));
       }
     }
     sheet
         .called(course)
         .or(() -> sheet.only(column -> isNamedAfter(column, "total")))
-        .or(() -> sheet.likely(course).filter(one -> sheet.at(one).maximum().compareTo(most) == 0))
-        .filter(column -> uses.stream().noneMatch(use -> use.sheet.column().equals(column)))
-        .ifPresent(column -> uses.add(new Use(sheet.at(column), List.of())));
-    return uses;
+        .or(
+            () ->
+                sheet
+                    .likely(course)
+                    .filter(column -> sheet.at(column).maximum().compareTo(most) == 0))
+        .filter(
+            column -> uploads.stream().noneMatch(upload -> upload.sheet.column().equals(column)))
+        .ifPresent(column -> uploads.add(new Use(sheet.at(column), List.of())));
+    return uploads;
   }
 
   /**

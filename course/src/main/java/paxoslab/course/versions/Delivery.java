@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.course.Student;
 
 /**
- * The submissions and the roster that arrive together. Either may be absent.
+ * The submissions and the roster that one grading command brings. Either may be absent.
  *
  * @param students the authors as the download names them, at least one for each submission
  * @param regraded the names given with {@code --regrade}

@@ -16,24 +16,42 @@ import paxoslab.course.people.RosterFile;
 import paxoslab.course.people.SubmissionIndex.Work;
 
 /**
- * Adds a delivery to the facts. It finds the authors and their rows in the roster, and has a {@link
- * StudentRecorder} record each student's version and dates.
+ * Adds a {@link Delivery}, the submissions and roster that one grading command brings, to the saved
+ * {@link CourseFacts}. A submission may contain code for several labs, and becomes a {@link
+ * SubmittedVersion} for each lab and author.
+ *
+ * <p>{@link #record} takes these steps:
+ *
+ * <ol>
+ *   <li>Update the class list from the roster.
+ *   <li>Find each submission's authors, and correct those of earlier versions.
+ *   <li>Store the roster's dates as <i>pending</i>, because some may be for files that arrive
+ *       later.
+ *   <li>Have a {@link StudentRecorder} record each student's version and dates.
+ *   <li>Drop the pending dates that now belong to a version.
+ * </ol>
+ *
+ * <p>An author is stored as a <i>mention</i>, a stable index in {@link CoursePeople}, which
+ * resolves it to a person's number.
  */
 public final class DeliveryRecorder {
   final CourseFacts facts;
   final Delivery delivery;
   final @Nullable RosterFile roster;
 
-  /** The lab that {@code --lab} names, or the folder's only lab; null if the contents decide. */
+  /**
+   * The lab that {@code --lab} names, or the folder's only lab; null if each submission's code
+   * decides its labs.
+   */
   final @Nullable String namedLab;
 
-  /** The download's entries, by the submission's name. */
+  /** The students as the learning platform's download names them, by submission name. */
   final Map<String, List<Student>> downloadEntries;
 
   private final CoursePeople people;
 
-  /** By person: the download's entries that have used up the dates which waited for them. */
-  private final Map<Integer, List<Student>> arrived = new HashMap<>();
+  /** By person: the download entries for which their pending dates have now been used. */
+  private final Map<Integer, List<Student>> arrivedEntries = new HashMap<>();
 
   public DeliveryRecorder(
       CourseFacts facts,
@@ -57,16 +75,16 @@ public final class DeliveryRecorder {
     for (String lab : labs) {
       people.hold(lab, submissions(lab).stream().map(InspectedSubmission::name).toList());
     }
-    // New lines can renumber the people, so find all authors before looking up any rows.
+    // New mentions can renumber the people, so find all authors before looking up any rows.
     labs.forEach(this::recordAuthors);
-    List<String> datedLabs = labs.stream().filter(this::isRosterFor).toList();
-    if (roster != null && !datedLabs.isEmpty()) {
+    List<String> rosterLabs = labs.stream().filter(this::isRosterFor).toList();
+    if (roster != null && !rosterLabs.isEmpty()) {
       people.pending.add(roster);
     }
     for (String lab : labs) {
       recordStudents(
           lab,
-          roster != null && datedLabs.contains(lab) ? people.rowsByPerson(lab, roster) : Map.of());
+          roster != null && rosterLabs.contains(lab) ? people.rowsByPerson(lab, roster) : Map.of());
     }
     forgetUsedDates();
   }
@@ -91,8 +109,8 @@ public final class DeliveryRecorder {
   }
 
   /**
-   * False for the worksheet of another Moodle assignment, unless {@code --lab} says that it is for
-   * this lab.
+   * True if the roster's dates apply to a lab. They don't if it is the worksheet of another Moodle
+   * assignment, unless it comes without files and {@code --lab} assigns it to one of several labs.
    */
   private boolean isRosterFor(String lab) {
     if (roster == null) {
@@ -105,47 +123,53 @@ public final class DeliveryRecorder {
     return people.works().isOf(lab, entries(lab), roster);
   }
 
+  /**
+   * Finds the authors of a lab's submissions, and passes any changes on to the recorded versions.
+   */
   private void recordAuthors(String lab) {
     Map<String, List<Integer>> authorsBefore = new HashMap<>();
-    people.works().works(lab).forEach(work -> authorsBefore.put(work.folder(), work.by()));
+    people.works().works(lab).forEach(indexed -> authorsBefore.put(indexed.folder(), indexed.by()));
     if (roster != null && isCorrection()) {
       people.works().correctAuthors(lab, roster);
     } else {
       people.handedIn(lab, entries(lab), roster, delivery.regraded());
     }
-    Set<Integer> rosterLines = roster == null ? Set.of() : Set.copyOf(people.lines(roster));
+    Set<Integer> rosterMentions = roster == null ? Set.of() : Set.copyOf(people.lines(roster));
     Map<String, SubmissionId> delivered = new HashMap<>();
     submissions(lab).forEach(submission -> delivered.put(submission.name(), submission.id()));
     Map<String, List<SubmittedVersion>> versionsByName =
         facts.lab(lab).versionsBy(version -> version.files.name());
-    for (Work work : people.works().works(lab)) {
-      List<SubmittedVersion> versions = versionsByName.get(work.folder());
-      boolean isRestated =
-          !work.by().equals(authorsBefore.get(work.folder()))
-              || (delivered.containsKey(work.folder()) && rosterLines.containsAll(work.by()));
-      if (versions != null && isRestated) {
-        correctTeam(
-            work,
-            versions,
-            delivered.getOrDefault(work.folder(), versions.get(versions.size() - 1).files));
+    for (Work indexed : people.works().works(lab)) {
+      String name = indexed.folder();
+      List<SubmittedVersion> versions = versionsByName.get(name);
+      boolean authorsChanged = !indexed.by().equals(authorsBefore.get(name));
+      boolean rosterStatesAuthors =
+          delivered.containsKey(name) && rosterMentions.containsAll(indexed.by());
+      if (versions != null && (authorsChanged || rosterStatesAuthors)) {
+        SubmissionId lastFiles = versions.get(versions.size() - 1).files;
+        correctTeam(indexed, versions, delivered.getOrDefault(name, lastFiles));
       }
     }
   }
 
   /**
-   * New authors for known files correct every version that the same team handed in under that name.
-   * New authors with new files are a new team, so earlier versions keep theirs, unless no roster
-   * had named them.
+   * Applies a submission's current authors to the versions that were recorded under its name.
+   *
+   * <p>If the described files are already known, their recorded team was wrong, so all of that
+   * team's versions are corrected. If the files are new, the team has really changed, so earlier
+   * versions keep their authors. Versions whose authors no roster had named are always corrected.
+   *
+   * @param describedFiles the files to which the current authors refer
    */
   private void correctTeam(
-      Work work, List<SubmittedVersion> versions, SubmissionId describedFiles) {
+      Work indexed, List<SubmittedVersion> versions, SubmissionId describedFiles) {
     Map<SubmissionId, List<SubmittedVersion>> byFiles =
         versions.stream().collect(Collectors.groupingBy(version -> version.files));
-    Set<Integer> wrongTeam = team(byFiles.getOrDefault(describedFiles, List.of()));
+    Set<Integer> teamToReplace = team(byFiles.getOrDefault(describedFiles, List.of()));
     for (List<SubmittedVersion> sameFiles : byFiles.values()) {
-      if (team(sameFiles).equals(wrongTeam)
+      if (team(sameFiles).equals(teamToReplace)
           || sameFiles.stream().noneMatch(version -> people.isNamedInRoster(version.author))) {
-        facts.lab(work.lab()).replaceAuthors(sameFiles, work.by(), people);
+        facts.lab(indexed.lab()).replaceAuthors(sameFiles, indexed.by(), people);
       }
     }
   }
@@ -156,58 +180,66 @@ public final class DeliveryRecorder {
         .collect(Collectors.toSet());
   }
 
+  /** Records every student's version and dates in a lab, given the roster's rows by person. */
   private void recordStudents(String lab, Map<Integer, List<Student>> rows) {
     Map<Integer, List<SubmittedVersion>> byPerson = facts.lab(lab).versionsByPerson(people);
     Map<SubmissionId, List<SubmittedVersion>> byFiles =
         facts.lab(lab).versionsBy(version -> version.files);
     Function<Integer, StudentRecorder> recorderOf =
-        line -> {
-          int person = people.personAt(line);
+        mention -> {
+          int person = people.personAt(mention);
           return new StudentRecorder(
               this,
               lab,
-              line,
+              mention,
               byPerson.computeIfAbsent(person, key -> new ArrayList<>()),
               rows.getOrDefault(person, List.of()));
         };
     Set<Integer> withoutFiles = new LinkedHashSet<>(rows.keySet());
     for (InspectedSubmission submission : submissions(lab)) {
-      List<SubmittedVersion> known = byFiles.getOrDefault(submission.id(), List.of());
+      List<SubmittedVersion> knownVersions = byFiles.getOrDefault(submission.id(), List.of());
       List<Integer> authors =
-          known.isEmpty()
+          knownVersions.isEmpty()
               ? people.works().authors(lab, submission.name())
-              : known.stream().map(version -> version.author).distinct().toList();
-      List<SubmittedVersion> ofTeam = new ArrayList<>();
+              : knownVersions.stream().map(version -> version.author).distinct().toList();
+      List<SubmittedVersion> teamVersions = new ArrayList<>();
       for (int author : authors) {
         int person = people.personAt(author);
-        ofTeam.add(recorderOf.apply(author).recordSubmission(submission, entries(submission)));
+        teamVersions.add(
+            recorderOf.apply(author).recordSubmission(submission, entries(submission)));
         withoutFiles.remove(person);
-        if (known.isEmpty() || rows.containsKey(person)) {
-          arrived.computeIfAbsent(person, key -> new ArrayList<>()).addAll(entries(submission));
+        if (knownVersions.isEmpty() || rows.containsKey(person)) {
+          arrivedEntries
+              .computeIfAbsent(person, key -> new ArrayList<>())
+              .addAll(entries(submission));
         }
       }
-      shareTime(ofTeam);
+      shareTime(teamVersions);
     }
     if (namedLab != null) {
+      // A person's number is also the index of their first mention.
       withoutFiles.forEach(person -> recorderOf.apply(person).recordDatesWithoutFiles());
       people.pending.forgetDeadlines(rows.keySet());
     }
   }
 
-  /** A member without a time gets the team's. */
-  private static void shareTime(List<SubmittedVersion> ofTeam) {
+  /** Gives each team member without a submission time the earliest time of the others. */
+  private static void shareTime(List<SubmittedVersion> teamVersions) {
     SubmissionTime earliest =
-        ofTeam.stream()
+        teamVersions.stream()
             .filter(version -> version.time.isKnown())
             .min(Comparator.comparing(SubmittedVersion::timeOrFirstSeen))
             .map(version -> version.time)
             .orElse(SubmissionTime.UNKNOWN);
-    ofTeam.forEach(version -> version.time = version.time.orElse(earliest));
+    teamVersions.forEach(version -> version.time = version.time.orElse(earliest));
   }
 
-  /** A time belongs to one version, so it must not wait for the student's next one. */
+  /**
+   * Drops the pending dates that have been used, so that they don't also apply to a student's next
+   * version.
+   */
   private void forgetUsedDates() {
-    arrived.forEach(people.pending::arrived);
+    arrivedEntries.forEach(people.pending::arrived);
     for (String lab : facts.schedule.labs()) {
       Map<Integer, List<SubmittedVersion>> byPerson = facts.lab(lab).versionsByPerson(people);
       people.pending.forgetTimes(

@@ -22,8 +22,21 @@ import paxoslab.course.versions.VersionChoice.Chosen;
 import paxoslab.intake.Intake;
 
 /**
- * Computes all grades from the facts. It reads no file and no clock, and changes nothing, so the
- * grades don't depend on the commands that brought the facts. An instance works on one lab.
+ * Computes all grades from the recorded {@link CourseFacts}, the test results and the staff's
+ * manual point changes. It reads no file and no clock, and changes nothing, so the same facts
+ * always give the same grades.
+ *
+ * <p>A student may have submitted several versions of a lab, of which one <i>counts</i> for the
+ * grade. For each lab, in course order, an instance
+ *
+ * <ol>
+ *   <li>has a {@link VersionChoice} pick the version that counts for each student;
+ *   <li>gives each counting result a unique folder name;
+ *   <li>applies late penalties and manual changes.
+ * </ol>
+ *
+ * <p>Two differently named submissions by one student in the same download are <i>rivals</i>. Both
+ * count, and the grade stays on hold, until the staff choose one.
  */
 public final class GradeCalculator {
   private final CourseFacts facts;
@@ -31,7 +44,7 @@ public final class GradeCalculator {
   private final String lab;
   private final LabResults results;
 
-  /** By person: first the class list, then everybody else who has a version. */
+  /** By person number: first the class list, then everybody else who has a version. */
   private final Map<Integer, VersionChoice> choices = new LinkedHashMap<>();
 
   /** By person: the version that counts, or several while the staff must still choose one. */
@@ -68,7 +81,12 @@ public final class GradeCalculator {
     return outcomes;
   }
 
-  /** Adds each person's choice in this lab to their choices in the earlier ones. */
+  /**
+   * Fills {@link #choices} and {@link #counting}.
+   *
+   * @param choicesByPerson each person's choices by lab. Those for earlier labs affect this one's,
+   *     which is added
+   */
   private void chooseVersions(Map<Integer, Map<String, VersionChoice>> choicesByPerson) {
     Map<Integer, List<SubmittedVersion>> versionsByPerson = facts.lab(lab).versionsByPerson(people);
     Map<Integer, List<PersonalDeadline>> deadlines =
@@ -102,7 +120,6 @@ public final class GradeCalculator {
     }
   }
 
-  /** Rivals are submissions that one student has in the same download. */
   private boolean areRivals(SubmittedVersion version, SubmittedVersion other) {
     return people.works().areInOneDownload(lab, version.files.name(), other.files.name());
   }
@@ -117,28 +134,31 @@ public final class GradeCalculator {
                         && people.works().isChosen(lab, other.files.name()));
   }
 
-  /** Adds the newest version of each rival, because only the staff can choose between them. */
+  /**
+   * The chosen version plus the newest version of each rival that has a result. Updates the rivals'
+   * verdicts.
+   */
   private List<Chosen> withRivals(Chosen chosen, VersionChoice choice) {
     Map<String, SubmittedVersion> rivals = new TreeMap<>();
     choice.verdicts.forEach(
         (version, verdict) -> {
-          boolean isUselessDraft =
+          boolean isLosingDraft =
               verdict == VersionVerdict.NOT_BETTER && facts.schedule.isDraft(version, lab);
           if (verdict != VersionVerdict.SET_ASIDE
-              && !isUselessDraft
+              && !isLosingDraft
               && areRivals(chosen.version(), version)) {
             rivals.put(version.files.name(), version);
           }
         });
-    List<Chosen> all = new ArrayList<>(List.of(chosen));
+    List<Chosen> candidates = new ArrayList<>(List.of(chosen));
     for (SubmittedVersion rival : rivals.values()) {
       GradeResult result = results.results().get(rival.files);
       choice.verdicts.put(rival, result == null ? VersionVerdict.UNGRADED : VersionVerdict.COUNTS);
       if (result != null) {
-        all.add(new Chosen(rival, result, choice.withDatesOf(rival)));
+        candidates.add(new Chosen(rival, result, choice.withDatesOf(rival)));
       }
     }
-    return all;
+    return candidates;
   }
 
   /** A result keeps its name, and a new version takes over the name of the one that it replaces. */
@@ -157,12 +177,16 @@ public final class GradeCalculator {
           for (Chosen chosen : counting.getOrDefault(person, List.of())) {
             taken.add(
                 resultNames.computeIfAbsent(
-                    chosen.version().files, files -> freeName(files, choice, taken)));
+                    chosen.version().files, files -> unusedName(files, choice, taken)));
           }
         });
   }
 
-  private static String freeName(SubmissionId files, VersionChoice choice, Set<String> taken) {
+  /**
+   * The result name of one of the student's versions if it is free, or else the submission's name,
+   * numbered if necessary.
+   */
+  private static String unusedName(SubmissionId files, VersionChoice choice, Set<String> taken) {
     for (SubmittedVersion version : choice.verdicts.keySet()) {
       if (version.resultName != null && !taken.contains(version.resultName)) {
         return version.resultName;
@@ -202,16 +226,20 @@ public final class GradeCalculator {
     return new LabOutcome(roster, grades, filesByResultName, decisions);
   }
 
+  /**
+   * The class list, followed by everyone else who has a result. A row's submission is the name of
+   * its result, or empty if there is none.
+   */
   private Roster roster() {
     Set<Integer> classList = people.listed();
     Map<Integer, Integer> pendingFreeDays = people.pending.freeDays();
     List<Student> listed = new ArrayList<>();
-    List<Student> others = new ArrayList<>();
+    List<Student> unlisted = new ArrayList<>();
     choices.forEach(
         (person, choice) -> {
           List<Student> rows = rows(counting.getOrDefault(person, List.of()));
           if (!classList.contains(person)) {
-            others.addAll(rows);
+            unlisted.addAll(rows);
           } else if (rows.isEmpty()) {
             Student student =
                 choice.withoutVersion().withSubmissionDetails(pendingFreeDays.get(person), "");
@@ -220,9 +248,9 @@ public final class GradeCalculator {
             listed.addAll(rows);
           }
         });
-    others.sort(Comparator.comparing(Student::submission).thenComparing(Student::person));
-    listed.addAll(others);
-    return new Roster(listed, true);
+    unlisted.sort(Comparator.comparing(Student::submission).thenComparing(Student::person));
+    listed.addAll(unlisted);
+    return Roster.complete(listed);
   }
 
   /** A student's row for each of their results. With several, the grade is on hold. */
@@ -241,16 +269,17 @@ public final class GradeCalculator {
     return rows;
   }
 
+  /** The verdict on every version of every student. */
   private List<VersionDecision> decisions() {
     List<VersionDecision> decisions = new ArrayList<>();
     choices.forEach(
         (person, choice) -> {
-          String studentsResult = choice.chosen().map(this::resultName).orElse(null);
+          String countingResultName = choice.chosen().map(this::resultName).orElse(null);
           choice.verdicts.forEach(
               (version, verdict) -> {
                 String name =
                     choice.hasCounted(version)
-                        ? resultNames.getOrDefault(version.files, studentsResult)
+                        ? resultNames.getOrDefault(version.files, countingResultName)
                         : null;
                 decisions.add(
                     new VersionDecision(
@@ -264,7 +293,10 @@ public final class GradeCalculator {
     return decisions;
   }
 
-  /** A manual change may name these students, although they have no grade yet. */
+  /**
+   * The students who have submitted but have no result yet. A manual change that names one of them
+   * is not an error.
+   */
   private Roster awaitingFirstResult(List<VersionDecision> decisions) {
     Map<Integer, Student> waiting = new LinkedHashMap<>();
     for (VersionDecision decision : decisions) {
@@ -277,6 +309,6 @@ public final class GradeCalculator {
                 student.name()));
       }
     }
-    return new Roster(List.copyOf(waiting.values()), true);
+    return Roster.complete(List.copyOf(waiting.values()));
   }
 }

@@ -15,8 +15,8 @@ import paxoslab.course.versions.AttemptDetector.Content;
 import paxoslab.intake.Intake;
 
 /**
- * The facts about a submission's files that decide whether it counts. A shard saves them, so that a
- * merge can decide without the files.
+ * The facts about a submission's files that decide whether it counts. When several machines grade,
+ * each saves these, so that merging their results doesn't need the files.
  *
  * @param digest from {@link Digests#ofSubmission}
  * @param labs the labs to grade it for, each with the digests of its sources
@@ -57,8 +57,8 @@ public record InspectedSubmission(
    */
   public static List<InspectedSubmission> all(
       List<AttemptDetector> labs, List<Submission> submissions) {
-    List<InspectedSubmission> all = new ArrayList<>();
-    Set<String> solved = new HashSet<>();
+    List<InspectedSubmission> inspected = new ArrayList<>();
+    Set<String> labsWithSolutions = new HashSet<>();
     for (Submission submission : submissions) {
       Map<String, Content> contents = new HashMap<>();
       Map<String, List<String>> sources = new TreeMap<>();
@@ -69,7 +69,7 @@ public record InspectedSubmission(
         contents.put(lab.name(), content);
         if (content == Content.SOLUTION) {
           sources.put(lab.name(), lab.digests(submission, intake));
-          solved.add(lab.name());
+          labsWithSolutions.add(lab.name());
         } else if (intake instanceof Intake.Refused refused && !refused.isMissing()) {
           sources.put(lab.name(), List.of());
           whyUnclear = refused.reason();
@@ -79,11 +79,12 @@ public record InspectedSubmission(
       if (!hasSolution && !contents.containsValue(Content.STUBS)) {
         labs.forEach(lab -> sources.put(lab.name(), List.of()));
       }
-      all.add(of(submission, sources, hasSolution, whyUnclear));
+      inspected.add(of(submission, sources, hasSolution, whyUnclear));
     }
-    Set<String> meant = solved.isEmpty() ? Set.of(labs.get(0).name()) : solved;
-    all.forEach(one -> one.labs.keySet().retainAll(meant));
-    return all;
+    Set<String> intendedLabs =
+        labsWithSolutions.isEmpty() ? Set.of(labs.get(0).name()) : labsWithSolutions;
+    inspected.forEach(submission -> submission.labs.keySet().retainAll(intendedLabs));
+    return inspected;
   }
 
   public SubmissionId id() {

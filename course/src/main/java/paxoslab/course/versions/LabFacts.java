@@ -23,7 +23,10 @@ record LabFacts(List<SubmittedVersion> versions, List<PersonalDeadline> deadline
         .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()));
   }
 
-  /** Gives the versions of one submission to other authors, who are lines in the list of people. */
+  /**
+   * Assigns the versions of one submission to other authors, given as indexes of mentions in {@link
+   * CoursePeople}.
+   */
   void replaceAuthors(
       List<SubmittedVersion> ofSubmission, List<Integer> authors, CoursePeople people) {
     List<SubmittedVersion> ofFormerAuthors = new ArrayList<>(ofSubmission);

@@ -45,17 +45,24 @@ public record LabSchedule(Map<String, CourseRubric> rubrics) {
     return labs().stream().skip(labs().indexOf(lab) + 1L).filter(version.labs::contains);
   }
 
-  /** True if it was handed in nearer to the deadline of an earlier lab that it contains. */
+  /**
+   * True if the version is only a draft of this lab: it was submitted nearer to the deadline of an
+   * earlier lab that it contains.
+   */
   boolean isDraft(SubmittedVersion version, String lab) {
     return earlierLabsIn(version, lab)
         .anyMatch(earlier -> isNearer(due(earlier), due(lab), version.timeOrFirstSeen()));
   }
 
+  /** True if this is the last lab that the version contains, and it is more than a draft. */
   boolean isLastAndNoDraft(SubmittedVersion version, String lab) {
     return laterLabsIn(version, lab).findAny().isEmpty() && !isDraft(version, lab);
   }
 
-  /** True if each later lab that it contains is due with this one, or further from its time. */
+  /**
+   * True if the version may be meant for this lab. Each later lab in it must have the same
+   * deadline, or one that is further from the submission time.
+   */
   boolean mayBeFor(SubmittedVersion version, String lab) {
     return laterLabsIn(version, lab)
         .allMatch(
@@ -107,6 +114,9 @@ public record LabSchedule(Map<String, CourseRubric> rubrics) {
         .anyMatch(earlier -> isExtendedBy(earlier, deadline));
   }
 
+  /**
+   * True if a personal deadline is after both this lab's and that of a later lab in the version.
+   */
   boolean extendsLaterLab(Instant deadline, SubmittedVersion version, String lab) {
     return isExtendedBy(lab, deadline)
         && laterLabsIn(version, lab)

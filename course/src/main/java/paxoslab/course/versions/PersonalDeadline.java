@@ -10,15 +10,15 @@ import paxoslab.course.DateNotes;
 import paxoslab.course.Student;
 
 /**
- * The fact that a table gave a student their own deadline for a lab.
+ * A student's own deadline for a lab, as a roster gave it.
  *
- * @param student the student's line in the list of people
+ * @param student the index of the student's mention in the list of people
  * @param table the table's file name, if it is known
  * @param due null if the date is unreadable
  * @param notes whether it is a platform's extension, and the cell of an unreadable date
- * @param onlyFor the digest of the files, if the deadline is for a later lab in them. It then
- *     applies to this lab only if those files are the student's first version, because one
- *     assignment may collect both labs
+ * @param onlyFor usually null. If the deadline was meant for a later lab in the same submission,
+ *     this is that submission's digest. The deadline then applies to this lab only if the
+ *     submission is the student's first version of it, because one assignment may collect both labs
  */
 record PersonalDeadline(
     int student,
@@ -35,7 +35,9 @@ record PersonalDeadline(
     return Optional.of(new PersonalDeadline(student, table, row.due(), notes, null));
   }
 
-  /** The deadline that applies: an unreadable one, which holds the grade, or else the latest. */
+  /**
+   * The deadline that applies: an unreadable one, which puts the grade on hold, or else the latest.
+   */
   static Optional<PersonalDeadline> latest(Stream<PersonalDeadline> deadlines) {
     return deadlines.max(
         Comparator.comparing(deadline -> Objects.requireNonNullElse(deadline.due, Instant.MAX)));

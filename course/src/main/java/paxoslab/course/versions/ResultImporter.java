@@ -21,12 +21,19 @@ import paxoslab.course.results.GradeResult;
 import paxoslab.course.versions.SubmittedVersion.State;
 
 /**
- * Brings one lab's facts in line with its folder {@code submissions}. A result that no version
- * explains becomes a version that counts. Earlier releases saved no versions, so this is also how
- * their folders open.
+ * Updates one lab's recorded {@link SubmittedVersion}s to match the results on disk, which the
+ * staff may have deleted, put back or copied in.
+ *
+ * <p>The folder {@code submissions} has a subfolder for each result that counts for a grade. A
+ * result belongs to a version if the version has its name and the digest of the graded files. For
+ * any other result, this class <i>imports</i> a version, and sets the student's other versions
+ * aside so that it counts. Earlier releases saved no versions, so this also migrates their folders.
+ *
+ * <p>{@link #reconcile} runs when a results folder is opened. {@link #restore} and {@link
+ * #enforceRestored} run when the staff bring back replaced results.
  */
 public final class ResultImporter {
-  /** Stands for the digest in a damaged result. */
+  /** Stands in for the digest of a submission whose result is unreadable. */
   static final String UNKNOWN_DIGEST = "unknown";
 
   private final CourseFacts facts;
@@ -34,7 +41,10 @@ public final class ResultImporter {
   private final String lab;
   private final Roster savedRoster;
 
-  /** By person: the digests of the files that were imported or restored. */
+  /**
+   * By person number: the digests of the submissions that were imported or restored, and so should
+   * count.
+   */
   private final Map<Integer, Set<String>> wantedDigests = new HashMap<>();
 
   /** The saved roster supplies the dates of imported versions. */
@@ -46,43 +56,45 @@ public final class ResultImporter {
   }
 
   /**
-   * Notices deleted, returned and unknown results.
+   * Updates the versions for results that were deleted, were put back or are unknown.
    *
    * @param names the folders in {@code submissions}
    * @param results the readable results in them
    */
   public void reconcile(List<String> names, Map<String, GradeResult> results) {
-    List<SubmittedVersion> all = facts.lab(lab).versions();
+    List<SubmittedVersion> labVersions = facts.lab(lab).versions();
+    // Forget versions imported from a result that turns out to be shared by unrelated people.
     Set<String> mixedUp = people.separateMixedUp(lab);
-    all.removeIf(version -> version.isImported && mixedUp.contains(version.resultName));
+    labVersions.removeIf(version -> version.isImported && mixedUp.contains(version.resultName));
     Set<String> present = new HashSet<>(names);
-    Set<String> explained = new HashSet<>();
+    Set<String> accountedFor = new HashSet<>();
     for (List<SubmittedVersion> versions : facts.lab(lab).versionsByPerson(people).values()) {
-      followDeletion(versions, present, results);
+      applyDeletionOrReturn(versions, present, results);
       for (SubmittedVersion version : versions) {
         GradeResult result = results.get(version.resultName);
         if (version.resultName != null && (result == null || version.files.produced(result))) {
-          explained.add(version.resultName);
+          accountedFor.add(version.resultName);
         }
       }
     }
-    people.findResults(lab, names, explained);
-    Map<String, String> digests = new HashMap<>();
+    people.findResults(lab, names, accountedFor);
+    Map<String, String> unknownResults = new HashMap<>();
     for (String name : names) {
       GradeResult result = results.get(name);
-      if (!explained.contains(name)) {
-        digests.put(name, result == null ? UNKNOWN_DIGEST : result.basis().submission());
+      if (!accountedFor.contains(name)) {
+        unknownResults.put(name, result == null ? UNKNOWN_DIGEST : result.basis().submission());
       }
     }
-    if (all.isEmpty() && people.savedFacts().isEmpty()) {
+    boolean isFromEarlierRelease = labVersions.isEmpty() && people.savedFacts().isEmpty();
+    if (isFromEarlierRelease) {
       importDatesWithoutResults();
     }
-    activate(digests);
+    activateAll(unknownResults);
     setAsideOthers();
   }
 
   /** Deleting a student's result removes their versions, and putting it back undoes that. */
-  private static void followDeletion(
+  private static void applyDeletionOrReturn(
       List<SubmittedVersion> versions, Set<String> present, Map<String, GradeResult> results) {
     Predicate<SubmittedVersion> hasResult =
         version -> {
@@ -106,6 +118,7 @@ public final class ResultImporter {
     }
   }
 
+  /** Imports the saved roster's dates for the students who haven't submitted yet. */
   private void importDatesWithoutResults() {
     for (Student row : savedRoster.students()) {
       int person = people.person(row);
@@ -120,7 +133,10 @@ public final class ResultImporter {
 
   /**
    * Activates the versions of restored results, even if the staff had deleted their students'
-   * results. {@code names} are the folders in {@code submissions}.
+   * results.
+   *
+   * @param digests the digest of each restored result's submission, by the result's name
+   * @param names the folders in {@code submissions}
    */
   public void restore(Map<String, String> digests, List<String> names) {
     for (SubmittedVersion version : facts.lab(lab).versions()) {
@@ -131,12 +147,14 @@ public final class ResultImporter {
     }
     people.findResults(
         lab, Stream.concat(names.stream(), digests.keySet().stream()).toList(), Set.copyOf(names));
-    activate(digests);
+    activateAll(digests);
   }
 
   /**
-   * Completes {@link #restore}: where a restored version doesn't count by itself, sets the
-   * student's others aside.
+   * Completes {@link #restore}. If another version still wins over a restored one, sets the
+   * student's other versions aside.
+   *
+   * @param outcome the grades as computed after {@link #restore}
    */
   public void enforceRestored(LabOutcome outcome) {
     for (VersionDecision counting : outcome.decisions(VersionVerdict.COUNTS)) {
@@ -145,6 +163,7 @@ public final class ResultImporter {
     setAsideOthers();
   }
 
+  /** For each person in {@link #wantedDigests}, sets all other versions aside. */
   private void setAsideOthers() {
     for (SubmittedVersion version : facts.lab(lab).versions()) {
       Set<String> wanted = wantedDigests.get(people.personAt(version.author));
@@ -155,33 +174,32 @@ public final class ResultImporter {
   }
 
   /**
-   * Gives each result an active version. Takes the digests of their files, by the results' names.
+   * Gives each of these results an active version for each of its authors.
+   *
+   * @param digests the digest of each result's submission, by the result's name
    */
-  private void activate(Map<String, String> digests) {
+  private void activateAll(Map<String, String> digests) {
     Map<Integer, List<SubmittedVersion>> versionsByPerson = facts.lab(lab).versionsByPerson(people);
     Map<String, String> submissionNames = people.works().counting(lab);
-    new TreeMap<>(people.works().results(lab))
-        .forEach(
-            (person, indexedNames) -> {
-              List<SubmittedVersion> versions = versionsByPerson.getOrDefault(person, List.of());
-              Set<String> resultNames = new TreeSet<>(indexedNames);
-              versions.stream()
-                  .filter(SubmittedVersion::wasCounting)
-                  .forEach(version -> resultNames.add(version.resultName));
-              for (String resultName : resultNames) {
-                String digest = digests.get(resultName);
-                if (digest != null) {
-                  activate(
-                      person,
-                      versions,
-                      resultName,
-                      new SubmissionId(
-                          submissionNames.getOrDefault(resultName, resultName), digest));
-                }
-              }
-            });
+    Map<Integer, Set<String>> resultsByPerson = new TreeMap<>(people.works().results(lab));
+    for (Map.Entry<Integer, Set<String>> entry : resultsByPerson.entrySet()) {
+      int person = entry.getKey();
+      List<SubmittedVersion> versions = versionsByPerson.getOrDefault(person, List.of());
+      Set<String> resultNames = new TreeSet<>(entry.getValue());
+      versions.stream()
+          .filter(SubmittedVersion::wasCounting)
+          .forEach(version -> resultNames.add(version.resultName));
+      for (String resultName : resultNames) {
+        String digest = digests.get(resultName);
+        if (digest != null) {
+          String submissionName = submissionNames.getOrDefault(resultName, resultName);
+          activate(person, versions, resultName, new SubmissionId(submissionName, digest));
+        }
+      }
+    }
   }
 
+  /** Activates a person's versions with these files, or imports one if there is none. */
   private void activate(
       int person, List<SubmittedVersion> versions, String resultName, SubmissionId files) {
     List<SubmittedVersion> matching =
@@ -190,11 +208,13 @@ public final class ResultImporter {
       return;
     }
     wantedDigests.computeIfAbsent(person, key -> new HashSet<>()).add(files.digest());
+    // The version that counted so far loses the staff's preference, if it had that.
     versions.stream()
         .filter(SubmittedVersion::wasCounting)
         .forEach(displaced -> displaced.acceptance = SubmittedVersion.Acceptance.NONE);
-    for (SubmittedVersion version :
-        matching.isEmpty() ? List.of(importVersion(person, resultName, files)) : matching) {
+    List<SubmittedVersion> toActivate =
+        matching.isEmpty() ? List.of(importVersion(person, resultName, files)) : matching;
+    for (SubmittedVersion version : toActivate) {
       version.state = State.ACTIVE;
       version.resultName = resultName;
     }
@@ -203,7 +223,7 @@ public final class ResultImporter {
   private SubmittedVersion importVersion(int person, String resultName, SubmissionId files) {
     int author =
         people.works().authors(lab, files.name()).stream()
-            .filter(line -> people.personAt(line) == person)
+            .filter(mention -> people.personAt(mention) == person)
             .findFirst()
             .orElse(person);
     SubmittedVersion version = new SubmittedVersion(files, author, Instant.now());
@@ -226,20 +246,20 @@ public final class ResultImporter {
   private Optional<Student> savedRow(int person, String resultName) {
     List<Student> rows = savedRoster.students(resultName);
     // Namesakes without an id can only be distinguished by their results.
-    return rowOf(person, rows)
-        .or(() -> rowOf(Student.NOBODY, rows))
-        .or(() -> rowOf(person, savedRoster.students()));
+    return lastRowOf(person, rows)
+        .or(() -> lastRowOf(Student.NOBODY, rows))
+        .or(() -> lastRowOf(person, savedRoster.students()));
   }
 
-  private Optional<Student> rowOf(int person, List<Student> rows) {
+  private Optional<Student> lastRowOf(int person, List<Student> rows) {
     return rows.stream()
         .filter(row -> people.person(row) == person)
         .reduce((earlier, later) -> later);
   }
 
   /**
-   * A saved row has the time that counts, and beside it the download's, which the staff may have
-   * corrected.
+   * Reconstructs a submission time and its origin from a saved row. The row has the time that
+   * counts, and may also have the platform's own time. If they differ, the staff have corrected it.
    */
   private SubmissionTime savedTime(Student row, SubmissionId files) {
     CourseZone zone = facts.schedule.rubric(lab).zone();
@@ -248,9 +268,9 @@ public final class ResultImporter {
     if (time == null) {
       return saved;
     }
-    Optional<OffsetDateTime> delivered = DateColumn.withOffset(row.dateNotes().delivered());
-    if (delivered.isPresent()) {
-      return SubmissionTime.fromPlatform(delivered.get().toInstant(), zone).correctedTo(saved);
+    Optional<OffsetDateTime> platformTime = DateColumn.withOffset(row.dateNotes().delivered());
+    if (platformTime.isPresent()) {
+      return SubmissionTime.fromPlatform(platformTime.get().toInstant(), zone).correctedTo(saved);
     }
     return people.works().hasWorksheet(lab, files.name())
         ? SubmissionTime.fromPlatform(time, zone)

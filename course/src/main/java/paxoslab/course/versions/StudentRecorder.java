@@ -15,8 +15,21 @@ import paxoslab.course.versions.SubmittedVersion.Acceptance;
 import paxoslab.course.versions.SubmittedVersion.State;
 
 /**
- * Records what a delivery says about one student in one lab: a version, its time, and a personal
+ * Records what one grading command says about one student in one lab: a {@link SubmittedVersion},
+ * its submission time, and free late days. {@link DeadlineRecorder} records their personal
  * deadline.
+ *
+ * <p>There are two sources, both given as {@link Student}s. An <i>entry</i> is what the learning
+ * platform's download says, and a <i>row</i> is what the roster says. A time that the staff wrote
+ * into the roster corrects the platform's. The staff often give the same files or roster again, so
+ * most of this class decides whether a time repeats a known one, corrects it, or reveals a new
+ * upload.
+ *
+ * <p>A student can have several versions, of which {@link GradeCalculator} later picks the one that
+ * <i>counts</i> for the grade. A version that is <i>set aside</i> can't be picked.
+ *
+ * <p>A <i>repair</i> is a submission that the staff have unpacked and fixed. It is a new version,
+ * but has the time of the upload from which it was made.
  */
 final class StudentRecorder {
   private static final Student NO_DATES = Student.of("");
@@ -26,8 +39,8 @@ final class StudentRecorder {
   private final LabSchedule schedule;
   private final String lab;
 
-  /** The student's line in the list of people. */
-  private final int line;
+  /** Identifies the student: the index of a row or entry about them in {@link CoursePeople}. */
+  private final int mention;
 
   /** The student's versions of this lab, in the order of their arrival. */
   private final List<SubmittedVersion> versions;
@@ -38,20 +51,24 @@ final class StudentRecorder {
   /** The roster's file name. A table with the same name replaces what the earlier one said. */
   private final @Nullable String table;
 
+  private final DeadlineRecorder deadlines;
+
   StudentRecorder(
       DeliveryRecorder context,
       String lab,
-      int line,
+      int mention,
       List<SubmittedVersion> versions,
       List<Student> rows) {
     this.context = context;
     this.people = context.facts.people;
     this.schedule = context.facts.schedule;
     this.lab = lab;
-    this.line = line;
+    this.mention = mention;
     this.versions = versions;
     this.rows = rows;
     this.table = context.delivery.rosterName();
+    this.deadlines =
+        new DeadlineRecorder(context, lab, mention, rows.isEmpty() ? null : context.roster);
   }
 
   /**
@@ -61,22 +78,26 @@ final class StudentRecorder {
     Student entry = bestMatch(entries, submission.name());
     Student row = bestMatch(rows, submission.name());
     SubmissionTime stated =
-        time(row).isFromStaff()
-            ? time(entry).correctedTo(time(row))
-            : time(row).orElse(time(entry));
+        statedTime(row).isFromStaff()
+            ? statedTime(entry).correctedTo(statedTime(row))
+            : statedTime(row).orElse(statedTime(entry));
+    // A version that was imported from an unreadable result gets its real digest now.
     SubmissionId damaged = new SubmissionId(submission.name(), ResultImporter.UNKNOWN_DIGEST);
     versionsOf(damaged).forEach(version -> version.files = submission.id());
 
     SubmittedVersion version;
     if (versionsOf(submission.id()).isEmpty()) {
-      Student waiting =
-          bestMatch(people.pending.of(people.personAt(line), entries), submission.name());
-      row = row.dated(waiting, Set.of());
-      SubmissionTime repaired =
+      // An earlier roster may have given dates for these files before they arrived.
+      Student pendingRow =
+          bestMatch(people.pending.of(people.personAt(mention), entries), submission.name());
+      row = row.dated(pendingRow, Set.of());
+      SubmissionTime timeBeforeRepair =
           isRepair(submission, entry)
               ? timeOfLastUpload(submission.name())
               : SubmissionTime.UNKNOWN;
-      version = add(submission.id(), stated.orElse(repaired).orElse(time(waiting)));
+      version =
+          addVersion(
+              submission.id(), stated.orElse(timeBeforeRepair).orElse(statedTime(pendingRow)));
     } else {
       version = recordKnownFiles(submission, entry, stated);
     }
@@ -84,18 +105,19 @@ final class StudentRecorder {
     version.sources = submission.labs().getOrDefault(lab, List.of());
     version.state = State.ACTIVE;
     String replyTo = row.replyTo().isEmpty() ? entry.replyTo() : row.replyTo();
-    for (SubmittedVersion sameFiles : versionsOf(submission.id())) {
-      sameFiles.replyTo = replyTo.isEmpty() ? sameFiles.replyTo : replyTo;
+    if (!replyTo.isEmpty()) {
+      versionsOf(submission.id()).forEach(sameFiles -> sameFiles.replyTo = replyTo);
     }
     recordFreeDays(row, List.of(version));
-    recordDeadlineWithFiles(row, version);
+    deadlines.recordWithFiles(row, version);
     recordStaffChoice(version);
     return version;
   }
 
-  /** A platform's submission is an archive, unless the staff have unpacked and repaired it. */
+  /** A submission from a platform is an archive, so a folder must be the staff's repair. */
   private static boolean isRepair(InspectedSubmission submission, Student entry) {
-    return submission.isFolder() && !entry.equals(Student.of(submission.name()));
+    boolean isFromPlatform = !entry.equals(Student.of(submission.name()));
+    return submission.isFolder() && isFromPlatform;
   }
 
   private SubmissionTime timeOfLastUpload(String name) {
@@ -104,10 +126,11 @@ final class StudentRecorder {
         .orElse(SubmissionTime.UNKNOWN);
   }
 
-  private SubmittedVersion add(SubmissionId files, SubmissionTime time) {
-    SubmittedVersion added = new SubmittedVersion(files, line, context.delivery.firstSeen());
+  private SubmittedVersion addVersion(SubmissionId files, SubmissionTime time) {
+    SubmittedVersion added = new SubmittedVersion(files, mention, context.delivery.firstSeen());
     added.time = time;
     for (SubmittedVersion earlier : versions) {
+      // This upload's time may have come first, and been mistaken for a correction.
       earlier.time = earlier.time.withoutTimeOf(time);
       if (earlier.hasSameBytes(added) && earlier.resultName != null) {
         added.resultName = earlier.resultName;
@@ -119,8 +142,8 @@ final class StudentRecorder {
   }
 
   /**
-   * A time that comes with known files repeats, supplies or corrects theirs, or shows that they
-   * were uploaded again.
+   * Handles files that already have a version. Updates that version's time and returns it, or adds
+   * a version if the stated time shows that the student uploaded the files again.
    */
   private SubmittedVersion recordKnownFiles(
       InspectedSubmission submission, Student entry, SubmissionTime stated) {
@@ -131,42 +154,58 @@ final class StudentRecorder {
             .findFirst()
             .orElse(sameFiles.get(0));
     boolean isSameTable = isThisTable(version.time.table());
-    boolean mayCorrect = context.namedLab != null || isRegraded(version) || entry.isFromMoodle();
-
-    if (hasColumn(RosterColumn.SUBMITTED) && !stated.isFromStaff() && isSameTable) {
+    boolean staffClearedTime =
+        hasColumn(RosterColumn.SUBMITTED) && !stated.isFromStaff() && isSameTable;
+    if (staffClearedTime) {
       version.time = version.time.withoutStaffTime();
     }
     if (!version.time.isKnown()) {
       version.time = stated.orElse(version.time);
-    } else if (version.time.matches(stated)) {
+      return version;
+    }
+    if (version.time.matches(stated)) {
+      // It is the same upload, but the staff may have added or changed a correction.
       if (stated.isFromStaff() && (stated.corrected() != null || isSameTable)) {
         version.time = version.time.correctedTo(stated);
       }
-    } else if (stated.isKnown() && !isTimeOfOtherFiles(stated, version, versions)) {
-      if (stated.isFromStaff() && mayCorrect) {
-        correctTime(version, stated);
-      } else if (isReadInAnotherZone(version.time, stated)
-          || (hasOutdatedTime(version) && !isRepair(submission, entry))) {
-        version.time = stated;
-      } else {
-        return add(submission.id(), stated);
-      }
+      return version;
     }
-    return version;
+    if (!stated.isKnown() || isTimeOfOtherFiles(stated, version, versions)) {
+      return version;
+    }
+    // The time differs. Either the saved one was wrong, or the same files were uploaded again,
+    // perhaps for another lab.
+    boolean isAboutThisUpload =
+        context.namedLab != null || isRegraded(version) || entry.isFromMoodle();
+    if (stated.isFromStaff() && isAboutThisUpload) {
+      correctTime(version, stated);
+      return version;
+    }
+    if (isReadInAnotherZone(version.time, stated)
+        || (hasOutdatedTime(version) && !isRepair(submission, entry))) {
+      version.time = stated;
+      return version;
+    }
+    return addVersion(submission.id(), stated);
   }
 
+  /** True if both times are a platform's, and the course's time zone was changed between them. */
   private static boolean isReadInAnotherZone(SubmissionTime saved, SubmissionTime stated) {
     return !saved.isFromStaff()
         && !stated.isFromStaff()
         && !Objects.equals(saved.platformZone(), stated.platformZone());
   }
 
-  /** True if it came with an outdated roster, which still had the time of an earlier version. */
+  /**
+   * True if the version came with an outdated roster, which still had the time of an earlier
+   * version.
+   */
   private boolean hasOutdatedTime(SubmittedVersion version) {
     return isTimeOfOtherFiles(
         version.time, version, versions.subList(0, versions.indexOf(version)));
   }
 
+  /** True if the time is that of a candidate whose files differ from the version's. */
   private static boolean isTimeOfOtherFiles(
       SubmissionTime time, SubmittedVersion version, List<SubmittedVersion> candidates) {
     return candidates.stream()
@@ -178,22 +217,24 @@ final class StudentRecorder {
   }
 
   /**
-   * Also corrects the original of a repair, which shares its time, so that both keep their order.
+   * Corrects the time of all versions with these files. If the time moves earlier, versions that
+   * shared the old time move too, so that a repair doesn't become older than its original.
    */
   private void correctTime(SubmittedVersion version, SubmissionTime staffTime) {
-    SubmissionTime wrong = version.time;
-    Instant right = staffTime.value();
-    boolean isEarlier = right != null && right.isBefore(version.timeOrFirstSeen());
+    SubmissionTime oldTime = version.time;
+    Instant newTime = staffTime.value();
+    boolean movesEarlier = newTime != null && newTime.isBefore(version.timeOrFirstSeen());
     for (SubmittedVersion other : versions) {
-      if (other.hasSameBytes(version) || (isEarlier && other.time.matches(wrong))) {
+      if (other.hasSameBytes(version) || (movesEarlier && other.time.matches(oldTime))) {
         other.time = other.time.correctedTo(staffTime);
       }
     }
   }
 
   /**
-   * Records {@code --regrade} and {@code --lab}, which prefer a version to the newer ones that are
-   * known.
+   * Records that the staff chose this version with {@code --lab} or {@code --regrade}, and sets the
+   * newer versions aside. A version that is not provably newer is set aside even without such a
+   * choice, so that the files given last count.
    */
   private void recordStaffChoice(SubmittedVersion version) {
     boolean isChosen = false;
@@ -201,27 +242,26 @@ final class StudentRecorder {
       version.acceptance = Acceptance.FOR_THIS_LAB;
       isChosen = true;
     } else if (isRegraded(version)) {
-      version.acceptance =
-          version.acceptance == Acceptance.NONE ? Acceptance.REGRADED : version.acceptance;
-      isChosen =
-          schedule.isLastAndNoDraft(version, lab)
-              && schedule
-                  .earlierLabsIn(version, lab)
-                  .noneMatch(earlier -> isFirstIn(earlier, version));
+      if (version.acceptance == Acceptance.NONE) {
+        version.acceptance = Acceptance.REGRADED;
+      }
+      isChosen = isMeantForThisLab(version);
     }
     List<SubmittedVersion> sorted = schedule.oldestFirst(versions, lab);
     for (SubmittedVersion newer : sorted.subList(sorted.indexOf(version) + 1, sorted.size())) {
-      boolean isRival =
+      // GradeCalculator handles two submissions by one student in the same download.
+      boolean isInSameDownload =
           !newer.files.name().equals(version.files.name())
               && context.downloadEntries.containsKey(newer.files.name());
-      if (newer.isActive() && !isRival && (isChosen || isOrderUnknown(version, newer))) {
+      if (newer.isActive() && !isInSameDownload && (isChosen || isOrderUnknown(version, newer))) {
         newer.state = State.SET_ASIDE;
       }
     }
   }
 
   /**
-   * True if the times can't tell which version is newer, so the files that were given last count.
+   * True if the times don't show which version is newer. With several labs, a version without a
+   * time can still be ordered by the labs that it contains.
    */
   private boolean isOrderUnknown(SubmittedVersion given, SubmittedVersion other) {
     if (given.time.isKnown() && other.time.isKnown()) {
@@ -230,13 +270,22 @@ final class StudentRecorder {
     return schedule.isSingleLab();
   }
 
+  /**
+   * True if this is the last lab in the files, they are not a draft of it, and they are not the
+   * student's first version of an earlier lab.
+   */
+  private boolean isMeantForThisLab(SubmittedVersion version) {
+    return schedule.isLastAndNoDraft(version, lab)
+        && schedule.earlierLabsIn(version, lab).noneMatch(earlier -> isFirstIn(earlier, version));
+  }
+
   private boolean isFirstIn(String otherLab, SubmittedVersion version) {
     List<SubmittedVersion> others =
         context
             .facts
             .lab(otherLab)
             .versionsByPerson(people)
-            .getOrDefault(people.personAt(line), List.of());
+            .getOrDefault(people.personAt(mention), List.of());
     return schedule.oldestFirst(others, otherLab).stream()
         .filter(SubmittedVersion::isActive)
         .limit(1)
@@ -247,18 +296,23 @@ final class StudentRecorder {
     return context.delivery.regraded().contains(version.files.name());
   }
 
-  /** Records the row of a student who has no submission in this delivery. The lab must be named. */
+  /**
+   * Records the row of a student who has no files in this command. Call it only if it is known
+   * which lab the roster is for. The row's time applies to the version that counts.
+   */
   void recordDatesWithoutFiles() {
     Optional<SubmittedVersion> counting =
         newest(SubmittedVersion::wasCounting).or(() -> newest(SubmittedVersion::isActive));
     Student row = bestMatch(rows, counting.map(version -> version.files.name()).orElse(""));
-    replaceDeadline(PersonalDeadline.statedIn(row, line, table).orElse(null));
-    if (counting.isEmpty() || !(context.isCorrection() || schedule.isSingleLab())) {
+    deadlines.recordForThisLab(row);
+    // With several labs, a row that comes with other students' files is about a future submission.
+    boolean isAboutKnownFiles = context.isCorrection() || schedule.isSingleLab();
+    if (counting.isEmpty() || !isAboutKnownFiles) {
       return;
     }
     recordFreeDays(row, versions);
     SubmittedVersion version = counting.get();
-    SubmissionTime stated = time(row);
+    SubmissionTime stated = statedTime(row);
     if (isTimeOfOtherFiles(stated, version, versions)) {
       return;
     }
@@ -267,11 +321,13 @@ final class StudentRecorder {
     } else if (hasColumn(RosterColumn.SUBMITTED) && isThisTable(version.time.table())) {
       version.time = version.time.withoutStaffTime();
     } else if (!version.time.matches(stated)) {
-      // A worksheet has the time of the latest upload, which may not be here. So it only fills a
-      // gap.
+      // A platform's table has the time of the latest upload, which the grader may not have seen.
+      // So it only fills in a missing time.
       SubmittedVersion latest =
           newest(other -> other.files.name().equals(version.files.name())).orElse(version);
-      latest.time = latest.time.isKnown() ? latest.time : stated.orElse(latest.time);
+      if (!latest.time.isKnown()) {
+        latest.time = stated.orElse(latest.time);
+      }
     }
   }
 
@@ -279,60 +335,6 @@ final class StudentRecorder {
     if (row.lateDays() != null || hasColumn(RosterColumn.LATE_DAYS)) {
       affected.forEach(version -> version.freeDays = row.lateDays());
     }
-  }
-
-  /** Gives a row's deadline to this lab, unless it is meant for another lab in the same files. */
-  private void recordDeadlineWithFiles(Student row, SubmittedVersion version) {
-    PersonalDeadline stated = PersonalDeadline.statedIn(row, line, table).orElse(null);
-    Instant due = row.due();
-    boolean isForLaterLab =
-        due == null
-            ? !schedule.mayBeFor(version, lab)
-            : schedule.extendsLaterLab(due, version, lab);
-    if (context.namedLab != null) {
-      replaceDeadline(stated);
-    } else if (isForLaterLab) {
-      replaceDeadline(
-          stated == null ? null : stated.limitedTo(version.files),
-          earlier -> version.files.digest().equals(earlier.onlyFor()));
-    } else if (due == null || !schedule.extendsEarlierLab(due, version, lab)) {
-      replaceDeadline(stated);
-    }
-  }
-
-  private void replaceDeadline(@Nullable PersonalDeadline stated) {
-    replaceDeadline(stated, earlier -> true);
-  }
-
-  /** Adds the row's deadline, if it has one, and removes those that the row withdraws. */
-  private void replaceDeadline(
-      @Nullable PersonalDeadline stated, Predicate<PersonalDeadline> isAffected) {
-    List<PersonalDeadline> deadlines = context.facts.lab(lab).deadlines();
-    int person = people.personAt(line);
-    deadlines.removeIf(
-        earlier ->
-            people.personAt(earlier.student()) == person
-                && isAffected.test(earlier)
-                && isWithdrawn(earlier, stated));
-    if (stated != null) {
-      deadlines.add(stated);
-    }
-  }
-
-  private boolean isWithdrawn(PersonalDeadline earlier, @Nullable PersonalDeadline stated) {
-    boolean isSameTable = isThisTable(earlier.table());
-    if (earlier.due() == null) {
-      // The date was unreadable. A worksheet has all of a student's dates, so its silence counts
-      // too.
-      return stated != null
-          || (!rows.isEmpty() && context.roster != null && context.roster.isMoodles());
-    } else if (stated == null) {
-      return hasColumn(RosterColumn.DUE)
-          && earlier.isFromStaff()
-          && (isSameTable || context.isCorrection());
-    }
-    return isSameTable
-        || (stated.isFromStaff() && (context.isCorrection() || !earlier.isFromStaff()));
   }
 
   private boolean isThisTable(@Nullable String name) {
@@ -346,7 +348,7 @@ final class StudentRecorder {
         && context.roster.givenColumns().contains(column);
   }
 
-  private SubmissionTime time(Student source) {
+  private SubmissionTime statedTime(Student source) {
     return SubmissionTime.statedIn(source, table, schedule.rubric(lab).zone());
   }
 
@@ -362,10 +364,10 @@ final class StudentRecorder {
 
   /** Of several rows or entries, the one about this submission and this student. */
   private Student bestMatch(List<Student> candidates, String submission) {
-    Comparator<Student> fit =
+    Comparator<Student> relevance =
         Comparator.comparing(
                 (Student candidate) -> candidate.submission().equalsIgnoreCase(submission))
-            .thenComparing(candidate -> people.person(candidate) == people.personAt(line));
-    return candidates.stream().max(fit).orElse(NO_DATES);
+            .thenComparing(candidate -> people.person(candidate) == people.personAt(mention));
+    return candidates.stream().max(relevance).orElse(NO_DATES);
   }
 }

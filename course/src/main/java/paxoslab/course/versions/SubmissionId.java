@@ -8,6 +8,7 @@ import paxoslab.course.results.GradeResult;
  * @param digest from {@link paxoslab.course.Digests#ofSubmission}
  */
 public record SubmissionId(String name, String digest) {
+  /** True if the result was graded from these files. */
   public boolean produced(GradeResult result) {
     return result.basis().submission().equals(digest);
   }

@@ -8,7 +8,7 @@ import paxoslab.course.DateNotes;
 import paxoslab.course.Student;
 
 /**
- * When a version was handed in.
+ * When a version was submitted, with the origin of that time and any correction by the staff.
  *
  * @param original the time that came with its files
  * @param unreadable the location and text of that time, if it couldn't be read
@@ -78,7 +78,9 @@ record SubmissionTime(
     return new SubmissionTime(original, unreadable, platformZone, correction, staffTime.table);
   }
 
-  /** What remains when the staff empty their cell. */
+  /**
+   * This time without anything that the staff wrote, for when they empty the cell in their table.
+   */
   SubmissionTime withoutStaffTime() {
     return new SubmissionTime(
         platformZone == null ? null : original, unreadable, platformZone, null, null);

@@ -11,9 +11,9 @@ import paxoslab.course.results.GradeResult;
 import paxoslab.course.rubric.Base;
 
 /**
- * The fact that a student handed in some files with a lab in them. A team's submission is a version
- * for each member, and a submission with two labs is a version of each. The fields are saved as
- * JSON under their names.
+ * One student's submission of one lab at one time. A team's submission is a version for each
+ * member, and a submission with two labs is a version of each. The fields are saved as JSON under
+ * their names.
  */
 final class SubmittedVersion {
   /** How the staff have overruled the deadline. */
@@ -36,7 +36,10 @@ final class SubmittedVersion {
 
   SubmissionId files;
 
-  /** The student's line in the list of people. Unlike a person's number, it never changes. */
+  /**
+   * The index of the student's mention in the list of people. Unlike a person's number, it never
+   * changes.
+   */
   int author;
 
   /** When the grader first saw the files. */
@@ -45,7 +48,10 @@ final class SubmittedVersion {
   /** All labs in the files. */
   final SortedSet<String> labs = new TreeSet<>();
 
-  /** The digest of this lab's sources, and a second one if the files have their own base. */
+  /**
+   * The digest of this lab's sources. There is a second digest if the files also have the consensus
+   * protocol that the lab builds on (its base).
+   */
   List<String> sources = List.of();
 
   SubmissionTime time = SubmissionTime.UNKNOWN;
@@ -59,7 +65,10 @@ final class SubmittedVersion {
   Acceptance acceptance = Acceptance.NONE;
   State state = State.ACTIVE;
 
-  /** True if it was inferred from a result, so it is unknown why it came to count. */
+  /**
+   * True if {@link ResultImporter} inferred it from a result, so it is unknown why it came to
+   * count.
+   */
   boolean isImported;
 
   /** The folder in {@code submissions} that has, had or will get its result. */

@@ -17,14 +17,25 @@ import paxoslab.course.scores.Grade;
 import paxoslab.course.versions.SubmittedVersion.Acceptance;
 
 /**
- * Chooses the version that counts for one student in one lab. It goes through the versions from the
- * oldest to the newest, and {@link #rule} says whether each replaces the choice so far.
+ * Chooses which of a student's submitted versions counts for their grade in one lab. The caller
+ * passes the versions to {@link #consider} from the oldest to the newest, and {@link #rule} says
+ * whether each replaces the choice so far.
+ *
+ * <p>If only one lab is graded, the newest version counts. With several labs, students usually
+ * submit their whole project, so a submission for one lab also contains the earlier labs and
+ * perhaps a <i>draft</i> of a later one. Such incidental versions must not lower a grade or make it
+ * late. {@link LabSchedule} infers from the deadlines which lab a version was meant for.
  */
 final class VersionChoice {
+  /** Whether a version replaces the choice so far. */
   private enum Rule {
+    /** It does, even if it earns less. */
     COUNTS,
+    /** It does if it earns more after the late penalty. */
     IF_IT_EARNS_MORE,
+    /** It doesn't, because it came after the deadline. */
     TOO_LATE,
+    /** It doesn't, because it has the same code. */
     UNCHANGED
   }
 
@@ -42,7 +53,10 @@ final class VersionChoice {
   /** The same student's choices in earlier labs. */
   private final Map<String, VersionChoice> earlierLabs;
 
+  /** The oldest version. */
   private @Nullable SubmittedVersion first;
+
+  /** The choice so far. */
   private @Nullable Chosen current;
 
   VersionChoice(
@@ -60,7 +74,9 @@ final class VersionChoice {
 
   /** Takes the next newer version, with its result if it has one. */
   void consider(SubmittedVersion version, @Nullable GradeResult result) {
-    first = first == null ? version : first;
+    if (first == null) {
+      first = version;
+    }
     Rule rule = rule(version);
     if (rule == Rule.UNCHANGED) {
       verdicts.put(version, VersionVerdict.UNCHANGED);
@@ -81,27 +97,43 @@ final class VersionChoice {
     }
   }
 
-  /** The table "Which version counts" in the manual. */
+  /**
+   * Implements the table "Which version counts" in {@code docs/instructor/grading-reference.md}.
+   * Two kinds of version get more lenient rules: one that the staff named with {@code --regrade},
+   * and an imported one, which was inferred from a result that already counted.
+   */
   private Rule rule(SubmittedVersion next) {
     Chosen previous = current;
-    boolean isLabCertain = schedule.isSingleLab() || next.acceptance == Acceptance.FOR_THIS_LAB;
-    if (previous != null
-        && (isLabCertain
-            ? next.files.equals(previous.version.files)
-            : next.hasSameBytes(previous.version))) {
+    if (previous != null && repeatsFiles(next, previous.version)) {
       boolean suppliesTime =
           next.time.isKnown() && !previous.version.time.isKnown() && schedule.mayBeFor(next, lab);
       return suppliesTime ? Rule.COUNTS : Rule.UNCHANGED;
     }
-    if (isLabCertain) {
+    if (isLabCertain(next)) {
       return Rule.COUNTS;
     }
     if (previous == null) {
       return schedule.isDraft(next, lab) && !next.isImported ? Rule.IF_IT_EARNS_MORE : Rule.COUNTS;
     }
-    if (previous.result.status() != Status.GRADED) {
-      return ruleAfterUnusable(previous, next);
-    }
+    return previous.result.status() == Status.GRADED
+        ? ruleAfterGraded(previous, next)
+        : ruleAfterUnusable(previous, next);
+  }
+
+  /**
+   * True if there is only one lab, or the staff assigned the version to this one with {@code
+   * --lab}.
+   */
+  private boolean isLabCertain(SubmittedVersion version) {
+    return schedule.isSingleLab() || version.acceptance == Acceptance.FOR_THIS_LAB;
+  }
+
+  /** True for the same bytes. If the lab is certain, the submission's name must be the same too. */
+  private boolean repeatsFiles(SubmittedVersion next, SubmittedVersion previous) {
+    return isLabCertain(next) ? next.files.equals(previous.files) : next.hasSameBytes(previous);
+  }
+
+  private Rule ruleAfterGraded(Chosen previous, SubmittedVersion next) {
     boolean isRegraded = next.acceptance == Acceptance.REGRADED;
     if (isRegraded && isForThisLab(next)) {
       return Rule.COUNTS;
@@ -116,6 +148,7 @@ final class VersionChoice {
     return isRegraded || next.isImported || replacesDraft ? Rule.IF_IT_EARNS_MORE : Rule.TOO_LATE;
   }
 
+  /** The rule if the choice so far was rejected, or is waiting for the staff's review. */
   private Rule ruleAfterUnusable(Chosen previous, SubmittedVersion next) {
     Student dated = withDatesOf(next);
     Instant time = next.time.isUnreadable() ? next.firstSeen : dated.submitted();
@@ -124,11 +157,11 @@ final class VersionChoice {
         || daysLate(time, dated) <= daysLate(previous.student.submitted(), previous.student)) {
       return Rule.COUNTS;
     }
-    // An open grade must not be settled with the late days of a submission for a later lab.
+    // A grade on hold must not be settled with the late days of a submission for a later lab.
     return previous.result.status().needsStaff() ? Rule.TOO_LATE : Rule.IF_IT_EARNS_MORE;
   }
 
-  /** True if nothing suggests that the student handed it in for another lab. */
+  /** True if nothing suggests that the student submitted the version for another lab. */
   private boolean isForThisLab(SubmittedVersion version) {
     for (VersionChoice earlier : earlierLabs.values()) {
       if (earlier.isFirst(version)) {
@@ -142,14 +175,17 @@ final class VersionChoice {
     return first != null && first.hasSameBytes(version);
   }
 
+  /**
+   * True if the version was submitted for an earlier lab, and merely included code for this one.
+   */
   private boolean cameWithEarlierLab(SubmittedVersion version) {
     Instant time = version.time.value();
     for (String earlier : schedule.labsBefore(lab)) {
       Instant due = schedule.due(earlier);
       VersionChoice choice = earlierLabs.get(earlier);
-      boolean metItsDeadline = time != null && due != null && !time.isAfter(due);
+      boolean metEarlierDeadline = time != null && due != null && !time.isAfter(due);
       boolean countedThere = choice != null && choice.hasCounted(version);
-      if ((metItsDeadline || countedThere) && !schedule.areDueTogether(earlier, lab)) {
+      if ((metEarlierDeadline || countedThere) && !schedule.areDueTogether(earlier, lab)) {
         return true;
       }
     }
@@ -157,10 +193,10 @@ final class VersionChoice {
   }
 
   /** True if these files count, or did until a newer version came. */
-  boolean hasCounted(SubmittedVersion files) {
+  boolean hasCounted(SubmittedVersion version) {
     for (Map.Entry<SubmittedVersion, VersionVerdict> entry : verdicts.entrySet()) {
       VersionVerdict verdict = entry.getValue();
-      if (entry.getKey().hasSameBytes(files)
+      if (entry.getKey().hasSameBytes(version)
           && (verdict == VersionVerdict.COUNTS || verdict == VersionVerdict.REPLACED)) {
         return true;
       }
@@ -172,14 +208,15 @@ final class VersionChoice {
     if (result.status().needsStaff() || (current != null && version.time.isUnreadable())) {
       return false;
     }
-    BigDecimal toBeat = current == null ? BigDecimal.ZERO : share(current.result, current.student);
-    return share(result, withDatesOf(version)).compareTo(toBeat) > 0;
+    BigDecimal toBeat =
+        current == null ? BigDecimal.ZERO : scoreFraction(current.result, current.student);
+    return scoreFraction(result, withDatesOf(version)).compareTo(toBeat) > 0;
   }
 
   /**
    * The fraction of the points left after the late penalty. Two results may have different totals.
    */
-  private BigDecimal share(GradeResult result, Student dated) {
+  private BigDecimal scoreFraction(GradeResult result, Student dated) {
     return Grade.of(result, dated, schedule.rubric(lab), List.of())
         .inTime()
         .divide(BigDecimal.valueOf(Math.max(1, result.points())), MathContext.DECIMAL64);
@@ -189,7 +226,10 @@ final class VersionChoice {
     return schedule.rubric(lab).late().daysLate(time, dated.dueOr(schedule.due(lab)));
   }
 
-  /** A version without a time is at least as late as the one that it replaces. */
+  /**
+   * The student with a version's dates. Whatever the version lacks comes from the choice so far, so
+   * a version without a time is as late as the one that it replaces.
+   */
   Student withDatesOf(SubmittedVersion version) {
     Student previous = current == null ? student : current.student;
     Instant time = version.time.isKnown() ? version.time.value() : previous.submitted();
@@ -208,6 +248,12 @@ final class VersionChoice {
     return withDeadline(null, null);
   }
 
+  /**
+   * The student with a submission time and their latest personal deadline.
+   *
+   * @param firstDigest the version's digest if it is the student's first, because some deadlines
+   *     apply only then (see {@link PersonalDeadline#onlyFor}); otherwise null
+   */
   private Student withDeadline(@Nullable Instant time, @Nullable String firstDigest) {
     return PersonalDeadline.latest(
             deadlines.stream()
@@ -218,6 +264,7 @@ final class VersionChoice {
         .orElseGet(() -> student.withDates(time, null, DateNotes.NONE));
   }
 
+  /** Notes the version's unreadable time on the student, which can put the grade on hold. */
   private static Student withUnreadableTime(Student dated, SubmittedVersion version) {
     DateNotes notes = dated.dateNotes();
     String cell = Objects.requireNonNull(version.time.unreadable());
@@ -228,7 +275,8 @@ final class VersionChoice {
   }
 
   /**
-   * The version that counts. Its grade is held if a newer one with an unreadable time might count.
+   * The version that counts. If a newer one lost but has an unreadable time, it might have won, so
+   * the student is marked with that unreadable time.
    */
   Optional<Chosen> chosen() {
     Chosen chosen = current;
