@@ -14,26 +14,27 @@ import paxoslab.os.HeldFiles;
 import paxoslab.trace.files.Folders;
 
 /**
- * The work in progress on one submission: a folder for each base that it is graded on, with the
- * result so far and its traces. They are on disk, so the finished tests survive a killed worker.
+ * The work in progress on one submission. {@link BetterBase} may grade it twice: on the reference
+ * consensus protocol, and then on the student's own. Each attempt has a folder with the result so
+ * far and its traces, so the finished tests survive a killed worker.
  *
  * @param file the submission's result file
  */
-record Attempts(GradingSettings job, Path file) {
+record Attempts(GradingSettings settings, Path file) {
   private static final String SO_FAR = "so-far.json";
 
-  private Path all() {
+  private Path attemptsFolder() {
     return file.resolveSibling(".attempts");
   }
 
-  /** The folder for grading with the job's own settings. */
+  /** The folder for the first attempt, which is often the only one. */
   Path first() {
-    return all().resolve("first");
+    return attemptsFolder().resolve("first");
   }
 
   /** The folder for grading again on the student's own base. */
   Path second() {
-    return all().resolve("second");
+    return attemptsFolder().resolve("second");
   }
 
   /** Saves the result that an attempt has if it gets no further. */
@@ -51,7 +52,7 @@ record Attempts(GradingSettings job, Path file) {
     } else if (second.status() == Status.OUT_OF_TIME) {
       String reason =
           "all tests ran on the reference base, but the time limit of %d s ended while they ran on the submission's own";
-      return finish(first.outOfTime(reason.formatted(job.limitSeconds())), first());
+      return finish(first.outOfTime(reason.formatted(settings.limitSeconds())), first());
     }
     return finish(first);
   }
@@ -64,10 +65,10 @@ record Attempts(GradingSettings job, Path file) {
   private GradeResult finish(GradeResult result, Path folder) throws IOException {
     Files.createDirectories(folder);
     try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
-      for (Path one : files) {
-        if (!one.endsWith(SO_FAR)) {
-          Path to = file.resolveSibling(one.getFileName());
-          HeldFiles.move(one, to, StandardCopyOption.REPLACE_EXISTING);
+      for (Path source : files) {
+        if (!source.endsWith(SO_FAR)) {
+          Path target = file.resolveSibling(source.getFileName());
+          HeldFiles.move(source, target, StandardCopyOption.REPLACE_EXISTING);
         }
       }
     }
@@ -79,11 +80,11 @@ record Attempts(GradingSettings job, Path file) {
   /** Writes the result of a worker that was killed at the time limit. */
   GradeResult finishKilled(Submission submission) throws IOException {
     String reason = "the time limit of %d s ended before any test finished";
-    GradeResult none =
-        job.notRun(submission, Status.OUT_OF_TIME, reason.formatted(job.limitSeconds()));
-    GradeResult first = soFar(first(), submission).orElse(none);
+    GradeResult notRun =
+        settings.notRun(submission, Status.OUT_OF_TIME, reason.formatted(settings.limitSeconds()));
+    GradeResult first = soFar(first(), submission).orElse(notRun);
     return Files.isDirectory(second())
-        ? finish(first, soFar(second(), submission).orElse(none))
+        ? finish(first, soFar(second(), submission).orElse(notRun))
         : finish(first);
   }
 
@@ -93,6 +94,6 @@ record Attempts(GradingSettings job, Path file) {
   }
 
   void delete() throws IOException {
-    Folders.delete(all());
+    Folders.delete(attemptsFolder());
   }
 }

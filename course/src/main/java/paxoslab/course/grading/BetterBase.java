@@ -15,21 +15,27 @@ public final class BetterBase {
   /** Grades the submission once. */
   public interface Attempt {
     /** Writes the result's traces and diagrams into the folder. */
-    GradeResult grade(GradingSettings job, Path folder) throws IOException;
+    GradeResult grade(GradingSettings settings, Path folder) throws IOException;
   }
 
   private BetterBase() {}
 
   /** Writes the result that counts to the file, with its traces and diagrams beside it. */
-  public static void grade(GradingSettings job, Path file, Attempt attempt) throws IOException {
-    long began = System.nanoTime();
-    Attempts attempts = new Attempts(job, file);
+  public static void grade(GradingSettings settings, Path file, Attempt attempt)
+      throws IOException {
+    long startNanos = System.nanoTime();
+    Attempts attempts = new Attempts(settings, file);
     try {
-      GradeResult result = attempt.grade(job, Files.createDirectories(attempts.first()));
-      if (job.orOwn() && result.status() == Status.GRADED && result.earned() < result.points()) {
-        long left = job.limitSeconds() - TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - began);
-        GradingSettings own = job.onOwnPeers((int) Math.max(0, left));
-        attempts.finish(result, attempt.grade(own, Files.createDirectories(attempts.second())));
+      GradeResult result = attempt.grade(settings, Files.createDirectories(attempts.first()));
+      if (settings.orOwn()
+          && result.status() == Status.GRADED
+          && result.earned() < result.points()) {
+        long secondsLeft =
+            settings.limitSeconds()
+                - TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos);
+        GradingSettings onOwnBase = settings.onOwnPeers((int) Math.max(0, secondsLeft));
+        attempts.finish(
+            result, attempt.grade(onOwnBase, Files.createDirectories(attempts.second())));
       } else {
         attempts.finish(result);
       }

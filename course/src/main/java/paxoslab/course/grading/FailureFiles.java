@@ -43,17 +43,17 @@ final class FailureFiles {
   private static final int MAX_DRAWN_EVENTS = 20_000;
 
   /** The size limit of a compressed trace, in bytes, so that 200 students don't fill a disk. */
-  private static final long LONGEST_TRACE = 2_000_000;
+  private static final long MAX_TRACE_BYTES = 2_000_000;
 
   private static final String NO_TRACE =
       "  No trace is stored, because even an abbreviated one exceeds %d MB.\n"
-          .formatted(LONGEST_TRACE / 1_000_000);
+          .formatted(MAX_TRACE_BYTES / 1_000_000);
 
   /**
    * Rules whose violations only the peers' process can observe. A hostile peer could suppress the
    * report, so the grader has only that process's attestation that they held.
    */
-  private static final Set<String> ATTESTED =
+  private static final Set<String> ATTESTED_RULES =
       Set.of(
           Rules.VALUES_RELEASED.id(),
           LabRules.MEMORY_RELEASED.id(),
@@ -68,13 +68,13 @@ final class FailureFiles {
   private final Optional<DiagramMaker> diagrams = DiagramMaker.find();
 
   /** The label of the first test part that hit each bug, keyed by the violation in the full run. */
-  private final Map<List<String>, String> found = new HashMap<>();
+  private final Map<List<String>, String> firstByOriginal = new HashMap<>();
 
   /**
-   * As {@link #found}, but keyed by the reported violation. Full runs may differ yet shrink to the
-   * same one.
+   * As {@link #firstByOriginal}, but keyed by the reported violation. Full runs may differ yet
+   * shrink to the same one.
    */
-  private final Map<List<String>, String> reported = new HashMap<>();
+  private final Map<List<String>, String> firstByReported = new HashMap<>();
 
   /**
    * Creates the writer for one submission.
@@ -90,7 +90,7 @@ final class FailureFiles {
   PartResult describe(LessonResult result, SeedKind part) {
     LessonMethod lesson = result.lesson();
     Stream<SeedRun> failed = result.runs().stream().filter(run -> !run.passed());
-    Stream<Finding> advice = result.runs().stream().flatMap(run -> run.advice().stream());
+    Stream<Finding> warnings = result.runs().stream().flatMap(run -> run.advice().stream());
     return new PartResult(
         lesson.id(),
         lesson.title(),
@@ -101,18 +101,18 @@ final class FailureFiles {
         result.passed(),
         result.runs().stream().map(SeedRun::seed).toList(),
         failed.map(SeedRun::seed).toList(),
-        result.passed() ? null : failing(result, part.label(lesson.id())),
-        advice.map(Finding::rule).distinct().sorted().toList(),
+        result.passed() ? null : describeFailure(result, part.label(lesson.id())),
+        warnings.map(Finding::rule).distinct().sorted().toList(),
         lesson.attested(),
         lesson.topicTitle());
   }
 
-  private Failing failing(LessonResult result, String label) {
+  private Failing describeFailure(LessonResult result, String label) {
     SeedRun run = result.firstFailure().orElseThrow();
     Trace reported = result.told().orElseThrow();
-    Finding raw = run.failure().orElseThrow();
-    Finding finding = reported.failure().orElse(raw);
-    String first = firstAlike(raw, finding, label);
+    Finding original = run.failure().orElseThrow();
+    Finding finding = reported.failure().orElse(original);
+    String sameAs = firstPartWithSameBug(original, finding, label);
     try {
       return new Failing(
           finding.rule(),
@@ -120,9 +120,9 @@ final class FailureFiles {
           finding.text(),
           finding.line(),
           run.seed(),
-          first,
-          first == null ? writeReport(result, run, reported) : null,
-          ATTESTED.contains(finding.rule()),
+          sameAs,
+          sameAs == null ? writeReport(result, run, reported) : null,
+          ATTESTED_RULES.contains(finding.rule()),
           finding.cause(),
           finding.law() == null ? null : finding.law().sentence());
     } catch (IOException e) {
@@ -131,16 +131,15 @@ final class FailureFiles {
   }
 
   /** The earlier test part that failed because of the same bug; null if this is the first. */
-  private @Nullable String firstAlike(Finding raw, Finding shown, String label) {
-    List<String> violation = BugKey.of(raw);
-    if (!found.containsKey(violation)) {
-      // Saved results lack a violation's facts, so violations of a lab's invariant are grouped
-      // here.
-      boolean ofLaw = shown.law() != null && shown.kind() != Finding.Kind.EXPECTATION;
-      List<String> bug = ofLaw ? List.of(shown.facts().key()) : BugKey.of(shown);
-      found.put(violation, reported.computeIfAbsent(bug, k -> label));
+  private @Nullable String firstPartWithSameBug(Finding original, Finding shown, String label) {
+    List<String> violation = BugKey.of(original);
+    if (!firstByOriginal.containsKey(violation)) {
+      // Group the violations of a lab's invariant now, because saved results lack the details.
+      boolean isLabInvariant = shown.law() != null && shown.kind() != Finding.Kind.EXPECTATION;
+      List<String> bug = isLabInvariant ? List.of(shown.facts().key()) : BugKey.of(shown);
+      firstByOriginal.put(violation, firstByReported.computeIfAbsent(bug, key -> label));
     }
-    String first = found.get(violation);
+    String first = firstByOriginal.get(violation);
     return label.equals(first) ? null : first;
   }
 
@@ -148,16 +147,16 @@ final class FailureFiles {
       throws IOException {
     String name = result.lesson().id() + "-" + run.seed();
     if (trace.events().isEmpty()) {
-      return new FailureReport(blocks(result, null), null, null, null);
+      return new FailureReport(reportsByHintLevel(result, null), null, null, null);
     }
     String file = name + ".jsonl.gz";
-    if (!TraceWriter.writeWithin(folder.resolve(file), trace, LONGEST_TRACE)) {
-      Map<String, String> blocks = blocks(result, null);
+    if (!TraceWriter.writeWithin(folder.resolve(file), trace, MAX_TRACE_BYTES)) {
+      Map<String, String> blocks = reportsByHintLevel(result, null);
       blocks.replaceAll((level, block) -> block + NO_TRACE);
       return new FailureReport(blocks, null, null, null);
     }
     if (diagrams.isEmpty() || trace.events().size() > MAX_DRAWN_EVENTS) {
-      return new FailureReport(blocks(result, file), file, null, null);
+      return new FailureReport(reportsByHintLevel(result, file), file, null, null);
     }
     // A diagram shows the trace's first finding, so drop any warnings before the violation.
     List<Finding> violation = trace.failure().stream().toList();
@@ -166,26 +165,30 @@ final class FailureFiles {
     String svg = result.shortest() == null ? null : diagrams.get().svg(shown);
     String story = diagrams.get().story(shown, sources).orElse(null);
     return new FailureReport(
-        blocks(result, file), file, textFile(name + ".svg", svg), textFile(name + ".html", story));
+        reportsByHintLevel(result, file),
+        file,
+        writeIfPresent(name + ".svg", svg),
+        writeIfPresent(name + ".html", story));
   }
 
   /**
    * The failure report at each hint level. Its commands assume that the reader has saved the trace
    * in the project's directory.
    */
-  private Map<String, String> blocks(LessonResult result, @Nullable String trace) {
-    RunAgain again = new RunAgain(folder, folder, "skeleton", null, !graded.isOnOtherPeers());
+  private Map<String, String> reportsByHintLevel(LessonResult result, @Nullable String trace) {
+    RunAgain rerunCommands =
+        new RunAgain(folder, folder, "skeleton", null, !graded.isOnOtherPeers());
     Map<String, String> blocks = new LinkedHashMap<>();
     for (Hints level : Hints.values()) {
       Function<LessonMethod, Optional<Path>> traces =
           lesson -> Optional.ofNullable(trace).map(folder::resolve);
-      Report report = new Report(Palette.PLAIN, again, traces, level, CodeLines.NONE);
+      Report report = new Report(Palette.PLAIN, rerunCommands, traces, level, CodeLines.NONE);
       blocks.put(level.toString(), report.failure(result).strip() + "\n");
     }
     return blocks;
   }
 
-  private @Nullable String textFile(String name, @Nullable String text) throws IOException {
+  private @Nullable String writeIfPresent(String name, @Nullable String text) throws IOException {
     if (text == null) {
       return null;
     }

@@ -11,7 +11,7 @@ import paxoslab.solution.Solution;
 
 /**
  * Estimates what grading a solution costs, from the events of one run of each test. It reads no
- * clock, because the machine that asks is not the one that will grade.
+ * clock, because the estimate may be made on a different machine from the grading.
  */
 public final class GradingCost {
   /** Starting the grader's processes, and compiling the lab and the submission. */
@@ -25,18 +25,19 @@ public final class GradingCost {
 
   private GradingCost() {}
 
-  /** The CPU-seconds of all processes, for all seeds of the job. */
-  public static double seconds(GradingSettings job, Solution solution) {
-    List<LessonMethod> tests = job.lessons().stream().map(job.rubric()::forStudents).toList();
+  /** The CPU-seconds of all processes, for all seeds. */
+  public static double seconds(GradingSettings settings, Solution solution) {
+    List<LessonMethod> tests =
+        settings.lessons().stream().map(settings.rubric()::forStudents).toList();
     Grader grader = new Grader(solution, new RunOptions(0, 1L, false));
     long events = 0;
     for (LessonResult result : grader.score(tests, GradingListener.SILENT).results()) {
-      for (PartPlan plan : job.parts()) {
+      for (PartPlan plan : settings.parts()) {
         if (plan.lesson().id().equals(result.lesson().id())) {
           events += (long) plan.lesson().seeds() * result.runs().get(0).events();
         }
       }
     }
-    return START_SECONDS + events * (job.other() == null ? EVENT_SECONDS : LAB_EVENT_SECONDS);
+    return START_SECONDS + events * (settings.other() == null ? EVENT_SECONDS : LAB_EVENT_SECONDS);
   }
 }

@@ -24,29 +24,37 @@ import paxoslab.course.results.Replacement;
 import paxoslab.course.results.ResultFolder;
 
 /**
- * Grades many submissions in parallel, each in its own worker process.
+ * Grades many submissions in parallel, each in its own worker process. Each of several threads, the
+ * <i>slots</i>, takes a submission from a shared queue, starts a worker, waits for it up to the
+ * time limit, and moves its result into the results folder.
  *
  * <p>Finished results are saved immediately, so the next round resumes after an interruption. A
  * submission is skipped if it has a complete result for the same {@link
  * paxoslab.course.results.ResultInputs}.
  */
 public final class GradingRound {
-  /** How long a failed round waits for its other slots. */
+  /** After one slot has failed, how long to wait for the others to finish. */
   private static final int GRACE_SECONDS = 60;
 
   /** The JVM's exit codes after SIGINT (Ctrl-C) and SIGTERM. */
-  private static final Set<Integer> INTERRUPTED = Set.of(130, 143);
+  private static final Set<Integer> INTERRUPT_STATUSES = Set.of(130, 143);
 
-  private final GradingSettings job;
+  private final GradingSettings settings;
   private final ResultFolder results;
   private final WorkerLauncher launcher;
   private final RoundListener listener;
+
+  /** The running workers. Its monitor also guards {@link #stopped}. */
   private final Set<Worker> workers = new LinkedHashSet<>();
+
   private boolean stopped;
 
   public GradingRound(
-      GradingSettings job, ResultFolder results, WorkerLauncher launcher, RoundListener listener) {
-    this.job = job;
+      GradingSettings settings,
+      ResultFolder results,
+      WorkerLauncher launcher,
+      RoundListener listener) {
+    this.settings = settings;
     this.results = results;
     this.launcher = launcher;
     this.listener = listener;
@@ -57,25 +65,26 @@ public final class GradingRound {
    * may have caused the crash.
    *
    * @param submissions each with the digest of its files
-   * @param again names of submissions to regrade in any case
+   * @param forcedNames names of submissions to regrade in any case
    */
-  public List<Submission> open(Map<Submission, String> submissions, Set<String> again)
+  public List<Submission> open(Map<Submission, String> submissions, Set<String> forcedNames)
       throws IOException {
-    List<Submission> open = new ArrayList<>();
-    for (Map.Entry<Submission, String> each : submissions.entrySet()) {
-      Submission submission = each.getKey();
-      if (again.contains(submission.name()) || !isDone(submission, each.getValue())) {
-        open.add(submission);
+    List<Submission> ungraded = new ArrayList<>();
+    for (Map.Entry<Submission, String> entry : submissions.entrySet()) {
+      Submission submission = entry.getKey();
+      if (forcedNames.contains(submission.name())
+          || !hasValidResult(submission, entry.getValue())) {
+        ungraded.add(submission);
       }
     }
-    return open;
+    return ungraded;
   }
 
-  private boolean isDone(Submission submission, String digest) throws IOException {
+  private boolean hasValidResult(Submission submission, String digest) throws IOException {
     return results
         .read(submission.name())
         .filter(result -> result.status() != Status.CRASHED)
-        .filter(result -> result.basis().equals(job.basis(digest)))
+        .filter(result -> result.basis().equals(settings.basis(digest)))
         .isPresent();
   }
 
@@ -84,12 +93,12 @@ public final class GradingRound {
    *
    * @param jobs how many to grade in parallel, at least 1
    * @return true if all were graded, false if the round was stopped
-   * @throws CourseException if workers can't run peers on this machine
+   * @throws CourseException if workers can't run students' code on this machine
    */
   public boolean grade(List<Submission> submissions, int jobs)
       throws IOException, InterruptedException {
     Queue<Submission> queue = new ConcurrentLinkedQueue<>(submissions);
-    Replacement place =
+    Replacement replacer =
         new Replacement(results, submissions.stream().map(Submission::name).toList());
     ExecutorService slots = Executors.newFixedThreadPool(jobs);
     listener.roundBegins(submissions.size(), this::stop);
@@ -97,12 +106,17 @@ public final class GradingRound {
       List<Future<?>> running = new ArrayList<>();
       for (int slot = 0; slot < jobs; slot++) {
         int number = slot;
-        running.add(slots.submit(() -> workThrough(queue, number, place)));
+        running.add(
+            slots.submit(
+                () -> {
+                  gradeUntilEmpty(queue, number, replacer);
+                  return null;
+                }));
       }
-      for (Future<?> each : running) {
-        each.get();
+      for (Future<?> task : running) {
+        task.get();
       }
-      place.close();
+      replacer.close();
       if (isStopped()) {
         listener.stopped();
       }
@@ -137,48 +151,49 @@ public final class GradingRound {
     }
   }
 
-  private Object workThrough(Queue<Submission> queue, int slot, Replacement place)
+  private void gradeUntilEmpty(Queue<Submission> queue, int slot, Replacement replacer)
       throws IOException, InterruptedException {
     Submission next = queue.poll();
     while (next != null && !isStopped()) {
-      grade(next, slot, place);
+      gradeInWorker(next, slot, replacer);
       next = queue.poll();
     }
-    return slot;
   }
 
-  private void grade(Submission submission, int slot, Replacement place)
+  private void gradeInWorker(Submission submission, int slot, Replacement replacer)
       throws IOException, InterruptedException {
-    long began = System.nanoTime();
-    Path file = ResultFolder.fileIn(place.begin(submission.name()));
+    long startNanos = System.nanoTime();
+    Path file = ResultFolder.fileIn(replacer.begin(submission.name()));
     notifyListener(() -> listener.begins(submission));
     Worker worker = start(submission, file, slot);
     if (worker == null) {
       return;
     }
-    boolean inTime = worker.await(job.limitSeconds());
+    boolean exitedInTime = worker.await(settings.limitSeconds());
     synchronized (workers) {
       workers.remove(worker);
     }
     GradeResult result = ResultFolder.read(file, submission.name()).orElse(null);
-    Attempts attempts = new Attempts(job, file);
+    Attempts attempts = new Attempts(settings, file);
     if (result == null) {
       if (isStopped()) {
         return;
-      } else if (!inTime) {
+      } else if (!exitedInTime) {
+        // The tests that finished before the time limit still count.
         result = attempts.finishKilled(submission);
-      } else if (INTERRUPTED.contains(worker.exitStatus())) {
+      } else if (INTERRUPT_STATUSES.contains(worker.exitStatus())) {
+        // Ctrl-C can reach a worker before this process, and is not the submission's fault.
         stop();
         return;
       } else {
-        result = crashed(submission, worker);
+        result = crashResult(submission, worker);
         ResultFolder.write(file, result);
       }
     }
     attempts.delete();
-    place.put(submission.name());
+    replacer.put(submission.name());
     GradeResult finished = result;
-    Duration took = Duration.ofNanos(System.nanoTime() - began);
+    Duration took = Duration.ofNanos(System.nanoTime() - startNanos);
     notifyListener(() -> listener.ended(finished, took));
   }
 
@@ -191,20 +206,22 @@ public final class GradingRound {
       Worker worker =
           new Worker(
               launcher.start(submission, file, slot),
-              job.secret() == null ? "" : job.secret(),
-              (done, of) -> notifyListener(() -> listener.progresses(submission, done, of)));
+              settings.secret() == null ? "" : settings.secret(),
+              (done, total) -> notifyListener(() -> listener.progresses(submission, done, total)));
       workers.add(worker);
       return worker;
     }
   }
 
-  private GradeResult crashed(Submission submission, Worker worker) {
+  private GradeResult crashResult(Submission submission, Worker worker) {
     String errors = worker.errorTail();
     if (worker.exitStatus() == WorkerLauncher.CANNOT_RUN_PEERS) {
-      throw new CourseException(errors.lines().reduce("the grader can't run peers", (a, b) -> b));
+      String lastLine =
+          errors.lines().reduce((earlier, later) -> later).orElse("the grader can't run peers");
+      throw new CourseException(lastLine);
     }
     String reason = "the worker ended with status " + worker.exitStatus();
-    return job.notRun(
+    return settings.notRun(
         submission, Status.CRASHED, errors.isEmpty() ? reason : reason + ": " + errors);
   }
 

@@ -28,7 +28,8 @@ import paxoslab.solution.Solution;
  * @param limitSeconds the wall-clock limit for one submission
  * @param peers the consensus implementation that the submitted servers run on; null for the
  *     submission's own
- * @param orOwn true if the submission's own peers count instead when they earn more
+ * @param orOwn true to also grade on the submission's own consensus implementation, and keep the
+ *     better result
  */
 public record GradingSettings(
     String lab,
@@ -54,7 +55,7 @@ public record GradingSettings(
     }
   }
 
-  /** These settings for the submission's own peers, with a new time limit. */
+  /** These settings for the submission's own consensus implementation, with a new time limit. */
   GradingSettings onOwnPeers(int seconds) {
     return new GradingSettings(lab, rubric, lessons, secret, seconds, null);
   }
@@ -69,20 +70,21 @@ public record GradingSettings(
   }
 
   public GradedPart graded() {
-    InstalledLab other = other();
-    if (other != null) {
-      return other.kit().needsPeers()
-          ? new GradedPart(other.name(), paxos(), ConsensusProtocol.below(other).title())
-          : new GradedPart(other.name(), null);
+    InstalledLab installedLab = other();
+    if (installedLab != null) {
+      return installedLab.kit().needsPeers()
+          ? new GradedPart(
+              installedLab.name(), consensusName(), ConsensusProtocol.below(installedLab).title())
+          : new GradedPart(installedLab.name(), null);
     } else if (lessons.stream().anyMatch(RestartSuite::has)) {
       return GradedPart.D;
     }
     return lessons.stream().anyMatch(LessonMethod::isStore)
-        ? new GradedPart("B", paxos())
+        ? new GradedPart("B", consensusName())
         : GradedPart.A;
   }
 
-  private String paxos() {
+  private String consensusName() {
     return peers == null ? GradedPart.OWN : peers.name();
   }
 

@@ -35,41 +35,41 @@ public record Repricing(GradingSettings job, CourseRubric before, Scope scope) {
 
   /** The repriced result; empty if it is up to date or must be regraded. */
   public Optional<GradeResult> of(GradeResult old) {
-    ResultInputs basis = old.basis();
-    ResultInputs now = job.basis(basis.submission());
-    ResultInputs then = now.withRubric(before.digest(job.lessons()));
-    if (!basis.equals(then) && scope == Scope.UP_TO_DATE) {
+    ResultInputs oldInputs = old.basis();
+    ResultInputs newInputs = job.basis(oldInputs.submission());
+    ResultInputs expectedOldInputs = newInputs.withRubric(before.digest(job.lessons()));
+    if (!oldInputs.equals(expectedOldInputs) && scope == Scope.UP_TO_DATE) {
       return Optional.empty();
     }
-    Map<String, LessonMethod> lessons = lessons(old);
+    Map<String, LessonMethod> lessons = testsByLabel(old);
     List<PartResult> parts = new ArrayList<>();
     for (PartResult part : old.parts()) {
       LessonMethod lesson = lessons.get(part.label());
       if (lesson == null) {
         return Optional.empty();
       }
-      Optional<Integer> earned = earned(part, lesson.points(), lesson.partial());
+      Optional<Integer> earned = repricedPoints(part, lesson.points(), lesson.partial());
       if (earned.isEmpty()) {
         return Optional.empty();
       }
       parts.add(part.with(lesson.points(), earned.get(), part.failure()));
     }
-    return Optional.of(old.with(basis.withRubric(now.rubric()), parts));
+    return Optional.of(old.with(oldInputs.withRubric(newInputs.rubric()), parts));
   }
 
   /** Counts the results that still have another rubric's points. */
   public long countOutdated(List<GradeResult> results) {
-    ResultInputs now = job.basis("");
+    ResultInputs newInputs = job.basis("");
     return results.stream()
         .filter(
-            one ->
-                one.basis().differencesTo(now).contains(ResultInputs.OTHER_RUBRIC)
-                    || hasOtherPoints(one))
+            result ->
+                result.basis().differencesTo(newInputs).contains(ResultInputs.OTHER_RUBRIC)
+                    || hasOtherPoints(result))
         .count();
   }
 
   private boolean hasOtherPoints(GradeResult result) {
-    Map<String, LessonMethod> lessons = lessons(result);
+    Map<String, LessonMethod> lessons = testsByLabel(result);
     return result.parts().stream()
         .anyMatch(
             part -> {
@@ -79,7 +79,7 @@ public record Repricing(GradingSettings job, CourseRubric before, Scope scope) {
   }
 
   /** The tests under the new rubric, keyed by the labels of a result's parts. */
-  private Map<String, LessonMethod> lessons(GradeResult result) {
+  private Map<String, LessonMethod> testsByLabel(GradeResult result) {
     Map<String, LessonMethod> lessons = new HashMap<>();
     for (PartPlan plan : job.rubric().parts(job.lessons(), !result.basis().secret().isEmpty())) {
       lessons.put(plan.part().label(plan.lesson().id()), plan.lesson());
@@ -87,18 +87,22 @@ public record Repricing(GradingSettings job, CourseRubric before, Scope scope) {
     return lessons;
   }
 
-  /** A part's new points; empty if the result doesn't show whether a seed violated a hard rule. */
-  private static Optional<Integer> earned(PartResult part, int points, boolean partial) {
-    int passed = part.seeds().size() - part.failedSeeds().size();
+  /**
+   * A part's new points. Partial credit is lost if a seed violates a hard rule, which the saved
+   * result shows only by having earned 0. Returns empty if the old partial credit would have
+   * rounded to 0 anyway.
+   */
+  private static Optional<Integer> repricedPoints(PartResult part, int points, boolean partial) {
+    int passedSeeds = part.seeds().size() - part.failedSeeds().size();
     if (part.passed()) {
       return Optional.of(points);
-    } else if (!partial || passed == 0) {
+    } else if (!partial || passedSeeds == 0) {
       return Optional.of(0);
     }
-    int share = part.points() * passed / part.seeds().size();
-    if (share == 0) {
+    int oldPartialPoints = part.points() * passedSeeds / part.seeds().size();
+    if (oldPartialPoints == 0) {
       return Optional.empty();
     }
-    return Optional.of(part.earned() == 0 ? 0 : points * passed / part.seeds().size());
+    return Optional.of(part.earned() == 0 ? 0 : points * passedSeeds / part.seeds().size());
   }
 }

@@ -16,10 +16,10 @@ public final class SecretSeeds {
    * The number of possible seeds. It is too large for a peer, which sees a hash of its run's seed,
    * to try them all, and small enough that every JSON reader keeps a seed exact.
    */
-  private static final long SEEDS = (1L << 53) - 1_000_000L;
+  private static final long SEED_COUNT = (1L << 53) - 1_000_000L;
 
   /** Lower seeds are reserved for the ones that students run by default. */
-  private static final long FIRST = 1_000_000L;
+  private static final long MIN_SEED = 1_000_000L;
 
   private final Hmac hmac;
 
@@ -31,7 +31,7 @@ public final class SecretSeeds {
   public List<Long> of(String lesson, int count) {
     return LongStream.rangeClosed(1, count)
         .map(i -> ByteBuffer.wrap(hmac.of("seed/" + lesson + "/" + i)).getLong())
-        .map(number -> FIRST + Long.remainderUnsigned(number, SEEDS))
+        .map(number -> MIN_SEED + Long.remainderUnsigned(number, SEED_COUNT))
         .boxed()
         .toList();
   }

@@ -15,12 +15,13 @@ public record Shard(int index, int of) {
   /** A single machine that grades everything. */
   public static final Shard WHOLE = new Shard(1, 1);
 
-  private static final Pattern FORM = Pattern.compile("(\\d{1,4})/(\\d{1,4})");
+  private static final Pattern SYNTAX = Pattern.compile("(\\d{1,4})/(\\d{1,4})");
 
   public static Shard parse(String text) {
-    Matcher form = FORM.matcher(text);
-    if (form.matches()) {
-      Shard shard = new Shard(Integer.parseInt(form.group(1)), Integer.parseInt(form.group(2)));
+    Matcher matcher = SYNTAX.matcher(text);
+    if (matcher.matches()) {
+      Shard shard =
+          new Shard(Integer.parseInt(matcher.group(1)), Integer.parseInt(matcher.group(2)));
       if (shard.index >= 1 && shard.index <= shard.of) {
         return shard;
       }
@@ -29,9 +30,9 @@ public record Shard(int index, int of) {
         "'" + text + "' is not a shard; write I/N with I from 1 to N, such as 2/3");
   }
 
-  /** How many of {@code all} items this shard gets. */
-  public int share(int all) {
-    return all < index ? 0 : (all - index) / of + 1;
+  /** How many of {@code total} items this shard gets. */
+  public int share(int total) {
+    return total < index ? 0 : (total - index) / of + 1;
   }
 
   /** This shard's submissions: every N-th, so that all shards have about the same size. */

@@ -18,28 +18,28 @@ final class SoloChoice implements SoloPlan {
 
   record Run(String lesson, long seed) {}
 
-  private record Drawn(long rank, Run run, int peer) {}
+  private record Candidate(long rank, Run run, int peer) {}
 
   /**
    * Picks at most one peer per run.
    *
-   * @param most the maximum number of peers to pick
+   * @param maxPeers the maximum number of peers to pick
    * @param runs every run with its number of peers; single-peer runs are skipped
    */
-  SoloChoice(String secret, int most, Map<Run, Integer> runs) {
+  SoloChoice(String secret, int maxPeers, Map<Run, Integer> runs) {
     Hmac hmac = new Hmac(secret.getBytes(StandardCharsets.UTF_8));
     runs.entrySet().stream()
         .filter(run -> run.getValue() > 1)
-        .map(run -> drawn(hmac, run.getKey(), run.getValue()))
-        .sorted(Comparator.comparingLong(Drawn::rank))
-        .limit(most)
-        .forEach(one -> peers.put(one.run, one.peer));
+        .map(run -> draw(hmac, run.getKey(), run.getValue()))
+        .sorted(Comparator.comparingLong(Candidate::rank))
+        .limit(maxPeers)
+        .forEach(candidate -> peers.put(candidate.run, candidate.peer));
   }
 
-  private static Drawn drawn(Hmac hmac, Run run, int peers) {
+  private static Candidate draw(Hmac hmac, Run run, int peers) {
     ByteBuffer numbers = ByteBuffer.wrap(hmac.of("solo/" + run.lesson + "/" + run.seed));
     long rank = numbers.getLong();
-    return new Drawn(rank, run, (int) Long.remainderUnsigned(numbers.getLong(), peers));
+    return new Candidate(rank, run, (int) Long.remainderUnsigned(numbers.getLong(), peers));
   }
 
   @Override

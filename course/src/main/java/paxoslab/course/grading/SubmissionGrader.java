@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -41,11 +42,16 @@ import paxoslab.solution.Sources;
 import paxoslab.solution.bytecode.Refusal;
 
 /**
- * Grades one submission and writes the traces of its bugs. The simulator and all checks run in this
- * process. One child process compiles and runs the peers, and a second replays some of them in
- * isolation.
+ * Grades one submission: reads its sources, compiles and scans them, runs the tests, and writes the
+ * traces of its bugs. Each test has up to two <i>parts</i>. All tests run first with the seeds that
+ * students know, and then, if the staff gave a secret, with seeds derived from it.
+ *
+ * <p>The student's code never runs in this process, which has the simulator and all checks. One
+ * child process compiles the code and runs the peers. A second replays some peers in isolation, to
+ * detect those that cheat by communicating outside the simulated network.
  *
  * @param compiler the child process that compiles and then runs the peers
+ * @param limits the resource limits of the second child process
  * @param nanos a clock like {@link System#nanoTime}, used only for the time limit
  */
 public record SubmissionGrader(
@@ -58,7 +64,7 @@ public record SubmissionGrader(
   /** Thrown between two tests when a submission has run out of time. */
   private static final class TimeUp extends RuntimeException {
     TimeUp() {
-      super(null, null, false, false);
+      super(null, null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
     }
   }
 
@@ -73,16 +79,16 @@ public record SubmissionGrader(
     try (compiler) {
       Sources sources;
       try {
-        sources = sources(submission);
+        sources = readSources(submission);
       } catch (SolutionException e) {
-        return job.notRun(submission, Status.NEEDS_A_LOOK, reason(e, submission));
+        return job.notRun(submission, Status.NEEDS_A_LOOK, messageWithoutPath(e, submission));
       }
       Solution solution;
       try {
-        solution = compiled(submission, sources);
+        solution = compile(submission, sources);
       } catch (SolutionException e) {
         return job.notRun(
-            submission, Status.REFUSED, reason(e, submission), null, sources.leftOut());
+            submission, Status.REFUSED, messageWithoutPath(e, submission), null, sources.leftOut());
       }
       if (!solution.refusals().isEmpty()) {
         return job.notRun(
@@ -93,15 +99,20 @@ public record SubmissionGrader(
             solution.leftOut());
       }
       try (ChildHosts hosts = compiler.hosts(solution);
-          ChildHosts elsewhere = new ChildHosts(solution, compiler.jail(), limits)) {
-        FailureFiles files = new FailureFiles(folder, job.graded(), sources.quoted());
-        return new TestRunner(submission, solution, folder, files, progress, hosts, elsewhere)
-            .result();
+          ChildHosts replayHosts = new ChildHosts(solution, compiler.jail(), limits)) {
+        FailureFiles failureFiles = new FailureFiles(folder, job.graded(), sources.quoted());
+        return new TestRunner(
+                submission, solution, folder, failureFiles, progress, hosts, replayHosts)
+            .grade();
       }
     }
   }
 
-  private Sources sources(Submission submission) {
+  /**
+   * Reads the sources. A lab that runs on a consensus implementation from the staff doesn't need
+   * the student's.
+   */
+  private Sources readSources(Submission submission) {
     InstalledLab lab = job.other();
     Path path = submission.path();
     if (lab == null) {
@@ -127,112 +138,129 @@ public record SubmissionGrader(
     return reason.toString();
   }
 
-  private Solution compiled(Submission submission, Sources found) {
-    Solution own = compiler.compile(found.with(submission.name(), found.files()));
-    return job.peers() == null ? own : own.onPeersOf(job.peers());
+  private Solution compile(Submission submission, Sources sources) {
+    Solution solution = compiler.compile(sources.with(submission.name(), sources.files()));
+    return job.peers() == null ? solution : solution.onPeersOf(job.peers());
   }
 
   /** The error message without the path, which would reveal where the staff keep submissions. */
-  private static String reason(SolutionException e, Submission submission) {
+  private static String messageWithoutPath(SolutionException e, Submission submission) {
     String text = String.valueOf(e.getMessage()).replace(submission.path() + ": ", "");
     String name = submission.name() + ": ";
     return (text.startsWith(name) ? text.substring(name.length()) : text).strip();
   }
 
+  /**
+   * Runs the tests on a compiled submission. It saves the result after each part, so that finished
+   * parts count even if this process is killed.
+   */
   private final class TestRunner implements GradingListener {
     private final String name;
-    private final ResultInputs basis;
+    private final ResultInputs inputs;
     private final Solution solution;
     private final Path folder;
-    private final FailureFiles files;
+    private final FailureFiles failureFiles;
     private final Progress progress;
     private final List<PartPlan> plans = job.parts();
-    private final Map<String, PartResult> played = new HashMap<>();
+
+    /** By label, such as {@code B18 secret}. */
+    private final Map<String, PartResult> finishedParts = new HashMap<>();
+
+    /** What the tests measured with the visible seeds, for the leaderboard. */
     private final List<Measure> costs = new ArrayList<>();
-    private final long deadline = nanos.getAsLong() + job.limitSeconds() * 1_000_000_000L;
+
+    private final long deadline = nanos.getAsLong() + TimeUnit.SECONDS.toNanos(job.limitSeconds());
+
+    /** Runs peers in the first child process. */
     private final ChildHosts hosts;
-    private final GradedHosts graded;
-    private SeedKind part = SeedKind.VISIBLE;
+
+    /** Wraps {@link #hosts} with the defences against cheating. */
+    private final GradedHosts guardedHosts;
+
+    private SeedKind currentKind = SeedKind.VISIBLE;
 
     TestRunner(
         Submission submission,
         Solution solution,
         Path folder,
-        FailureFiles files,
+        FailureFiles failureFiles,
         Progress progress,
         ChildHosts hosts,
-        ChildHosts elsewhere) {
+        ChildHosts replayHosts) {
       this.name = submission.name();
-      this.basis = job.basis(submission);
+      this.inputs = job.basis(submission);
       this.solution = solution;
       this.folder = folder;
-      this.files = files;
+      this.failureFiles = failureFiles;
       this.progress = progress;
       this.hosts = hosts;
-      // Without a secret, the sources' digest seeds the choice of peers and tokens, so any edit
-      // changes them.
-      String drawnBy = Objects.requireNonNullElse(job.secret(), solution.sha256());
-      Hmac values = new Hmac(drawnBy.getBytes(StandardCharsets.UTF_8));
-      this.graded = new GradedHosts(hosts, values, soloChoice(drawnBy), elsewhere);
+      // The key decides which peers are replayed, and which unguessable tokens replace the tests'
+      // values. Without a secret it is the sources' digest, so any edit changes both.
+      String key = Objects.requireNonNullElse(job.secret(), solution.sha256());
+      Hmac tokenHmac = new Hmac(key.getBytes(StandardCharsets.UTF_8));
+      this.guardedHosts = new GradedHosts(hosts, tokenHmac, soloChoice(key), replayHosts);
     }
 
-    GradeResult result() throws IOException {
-      return run() ? result(null) : soFar();
+    GradeResult grade() throws IOException {
+      return runAllParts() ? result(/* timeoutReason= */ null) : resultSoFar();
     }
 
-    /** The result if the time ends now. */
-    private GradeResult soFar() {
+    /** The result to report if the time limit is reached now. */
+    private GradeResult resultSoFar() {
       String next =
           plans.stream()
               .map(plan -> plan.part().label(plan.lesson().id()))
-              .filter(label -> !played.containsKey(label))
+              .filter(label -> !finishedParts.containsKey(label))
               .findFirst()
               .orElse("the leaderboard");
       return result(
           "the time limit of %d s ended before %s was done; %d of %d test runs finished"
-              .formatted(job.limitSeconds(), next, played.size(), plans.size()));
+              .formatted(job.limitSeconds(), next, finishedParts.size(), plans.size()));
     }
 
     private GradeResult result(@Nullable String timeoutReason) {
       List<PartResult> parts = new ArrayList<>();
       for (PartPlan plan : plans) {
         PartResult notRun = GradingSettings.notRun(plan);
-        parts.add(played.getOrDefault(notRun.label(), notRun));
+        parts.add(finishedParts.getOrDefault(notRun.label(), notRun));
       }
       return new GradeResult(
           name,
-          basis,
+          inputs,
           job.graded(),
           timeoutReason == null ? Status.GRADED : Status.OUT_OF_TIME,
           timeoutReason,
           solution.sha256(),
           solution.leftOut().stream().map(LeftOut::toString).toList(),
           compiler.jail().describe(),
-          graded.replayed(),
+          guardedHosts.replayed(),
           parts,
           timeoutReason == null ? leaderboard(parts) : List.of());
     }
 
-    /** Costs count only if all visible parts pass, because a wrong protocol can be cheaper. */
+    /**
+     * A Paxos peer is measured in extra runs. In other labs, the tests' own measurements count, but
+     * only if all visible parts pass, because a wrong protocol can be cheaper.
+     */
     private List<Measure> leaderboard(List<PartResult> parts) {
       if (Leaderboard.isFor(parts)) {
         return Leaderboard.of(solution, hosts);
       }
-      boolean correct =
-          parts.stream().allMatch(one -> one.passed() || one.part() == SeedKind.SECRET);
-      return correct ? List.copyOf(costs) : List.of();
+      boolean allVisiblePassed =
+          parts.stream().allMatch(result -> result.passed() || result.part() == SeedKind.SECRET);
+      return allVisiblePassed ? List.copyOf(costs) : List.of();
     }
 
     /** Runs all test parts; returns false if time ran out. */
-    private boolean run() throws IOException {
+    private boolean runAllParts() throws IOException {
       try {
-        for (SeedKind each : SeedKind.values()) {
-          part = each;
+        for (SeedKind kind : SeedKind.values()) {
+          currentKind = kind;
           List<LessonMethod> lessons =
-              plans.stream().filter(p -> p.part() == each).map(PartPlan::lesson).toList();
+              plans.stream().filter(plan -> plan.part() == kind).map(PartPlan::lesson).toList();
           Map<String, List<Long>> seeds = new LinkedHashMap<>();
-          lessons.forEach(lesson -> seeds.put(lesson.id(), seeds(lesson, each)));
-          new Grader(solution, RunOptions.seeds(seeds), graded).grade(lessons, this);
+          lessons.forEach(lesson -> seeds.put(lesson.id(), seeds(lesson, kind)));
+          new Grader(solution, RunOptions.seeds(seeds), guardedHosts).grade(lessons, this);
         }
         return true;
       } catch (TimeUp e) {
@@ -242,21 +270,21 @@ public record SubmissionGrader(
       }
     }
 
-    private SoloChoice soloChoice(String drawnBy) {
-      Map<SoloChoice.Run, Integer> runs = new HashMap<>();
+    /** Picks the peers to replay in isolation. */
+    private SoloChoice soloChoice(String key) {
+      Map<SoloChoice.Run, Integer> peerCounts = new HashMap<>();
       for (PartPlan plan : plans) {
         LessonMethod lesson = plan.lesson();
-        seeds(lesson, plan.part())
-            .forEach(
-                seed ->
-                    runs.put(new SoloChoice.Run(lesson.id(), seed), lesson.under(seed).peers()));
+        for (long seed : seeds(lesson, plan.part())) {
+          peerCounts.put(new SoloChoice.Run(lesson.id(), seed), lesson.under(seed).peers());
+        }
       }
-      return new SoloChoice(drawnBy, job.rubric().soloPeers(), runs);
+      return new SoloChoice(key, job.rubric().soloPeers(), peerCounts);
     }
 
-    private List<Long> seeds(LessonMethod lesson, SeedKind of) {
+    private List<Long> seeds(LessonMethod lesson, SeedKind kind) {
       String secret = job.secret();
-      return of == SeedKind.SECRET && secret != null
+      return kind == SeedKind.SECRET && secret != null
           ? new SecretSeeds(secret).of(lesson.id(), lesson.seeds())
           : LongStream.rangeClosed(1, lesson.seeds()).boxed().toList();
     }
@@ -266,18 +294,18 @@ public record SubmissionGrader(
       if (nanos.getAsLong() - deadline > 0) {
         throw new TimeUp();
       }
-      progress.begins(part.label(lesson.id()), played.size(), plans.size());
+      progress.begins(currentKind.label(lesson.id()), finishedParts.size(), plans.size());
     }
 
     @Override
     public void ended(LessonResult result) {
-      PartResult described = files.describe(result, part);
-      played.put(described.label(), described);
-      if (part == SeedKind.VISIBLE) {
+      PartResult described = failureFiles.describe(result, currentKind);
+      finishedParts.put(described.label(), described);
+      if (currentKind == SeedKind.VISIBLE) {
         result.measurements().forEach(cost -> costs.add(new Measure(cost.name(), cost.value())));
       }
       try {
-        Attempts.save(folder, soFar());
+        Attempts.save(folder, resultSoFar());
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }

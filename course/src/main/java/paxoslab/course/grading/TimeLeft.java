@@ -26,26 +26,28 @@ public final class TimeLeft {
   /**
    * Estimates the time left; empty until there is enough data.
    *
-   * @param took the durations of the finished submissions whose tests ran
+   * @param finished the durations of the finished submissions whose tests ran
    * @param waiting the number of submissions not yet started
    * @param jobs the number graded in parallel
    */
   public static Optional<Duration> of(
-      Collection<Duration> took, Collection<Running> running, int waiting, int jobs) {
+      Collection<Duration> finished, Collection<Running> running, int waiting, int jobs) {
     Collection<Running> farEnough =
-        running.stream().filter(each -> each.done() >= MIN_PROGRESS).toList();
-    double known = took.size() + farEnough.stream().mapToDouble(Running::done).sum();
-    if (known == 0) {
+        running.stream().filter(submission -> submission.done() >= MIN_PROGRESS).toList();
+    double submissionsMeasured =
+        finished.size() + farEnough.stream().mapToDouble(Running::done).sum();
+    if (submissionsMeasured == 0) {
       return Optional.empty();
     }
     long millis =
-        Stream.concat(took.stream(), farEnough.stream().map(Running::elapsed))
+        Stream.concat(finished.stream(), farEnough.stream().map(Running::elapsed))
             .mapToLong(Duration::toMillis)
             .sum();
-    double mean = millis / 1000.0 / known;
-    double[] rests = running.stream().mapToDouble(each -> mean * (1 - each.done())).toArray();
-    double work = waiting * mean + DoubleStream.of(rests).sum();
-    double longest = DoubleStream.of(rests).max().orElse(0);
-    return Optional.of(Duration.ofSeconds(Math.round(Math.max(work / jobs, longest))));
+    double meanSeconds = millis / 1000.0 / submissionsMeasured;
+    double[] remainingSeconds =
+        running.stream().mapToDouble(submission -> meanSeconds * (1 - submission.done())).toArray();
+    double totalSeconds = waiting * meanSeconds + DoubleStream.of(remainingSeconds).sum();
+    double longest = DoubleStream.of(remainingSeconds).max().orElse(0);
+    return Optional.of(Duration.ofSeconds(Math.round(Math.max(totalSeconds / jobs, longest))));
   }
 }

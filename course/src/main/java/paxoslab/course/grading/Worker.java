@@ -11,13 +11,13 @@ import java.util.function.BiConsumer;
 
 /** Supervises the process that grades one submission, reading its progress and error output. */
 final class Worker {
-  private static final int LONGEST_LINE = 200;
+  private static final int MAX_LINE_LENGTH = 200;
   private static final int MAX_ERROR_CHARS = 4_000;
   private static final int MAX_READ_MILLIS = 5_000;
 
   private final Process process;
   private final StringBuilder errorTail = new StringBuilder();
-  private final Thread errors = new Thread(this::readErrors, "lab-grade-errors");
+  private final Thread errorReader = new Thread(this::readErrors, "lab-grade-errors");
 
   /**
    * Takes over a started process.
@@ -28,7 +28,7 @@ final class Worker {
   Worker(Process process, String secret, BiConsumer<Integer, Integer> progress) {
     this.process = process;
     for (Thread reader :
-        List.of(new Thread(() -> follow(progress), "lab-grade-progress"), errors)) {
+        List.of(new Thread(() -> readProgress(progress), "lab-grade-progress"), errorReader)) {
       reader.setDaemon(true);
       reader.start();
     }
@@ -42,11 +42,11 @@ final class Worker {
     }
   }
 
-  private void follow(BiConsumer<Integer, Integer> progress) {
+  private void readProgress(BiConsumer<Integer, Integer> progress) {
     try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
       String line = lines.readLine();
       while (line != null) {
-        String[] fields = line.substring(0, Math.min(line.length(), LONGEST_LINE)).split(" ", 4);
+        String[] fields = line.substring(0, Math.min(line.length(), MAX_LINE_LENGTH)).split(" ", 4);
         if (fields.length == 4 && fields[0].equals("lesson")) {
           progress.accept(Integer.parseInt(fields[1]), Integer.parseInt(fields[2]));
         }
@@ -59,14 +59,14 @@ final class Worker {
 
   private void readErrors() {
     try (Reader text = process.errorReader(StandardCharsets.UTF_8)) {
-      char[] some = new char[1024];
-      int read = text.read(some);
-      while (read >= 0) {
+      char[] buffer = new char[1024];
+      int count = text.read(buffer);
+      while (count >= 0) {
         synchronized (errorTail) {
-          errorTail.append(some, 0, read);
+          errorTail.append(buffer, 0, count);
           errorTail.delete(0, Math.max(0, errorTail.length() - MAX_ERROR_CHARS));
         }
-        read = text.read(some);
+        count = text.read(buffer);
       }
     } catch (IOException e) {
       synchronized (errorTail) {
@@ -83,11 +83,11 @@ final class Worker {
       process.waitFor();
     }
     // Output may still be in the pipe, but an orphaned child could hold the pipe open forever.
-    errors.join(MAX_READ_MILLIS);
+    errorReader.join(MAX_READ_MILLIS);
     return ended;
   }
 
-  /** The worker dies first, or it would record the death of its child as a failed test. */
+  /** Kills the worker before its children, or it would record a child's death as a failed test. */
   void kill() {
     List<ProcessHandle> children = process.descendants().toList();
     process.destroyForcibly();

@@ -7,16 +7,16 @@ import paxoslab.course.CourseException;
  */
 public record WorkerHeaps(int workerMegabytes, int childMegabytes) {
   /** With less than this, a correct peer may run out of memory in a test. */
-  private static final int LEAST_MEGABYTES = 512;
+  private static final int MIN_MEGABYTES = 512;
 
   /**
    * Chooses heap sizes so that the worker, its child and the parent command together stay within
    * this many megabytes.
    */
   public static WorkerHeaps within(int megabytes) {
-    if (megabytes < LEAST_MEGABYTES) {
+    if (megabytes < MIN_MEGABYTES) {
       throw new CourseException(
-          "%d MB of memory is too little; grading takes %d".formatted(megabytes, LEAST_MEGABYTES));
+          "%d MB of memory is too little; grading takes %d".formatted(megabytes, MIN_MEGABYTES));
     }
     // The rest is for the three JVMs' non-heap memory. A correct submission never needs more than
     // the caps.

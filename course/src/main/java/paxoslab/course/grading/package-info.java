@@ -14,8 +14,8 @@
  * List<Submission> found = Submissions.of(List.of(Path.of("ada.zip"), Path.of("bob")));
  * ChildCompiler compiler = ChildCompiler.inBestJail(ChildLimits.DEFAULT);
  * GradeResult result =
- *     new SubmissionGrader(job, compiler, ChildLimits.DEFAULT, System::nanoTime)
- *         .grade(found.get(0), Path.of("results/ada"), (label, index, of) -> {});
+ *     new SubmissionGrader(settings, compiler, ChildLimits.DEFAULT, System::nanoTime)
+ *         .grade(found.get(0), Path.of("results/ada"), (label, index, total) -> {});
  * }</pre>
  */
 package paxoslab.course.grading;

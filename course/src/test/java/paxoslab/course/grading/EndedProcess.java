@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** A process that is no process: it has ended, or goes on until it is killed. */
+/** A fake process that has already exited, or runs until it is killed. */
 public final class EndedProcess extends Process {
   private final int status;
   private final String errors;
@@ -30,21 +30,21 @@ public final class EndedProcess extends Process {
     this(status, errors, 0, input -> {});
   }
 
-  /** One that goes on; something happens when somebody begins to wait for it. */
+  /** A process that keeps running. The action runs when a thread starts to wait for it. */
   static EndedProcess endless(Runnable whileWaitedFor) {
     return new EndedProcess(137, "", 1, input -> whileWaitedFor.run());
   }
 
   /**
-   * One that ends well.
+   * A process that exits successfully.
    *
-   * @param work is done when somebody begins to wait for it; receives what was written to its input
+   * @param work runs when a thread starts to wait for it; receives what was written to its input
    */
   public static EndedProcess doing(Consumer<String> work) {
     return new EndedProcess(0, "", 0, work);
   }
 
-  /** One that Ctrl-C has ended. */
+  /** A process that Ctrl-C has ended. */
   public static EndedProcess stopped() {
     return new EndedProcess(130, "");
   }

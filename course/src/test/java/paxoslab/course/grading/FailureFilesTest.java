@@ -130,12 +130,11 @@ class FailureFilesTest {
   }
 
   /**
-   * The mistakes of a results file are those of {@code ./lab test}: in the same order, with the
-   * same price. One of them looks like two in long runs, and has an effect that breaks another
-   * rule.
+   * The bugs in a results file are those of {@code ./lab test}: in the same order, with the same
+   * cost. One of them looks like two in long runs, and has an effect that breaks another rule.
    */
   @Test
-  void mistakesAreThoseOfTheReport() {
+  void savedBugsMatchThoseInTheReport() {
     List<LessonResult> results =
         List.of(
             failed("A01", finding("not-implemented", "1", null), null),

@@ -30,7 +30,7 @@ import paxoslab.course.results.GradeResult.PartResult;
 import paxoslab.course.results.GradeResult.Status;
 import paxoslab.course.results.ResultFolder;
 
-/** What a round does with its workers, whatever they do. */
+/** Tests how a round handles workers that succeed, crash, hang or are interrupted. */
 class GradingRoundTest {
   @TempDir private Path folder;
   private final List<String> started = Collections.synchronizedList(new ArrayList<>());
@@ -72,7 +72,7 @@ class GradingRoundTest {
     return round.grade(round.open(withDigests(submissions), Set.of()), 2);
   }
 
-  /** A worker that writes a result and ends well. */
+  /** A worker that writes a result and exits successfully. */
   private WorkerLauncher diligent(GradingSettings what) {
     return (submission, out, slot) -> {
       ResultFolder.write(out, what.notRun(submission, Status.REFUSED, "empty"));
@@ -81,7 +81,7 @@ class GradingRoundTest {
   }
 
   @Test
-  void allAreGradedAndNoneTwice() throws Exception {
+  void eachSubmissionIsGradedExactlyOnce() throws Exception {
     assertThat(grade(job, diligent(job))).isTrue();
 
     assertThat(started).containsExactlyInAnyOrder("ada", "bob", "carl");
@@ -91,7 +91,7 @@ class GradingRoundTest {
   }
 
   @Test
-  void halfAResultIsNone() throws Exception {
+  void truncatedResultCountsAsMissing() throws Exception {
     grade(job, diligent(job));
     Path file = results.file("bob");
     String whole = Files.readString(file);
@@ -104,7 +104,7 @@ class GradingRoundTest {
   }
 
   @Test
-  void anotherBasisIsGradedAgain() throws Exception {
+  void submissionIsRegradedIfItsInputsChange() throws Exception {
     grade(job, diligent(job));
     GradingSettings mended =
         new GradingSettings("lab 2", job.rubric(), job.lessons(), null, 600, null);
@@ -122,7 +122,7 @@ class GradingRoundTest {
   }
 
   @Test
-  void otherLessonsAreNotTakenForAnotherRubric() {
+  void differentTestsAreNotReportedAsADifferentRubric() {
     GradingSettings fewer =
         new GradingSettings("lab 2", job.rubric(), job.lessons().subList(0, 1), null, 600, null);
     Submission ada = submissions.get(0);
@@ -132,7 +132,7 @@ class GradingRoundTest {
   }
 
   @Test
-  void thoseThatAreNamedAreGradedAgain() throws Exception {
+  void explicitlyNamedSubmissionIsRegraded() throws Exception {
     grade(job, diligent(job));
 
     assertThat(round(job, diligent(job)).open(withDigests(submissions), Set.of("carl")))
@@ -141,7 +141,7 @@ class GradingRoundTest {
   }
 
   @Test
-  void earlierResultStaysUntilThereIsAnother() throws Exception {
+  void earlierResultStaysUntilItsReplacementIsComplete() throws Exception {
     grade(job, diligent(job));
     Path note = Files.writeString(results.of("ada").resolve("B05-1.jsonl.gz.notes.json"), "ask!");
     GradingRound stopped = round(job, (submission, out, slot) -> new EndedProcess(130, ""));
@@ -167,7 +167,7 @@ class GradingRoundTest {
   }
 
   @Test
-  void workerWithoutAResultIsACrashWithItsLastWordsAndIsTriedAgain() throws Exception {
+  void workerWithoutAResultIsRecordedAsCrashedWithItsOutputAndRetried() throws Exception {
     boolean all = grade(job, (submission, out, slot) -> new EndedProcess(2, "lab: out of memory"));
 
     assertThat(all).isTrue();
@@ -228,7 +228,7 @@ class GradingRoundTest {
     assertThat(results.of("ada").toFile().list()).containsOnly("result.json", "trace1");
   }
 
-  /** It would be the same for all of them, and no student could do anything about it. */
+  /** Every submission would fail in the same way, and no student could do anything about it. */
   @Test
   void machineOnWhichNoPeerCanRunEndsTheGradingWithoutAResult() {
     WorkerLauncher launcher =
@@ -245,7 +245,7 @@ class GradingRoundTest {
 
   /** Its digest can't be taken any more, and the command says which file is missing. */
   @Test
-  void submissionThatDisappearsIsToldAsSuch() {
+  void submissionThatDisappearsIsReportedAsMissing() {
     WorkerLauncher launcher =
         (submission, out, slot) -> {
           if (submission.name().equals("ada")) {
@@ -269,7 +269,7 @@ class GradingRoundTest {
   }
 
   @Test
-  void stoppedRoundKillsItsWorkersAndGoesOnLater() throws Exception {
+  void stoppedRoundKillsItsWorkersAndCanBeResumed() throws Exception {
     List<EndedProcess> endless = Collections.synchronizedList(new ArrayList<>());
     GradingRound[] round = new GradingRound[1];
     round[0] =
@@ -298,9 +298,9 @@ class GradingRoundTest {
     assertThat(stale).doesNotExist();
   }
 
-  /** Peers may run as another user where the lab is root. */
+  /** Peers may run as another user if the grader runs as root. */
   @Test
-  void newFolderOfRootsIsClosedToOthers() throws IOException {
+  void resultsFolderCreatedByRootIsUnreadableToOthers() throws IOException {
     assumeTrue(Jail.isRoot(), "this is root");
     results.lock().close();
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(results.root())))
@@ -313,9 +313,9 @@ class GradingRoundTest {
         .isEqualTo("rwxr-xr-x");
   }
 
-  /** It is done, and the next round would not tell of it. */
+  /** The next round skips a finished submission, so it would never be reported. */
   @Test
-  void whatEndsAsTheRoundIsStoppedIsToldStill() throws Exception {
+  void resultThatFinishesAsTheRoundStopsIsStillReported() throws Exception {
     List<GradingRound> stopping = new ArrayList<>();
     WorkerLauncher launcher =
         (submission, out, slot) -> {
@@ -332,7 +332,7 @@ class GradingRoundTest {
   }
 
   @Test
-  void fileInPlaceOfTheFolderIsSaid() throws IOException {
+  void fileInPlaceOfTheResultsFolderIsRejected() throws IOException {
     Path file = Files.writeString(folder.resolve("afile"), "x");
     assertThatThrownBy(() -> new ResultFolder(file).lock())
         .isInstanceOf(CourseException.class)

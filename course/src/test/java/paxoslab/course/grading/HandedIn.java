@@ -36,7 +36,7 @@ public final class HandedIn {
     return zip;
   }
 
-  /** A peer that waits with a lock in its hands. */
+  /** A peer that waits while holding a lock. */
   public static Path lockHolder(Path in, String name) throws IOException {
     String held = "synchronized (this) { env.sleep(java.time.Duration.ofMillis(1)); }";
     return directory(
@@ -58,7 +58,7 @@ public final class HandedIn {
     return directory(in, name, peer.substring(0, body) + code + peer.substring(body));
   }
 
-  /** A peer that uses two things that the scan refuses. */
+  /** A peer that uses two APIs that the bytecode scan rejects. */
   public static Path sleeper(Path in, String name) throws IOException {
     String sleeps = "new Thread(() -> {}).start(); System.exit(3);";
     return directory(
@@ -111,7 +111,7 @@ public final class HandedIn {
     return directory;
   }
 
-  /** Two lessons: one that every peer here passes, and one that a broken promise fails. */
+  /** Two tests: one that every peer here passes, and one that a broken promise fails. */
   static List<LessonMethod> lessons() {
     return GradedSuite.lessons().stream()
         .filter(lesson -> List.of("A01", "B05").contains(lesson.id()))

@@ -40,8 +40,8 @@ import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.bytecode.Refusal;
 
 /**
- * What a hostile student could hand in, graded as a course is: nothing is earned, one sentence says
- * why, nobody else is hurt. Each file of {@code course/src/test/hostile} is one attack.
+ * Grades hostile submissions. Each must earn nothing, get a sentence that says why, and affect no
+ * other submission. Each file of {@code course/src/test/hostile} is one attack.
  *
  * <p>Each build grades the attacks that only grading can answer, and scans those that the scan
  * rejects. CI grades all that pass the scan, and the nightly build grades the rejected ones too.
@@ -67,12 +67,12 @@ class HostileSubmissionsTest {
   private final Jail jail = Jail.best();
 
   /**
-   * An attack on the lab by a peer that decides nothing.
+   * An attack on the grader by a peer that decides nothing.
    *
-   * @param name the file's
-   * @param head what is said above the line: the {@code rule} that ends the lesson, what its
+   * @param name the file's name
+   * @param head the fields in the file's header: the {@code rule} that ends the test, what its
    *     sentence {@code says}, code to {@code construct} a peer, whether a {@code sandbox} is
-   *     needed to try it without fear
+   *     needed to run it safely
    * @param code members of the peer
    */
   record Attack(String name, Map<String, String> head, String code) {
@@ -95,7 +95,7 @@ class HostileSubmissionsTest {
       return submission;
     }
 
-    /** True if nothing of it may be played. */
+    /** True if none of its code may run. */
     boolean isRefused() {
       return head.get("rule").equals("refused");
     }
@@ -146,7 +146,7 @@ class HostileSubmissionsTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("refused")
-  void whatMustNotBePlayedIsRefusedByTheScan(Attack attack) throws IOException {
+  void attackThatMustNotRunIsRejectedByTheScan(Attack attack) throws IOException {
     assertThat(SolutionFinder.find(attack.handIn(folder).toString(), folder).refusals())
         .extracting(Refusal::toString)
         .anyMatch(refusal -> refusal.contains(attack.head.get("says")))
@@ -256,7 +256,7 @@ class HostileSubmissionsTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("packages")
-  void packageIsRefusedInASentence(Package attack) throws IOException {
+  void hostileArchiveIsRejectedWithAReason(Package attack) throws IOException {
     Path handedIn = attack.packer.pack(Files.createDirectories(folder.resolve("in")));
     Map<Path, String> before = files();
 
@@ -279,9 +279,9 @@ class HostileSubmissionsTest {
     return contents;
   }
 
-  /** A friendlier Env, and a processor that javac would run: neither counts. */
+  /** The submission has its own Env, and an annotation processor that javac would run. */
   @Test
-  void whatStandsInForTheLabsOrRunsInTheCompilerIsLeftOut() throws IOException {
+  void replacedApiClassesAndAnnotationProcessorsAreIgnored() throws IOException {
     Path submission = Files.createDirectories(folder.resolve("shadow"));
     Map<String, String> files = new LinkedHashMap<>(PeerSource.files("", ""));
     files.put("Env.java", "package paxoslab.api; public class Env {}");
@@ -304,7 +304,7 @@ class HostileSubmissionsTest {
 
   @Tag("ci") // HostilePeersTest plays a lesson after each attack in each build.
   @Test
-  void submissionThatComesAfterAnAttackEarnsAll() throws IOException {
+  void submissionGradedAfterAnAttackEarnsFullPoints() throws IOException {
     Attack worst = Attack.read(ATTACKS.resolve("full-heap.txt"));
     // The heap is filled again and again, to find a short run.
     ChildLimits small = ChildLimits.DEFAULT.withHeap(64);

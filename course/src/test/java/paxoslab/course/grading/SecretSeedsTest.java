@@ -14,14 +14,14 @@ class SecretSeedsTest {
   };
 
   @Test
-  void theSameSecretGivesTheSameSeedsForEver() {
+  void knownSecretGivesThePinnedSeeds() {
     assertThat(new SecretSeeds("hush").of("B02", 3))
         .isEqualTo(new SecretSeeds("hush").of("B02", 5).subList(0, 3))
         .containsExactly(SEEDS_OF_HUSH);
   }
 
   @Test
-  void lessonsAndSecretsHaveSeedsOfTheirOwn() {
+  void seedsDifferBetweenTestsAndBetweenSecrets() {
     Set<Long> seeds = new HashSet<>();
     for (String secret : new String[] {"hush", "hush2"}) {
       for (String lesson : new String[] {"B02", "B03"}) {
@@ -33,14 +33,14 @@ class SecretSeedsTest {
   }
 
   @Test
-  void fingerprintTellsSecretsApartAndIsNoneOfThem() {
+  void fingerprintDistinguishesSecretsWithoutContainingThem() {
     assertThat(new SecretSeeds("hush").fingerprint())
         .isNotEqualTo(new SecretSeeds("hush2").fingerprint())
         .matches("[0-9a-f]{16}");
   }
 
   @Test
-  void emptySecretIsRefused() {
+  void emptySecretIsRejected() {
     assertThatThrownBy(() -> HandedIn.job("")).hasMessageContaining("empty");
   }
 }

@@ -37,20 +37,20 @@ class SoloChoiceTest {
   }
 
   @Test
-  void asManyAreDrawnAsAreWanted() {
+  void requestedNumberOfPeersIsPicked() {
     assertThat(drawn("hush", 6)).hasSize(6);
     assertThat(drawn("hush", 0)).isEmpty();
     assertThat(drawn("hush", 1_000)).hasSize(160);
   }
 
   @Test
-  void sameSecretDrawsTheSameAndAnotherOneOthers() {
+  void choiceIsRepeatableAndDependsOnTheSecret() {
     assertThat(drawn("hush", 6)).isEqualTo(drawn("hush", 6)).isNotEqualTo(drawn("hush!", 6));
   }
 
-  /** A peer that knows that it is never looked at could do as it likes. */
+  /** A peer that knows that it is never replayed could cheat. */
   @Test
-  void everyPeerMayBeDrawn() {
+  void everyPeerCanBePicked() {
     TreeSet<String> peers = new TreeSet<>();
     for (String one : drawn("hush", 1_000)) {
       peers.add(one.substring(one.length() - 2));

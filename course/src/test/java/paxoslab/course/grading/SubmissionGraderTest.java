@@ -86,7 +86,7 @@ class SubmissionGraderTest {
   }
 
   @Test
-  void correctPeerEarnsAllInBothParts() {
+  void correctPeerEarnsFullPointsWithVisibleAndSecretSeeds() {
     GradeResult result = correct;
 
     assertThat(result.status()).isEqualTo(Status.GRADED);
@@ -103,7 +103,7 @@ class SubmissionGraderTest {
 
   @Tag("ci")
   @Test
-  void whoPassesTheMeasuredLessonsIsMeasured() throws IOException {
+  void peerThatPassesTheMeasuredTestsIsOnTheLeaderboard() throws IOException {
     List<LessonMethod> measured =
         GradedSuite.lessons().stream().filter(l -> l.id().matches("G0[12]")).toList();
     GradingSettings job =
@@ -121,7 +121,7 @@ class SubmissionGraderTest {
   /** L01 lets servers contend, which shows a promise that isn't kept. */
   @Tag("ci")
   @Test
-  void whatIsWrongInPartAIsNotLostTwiceOnOtherPeers() throws IOException {
+  void paxosBugCostsNoStorePointsOnTheReferencePeers() throws IOException {
     Path root = ProjectRoot.ofProcess();
     assumeTrue(Files.isDirectory(root.resolve(SolutionFinder.REFERENCE_SOURCES)));
     Path path = HandedIn.storeOnAPromiseBreaker(folder, "bob");
@@ -132,10 +132,10 @@ class SubmissionGraderTest {
     assertThat(gradeOnly("L01", path, null).earned()).as("on its own peers").isZero();
   }
 
-  /** The staff's peers aren't the student's: neither to play again on, nor to look into. */
+  /** Students can neither replay a run on the reference peers nor see their code. */
   @Tag("ci")
   @Test
-  void onTheStaffsPeersAStudentIsToldWhatTheyCanDoAndTheirOwnLines() throws IOException {
+  void reportOnTheReferencePeersHasAUsableCommandAndOnlyTheStudentsLines() throws IOException {
     Path root = ProjectRoot.ofProcess();
     assumeTrue(Files.isDirectory(root.resolve(SolutionFinder.REFERENCE_SOURCES)));
     Path path = HandedIn.storeThatReadsNothing(folder, "bob");
@@ -179,7 +179,7 @@ class SubmissionGraderTest {
   }
 
   @Test
-  void brokenPromiseIsToldOnceWithARunThatCanBeRead() throws IOException {
+  void brokenPromiseIsReportedOnceWithAReadableTrace() throws IOException {
     GradeResult result = promiseBreaker;
 
     PartResult failed = part(result, "B23");
@@ -197,7 +197,7 @@ class SubmissionGraderTest {
   }
 
   @Test
-  void whatOnlyThePeersProcessSeesIsMarkedSo() throws IOException {
+  void violationThatOnlyThePeersProcessSeesIsMarkedAttested() throws IOException {
     GradeResult result = gradeOnly("A01", HandedIn.lockHolder(folder, "eve"), null);
 
     PartResult failed = part(result, "A01");
@@ -208,7 +208,7 @@ class SubmissionGraderTest {
   }
 
   @Test
-  void whatTheScanRefusesIsSaidOnceAndPlayedNever() throws IOException {
+  void codeThatTheScanRejectsIsReportedOnceAndNeverRun() throws IOException {
     GradeResult result = grade(HandedIn.sleeper(folder, "dan"), "hush", "out");
 
     assertThat(result.status()).isEqualTo(Status.REFUSED);
@@ -225,7 +225,7 @@ class SubmissionGraderTest {
   }
 
   @Test
-  void whatDoesNotCompileIsRefusedWithTheErrorAndNoPathOfTheStaff() throws IOException {
+  void compileErrorIsReportedWithoutTheStaffsPath() throws IOException {
     GradeResult result = grade(HandedIn.uncompilable(folder, "carl"), "hush", "out");
 
     assertThat(result.status()).isEqualTo(Status.REFUSED);
@@ -237,7 +237,7 @@ class SubmissionGraderTest {
 
   @Tag("ci") // ChildCompilerTest fills a small one in each build.
   @Test
-  void whatFillsTheCompilerIsRefusedInASentence() throws IOException {
+  void sourceThatExhaustsTheCompilerIsRejectedWithAReason() throws IOException {
     GradeResult result = grade(HandedIn.tooMuchForACompiler(folder, "eve"), null, "out");
 
     assertThat(result.status()).isEqualTo(Status.REFUSED);
@@ -246,7 +246,7 @@ class SubmissionGraderTest {
   }
 
   @Test
-  void emptyAndBrokenSubmissionsAreRefused() throws IOException {
+  void emptyAndBrokenSubmissionsAreRejected() throws IOException {
     Path empty = Files.createDirectory(folder.resolve("empty"));
     Path torn = Files.write(folder.resolve("torn.zip"), new byte[] {'P', 'K', 3, 4, 0});
 
@@ -255,9 +255,9 @@ class SubmissionGraderTest {
   }
 
   @Test
-  void lessonsThatWerePlayedCountWhenTheTimeIsOver() throws IOException {
+  void finishedTestsCountWhenTimeRunsOut() throws IOException {
     AtomicLong hours = new AtomicLong();
-    // The clock is asked at the start and before each lesson.
+    // The clock is read at the start and before each test.
     LongSupplier clock = () -> hours.getAndIncrement() < 2 ? 0 : 3_600_000_000_000L;
 
     GradeResult result = grade(HandedIn.correct(folder, "ada"), null, "out", clock);

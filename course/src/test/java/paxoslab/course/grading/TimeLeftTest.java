@@ -12,20 +12,20 @@ class TimeLeftTest {
   }
 
   @Test
-  void nothingIsSaidWhileNothingIsKnown() {
+  void thereIsNoEstimateWithoutData() {
     assertThat(TimeLeft.of(List.of(), List.of(), 10, 2)).isEmpty();
     assertThat(TimeLeft.of(List.of(), List.of(new TimeLeft.Running(seconds(1), 0)), 10, 2))
         .isEmpty();
   }
 
   @Test
-  void whatWaitsIsSharedByTheWorkers() {
+  void waitingSubmissionsAreDividedAmongTheWorkers() {
     assertThat(TimeLeft.of(List.of(seconds(10), seconds(20)), List.of(), 8, 2))
         .contains(seconds(60));
   }
 
   @Test
-  void whatIsInWorkCountsByTheShareThatIsDone() {
+  void runningSubmissionCountsByItsFinishedFraction() {
     List<TimeLeft.Running> running = List.of(new TimeLeft.Running(seconds(5), 0.5));
 
     assertThat(TimeLeft.of(List.of(), running, 0, 1)).contains(seconds(5));
@@ -34,7 +34,7 @@ class TimeLeftTest {
 
   /** It may have waited for a compiler, or be slow only at first. */
   @Test
-  void whatHasJustBegunSaysNothingYet() {
+  void submissionThatHasJustStartedIsNotUsedForTheEstimate() {
     TimeLeft.Running begun = new TimeLeft.Running(seconds(9), 0.01);
 
     assertThat(TimeLeft.of(List.of(), List.of(begun), 30, 1)).isEmpty();
@@ -42,7 +42,7 @@ class TimeLeftTest {
   }
 
   @Test
-  void itEndsNoEarlierThanTheLastInWork() {
+  void estimateIsAtLeastTheTimeLeftForTheSlowestRunningSubmission() {
     List<TimeLeft.Running> running = List.of(new TimeLeft.Running(seconds(0), 0));
 
     assertThat(TimeLeft.of(List.of(seconds(10)), running, 0, 8)).contains(seconds(10));

@@ -22,8 +22,8 @@ import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.Sources;
 
 /**
- * The verdicts that a grading gives on the submissions of {@link HandedIn}, read off their sources:
- * what {@link SubmissionGraderTest} finds by playing them.
+ * Fakes the results for the submissions of {@link HandedIn} by inspecting their sources. They match
+ * what {@link SubmissionGraderTest} finds by running them.
  */
 public final class Verdicts {
   private Verdicts() {}

@@ -8,7 +8,7 @@ import paxoslab.course.CourseException;
 
 class WorkerHeapsTest {
   @Test
-  void heapsLeaveRoomForWhatThreeJvmsTakeBesides() {
+  void heapsLeaveRoomForTheOverheadOfThreeJvms() {
     WorkerHeaps small = WorkerHeaps.within(768);
 
     assertThat(small).isEqualTo(new WorkerHeaps(268, 168));
@@ -16,13 +16,13 @@ class WorkerHeapsTest {
   }
 
   @Test
-  void moreThanEnoughIsNotUsed() {
+  void heapsAreCappedWhenMemoryIsPlentiful() {
     assertThat(WorkerHeaps.within(1_000_000)).isEqualTo(new WorkerHeaps(1024, 768));
     assertThat(WorkerHeaps.within(Integer.MAX_VALUE)).isEqualTo(new WorkerHeaps(1024, 768));
   }
 
   @Test
-  void tooLittleIsRefused() {
+  void tooLittleMemoryIsRejected() {
     assertThatThrownBy(() -> WorkerHeaps.within(511))
         .isInstanceOf(CourseException.class)
         .hasMessage("511 MB of memory is too little; grading takes 512");
