@@ -16,15 +16,20 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceWriter;
 
-/** Identifies a run's events by their contents, so that notes find them in a new recording. */
+/**
+ * Identifies a run's events by their contents, so that a lecturer's notes can find their events
+ * after the run was recorded again and the event ids have changed.
+ */
 final class EventAnchors {
   /** The fields that change if other events are added or delayed, or if the code is edited. */
-  private static final List<String> UNSTABLE = List.of("id", "t", "rpc", "send", "cause", "at");
+  private static final List<String> UNSTABLE_FIELDS =
+      List.of("id", "t", "rpc", "send", "cause", "at");
 
   /**
    * The saved description of an event.
    *
    * @param event its id in the recording that the note was written on
+   * @param micros its virtual time
    * @param checksum covers its kind, its nodes, its values and the messages that it is about
    * @param position its place among the events with that checksum, from 0
    * @param count the number of those events
@@ -70,28 +75,32 @@ final class EventAnchors {
 
   private Anchor anchor(TraceEvent event) {
     long checksum = checksum(event);
-    List<TraceEvent> alike =
+    List<TraceEvent> sameChecksum =
         events.stream()
             .filter(other -> other.getClass() == event.getClass() && other.peer() == event.peer())
             .filter(other -> checksum(other) == checksum)
             .toList();
-    return new Anchor(event.id(), event.t(), checksum, alike.indexOf(event), alike.size());
+    return new Anchor(
+        event.id(), event.t(), checksum, sameChecksum.indexOf(event), sameChecksum.size());
   }
 
-  /** The same event in this run; empty if it is gone, or can't be told from its repetitions. */
+  /**
+   * Finds a saved event in this run. Empty if the event is gone, or if the number of identical
+   * events has changed, so that its position among them no longer identifies it.
+   */
   Optional<Anchor> find(Anchor saved) {
     if (index
         .event(saved.event)
-        .filter(same -> same.t() == saved.micros && checksum(same) == saved.checksum)
+        .filter(event -> event.t() == saved.micros && checksum(event) == saved.checksum)
         .isPresent()) {
       return Optional.of(saved);
     }
     if (byChecksum.isEmpty()) {
       byChecksum.putAll(events.stream().collect(Collectors.groupingBy(this::checksum)));
     }
-    List<TraceEvent> alike = byChecksum.getOrDefault(saved.checksum, List.of());
-    return alike.size() == saved.count
-        ? Optional.of(anchor(alike.get(saved.position)))
+    List<TraceEvent> sameChecksum = byChecksum.getOrDefault(saved.checksum, List.of());
+    return sameChecksum.size() == saved.count
+        ? Optional.of(anchor(sameChecksum.get(saved.position)))
         : Optional.empty();
   }
 
@@ -103,10 +112,12 @@ final class EventAnchors {
     return sum.getValue();
   }
 
-  /** Uses the trace format, because later versions keep that. */
+  /**
+   * The event's stable fields. They are in the trace file format, which later versions preserve.
+   */
   private static byte[] content(TraceEvent event) {
     JsonObject line = JsonParser.parseString(TraceWriter.line(event)).getAsJsonObject();
-    UNSTABLE.forEach(line::remove);
+    UNSTABLE_FIELDS.forEach(line::remove);
     return line.toString().getBytes(StandardCharsets.UTF_8);
   }
 }

@@ -12,19 +12,30 @@ import paxoslab.config.JsonFile.Fields;
 import paxoslab.report.ResultsFile;
 
 /**
- * A lecturer's note on one event.
+ * A lecturer's note on one event of a recorded run. When the run is presented, it pauses at that
+ * event and shows the note as a slide. There are three kinds of note:
  *
- * @param text empty for a mere bookmark
- * @param ask a question for the class, or empty
- * @param choices answers to choose from; there may be none
- * @param right the number of the correct choice, from 1; 0 if none is
- * @param why for each choice, why it is wrong, or ""; empty if no choice has a reason
- * @param answer the text that is shown once the question is answered, or empty
- * @param marks the ids of the events that the answer points to; a class then sees only what led to
- *     them and to this event
- * @param view what the slides show from this note on; null keeps the view of the note before
- * @param whatIf the id of an event of the message whose other fates a class can try; null for none
- * @param terms the terms that the note defines, which are emphasized
+ * <ul>
+ *   <li>A <i>bookmark</i> has neither a text nor a question, and gets no slide.
+ *   <li>A <i>statement</i> has a text. It may point to events ({@code marks}) and label them
+ *       ({@code choices}).
+ *   <li>A <i>question</i> is shown first with its choices, and then with its answer.
+ * </ul>
+ *
+ * <p>The component names are the JSON keys in a {@link Notes} file, which lecturers also edit by
+ * hand. A string or list that the file omits is empty.
+ *
+ * @param text the statement
+ * @param ask a question for the students
+ * @param choices the answers to choose from; in a note without a question, the labels of the marks
+ * @param right the number of the correct choice, counted from 1; 0 if no choice is correct
+ * @param why one entry for each choice, which explains why it is wrong; or no entries at all
+ * @param answer the text that is shown once the question is answered
+ * @param marks the ids of the events that the note points to
+ * @param view how slides are drawn from this note on; null keeps the view of the previous note
+ * @param whatIf the id of an event whose message the students can drop or delay, to see how the run
+ *     would have continued; null for none
+ * @param terms the technical terms that the note defines, which the slide emphasizes
  * @param link further reading; null for none
  */
 public record Note(
@@ -45,26 +56,29 @@ public record Note(
           "event", "text", "ask", "choices", "right", "why", "answer", "marks", "view", "whatIf",
           "terms", "link");
 
-  private static final String TEXT = "use some text in quotes";
+  /** The advice in the error message for a field that should be a string. */
+  private static final String STRING_ADVICE = "use some text in quotes";
 
   /** Empty values, which are omitted from the file. */
-  private static final Set<String> EMPTY = Set.of("\"\"", "[]", "null");
+  private static final Set<String> EMPTY_JSON_VALUES = Set.of("\"\"", "[]", "null");
 
   /** A way to draw a slide. */
   public enum View {
+    /** A space-time diagram, with one horizontal line for each node. */
     @SerializedName("diagram")
     DIAGRAM,
+    /** The nodes in a ring, with their current state. */
     @SerializedName("cluster")
     CLUSTER;
 
-    private static Optional<View> named(String name) {
+    private static Optional<View> parse(String name) {
       return Stream.of(values()).filter(view -> view.name().equalsIgnoreCase(name)).findFirst();
     }
   }
 
   /** A paper or another page on the web. */
   public record Link(String title, String url) {
-    private static Link of(Fields link) {
+    private static Link parse(Fields link) {
       link.with("title", "url").only(Set.of("title", "url"));
       String url =
           link.value(
@@ -82,6 +96,7 @@ public record Note(
     terms = List.copyOf(terms);
   }
 
+  /** A note without {@code whatIf}, terms or link. */
   public Note(
       String text,
       String ask,
@@ -94,10 +109,17 @@ public record Note(
     this(text, ask, choices, right, why, answer, marks, view, null, List.of(), null);
   }
 
+  /** A statement that points to no events; a bookmark if the text is empty. */
+  public Note(String text) {
+    this(text, "", List.of(), 0, "");
+  }
+
+  /** A question that points to no events. */
   public Note(String text, String ask, List<String> choices, int right, String answer) {
     this(text, ask, choices, right, answer, List.of());
   }
 
+  /** A question that keeps the current view and doesn't explain its wrong choices. */
   public Note(
       String text,
       String ask,
@@ -109,14 +131,16 @@ public record Note(
   }
 
   /**
-   * Merges two notes on the same event. Keeps both texts and one question with its answer,
-   * preferring the other note's.
+   * Merges two notes on the same event. Their texts and terms are concatenated. The question, with
+   * its choices, answer and marks, comes from {@code other} if that has a question or if this note
+   * is only a text. The view, {@code whatIf} and link come from {@code other} if it has them.
    */
   public Note and(Note other) {
-    Note withQuestion = other.ask.isEmpty() && !equals(new Note(text)) ? this : other;
-    String both = (text + " " + other.text).strip();
+    boolean isOnlyText = equals(new Note(text));
+    Note withQuestion = !other.ask.isEmpty() || isOnlyText ? other : this;
+    String mergedText = (text + " " + other.text).strip();
     return new Note(
-        both,
+        mergedText,
         withQuestion.ask,
         withQuestion.choices,
         withQuestion.right,
@@ -130,8 +154,8 @@ public record Note(
   }
 
   /**
-   * This note with other wording. It keeps its choices, unless it gains or loses its question,
-   * which would turn captions into answers or the reverse.
+   * A copy with a new text, question and answer. If the edit adds or removes the question, the
+   * choices are dropped, because labels would otherwise turn into answers, or answers into labels.
    */
   public Note edited(String newText, String newAsk, String newAnswer) {
     return newAsk.isEmpty() == ask.isEmpty()
@@ -141,9 +165,9 @@ public record Note(
             newText, newAsk, List.of(), 0, List.of(), newAnswer, marks, view, whatIf, terms, link);
   }
 
-  /** This note, pointing to other events. */
-  public Note pointingTo(List<Integer> events, @Nullable Integer message) {
-    return new Note(text, ask, choices, right, why, answer, events, view, message, terms, link);
+  /** A copy that refers to other event ids. */
+  public Note pointingTo(List<Integer> newMarks, @Nullable Integer newWhatIf) {
+    return new Note(text, ask, choices, right, why, answer, newMarks, view, newWhatIf, terms, link);
   }
 
   /** True if the note has no question and uses its choices as labels for its marks. */
@@ -151,53 +175,51 @@ public record Note(
     return ask.isEmpty() && !choices.isEmpty();
   }
 
-  /** Parses a note from its JSON fields, except those that name events. */
-  public static Note of(Fields note) {
-    note.only(FIELDS);
-    List<String> choices = note.values("choices", TEXT, Optional::of);
-    int right = Objects.requireNonNullElse(note.whole("right", 0), 0);
+  /**
+   * Parses a note, except {@code event}, {@code marks} and {@code whatIf}, which the caller reads.
+   */
+  public static Note of(Fields json) {
+    json.only(FIELDS);
+    List<String> choices = json.values("choices", STRING_ADVICE, Optional::of);
+    int right = Objects.requireNonNullElse(json.whole("right", 0), 0);
     if (right > choices.size()) {
-      String why = "right is %d, and there is no such choice; count them from 1";
-      note.wrong("right", why.formatted(right));
+      String error = "right is %d, and there is no such choice; count them from 1";
+      json.wrong("right", error.formatted(right));
     }
-    List<String> reasons = note.values("why", TEXT, Optional::of);
+    List<String> reasons = json.values("why", STRING_ADVICE, Optional::of);
     if (!reasons.isEmpty() && reasons.size() != choices.size()) {
-      String why =
+      String error =
           "why has %d entries for %d choices; give one for each, and \"\" for the right one";
-      note.wrong("why", why.formatted(reasons.size(), choices.size()));
+      json.wrong("why", error.formatted(reasons.size(), choices.size()));
     }
     return new Note(
-        stringField(note, "text"),
-        stringField(note, "ask"),
+        stringField(json, "text"),
+        stringField(json, "ask"),
         choices,
         right,
         reasons,
-        stringField(note, "answer"),
+        stringField(json, "answer"),
         List.of(),
-        note.value("view", "write cluster or diagram", View::named),
+        json.value("view", "write cluster or diagram", View::parse),
         null,
-        note.values("terms", TEXT, term -> Optional.of(term).filter(word -> !word.isBlank())),
-        note.has("link") ? Link.of(note.object("link")) : null);
+        json.values(
+            "terms", STRING_ADVICE, term -> Optional.of(term).filter(word -> !word.isBlank())),
+        json.has("link") ? Link.parse(json.object("link")) : null);
   }
 
-  /** The note as JSON, without empty fields. */
+  /** The note as JSON, with the given value for the key {@code event} and without empty fields. */
   public JsonObject json(Object event) {
-    JsonObject note = new JsonObject();
-    note.add("event", ResultsFile.GSON.toJsonTree(event));
-    ResultsFile.GSON.toJsonTree(this).getAsJsonObject().asMap().forEach(note::add);
+    JsonObject json = new JsonObject();
+    json.add("event", ResultsFile.GSON.toJsonTree(event));
+    ResultsFile.GSON.toJsonTree(this).getAsJsonObject().asMap().forEach(json::add);
     if (right == 0) {
-      note.remove("right");
+      json.remove("right");
     }
-    note.keySet().removeIf(name -> EMPTY.contains(note.get(name).toString()));
-    return note;
+    json.keySet().removeIf(name -> EMPTY_JSON_VALUES.contains(json.get(name).toString()));
+    return json;
   }
 
-  /** A note without a question. */
-  public Note(String text) {
-    this(text, "", List.of(), 0, "");
-  }
-
-  private static String stringField(Fields note, String field) {
-    return Objects.requireNonNullElse(note.value(field, TEXT, Optional::of), "");
+  private static String stringField(Fields json, String field) {
+    return Objects.requireNonNullElse(json.value(field, STRING_ADVICE, Optional::of), "");
   }
 }

@@ -27,51 +27,62 @@ import paxoslab.trace.files.WholeFile;
 import paxoslab.visualizer.playback.file.EventAnchors.Anchor;
 
 /**
- * A lecturer's bookmarks and notes on a run, stored beside the trace: {@code run.jsonl} has {@code
- * run.jsonl.notes.json}. The trace and its hash never change.
+ * Reads and saves a lecturer's {@link Note}s on a recorded run. They are stored beside the trace,
+ * which is never modified: the notes on {@code run.jsonl} are in {@code run.jsonl.notes.json}.
  *
- * <p>A notes file that ships with Paxos Lab ({@code "lecture": true}) is read-only too. The
- * lecturer's edits then go to {@code run.jsonl.own-notes.json}, and both files are shown.
+ * <p>A notes file that ships with Paxos Lab ({@code "lecture": true}) is never modified either. The
+ * lecturer's edits then go to {@code run.jsonl.own-notes.json}, and {@link #all} merges both files.
+ *
+ * <p>A note refers to events by id, but ids change when a run is recorded again. So the file also
+ * stores an {@link Anchor}, a fingerprint of the event's contents, for each id. When the notes are
+ * read, each id is replaced by that of the matching event. An id without a match is
+ * <i>uncertain</i>: it stays unchanged, and {@link #doubts} warns about it until the lecturer saves
+ * that note again.
  */
 public final class Notes {
   private static final String FORMAT = "paxoslab-notes";
   private static final int VERSION = 1;
 
-  private static final String EVENT = "use the number of an event, as the visualizer shows it";
+  /** The advice in the error message for an invalid event id. */
+  private static final String EVENT_ID_ADVICE =
+      "use the number of an event, as the visualizer shows it";
 
   private final Path trace;
   private final Path file;
+
+  /** The notes in {@link #file}, by event id. */
   private final TreeMap<Integer, Note> notes = new TreeMap<>();
 
-  /** The line in the file of each event that a note names. */
-  private final Map<Integer, Integer> lines = new HashMap<>();
+  /** For each event id in the file, the number of the line that mentions it. */
+  private final Map<Integer, Integer> lineByEventId = new HashMap<>();
 
-  /** The events as they were when their notes were saved, by id. */
+  /** The fingerprints of the events that the notes refer to, by event id. */
   private final Map<Integer, Anchor> anchors = new TreeMap<>();
 
-  /** The ids that may now belong to other events than their notes meant. */
-  private final Set<Integer> unsure = new TreeSet<>();
+  /** The ids that may no longer identify the events that the lecturer meant. */
+  private final Set<Integer> uncertainIds = new TreeSet<>();
 
-  /** Null if the notes were read without their run. */
-  private @Nullable EventAnchors events;
+  /** Computes the anchors of the current run; null if the notes were read without their run. */
+  private @Nullable EventAnchors runAnchors;
 
-  private boolean isLecture;
+  /** True if {@link #file} ships with Paxos Lab. */
+  private boolean isShipped;
 
-  /** A warning if the file's encoding isn't recognized. */
-  private String encodingWarning = "";
+  /** A warning if the file's encoding isn't recognized; otherwise null. */
+  private @Nullable String encodingWarning;
 
-  /** The read-only notes that ship with Paxos Lab, or null. */
-  private @Nullable Notes lecture;
+  /** The shipped notes that this file adds to; null if there are none. */
+  private @Nullable Notes shipped;
 
   private Notes(Path trace, Path file) {
     this.trace = trace;
     this.file = file;
   }
 
-  /** Reads the notes on a run. If it was recorded again, they follow their events. */
+  /** Reads the notes on a run, and updates their event ids if the run was recorded again. */
   public static Notes of(Path trace, Trace run) throws IOException {
     Notes notes = of(trace);
-    notes.follow(new EventAnchors(run));
+    notes.relocateTo(new EventAnchors(run));
     return notes;
   }
 
@@ -82,42 +93,46 @@ public final class Notes {
    */
   public static Notes of(Path trace) throws IOException {
     Notes notes = read(trace, ".notes.json");
-    if (!notes.isLecture) {
+    if (!notes.isShipped) {
       return notes;
     }
     Notes own = read(trace, ".own-notes.json");
-    own.lecture = notes;
+    own.shipped = notes;
     return own;
   }
 
-  private void follow(EventAnchors run) {
-    events = run;
-    anchors.keySet().retainAll(lines.keySet());
-    Map<Integer, Anchor> found = new HashMap<>();
-    anchors.forEach((id, saved) -> run.find(saved).ifPresent(now -> found.put(id, now)));
-    UnaryOperator<Integer> ids = id -> found.containsKey(id) ? found.get(id).event() : id;
-    if (lines.keySet().stream().map(ids).distinct().count() < lines.size()) {
-      // One note would replace another that has to stay, so none moves.
-      found.entrySet().removeIf(move -> move.getKey() != move.getValue().event());
+  /** Replaces each event id by the id of the matching event in the current run. */
+  private void relocateTo(EventAnchors run) {
+    runAnchors = run;
+    anchors.keySet().retainAll(lineByEventId.keySet());
+    Map<Integer, Anchor> matchByOldId = new HashMap<>();
+    anchors.forEach((id, saved) -> run.find(saved).ifPresent(match -> matchByOldId.put(id, match)));
+    UnaryOperator<Integer> newId =
+        id -> matchByOldId.containsKey(id) ? matchByOldId.get(id).event() : id;
+    boolean idsCollide =
+        lineByEventId.keySet().stream().map(newId).distinct().count() < lineByEventId.size();
+    if (idsCollide) {
+      // A moved note could overwrite another note, so keep all ids as they are.
+      matchByOldId.entrySet().removeIf(match -> match.getKey() != match.getValue().event());
     }
-    // An upgrade may replace a lecture's run, so there a note without an anchor is in doubt too.
-    unsure.addAll(lecture == null ? anchors.keySet() : lines.keySet());
-    unsure.removeAll(found.keySet());
-    anchors.putAll(found);
+    // An id without an anchor is trusted, except on a shipped run, which an upgrade may replace.
+    uncertainIds.addAll(shipped == null ? anchors.keySet() : lineByEventId.keySet());
+    uncertainIds.removeAll(matchByOldId.keySet());
+    anchors.putAll(matchByOldId);
     notes.replaceAll(
         (id, note) ->
             note.pointingTo(
-                note.marks().stream().map(ids).toList(),
-                Optional.ofNullable(note.whatIf()).map(ids).orElse(null)));
-    renumber(notes, ids);
-    renumber(anchors, ids);
-    renumber(lines, ids);
+                note.marks().stream().map(newId).toList(),
+                Optional.ofNullable(note.whatIf()).map(newId).orElse(null)));
+    renumber(notes, newId);
+    renumber(anchors, newId);
+    renumber(lineByEventId, newId);
   }
 
-  private static <T> void renumber(Map<Integer, T> byId, UnaryOperator<Integer> ids) {
+  private static <T> void renumber(Map<Integer, T> byId, UnaryOperator<Integer> newId) {
     Map<Integer, T> before = new HashMap<>(byId);
     byId.clear();
-    before.forEach((id, value) -> byId.put(ids.apply(id), value));
+    before.forEach((id, value) -> byId.put(newId.apply(id), value));
   }
 
   private static Notes read(Path trace, String suffix) throws IOException {
@@ -127,50 +142,53 @@ public final class Notes {
       return notes;
     }
     DecodedText text = DecodedText.of(Files.readAllBytes(file));
-    notes.encodingWarning = text.doubt();
+    notes.encodingWarning = text.doubt().isEmpty() ? null : file + ": " + text.doubt();
     try {
-      return JsonFile.read(file.toString(), text.text(), notes::read);
+      return JsonFile.read(file.toString(), text.text(), notes::parse);
     } catch (IllegalArgumentException e) {
-      String encoding =
-          notes.encodingWarning.isEmpty() ? "" : "\n" + file + ": " + notes.encodingWarning;
+      String encoding = notes.encodingWarning == null ? "" : "\n" + notes.encodingWarning;
       throw new IOException(e.getMessage() + encoding, e);
     }
   }
 
-  private Notes read(Fields all) {
-    Integer version = all.whole("version", 1);
+  /**
+   * Fills this object from the file's JSON. {@link Fields} collects the errors, each with advice.
+   */
+  private Notes parse(Fields json) {
+    Integer version = json.whole("version", 1);
     if (version != null && version > VERSION) {
-      String why = "version is %d, and this Paxos Lab reads %d; update it";
-      all.wrong("version", why.formatted(version, VERSION));
+      String error = "version is %d, and this Paxos Lab reads %d; update it";
+      json.wrong("version", error.formatted(version, VERSION));
       return this;
     }
-    all.with("notes").only(Set.of("format", "version", "lecture", "notes", "anchors"));
-    all.value("format", "write " + FORMAT, text -> Optional.of(text).filter(FORMAT::equals));
-    isLecture = Boolean.TRUE.equals(all.flag("lecture"));
-    all.items("notes", "a note").forEach(this::add);
-    all.values("anchors", "delete it", Anchor::parse)
+    json.with("notes").only(Set.of("format", "version", "lecture", "notes", "anchors"));
+    json.value("format", "write " + FORMAT, text -> Optional.of(text).filter(FORMAT::equals));
+    isShipped = Boolean.TRUE.equals(json.flag("lecture"));
+    json.items("notes", "a note").forEach(this::parseNote);
+    json.values("anchors", "delete it", Anchor::parse)
         .forEach(anchor -> anchors.put(anchor.event(), anchor));
     return this;
   }
 
-  private void add(Fields note) {
-    Integer message = note.value("whatIf", EVENT, Notes::event);
-    Note read =
-        Note.of(note.with("event")).pointingTo(note.values("marks", EVENT, Notes::event), message);
-    if (message != null) {
-      lines.put(message, note.line("whatIf"));
+  private void parseNote(Fields json) {
+    Integer whatIf = json.value("whatIf", EVENT_ID_ADVICE, Notes::parseEventId);
+    Note note =
+        Note.of(json.with("event"))
+            .pointingTo(json.values("marks", EVENT_ID_ADVICE, Notes::parseEventId), whatIf);
+    if (whatIf != null) {
+      lineByEventId.put(whatIf, json.line("whatIf"));
     }
-    Integer event = note.value("event", EVENT, Notes::event);
-    read.marks().forEach(mark -> lines.put(mark, note.line("marks")));
+    Integer event = json.value("event", EVENT_ID_ADVICE, Notes::parseEventId);
+    note.marks().forEach(mark -> lineByEventId.put(mark, json.line("marks")));
     if (event != null) {
-      lines.put(event, note.line("event"));
-      if (notes.put(event, read) != null) {
-        note.wrong("event", "event %d has two notes; make them one".formatted(event));
+      lineByEventId.put(event, json.line("event"));
+      if (notes.put(event, note) != null) {
+        json.wrong("event", "event %d has two notes; make them one".formatted(event));
       }
     }
   }
 
-  private static Optional<Integer> event(String id) {
+  private static Optional<Integer> parseEventId(String id) {
     return Optional.of(id).filter(digits -> digits.matches("\\d{1,9}")).map(Integer::valueOf);
   }
 
@@ -179,42 +197,52 @@ public final class Notes {
    * isn't an error, because the run may have been recorded again.
    */
   public List<String> doubts(Trace run) {
-    List<String> doubts = new ArrayList<>(lecture == null ? List.of() : lecture.doubts(run));
-    if (!encodingWarning.isEmpty()) {
-      doubts.add(file + ": " + encodingWarning);
+    List<String> warnings = new ArrayList<>(shipped == null ? List.of() : shipped.doubts(run));
+    if (encodingWarning != null) {
+      warnings.add(encodingWarning);
     }
-    Set<Integer> left = new TreeSet<>(lines.keySet());
-    run.events().forEach(event -> left.remove(event.id()));
-    int last = run.events().stream().mapToInt(TraceEvent::id).max().orElse(TraceEvent.NONE);
-    for (int event : left) {
-      String why = notes.containsKey(event) ? "has a note on" : "marks";
-      String form = "%s:%d: %s event %d, but the run ends with %d";
-      doubts.add(form.formatted(file, lines.get(event), why, event, last));
+    Set<Integer> missingIds = new TreeSet<>(lineByEventId.keySet());
+    run.events().forEach(event -> missingIds.remove(event.id()));
+    int lastId = run.events().stream().mapToInt(TraceEvent::id).max().orElse(TraceEvent.NONE);
+    missingIds.forEach(id -> warnings.add(missingEventWarning(id, lastId)));
+
+    List<Map.Entry<Integer, Note>> uncertainNotes = new ArrayList<>();
+    for (Map.Entry<Integer, Note> entry : notes.entrySet()) {
+      if (referencedIds(entry.getKey(), entry.getValue())
+          .anyMatch(id -> uncertainIds.contains(id) && !missingIds.contains(id))) {
+        uncertainNotes.add(entry);
+      }
     }
-    String moved =
-        notes.entrySet().stream()
-            .filter(
-                note ->
-                    named(note.getKey(), note.getValue())
-                        .anyMatch(id -> unsure.contains(id) && !left.contains(id)))
-            .map(note -> note.getKey() + " (" + beginning(note.getValue()) + ")")
+    if (!uncertainNotes.isEmpty()) {
+      warnings.add(changedRunWarning(uncertainNotes));
+    }
+    return warnings;
+  }
+
+  private String missingEventWarning(int id, int lastId) {
+    String verb = notes.containsKey(id) ? "has a note on" : "marks";
+    return "%s:%d: %s event %d, but the run ends with %d"
+        .formatted(file, lineByEventId.get(id), verb, id, lastId);
+  }
+
+  private String changedRunWarning(List<Map.Entry<Integer, Note>> uncertainNotes) {
+    String list =
+        uncertainNotes.stream()
+            .map(entry -> entry.getKey() + " (" + excerpt(entry.getValue()) + ")")
             .collect(Collectors.joining(", "));
-    if (!moved.isEmpty()) {
-      doubts.add(
-          ("%s: the run may have changed since your notes on these events: %s; correct their numbers"
-                  + " in the file, and confirm each in the visualizer with M and Enter")
-              .formatted(file, moved));
-    }
-    return doubts;
+    return ("%s: the run may have changed since your notes on these events: %s; correct their numbers"
+            + " in the file, and confirm each in the visualizer with M and Enter")
+        .formatted(file, list);
   }
 
-  private static String beginning(Note note) {
-    String words = (note.text() + " " + note.ask()).strip().replaceAll("\\s+", " ");
-    return words.isEmpty() ? "no text" : '"' + words.replaceFirst("^(.{30}).+", "$1...") + '"';
+  /** The first 30 characters of a note, in quotes. */
+  private static String excerpt(Note note) {
+    String text = (note.text() + " " + note.ask()).strip().replaceAll("\\s+", " ");
+    return text.isEmpty() ? "no text" : '"' + text.replaceFirst("^(.{30}).+", "$1...") + '"';
   }
 
-  /** A note's event, and those that it points to. */
-  private static Stream<Integer> named(int event, Note note) {
+  /** The id of a note's own event, and the ids of the events that it points to. */
+  private static Stream<Integer> referencedIds(int event, Note note) {
     return Stream.of(Stream.of(event), note.marks().stream(), Stream.ofNullable(note.whatIf()))
         .flatMap(ids -> ids);
   }
@@ -229,9 +257,9 @@ public final class Notes {
     return file;
   }
 
-  /** The lecture's notes with the lecturer's own, by the ids of their events. */
+  /** The shipped notes merged with the lecturer's own, by event id. */
   public TreeMap<Integer, Note> all() {
-    TreeMap<Integer, Note> all = lecture == null ? new TreeMap<>() : lecture.all();
+    TreeMap<Integer, Note> all = shipped == null ? new TreeMap<>() : shipped.all();
     notes.forEach((event, own) -> all.merge(event, own, Note::and));
     return all;
   }
@@ -252,47 +280,58 @@ public final class Notes {
       HeldFiles.delete(file);
       return;
     }
-    if (note != null && events != null) {
-      // Saving confirms this note. Others that are in doubt stay so.
-      named(event, note).forEach(unsure::remove);
-      named(event, note).forEach(anchors::remove);
-      for (int id :
-          notes.entrySet().stream().flatMap(one -> named(one.getKey(), one.getValue())).toList()) {
-        if (!unsure.contains(id) && !anchors.containsKey(id)) {
-          events.of(id).ifPresent(anchor -> anchors.put(id, anchor));
+    if (note != null && runAnchors != null) {
+      // Saving a note confirms its ids. Those of the other notes stay uncertain.
+      referencedIds(event, note).forEach(uncertainIds::remove);
+      referencedIds(event, note).forEach(anchors::remove);
+      addMissingAnchors(runAnchors);
+    }
+    List<String> anchorTexts = anchors.values().stream().map(Anchor::text).toList();
+    new FileContents(
+            FORMAT,
+            VERSION,
+            /* lecture= */ null,
+            toJson(notes),
+            anchorTexts.isEmpty() ? null : anchorTexts)
+        .writeTo(file);
+  }
+
+  /** Computes an anchor for each referenced id that has none, unless the id is uncertain. */
+  private void addMissingAnchors(EventAnchors run) {
+    for (Map.Entry<Integer, Note> entry : notes.entrySet()) {
+      for (int id : referencedIds(entry.getKey(), entry.getValue()).toList()) {
+        if (!uncertainIds.contains(id) && !anchors.containsKey(id)) {
+          run.of(id).ifPresent(anchor -> anchors.put(id, anchor));
         }
       }
     }
-    write(file, notes, false, anchors.values().stream().map(Anchor::text).toList());
   }
 
-  /**
-   * Writes notes, keyed by event id.
-   *
-   * @param lecture true if they ship with Paxos Lab, so that a lecturer's edits go to another file
-   */
+  /** Writes a notes file that ships with Paxos Lab. The notes are keyed by event id. */
+  public static void writeShipped(Path file, Map<Integer, Note> notes) throws IOException {
+    new FileContents(FORMAT, VERSION, /* lecture= */ true, toJson(notes), /* anchors= */ null)
+        .writeTo(file);
+  }
+
+  /** The same as {@link #writeShipped} if {@code lecture} is true. */
   public static void write(Path file, Map<Integer, Note> notes, boolean lecture)
       throws IOException {
-    write(file, notes, lecture, List.of());
+    new FileContents(FORMAT, VERSION, lecture ? true : null, toJson(notes), null).writeTo(file);
   }
 
-  private static void write(
-      Path file, Map<Integer, Note> notes, boolean lecture, List<String> anchors)
-      throws IOException {
-    record Saved(
-        String format,
-        int version,
-        @Nullable Boolean lecture,
-        List<JsonObject> notes,
-        @Nullable List<String> anchors) {}
-    Saved all =
-        new Saved(
-            FORMAT,
-            VERSION,
-            lecture ? true : null,
-            new ArrayList<>(),
-            anchors.isEmpty() ? null : anchors);
-    notes.forEach((event, note) -> all.notes.add(note.json(event)));
-    WholeFile.write(file, ResultsFile.GSON.toJson(all) + "\n");
+  private static List<JsonObject> toJson(Map<Integer, Note> notes) {
+    return notes.entrySet().stream().map(entry -> entry.getValue().json(entry.getKey())).toList();
+  }
+
+  /** The JSON structure of a notes file. Null fields are omitted. */
+  private record FileContents(
+      String format,
+      int version,
+      @Nullable Boolean lecture,
+      List<JsonObject> notes,
+      @Nullable List<String> anchors) {
+    void writeTo(Path file) throws IOException {
+      WholeFile.write(file, ResultsFile.GSON.toJson(this) + "\n");
+    }
   }
 }

@@ -31,11 +31,11 @@ public final class SavedPage {
    * The HTML element that embeds a run. Empty for a long run, and for a run whose sources are
    * unavailable or are the reference solution's, because students may receive the page.
    *
-   * @param own true if the sources are available and are a student's
+   * @param hasStudentSources true if the sources are available and are a student's
    */
-  public static String element(Trace run, boolean own) throws IOException {
-
-    if (run.events().size() > MAX_EVENTS || !(own || run.header().solution() == null)) {
+  public static String element(Trace run, boolean hasStudentSources) throws IOException {
+    boolean mayShare = hasStudentSources || run.header().solution() == null;
+    if (run.events().size() > MAX_EVENTS || !mayShare) {
       return "";
     }
     Path file = Files.createTempFile("page", ".jsonl.gz");

@@ -25,7 +25,7 @@ class MovedNotesTest {
   @BeforeEach
   void writeLecture() throws IOException {
     file = folder.resolve("run.jsonl");
-    Notes.write(folder.resolve("run.jsonl.notes.json"), Map.of(), true);
+    Notes.writeShipped(folder.resolve("run.jsonl.notes.json"), Map.of());
   }
 
   /** A run with one event for each letter. */
@@ -71,7 +71,8 @@ class MovedNotesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"abx", "abxcc", "axc"})
-  void noteWithAMissingOrAmbiguousEventIsNamedUntilConfirmed(String changed) throws IOException {
+  void noteWithAMissingOrAmbiguousEventCausesAWarningUntilConfirmed(String changed)
+      throws IOException {
     on("abc").put(2, marking(1));
     on(changed).put(0, new Note("other"));
 
@@ -86,7 +87,7 @@ class MovedNotesTest {
   }
 
   @Test
-  void noNoteReplacesAnother() throws IOException {
+  void aMovedNoteNeverOverwritesAnother() throws IOException {
     on("ab").put(0, new Note("first"));
     on("ab").put(1, new Note("second"));
 
@@ -95,7 +96,7 @@ class MovedNotesTest {
   }
 
   @Test
-  void noteOfAnEarlierVersionIsShownAndNamed() throws IOException {
+  void noteWithoutAnAnchorIsShownWithAWarning() throws IOException {
     Files.writeString(on("ab").file(), "{\"notes\": [{\"event\": 1, \"text\": \"old\"}]}");
 
     assertThat(on("ab").all()).containsOnlyKeys(1);

@@ -30,18 +30,18 @@ class NotesTest {
   }
 
   @Test
-  void whatWasWrittenIsThereWhenTheTraceIsOpenedAgain() throws IOException {
+  void savedNotesAreReadWhenTheTraceIsReopened() throws IOException {
     Notes notes = Notes.of(trace());
     Note asked =
         new Note("p1 waits", "who promised \"5\"?", List.of("p0", "p1"), 2, "it did itself");
     notes.put(12, asked);
     notes.put(3, new Note(""));
-    Notes again = Notes.of(trace());
-    assertThat(again.all().keySet()).containsExactly(3, 12);
-    assertThat(again.all().get(12)).isEqualTo(asked);
-    assertThat(again.all().get(3)).isEqualTo(new Note(""));
-    assertThat(again.all().get(4)).isNull();
-    assertThat(again.file()).hasFileName("run.jsonl.notes.json");
+    Notes reopened = Notes.of(trace());
+    assertThat(reopened.all().keySet()).containsExactly(3, 12);
+    assertThat(reopened.all().get(12)).isEqualTo(asked);
+    assertThat(reopened.all().get(3)).isEqualTo(new Note(""));
+    assertThat(reopened.all().get(4)).isNull();
+    assertThat(reopened.file()).hasFileName("run.jsonl.notes.json");
   }
 
   @Test
@@ -78,7 +78,7 @@ class NotesTest {
   }
 
   @Test
-  void whereTheLastNoteGoesItsFileGoes() throws IOException {
+  void removingTheLastNoteDeletesTheFile() throws IOException {
     Notes notes = Notes.of(trace());
     notes.put(3, new Note("x"));
     assertThat(notes.file()).exists();
@@ -87,7 +87,7 @@ class NotesTest {
   }
 
   @Test
-  void ownNotesLeaveTheLectureAsItIs() throws IOException {
+  void ownNotesDoNotModifyTheShippedFile() throws IOException {
     String lecture =
         "{\"format\":\"paxoslab-notes\",\"version\":1,\"lecture\":true,\"notes\":["
             + "{\"event\":3,\"text\":\"p0 asks.\",\"ask\":\"Why?\",\"answer\":\"It must.\"}]}";
@@ -99,21 +99,21 @@ class NotesTest {
     notes.put(5, new Note("Mine."));
 
     assertThat(file).hasContent(lecture);
-    Notes again = Notes.of(trace());
-    assertThat(again.all().get(3))
+    Notes reopened = Notes.of(trace());
+    assertThat(reopened.all().get(3))
         .isEqualTo(new Note("p0 asks. Wait for questions.", "Why?", List.of(), 0, "It must."));
-    assertThat(again.own(3)).isEqualTo(new Note("Wait for questions."));
-    assertThat(again.all().keySet()).containsExactly(3, 5);
+    assertThat(reopened.own(3)).isEqualTo(new Note("Wait for questions."));
+    assertThat(reopened.all().keySet()).containsExactly(3, 5);
 
-    again.put(3, null);
-    again.put(5, null);
+    reopened.put(3, null);
+    reopened.put(5, null);
     assertThat(Notes.of(trace()).all().get(3))
         .isEqualTo(new Note("p0 asks.", "Why?", List.of(), 0, "It must."));
-    assertThat(again.file()).doesNotExist();
+    assertThat(reopened.file()).doesNotExist();
   }
 
   @Test
-  void everyNoteOfTheGalleryBelongsToTheLecture() throws IOException {
+  void allGalleryNotesCountAsShipped() throws IOException {
     Path gallery = Path.of(System.getProperty("lab.root"), "docs/gallery");
     try (Stream<Path> files = Files.list(gallery)) {
       List<Path> traces = files.filter(file -> file.toString().endsWith(".jsonl")).toList();
@@ -124,7 +124,7 @@ class NotesTest {
     }
   }
 
-  /** A note of which every field counts. */
+  /** A note whose fields must all be preserved. */
   private static final String WRITTEN =
       """
       {
@@ -141,7 +141,7 @@ class NotesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "windows-1252"})
-  void notesAreReadAsEditorsSaveThem(String charset) throws IOException {
+  void notesAreReadInCommonEditorEncodings(String charset) throws IOException {
     Path file = write(WRITTEN, Charset.forName(charset));
     Notes notes = Notes.of(trace());
     assertThat(notes.all().get(3)).isEqualTo(new Note("für alle"));
@@ -156,7 +156,7 @@ class NotesTest {
   }
 
   @Test
-  void notesOfEarlierLabsStillOpen() throws IOException {
+  void notesOfEarlierReleasesStillOpen() throws IOException {
     write(
         """
         {"format": "paxoslab-notes", "version": 1, "notes": [
@@ -187,7 +187,7 @@ class NotesTest {
           "notes"    | "version":2,"notes" | 2:3: version is 2, and this Paxos Lab reads 1; update
           "notes"    | "format":"x","notes" | 2:3: format is "x"; write paxoslab-notes
           """)
-  void aMistakeIsToldWithItsPlaceAndTheRemedyAndNothingIsOverwritten(
+  void anInvalidFileIsReportedWithPositionAndRemedyAndNotOverwritten(
       String right, String wrong, String message) throws IOException {
     String text = WRITTEN.replace(right, wrong);
     Path file = write(text, StandardCharsets.UTF_8);
@@ -198,7 +198,7 @@ class NotesTest {
   }
 
   @Test
-  void eventsThatTheRunLacksAreTold() throws IOException {
+  void notesOnMissingEventsCauseWarnings() throws IOException {
     Path file =
         write(WRITTEN.replace("7", "700").replace("[3]", "[3, 80]"), StandardCharsets.UTF_8);
     assertThat(Notes.of(trace()).doubts(Samples.brokenPromise()))
@@ -208,7 +208,7 @@ class NotesTest {
   }
 
   @Test
-  void theExampleInTheDocsIsALectureOnItsRun() throws IOException {
+  void theDocumentedExampleIsValidForItsRun() throws IOException {
     Path root = Path.of(System.getProperty("lab.root"));
     Matcher example =
         Pattern.compile("(?s)```json\n(.*?)```")
