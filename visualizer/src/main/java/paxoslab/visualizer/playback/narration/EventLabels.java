@@ -14,7 +14,7 @@ import paxoslab.visualizer.playback.state.ServerLog;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.ValueLabel;
 
-/** Writes the short label beside an evidence event in a diagram. */
+/** Writes the short label that a diagram shows beside an event in the proof of a violation. */
 public final class EventLabels {
 
   private static final int MAX_VALUE_LENGTH = 10;
@@ -24,27 +24,30 @@ public final class EventLabels {
   /** A label of about two words, such as {@code promises 4}; empty if the event needs more. */
   public static String inShort(TraceEvent event, Timeline timeline) {
     if (event instanceof TraceEvent.Reply reply && Replies.isOfAcceptor(reply.msg())) {
-      return vote(reply, timeline);
-    } else if (event instanceof TraceEvent.Result r && r.isChosen() && !timeline.hasClients()) {
-      return "reports " + ValueLabel.of(r.value(), MAX_VALUE_LENGTH, timeline);
+      return acceptorReplyLabel(reply, timeline);
+    } else if (event instanceof TraceEvent.Result result
+        && result.isChosen()
+        && !timeline.hasClients()) {
+      return "reports " + ValueLabel.of(result.value(), MAX_VALUE_LENGTH, timeline);
     } else if (event instanceof TraceEvent.Call call && call.op().equals("done")) {
       return "done " + call.seq();
     }
     int index = timeline.indexOf(event.id());
-    // A request of a faulty server needn't match its state, so its arrow's label has to do.
-    boolean unproven =
+    // A buggy server's request needn't match its state, so infer no action from it.
+    boolean isRequestOfFailedRun =
         event instanceof TraceEvent.Send
             && timeline.trace().failure().isPresent()
             && LectureStops.of(timeline).notes().isEmpty();
     String label =
-        labelled(index, timeline)
-            .orElseGet(() -> unproven ? "" : ServerTable.of(timeline).actionLabel(index));
+        labelFromViolation(index, timeline)
+            .orElseGet(
+                () -> isRequestOfFailedRun ? "" : ServerTable.of(timeline).actionLabel(index));
     if (event instanceof TraceEvent.Reply reply && timeline.trace().failure().isPresent()) {
       return label.isEmpty() && !Replies.isOk(reply.msg()) ? "rejects" : label;
     } else if (event instanceof TraceEvent.Disk disk) {
-      String does =
+      String writeLabel =
           label.isEmpty() && disk.op() == TraceEvent.DiskOp.WRITE ? "writes to disk" : label;
-      return Disks.of(timeline).isUndone(event) ? "not on disk yet" : does;
+      return Disks.of(timeline).isUndone(event) ? "not on disk yet" : writeLabel;
     }
     if (event instanceof TraceEvent.Kill) {
       ServerLog.Update update = ServerTable.of(timeline).log().update(index, event.peer());
@@ -54,10 +57,10 @@ public final class EventLabels {
   }
 
   /**
-   * The last label that the violation gives to an event's step. Empty in a lecture, which has its
-   * own labels.
+   * The last label that the main violation's proof gives to an event in the same diagram column.
+   * Empty if the run has lecture notes, which supply their own labels.
    */
-  private static Optional<String> labelled(int index, Timeline run) {
+  private static Optional<String> labelFromViolation(int index, Timeline run) {
     if (!LectureStops.of(run).notes().isEmpty()) {
       return Optional.empty();
     }
@@ -70,7 +73,7 @@ public final class EventLabels {
   }
 
   /** Labels an acceptor's reply. The value that a promise reports is shown only if it is wrong. */
-  private static String vote(TraceEvent.Reply reply, Timeline timeline) {
+  private static String acceptorReplyLabel(TraceEvent.Reply reply, Timeline timeline) {
     int ballot = MessageLabel.ballot(reply, timeline);
     if (!(reply.msg() instanceof PrepareReply promise) || !promise.ok()) {
       return (Replies.isOk(reply.msg()) ? "accepts " : "rejects ") + ballot;

@@ -8,7 +8,7 @@ import paxoslab.trace.Trace;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.wire.Place;
 
-/** Writes the rule and the question shown with a violation. */
+/** Writes two texts that accompany a violation: the violated rule, and a question as a hint. */
 public final class FindingCaptions {
   private FindingCaptions() {}
 

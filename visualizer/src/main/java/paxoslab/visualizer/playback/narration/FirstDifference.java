@@ -14,29 +14,31 @@ public record FirstDifference(int index, String left, String right) {
   private static final String END = "The run ends.";
 
   public static FirstDifference of(Timeline left, Timeline right) {
-    Captions first = new Captions(left);
-    Captions second = new Captions(right);
+    Captions leftCaptions = new Captions(left);
+    Captions rightCaptions = new Captions(right);
     int index = 0;
     boolean sameNames = left.laneNames().equals(right.laneNames());
     while (index < Math.min(left.size(), right.size())
-        && ((sameNames && isAlike(left, right, index))
-            || first.at(index).equals(second.at(index)))) {
+        && ((sameNames && mustHaveSameCaption(left, right, index))
+            || leftCaptions.at(index).equals(rightCaptions.at(index)))) {
       index++;
     }
-    String there = index < left.size() ? first.at(index) : END;
-    return new FirstDifference(index, there, index < right.size() ? second.at(index) : END);
+    String leftCaption = index < left.size() ? leftCaptions.at(index) : END;
+    return new FirstDifference(
+        index, leftCaption, index < right.size() ? rightCaptions.at(index) : END);
   }
 
   /**
    * True if two events must have the same caption, given equal earlier events. This shortcut
    * matters because captioning a long run takes seconds.
    */
-  private static boolean isAlike(Timeline left, Timeline right, int index) {
+  private static boolean mustHaveSameCaption(Timeline left, Timeline right, int index) {
     return left.event(index).equals(right.event(index))
         && left.cause(index) == right.cause(index)
         && left.sent(index) == right.sent(index);
   }
 
+  /** True if the runs don't differ at all. */
   public boolean same() {
     return left.equals(END) && right.equals(END);
   }

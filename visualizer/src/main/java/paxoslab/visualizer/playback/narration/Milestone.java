@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.check.ballots.Majorities;
@@ -26,16 +25,21 @@ import paxoslab.visualizer.playback.state.ValueLabel;
 import paxoslab.wire.Value;
 
 /**
- * An outcome by which two runs are compared: a value is chosen, learned or forgotten, a server
- * becomes leader or gets an entry, or a client gets its result.
+ * A visible achievement of a run: a value is chosen, learned or forgotten, a server becomes leader
+ * or gets a log entry, or a client gets its result. The static methods list a run's milestones.
  *
- * @param question identifies the milestone across runs, such as the value chosen in an instance
- * @param answer equal in two runs with the same outcome
- * @param value the value, entry or role as text
- * @param sentence the outcome as a sentence, such as {@code "a" is chosen}
- * @param step the same sentence, with how the outcome came about
- * @param never the sentence for a run that ends without reaching the milestone
- * @param index the index of its event
+ * <p>The visualizer uses milestones to compare a run with a variant of it, for example one in which
+ * a message is dropped. It pairs the milestones that have the same key ("the value chosen in
+ * instance 0"), and reports those whose outcomes differ ("a" or "b") or that only one run reaches.
+ *
+ * @param question identifies the milestone across runs
+ * @param answer the result, such as the chosen value, which is compared with {@code equals}
+ * @param value the result as a short text, such as {@code "a"} or {@code term 2}
+ * @param sentence the result as a sentence, such as {@code "a" is chosen}
+ * @param step the same sentence; for a chosen value, it adds who accepted or reported the value
+ * @param never the sentence for a run that doesn't reach the milestone, such as {@code nothing is
+ *     chosen}
+ * @param index the timeline index of the event at which the milestone is reached
  */
 public record Milestone(
     Question question,
@@ -47,32 +51,47 @@ public record Milestone(
     int index) {
   private static final int MAX_VALUE_LENGTH = 20;
 
+  /** Takes the place of a node's number in the key of a milestone of the whole cluster. */
+  private static final int ALL_NODES = -1;
+
   /** Events of two runs count as simultaneous within this many virtual microseconds. */
   public static final long SIMULTANEOUS_MICROS = 10_000;
 
   public enum Kind {
+    /** A value is chosen in a Paxos instance. */
     CHOSEN,
+    /** A peer reports the chosen value of an instance. */
     LEARNED,
+    /** A peer's {@code min()} rises, which means that it has discarded the lower instances. */
     FORGOTTEN,
+    /** A server becomes leader. */
     LEADER,
+    /** A client's operation completes. */
     ANSWER,
+    /** An entry appears in a server's log. */
     ENTRY
   }
 
   /**
    * Identifies a milestone across runs.
    *
-   * @param lane the node that it concerns; -1 for all
-   * @param subject an instance, the number of an operation or of a leader, or an entry's text
+   * @param lane the number of the node that reaches the milestone; -1 for the whole cluster
+   * @param subject depending on the kind, an instance number, the number of earlier leaders, an
+   *     operation's number, or an entry's text
    */
   public record Question(Kind kind, int lane, Object subject) {
-    /** A question that no run answers. */
-    public static final Question NONE = new Question(Kind.ANSWER, -1, -1);
+    /** A key that no milestone has. */
+    public static final Question NONE = new Question(Kind.ANSWER, ALL_NODES, -1);
   }
 
   private Milestone(
-      Question question, Object answer, String value, String sentence, String never, int index) {
-    this(question, answer, value, sentence, sentence, never, index);
+      Question key,
+      Object outcome,
+      String value,
+      String sentence,
+      String unreachedSentence,
+      int index) {
+    this(key, outcome, value, sentence, sentence, unreachedSentence, index);
   }
 
   public Kind kind() {
@@ -82,41 +101,45 @@ public record Milestone(
   /**
    * The milestones of Paxos peers, in time order.
    *
-   * @param usual the default instance, which sentences don't name
+   * @param defaultInstance the default instance, which sentences don't name
    */
-  public static List<Milestone> ofPeers(Timeline run, int usual) {
+  public static List<Milestone> ofPeers(Timeline run, int defaultInstance) {
     Stream<Milestone> results =
         run.where(Result.class::isInstance).stream()
             .boxed()
-            .flatMap(i -> Stream.ofNullable(of((Result) run.event(i), i, run, usual)));
-    return firstAnswers(Stream.concat(decisions(run, usual).stream(), results));
+            .flatMap(i -> fromResult((Result) run.event(i), i, run, defaultInstance).stream());
+    return firstOfEachKey(Stream.concat(decisions(run, defaultInstance).stream(), results));
   }
 
   /** The milestones of servers and their clients, in time order. */
-  public static List<Milestone> ofService(Timeline run, int usual) {
-    List<Integer> leads = Roles.of(run).begins(run).boxed().toList();
-    return firstAnswers(
-        IntStream.range(0, run.size())
-            .boxed()
-            .flatMap(
-                i ->
-                    leads.contains(i)
-                        ? Stream.of(leader(i, leads.indexOf(i), run))
-                        : at(i, run, usual)));
+  public static List<Milestone> ofService(Timeline run, int defaultInstance) {
+    List<Integer> leaderChanges = Roles.of(run).begins(run).boxed().toList();
+    List<Milestone> all = new ArrayList<>();
+    for (int i = 0; i < run.size(); i++) {
+      if (leaderChanges.contains(i)) {
+        all.add(newLeader(i, leaderChanges.indexOf(i), run));
+      } else if (run.event(i) instanceof Result result && result.isStores()) {
+        // A client's operation completes.
+        fromResult(result, i, run, defaultInstance).ifPresent(all::add);
+      } else {
+        all.addAll(newEntries(i, run));
+      }
+    }
+    return firstOfEachKey(all.stream());
   }
 
-  private static List<Milestone> firstAnswers(Stream<Milestone> all) {
+  private static List<Milestone> firstOfEachKey(Stream<Milestone> all) {
     Map<Question, Milestone> first = new LinkedHashMap<>();
-    all.forEach(one -> first.putIfAbsent(one.question, one));
+    all.forEach(milestone -> first.putIfAbsent(milestone.question, milestone));
     return first.values().stream().sorted(Comparator.comparing(Milestone::index)).toList();
   }
 
   /** Leaders are matched across runs by the number of leaders before them. */
-  private static Milestone leader(int index, int before, Timeline run) {
+  private static Milestone newLeader(int index, int earlierLeaders, Timeline run) {
     int lane = run.lane(index);
     Roles.Role role = Roles.of(run).at(index, lane);
     return new Milestone(
-        new Question(Kind.LEADER, -1, before),
+        new Question(Kind.LEADER, ALL_NODES, earlierLeaders),
         List.of(lane, role.number()),
         role.time() + " " + role.number(),
         role.of(run.laneName(lane)),
@@ -124,76 +147,84 @@ public record Milestone(
         index);
   }
 
-  /** The milestones at one event: a client's result, or new log entries. */
-  private static Stream<Milestone> at(int index, Timeline run, int usual) {
-    if (run.event(index) instanceof Result result && result.isStores()) {
-      return Stream.ofNullable(of(result, index, run, usual));
-    }
+  /** A milestone for each log entry that an event adds or changes. */
+  private static List<Milestone> newEntries(int index, Timeline run) {
     ServerLog log = ServerTable.of(run).log();
     int lane = run.lane(index);
     List<ServerLog.Entry> before = log.at(index - 1, lane);
-    List<ServerLog.Entry> now = log.at(index, lane);
-    // A slot without a ballot was only learned.
-    return IntStream.range(log.inSnapshot(index, lane), now.equals(before) ? 0 : now.size())
-        .filter(place -> place >= before.size() || !now.get(place).equals(before.get(place)))
-        .mapToObj(now::get)
-        .filter(entry -> !entry.isHole() && (!log.hasSlots() || entry.number() >= 0))
-        .map(entry -> entry(entry.text(), index, run));
+    List<ServerLog.Entry> after = log.at(index, lane);
+    if (after.equals(before)) {
+      return List.of();
+    }
+    List<Milestone> milestones = new ArrayList<>();
+    for (int position = log.inSnapshot(index, lane); position < after.size(); position++) {
+      ServerLog.Entry entry = after.get(position);
+      boolean changed = position >= before.size() || !entry.equals(before.get(position));
+      // In Multi-Paxos, an entry without a ballot was learned but never accepted.
+      boolean onlyLearned = log.hasSlots() && entry.number() < 0;
+      if (changed && !entry.isHole() && !onlyLearned) {
+        milestones.add(newEntry(entry.text(), index, run));
+      }
+    }
+    return milestones;
   }
 
-  /** Only a write shows that a server has an entry in its log. */
-  private static Milestone entry(String text, int index, Timeline run) {
+  /** The sentence says that the server "adds" the entry only if a disk write proves it. */
+  private static Milestone newEntry(String text, int index, Timeline run) {
     int lane = run.lane(index);
     TraceEvent event = run.event(index);
-    String who = run.laneName(lane);
+    String server = run.laneName(lane);
     String entry = '"' + text + '"';
-    boolean written = ServerTable.of(run).isLogFromDisk(lane) || event instanceof TraceEvent.Disk;
+    boolean isKnownFromDisk =
+        ServerTable.of(run).isLogFromDisk(lane) || event instanceof TraceEvent.Disk;
     String verb = event instanceof TraceEvent.Deliver ? " acknowledges " : " sends ";
     return new Milestone(
         new Question(Kind.ENTRY, lane, text),
         text,
         entry,
-        written ? who + " adds " + entry + " to its log" : who + verb + entry,
-        who + (written ? " has not added " : " has not acknowledged ") + entry,
+        isKnownFromDisk ? server + " adds " + entry + " to its log" : server + verb + entry,
+        server + (isKnownFromDisk ? " has not added " : " has not acknowledged ") + entry,
         index);
   }
 
-  private static @Nullable Milestone of(Result result, int index, Timeline run, int usual) {
-    String who = run.laneName(result.peer());
-    Optional<Value> answer = Optional.ofNullable(result.value());
-    String value = answer.map(its -> ValueLabel.of(its, MAX_VALUE_LENGTH, run)).orElse("");
+  /** The milestone, if any, in the result of a client's operation, of status() or of min(). */
+  private static Optional<Milestone> fromResult(
+      Result result, int index, Timeline run, int defaultInstance) {
+    String node = run.laneName(result.peer());
+    Optional<Value> returned = Optional.ofNullable(result.value());
+    String label = returned.map(value -> ValueLabel.of(value, MAX_VALUE_LENGTH, run)).orElse("");
     if (result.isStores()) {
-      String words = who + " gets " + (answer.isEmpty() ? "its reply" : "the result " + value);
-      return new Milestone(
-          new Question(Kind.ANSWER, result.peer(), result.seq()),
-          answer,
-          value,
-          words,
-          who + " has no reply",
-          index);
+      var operationKey = new Question(Kind.ANSWER, result.peer(), result.seq());
+      String sentence =
+          node + " gets " + (returned.isEmpty() ? "its reply" : "the result " + label);
+      return Optional.of(
+          new Milestone(operationKey, returned, label, sentence, node + " has no reply", index));
     } else if (result.isChosen()) {
-      String where = instance(result.seq(), usual);
-      return new Milestone(
-          new Question(Kind.LEARNED, result.peer(), result.seq()),
-          answer,
-          value,
-          who + " learns " + value + where,
-          who + " has learned nothing" + where,
-          index);
+      String suffix = instanceSuffix(result.seq(), defaultInstance);
+      return Optional.of(
+          new Milestone(
+              new Question(Kind.LEARNED, result.peer(), result.seq()),
+              returned,
+              label,
+              node + " learns " + label + suffix,
+              node + " has learned nothing" + suffix,
+              index));
     } else if (ForgettingTracker.isRise(result)) {
-      int last = result.number() - 1;
-      String gone = (last == 0 ? "instance " : "instances up to ") + last;
-      return new Milestone(
-          new Question(Kind.FORGOTTEN, result.peer(), last),
-          last,
-          gone,
-          who + " forgets " + gone,
-          who + " still keeps instance " + last,
-          index);
+      int lastForgotten = result.number() - 1;
+      String instances = (lastForgotten == 0 ? "instance " : "instances up to ") + lastForgotten;
+      return Optional.of(
+          new Milestone(
+              new Question(Kind.FORGOTTEN, result.peer(), lastForgotten),
+              lastForgotten,
+              instances,
+              node + " forgets " + instances,
+              node + " still keeps instance " + lastForgotten,
+              index));
     }
-    return null;
+    return Optional.empty();
   }
 
+  /** True if the other milestone has the same key and the same outcome, at whatever time. */
   public boolean isSameAs(@Nullable Milestone other) {
     return other != null && question.equals(other.question) && answer.equals(other.answer);
   }
@@ -203,7 +234,9 @@ public record Milestone(
     return decisions(run, 0).stream().reduce((earlier, later) -> later).map(Milestone::sentence);
   }
 
-  /** True if a run ends with two values for one instance. */
+  /**
+   * True if a run has exactly two decisions, and they are different values for the same instance.
+   */
   public static boolean choosesTwice(Timeline run) {
     List<Milestone> chosen = decisions(run, 0);
     return chosen.size() == 2 && chosen.get(0).question.equals(chosen.get(1).question);
@@ -213,45 +246,63 @@ public record Milestone(
    * The decisions of a run, each at the event where a majority first accepts the value or, failing
    * that, a peer reports it.
    */
-  public static List<Milestone> decisions(Timeline run, int usual) {
-    return run.cached(List.of(Milestone.class, usual), () -> findDecisions(run, usual));
+  public static List<Milestone> decisions(Timeline run, int defaultInstance) {
+    return run.cached(
+        List.of(Milestone.class, defaultInstance), () -> findDecisions(run, defaultInstance));
   }
 
-  private static List<Milestone> findDecisions(Timeline run, int usual) {
+  private static List<Milestone> findDecisions(Timeline run, int defaultInstance) {
     List<Milestone> all = new ArrayList<>();
-    for (Majorities.Reached it : Acceptors.choices(run)) {
-      int i = run.indexOf(it.event());
-      String who = Names.listed(it.members().stream().map(run::laneName).toList());
-      String how =
-          ": " + who + " accepted it" + (run.hasBallots() ? " at ballot " + it.ballot() : "");
-      all.add(decision(it.instance(), Objects.requireNonNull(it.value()), how, i, run, usual));
+    for (Majorities.Reached majority : Acceptors.choices(run)) {
+      int i = run.indexOf(majority.event());
+      String voters = Names.listed(majority.members().stream().map(run::laneName).toList());
+      String explanation =
+          ": "
+              + voters
+              + " accepted it"
+              + (run.hasBallots() ? " at ballot " + majority.ballot() : "");
+      all.add(
+          decision(
+              majority.instance(),
+              Objects.requireNonNull(majority.value()),
+              explanation,
+              i,
+              run,
+              defaultInstance));
     }
     for (int i = 0; i < run.size(); i++) {
       if (run.event(i) instanceof Result result && result.isChosen() && result.value() != null) {
-        String how = ", says " + run.laneName(result.peer());
-        all.add(decision(result.seq(), result.value(), how, i, run, usual));
+        String explanation = ", says " + run.laneName(result.peer());
+        all.add(decision(result.seq(), result.value(), explanation, i, run, defaultInstance));
       }
     }
     all.sort(Comparator.comparingInt(Milestone::index));
     Set<List<Object>> seen = new HashSet<>();
-    return all.stream().filter(one -> seen.add(List.of(one.question, one.answer))).toList();
+    return all.stream()
+        .filter(milestone -> seen.add(List.of(milestone.question, milestone.answer)))
+        .toList();
   }
 
   private static Milestone decision(
-      int seq, Object answer, String how, int index, Timeline run, int usual) {
-    String value = ValueLabel.of(answer, MAX_VALUE_LENGTH, run);
-    String chosen = " is chosen" + instance(seq, usual);
+      int seq,
+      Object chosenValue,
+      String explanation,
+      int index,
+      Timeline run,
+      int defaultInstance) {
+    String value = ValueLabel.of(chosenValue, MAX_VALUE_LENGTH, run);
+    String chosen = " is chosen" + instanceSuffix(seq, defaultInstance);
     return new Milestone(
-        new Question(Kind.CHOSEN, -1, seq),
-        answer,
+        new Question(Kind.CHOSEN, ALL_NODES, seq),
+        chosenValue,
         value,
         value + chosen,
-        value + chosen + how,
+        value + chosen + explanation,
         "nothing" + chosen,
         index);
   }
 
-  private static String instance(int seq, int usual) {
-    return seq == usual ? "" : " in instance " + seq;
+  private static String instanceSuffix(int seq, int defaultInstance) {
+    return seq == defaultInstance ? "" : " in instance " + seq;
   }
 }

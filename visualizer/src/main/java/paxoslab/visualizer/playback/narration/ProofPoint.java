@@ -30,57 +30,63 @@ public record ProofPoint(int number, int index, String caption) {
   /** The steps of a violation, in time order and therefore in number order. */
   public static List<ProofPoint> of(Finding finding, Timeline timeline) {
     Evidence proof = Evidence.of(finding, timeline);
-    Map<Integer, String> given = proof.captions();
+    Map<Integer, String> captions = proof.captions();
     List<ProofPoint> points = new ArrayList<>();
     for (Map.Entry<Integer, Integer> step : proof.steps().entrySet()) {
       int number = step.getKey();
-      String words = caption(step.getValue(), given.get(number), finding, timeline);
-      points.add(new ProofPoint(number, step.getValue(), words));
+      String text = caption(step.getValue(), captions.get(number), finding, timeline);
+      points.add(new ProofPoint(number, step.getValue(), text));
     }
-    if (given.containsKey(0)) {
-      points.add(new ProofPoint(0, timeline.indexOf(finding), given.get(0)));
+    if (captions.containsKey(0)) {
+      points.add(new ProofPoint(0, timeline.indexOf(finding), captions.get(0)));
     }
     // Without this, a student takes the end of the diagram for the end of the run.
     if (timeline.cached(TruncatedTrace.class, () -> TruncatedTrace.isTruncated(timeline.trace()))) {
-      String stored = "The trace is full after %,d events, so the diagram ends there";
-      String words = String.format(Locale.ROOT, stored, timeline.size());
-      points.add(new ProofPoint(0, timeline.indexOf(finding), words));
+      String format = "The trace is full after %,d events, so the diagram ends there";
+      String text = String.format(Locale.ROOT, format, timeline.size());
+      points.add(new ProofPoint(0, timeline.indexOf(finding), text));
     }
     return points;
   }
 
   /**
-   * The first step at or after the execution of the violation's source line, or else the last step.
+   * The step that caused the violation: the first one at or after the event at which the blamed
+   * source line ran, or else the last one. Null if there are no steps.
    */
-  public static @Nullable ProofPoint cause(List<ProofPoint> points, Finding of, Timeline run) {
-    int ran = new EventLines(run).of(of);
+  public static @Nullable ProofPoint cause(List<ProofPoint> points, Finding finding, Timeline run) {
+    int lineEvent = new EventLines(run).of(finding);
     return points.stream()
         .filter(
-            point -> ran >= 0 && point.number() > 0 && run.column(point.index()) >= run.column(ran))
+            point ->
+                lineEvent >= 0
+                    && point.number() > 0
+                    && run.column(point.index()) >= run.column(lineEvent))
         .findFirst()
         .orElse(points.isEmpty() ? null : points.get(points.size() - 1));
   }
 
   /**
-   * Tests whether the step at an index is drawn red. Outside a lecture, crashes and steps before
-   * the cause are not.
+   * A test for whether the step at an event index is drawn as wrong, in red. In a lecture, every
+   * step is. If the violation blames a particular step, only the cause and the last step are.
+   * Otherwise all steps from the cause on are, except crashes and restarts.
    */
   public static Predicate<Integer> wrong(Finding finding, Timeline run) {
     List<ProofPoint> points = of(finding, run);
     ProofPoint cause = cause(points, finding, run);
-    boolean lecture = !LectureStops.of(run).notes().isEmpty();
-    if (cause != null && !lecture && finding.blamed().isPresent()) {
+    boolean isLecture = !LectureStops.of(run).notes().isEmpty();
+    if (cause != null && !isLecture && finding.blamed().isPresent()) {
       // A server may behave correctly between a known cause and its effect.
-      int shows = run.firstOfStep(points.get(points.size() - 1).index);
-      return index -> index >= shows || run.column(index) == run.column(cause.index);
+      int lastStepStart = run.firstOfStep(points.get(points.size() - 1).index);
+      return index -> index >= lastStepStart || run.column(index) == run.column(cause.index);
     }
-    int from = cause == null || lecture ? 0 : run.firstOfStep(cause.index);
+    int from = cause == null || isLecture ? 0 : run.firstOfStep(cause.index);
     return index ->
-        index >= from && (lecture || index >= run.size() || !Origins.isCrash(run.event(index)));
+        index >= from && (isLecture || index >= run.size() || !Origins.isCrash(run.event(index)));
   }
 
   /** The caption of a step. A step that chooses a value names the members of the majority. */
-  private static String caption(int index, @Nullable String given, Finding finding, Timeline run) {
+  private static String caption(
+      int index, @Nullable String suppliedCaption, Finding finding, Timeline run) {
     if (finding.rule().equals(Rules.ONE_CHOICE.id())
         && LectureStops.naming(finding, run).isEmpty()
         && Acceptors.choosers(index, run).isPresent()
@@ -91,6 +97,6 @@ public record ProofPoint(int number, int index, String caption) {
               ValueLabel.of(accept.v(), MAX_VALUE_LENGTH, run),
               accept.n());
     }
-    return given != null ? given : new Captions(run).at(index);
+    return suppliedCaption != null ? suppliedCaption : new Captions(run).at(index);
   }
 }

@@ -1,12 +1,12 @@
 package paxoslab.visualizer.playback.narration;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import paxoslab.diagnose.LineLabel;
 import paxoslab.rules.LabRules;
@@ -22,24 +22,29 @@ import paxoslab.visualizer.playback.state.Operations;
 
 /**
  * Picks the few events that prove a violation, groups them into proof steps, and captions them. The
- * key events ({@link Finding#marks}) are the evidence events that a reader must see.
+ * violation's <i>evidence</i> lists all events that prove it, and its <i>key events</i> ({@link
+ * Finding#marks}) are those among them that a reader must see. A <i>proof step</i> is a list of
+ * event indexes that share a diagram column, because they are one node's reaction to one stimulus.
  */
 record ProofSteps(Finding finding, Timeline timeline) {
   /**
    * Evidence without key events is shown in full only up to this size, because more would crowd the
    * diagram.
    */
-  private static final int MAX_UNMARKED = 6;
+  private static final int MAX_FULL_EVIDENCE = 6;
 
   /** Maximum number of earlier proof steps that get a caption when the violation supplies none. */
-  private static final int MAX_BOXED_MARKS = 2;
+  private static final int MAX_EARLIER_CAPTIONS = 2;
 
   private static final int MAX_VALUE_LENGTH = 24;
+
+  /** The key of a caption that belongs to no event. It is also the index of a missing event. */
+  private static final int NO_EVENT = -1;
 
   /** The indexes of the events to show, grouped by diagram column. Each group is one proof step. */
   List<List<Integer>> all() {
     TreeSet<Integer> events = new TreeSet<>();
-    ids().stream().map(timeline::indexOf).filter(i -> i >= 0).forEach(events::add);
+    shownEventIds().stream().map(timeline::indexOf).filter(i -> i >= 0).forEach(events::add);
     LectureStops.naming(finding, timeline)
         .ifPresent(note -> events.addAll(LectureStops.marks(note, timeline)));
     return List.copyOf(
@@ -48,51 +53,63 @@ record ProofSteps(Finding finding, Timeline timeline) {
             .values());
   }
 
-  /** The captions by event index. Key -1 holds a reason that belongs to no step. */
+  /** The captions by event index, or under {@link #NO_EVENT}. */
   TreeMap<Integer, String> captions() {
     FindingText text = new FindingText(finding, timeline);
-    TreeMap<Integer, String> words = new TreeMap<>();
+    TreeMap<Integer, String> captions = new TreeMap<>();
     for (Finding.Step step : finding.steps()) {
-      words.merge(
+      captions.merge(
           timeline.indexOf(step.event()), text.forDiagram(step.text()), "%s. %s"::formatted);
     }
-    text.clauses().forEach(words::putIfAbsent);
-    return words.isEmpty() ? fromMarks(text.reason()) : words;
+    text.clauses().forEach(captions::putIfAbsent);
+    return captions.isEmpty() ? defaultCaptions(text.reason()) : captions;
   }
 
   /**
    * Makes captions for a violation that supplies none: one for each of its last key events, and its
    * message at the event that detects it.
    */
-  private TreeMap<Integer, String> fromMarks(String reason) {
+  private TreeMap<Integer, String> defaultCaptions(String reason) {
     // Don't blame a missing event on the node that happened to act last.
-    boolean expected = finding.rule().equals(Rules.LESSON.id()) || finding.facts().waited() > 0;
-    boolean missing = isLivenessViolation(finding) || (expected && finding.evidence().isEmpty());
-    int shows = missing || isAtOtherNode() ? -1 : timeline.indexOf(finding.at());
-    TreeMap<Integer, String> words = new TreeMap<>();
-    Predicate<List<Integer>> counts =
-        step ->
-            missing
-                ? step.stream().anyMatch(this::isCall)
-                : isMarked(step) || countsWithoutMarks(step);
-    int last = isAtOtherNode() ? timeline.indexOf(finding.at()) : shows;
-    Predicate<List<Integer>> earlier = step -> !step.contains(last);
-    var marked = all().stream().filter(counts.and(earlier)).toList();
-    for (List<Integer> step :
-        marked.subList(Math.max(0, marked.size() - MAX_BOXED_MARKS), marked.size())) {
-      int index = step.get(missing ? 0 : step.size() - 1);
-      words.put(index, caption(index));
+    boolean testExpectedEvent =
+        finding.rule().equals(Rules.LESSON.id()) || finding.facts().waited() > 0;
+    boolean eventIsMissing =
+        isLivenessViolation(finding) || (testExpectedEvent && finding.evidence().isEmpty());
+    int detectedAt = eventIsMissing || isAtOtherNode() ? NO_EVENT : timeline.indexOf(finding.at());
+    int excludedEvent = isAtOtherNode() ? timeline.indexOf(finding.at()) : detectedAt;
+
+    List<Integer> candidates = new ArrayList<>();
+    for (List<Integer> step : all()) {
+      if (step.contains(excludedEvent)) {
+        continue;
+      }
+      if (eventIsMissing) {
+        // Show the calls that are still waiting for it.
+        if (step.stream().anyMatch(this::isCall)) {
+          candidates.add(step.get(0));
+        }
+      } else if (hasKeyEvent(step) || substitutesForKeyEvent(step)) {
+        candidates.add(step.get(step.size() - 1));
+      }
     }
-    if (shows >= 0 && failsAfterResult(shows)) {
-      words.put(shows, finding.text());
-    } else if (shows >= 0 && (reason.isEmpty() || isDetectedAfter(shows))) {
-      words.put(shows, caption(shows));
-      words.put(-1, reason);
+    TreeMap<Integer, String> captions = new TreeMap<>();
+    int skipped = Math.max(0, candidates.size() - MAX_EARLIER_CAPTIONS);
+    candidates.stream().skip(skipped).forEach(index -> captions.put(index, caption(index)));
+    addFinalCaption(captions, detectedAt, reason);
+    return captions;
+  }
+
+  /** Adds the violation's reason, at the detecting event if it is already true there. */
+  private void addFinalCaption(TreeMap<Integer, String> captions, int detectedAt, String reason) {
+    if (detectedAt != NO_EVENT && failsAfterResult(detectedAt)) {
+      captions.put(detectedAt, finding.text());
+    } else if (detectedAt != NO_EVENT && (reason.isEmpty() || isDetectedAfter(detectedAt))) {
+      captions.put(detectedAt, caption(detectedAt));
+      captions.put(NO_EVENT, reason);
     } else {
-      words.put(shows, reason);
+      captions.put(detectedAt, reason);
     }
-    words.remove(-1, "");
-    return words;
+    captions.remove(NO_EVENT, "");
   }
 
   /**
@@ -100,16 +117,19 @@ record ProofSteps(Finding finding, Timeline timeline) {
    * event.
    */
   private boolean isDetectedAfter(int index) {
-    boolean ofResult =
+    boolean concernsResult =
         finding.kind() == Finding.Kind.WRONG_ANSWER || finding.kind() == Finding.Kind.REPEATED;
     boolean later =
         finding.facts().waited() > 0 || timeline.time(timeline.size() - 1) > timeline.time(index);
-    return later && !ofResult && timeline.trace().failure().filter(finding::equals).isPresent();
+    return later
+        && !concernsResult
+        && timeline.trace().failure().filter(finding::equals).isPresent();
   }
 
   /**
-   * True if a task failed after this result of an unrelated call. A failing status(), min() or
-   * max() has no event itself.
+   * True if the violation is a failure in the student's code that is attached to the result of an
+   * earlier, unrelated call. This happens because a failing status(), min() or max() records no
+   * event.
    */
   private boolean failsAfterResult(int index) {
     return LineLabel.isOfTask(finding)
@@ -130,7 +150,7 @@ record ProofSteps(Finding finding, Timeline timeline) {
    * True if the violation has no key events and this step isn't a request that later evidence
    * replies to.
    */
-  private boolean countsWithoutMarks(List<Integer> step) {
+  private boolean substitutesForKeyEvent(List<Integer> step) {
     int last = step.get(step.size() - 1);
     boolean answered =
         finding.evidence().stream()
@@ -144,15 +164,19 @@ record ProofSteps(Finding finding, Timeline timeline) {
   }
 
   private String caption(int index) {
-    Optional<ClientOperation> asked =
-        Operations.of(timeline).at(index).filter(one -> one.call() == index);
-    return asked
-        .map(one -> timeline.laneName(one.client()) + " calls " + one.text(MAX_VALUE_LENGTH))
+    Optional<ClientOperation> called =
+        Operations.of(timeline).at(index).filter(operation -> operation.call() == index);
+    return called
+        .map(
+            operation ->
+                timeline.laneName(operation.client())
+                    + " calls "
+                    + operation.text(MAX_VALUE_LENGTH))
         .orElseGet(
             () -> new FindingText(finding, timeline).forDiagram(new Captions(timeline).at(index)));
   }
 
-  private boolean isMarked(List<Integer> step) {
+  private boolean hasKeyEvent(List<Integer> step) {
     return !(timeline.event(step.get(0)) instanceof TraceEvent.DeliverReply)
         && step.stream().anyMatch(i -> finding.marks().contains(timeline.event(i).id()));
   }
@@ -162,9 +186,9 @@ record ProofSteps(Finding finding, Timeline timeline) {
    * short and has none), its steps, the event that detects it unless it concerns liveness, the last
    * evidence event at the reported source line, and each reply's request.
    */
-  private Set<Integer> ids() {
+  private Set<Integer> shownEventIds() {
     boolean showsAllEvidence =
-        finding.marks().isEmpty() && finding.evidence().size() <= MAX_UNMARKED;
+        finding.marks().isEmpty() && finding.evidence().size() <= MAX_FULL_EVIDENCE;
     Set<Integer> ids = new HashSet<>(showsAllEvidence ? finding.evidence() : finding.marks());
     if (!isLivenessViolation(finding)) {
       ids.add(finding.at());
@@ -177,9 +201,9 @@ record ProofSteps(Finding finding, Timeline timeline) {
         .reduce((earlier, later) -> later)
         .ifPresent(blamed -> ids.add(blamed.id()));
     if (finding.rule().equals(LabRules.ONCE.id())
-        && finding.evidence().size() <= 2 * MAX_UNMARKED) {
-      // Each reply shows the effect of its request.
-      RunIndex.all(proof, TraceEvent.Reply.class).forEach(answer -> ids.add(answer.id()));
+        && finding.evidence().size() <= 2 * MAX_FULL_EVIDENCE) {
+      // For an operation that was executed twice, the replies show each execution.
+      RunIndex.all(proof, TraceEvent.Reply.class).forEach(reply -> ids.add(reply.id()));
     }
     for (int id : List.copyOf(ids)) {
       if (timeline.run().event(id).orElse(null) instanceof TraceEvent.Reply reply) {

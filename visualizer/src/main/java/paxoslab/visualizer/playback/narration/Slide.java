@@ -20,6 +20,7 @@ import paxoslab.visualizer.playback.file.Note;
  *
  * @param sentence without a full stop, unless there are several sentences
  * @param violation the violation that the sentence describes; null for none
+ * @param boxes the numbered boxes below the sentence: proof steps, or answers to choose from
  * @param right the number of the correct choice once it is revealed; else 0
  * @param note the note that it shows; null outside a lecture
  */
@@ -38,12 +39,17 @@ public record Slide(
   }
 
   public Slide {
+    // Remove the final full stop, unless it ends an ellipsis or the last of several sentences.
     sentence = sentence.replaceFirst("(?<![.!?] .{0,300})(?<!\\.)\\.$", "");
   }
 
   public Slide(
-      String sentence, Kind kind, @Nullable Finding violation, List<ProofPoint> boxes, int right) {
-    this(sentence, kind, violation, boxes, right, null);
+      String sentence,
+      Kind kind,
+      @Nullable Finding violation,
+      List<ProofPoint> boxes,
+      int correctChoice) {
+    this(sentence, kind, violation, boxes, correctChoice, null);
   }
 
   /** Why a choice is wrong; empty if it is right, or if the slide doesn't say. */
@@ -98,25 +104,29 @@ public record Slide(
   }
 
   /** The slide for a violation with its proof, or the event's caption if there is no violation. */
-  public static Slide of(Timeline run, int index, Optional<Finding> broken) {
-    return broken
+  public static Slide of(Timeline run, int index, Optional<Finding> violation) {
+    return violation
         .map(
-            f ->
+            finding ->
                 new Slide(
-                    Evidence.of(f, run).verdict(), Kind.STATEMENT, f, ProofPoint.of(f, run), 0))
+                    Evidence.of(finding, run).verdict(),
+                    Kind.STATEMENT,
+                    finding,
+                    ProofPoint.of(finding, run),
+                    0))
         .orElseGet(() -> of(new Captions(run).at(index)));
   }
 
   /**
-   * The slide that a class sees at an event. It reveals nothing about later events.
+   * The slide that a lecture shows at an event. It reveals nothing about later events.
    *
-   * @param note the lecture's note there; null between two stops
-   * @param waits true until the note's question is answered
+   * @param note the lecturer's note on that event; null if it has none
+   * @param awaitsAnswer true until the note's question is answered
    */
-  public static Slide at(Timeline run, int index, @Nullable Note note, boolean waits) {
-    Slide plain = of(run, index, Evidence.focus(run, index));
+  public static Slide at(Timeline run, int index, @Nullable Note note, boolean awaitsAnswer) {
+    Slide withoutNote = of(run, index, Evidence.focus(run, index));
     if (note == null) {
-      return plain;
+      return withoutNote;
     }
     List<Integer> marks = LectureStops.marks(note, run);
     List<ProofPoint> choices = new ArrayList<>();
@@ -125,21 +135,22 @@ public record Slide(
       choices.add(new ProofPoint(choices.size() + 1, marked, choice));
     }
     if (note.ask().isEmpty()) {
-      boolean breaks = plain.violation != null && run.indexOf(plain.violation) == index;
-      boolean proof = breaks && !note.labelsMarks() && marks.isEmpty();
+      boolean violatesHere =
+          withoutNote.violation != null && run.indexOf(withoutNote.violation) == index;
+      boolean showsProof = violatesHere && !note.labelsMarks() && marks.isEmpty();
       return new Slide(
           note.text(),
           Kind.STATEMENT,
-          breaks ? plain.violation : null,
-          proof ? plain.boxes : choices,
+          violatesHere ? withoutNote.violation : null,
+          showsProof ? withoutNote.boxes : choices,
           0,
           note);
     }
-    if (waits) {
+    if (awaitsAnswer) {
       return new Slide(note.ask(), Kind.QUESTION, null, choices, 0, note);
     }
     String answer = note.answer().isEmpty() ? note.text() : note.answer();
-    String sentence = answer.isEmpty() ? plain.sentence : answer;
+    String sentence = answer.isEmpty() ? withoutNote.sentence : answer;
     return new Slide(sentence, Kind.ANSWER, null, choices, note.right(), note);
   }
 
@@ -147,7 +158,8 @@ public record Slide(
   public static List<Slide> all(LectureStops stops, Timeline run) {
     Map<Integer, Note> notes = stops.notes();
     return notes.keySet().stream()
-        .flatMap(i -> Stream.of(true, false).map(waits -> at(run, i, notes.get(i), waits)))
+        .flatMap(
+            i -> Stream.of(true, false).map(awaitsAnswer -> at(run, i, notes.get(i), awaitsAnswer)))
         .toList();
   }
 }

@@ -32,7 +32,7 @@ import paxoslab.visualizer.sample.TraceBuilder;
 import paxoslab.wire.Place;
 import paxoslab.wire.Value;
 
-/** The sentence, the picture and the code tell of a mistake by the same events. */
+/** A violation's text, diagram and source line refer to the same events. */
 class EvidenceTest {
   private static final int PROMISE = 3;
   private static final int LOST = 6;
@@ -58,7 +58,7 @@ class EvidenceTest {
   }
 
   @Test
-  void aLessonThatFailsAccusesNobodyAndHasItsTitleAsTheRule() {
+  void aFailedExpectationBlamesNoNodeAndUsesTheTestTitleAsItsRule() {
     Trace run = run("", null).trace();
     String text = "no leader was elected within 5 s: no server has started an election";
     Finding missed = new Finding("lesson", Severity.HARD, ANSWER, 1, text, List.of(), null);
@@ -69,7 +69,7 @@ class EvidenceTest {
   }
 
   @Test
-  void aMissedDeadlineDoesNotAccuseWhoeverActedLast() {
+  void aMissedDeadlineDoesNotBlameTheNodeThatActedLast() {
     Trace run = run("", null).trace();
     Finding late =
         new Finding("decides-after-heal", Severity.BOUND, ANSWER, -1, "late", List.of(), null);
@@ -79,7 +79,7 @@ class EvidenceTest {
   }
 
   @Test
-  void theReplyToADecisionSpeaksOfNoStore() {
+  void aReplyToADecisionCanBeANumberedStep() {
     TraceBuilder b = new TraceBuilder("B23", "A decision", 2);
     int send = b.send(0, 1, new ChooseArgs(0, new Value.Text("x")), b.start(0, 0, "x"));
     int reply = b.reply(b.after(1_000).deliver(send), new ChooseReply(true));
@@ -88,7 +88,7 @@ class EvidenceTest {
   }
 
   @Test
-  void theGallerysSentencesSpeakOfAllThatTheirFindingsMark() throws IOException {
+  void galleryViolationsDescribeAllTheirKeyEvents() throws IOException {
     for (String name : List.of("03-why-promises", "16-stale-get", "18-early-reply")) {
       Path file = ProjectRoot.ofProcess().resolve("docs/gallery/" + name + ".jsonl");
       Timeline run = new Timeline(TraceFile.open(file).trace());
@@ -100,7 +100,7 @@ class EvidenceTest {
   }
 
   @Test
-  void ofOperationsThatWaitForEachOtherTheOneThatIsToldHasANumberAndNoServer() throws IOException {
+  void aDeadlockNumbersTheStalledCallButNoServerEvent() throws IOException {
     Labs.use("shards", ProjectRoot.ofProcess());
     Path file = ProjectRoot.ofProcess().resolve("labs/shards/gallery/half-a-swap.jsonl");
     Trace trace = TraceFile.open(file).trace();
@@ -118,7 +118,7 @@ class EvidenceTest {
   }
 
   @Test
-  void aSentenceCallsOperationsAsTheirBarsDo() throws IOException {
+  void captionsUseTheDiagramsLabelsForOperations() throws IOException {
     Labs.use("shards", ProjectRoot.ofProcess());
     Path file = ProjectRoot.ofProcess().resolve("labs/shards/gallery/half-a-swap.jsonl");
     Timeline run = new Timeline(TraceFile.open(file).trace());
@@ -129,7 +129,7 @@ class EvidenceTest {
   }
 
   @Test
-  void anOperationThatWroteOldValuesIsAccusedBeforeTheAnswerThatFollowed() throws IOException {
+  void interleavedSwapsAreExplainedByTheirReadsAndWrites() throws IOException {
     Labs.use("shards", ProjectRoot.ofProcess());
     Path file = ProjectRoot.ofProcess().resolve("labs/shards/gallery/half-a-swap.jsonl");
     Timeline run = new Timeline(TraceFile.open(file).trace());
@@ -145,7 +145,7 @@ class EvidenceTest {
   }
 
   @Test
-  void aPeerThatForgetsSaysWhichDoneItLacks() throws IOException {
+  void aPeersStatusNamesTheMissingDoneNumber() throws IOException {
     Path file = ProjectRoot.ofProcess().resolve("docs/gallery/09-forgetting.jsonl");
     Timeline run = new Timeline(TraceFile.open(file).trace());
     int waits = run.where(TraceEvent.Note.class::isInstance).length() - 1;
@@ -179,7 +179,7 @@ class EvidenceTest {
   }
 
   @Test
-  void theLineThatAReportNamesIsThatOfItsEvent() {
+  void theReportedSourceLineMatchesTheLineOfItsEvent() {
     Place lost = new Place("Acceptor.java", 36);
     Timeline run =
         run("It lost that (event 6).", "Acceptor.prepare, Acceptor.java:36", PROMISE, ANSWER);
@@ -190,7 +190,7 @@ class EvidenceTest {
   }
 
   @Test
-  void aVerdictIsReadAtAGlance() throws IOException {
+  void galleryVerdictsHaveAtMostSixtyCharacters() throws IOException {
     Map<String, String> verdicts =
         Map.of(
             "docs/gallery/03-why-promises", "Two values were reported as chosen",
@@ -199,12 +199,12 @@ class EvidenceTest {
             "labs/backup/gallery/split-brain", "Stale read: c0 got 5 instead of 6",
             "labs/counter/gallery/late-copy",
                 "Results are as if c0's add(5) took effect more than once");
-    for (Map.Entry<String, String> one : verdicts.entrySet()) {
-      Path file = ProjectRoot.ofProcess().resolve(one.getKey() + ".jsonl");
+    for (Map.Entry<String, String> expected : verdicts.entrySet()) {
+      Path file = ProjectRoot.ofProcess().resolve(expected.getKey() + ".jsonl");
       Trace trace = TraceFile.open(file).trace();
       Finding broken = trace.failure().orElseThrow();
       assertThat(Evidence.of(broken, new Timeline(trace)).verdict())
-          .isEqualTo(one.getValue())
+          .isEqualTo(expected.getValue())
           .hasSizeLessThanOrEqualTo(60);
     }
   }

@@ -22,12 +22,12 @@ class FirstDifferenceTest {
   }
 
   @Test
-  void timeAloneIsNoDifference() {
+  void runsThatDifferOnlyInTimingAreTheSame() {
     assertThat(parting(run(1, "y"), run(900, "y")).same()).isTrue();
   }
 
   @Test
-  void runsPartAtTheFirstEventThatTellsSomethingElse() {
+  void runsDivergeAtTheFirstDifferentCaption() {
     FirstDifference parting = parting(run(1, "y"), run(1, "z"));
     assertThat(parting.same()).isFalse();
     assertThat(parting.index()).isEqualTo(2);
@@ -36,7 +36,7 @@ class FirstDifferenceTest {
   }
 
   @Test
-  void aRunThatEndsEarlierPartsThere() {
+  void aShorterRunDivergesWhereItEnds() {
     Trace whole = Samples.healthy();
     Trace cut =
         new Trace(whole.header(), whole.choices(), whole.events().subList(0, 9), whole.findings());

@@ -34,7 +34,7 @@ class MessageLabelTest {
   }
 
   @Test
-  void aPromiseThatNamesAnotherBallotIsNoPromiseOfThatOne() {
+  void aPromiseWithTheWrongBallotIsNotLabelledAsPromisingThatBallot() {
     TraceBuilder b = new TraceBuilder("T", "test", 2);
     int got = b.deliver(b.send(0, 1, new PrepareArgs(0, 3), b.start(0, 0, "x")));
     int reply = b.reply(got, new PrepareReply(true, -1, -1, null));
@@ -48,7 +48,7 @@ class MessageLabelTest {
   }
 
   @Test
-  void aReplyThatHasOnlyATermIsNoYes() {
+  void aReplyWithOnlyATermIsNotPositive() {
     assertThat(Replies.isPlainYes(reply("term", 3))).isFalse();
     assertThat(Replies.isPlainYes(reply("ok", true))).isTrue();
   }

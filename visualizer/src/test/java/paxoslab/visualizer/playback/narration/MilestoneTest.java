@@ -19,7 +19,7 @@ import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.ServerLog;
 import paxoslab.visualizer.playback.state.ServerTable;
 
-/** What-if says about an entry only what the run shows. */
+/** A milestone claims no more about a log entry than the trace shows. */
 class MilestoneTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
 
@@ -39,26 +39,28 @@ class MilestoneTest {
   }
 
   @Test
-  void aLogThatOnlyMessagesSuggestIsNotToldAsAFact() throws IOException {
+  void anEntryInferredFromMessagesIsNotDescribedAsAddedToTheLog() throws IOException {
     Timeline unwritten =
         edited(
             "02-one-word", line -> line.contains("\"disk\"") ? line.replace("Entry", "Own") : line);
 
     assertThat(entries(unwritten))
         .hasSize(3)
-        .noneMatch(one -> one.sentence().contains("log") || one.never().contains("added"));
+        .noneMatch(
+            milestone ->
+                milestone.sentence().contains("log") || milestone.never().contains("added"));
   }
 
   /** Otherwise a server is said to lack an entry that came in a batch, or replaced another. */
   @ParameterizedTest
   @ValueSource(strings = {"07-old-leader", "figure-8b-early-commit"})
-  void eachEntryThatAServerEndsWithIsAMilestone(String name) throws IOException {
+  void eachEntryInAServersFinalLogHasAMilestone(String name) throws IOException {
     Timeline run = edited(name, line -> line);
 
     for (int lane : run.peerLanes()) {
       List<ServerLog.Entry> log = ServerTable.of(run).log().at(run.size(), lane);
       assertThat(entries(run))
-          .filteredOn(one -> one.question().lane() == lane)
+          .filteredOn(milestone -> milestone.question().lane() == lane)
           .extracting(Milestone::answer)
           .containsAll(log.stream().map(ServerLog.Entry::text).toList());
     }

@@ -12,7 +12,7 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.sample.Samples;
 import paxoslab.visualizer.sample.TraceBuilder;
 
-/** What the boxes above a run say: each step of a proof in words of its own, in order of time. */
+/** Tests the captions of a proof's steps, which appear in time order above a diagram. */
 class ProofPointTest {
   private static final int FIRST = 3;
   private static final int SECOND = 6;
@@ -39,14 +39,14 @@ class ProofPointTest {
   }
 
   @Test
-  void stepsHaveTheirOwnWordsInTheOrderOfTime() {
+  void stepsKeepTheirCaptionsAndAreInTimeOrder() {
     List<Step> steps = List.of(new Step(THIRD, "p1 lies"), new Step(FIRST, "p1 promises"));
     assertThat(said("It is wrong.", steps, FIRST, SECOND, THIRD))
         .containsExactly("1 p1 promises", "2 p1 lies");
   }
 
   @Test
-  void aRequestAndItsAnswerShareABox() {
+  void aRequestAndItsReplyShareOneStep() {
     List<Step> steps = List.of(new Step(THIRD - 1, "p0 asks"), new Step(THIRD, "p1 lies"));
     assertThat(said("It is wrong.", steps, THIRD)).containsExactly("1 p0 asks. p1 lies");
   }
@@ -58,7 +58,7 @@ class ProofPointTest {
   }
 
   @Test
-  void aFindingWithoutStepsIsToldByItsMarksAndItsWholeSentence() {
+  void aViolationWithoutStepsIsCaptionedFromItsKeyEventsAndText() {
     String text = "p1 promised ballot 7 to p0, whose ballot 3 it had promised";
     assertThat(said(text + ".", List.of(), FIRST, THIRD))
         .containsExactly("1 p1 promises ballot 3 to p0 and reports nothing accepted", "2 " + text);
@@ -79,7 +79,7 @@ class ProofPointTest {
   }
 
   @Test
-  void theLineOfCodeIsNoPartOfTheWords() {
+  void captionsOmitTheSourceLine() {
     String text = "p1 promised ballot 7. A change at Acceptor.java:36 repairs it.";
     assertThat(said(text, List.of(), THIRD)).containsExactly("1 p1 promised ballot 7");
   }

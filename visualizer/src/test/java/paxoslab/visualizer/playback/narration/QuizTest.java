@@ -13,7 +13,7 @@ class QuizTest {
   private final Quiz quiz = new Quiz(run);
 
   @Test
-  void beforeAnAnswerItAsksForIt() {
+  void theQuestionBeforeAReplyAsksForThatReply() {
     for (int i = 0; i + 1 < run.size(); i++) {
       if (run.event(i + 1) instanceof TraceEvent.Reply reply) {
         assertThat(quiz.at(i)).isEqualTo("What will p" + reply.from() + " answer?");
@@ -22,7 +22,7 @@ class QuizTest {
   }
 
   @Test
-  void itAsksOnceWhatAPeerWillSend() {
+  void aBroadcastGetsOnlyOneQuestion() {
     long asked =
         IntStream.range(0, run.size())
             .filter(i -> quiz.at(i).equals("What will p0 do now?"))
@@ -31,7 +31,7 @@ class QuizTest {
   }
 
   @Test
-  void atTheEndThereIsNothingToAsk() {
+  void theLastEventHasNoQuestion() {
     assertThat(quiz.at(run.size() - 1)).isEmpty();
   }
 }
