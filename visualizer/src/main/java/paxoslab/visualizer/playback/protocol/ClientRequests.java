@@ -12,33 +12,42 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.state.ClientOperation;
 import paxoslab.visualizer.playback.state.Operations;
 
-/** Finds the client requests of a store that explain other events. */
+/**
+ * Finds the client requests that a diagram of a key-value store needs in order to explain other
+ * events. Arguments and results are sets of event indexes.
+ */
 record ClientRequests(Timeline timeline) {
 
   /**
-   * The requests behind the given events, with their replies: the request whose operation is chosen
-   * there, and the one on which a client timed out.
+   * The requests that explain the given events, with their replies. A server's decision is
+   * explained by the request that brought the chosen operation, and a client's timeout by the
+   * unanswered request.
    */
   BitSet behind(BitSet events) {
     // By server and operation, the send index of the latest request that the server has received.
-    Map<List<Object>, Integer> heard = new HashMap<>();
-    BitSet sent = new BitSet();
+    Map<List<Object>, Integer> lastReceived = new HashMap<>();
+    BitSet requestSends = new BitSet();
     for (int i = 0; i < events.length(); i++) {
       TraceEvent event = timeline.event(i);
       int lane = timeline.lane(i);
-      int left = timeline.sent(i);
-      if (event instanceof TraceEvent.Deliver got && timeline.isClient(got.from())) {
-        Operations.of(timeline).at(left).ifPresent(asked -> heard.put(List.of(lane, asked), left));
+      int sendIndex = timeline.sent(i);
+      if (event instanceof TraceEvent.Deliver delivery && timeline.isClient(delivery.from())) {
+        Operations.of(timeline)
+            .at(sendIndex)
+            .ifPresent(operation -> lastReceived.put(List.of(lane, operation), sendIndex));
       } else if (events.get(i) && event instanceof TraceEvent.Timeout && timeline.isClient(lane)) {
-        sent.set(Math.max(0, left));
-      } else if (events.get(i) && event instanceof TraceEvent.Result r && r.isChosen()) {
+        requestSends.set(Math.max(0, sendIndex));
+      } else if (events.get(i) && event instanceof TraceEvent.Result result && result.isChosen()) {
         Operations.of(timeline)
             .at(i)
-            .map(one -> heard.get(List.of(lane, one)))
-            .ifPresent(sent::set);
+            .map(operation -> lastReceived.get(List.of(lane, operation)))
+            .ifPresent(requestSends::set);
       }
     }
-    return timeline.arrows().withReplies(a -> sent.get(a.start()) && a.end() >= 0 && !a.isLost());
+    return timeline
+        .arrows()
+        .withReplies(
+            arrow -> requestSends.get(arrow.start()) && arrow.end() >= 0 && !arrow.isLost());
   }
 
   /**
@@ -49,13 +58,13 @@ record ClientRequests(Timeline timeline) {
     BitSet lost = new BitSet();
     Set<ClientOperation> waiting = new HashSet<>();
     for (Arrow arrow : timeline.arrows().crossing(0, events.length() - 1)) {
-      ClientOperation asked = Operations.of(timeline).at(arrow.start()).orElse(null);
-      if (asked == null || !timeline.isClient(arrow.from()) || !events.get(asked.call())) {
+      ClientOperation operation = Operations.of(timeline).at(arrow.start()).orElse(null);
+      if (operation == null || !timeline.isClient(arrow.from()) || !events.get(operation.call())) {
         continue;
       } else if (!arrow.isLost()) {
-        waiting.remove(asked);
-      } else if (waiting.add(asked)
-          && (!asked.isPending() || timeline.cause(arrow.start()) == asked.call())) {
+        waiting.remove(operation);
+      } else if (waiting.add(operation)
+          && (!operation.isPending() || timeline.cause(arrow.start()) == operation.call())) {
         arrow.addTo(lost);
       }
     }

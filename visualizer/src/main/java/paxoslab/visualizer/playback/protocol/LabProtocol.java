@@ -33,20 +33,31 @@ import paxoslab.wire.Value;
 import paxoslab.wire.ValueText;
 
 /**
- * The protocol of an installed lab, built from the leaders, columns and logs that its {@code Lab}
- * declares.
+ * Supplies the visualizer with state and labels for every lab other than Paxos, such as Raft,
+ * primary-backup or a sharded store.
+ *
+ * <p>This class knows none of these protocols. Each lab declares what its messages mean, and from
+ * that {@link Roles} infers the servers' roles and terms, and {@link ServerTable} their logs and
+ * other state. This class formats their results. If the lab's service is replicated by Paxos, the
+ * servers' state comes from the Paxos layer instead.
+ *
+ * <p>An {@code index} is an event's position in the timeline, and a {@code lane} is a node's
+ * number. An <i>epoch</i> is a term, view or ballot, whichever the lab uses.
  */
 final class LabProtocol extends Protocol {
-  private static final int SUMMARY_VALUE = 8;
+  private static final int MAX_VALUE_LENGTH = 8;
 
-  /** The Paxos that replicates the lab's service; null if it has none. */
+  /**
+   * Describes the Paxos layer that replicates the lab's service; null if there is no such layer.
+   */
   private final @Nullable Protocol paxos;
 
   LabProtocol(Timeline run) {
     super(run);
-    boolean proposes = run.trace().events().stream().anyMatch(PaxosProtocol::isStart);
-    boolean onPaxos = run.baseLab().isEmpty() && !run.trace().header().groups().isEmpty();
-    this.paxos = proposes || onPaxos ? new StoreProtocol(run) : null;
+    boolean callsPaxos = run.trace().events().stream().anyMatch(PaxosProtocol::isStart);
+    // Replica groups use Paxos unless the run names another consensus lab as its base.
+    boolean hasPaxosGroups = run.baseLab().isEmpty() && !run.trace().header().groups().isEmpty();
+    this.paxos = callsPaxos || hasPaxosGroups ? new StoreProtocol(run) : null;
   }
 
   @Override
@@ -63,14 +74,15 @@ final class LabProtocol extends Protocol {
     ServerTable table = ServerTable.ofReplication(run);
     String state = role.number() < 0 ? "" : role.time() + " " + role.number();
     String title = Roles.of(run).title(index, lane);
-    for (int place = 1; place < table.heads().size() && title.isEmpty(); place++) {
-      String cell = table.at(index, lane, place);
+    // Without a title, show the first known column after the epoch, such as "voted for s1".
+    for (int column = 1; column < table.heads().size() && title.isEmpty(); column++) {
+      String cell = table.at(index, lane, column);
       if (!cell.equals(StateTable.NOTHING) && !cell.equals(StateTable.UNKNOWN)) {
-        title = table.heads().get(place) + " " + cell;
+        title = table.heads().get(column) + " " + cell;
       }
     }
     return new NodeState(
-        state, title, role.number(), role.leads(), down, cells(table.log(), index, lane));
+        state, title, role.number(), role.leads(), down, logCells(table.log(), index, lane));
   }
 
   @Override
@@ -78,7 +90,11 @@ final class LabProtocol extends Protocol {
     return paxos == null ? -1 : paxos.currentInstance(index);
   }
 
-  /** A candidacy lasts until the server's role or term changes, or it follows a leader. */
+  /**
+   * A server counts as a candidate if its current term began with its own election timeout, or if
+   * it has requested votes in this term. It stops being one when it wins or hears from a leader.
+   * The result includes its own vote.
+   */
   @Override
   public Optional<Set<Integer>> votes(int index, int lane) {
     Roles roles = Roles.of(run);
@@ -87,10 +103,10 @@ final class LabProtocol extends Protocol {
       return Optional.empty();
     }
     ServerTable table = ServerTable.ofReplication(run);
-    int since = roles.changes(lane).stream().filter(i -> i <= index).reduce(0, Math::max);
+    int roleStart = roles.changes(lane).stream().filter(i -> i <= index).reduce(0, Math::max);
     TraceEvent.Send request = null;
     Set<Integer> voters = new TreeSet<>(Set.of(lane));
-    for (int i = since; i <= index; i++) {
+    for (int i = roleStart; i <= index; i++) {
       if (run.lane(i) != lane) {
         continue;
       }
@@ -103,12 +119,13 @@ final class LabProtocol extends Protocol {
       }
     }
     if (request != null) {
-      Round.yes(request, index, run, List.of()).forEach(vote -> voters.add(vote.from()));
+      Round.positiveReplies(request, index, run).forEach(vote -> voters.add(vote.from()));
     }
-    return request != null || table.beginsElection(since) ? Optional.of(voters) : Optional.empty();
+    boolean isCandidate = request != null || table.beginsElection(roleStart);
+    return isCandidate ? Optional.of(voters) : Optional.empty();
   }
 
-  /** True where a request arrives from the leader of this or a later term. */
+  /** True if the event delivers a request from the leader of {@code term} or of a later term. */
   private boolean comesFromLeader(int index, int term) {
     if (!(run.event(index) instanceof TraceEvent.Deliver request)) {
       return false;
@@ -117,12 +134,12 @@ final class LabProtocol extends Protocol {
     return sender.leads() && sender.number() >= term;
   }
 
-  private List<NodeState.Cell> cells(ServerLog log, int index, int lane) {
+  private List<NodeState.Cell> logCells(ServerLog log, int index, int lane) {
     int inSnapshot = log.inSnapshot(index, lane);
     int committed = Math.max(inSnapshot, log.committed(index, lane));
     List<NodeState.Cell> cells = new ArrayList<>();
     for (ServerLog.Entry entry : log.at(index, lane)) {
-      String text = entry.text().isEmpty() ? "\"\"" : command(entry.text());
+      String text = entry.text().isEmpty() ? "\"\"" : readableEntry(entry.text());
       if (entry.isHole()) {
         text = cells.size() < inSnapshot ? "…" : "";
       }
@@ -133,35 +150,38 @@ final class LabProtocol extends Protocol {
   }
 
   /**
-   * The readable operation for a log entry, because a service logs its clients' requests as
-   * strings.
+   * Makes a log entry readable. A replicated service logs its clients' requests as serialized
+   * strings, which this replaces by labels such as {@code put(k, "a")}.
    */
-  private String command(String entry) {
-    Map<String, String> commands = run.cached(LabProtocol.class, this::commands);
+  private String readableEntry(String entry) {
+    Map<String, String> labels = run.cached(LabProtocol.class, this::labelsByCommand);
     // A batch has one command on each line.
     return entry
         .lines()
-        .map(line -> commands.getOrDefault(line, ValueText.withoutEnumTypes(line)))
+        .map(line -> labels.getOrDefault(line, ValueText.withoutEnumTypes(line)))
         .collect(Collectors.joining(", "));
   }
 
-  private Map<String, String> commands() {
-    Map<String, String> commands = new HashMap<>();
+  /** Maps the serialized form of each client request in the run to the label of its operation. */
+  private Map<String, String> labelsByCommand() {
+    Map<String, String> labels = new HashMap<>();
     for (int i = 0; i < run.size(); i++) {
       if (run.isClient(run.lane(i)) && run.carries(i) instanceof LabRequest request) {
         Operations.of(run)
             .at(i)
             .ifPresent(
-                one ->
-                    commands.put(
-                        ValueText.of(request.body().unqualified(), ""), one.text(SUMMARY_VALUE)));
+                operation ->
+                    labels.put(
+                        ValueText.of(request.body().unqualified(), ""),
+                        operation.text(MAX_VALUE_LENGTH)));
       }
     }
-    return commands;
+    return labels;
   }
 
+  /** The label of a change to a log, with its entry made readable. */
   private String describe(ServerLog.Update update) {
-    String command = command(update.entry());
+    String command = readableEntry(update.entry());
     return command.equals(update.entry())
         ? update.label()
         : update.label().replace('"' + update.entry() + '"', command);
@@ -173,14 +193,14 @@ final class LabProtocol extends Protocol {
       return paxos.log();
     }
     ServerLog log = ServerTable.ofReplication(run).log();
-    String time = Roles.of(run).time();
+    String epochName = Roles.of(run).time();
     if (log.head().isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(
         log.hasSlots()
-            ? new LogTerms("slot", 1, "accepted", "learned", time)
-            : new LogTerms("index", 1, "stored", "committed", time));
+            ? new LogTerms("slot", 1, "accepted", "learned", epochName)
+            : new LogTerms("index", 1, "stored", "committed", epochName));
   }
 
   @Override
@@ -190,29 +210,29 @@ final class LabProtocol extends Protocol {
 
   @Override
   public Map<String, String> summary(int index, int lane, int instance) {
-    Map<String, String> held = new LinkedHashMap<>();
+    Map<String, String> summary = new LinkedHashMap<>();
     Roles.Role role = Roles.of(run).at(index, lane);
     if (role.number() >= 0) {
-      held.put(role.leads() ? "leads" : "in", role.time() + " " + role.number());
+      summary.put(role.leads() ? "leads" : "in", role.time() + " " + role.number());
     }
-    ShardHistory parts = ShardHistory.of(run).orElse(null);
-    if (parts != null) {
-      ShardCaptions captions = new ShardCaptions(run, parts);
-      for (String object : parts.objects()) {
+    ShardHistory shards = ShardHistory.of(run).orElse(null);
+    if (shards != null) {
+      ShardCaptions captions = new ShardCaptions(run, shards);
+      for (String object : shards.objects()) {
         captions
-            .held(object, index, lane, SUMMARY_VALUE)
-            .ifPresent(value -> held.put(object + " =", value));
+            .held(object, index, lane, MAX_VALUE_LENGTH)
+            .ifPresent(value -> summary.put(object + " =", value));
       }
     }
-    putCells(held, index, lane, instance, Roles.of(run).time());
+    putCells(summary, index, lane, instance, /* skippedHeadings= */ Set.of(Roles.of(run).time()));
     ServerLog log = ServerTable.of(run).log();
     if (!log.at(index, lane).isEmpty()) {
-      held.put(log.head(), log.describe(index, lane));
+      summary.put(log.head(), log.describe(index, lane));
     }
-    return held;
+    return summary;
   }
 
-  /** Until a restart, a disk adds little to what its server's messages show. */
+  /** Shows a disk from its server's first drawn restart on. Until then, messages show enough. */
   @Override
   public int listsDiskFrom(int lane, IntPredicate drawn) {
     BitSet restarts =
@@ -225,12 +245,12 @@ final class LabProtocol extends Protocol {
   }
 
   @Override
-  public List<String> saved(Disks.Entry file, boolean wide) {
+  public List<String> saved(Disks.Entry file, boolean onOneLine) {
     if (file.durable() == null) {
       return List.of();
     }
     String name = file.durable() instanceof Value.Scalar ? file.name() + " " : "";
-    return List.of((name + Brief.parts(file.durable())).split(wide ? "\n" : ", "));
+    return List.of((name + Brief.parts(file.durable())).split(onOneLine ? "\n" : ", "));
   }
 
   @Override
@@ -270,7 +290,9 @@ final class LabProtocol extends Protocol {
 
   @Override
   public Optional<String> hiddenMessages() {
-    return run.isUnfolded() ? Optional.of("Servers") : ShardHistory.of(run).map(parts -> "Servers");
+    // A diagram of shards draws each group as one lane, and so hides the messages within groups.
+    boolean canHide = run.isUnfolded() || ShardHistory.of(run).isPresent();
+    return canHide ? Optional.of("Servers") : Optional.empty();
   }
 
   @Override
@@ -278,8 +300,9 @@ final class LabProtocol extends Protocol {
     return !EventLabels.inShort(run.event(index), run).isEmpty();
   }
 
+  /** Reports a new leader, an election timeout, a leader's commit, or an overwritten entry. */
   @Override
-  String serverProgress(int index, int lane) {
+  Optional<String> serverProgress(int index, int lane) {
     if (paxos != null) {
       return paxos.serverProgress(index, lane);
     }
@@ -287,14 +310,15 @@ final class LabProtocol extends Protocol {
     Roles.Role role = Roles.of(run).at(index, lane);
     ServerTable table = ServerTable.ofReplication(run);
     if (role.leads() && !role.equals(Roles.of(run).at(index - 1, lane))) {
-      return role.of(name);
+      return Optional.of(role.of(name));
     } else if (table.beginsElection(index)) {
-      return "%s times out and asks to lead %s %d".formatted(name, role.time(), role.number());
+      return Optional.of(
+          "%s times out and asks to lead %s %d".formatted(name, role.time(), role.number()));
     }
     ServerLog.Update update = table.log().update(index, lane);
     boolean commits = role.leads() && update.action() == ServerLog.Action.COMMITS;
     return commits || update.action() == ServerLog.Action.REPLACES
-        ? name + ": " + describe(update)
-        : "";
+        ? Optional.of(name + ": " + describe(update))
+        : Optional.empty();
   }
 }

@@ -19,18 +19,19 @@ import paxoslab.visualizer.playback.state.ShardHistory;
 import paxoslab.visualizer.playback.state.WrongValue;
 
 /**
- * Selects the events for a diagram of an installed lab. Its state is inferred from messages and
- * disks, so the diagram needs more of those.
+ * Selects the extra events for a diagram of a lab other than Paxos. The servers' state is inferred
+ * from their messages and disks, so the diagram also needs the messages and crashes that explain
+ * it. All sets contain event indexes.
  */
 record LabRelevance(Timeline timeline) implements Relevance {
   /** A correct run with at most this many messages is drawn in full. */
-  private static final int READABLE = 40;
+  private static final int MAX_MESSAGES_DRAWN_IN_FULL = 40;
 
   /** Beyond this many, lost messages are background noise rather than a violation's cause. */
-  private static final int FEW_LOST = 3;
+  private static final int MAX_LOST_MESSAGES = 3;
 
   /** An operation adds its messages to a diagram only if it has at most this many. */
-  private static final int FEW_MESSAGES = 8;
+  private static final int MAX_MESSAGES_PER_OPERATION = 8;
 
   @Override
   public Optional<BitSet> fixed() {
@@ -40,7 +41,8 @@ record LabRelevance(Timeline timeline) implements Relevance {
   /** Draws every message of a short, correct run, because it demonstrates the protocol. */
   @Override
   public boolean isWorthDrawing(Arrow arrow) {
-    return timeline.trace().findings().isEmpty() && timeline.arrows().size() <= READABLE;
+    return timeline.trace().findings().isEmpty()
+        && timeline.arrows().size() <= MAX_MESSAGES_DRAWN_IN_FULL;
   }
 
   @Override
@@ -56,25 +58,31 @@ record LabRelevance(Timeline timeline) implements Relevance {
   @Override
   public BitSet proving(BitSet proof) {
     BitSet shown = new BitSet();
-    BitSet copies = new BitSet();
+    BitSet duplicateEnds = new BitSet();
     for (Arrow arrow : timeline.arrows()) {
-      int asked = timeline.matter().sentAt(arrow.start());
-      copies.set(Math.max(0, arrow.end()), arrow.copy());
-      if (arrow.end() < proof.length()
+      int requestSend = timeline.matter().sentAt(arrow.start());
+      duplicateEnds.set(Math.max(0, arrow.end()), arrow.copy());
+      boolean repliesToDuplicate =
+          arrow.kind() == Arrow.Kind.REPLY && arrow.follows(duplicateEnds, timeline);
+      boolean isLostReplyToProof = arrow.isLost() && requestSend >= 0 && proof.get(requestSend);
+      if ((proof.get(arrow.start()) || isLostReplyToProof)
+          && arrow.end() < proof.length()
           && !arrow.copy()
           && !arrow.loopback()
-          && !ServerTable.of(timeline).asksForVote(arrow.start())
-          && (arrow.kind() == Arrow.Kind.REQUEST || !arrow.follows(copies, timeline))
-          && (proof.get(arrow.start()) || (arrow.isLost() && asked >= 0 && proof.get(asked)))) {
+          && !repliesToDuplicate
+          && !ServerTable.of(timeline).asksForVote(arrow.start())) {
         arrow.addTo(shown);
       }
     }
-    timeline.trace().findings().forEach(f -> missed(f).forEach(a -> a.addTo(shown)));
+    timeline
+        .trace()
+        .findings()
+        .forEach(finding -> lostDuringProof(finding).forEach(arrow -> arrow.addTo(shown)));
     return shown;
   }
 
   /** The lost messages to or from the server that violated an invariant, since the proof began. */
-  private List<Arrow> missed(Finding finding) {
+  private List<Arrow> lostDuringProof(Finding finding) {
     int first = finding.marks().stream().mapToInt(timeline::indexOf).min().orElse(-1);
     if (finding.law() == null || first < 0) {
       return List.of();
@@ -85,38 +93,46 @@ record LabRelevance(Timeline timeline) implements Relevance {
             .filter(arrow -> arrow.start() > first && arrow.end() < timeline.indexOf(finding))
             .filter(arrow -> arrow.from() == finding.peer() || arrow.to() == finding.peer())
             .toList();
-    return lost.size() <= FEW_LOST ? lost : List.of();
+    return lost.size() <= MAX_LOST_MESSAGES ? lost : List.of();
   }
 
   /** The start and end events of an operation's messages, unless there are too many. */
   @Override
   public IntStream requests(ClientOperation operation) {
-    int last = timeline.findingIndexes().stream().reduce(-1, Math::max);
+    int lastViolation = timeline.findingIndexes().stream().reduce(-1, Math::max);
     List<Arrow> messages =
         Operations.of(timeline).messages(operation).stream()
-            .filter(a -> a.start() > operation.call() && a.end() >= 0 && a.end() <= last)
+            .filter(
+                arrow ->
+                    arrow.start() > operation.call()
+                        && arrow.end() >= 0
+                        && arrow.end() <= lastViolation)
             .toList();
-    return messages.size() > FEW_MESSAGES
+    return messages.size() > MAX_MESSAGES_PER_OPERATION
         ? IntStream.empty()
-        : messages.stream().flatMapToInt(a -> IntStream.of(a.start(), a.end()));
+        : messages.stream().flatMapToInt(arrow -> IntStream.of(arrow.start(), arrow.end()));
   }
 
   /**
-   * The replies that a server counted. It may reply to the client only later, when its disk or a
-   * timer wakes it.
+   * Looks for the replies that a server received between a client's call and its response. The
+   * trace's causes may miss them, because the server may respond only when its disk or a timer
+   * wakes it.
    */
   @Override
-  public List<Integer> awaitedReplies(Collection<Integer> events, BitSet matters) {
-    List<Integer> heard = new ArrayList<>();
+  public List<Integer> awaitedReplies(Collection<Integer> events, BitSet drawnEvents) {
+    List<Integer> arrivals = new ArrayList<>();
     for (int i : Origins.of(timeline, events).stream().filter(timeline::answersClient).toArray()) {
-      int asked = Operations.of(timeline).at(i).map(ClientOperation::call).orElse(i);
-      timeline.arrows().crossing(asked, i).stream()
+      int callIndex = Operations.of(timeline).at(i).map(ClientOperation::call).orElse(i);
+      timeline.arrows().crossing(callIndex, i).stream()
           .filter(reply -> reply.kind() == Arrow.Kind.REPLY && reply.to() == timeline.lane(i))
-          .filter(reply -> reply.isHeard() && reply.start() > asked && reply.end() < i)
-          .filter(a -> matters.get(a.start()) || timeline.column(a.end()) == timeline.column(i))
-          .forEach(reply -> heard.add(reply.end()));
+          .filter(reply -> reply.isHeard() && reply.start() > callIndex && reply.end() < i)
+          .filter(
+              arrow ->
+                  drawnEvents.get(arrow.start())
+                      || timeline.column(arrow.end()) == timeline.column(i))
+          .forEach(reply -> arrivals.add(reply.end()));
     }
-    return heard;
+    return arrivals;
   }
 
   @Override
@@ -127,9 +143,9 @@ record LabRelevance(Timeline timeline) implements Relevance {
   /** The events that every diagram shows when shards move between groups. */
   private BitSet shardEvents(ShardHistory history) {
     BitSet shown = new BitSet();
-    for (ClientOperation one : history.operations()) {
-      shown.set(one.call());
-      shown.set(one.isPending() ? one.call() : one.result());
+    for (ClientOperation operation : history.operations()) {
+      shown.set(operation.call());
+      shown.set(operation.isPending() ? operation.call() : operation.result());
     }
     history.effects().forEach(effect -> shown.set(effect.index()));
     history.waits().forEach(wait -> shown.set(wait.index()));

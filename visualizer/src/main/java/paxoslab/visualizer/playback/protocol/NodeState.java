@@ -7,11 +7,14 @@ import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.state.ValueLabel;
 
 /**
- * A node at one moment.
+ * The state of a node at one moment, as the visualizer's cluster view shows it.
  *
- * @param state such as {@code term 3}
- * @param role such as {@code voted for s1}; for a client, its open operation
+ * @param state a text about its term, view or promise, such as {@code term 3}; may be empty
+ * @param role a text about its activity, such as {@code voted for s1} or a client's pending
+ *     operation; may be empty
  * @param number its term, view or ballot; -1 for none
+ * @param leads true if it believes that it is the leader
+ * @param down true if it has crashed and not restarted
  */
 public record NodeState(
     String state, String role, int number, boolean leads, boolean down, List<Cell> log) {

@@ -30,43 +30,60 @@ import paxoslab.visualizer.playback.state.StateTable;
 import paxoslab.visualizer.playback.state.ValueLabel;
 import paxoslab.wire.Value;
 
-/** Single-decree Paxos, with one instance for each position of the log: alone, or below a store. */
+/**
+ * Supplies the visualizer with state and labels for a run of Paxos, either alone ({@link
+ * PeersProtocol}) or below a key-value store ({@link StoreProtocol}).
+ *
+ * <p>Each log position is a separate instance of single-decree Paxos. The application proposes a
+ * value with {@code start(seq, value)}, polls an instance's {@link Fate} with {@code status(seq)},
+ * and releases old instances with {@code done(seq)}; {@code min()} is the lowest instance that a
+ * peer still keeps. A peer is shown with its promise in the current instance, its pending proposal,
+ * and one cell for each instance. Most of this comes from {@link Acceptors}, which infers from a
+ * peer's replies its promise ({@code np}) and the ballot and value that it has accepted ({@code
+ * na}, {@code va}).
+ *
+ * <p>An {@code index} is an event's position in the timeline, and a {@code lane} is a node's
+ * number.
+ */
 abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, StoreProtocol {
   /** Higher instances get no cell, because a test may start an instance with any number. */
   private static final int MAX_INSTANCES = 2_000;
 
-  private static final int DISK_VALUE = 36;
+  private static final int MAX_DISK_TEXT_LENGTH = 36;
 
-  /** The number of instances so far, by the event index of each call of {@code start}. */
-  private final NavigableMap<Integer, Integer> opened = new TreeMap<>(Map.of(-1, 0));
+  /** The length of the log after each call of {@code start}, by event index. It begins as 0. */
+  private final NavigableMap<Integer, Integer> instanceCounts = new TreeMap<>(Map.of(-1, 0));
 
   /** The indexes of the first report of each decision. */
-  private final BitSet decided = new BitSet();
+  private final BitSet firstDecisionReports = new BitSet();
 
   /** By lane and instance, the indexes at which the peer acknowledges a decision. */
-  private final Map<List<Integer>, List<Integer>> toldChosen = new HashMap<>();
+  private final Map<List<Integer>, List<Integer>> decisionAcks = new HashMap<>();
 
+  /** The indexes of all crashes and restarts. */
   private final BitSet crashes;
-  private final boolean oneInstance;
+
+  /** True if the run uses only instance 0, so that labels needn't name the instance. */
+  private final boolean hasSingleInstance;
 
   PaxosProtocol(Timeline run) {
     super(run);
-    oneInstance =
+    hasSingleInstance =
         !run.hasClients()
             && IntStream.range(0, run.size())
                 .filter(i -> isStart(run.event(i)) || run.carries(i) != null)
                 .allMatch(i -> Acceptors.of(run).instance(i) <= 0);
     crashes = run.where(Origins::isCrash);
-    Set<Integer> known = new HashSet<>();
+    Set<Integer> decidedInstances = new HashSet<>();
     for (int i = 0; i < run.size(); i++) {
       TraceEvent event = run.event(i);
       if (isStart(event) && event instanceof TraceEvent.Call call && call.seq() < MAX_INSTANCES) {
-        opened.put(i, Math.max(opened.lastEntry().getValue(), call.seq() + 1));
+        instanceCounts.put(i, Math.max(instanceCounts.lastEntry().getValue(), call.seq() + 1));
       } else if (event instanceof TraceEvent.Result result && result.isChosen()) {
-        decided.set(i, known.add(result.seq()));
+        firstDecisionReports.set(i, decidedInstances.add(result.seq()));
       } else if (event instanceof TraceEvent.Reply
           && run.matter().asked(i) instanceof ChooseArgs choose) {
-        toldChosen
+        decisionAcks
             .computeIfAbsent(List.of(run.lane(i), choose.seq()), any -> new ArrayList<>())
             .add(i);
       }
@@ -79,42 +96,44 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
 
   @Override
   final NodeState server(int index, int lane, boolean down) {
-
     List<NodeState.Cell> log = new ArrayList<>();
-    int instances = opened.floorEntry(Math.max(-1, index)).getValue();
+    int instances = instanceCounts.floorEntry(Math.max(-1, index)).getValue();
     for (int instance = 0; instance < instances; instance++) {
-      log.add(cell(acceptor(index, instance, lane)));
+      log.add(logCell(acceptorState(index, instance, lane)));
     }
     AcceptorState current =
-        run.hasBallots() ? acceptor(index, instance(index), lane) : AcceptorState.UNKNOWN;
+        run.hasBallots() ? acceptorState(index, shownInstance(index), lane) : AcceptorState.UNKNOWN;
     int promised = current.np();
     String state = promised < 0 ? "" : "promised " + promised;
     if (current.isPromiseUnknown()) {
       state = "promised " + StateTable.UNKNOWN;
     }
-    return new NodeState(state, proposal(index, lane), Math.max(-1, promised), false, down, log);
+    return new NodeState(
+        state, activityText(index, lane), Math.max(-1, promised), /* leads= */ false, down, log);
   }
 
   @Override
   public final int currentInstance(int index) {
-    return oneInstance ? -1 : instance(index);
+    return hasSingleInstance ? -1 : shownInstance(index);
   }
 
-  private int instance(int index) {
-    return oneInstance ? 0 : Acceptors.of(run).lastInstance(index);
+  private int shownInstance(int index) {
+    return hasSingleInstance ? 0 : Acceptors.of(run).lastInstance(index);
   }
 
   /**
-   * A trace has the status only of instances that were asked for, so messages and min() add to it.
+   * A peer's state in an instance. The trace records a fate only if somebody called {@code status},
+   * so this infers the others: an instance below {@code min()} is forgotten, and one whose decision
+   * the peer has acknowledged since its last crash is chosen.
    */
-  private AcceptorState acceptor(int index, int instance, int lane) {
+  private AcceptorState acceptorState(int index, int instance, int lane) {
     AcceptorState state = Acceptors.of(run).at(index, instance, lane);
     if (state.fate() != null) {
       return state;
     } else if (instance < ForgettingTracker.of(run).min(index, lane)) {
       return state.answered(Fate.FORGOTTEN, null);
     }
-    for (int reply : toldChosen.getOrDefault(List.of(lane, instance), List.of())) {
+    for (int reply : decisionAcks.getOrDefault(List.of(lane, instance), List.of())) {
       if (reply <= index
           && crashes.stream().noneMatch(i -> reply < i && i <= index && run.lane(i) == lane)) {
         return state.answered(Fate.CHOSEN, run.matter().value(reply));
@@ -123,36 +142,45 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
     return state;
   }
 
-  private NodeState.Cell cell(AcceptorState acceptor) {
+  /** Shows the chosen value if the peer knows it, and otherwise the value that it has accepted. */
+  private NodeState.Cell logCell(AcceptorState acceptor) {
     if (acceptor.fate() == Fate.FORGOTTEN) {
       return NodeState.Cell.FORGOTTEN;
     }
     boolean chosen = acceptor.fate() == Fate.CHOSEN;
-    Object held = chosen ? acceptor.chosen() : acceptor.va();
-    if (held == null) {
-      return new NodeState.Cell(acceptor.isVoteUnknown() ? StateTable.UNKNOWN : "", -1, false);
+    Object value = chosen ? acceptor.chosen() : acceptor.va();
+    if (value == null) {
+      String text = acceptor.isVoteUnknown() ? StateTable.UNKNOWN : "";
+      return new NodeState.Cell(text, -1, /* decided= */ false);
     }
-    int ballot = held.equals(acceptor.va()) && run.hasBallots() ? acceptor.na() : -1;
-    return new NodeState.Cell(NodeState.Cell.textOf(held, run), ballot, chosen);
+    int ballot = value.equals(acceptor.va()) && run.hasBallots() ? acceptor.na() : -1;
+    return new NodeState.Cell(NodeState.Cell.textOf(value, run), ballot, chosen);
   }
 
-  /** The value that a peer was last asked to propose, until it knows the outcome or crashes. */
-  private String proposal(int index, int lane) {
+  /**
+   * Describes a peer's latest proposal, as in {@code proposes "a"}, or {@code adopted "b"} if it
+   * had to take over another value. Once it knows the outcome or crashes, this shows done and min
+   * instead.
+   */
+  private String activityText(int index, int lane) {
     TraceEvent last =
-        run.last(index, lane, e -> isStart(e) || e instanceof TraceEvent.Kill).orElse(null);
+        run.last(index, lane, event -> isStart(event) || event instanceof TraceEvent.Kill)
+            .orElse(null);
     if (last instanceof TraceEvent.Call start) {
       Fate fate = Acceptors.of(run).at(index, start.seq(), lane).fate();
       if (fate == null || fate == Fate.PENDING) {
         Object sent = lastProposed(index, lane, start);
         String verb = Objects.equals(sent, start.value()) ? "proposes " : "adopted ";
-        return verb + value(sent) + (start.seq() == instance(index) ? "" : " in #" + start.seq());
+        return verb
+            + valueLabel(sent)
+            + (start.seq() == shownInstance(index) ? "" : " in #" + start.seq());
       }
     }
-    return forgetting(index, lane);
+    return doneAndMinText(index, lane);
   }
 
-  /** Below a store, the clients' operations matter more than done and min. */
-  private String forgetting(int index, int lane) {
+  /** A text such as {@code done 3, min 2}. Empty before {@code done}, and in runs with clients. */
+  private String doneAndMinText(int index, int lane) {
     ForgettingTracker tracker = ForgettingTracker.of(run);
     int done = tracker.done(index, lane);
     int min = tracker.min(index, lane);
@@ -174,7 +202,7 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
     return start.value();
   }
 
-  final String value(@Nullable Object value) {
+  private String valueLabel(@Nullable Object value) {
     return ValueLabel.of(value, Wording.LABEL_VALUE, run);
   }
 
@@ -182,7 +210,7 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
   public final Optional<LogTerms> log() {
     String number = run.hasBallots() ? "ballot" : "";
     return Optional.of(
-        new LogTerms(oneInstance ? "" : "instance", 0, "accepted", "learned", number));
+        new LogTerms(hasSingleInstance ? "" : "instance", 0, "accepted", "learned", number));
   }
 
   @Override
@@ -191,24 +219,28 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
   }
 
   @Override
-  public final List<String> saved(Disks.Entry file, boolean wide) {
-    return file.durable() == null ? List.of() : List.of(describe(file.name(), file.durable()));
+  public final List<String> saved(Disks.Entry file, boolean onOneLine) {
+    return file.durable() == null ? List.of() : List.of(describeFile(file.name(), file.durable()));
   }
 
   @Override
   public final String unsynced(Disks.Entry file) {
     Value written = file.unsynced() == null ? null : file.unsynced().value();
-    return written == null ? super.unsynced(file) : describe(file.name(), written);
+    return written == null ? super.unsynced(file) : describeFile(file.name(), written);
   }
 
-  /** With several instances, a value is shown with the numbered suffix of its file name. */
-  private String describe(String name, Value value) {
+  /**
+   * Describes a file on a peer's disk. If the run has several instances and the file's name ends
+   * with a number, the text includes that part of the name, because it probably identifies the
+   * instance.
+   */
+  private String describeFile(String name, Value value) {
     if (!Acceptors.of(run).manyInstances() || !name.matches(".*\\d")) {
-      return Wording.kept(name, value, DISK_VALUE);
+      return Wording.kept(name, value, MAX_DISK_TEXT_LENGTH);
     }
     return value instanceof Value.Struct
-        ? name.replaceFirst(".*/", "…/") + ": " + Wording.kept(name, value, DISK_VALUE)
-        : name + ": " + Wording.value(value, DISK_VALUE);
+        ? name.replaceFirst(".*/", "…/") + ": " + Wording.kept(name, value, MAX_DISK_TEXT_LENGTH)
+        : name + ": " + Wording.value(value, MAX_DISK_TEXT_LENGTH);
   }
 
   @Override
@@ -227,15 +259,17 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
   }
 
   @Override
-  final String serverProgress(int index, int lane) {
+  final Optional<String> serverProgress(int index, int lane) {
     TraceEvent event = run.event(index);
     String name = run.laneName(lane);
     if (isStart(event) && event instanceof TraceEvent.Call call) {
-      return "%s proposes %s in instance %d".formatted(name, value(call.value()), call.seq());
-    } else if (decided.get(index) && event instanceof TraceEvent.Result result) {
-      return "%s learns that %s is chosen in instance %d"
-          .formatted(name, value(result.value()), result.seq());
+      return Optional.of(
+          "%s proposes %s in instance %d".formatted(name, valueLabel(call.value()), call.seq()));
+    } else if (firstDecisionReports.get(index) && event instanceof TraceEvent.Result result) {
+      return Optional.of(
+          "%s learns that %s is chosen in instance %d"
+              .formatted(name, valueLabel(result.value()), result.seq()));
     }
-    return "";
+    return Optional.empty();
   }
 }

@@ -16,8 +16,9 @@ record PeersRelevance(Timeline timeline) implements Relevance {
   /** True for three or more steps of one acceptor, which are enough to show its bug. */
   @Override
   public boolean isSelfContained(Evidence proof) {
-    boolean own = proof.numbers().keySet().stream().map(timeline::lane).distinct().count() == 1;
-    return own && proof.steps().size() > 2;
+    boolean isOnOnePeer =
+        proof.numbers().keySet().stream().map(timeline::lane).distinct().count() == 1;
+    return isOnOnePeer && proof.steps().size() > 2;
   }
 
   /**
@@ -26,24 +27,27 @@ record PeersRelevance(Timeline timeline) implements Relevance {
    */
   @Override
   public BitSet withRounds(BitSet shown) {
-    BitSet decides = timeline.where(e -> e instanceof TraceEvent.Result r && r.isChosen());
-    BitSet asking = new BitSet();
+    BitSet decisions =
+        timeline.where(event -> event instanceof TraceEvent.Result result && result.isChosen());
+    BitSet sendingColumns = new BitSet();
     shown.stream()
-        .filter(i -> timeline.event(i) instanceof TraceEvent.Send || decides.get(i))
-        .forEach(i -> asking.set(timeline.column(i)));
+        .filter(i -> timeline.event(i) instanceof TraceEvent.Send || decisions.get(i))
+        .forEach(i -> sendingColumns.set(timeline.column(i)));
     // Show the decision of a peer that announces one.
-    decides.stream().filter(i -> asking.get(timeline.column(i))).forEach(shown::set);
+    decisions.stream().filter(i -> sendingColumns.get(timeline.column(i))).forEach(shown::set);
     for (Arrow arrow : timeline.arrows()) {
-      TraceEvent left = timeline.event(arrow.start());
-      boolean votes = arrow.phase() == Phase.PREPARE || arrow.phase() == Phase.ACCEPT;
+      TraceEvent departure = timeline.event(arrow.start());
+      boolean requestsVote = arrow.phase() == Phase.PREPARE || arrow.phase() == Phase.ACCEPT;
       boolean drawn;
-      if (left instanceof TraceEvent.Reply reply) {
+      if (departure instanceof TraceEvent.Reply reply) {
         drawn =
             (!arrow.loopback() || arrow.rejected())
                 && Replies.isOfAcceptor(reply.msg())
                 && shown.get(Math.max(0, timeline.indexOf(reply.cause())));
       } else {
-        drawn = asking.get(timeline.column(arrow.start())) && (votes || !arrow.loopback());
+        drawn =
+            sendingColumns.get(timeline.column(arrow.start()))
+                && (requestsVote || !arrow.loopback());
       }
       if (drawn) {
         arrow.addTo(shown);

@@ -10,11 +10,12 @@ import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.state.ClientOperation;
 
 /**
- * The events that one protocol adds to a diagram, or hides. Events are given by index, and by
- * default nothing is added or hidden.
+ * The protocol-specific part of choosing a diagram's events. A diagram draws only a few events of a
+ * run, mainly the proof of a violation and its causes, and these methods let a protocol add or hide
+ * others. All sets contain event indexes. The defaults add and hide nothing.
  */
 public sealed interface Relevance permits PeersRelevance, StoreRelevance, LabRelevance {
-  /** The events of every diagram of the run, if its layout doesn't depend on the topic. */
+  /** If present, every diagram of the run shows these events, instead of selecting its own. */
   default Optional<BitSet> fixed() {
     return Optional.empty();
   }
@@ -34,7 +35,7 @@ public sealed interface Relevance permits PeersRelevance, StoreRelevance, LabRel
     return false;
   }
 
-  /** The events that explain any later state, whatever the topic. */
+  /** The events, such as crashes, that a diagram needs in order to explain any later state. */
   default BitSet background() {
     return new BitSet();
   }
@@ -44,12 +45,12 @@ public sealed interface Relevance permits PeersRelevance, StoreRelevance, LabRel
     return new BitSet();
   }
 
-  /** True if a proof's steps show the bug by themselves, so that their causes would crowd them. */
+  /** True if a proof's steps show the bug by themselves, so that their causes needn't be drawn. */
   default boolean isSelfContained(Evidence proof) {
     return false;
   }
 
-  /** Adjusts the set of causes. Folded events may stay only if they are in the second set. */
+  /** Adds to or removes from {@code causes}, but never removes a {@code captioned} event. */
   default void adjustCauses(BitSet causes, BitSet captioned) {}
 
   /** The given events, and the other messages of their rounds. */
@@ -57,19 +58,22 @@ public sealed interface Relevance permits PeersRelevance, StoreRelevance, LabRel
     return shown;
   }
 
-  /** The requests that a diagram needs for a client's operation, and their ends. */
+  /** The departures and arrivals of the messages that a diagram needs for a client's operation. */
   default IntStream requests(ClientOperation operation) {
     return IntStream.empty();
   }
 
   /**
-   * For each reply to a client among the events' causes, the replies that its server had awaited.
+   * The arrivals of the replies that servers waited for before they responded to a client. Only the
+   * responses among {@code events} and their causes are considered.
+   *
+   * @param drawnEvents the events in the diagram of the whole run
    */
-  default List<Integer> awaitedReplies(Collection<Integer> events, BitSet matters) {
+  default List<Integer> awaitedReplies(Collection<Integer> events, BitSet drawnEvents) {
     return List.of();
   }
 
-  /** The servers whose lanes a what-if may leave out. */
+  /** The servers that a side-by-side comparison of two runs may leave out. */
   default List<Integer> optionalServers() {
     return List.of();
   }

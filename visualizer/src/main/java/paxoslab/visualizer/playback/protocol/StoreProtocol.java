@@ -15,22 +15,23 @@ import paxoslab.visualizer.playback.state.ServerStores;
 import paxoslab.visualizer.playback.state.StateTable;
 
 /**
- * A store on Paxos, as in part B. The client operations usually explain the run, so the servers'
- * Paxos messages are hidden (folded) unless one of them proves the violation.
+ * Supplies the visualizer with state and labels for a key-value store on Paxos. The client
+ * operations usually explain the run, so the servers' Paxos messages are hidden, unless one of them
+ * proves the violation or the user asks for them ({@link Timeline#unfolded}).
  */
 final class StoreProtocol extends PaxosProtocol {
   /** The characters shown of a value: enough for an append that was applied twice. */
-  private static final int SUMMARY_VALUE = 10;
+  private static final int MAX_VALUE_LENGTH = 10;
 
-  private final boolean foldable;
-  private final boolean folded;
+  private final boolean canHidePaxos;
+  private final boolean hidesPaxos;
 
   StoreProtocol(Timeline run) {
     super(run);
-    this.foldable =
-        !run.where(e -> e instanceof TraceEvent.Call call && call.isStores()).isEmpty()
+    this.canHidePaxos =
+        !run.where(event -> event instanceof TraceEvent.Call call && call.isStores()).isEmpty()
             && Findings.main(run.trace()).filter(this::isProvedByPeers).isEmpty();
-    this.folded = foldable && !run.isUnfolded();
+    this.hidesPaxos = canHidePaxos && !run.isUnfolded();
   }
 
   /** True if messages between peers prove the violation. */
@@ -43,31 +44,31 @@ final class StoreProtocol extends PaxosProtocol {
 
   @Override
   public Relevance relevance() {
-    return new StoreRelevance(run, folded);
+    return new StoreRelevance(run, hidesPaxos);
   }
 
   @Override
-  public StateTable holdings(int instance, int present) {
-    if (!folded) {
+  public StateTable holdings(int instance, int index) {
+    if (!hidesPaxos) {
       return new StateTable.Votes(run, instance);
     }
-    boolean proves = Findings.concernsResults(run.trace());
-    return new StateTable.Keys(run, proves ? List.of(ObjectHistory.of(run).name()) : List.of());
+    boolean showsKey = Findings.concernsResults(run.trace());
+    return new StateTable.Keys(run, showsKey ? List.of(ObjectHistory.of(run).name()) : List.of());
   }
 
   @Override
   public Map<String, String> summary(int index, int lane, int instance) {
-    Map<String, String> held = new LinkedHashMap<>();
+    Map<String, String> summary = new LinkedHashMap<>();
     ServerStores stores = ServerStores.of(run);
     stores
         .at(index, lane)
-        .forEach((key, value) -> held.put(key + " =", stores.quoted(value, SUMMARY_VALUE)));
-    return held;
+        .forEach((key, value) -> summary.put(key + " =", stores.quoted(value, MAX_VALUE_LENGTH)));
+    return summary;
   }
 
   @Override
   public Optional<String> hiddenMessages() {
-    return foldable ? Optional.of("Paxos") : Optional.empty();
+    return canHidePaxos ? Optional.of("Paxos") : Optional.empty();
   }
 
   @Override

@@ -10,19 +10,20 @@ import paxoslab.visualizer.playback.state.ServerStores;
 import paxoslab.wire.Messages;
 
 /**
- * Selects the events for a diagram of a store on Paxos, which shows why its clients wait.
+ * Selects the events for a diagram of a key-value store on Paxos. It adds the lost messages that
+ * explain why a client waits.
  *
- * @param folded true to show only the decisions of Paxos, and none of its messages
+ * @param hidesPaxos true to show only the decisions of Paxos, and none of its messages
  */
-record StoreRelevance(Timeline timeline, boolean folded) implements Relevance {
+record StoreRelevance(Timeline timeline, boolean hidesPaxos) implements Relevance {
   @Override
   public boolean isFolded(Arrow arrow) {
-    return folded && !arrow.isOfClient(timeline);
+    return hidesPaxos && !arrow.isOfClient(timeline);
   }
 
   @Override
   public BitSet decisions() {
-    return folded ? ServerStores.of(timeline).changes() : new BitSet();
+    return hidesPaxos ? ServerStores.of(timeline).changes() : new BitSet();
   }
 
   /** Draws a client's lost messages, because they explain why it waited. */
@@ -35,22 +36,22 @@ record StoreRelevance(Timeline timeline, boolean folded) implements Relevance {
   public void adjustCauses(BitSet causes, BitSet captioned) {
     ClientRequests requests = new ClientRequests(timeline);
     causes.or(requests.lost(causes));
-    if (folded) {
+    if (hidesPaxos) {
       causes.or(requests.behind(causes));
-      causes.stream().filter(i -> isInside(i) && !captioned.get(i)).forEach(causes::clear);
+      causes.stream().filter(i -> isInPaxosLayer(i) && !captioned.get(i)).forEach(causes::clear);
     }
   }
 
   @Override
   public BitSet withRounds(BitSet shown) {
-    return folded ? shown : new PeersRelevance(timeline).withRounds(shown);
+    return hidesPaxos ? shown : new PeersRelevance(timeline).withRounds(shown);
   }
 
   /** True for an event of the Paxos layer below the store. */
-  private boolean isInside(int index) {
+  private boolean isInPaxosLayer(int index) {
     TraceEvent event = timeline.event(index);
-    Request<?> asked = timeline.matter().asked(index);
-    return (asked != null && !Messages.isOfStore(asked))
+    Request<?> request = timeline.matter().asked(index);
+    return (request != null && !Messages.isOfStore(request))
         || event instanceof TraceEvent.Timer
         || (event instanceof Call call && !call.isStores())
         || (event instanceof TraceEvent.Result result && !result.isStores());

@@ -64,7 +64,7 @@ class ProtocolTest {
   }
 
   @Test
-  void aBackupIsNamedAsItsViewNamesIt() throws IOException {
+  void aBackupsTitleComesFromTheFieldOfItsView() throws IOException {
     Timeline run = lecture("labs/backup/gallery/one-deposit");
 
     assertThat(last(run, "b0").role()).isEqualTo("primary");
@@ -72,7 +72,7 @@ class ProtocolTest {
   }
 
   @Test
-  void aServiceShowsItsOperationsInTheLogOfItsBase() throws IOException {
+  void aReplicatedServiceShowsItsOperationsInTheConsensusLog() throws IOException {
     Timeline run = lecture("labs/kv/gallery/counted-twice");
 
     assertThat(last(run, "s1").log())
