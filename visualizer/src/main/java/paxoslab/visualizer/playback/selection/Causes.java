@@ -10,18 +10,20 @@ import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.protocol.Relevance;
 import paxoslab.visualizer.playback.state.Operations;
 
-/** Adds the events without which a diagram would show an effect but not its cause. */
+/**
+ * Adds the events without which a diagram would show an effect but not its cause. It adapts the
+ * result of {@link Origins} to the run's protocol. All sets contain event indexes.
+ */
 final class Causes {
-
   private final Timeline timeline;
   private final Relevance relevance;
-  private final BitSet proven;
+  private final BitSet proofMessages;
 
-  /** Every result includes the messages of the proof, whose events have these indexes. */
+  /** The messages of the {@code proof} events will be part of every result. */
   Causes(Timeline timeline, BitSet proof) {
     this.timeline = timeline;
     this.relevance = Protocol.of(timeline).relevance();
-    this.proven = relevance.proving(proof);
+    this.proofMessages = relevance.proving(proof);
   }
 
   /**
@@ -30,17 +32,19 @@ final class Causes {
    * @param captioned the only Paxos events to keep when the diagram hides a store's Paxos messages
    */
   BitSet of(BitSet events, BitSet captioned) {
-    IntStream shown = IntStream.concat(events.stream(), proven.stream());
-    BitSet led = Origins.of(timeline, shown.boxed().toList());
-    // Keep the call, because a client's request starts from its operation's bar.
-    List<Integer> ofClients =
-        led.stream().filter(i -> timeline.isClient(timeline.lane(i))).boxed().toList();
-    Operations.of(timeline).at(ofClients).forEach(one -> led.set(one.call()));
-    relevance.adjustCauses(led, captioned);
+    IntStream shown = IntStream.concat(events.stream(), proofMessages.stream());
+    BitSet causes = Origins.of(timeline, shown.boxed().toList());
+    // An operation is drawn as a bar that begins at its call, and its requests start from that bar.
+    List<Integer> clientEvents =
+        causes.stream().filter(i -> timeline.isClient(timeline.lane(i))).boxed().toList();
+    Operations.of(timeline).at(clientEvents).forEach(operation -> causes.set(operation.call()));
+    relevance.adjustCauses(causes, captioned);
     // A reply to oneself arrives immediately, so its send event is enough.
-    BitSet own = timeline.where(e -> e instanceof TraceEvent.DeliverReply r && r.from() == r.to());
-    own.andNot(events);
-    led.andNot(own);
-    return led;
+    BitSet selfReplies =
+        timeline.where(
+            event -> event instanceof TraceEvent.DeliverReply reply && reply.from() == reply.to());
+    selfReplies.andNot(events);
+    causes.andNot(selfReplies);
+    return causes;
   }
 }

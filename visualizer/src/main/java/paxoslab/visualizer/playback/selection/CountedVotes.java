@@ -24,7 +24,7 @@ import paxoslab.wire.Messages;
 /**
  * Links a node's action to the votes that allowed it: an accept to its promises, a decision to its
  * acceptances, and a new leader to its election. The causes in a trace don't always show this,
- * because a node may sleep before it acts, and a scripted server records no causes.
+ * because a node may sleep before it acts, and a server that the test scripts records no causes.
  */
 public final class CountedVotes {
   private final Timeline run;
@@ -36,7 +36,8 @@ public final class CountedVotes {
   private final BitSet arrivals = new BitSet();
 
   /**
-   * One request for votes. An election is phase 1 without an instance, and its term is the ballot.
+   * One round of voting. A leader election counts as phase 1 of instance -1, with its term as the
+   * ballot.
    */
   private record Poll(int candidate, Phase phase, int instance, int ballot) {}
 
@@ -47,7 +48,8 @@ public final class CountedVotes {
   private CountedVotes(Timeline run) {
     this.run = run;
     Map<Poll, List<Arrow>> votes = new HashMap<>();
-    // A decision names no ballot, so it follows the last acceptances at its lane and instance.
+    // By lane and instance, the latest phase 2. A decision names no ballot, so it is credited to
+    // that.
     Map<List<Integer>, Poll> lastAccepted = new HashMap<>();
     Set<List<Integer>> decided = new HashSet<>();
     BitSet leaderChanges = new BitSet();
@@ -74,7 +76,7 @@ public final class CountedVotes {
         won = decided.add(decision) ? lastAccepted.get(decision) : null;
       }
       List<Arrow> counted = votes.get(won);
-      if (counted != null && !isToldByRequest(index)) {
+      if (counted != null && !followsAnnouncedDecision(index)) {
         votesByAction.put(index, List.copyOf(counted));
         counted.forEach(vote -> arrivals.set(vote.end()));
       }
@@ -104,7 +106,7 @@ public final class CountedVotes {
   }
 
   /** True if a node only passes on, or learns, a decision that another node announces. */
-  private boolean isToldByRequest(int index) {
+  private boolean followsAnnouncedDecision(int index) {
     int trigger = Origins.trigger(run, index);
     return trigger >= 0 && run.phase(trigger) == Phase.DECIDE;
   }

@@ -18,7 +18,10 @@ import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerLog;
 import paxoslab.visualizer.playback.state.ServerTable;
 
-/** Finds the events of a run that have an effect. {@link Selection} adds their causes. */
+/**
+ * Finds the events that are worth drawing for their own sake: calls, results, faults, and changes
+ * to a server's state. {@link Selection} adds their causes.
+ */
 record Effects(Timeline timeline) {
 
   /** The indexes of all events with an effect. */
@@ -29,25 +32,30 @@ record Effects(Timeline timeline) {
     effects.or(Roles.of(timeline).changes(timeline));
     effects.or(rejections());
     effects.or(timeline.arrows().events(Protocol.of(timeline).relevance()::isWorthDrawing));
-    effects.or(slots());
+    effects.or(slotEvents());
     return effects;
   }
 
-  /** For a log of slots: phase 2, the elections, and the messages that change a slot. */
-  private BitSet slots() {
+  /** For Multi-Paxos, the messages of phase 2 and of elections, and those that change a slot. */
+  private BitSet slotEvents() {
     ServerTable table = ServerTable.of(timeline);
     if (!table.log().hasSlots()) {
       return new BitSet();
     }
-    Predicate<Arrow> changes =
-        a -> a.isHeard() && table.log().update(a.end(), a.to()).action() != ServerLog.Action.NONE;
-    Predicate<Arrow> asks = a -> a.kind() == Arrow.Kind.REQUEST && !a.loopback();
-    BitSet roles = Roles.of(timeline).changes(timeline);
+    Predicate<Arrow> changesSlot =
+        arrow ->
+            arrow.isHeard()
+                && table.log().update(arrow.end(), arrow.to()).action() != ServerLog.Action.NONE;
+    Predicate<Arrow> isRequest = arrow -> arrow.kind() == Arrow.Kind.REQUEST && !arrow.loopback();
+    BitSet roleChanges = Roles.of(timeline).changes(timeline);
     Predicate<Arrow> elects =
-        a -> a.isHeard() && roles.get(a.end()) && table.asksForVote(a.start());
+        arrow ->
+            arrow.isHeard() && roleChanges.get(arrow.end()) && table.asksForVote(arrow.start());
     BitSet events =
-        timeline.arrows().withReplies(asks.and(elects.or(a -> table.isOfPhase2(a.start()))));
-    events.or(timeline.arrows().events(asks.and(changes)));
+        timeline
+            .arrows()
+            .withReplies(isRequest.and(elects.or(arrow -> table.isOfPhase2(arrow.start()))));
+    events.or(timeline.arrows().events(isRequest.and(changesSlot)));
     return events;
   }
 
@@ -56,7 +64,7 @@ record Effects(Timeline timeline) {
    * the proposer retries.
    */
   private BitSet rejections() {
-    BitSet refusals = new BitSet();
+    BitSet rejections = new BitSet();
     Set<List<Object>> rounds = new HashSet<>();
     EventMessages messages = timeline.matter();
     for (int i = 0; i < timeline.size(); i++) {
@@ -66,17 +74,18 @@ record Effects(Timeline timeline) {
           && !Replies.isOk(reply)
           && messages.asked(i) != null) {
         Object round = List.of(messages.instance(i), messages.ballot(i));
-        refusals.set(i, rounds.add(List.of(timeline.event(i).getClass(), reply.getClass(), round)));
+        rejections.set(
+            i, rounds.add(List.of(timeline.event(i).getClass(), reply.getClass(), round)));
       }
     }
-    return refusals;
+    return rejections;
   }
 
   /** True for the node and network events that always matter, as opposed to message events. */
   private static boolean isEffect(TraceEvent event) {
     return event instanceof TraceEvent.Call
-        || (event instanceof TraceEvent.Result r
-            && (r.isStores() || r.isChosen() || ForgettingTracker.isRise(r)))
+        || (event instanceof TraceEvent.Result result
+            && (result.isStores() || result.isChosen() || ForgettingTracker.isRise(result)))
         || Origins.isCrash(event)
         || event instanceof TraceEvent.Deaf
         || event instanceof TraceEvent.Partition

@@ -13,12 +13,12 @@ import paxoslab.visualizer.playback.protocol.Relevance;
 import paxoslab.visualizer.playback.state.Operations;
 
 /**
- * Context for a violation that no message proves, such as a missed deadline or an exception: what
- * the nodes that it names did last.
+ * Adds context to the diagram of a violation that no message proves, such as a missed deadline or
+ * an exception. The context is the last few messages of the nodes that the violation names.
  */
 final class LastMessages {
   /** Number of recent requests shown, enough to see what a node is doing. */
-  private static final int LAST = 6;
+  private static final int MAX_REQUESTS = 6;
 
   /** If a node sends more requests than this in one step, only some are shown. */
   private static final int MAX_PER_STEP = 24;
@@ -26,25 +26,33 @@ final class LastMessages {
   private LastMessages() {}
 
   /**
-   * Adds the last requests and replies of the nodes that a violation names, unless the events
-   * already include one of their messages. If it names no running node, any node counts.
+   * Adds those messages to a set of event indexes, and returns the set. Adds nothing if the
+   * violation has key events ({@link Finding#marks}), or if the set already has a message of the
+   * named nodes. If the violation names no running node, the messages of all nodes count.
    */
   static BitSet orElse(BitSet events, Finding finding, Timeline run) {
     int end = run.indexOf(finding);
     Relevance relevance = Protocol.of(run).relevance();
-    List<Integer> named =
+    List<Integer> namedNodes =
         finding.peer() >= 0
             ? List.of(finding.peer())
             : finding.facts().nodes().stream().filter(node -> run.killedAt(node) > end).toList();
     // A violation without a peer or evidence is attached to the run's latest event.
-    boolean anywhere = finding.peer() < 0 && finding.evidence().isEmpty();
+    boolean isAtArbitraryEvent = finding.peer() < 0 && finding.evidence().isEmpty();
     // The node of that event is drawn too, and would seem silent until then.
-    Predicate<Integer> counts = node -> named.contains(node) || (anywhere && node == run.lane(end));
-    Predicate<Arrow> touches = a -> named.isEmpty() || counts.test(a.from()) || counts.test(a.to());
-    Predicate<Arrow> theirs = touches.and(a -> !a.loopback());
-    Predicate<Arrow> shown = a -> a.end() >= 0 && events.get(a.start()) && events.get(a.end());
+    Predicate<Integer> isRelevantNode =
+        node -> namedNodes.contains(node) || (isAtArbitraryEvent && node == run.lane(end));
+    Predicate<Arrow> isRelevant =
+        arrow ->
+            namedNodes.isEmpty()
+                || isRelevantNode.test(arrow.from())
+                || isRelevantNode.test(arrow.to());
+    Predicate<Arrow> isRelevantBetweenNodes = isRelevant.and(arrow -> !arrow.loopback());
+    Predicate<Arrow> isShown =
+        arrow -> arrow.end() >= 0 && events.get(arrow.start()) && events.get(arrow.end());
     if (!finding.marks().isEmpty()
-        || (!anywhere && run.arrows().stream().anyMatch(theirs.and(shown)))) {
+        || (!isAtArbitraryEvent
+            && run.arrows().stream().anyMatch(isRelevantBetweenNodes.and(isShown)))) {
       return events;
     }
     Set<Integer> clients =
@@ -52,23 +60,32 @@ final class LastMessages {
     List<Arrow> requests =
         run.arrows().stream()
             .filter(
-                theirs.and(
-                    a -> a.kind() == Arrow.Kind.REQUEST && Math.max(a.start(), a.end()) <= end))
-            .filter(a -> !relevance.isFolded(a))
-            .filter(a -> clients.isEmpty() || !run.isClient(a.from()) || clients.contains(a.from()))
+                isRelevantBetweenNodes.and(
+                    arrow ->
+                        arrow.kind() == Arrow.Kind.REQUEST
+                            && Math.max(arrow.start(), arrow.end()) <= end))
+            .filter(arrow -> !relevance.isFolded(arrow))
+            .filter(
+                arrow ->
+                    clients.isEmpty()
+                        || !run.isClient(arrow.from())
+                        || clients.contains(arrow.from()))
             .toList();
-    var last = Set.copyOf(last(requests, run));
+    var last = Set.copyOf(lastRequests(requests, run));
     events.or(run.arrows().withReplies(last::contains).get(0, end + 1));
     // A reader takes a node's own vote for granted, unless its rejection is drawn.
-    long since = last.stream().mapToLong(a -> run.time(a.start())).min().orElse(Long.MAX_VALUE);
+    long since =
+        last.stream().mapToLong(arrow -> run.time(arrow.start())).min().orElse(Long.MAX_VALUE);
     run.arrows().stream()
-        .filter(touches.and(a -> a.loopback() && a.rejected() && !relevance.isFolded(a)))
-        .filter(a -> run.time(a.start()) >= since && a.end() <= end)
-        .forEach(a -> a.addTo(events));
-    // Keep the call, because a client's request starts from its operation's bar.
+        .filter(
+            isRelevant.and(
+                arrow -> arrow.loopback() && arrow.rejected() && !relevance.isFolded(arrow)))
+        .filter(arrow -> run.time(arrow.start()) >= since && arrow.end() <= end)
+        .forEach(arrow -> arrow.addTo(events));
+    // An operation is drawn as a bar that begins at its call, and its requests start from that bar.
     Operations.of(run)
-        .at(last.stream().filter(a -> run.isClient(a.from())).map(Arrow::start).toList())
-        .forEach(one -> events.set(one.call()));
+        .at(last.stream().filter(arrow -> run.isClient(arrow.from())).map(Arrow::start).toList())
+        .forEach(operation -> events.set(operation.call()));
     if (finding.peer() >= 0) {
       // If the diagram hides Paxos's messages, a decision represents them.
       relevance.decisions().get(0, end + 1).stream()
@@ -83,18 +100,20 @@ final class LastMessages {
     return ProofEvents.withRequests(events, run);
   }
 
-  /** The last few requests. A part of a broadcast would suggest that the others weren't asked. */
-  private static List<Arrow> last(List<Arrow> requests, Timeline run) {
-    if (requests.size() <= LAST) {
+  /** The last few requests. Avoids splitting a broadcast, which would seem to skip some servers. */
+  private static List<Arrow> lastRequests(List<Arrow> requests, Timeline run) {
+    if (requests.size() <= MAX_REQUESTS) {
       return requests;
     }
-    List<Arrow> last = requests.subList(requests.size() - LAST, requests.size());
-    int cut = run.column(requests.get(requests.size() - LAST - 1).start());
-    List<Arrow> whole = last.stream().filter(a -> run.column(a.start()) != cut).toList();
-    if (!whole.isEmpty()) {
-      return whole;
+    List<Arrow> last = requests.subList(requests.size() - MAX_REQUESTS, requests.size());
+    int splitColumn = run.column(requests.get(requests.size() - MAX_REQUESTS - 1).start());
+    List<Arrow> completeBroadcasts =
+        last.stream().filter(arrow -> run.column(arrow.start()) != splitColumn).toList();
+    if (!completeBroadcasts.isEmpty()) {
+      return completeBroadcasts;
     }
-    List<Arrow> step = requests.stream().filter(a -> run.column(a.start()) == cut).toList();
-    return step.size() <= MAX_PER_STEP ? step : last;
+    List<Arrow> broadcast =
+        requests.stream().filter(arrow -> run.column(arrow.start()) == splitColumn).toList();
+    return broadcast.size() <= MAX_PER_STEP ? broadcast : last;
   }
 }

@@ -24,10 +24,14 @@ import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.ShardHistory;
 
-/** Selects the events for the diagram of an invariant's proof: its steps and their messages. */
+/**
+ * Selects the events for the diagram of a violation that comes with a step-by-step proof: the
+ * captioned steps, their messages, and a little context. Events are given by timeline index, and
+ * nodes by lane (their number).
+ */
 final class ProofEvents {
   /** With more lanes than this, a small diagram has no room for the step captions. */
-  private static final int LANES = 3;
+  private static final int MAX_LANES = 3;
 
   private ProofEvents() {}
 
@@ -47,52 +51,82 @@ final class ProofEvents {
     BitSet kept = around(captioned.map(Map.Entry::getKey).toList(), last, run);
     // For other evidence, such as the replies that a leader counts, the events are enough.
     proof.numbers().keySet().stream().filter(i -> i >= first).forEach(kept::set);
-    kept.or(run.arrows().events(a -> a.end() >= first && proof.numbers().containsKey(a.end())));
+    kept.or(
+        run.arrows()
+            .events(arrow -> arrow.end() >= first && proof.numbers().containsKey(arrow.end())));
     if (finding.kind() == Finding.Kind.REPEATED) {
-      // Only the requests that deliver the same operation twice matter, not other receivers.
-      Predicate<Arrow> isStep = a -> a.kind() == Arrow.Kind.REPLY && steps.contains(a.start());
-      kept.andNot(
-          run.arrows()
-              .events(isStep.negate().and(a -> !a.isOfClient(run) && a.to() != finding.peer())));
-      var arrivals = steps.stream().map(i -> Origins.trigger(run, i)).filter(i -> i >= 0);
-      kept.or(around(arrivals.toList(), last, run));
+      focusOnRepeatedDeliveries(kept, steps, finding.peer(), last, run);
     } else {
       // An earlier reply to a client needs the reply that its server was waiting for.
       var woken =
           steps.headSet(steps.last()).stream().filter(run::answersClient).map(run::firstOfStep);
       kept.or(around(woken.toList(), last, run));
     }
-    // Without these a lane would change for no reason.
+    // Without these events, a server would become leader for no visible reason.
     Roles.of(run).begins(run).filter(i -> i > first && i < last).forEach(kept::set);
-    // The table shows these votes, whether their candidate has them or not.
-    Predicate<Arrow> due =
-        a -> a.end() <= last && a.to() == finding.peer() && ServerTable.of(run).isVote(a.start());
-    kept.or(
-        run.arrows().events(due.and(a -> kept.get(Math.max(0, Origins.trigger(run, a.start()))))));
+    addVotesFor(finding.peer(), kept, last, run);
     kept.andNot(run.arrows().events(Arrow::loopback));
-    List<Integer> idle = bystanders(kept, proof, finding.facts(), run);
-    kept.andNot(run.arrows().events(a -> idle.contains(a.from()) || idle.contains(a.to())));
-    kept.andNot(run.where(event -> idle.contains(event.peer())));
+    List<Integer> omittedLanes = bystanders(kept, proof, finding.facts(), run);
+    kept.andNot(
+        run.arrows()
+            .events(
+                arrow -> omittedLanes.contains(arrow.from()) || omittedLanes.contains(arrow.to())));
+    kept.andNot(run.where(event -> omittedLanes.contains(event.peer())));
     steps.forEach(kept::set);
     // A candidate's term begins with its timeout.
     var candidacies = proof.numbers().keySet().stream().filter(ServerTable.of(run)::asksForVote);
     candidacies.map(i -> Origins.trigger(run, i)).filter(i -> i >= 0).forEach(kept::set);
-    // A client that has a lane would seem idle without the operation for which it is waiting.
-    for (ClientOperation one : Operations.of(run).all()) {
-      boolean open = one.call() < last && (one.isPending() || one.result() > last);
-      if (open && kept.get(0, one.call()).stream().anyMatch(i -> run.lane(i) == one.client())) {
-        kept.set(one.call());
-      }
-    }
-    return Optional.of(withCrashes(withRequests(kept, run), idle, run));
+    addPendingCalls(kept, last, run);
+    return Optional.of(withCrashes(withRequests(kept, run), omittedLanes, run));
   }
 
   /**
-   * Adds the crashes and restarts between the first and last kept event, except on the {@code idle}
+   * For an operation that {@code server} executed twice, adds the deliveries that triggered the
+   * proof's steps, and removes the messages to other servers, except replies that are steps
+   * themselves.
+   */
+  private static void focusOnRepeatedDeliveries(
+      BitSet kept, Set<Integer> steps, int server, int last, Timeline run) {
+    Predicate<Arrow> isStep =
+        arrow -> arrow.kind() == Arrow.Kind.REPLY && steps.contains(arrow.start());
+    Predicate<Arrow> goesElsewhere = arrow -> !arrow.isOfClient(run) && arrow.to() != server;
+    kept.andNot(run.arrows().events(isStep.negate().and(goesElsewhere)));
+    var arrivals = steps.stream().map(i -> Origins.trigger(run, i)).filter(i -> i >= 0);
+    kept.or(around(arrivals.toList(), last, run));
+  }
+
+  /** Adds the votes whose requests are drawn, so that the reader sees whether they arrived. */
+  private static void addVotesFor(int candidate, BitSet kept, int last, Timeline run) {
+    Predicate<Arrow> isVote =
+        arrow ->
+            arrow.end() <= last
+                && arrow.to() == candidate
+                && ServerTable.of(run).isVote(arrow.start());
+    Predicate<Arrow> requestIsDrawn =
+        arrow -> kept.get(Math.max(0, Origins.trigger(run, arrow.start())));
+    kept.or(run.arrows().events(isVote.and(requestIsDrawn)));
+  }
+
+  /** Adds the pending operation of each client that is drawn, which would otherwise seem idle. */
+  private static void addPendingCalls(BitSet kept, int last, Timeline run) {
+    for (ClientOperation operation : Operations.of(run).all()) {
+      boolean pending =
+          operation.call() < last && (operation.isPending() || operation.result() > last);
+      if (pending
+          && kept.get(0, operation.call()).stream()
+              .anyMatch(i -> run.lane(i) == operation.client())) {
+        kept.set(operation.call());
+      }
+    }
+  }
+
+  /**
+   * Adds the crashes and restarts between the first and last kept event, except on the omitted
    * lanes.
    */
-  static BitSet withCrashes(BitSet kept, List<Integer> idle, Timeline run) {
-    BitSet crashes = run.where(event -> Origins.isCrash(event) && !idle.contains(event.peer()));
+  static BitSet withCrashes(BitSet kept, List<Integer> omittedLanes, Timeline run) {
+    BitSet crashes =
+        run.where(event -> Origins.isCrash(event) && !omittedLanes.contains(event.peer()));
     int first = kept.nextSetBit(0);
     crashes.get(0, kept.length()).stream().filter(i -> i > first).forEach(kept::set);
     return kept;
@@ -110,47 +144,62 @@ final class ProofEvents {
 
   private static List<Integer> bystanders(BitSet kept, Evidence proof, Facts facts, Timeline run) {
     long clients = kept.stream().map(run::lane).filter(run::isClient).distinct().count();
-    if (run.peerLanes().size() + clients <= LANES || facts.countsVotes()) {
+    if (run.peerLanes().size() + clients <= MAX_LANES || facts.countsVotes()) {
       return List.of();
     }
-    Set<Integer> cast = new HashSet<>(facts.nodes());
+    Set<Integer> involved = new HashSet<>(facts.nodes());
     for (int index : proof.numbers().keySet().stream().filter(kept::get).toList()) {
       IntStream ends = IntStream.of(index, run.sent(index), run.matter().sentAt(index));
-      ends.filter(i -> i >= 0).map(run::lane).forEach(cast::add);
-      boolean aims = run.isClient(run.lane(index)) || index == kept.length() - 1;
-      run.arrows().leaving(index).filter(any -> aims).forEach(sent -> cast.add(sent.to()));
+      ends.filter(i -> i >= 0).map(run::lane).forEach(involved::add);
+      boolean receiverMatters = run.isClient(run.lane(index)) || index == kept.length() - 1;
+      run.arrows()
+          .leaving(index)
+          .filter(any -> receiverMatters)
+          .forEach(sent -> involved.add(sent.to()));
     }
-    return run.peerLanes().stream().filter(lane -> !cast.contains(lane)).toList();
+    return run.peerLanes().stream().filter(lane -> !involved.contains(lane)).toList();
   }
 
   /** The given events with their requests and replies that arrive by event {@code last}. */
   static BitSet around(List<Integer> events, int last, Timeline run) {
     BitSet kept = new BitSet();
     for (int index : events) {
-      boolean hears = run.event(index) instanceof TraceEvent.DeliverReply;
-      int reply = hears ? Math.max(0, run.sent(index)) : index;
-      int got = run.event(reply) instanceof TraceEvent.Reply ? Origins.trigger(run, reply) : index;
-      boolean asks = run.event(index) instanceof TraceEvent.Send;
+      boolean deliversReply = run.event(index) instanceof TraceEvent.DeliverReply;
+      int reply = deliversReply ? Math.max(0, run.sent(index)) : index;
+      int requestArrival =
+          run.event(reply) instanceof TraceEvent.Reply ? Origins.trigger(run, reply) : index;
+      boolean sendsRequest = run.event(index) instanceof TraceEvent.Send;
       // In a broadcast, a lost message matters if it is the given event, or its receiver has one of
       // the given events.
       Predicate<Arrow> matters =
-          a ->
-              a.start() == index
-                  || a.isHeard()
-                  || events.stream().anyMatch(i -> run.lane(i) == a.to());
-      Predicate<Arrow> beside = a -> asks && run.column(a.start()) == run.column(index);
-      Predicate<Arrow> leaves =
-          beside
-              .or(a -> a.start() == index)
+          arrow ->
+              arrow.start() == index
+                  || arrow.isHeard()
+                  || events.stream().anyMatch(i -> run.lane(i) == arrow.to());
+      Predicate<Arrow> inSameBroadcast =
+          arrow -> sendsRequest && run.column(arrow.start()) == run.column(index);
+      Predicate<Arrow> isOutgoing =
+          inSameBroadcast
+              .or(arrow -> arrow.start() == index)
               .and(matters)
-              .and(a -> !a.copy() && (a.isHeard() || a.start() < run.firstOfStep(last)));
-      Predicate<Arrow> comes = a -> a.end() >= 0 && (a.end() == index || a.end() == got);
-      kept.or(run.arrows().events(comes.or(leaves.and(a -> a.end() >= 0 && a.end() <= last))));
+              .and(
+                  arrow ->
+                      !arrow.copy() && (arrow.isHeard() || arrow.start() < run.firstOfStep(last)));
+      Predicate<Arrow> isIncoming =
+          arrow -> arrow.end() >= 0 && (arrow.end() == index || arrow.end() == requestArrival);
+      kept.or(
+          run.arrows()
+              .events(
+                  isIncoming.or(isOutgoing.and(arrow -> arrow.end() >= 0 && arrow.end() <= last))));
       kept.set(index);
-      // Keep the call, because a client's request starts from its operation's bar.
-      for (ClientOperation one : Operations.of(run).at(List.of(index))) {
-        kept.set(one.call());
-        kept.set(one.isPending() || one.result() > last ? one.call() : one.result());
+      // An operation is drawn as a bar that begins at its call, and its requests start from that
+      // bar.
+      for (ClientOperation operation : Operations.of(run).at(List.of(index))) {
+        kept.set(operation.call());
+        kept.set(
+            operation.isPending() || operation.result() > last
+                ? operation.call()
+                : operation.result());
       }
     }
     return kept;
@@ -160,13 +209,17 @@ final class ProofEvents {
   static BitSet withRequests(BitSet kept, Timeline run) {
     for (Arrow reply : kept.stream().boxed().flatMap(run.arrows()::leaving).toList()) {
       boolean drawn = reply.end() < 0 || kept.get(reply.end());
-      int asked =
+      int requestSend =
           drawn && reply.kind() == Arrow.Kind.REPLY ? run.matter().sentAt(reply.start()) : -1;
       List<Arrow> copies =
-          run.arrows().leaving(asked).filter(a -> a.isHeard() && a.end() < reply.start()).toList();
-      int handled = copies.size() > 1 ? Origins.trigger(run, reply.start()) : -1;
+          run.arrows()
+              .leaving(requestSend)
+              .filter(arrow -> arrow.isHeard() && arrow.end() < reply.start())
+              .toList();
+      // If the request was duplicated, prefer the copy that triggered this reply.
+      int handledArrival = copies.size() > 1 ? Origins.trigger(run, reply.start()) : -1;
       copies.stream()
-          .min(Comparator.comparing(a -> a.end() != handled))
+          .min(Comparator.comparing(arrow -> arrow.end() != handledArrival))
           .ifPresent(request -> request.addTo(kept));
     }
     return kept;

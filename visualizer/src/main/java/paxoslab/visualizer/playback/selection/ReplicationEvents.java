@@ -23,25 +23,30 @@ import paxoslab.wire.Value;
 
 /**
  * Selects the replication events that a diagram needs: the writes of the entries that it mentions,
- * and the messages that changed a log.
+ * and the messages that changed a log. All sets contain event indexes. The <i>focus events</i> are
+ * those that the diagram is meant to explain. A log has <i>slots</i> if it is filled in any order,
+ * as in Multi-Paxos.
  */
 record ReplicationEvents(Timeline timeline) {
-  /** True if the servers have logs, unless the topic is an election in a log without slots. */
-  boolean isAbout(Collection<Integer> topic) {
+  /**
+   * True if the diagram is about log replication. That requires logs, and unless they have slots,
+   * no focus event may belong to an election.
+   */
+  boolean isAbout(Collection<Integer> focusEvents) {
     ServerTable table = ServerTable.of(timeline);
     return !table.log().isEmpty()
-        && (table.log().hasSlots() || topic.stream().noneMatch(table::isOfElection));
+        && (table.log().hasSlots() || focusEvents.stream().noneMatch(table::isOfElection));
   }
 
   /**
    * The arrivals of the votes that complete a majority for a slot, between the first and last of
    * the given events.
    */
-  BitSet majorities(Collection<Integer> topic) {
+  BitSet majorities(Collection<Integer> focusEvents) {
     ServerLog log = ServerTable.of(timeline).log();
     BitSet votes = new BitSet();
-    if (log.hasSlots() && !topic.isEmpty()) {
-      IntStream.rangeClosed(Collections.min(topic), Collections.max(topic))
+    if (log.hasSlots() && !focusEvents.isEmpty()) {
+      IntStream.rangeClosed(Collections.min(focusEvents), Collections.max(focusEvents))
           .filter(i -> timeline.event(i) instanceof TraceEvent.DeliverReply)
           .filter(i -> log.update(i, timeline.lane(i)).action() == ServerLog.Action.COMMITS)
           .forEach(votes::set);
@@ -50,26 +55,28 @@ record ReplicationEvents(Timeline timeline) {
   }
 
   /**
-   * The events at which each server first adds the entries named by the violations at {@code
-   * topic}. For a test's own expectation, these are the arguments of the client's operation.
+   * The events at which each server first adds an entry that a violation at a focus event names. A
+   * failed expectation of a test names no entries, so the arguments of the client's operation are
+   * used.
    */
-  BitSet writes(Collection<Integer> topic) {
-    Set<String> named = new HashSet<>();
+  BitSet writes(Collection<Integer> focusEvents) {
+    Set<String> namedEntries = new HashSet<>();
     int last = 0;
     for (Finding finding : timeline.trace().findings()) {
       int at = timeline.indexOf(finding);
-      boolean lesson = finding.rule().equals(Rules.LESSON.id());
-      List<String> entries = lesson ? arguments(at) : finding.facts().values();
-      if (topic.contains(at) && !entries.isEmpty()) {
-        named.addAll(entries);
+      boolean isTestExpectation = finding.rule().equals(Rules.LESSON.id());
+      List<String> entries = isTestExpectation ? arguments(at) : finding.facts().values();
+      if (focusEvents.contains(at) && !entries.isEmpty()) {
+        namedEntries.addAll(entries);
         last = Math.max(last, at);
       }
     }
     BitSet writes = new BitSet();
     Set<List<Object>> written = new HashSet<>();
-    for (int i = 0; i < last && !named.isEmpty(); i++) {
+    for (int i = 0; i < last && !namedEntries.isEmpty(); i++) {
       ServerLog.Update update = ServerTable.of(timeline).log().update(i, timeline.lane(i));
-      boolean adds = update.action() == ServerLog.Action.ADDS && named.contains(update.entry());
+      boolean adds =
+          update.action() == ServerLog.Action.ADDS && namedEntries.contains(update.entry());
       writes.set(i, adds && written.add(List.of(timeline.lane(i), update.entry())));
     }
     return writes;
@@ -78,55 +85,61 @@ record ReplicationEvents(Timeline timeline) {
   /** The strings with which a client called the operation that an event is about. */
   private List<String> arguments(int index) {
     return Operations.of(timeline).at(index).stream()
-        .flatMap(one -> ((TraceEvent.Call) timeline.event(one.call())).arguments().stream())
+        .flatMap(
+            operation -> ((TraceEvent.Call) timeline.event(operation.call())).arguments().stream())
         .map(value -> value instanceof Value.Text text ? text.text() : "")
         .filter(text -> !text.isEmpty())
         .toList();
   }
 
-  /** The messages that fill a log of slots up to an event: a class counts them. */
+  /**
+   * The messages of phases 1 and 2, and other requests that change a slot, up to the event {@code
+   * last}. A lecture shows them all, so that students can count the votes.
+   */
   BitSet phases(int last) {
     Protocol protocol = Protocol.of(timeline);
-    Set<Phase> counted = Set.of(Phase.PREPARE, Phase.ACCEPT);
+    Set<Phase> votingPhases = Set.of(Phase.PREPARE, Phase.ACCEPT);
     ServerLog log = ServerTable.of(timeline).log();
-    Predicate<Arrow> teaches =
-        a ->
+    Predicate<Arrow> changesSlot =
+        arrow ->
             log.hasSlots()
-                && a.isHeard()
-                && a.kind() == Arrow.Kind.REQUEST
-                && log.update(a.end(), a.to()).action() != ServerLog.Action.NONE;
-    Predicate<Arrow> ended = a -> !a.loopback() && a.end() >= 0 && a.end() <= last;
+                && arrow.isHeard()
+                && arrow.kind() == Arrow.Kind.REQUEST
+                && log.update(arrow.end(), arrow.to()).action() != ServerLog.Action.NONE;
+    Predicate<Arrow> ended = arrow -> !arrow.loopback() && arrow.end() >= 0 && arrow.end() <= last;
     return timeline
         .arrows()
-        .events(ended.and(teaches.or(a -> counted.contains(protocol.phase(a)))));
+        .events(ended.and(changesSlot.or(arrow -> votingPhases.contains(protocol.phase(arrow)))));
   }
 
   /** The rejections that arrive at the given events, with the rejected requests. */
-  BitSet rejections(Collection<Integer> topic) {
-    return roundTrips(reply -> reply.rejected() && topic.contains(reply.end()));
+  BitSet rejections(Collection<Integer> focusEvents) {
+    return roundTrips(reply -> reply.rejected() && focusEvents.contains(reply.end()));
   }
 
   /**
-   * The server messages that changed no log, including votes, which are listed where the leader
-   * takes over.
+   * The requests between servers that changed no log, with their replies, except at the focus
+   * events. This includes elections, because the diagram lists the votes beside the new leader.
    */
-  BitSet idle(Collection<Integer> topic) {
-    BitSet idle = timeline.arrows().withReplies(arrow -> isIdle(arrow, topic));
-    for (int index : topic) {
+  BitSet idle(Collection<Integer> focusEvents) {
+    BitSet idle = timeline.arrows().withReplies(arrow -> hasNoEffect(arrow, focusEvents));
+    for (int index : focusEvents) {
       idle.clear(index);
       idle.clear(Math.max(0, timeline.sent(index)));
     }
     return idle;
   }
 
-  private boolean isIdle(Arrow arrow, Collection<Integer> topic) {
-    boolean asks =
+  private boolean hasNoEffect(Arrow arrow, Collection<Integer> focusEvents) {
+    boolean isServerRequest =
         arrow.kind() == Arrow.Kind.REQUEST && arrow.end() >= 0 && !arrow.isOfClient(timeline);
-    boolean vain =
+    boolean changesNothing =
         !arrow.isHeard()
             || ServerTable.of(timeline).log().update(arrow.end(), arrow.to()).action()
                 == ServerLog.Action.NONE;
-    return asks && vain && !(arrow.isLost() && topic.contains(arrow.start()));
+    return isServerRequest
+        && changesNothing
+        && !(arrow.isLost() && focusEvents.contains(arrow.start()));
   }
 
   /**
@@ -138,17 +151,20 @@ record ReplicationEvents(Timeline timeline) {
       return new BitSet();
     }
     return roundTrips(
-        a ->
-            a.phase() == Phase.STORE
-                && !timeline.isClient(a.to())
-                && !a.loopback()
-                && answersClient(a.end(), shown));
+        arrow ->
+            arrow.phase() == Phase.STORE
+                && !timeline.isClient(arrow.to())
+                && !arrow.loopback()
+                && answersClient(arrow.end(), shown));
   }
 
   /** The send and delivery events of the matching delivered replies and of their requests. */
-  private BitSet roundTrips(Predicate<Arrow> which) {
+  private BitSet roundTrips(Predicate<Arrow> filter) {
     BitSet events =
-        timeline.arrows().events(a -> a.kind() == Arrow.Kind.REPLY && a.isHeard() && which.test(a));
+        timeline
+            .arrows()
+            .events(
+                arrow -> arrow.kind() == Arrow.Kind.REPLY && arrow.isHeard() && filter.test(arrow));
     // A reply's cause is the arrival of its request; an arrival has none.
     int[] handled = events.stream().map(timeline::cause).filter(i -> i >= 0).toArray();
     IntStream.of(handled).forEach(events::set);
@@ -157,14 +173,19 @@ record ReplicationEvents(Timeline timeline) {
   }
 
   /**
-   * The messages whose effects the diagram shows anyway: a shown step's request that raises a
-   * server's term, and the reply that ends a client's bar.
+   * The messages whose effects the diagram already shows: a request from a shown step that raises
+   * its receiver's term, and a reply that completes a shown operation. Empty if the servers have no
+   * logs.
    */
   BitSet effects(BitSet shown) {
-    Predicate<Arrow> matters = a -> raisesTerm(a, shown) || endsBar(a, shown);
+    Predicate<Arrow> matters =
+        arrow -> raisesTerm(arrow, shown) || completesOperation(arrow, shown);
     return ServerTable.of(timeline).log().isEmpty()
         ? new BitSet()
-        : timeline.arrows().events(a -> a.isHeard() && a.end() < shown.length() && matters.test(a));
+        : timeline
+            .arrows()
+            .events(
+                arrow -> arrow.isHeard() && arrow.end() < shown.length() && matters.test(arrow));
   }
 
   private boolean raisesTerm(Arrow arrow, BitSet shown) {
@@ -173,18 +194,18 @@ record ReplicationEvents(Timeline timeline) {
         && Roles.of(timeline).rises(arrow.end(), arrow.to());
   }
 
-  private boolean endsBar(Arrow arrow, BitSet shown) {
+  private boolean completesOperation(Arrow arrow, BitSet shown) {
     return timeline.isClient(arrow.to())
         && Operations.of(timeline).at(arrow.end()).stream()
-            .filter(one -> shown.get(one.call()) && !one.isPending())
-            .anyMatch(one -> one.result() <= timeline.lastOfStep(arrow.end()));
+            .filter(operation -> shown.get(operation.call()) && !operation.isPending())
+            .anyMatch(operation -> operation.result() <= timeline.lastOfStep(arrow.end()));
   }
 
   /**
    * True if the message delivered at an event leads to a shown reply to a client in the same step.
    */
-  private boolean answersClient(int heard, BitSet shown) {
-    IntStream step = IntStream.rangeClosed(heard, timeline.lastOfStep(heard));
+  private boolean answersClient(int arrival, BitSet shown) {
+    IntStream step = IntStream.rangeClosed(arrival, timeline.lastOfStep(arrival));
     return step.filter(shown::get).anyMatch(timeline::answersClient);
   }
 }

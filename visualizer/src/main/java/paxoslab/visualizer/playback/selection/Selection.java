@@ -5,10 +5,10 @@ import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,32 +23,41 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.protocol.Relevance;
-import paxoslab.visualizer.playback.state.ClientOperation;
-import paxoslab.visualizer.playback.state.ObjectHistory;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.Roles;
-import paxoslab.visualizer.playback.state.ServerStores;
 import paxoslab.visualizer.playback.state.ServerTable;
 
 /**
- * Selects the events that a diagram shows: visible state changes, the proof of the violation, and
- * their causes. Periodic messages and others without an effect are omitted. Diagrams share this
- * class so that they agree on which causes to show. Short versions such as {@link #alone} keep only
- * the direct triggers.
+ * Chooses the events that a space-time diagram draws. A run has far too many to draw them all, and
+ * most, such as heartbeats, change nothing. So a diagram starts from the events that it has to
+ * explain, and adds their causes. The main selections, from the largest to the smallest, are:
+ *
+ * <ul>
+ *   <li>{@link #all}: every state change and all evidence of violations, with their causes;
+ *   <li>{@link #only}: some <i>focus events</i> with their causes;
+ *   <li>{@link #alone}: some events with only the messages that they receive and send.
+ * </ul>
+ *
+ * <p>{@link #proof} and {@link #lecture} use the largest selection that fits on a slide. The run's
+ * protocol adjusts the selections through its {@link Relevance}.
+ *
+ * <p>A selection is a set of event indexes, which the caller may modify. A <i>lane</i> is a node's
+ * line in the diagram. A <i>column</i> holds one step: a stimulus and the node's immediate reaction
+ * to it.
  */
 public final class Selection {
-  /**
-   * If the proof of a wrong or repeated result has at most this many client operations, all of them
-   * are drawn.
-   */
-  private static final int MAX_PROOF_OPERATIONS = 4;
-
   private final Timeline timeline;
   private final Relevance relevance;
-  private final Optional<BitSet> fixedEvents;
-  private final BitSet effects;
-  private final BitSet all;
   private final Causes causes;
+
+  /** If present, the protocol prescribes these events for every diagram of the run. */
+  private final Optional<BitSet> fixedEvents;
+
+  /** The calls, results, faults and state changes, without their causes. */
+  private final BitSet effects;
+
+  /** The selection for a diagram of the whole run. */
+  private final BitSet wholeRun;
 
   /**
    * The events at which a store's server learns a decision, if the diagram hides Paxos's messages;
@@ -75,13 +84,14 @@ public final class Selection {
     BitSet shown = (BitSet) effects.clone();
     shown.or(captioned);
     steps().ifPresent(shown::or);
-    this.all =
-        fixedEvents.orElseGet(() -> complete(relevance.withRounds(causes.of(shown, captioned))));
+    this.wholeRun =
+        fixedEvents.orElseGet(
+            () -> withRequests(relevance.withRounds(causes.of(shown, captioned))));
   }
 
   /** The indexes of the events in a diagram of the whole run. */
   public BitSet all() {
-    return (BitSet) all.clone();
+    return (BitSet) wholeRun.clone();
   }
 
   /** The events in the diagram of a violation. */
@@ -102,43 +112,49 @@ public final class Selection {
   /** The evidence with its causes, in versions from the fullest to the shortest. */
   private List<BitSet> proofCandidates(Finding finding, Evidence evidence) {
     Set<Integer> proof = evidence.numbers().keySet();
-    Optional<BitSet> captioned = ProofEvents.of(finding, timeline);
-    if (captioned.isPresent() || relevance.isSelfContained(evidence)) {
-      return List.of(captioned.orElseGet(() -> alone(proof)));
+    Optional<BitSet> stepByStep = ProofEvents.of(finding, timeline);
+    if (stepByStep.isPresent()) {
+      return List.of(stepByStep.get());
+    } else if (relevance.isSelfContained(evidence)) {
+      return List.of(alone(proof));
     }
     // The servers' logs already show the clients' commands, so omit client lanes if the proof has
     // no client operation.
     boolean amongServers =
         Operations.of(timeline).at(proof).isEmpty() && !ServerTable.of(timeline).log().isEmpty();
     BitSet full = amongServers ? withoutClients(only(proof), proof) : only(proof);
-    // If a proof step sends a reply, or a request that is lost, also draw its end unless it follows
-    // the violation.
-    int end = timeline.indexOf(finding);
-    Set<Integer> steps = Set.copyOf(evidence.steps().values());
-    full.or(
-        timeline
-            .arrows()
-            .events(
-                a ->
-                    (a.kind() == Arrow.Kind.REPLY || a.isLost())
-                        && !a.loopback()
-                        && steps.contains(a.start())
-                        && a.end() <= end));
+    full.or(repliesAndLosses(evidence, timeline.indexOf(finding)));
     return Stream.of(full, alone(proof))
         .map(events -> withCrashes(LastMessages.orElse(events, finding, timeline)))
         .toList();
   }
 
-  /** The events of the run's violation, if an invariant supplies its proof step by step. */
+  /**
+   * The replies and the lost requests that the proof's steps send, unless they end after {@code
+   * last}.
+   */
+  private BitSet repliesAndLosses(Evidence evidence, int last) {
+    Set<Integer> steps = Set.copyOf(evidence.steps().values());
+    Predicate<Arrow> isReplyOrLost = arrow -> arrow.kind() == Arrow.Kind.REPLY || arrow.isLost();
+    Predicate<Arrow> isSentByProof =
+        arrow -> !arrow.loopback() && steps.contains(arrow.start()) && arrow.end() <= last;
+    return timeline.arrows().events(isReplyOrLost.and(isSentByProof));
+  }
+
+  /** The events of the main violation's step-by-step proof; empty if it supplies no such proof. */
   public Optional<BitSet> steps() {
     return timeline
         .cached(
             ProofEvents.class,
-            () -> Findings.main(timeline.trace()).flatMap(one -> ProofEvents.of(one, timeline)))
+            () ->
+                Findings.main(timeline.trace())
+                    .flatMap(finding -> ProofEvents.of(finding, timeline)))
         .map(events -> (BitSet) events.clone());
   }
 
-  /** True for {@link #steps()}, and for the diagram that completes them. */
+  /**
+   * True if the main violation has a step-by-step proof, and these are its events or its diagram's.
+   */
   public boolean areSteps(@Nullable BitSet events) {
     BitSet steps = steps().orElse(null);
     return steps != null
@@ -147,8 +163,8 @@ public final class Selection {
   }
 
   /** The given events with their requests and replies. */
-  public BitSet around(List<Integer> steps) {
-    return ProofEvents.around(steps, timeline.size(), timeline);
+  public BitSet around(List<Integer> events) {
+    return ProofEvents.around(events, timeline.size(), timeline);
   }
 
   /**
@@ -159,7 +175,11 @@ public final class Selection {
     return ProofEvents.bystanders(events, timeline);
   }
 
-  /** The servers that need no lane in a diagram of these events. */
+  /**
+   * The servers that need no lane in a diagram of these events. For a step-by-step proof, these are
+   * the bystanders without events. Otherwise they are the replica groups that the events don't
+   * involve.
+   */
   public List<Integer> idle(BitSet events) {
     if (areSteps(events)) {
       List<Integer> idle = new ArrayList<>(bystanders(events));
@@ -167,80 +187,94 @@ public final class Selection {
       return idle;
     }
     Set<Integer> busy = new HashSet<>(events.stream().map(timeline::lane).boxed().toList());
-    timeline.arrows().stream().filter(a -> events.get(a.start())).forEach(a -> busy.add(a.to()));
-    var idle =
-        timeline.trace().header().groups().stream()
+    timeline.arrows().stream()
+        .filter(arrow -> events.get(arrow.start()))
+        .forEach(arrow -> busy.add(arrow.to()));
+    List<Header.Group> groups = timeline.trace().header().groups();
+    List<List<Integer>> idleGroups =
+        groups.stream()
             .map(Header.Group::nodes)
             .filter(group -> Collections.disjoint(group, busy))
             .toList();
-    boolean all = idle.size() == timeline.trace().header().groups().size();
-    return all || fixedEvents.isPresent()
-        ? List.of()
-        : idle.stream().flatMap(List::stream).toList();
-  }
-
-  /** The selected event, the send of its message, and the request of each reply among them. */
-  public BitSet at(int index) {
-    BitSet own = new BitSet();
-    IntStream.of(index, timeline.sent(index)).filter(i -> i >= 0).forEach(own::set);
-    // A message sent in the same diagram column is drawn even if its arrival is not.
-    BitSet ends = new BitSet();
-    IntStream.rangeClosed(timeline.firstOfStep(index), timeline.lastOfStep(index))
-        .filter(i -> i == index || all.get(i))
-        .boxed()
-        .flatMap(timeline.arrows()::leaving)
-        .forEach(arrow -> arrow.addTo(ends));
-    ends.andNot(own);
-    BitSet shown = (BitSet) own.clone();
-    shown.or(ends);
-    complete(shown).andNot(ends);
-    return shown;
-  }
-
-  /** Adds the request of each reply in {@code events}. */
-  private BitSet complete(BitSet events) {
-    return ProofEvents.withRequests(events, timeline);
+    if (idleGroups.size() == groups.size() || fixedEvents.isPresent()) {
+      return List.of();
+    }
+    return idleGroups.stream().flatMap(List::stream).toList();
   }
 
   /**
-   * The given events with their causes and context, such as leader changes, for a diagram with
-   * little room. Returns {@link #all()} if the run has a {@linkplain Relevance#fixed fixed layout}.
+   * The events to add to a diagram when the user selects one: the event itself, the send of the
+   * message that it receives, and the requests of the replies that are drawn in its column.
    */
+  public BitSet at(int index) {
+    BitSet shown = new BitSet();
+    IntStream.of(index, timeline.sent(index)).filter(i -> i >= 0).forEach(shown::set);
+    // The messages that leave this column are added only while their requests are looked up.
+    BitSet outgoing = new BitSet();
+    for (int i = timeline.firstOfStep(index); i <= timeline.lastOfStep(index); i++) {
+      if (i == index || wholeRun.get(i)) {
+        timeline.arrows().leaving(i).forEach(arrow -> arrow.addTo(outgoing));
+      }
+    }
+    outgoing.andNot(shown);
+    shown.or(outgoing);
+    withRequests(shown).andNot(outgoing);
+    return shown;
+  }
+
+  /** Adds the request of each reply to {@code events}, and returns that same set. */
+  private BitSet withRequests(BitSet events) {
+    return ProofEvents.withRequests(events, timeline);
+  }
+
+  /** The focus events with their causes and some context, such as crashes and leader changes. */
   public BitSet only(Collection<Integer> focusEvents) {
     if (fixedEvents.isPresent()) {
       return all();
     }
     BitSet events = needed(focusEvents);
-    int last = events.length();
-    events.or(relevance.background().get(0, last));
-    ReplicationEvents logs = new ReplicationEvents(timeline);
-    if (!logs.isAbout(focusEvents)) {
-      // Show a leader change, because a waiting client should switch to the new leader.
-      int first = focusEvents.stream().mapToInt(i -> i).min().orElse(last);
-      Roles.of(timeline).begins(timeline).filter(i -> i > first && i < last).forEach(events::set);
-      BitSet shown = relevance.withRounds(causes.of(events, events));
-      shown.or(logs.forwardedRequests(shown));
-      shown.or(logs.effects(shown));
-      return complete(shown);
-    }
-    events.or(logs.writes(focusEvents));
-    events.or(logs.majorities(focusEvents));
+    events.or(relevance.background().get(0, events.length()));
+    return new ReplicationEvents(timeline).isAbout(focusEvents)
+        ? withLogContext(events, focusEvents)
+        : withMessageContext(events, focusEvents);
+  }
+
+  /** Completes a diagram that isn't about log replication, with whole rounds of messages. */
+  private BitSet withMessageContext(BitSet events, Collection<Integer> focusEvents) {
+    int end = events.length();
+    int first = focusEvents.stream().mapToInt(i -> i).min().orElse(end);
+    // Show a leader change, because a waiting client should switch to the new leader.
+    Roles.of(timeline).begins(timeline).filter(i -> i > first && i < end).forEach(events::set);
+    BitSet shown = relevance.withRounds(causes.of(events, events));
+    ReplicationEvents replication = new ReplicationEvents(timeline);
+    shown.or(replication.forwardedRequests(shown));
+    shown.or(replication.effects(shown));
+    return withRequests(shown);
+  }
+
+  /** Completes a diagram about log replication, omitting the messages that change no log. */
+  private BitSet withLogContext(BitSet events, Collection<Integer> focusEvents) {
+    ReplicationEvents replication = new ReplicationEvents(timeline);
+    events.or(replication.writes(focusEvents));
+    events.or(replication.majorities(focusEvents));
     BitSet shown = causes.of(events, events);
-    shown.andNot(logs.idle(focusEvents));
-    shown.or(logs.rejections(focusEvents));
-    // Leader changes are relevant to any topic.
+    shown.andNot(replication.idle(focusEvents));
+    shown.or(replication.rejections(focusEvents));
+    // Every earlier leader change helps to explain the logs.
     int end = shown.length();
     Roles.of(timeline).begins(timeline).filter(i -> i < end).forEach(shown::set);
-    return complete(shown);
+    return withRequests(shown);
   }
 
   /** The given events, with the messages that trigger them and that they send. */
   public BitSet alone(Collection<Integer> events) {
     BitSet kept = needed(events);
     events.forEach(index -> kept.set(timeline.firstOfStep(index), index + 1));
-    Arrows sent = timeline.arrows();
-    kept.or(sent.events(a -> events.contains(a.start()) || (a.isHeard() && kept.get(a.end()))));
-    return withCrashes(complete(kept));
+    Arrows arrows = timeline.arrows();
+    kept.or(
+        arrows.events(
+            arrow -> events.contains(arrow.start()) || (arrow.isHeard() && kept.get(arrow.end()))));
+    return withCrashes(withRequests(kept));
   }
 
   private BitSet withCrashes(BitSet events) {
@@ -249,55 +283,16 @@ public final class Selection {
 
   /** Removes the clients' events and messages from {@code kept}, except the captioned events. */
   public BitSet withoutClients(BitSet kept, Collection<Integer> captioned) {
-    BitSet theirs = timeline.arrows().events(a -> a.isOfClient(timeline));
-    kept.stream().filter(i -> timeline.isClient(timeline.lane(i))).forEach(theirs::set);
-    captioned.forEach(theirs::clear);
-    kept.andNot(theirs);
+    BitSet clientEvents = timeline.arrows().events(arrow -> arrow.isOfClient(timeline));
+    kept.stream().filter(i -> timeline.isClient(timeline.lane(i))).forEach(clientEvents::set);
+    captioned.forEach(clientEvents::clear);
+    kept.andNot(clientEvents);
     return kept;
   }
 
-  /**
-   * The given events with their operations, and the operations that wrote and overwrote the values
-   * which those returned.
-   */
+  /** The focus events with the client operations that explain them; see {@link OperationEvents}. */
   public BitSet needed(Collection<Integer> focusEvents) {
-    BitSet events = new BitSet();
-    focusEvents.forEach(events::set);
-    Operations operations = Operations.of(timeline);
-    operations.all().forEach(one -> ServerStores.of(timeline).repeated(one).forEach(events::set));
-    ObjectHistory.of(timeline).repeated().ifPresent(again -> events.set(again.from()));
-    operations.at(focusEvents).stream().flatMapToInt(relevance::requests).forEach(events::set);
-    for (ClientOperation one : operations(focusEvents)) {
-      IntStream.of(one.call(), one.result(), operations.chosenAt(one))
-          .filter(index -> index >= one.call())
-          .forEach(events::set);
-    }
-    return events;
-  }
-
-  /**
-   * The operations of the given events, plus those that wrote and overwrote the values which they
-   * returned.
-   */
-  private List<ClientOperation> operations(Collection<Integer> focusEvents) {
-    Set<ClientOperation> all = new LinkedHashSet<>();
-    for (ClientOperation one : Operations.of(timeline).at(focusEvents)) {
-      all.add(one);
-      remembered(timeline, one).ifPresent(all::add);
-      all.addAll(ObjectHistory.of(timeline).around(timeline, one));
-    }
-    for (Finding finding : timeline.trace().findings()) {
-      boolean ofResults =
-          finding.kind() == Finding.Kind.REPEATED || finding.kind() == Finding.Kind.WRONG_ANSWER;
-      var proving =
-          Operations.of(timeline).at(finding.evidence().stream().map(timeline::indexOf).toList());
-      if (ofResults
-          && focusEvents.contains(timeline.indexOf(finding))
-          && proving.size() <= MAX_PROOF_OPERATIONS) {
-        all.addAll(proving);
-      }
-    }
-    return List.copyOf(all);
+    return new OperationEvents(timeline, relevance).select(focusEvents);
   }
 
   /**
@@ -305,44 +300,49 @@ public final class Selection {
    *
    * @param focusEvents the indexes of the events that it discusses
    * @param last the index of the last event
-   * @param room the number of diagram columns that fit legibly; with more, the selection shrinks to
-   *     {@link #only} the discussed events
+   * @param maxColumns the number of diagram columns that fit legibly; with more, the selection
+   *     shrinks to {@link #only} the discussed events
    */
-  public BitSet lecture(Collection<Integer> focusEvents, int last, int room) {
+  public BitSet lecture(Collection<Integer> focusEvents, int last, int maxColumns) {
     // Cached, because a lecture calls this at each of its notes.
-    List<Object> key = List.of(Selection.class, List.copyOf(focusEvents), last, room);
-    return (BitSet) timeline.cached(key, () -> ofLecture(focusEvents, last, room)).clone();
+    List<Object> key = List.of(Selection.class, List.copyOf(focusEvents), last, maxColumns);
+    return (BitSet)
+        timeline.cached(key, () -> selectForLecture(focusEvents, last, maxColumns)).clone();
   }
 
-  private BitSet ofLecture(Collection<Integer> focusEvents, int last, int room) {
+  private BitSet selectForLecture(Collection<Integer> focusEvents, int last, int maxColumns) {
     if (fixedEvents.isPresent()) {
       BitSet events = all();
+      // The prescribed events may lack the replies to clients that the lecture discusses.
       focusEvents.stream().filter(timeline::answersClient).forEach(events::set);
       return events;
     }
-    BitSet whole = effects.get(0, last + 1);
-    List<Integer> heard =
+    BitSet wanted = effects.get(0, last + 1);
+    List<Integer> replyArrivals =
         focusEvents.stream().flatMap(this::replyArrivals).filter(i -> i <= last).toList();
-    heard.forEach(whole::set);
+    replyArrivals.forEach(wanted::set);
     BitSet captioned = (BitSet) decisions.clone();
     focusEvents.forEach(captioned::set);
-    focusEvents.forEach(index -> rivals(index).filter(i -> i <= last).forEach(captioned::set));
-    whole.or(captioned);
-    BitSet shown = causes.of(whole, captioned);
-    if (shown.stream().map(timeline::column).distinct().count() <= room) {
+    focusEvents.forEach(
+        index -> competingProposals(index).filter(i -> i <= last).forEach(captioned::set));
+    wanted.or(captioned);
+    BitSet shown = causes.of(wanted, captioned);
+    if (shown.stream().map(timeline::column).distinct().count() <= maxColumns) {
       shown = relevance.withRounds(shown);
       shown.or(new ReplicationEvents(timeline).forwardedRequests(shown));
       shown.clear(last + 1, Math.max(last + 1, shown.length()));
-      return complete(shown);
+      return withRequests(shown);
     }
+    // The state changes don't all fit, so show only the discussed events and their context.
     if (new ReplicationEvents(timeline).isAbout(focusEvents)) {
-      BitSet few = only(focusEvents);
-      few.or(new ReplicationEvents(timeline).phases(few.length() - 1));
-      return complete(few);
+      BitSet focused = only(focusEvents);
+      focused.or(new ReplicationEvents(timeline).phases(focused.length() - 1));
+      return withRequests(focused);
     }
-    List<Integer> leads =
+    List<Integer> leaderChanges =
         Roles.of(timeline).begins(timeline).filter(i -> i <= last).boxed().toList();
-    return only(Stream.of(leads, focusEvents, heard).flatMap(Collection::stream).toList());
+    return only(
+        Stream.of(leaderChanges, focusEvents, replyArrivals).flatMap(Collection::stream).toList());
   }
 
   /** The events at which a client receives the reply that a server sends at an event. */
@@ -351,32 +351,20 @@ public final class Selection {
     return ends.filter(end -> end >= 0 && timeline.answersClient(index));
   }
 
-  /** For a server's call of start, all calls of start for the same instance. */
-  private IntStream rivals(int index) {
-    if (!(timeline.event(index) instanceof Call own && own.op().equals("start"))) {
+  /** If the event proposes a Paxos value, all proposals for the same instance; otherwise none. */
+  private IntStream competingProposals(int index) {
+    if (!(timeline.event(index) instanceof Call proposal && proposal.op().equals("start"))) {
       return IntStream.empty();
     }
-    BitSet starts = timeline.where(e -> e instanceof Call other && other.op().equals("start"));
-    return starts.stream().filter(i -> ((Call) timeline.event(i)).seq() == own.seq());
+    BitSet starts =
+        timeline.where(event -> event instanceof Call other && other.op().equals("start"));
+    return starts.stream().filter(i -> ((Call) timeline.event(i)).seq() == proposal.seq());
   }
 
   /** The causes of the given events, with the replies that a server awaited before it responded. */
   public BitSet withReplies(Collection<Integer> events) {
-    List<Integer> led = new ArrayList<>(events);
-    led.addAll(relevance.awaitedReplies(events, all()));
-    return Origins.of(timeline, led);
-  }
-
-  /**
-   * For an operation that completed without any request: the client's previous operation on the
-   * same key, whose result it may have cached.
-   */
-  private static Optional<ClientOperation> remembered(
-      Timeline timeline, ClientOperation operation) {
-    return operation.isPending() || !Operations.of(timeline).messages(operation).isEmpty()
-        ? Optional.empty()
-        : Operations.of(timeline).on(operation.key()).stream()
-            .filter(one -> one.client() == operation.client() && one.call() < operation.call())
-            .reduce((before, last) -> last);
+    List<Integer> withAwaited = new ArrayList<>(events);
+    withAwaited.addAll(relevance.awaitedReplies(events, all()));
+    return Origins.of(timeline, withAwaited);
   }
 }

@@ -22,22 +22,31 @@ import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.ForgettingTracker;
 
 /**
- * Selects the events of a violation's diagram: its evidence with the causes, majorities and faults
- * on which that depends. The selection is the same on every screen, because the steps of a failing
- * run reveal exactly these events.
+ * Makes the final choice of the events in a violation's diagram. {@link Selection} offers several
+ * candidates, each of which has the violation's evidence and some of its causes. This class removes
+ * distractions from a candidate, such as unrelated Paxos instances, and adds the context that a
+ * reader needs, such as the votes of a majority and network faults. It returns the first result
+ * that fits.
+ *
+ * <p>The choice doesn't depend on the screen size, because a replay of the failure reveals exactly
+ * these events, one key press at a time. Events are given by timeline index, and nodes by lane
+ * (their number). A <i>column</i> of the diagram holds one step: a stimulus and the node's
+ * immediate reaction to it.
  */
 final class ViolationPicture {
-  /** More columns are too narrow for their labels on a slide. */
+  /** With more columns than this, they become too narrow for their labels on a slide. */
   private static final int MAX_COLUMNS = 28;
 
   /** A randomized test may cut the network dozens of times. The last ones explain the most. */
   private static final int MAX_PARTITIONS = 3;
 
-  /** Enough for a round of calls and their outcomes. */
+  /** The number of events shown of a stalled run, which is enough for one round of requests. */
   private static final int MAX_STALL_EVENTS = 10;
 
   private final Timeline run;
   private final Finding violation;
+
+  /** The indexes of the events that prove the violation. */
   private final Set<Integer> evidence;
 
   /** The last event in the column in which the violation is detected. */
@@ -50,7 +59,7 @@ final class ViolationPicture {
     this.end = run.lastOfStep(evidence.stream().reduce(run.indexOf(violation), Math::max));
   }
 
-  /** Completes the first of some candidates that has room, or else the last. */
+  /** Completes the candidates in order, and returns the first that fits, or else the last. */
   BitSet select(List<BitSet> candidates) {
     BitSet events = new BitSet();
     for (BitSet candidate : candidates) {
@@ -66,7 +75,8 @@ final class ViolationPicture {
     BitSet events = candidate.get(0, end + 1);
     removeOtherInstances(events);
     addMajorities(events);
-    if (!violation.facts().tasks().isEmpty()) {
+    boolean hasStalledTasks = !violation.facts().tasks().isEmpty();
+    if (hasStalledTasks) {
       addAwaitedCalls(events);
     }
     if (isAboutForgetting()) {
@@ -82,14 +92,18 @@ final class ViolationPicture {
     return events;
   }
 
+  /** True if the violation concerns done() and min(), with which Paxos discards old instances. */
   private boolean isAboutForgetting() {
     return ForgettingTracker.of(run).isTopic(end);
   }
 
-  /** Instances are independent, except below a service, which applies them in order. */
+  /**
+   * Removes the events of Paxos instances that the evidence doesn't mention. A run with clients
+   * keeps them, because its servers apply the instances in order, so that one depends on another.
+   */
   private void removeOtherInstances(BitSet events) {
     Acceptors acceptors = Acceptors.of(run);
-    // A deadline expires at whichever event comes last.
+    // A missed deadline is attached to the run's last step, whose instance is arbitrary.
     boolean endsAtDeadline = MissedDeadline.endsAt(end, run) && isAboutForgetting();
     Set<Integer> instances =
         evidence.stream()
@@ -102,17 +116,18 @@ final class ViolationPicture {
     }
     for (int index : events.stream().toArray()) {
       int instance = acceptors.instance(index);
-      if (instance >= 0 && !instances.contains(instance) && !mayBlock(index)) {
+      if (instance >= 0 && !instances.contains(instance) && !mayExplainStall(index)) {
         events.clear(index);
       }
     }
   }
 
   /**
-   * True if a stalled peer keeps working on another undecided instance, which it may be waiting
-   * for.
+   * True if an event of another instance may explain why a peer missed its deadline: the event is
+   * later than all evidence, and the peer never learns that instance's decision, so it may be
+   * waiting for it.
    */
-  private boolean mayBlock(int index) {
+  private boolean mayExplainStall(int index) {
     return MissedDeadline.endsAt(end, run)
         && violation.peer() >= 0
         && !isAboutForgetting()
@@ -122,7 +137,8 @@ final class ViolationPicture {
   }
 
   /**
-   * Adds the call of start from which a drawn request leaves, because it names the proposed value.
+   * For each drawn prepare, adds the application's call that triggered it, which shows the proposed
+   * value.
    */
   private void addProposals(BitSet events) {
     for (int index : events.stream().toArray()) {
@@ -135,7 +151,9 @@ final class ViolationPicture {
     }
   }
 
-  /** The last evidence of a stall: the calls for which its tasks wait, and their outcomes. */
+  /**
+   * Adds the last evidence of a stall: the requests that its tasks wait for, and their outcomes.
+   */
   private void addAwaitedCalls(BitSet events) {
     List<Integer> cited =
         violation.evidence().stream()
@@ -152,6 +170,7 @@ final class ViolationPicture {
     }
   }
 
+  /** For each accept, decision or new leader in the evidence, adds the votes that allowed it. */
   private void addMajorities(BitSet events) {
     for (int index : evidence) {
       for (int action = run.firstOfStep(index); action <= index; action++) {
@@ -164,7 +183,7 @@ final class ViolationPicture {
     }
   }
 
-  /** Each peer's last call of done, and the last rise of min() at the violation's peer. */
+  /** Adds each peer's last call of done(), and the last rise of min() at the violating peer. */
   private void addLastDone(BitSet events) {
     ForgettingTracker.of(run).lastDoneCalls(end).forEach(events::set);
     run.last(
@@ -174,7 +193,11 @@ final class ViolationPicture {
         .ifPresent(rise -> events.set(run.indexOf(rise.id())));
   }
 
-  /** A reader assumes that a peer votes for itself, unless it rejects, waits or is alone. */
+  /**
+   * Removes a peer's requests to itself and their replies, because a reader assumes that it votes
+   * for itself. They stay if they are evidence, if the peer rejects or replies late, or if it is
+   * the only peer.
+   */
   private void removeOwnVotes(BitSet events) {
     for (Arrow request : events.stream().boxed().flatMap(run.arrows()::leaving).toList()) {
       if (!request.loopback() || !request.isHeard() || run.peerLanes().size() == 1) {
@@ -193,34 +216,43 @@ final class ViolationPicture {
     }
   }
 
-  /** Adds the partitions, deafness and pauses that affect the drawn nodes between their events. */
+  /** Adds the faults that affect the drawn nodes between the first and the last drawn event. */
   private void addNetworkFaults(BitSet events) {
     int first = events.nextSetBit(0);
     int last = events.length() - 1;
     Set<Integer> lanes = events.stream().map(run::lane).boxed().collect(Collectors.toSet());
-    List<Cut> cuts = new ArrayList<>();
-    for (Cut cut : run.cuts()) {
-      List<Integer> named = cut.named(run, any -> true);
-      if (cut.start() < last
-          && cut.end() > first
-          && (named.isEmpty() || !Collections.disjoint(named, lanes))) {
-        cuts.add(cut);
-      }
-    }
-    for (Cut cut : cuts.subList(Math.max(0, cuts.size() - MAX_PARTITIONS), cuts.size())) {
-      IntStream.of(cut.start(), cut.end())
-          .filter(index -> first < index && index < last)
-          .forEach(events::set);
-    }
+    addPartitions(events, lanes, first, last);
     lanes.remove(TraceEvent.NONE);
     for (int lane : lanes) {
-      run.last(
-              last,
-              lane,
-              event -> event instanceof TraceEvent.Deaf || event instanceof TraceEvent.Note)
+      run.last(last, lane, ViolationPicture::isNodeFault)
           .map(fault -> run.indexOf(fault.id()))
           .filter(index -> index > first)
           .ifPresent(events::set);
+    }
+  }
+
+  /** True if a node stops or resumes receiving, or has a note, which is how a pause is recorded. */
+  private static boolean isNodeFault(TraceEvent event) {
+    return event instanceof TraceEvent.Deaf || event instanceof TraceEvent.Note;
+  }
+
+  /** Adds the beginnings and ends of the latest partitions that affect the given lanes. */
+  private void addPartitions(BitSet events, Set<Integer> lanes, int first, int last) {
+    List<Cut> partitions = new ArrayList<>();
+    for (Cut cut : run.cuts()) {
+      // This list is empty if the network splits into more than two sides, which affects everybody.
+      List<Integer> cutOff = cut.named(run, any -> true);
+      if (cut.start() < last
+          && cut.end() > first
+          && (cutOff.isEmpty() || !Collections.disjoint(cutOff, lanes))) {
+        partitions.add(cut);
+      }
+    }
+    for (Cut cut :
+        partitions.subList(Math.max(0, partitions.size() - MAX_PARTITIONS), partitions.size())) {
+      IntStream.of(cut.start(), cut.end())
+          .filter(index -> first < index && index < last)
+          .forEach(events::set);
     }
   }
 }

@@ -34,7 +34,7 @@ class EventQueryTest {
   }
 
   @Test
-  void kindsAreThoseOfTracesAndOfMessages() {
+  void kindMatchesEventTypesAndMessageTypes() {
     assertThat(find("kind:send"))
         .isNotEmpty()
         .allMatch(i -> run.event(i) instanceof TraceEvent.Send);
@@ -50,7 +50,7 @@ class EventQueryTest {
   }
 
   @Test
-  void aMessageIsFoundByWhatItIsWhateverItsLabelSays() throws IOException {
+  void kindMatchesAMessagesTypeRegardlessOfItsLabel() throws IOException {
     Path file = ProjectRoot.ofProcess().resolve("docs/gallery/05-duel.jsonl");
     Timeline duel = new Timeline(TraceFile.open(file).trace());
     for (String kind : List.of("prepare", "accept", "choose", "promise", "accepted", "reject")) {
@@ -65,7 +65,7 @@ class EventQueryTest {
   }
 
   @Test
-  void aPeersEventsAreThoseThereAndThoseThatComeFromThere() {
+  void peerMatchesItsOwnEventsAndThoseOfItsMessages() {
     TraceBuilder b = new TraceBuilder("T", "test", 3);
     int sent = b.send(1, 0, new PrepareArgs(0, 4), -1);
     int arrived = b.deliver(sent);
@@ -120,7 +120,7 @@ class EventQueryTest {
   }
 
   @Test
-  void wordsAreLookedForInTheSentence() {
+  void aPlainWordMatchesCaptions() {
     assertThat(captions("PROMISES nothing"))
         .isNotEmpty()
         .allMatch(c -> c.contains("nothing accepted"));
@@ -128,7 +128,7 @@ class EventQueryTest {
   }
 
   @Test
-  void findingsAndLossesAreFound() {
+  void keywordsMatchViolationsAndDroppedMessages() {
     assertThat(find("finding")).containsExactly(run.indexOf(run.trace().findings().get(0)));
     Timeline busy = new Timeline(Samples.busy());
     assertThat(EventQuery.parse("dropped", busy).matches())
@@ -137,7 +137,7 @@ class EventQueryTest {
   }
 
   @Test
-  void theSearchGoesRound() {
+  void theSearchWrapsAround() {
     BitSet found = new BitSet();
     IntStream.of(0, 3, 5).forEach(found::set);
     EventQuery query = new EventQuery(run, found);
@@ -149,7 +149,7 @@ class EventQueryTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"peer:p9", "kind:nonsense", "n>>3", "t<"})
-  void aTermThatSaysNothingIsNamed(String term) {
+  void anInvalidTermIsRejectedByName(String term) {
     assertThatThrownBy(() -> find(term))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageStartingWith(term + ": ");

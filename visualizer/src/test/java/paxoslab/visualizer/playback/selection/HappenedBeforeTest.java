@@ -38,7 +38,7 @@ class HappenedBeforeTest {
   }
 
   @Test
-  void whatOtherPeersDidMeanwhileIsDimmed() {
+  void concurrentEventsOfOtherPeersAreUnrelated() {
     int start = first(TraceEvent.Call.class);
     int rival =
         IntStream.range(0, run.size())
@@ -49,7 +49,7 @@ class HappenedBeforeTest {
   }
 
   @Test
-  void whatBecameOfAMessageIsNotKnownToItsSender() {
+  void aMessagesFateIsNotInItsSendersPast() {
     Timeline busy = new Timeline(Samples.busy());
     HappenedBefore lost = new HappenedBefore(busy);
     int drop =

@@ -42,7 +42,7 @@ import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.sample.CommitRuns;
 import paxoslab.visualizer.sample.TraceBuilder;
 
-/** A picture shows each effect with its cause, and folds what had none. */
+/** A diagram shows each effect with its cause, and omits events that have no effect. */
 class SelectionTest {
   private static Timeline run(String file) throws IOException {
     return new Timeline(TraceFile.open(ProjectRoot.ofProcess().resolve(file)).trace());
@@ -53,7 +53,7 @@ class SelectionTest {
   }
 
   @Test
-  void theNodeOfTheLastEventDoesNotSeemSilentBesideTheNamedOne() {
+  void aStallShowsMessagesOfBothTheNamedNodeAndTheLastActiveNode() {
     TraceBuilder b = new TraceBuilder("T", "pings", 3);
     int last = 0;
     for (int i = 0; i < 20; i++) {
@@ -130,7 +130,7 @@ class SelectionTest {
   }
 
   @Test
-  void aMessageThatMerelyArrivesLastIsShownWithItsWholeRoundAndNoPartOfAnother() {
+  void aMessageThatArrivesLastIsShownWithExactlyItsOwnRound() {
     TraceBuilder b = new TraceBuilder("T", "test", 5);
     for (int ballot = 1; ballot <= 2; ballot++) {
       int timer = b.timer(0, TraceEvent.NONE);
@@ -164,7 +164,7 @@ class SelectionTest {
   }
 
   @Test
-  void aViolationAtAnotherNodesMessageShowsThoseOfItsOwnNodeAndTheCrashesSince() {
+  void aViolationDetectedElsewhereShowsItsOwnNodesMessagesAndLaterCrashes() {
     TraceBuilder b = new TraceBuilder("T", "test", 4);
     int own = b.send(0, 1, new PrepareArgs(0, 1), TraceEvent.NONE);
     b.deliver(own);
@@ -178,7 +178,7 @@ class SelectionTest {
   }
 
   @Test
-  void whateverATableShowsHasTheMessageThatBroughtIt() throws IOException {
+  void eachStateChangeIsShownWithTheMessageThatCausedIt() throws IOException {
     List<Path> runs;
     try (Stream<Path> files = Files.list(ProjectRoot.ofProcess().resolve("docs/gallery"))) {
       runs = files.filter(file -> file.toString().endsWith(".jsonl")).sorted().toList();
@@ -205,7 +205,7 @@ class SelectionTest {
   }
 
   @Test
-  void eachRequestThatIsShownShowsWhatBecameOfIt() throws IOException {
+  void eachShownRequestIncludesItsOutcome() throws IOException {
     Timeline adoption = run("docs/gallery/02-adoption.jsonl");
     BitSet shown = selection(adoption).all();
     assertThat(adoption.arrows())
@@ -217,12 +217,12 @@ class SelectionTest {
   }
 
   @Test
-  void aLostReplyIsShownWithItsRequestWhereALawBreaksForWantOfIt() {
-    showsWhatIsLost(new Timeline(CommitRuns.commitsWithoutAVote()));
-    showsWhatIsLost(new Timeline(CommitRuns.commitsAfterOneVote()));
+  void aLostReplyThatLeadsToAViolationIsShownWithItsRequest() {
+    assertLostReplyIsShown(new Timeline(CommitRuns.commitsWithoutAVote()));
+    assertLostReplyIsShown(new Timeline(CommitRuns.commitsAfterOneVote()));
   }
 
-  private static void showsWhatIsLost(Timeline run) {
+  private static void assertLostReplyIsShown(Timeline run) {
     Arrow lost = run.arrows().stream().filter(Arrow::isLost).findFirst().orElseThrow();
     Set<Integer> proof = Evidence.of(run.trace().findings().get(0), run).numbers().keySet();
     for (BitSet shown : List.of(selection(run).all(), selection(run).only(proof))) {
@@ -243,7 +243,7 @@ class SelectionTest {
   }
 
   @Test
-  void aLostReplyIsShownAlsoIfItSaysNotYet() {
+  void aLostRetryReplyIsShown() {
     TraceBuilder b = TraceBuilder.store("M02", "Two lost replies", 1, 1);
     int first = b.deliver(b.send(1, 0, new AppendArgs("k", "a", "c0", 1), 0));
     int notYet = b.reply(first, new AppendReply(KvResult.RETRY));
@@ -257,7 +257,7 @@ class SelectionTest {
   }
 
   @Test
-  void eachServerIsSeenToGetTheEntryThatABrokenRuleIsAbout() throws IOException {
+  void theViolationsEntryIsShownReachingEachServer() throws IOException {
     Labs.use("raft", ProjectRoot.ofProcess());
     Timeline run = run("labs/raft/gallery/figure-8b-early-commit.jsonl");
     int broken = run.indexOf(run.trace().findings().get(0));
@@ -270,7 +270,7 @@ class SelectionTest {
   }
 
   @Test
-  void aRefusalIsShownWithTheRequestThatWasRefused() throws IOException {
+  void aRejectionIsShownWithItsRequest() throws IOException {
     Labs.use("raft", ProjectRoot.ofProcess());
     Timeline run = run("labs/raft/gallery/figure-8b-early-commit.jsonl");
     Arrow refusal =
@@ -286,7 +286,7 @@ class SelectionTest {
   }
 
   @Test
-  void thatAnOperationsFirstRequestWasLostIsSeen() throws IOException {
+  void theLossOfAnOperationsFirstRequestIsShown() throws IOException {
     Timeline run = run("docs/gallery/15-minority.jsonl");
     ClientOperation served = Operations.of(run).all().get(1);
     BitSet shown = selection(run).only(List.of(served.result()));
@@ -297,7 +297,7 @@ class SelectionTest {
   }
 
   @Test
-  void whereAClientAsksNoServerItsOperationBeforeIsShown() {
+  void anOperationWithoutRequestsIsShownWithTheClientsPreviousOperation() {
     TraceBuilder b = TraceBuilder.store("K01", "A client that remembers", 1, 1);
     int first = b.asks(1, "get", 0, "k", null);
     int asked = b.deliver(b.send(1, 0, new GetArgs("k", "c0", 1), first));
@@ -310,7 +310,7 @@ class SelectionTest {
   }
 
   @Test
-  void aPeerThatRefusesItselfIsSeenToDoSoEachTime() {
+  void eachRejectionOfAPeersOwnRequestIsShown() {
     TraceBuilder b = new TraceBuilder("T", "The same ballot again", 2);
     int cause = b.start(0, 0, "v");
     int heard = -1;
@@ -332,7 +332,7 @@ class SelectionTest {
   }
 
   @Test
-  void whoTellsOthersOfADecisionIsSeenToDecide() throws IOException {
+  void anAnnouncedDecisionIsAlsoShownAtItsSender() throws IOException {
     Timeline run = run("docs/gallery/17-all-crash.jsonl");
     int learned = 114;
     int decided = 108;
@@ -341,7 +341,7 @@ class SelectionTest {
   }
 
   @Test
-  void aStoresServersTellOfDecisionsAndFoldWhatLedToThem() throws IOException {
+  void aStoreDiagramShowsDecisionsAndHidesTheirPaxosRounds() throws IOException {
     Timeline run = run("docs/gallery/16-stale-get.jsonl");
     BitSet folded = selection(run).all();
     assertThat(folded.stream().mapToObj(run::phase))
@@ -353,7 +353,7 @@ class SelectionTest {
   }
 
   @Test
-  void aLectureWithoutRoomForAllShowsWhatItSpeaksOf() throws IOException {
+  void aLectureThatDoesNotFitShowsOnlyTheDiscussedEvents() throws IOException {
     Timeline run = run("docs/gallery/05-duel.jsonl");
     Selection selection = selection(run);
     List<Integer> topic = List.of(35, 50);
