@@ -16,10 +16,11 @@ import paxoslab.wire.Place;
  * @param isCause true if a replay has proved the line to be the cause, and it hasn't changed since
  * @param isRelated true if the line is neither the proved cause nor the violating event's line
  * @param changed true if the code is no longer what ran
- * @param place a file with the number of a line, or a method with its lines; it says if they
- *     changed
- * @param text the line as it ran; empty for several lines, for the reference's, and where that is
- *     unknown
+ * @param place the location for display, such as {@code Peer.java:88} or {@code Peer.accept, lines
+ *     80 to 88}, with a remark if the code was edited
+ * @param text the source line as it was during the run; "" if it is unknown, if it belongs to the
+ *     reference solution, or if the location has several lines
+ * @param first the file and the first line
  * @param last the number of the last line
  */
 public record Blame(
@@ -32,7 +33,7 @@ public record Blame(
     int last) {
   /** The place that a violation points to; empty if it names no line. */
   public static Optional<Blame> of(Finding finding, Timeline run, RunSources code) {
-    return Place.of(finding.line()).map(named -> at(named, finding, run, code));
+    return Place.of(finding.line()).map(line -> forLine(line, finding, run, code));
   }
 
   /** The label that precedes the location. */
@@ -43,45 +44,49 @@ public record Blame(
     return isRelated ? "Related code:" : "Detected at:";
   }
 
-  private static Blame at(Place line, Finding finding, Timeline run, RunSources code) {
+  private static Blame forLine(Place line, Finding finding, Timeline run, RunSources code) {
     String place = line.toString();
-    String now = code.text(line).orElse("").strip();
-    String recorded = finding.origin().source();
-    boolean present = code.files().containsKey(line.file());
+    String currentText = code.text(line).orElse("").strip();
+    String recordedText = finding.origin().source();
+    boolean fileExists = code.files().containsKey(line.file());
     // Without the line's text, only the digest of the whole solution shows that it is the same.
-    boolean changed = recorded == null ? code.changed() : present && !recorded.equals(now);
-    String ran = recorded;
-    if (ran == null) {
-      ran = changed ? "" : now;
+    boolean changed =
+        recordedText == null ? code.changed() : fileExists && !recordedText.equals(currentText);
+    String textAsRun = recordedText;
+    if (textAsRun == null) {
+      textAsRun = changed ? "" : currentText;
     }
-    boolean cause = finding.origin().proved() && present && !changed;
-    Blame single =
+    boolean isProvedCause = finding.origin().proved() && fileExists && !changed;
+    Blame singleLine =
         new Blame(
-            cause,
-            !cause && LineLabel.of(finding, run.run()) != LineLabel.DETECTED,
+            isProvedCause,
+            !isProvedCause && LineLabel.of(finding, run.run()) != LineLabel.DETECTED,
             changed,
             place + (changed ? " (edited since this run)" : ""),
-            code.isReference() ? "" : ran,
+            code.isReference() ? "" : textAsRun,
             line,
             line.line());
     boolean exact =
         finding.blamed().map(Finding.Step::line).isPresent()
             || Cause.WRITTEN_LATE.id().equals(finding.cause());
-    return cause || changed || exact ? single : single.widened(finding, run, code);
+    return isProvedCause || changed || exact ? singleLine : singleLine.widen(finding, run, code);
   }
 
-  private Blame widened(Finding finding, Timeline run, RunSources code) {
+  /** Extends a single line to its callback or its method, as the class comment describes. */
+  private Blame widen(Finding finding, Timeline run, RunSources code) {
     var blamed = finding.blamed().flatMap(step -> run.run().event(step.event()));
     if (blamed.orElse(null) instanceof TraceEvent.DeliverReply) {
-      return lines(first.file(), first.line(), Snippet.end(code, first));
+      return withLineRange(first.file(), first.line(), Snippet.end(code, first));
     }
     return Snippet.method(code, first)
         .map(
-            head -> lines(first.file().replaceFirst("java$", "") + head.name(), head.first(), last))
+            method ->
+                withLineRange(
+                    first.file().replaceFirst("java$", "") + method.name(), method.first(), last))
         .orElse(this);
   }
 
-  private Blame lines(String name, int from, int to) {
+  private Blame withLineRange(String name, int from, int to) {
     String lines = "%s, lines %d to %d".formatted(name, from, to);
     return from == to
         ? this

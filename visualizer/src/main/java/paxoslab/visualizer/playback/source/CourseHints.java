@@ -14,7 +14,10 @@ import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 import paxoslab.visualizer.playback.Timeline;
 
-/** Applies a course's {@code hints} setting to a run before the run is drawn or exported. */
+/**
+ * Applies a course's {@code hints} setting, with which an instructor can withhold the source line
+ * of a bug from students, before a run is drawn or exported.
+ */
 public final class CourseHints {
   private CourseHints() {}
 

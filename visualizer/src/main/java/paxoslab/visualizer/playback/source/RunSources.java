@@ -21,9 +21,9 @@ import paxoslab.wire.Place;
  *
  * @param files the lines by file name, such as {@code PaxosPeer.java}; empty if unavailable
  * @param changed true if the sources have changed since the run
- * @param isReference true if they are the reference solution's, with or without a seeded bug, which
- *     no student may get
- * @param bugLines by file name, the lines that a seeded bug adds or changes; a class may see these
+ * @param isReference true for the reference solution, which students must not see, even if it has a
+ *     seeded (deliberate) bug
+ * @param bugLines by file name, the lines that a seeded bug adds or changes, which students may see
  */
 public record RunSources(
     Map<String, List<String>> files,
@@ -40,8 +40,8 @@ public record RunSources(
   /** Looks for the sources that a run names. */
   public static RunSources find(Header header) {
     Path root = ProjectRoot.ofProcess();
-    String wanted = header.solution();
-    if (wanted == null) {
+    String solution = header.solution();
+    if (solution == null) {
       Labs.useToShow(header, root);
       return NONE;
     }
@@ -50,20 +50,21 @@ public record RunSources(
     Optional<String> bug = Optional.empty();
     try {
       // When servers run on another solution's peers, only the servers are the student's.
-      SolutionName both = SolutionName.parse(wanted);
-      bug = SeededBugLines.nameIn(both.servers());
+      SolutionName solutionName = SolutionName.parse(solution);
+      bug = SeededBugLines.nameIn(solutionName.servers());
       sources =
           header.lab().isEmpty()
-              ? SolutionFinder.sources(both.servers(), root)
-              : Assignment.of(header, root).sources(both.servers(), both.base() == null, root);
+              ? SolutionFinder.sources(solutionName.servers(), root)
+              : Assignment.of(header, root)
+                  .sources(solutionName.servers(), solutionName.base() == null, root);
     } catch (SolutionException e) {
       // A run can be viewed without its sources.
       return new RunSources(Map.of(), false, bug.isPresent());
     }
     Map<String, List<String>> files = new TreeMap<>();
     sources.files().forEach((name, text) -> files.put(name, text.lines().toList()));
-    String recorded = header.solutionSha256();
-    boolean changed = recorded != null && !sources.wereIn(recorded);
+    String recordedDigest = header.solutionSha256();
+    boolean changed = recordedDigest != null && !sources.wereIn(recordedDigest);
     if (bug.isPresent()) {
       InstalledLab lab = header.lab().isEmpty() ? null : Assignment.of(header, root).lab();
       return new RunSources(
@@ -86,7 +87,7 @@ public record RunSources(
     return !files.isEmpty() && !isReference;
   }
 
-  /** What an export may contain, because students may get it. */
+  /** The sources that an export may contain. Students may get it, so it must omit the reference. */
   public RunSources withoutReference() {
     return isReference ? new RunSources(Map.of(), changed, true, bugLines) : this;
   }

@@ -18,9 +18,12 @@ import paxoslab.solution.Sources;
 import paxoslab.store.Assignment;
 import paxoslab.store.Part;
 
-/** Finds the lines by which a solution that {@code --fault} wrote differs from the reference. */
+/**
+ * Finds the source lines of a seeded bug, which is a deliberate bug that the option {@code --fault}
+ * patches into a copy of the reference solution.
+ */
 final class SeededBugLines {
-  /** All versions write it to {@code faults/NAME} in the output folder. */
+  /** Matches the folder of such a copy, which is {@code faults/NAME} in all releases. */
   private static final Pattern FOLDER =
       Pattern.compile("(?:^|[/\\\\])faults[/\\\\]([^/\\\\]+)[/\\\\]?$");
 
@@ -32,12 +35,14 @@ final class SeededBugLines {
   }
 
   /**
-   * The lines that a bug adds or changes, by file name. A file is left out if the run had another
-   * version of it, whose differences may be lines of an earlier reference.
+   * The lines that a bug adds or changes, by file name. A file is left out if the run used a
+   * different version of it, because the difference could reveal lines of an earlier reference
+   * solution.
    *
    * @param lab null for Paxos
    */
-  static Map<String, Snippet> of(String name, Sources ran, @Nullable InstalledLab lab, Path root) {
+  static Map<String, Snippet> of(
+      String name, Sources runSources, @Nullable InstalledLab lab, Path root) {
     Path catalogue = lab == null ? FaultsCommand.catalogue(root) : lab.faults();
     Map<String, String> reference;
     Map<String, String> buggy;
@@ -57,7 +62,7 @@ final class SeededBugLines {
     buggy.forEach(
         (file, text) -> {
           String correct = reference.getOrDefault(file, "");
-          if (!text.equals(correct) && text.equals(ran.files().get(file))) {
+          if (!text.equals(correct) && text.equals(runSources.files().get(file))) {
             List<String> all = text.lines().toList();
             lines.put(file, Snippet.ofLines(all, addedLines(correct.lines().toList(), all)));
           }

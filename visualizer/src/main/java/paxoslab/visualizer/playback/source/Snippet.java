@@ -12,25 +12,31 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import paxoslab.wire.Place;
 
-/** A few statements of a student's code that explain one step, each in one row. */
+/**
+ * A short excerpt of a student's code, which the visualizer shows beside a step of a run. The code
+ * is not parsed: regular expressions split it into statements, and pick those that lead to the
+ * step's line.
+ */
 public record Snippet(List<Row> rows) {
-  private static final int SCREEN_LINES = 13;
+  private static final int MAX_SCREEN_LINES = 13;
 
-  private static final int BEFORE = 2;
+  private static final int MAX_EARLIER_STATEMENTS = 2;
 
-  private static final String CONTROL = "(\\}? ?else|if|for|while|do|try|switch|synchronized)\\b.*";
+  private static final String CONTROL_STATEMENT =
+      "(\\}? ?else|if|for|while|do|try|switch|synchronized)\\b.*";
 
   private static final String CONDITION = "(\\}? ?else )?if\\b.*";
 
-  private static final String RETURNS = "return (?!true|false|null)[a-z]\\w*;";
+  private static final String RETURN_OF_VARIABLE = "return (?!true|false|null)[a-z]\\w*;";
 
   /** An empty line, or one of a comment. */
   private static final String NO_CODE = "(?s)\\*?|(//|/\\*|\\* |\\*/).*";
 
-  private static final Pattern NAME = Pattern.compile("\\b[a-z]\\w*\\b(?!\\()");
+  private static final Pattern VARIABLE = Pattern.compile("\\b[a-z]\\w*\\b(?!\\()");
 
-  /** The name that an assignment or a declaration sets. */
-  private static final Pattern SET = Pattern.compile("[\\w<>\\[\\], .?]*?\\b(\\w+) [-+*/|&]?= .*");
+  /** An assignment or an initialized declaration. Group 1 is the variable. */
+  private static final Pattern ASSIGNMENT =
+      Pattern.compile("[\\w<>\\[\\], .?]*?\\b(\\w+) [-+*/|&]?= .*");
 
   /**
    * One displayed statement.
@@ -43,12 +49,14 @@ public record Snippet(List<Row> rows) {
    */
   public record Row(int number, int indent, String text, boolean marked, boolean gap) {}
 
+  /** A statement whose lines, {@code first} to {@code last}, are joined into one text. */
   record Statement(int first, int last, int indent, String text) {
     /** True for the head of a method or a class. */
-    boolean isHead() {
-      return text.endsWith("{") && !text.matches(CONTROL) && !text.endsWith("-> {");
+    boolean opensDeclaration() {
+      return text.endsWith("{") && !text.matches(CONTROL_STATEMENT) && !text.endsWith("-> {");
     }
 
+    /** The name of the method that this statement declares. */
     String name() {
       return text.replaceFirst(".*?(\\w+)\\(.*", "$1");
     }
@@ -64,53 +72,63 @@ public record Snippet(List<Row> rows) {
     if (all.isEmpty()) {
       return new Snippet(List.of());
     }
-    int before = (int) all.stream().takeWhile(one -> one.last() < line.line()).count();
-    int own = Math.min(before, all.size() - 1);
-    TreeSet<Integer> shown = new TreeSet<>(Set.of(own));
-    Set<String> used = new HashSet<>(names(all.get(own).text()));
-    int indent = all.get(own).indent();
-    for (int i = own - 1; i >= 0 && !all.get(i).isHead() && shown.size() <= BEFORE; i--) {
-      Statement one = all.get(i);
-      Matcher set = SET.matcher(one.text());
-      boolean leads = one.indent() < indent && one.text().matches(CONDITION);
-      indent = Math.min(indent, one.indent());
-      if (leads || (one.indent() == indent && set.matches() && used.contains(set.group(1)))) {
+    int before = (int) all.stream().takeWhile(statement -> statement.last() < line.line()).count();
+    int target = Math.min(before, all.size() - 1);
+    TreeSet<Integer> shown = new TreeSet<>(Set.of(target));
+    Set<String> used = new HashSet<>(variablesIn(all.get(target).text()));
+    int indent = all.get(target).indent();
+    for (int i = target - 1;
+        i >= 0 && !all.get(i).opensDeclaration() && shown.size() <= MAX_EARLIER_STATEMENTS;
+        i--) {
+      Statement statement = all.get(i);
+      Matcher assignment = ASSIGNMENT.matcher(statement.text());
+      boolean isEnclosingCondition =
+          statement.indent() < indent && statement.text().matches(CONDITION);
+      indent = Math.min(indent, statement.indent());
+      if (isEnclosingCondition
+          || (statement.indent() == indent
+              && assignment.matches()
+              && used.contains(assignment.group(1)))) {
         shown.add(i);
-        used.addAll(names(one.text()));
+        used.addAll(variablesIn(statement.text()));
       }
     }
-    boolean opens = own > 0 && all.get(own - 1).isHead();
-    if (opens && own + 1 < all.size() && all.get(own + 1).text().equals("}")) {
+    boolean isFirstInMethod = target > 0 && all.get(target - 1).opensDeclaration();
+    if (isFirstInMethod && target + 1 < all.size() && all.get(target + 1).text().equals("}")) {
       // Show a one-statement method whole, because missing code has no line of its own.
-      shown.addAll(List.of(own - 1, own + 1));
+      shown.addAll(List.of(target - 1, target + 1));
     }
-    for (int i = own - 1; i >= 0 && shown.size() <= BEFORE; i--) {
-      if (all.get(i).isHead() || all.get(i).text().startsWith("}")) {
+    // Fill the remaining rows with the nearest preceding statements.
+    for (int i = target - 1; i >= 0 && shown.size() <= MAX_EARLIER_STATEMENTS; i--) {
+      if (all.get(i).opensDeclaration() || all.get(i).text().startsWith("}")) {
         break;
       }
       shown.add(i);
     }
-    return rows(all, line, own, shown);
+    return toSnippet(all, line, target, shown);
   }
 
   /** The last line of a callback chained to a line's call; else the line's own number. */
   static int end(RunSources code, Place line) {
     List<String> lines = code.files().getOrDefault(line.file(), List.of());
-    int own = indent(code.text(line).orElse(""));
-    var rest = lines.stream().skip(line.line()).takeWhile(next -> indent(next) > own).toList();
+    int ownIndent = indent(code.text(line).orElse(""));
+    var rest =
+        lines.stream().skip(line.line()).takeWhile(next -> indent(next) > ownIndent).toList();
     return line.line() + (rest.isEmpty() || !rest.get(0).contains(".then") ? 0 : rest.size());
   }
 
-  /** The head of the method, if a line only returns a variable. */
+  /**
+   * The declaration of the enclosing method, if the line only returns a variable; otherwise empty.
+   */
   static Optional<Statement> method(RunSources code, Place line) {
     return statements(code, line.file()).stream()
-        .filter(one -> one.isHead() && one.first() < line.line())
+        .filter(statement -> statement.opensDeclaration() && statement.first() < line.line())
         .reduce((earlier, later) -> later)
-        .filter(any -> code.text(line).orElse("").strip().matches(RETURNS));
+        .filter(any -> code.text(line).orElse("").strip().matches(RETURN_OF_VARIABLE));
   }
 
-  private static Set<String> names(String text) {
-    return NAME.matcher(text).results().map(MatchResult::group).collect(Collectors.toSet());
+  private static Set<String> variablesIn(String text) {
+    return VARIABLE.matcher(text).results().map(MatchResult::group).collect(Collectors.toSet());
   }
 
   private static List<Statement> statements(RunSources code, String file) {
@@ -123,14 +141,14 @@ public record Snippet(List<Row> rows) {
       if (line.matches(NO_CODE)) {
         continue;
       }
-      String words = line.replace('\t', ' ').replaceFirst("\\s+//.*", "");
+      String withoutComment = line.replace('\t', ' ').replaceFirst("\\s+//.*", "");
       if (text.isEmpty()) {
         first = i;
-      } else if (!text.toString().endsWith("(") && !words.matches("[.)].*")) {
+      } else if (!text.toString().endsWith("(") && !withoutComment.matches("[.)].*")) {
         text.append(' ');
       }
-      text.append(words);
-      if (words.matches("@\\w+|.*[;{}:]") || i == lines.size() - 1) {
+      text.append(withoutComment);
+      if (withoutComment.matches("@\\w+|.*[;{}:]") || i == lines.size() - 1) {
         all.add(new Statement(first + 1, i + 1, indent(lines.get(first)), text.toString()));
         text.setLength(0);
       }
@@ -138,24 +156,28 @@ public record Snippet(List<Row> rows) {
     return all;
   }
 
-  private static Snippet rows(List<Statement> all, Place line, int own, TreeSet<Integer> shown) {
-    String text = all.get(own).text();
-    if (text.matches("if\\b.*\\{") && own < all.size() - 1) {
+  private static Snippet toSnippet(
+      List<Statement> all, Place line, int target, TreeSet<Integer> shown) {
+    String text = all.get(target).text();
+    if (text.matches("if\\b.*\\{") && target < all.size() - 1) {
       // Show the first statement that a condition guards.
-      shown.add(own + 1);
+      shown.add(target + 1);
     }
-    Matcher set = SET.matcher(shown.contains(own - 1) ? all.get(own - 1).text() : "");
+    Matcher assignment =
+        ASSIGNMENT.matcher(shown.contains(target - 1) ? all.get(target - 1).text() : "");
     // A wrong return value may have been computed by the previous line.
     boolean computed =
-        set.matches() && text.startsWith("return ") && names(text).contains(set.group(1));
-    int least = shown.stream().mapToInt(i -> all.get(i).indent()).min().orElse(0);
+        assignment.matches()
+            && text.startsWith("return ")
+            && variablesIn(text).contains(assignment.group(1));
+    int minIndent = shown.stream().mapToInt(i -> all.get(i).indent()).min().orElse(0);
     List<Row> rows = new ArrayList<>();
     for (int i : shown) {
-      Statement one = all.get(i);
-      int number = i == own ? line.line() : one.first();
-      boolean marked = i == own || (computed && i == own - 1);
+      Statement statement = all.get(i);
+      int number = i == target ? line.line() : statement.first();
+      boolean marked = i == target || (computed && i == target - 1);
       boolean gap = i > shown.first() && !shown.contains(i - 1);
-      rows.add(new Row(number, one.indent() - least, one.text(), marked, gap));
+      rows.add(new Row(number, statement.indent() - minIndent, statement.text(), marked, gap));
     }
     return new Snippet(List.copyOf(rows));
   }
@@ -165,11 +187,11 @@ public record Snippet(List<Row> rows) {
     return spaces.length() - spaces.stripLeading().length();
   }
 
-  /** The lines of a place, marked, among as many neighbours as fit a screen. */
+  /** The blamed lines, marked, with as many surrounding lines as fit on a screen. */
   public static Snippet around(RunSources code, Blame blame) {
     List<String> file = code.files().getOrDefault(blame.first().file(), List.of());
-    int last = Math.min(file.size(), blame.last() + SCREEN_LINES / 4);
-    int first = Math.max(1, last - SCREEN_LINES + 1);
+    int last = Math.min(file.size(), blame.last() + MAX_SCREEN_LINES / 4);
+    int first = Math.max(1, last - MAX_SCREEN_LINES + 1);
     List<Row> rows = new ArrayList<>();
     for (int number = first; number <= last; number++) {
       String line = file.get(number - 1).replace("\t", "  ");
@@ -185,12 +207,12 @@ public record Snippet(List<Row> rows) {
   static Snippet ofLines(List<String> file, List<Integer> numbers) {
     List<Integer> shown =
         numbers.stream().filter(number -> !file.get(number - 1).isBlank()).toList();
-    int least = shown.stream().mapToInt(number -> indent(file.get(number - 1))).min().orElse(0);
+    int minIndent = shown.stream().mapToInt(number -> indent(file.get(number - 1))).min().orElse(0);
     List<Row> rows = new ArrayList<>();
     for (int number : shown) {
       String line = file.get(number - 1);
       boolean gap = !rows.isEmpty() && !numbers.contains(number - 1);
-      rows.add(new Row(number, indent(line) - least, line.strip(), true, gap));
+      rows.add(new Row(number, indent(line) - minIndent, line.strip(), true, gap));
     }
     return new Snippet(rows);
   }

@@ -7,7 +7,7 @@
  * {@code visualizer.playback}, {@code visualizer.playback.file}, {@code wire}.
  *
  * <pre>{@code
- * Code code = Code.find(run.trace().header());
+ * RunSources code = RunSources.find(run.trace().header());
  * Optional<Blame> line = Blame.of(finding, run, code);
  * }</pre>
  */

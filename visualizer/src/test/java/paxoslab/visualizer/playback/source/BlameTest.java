@@ -38,7 +38,7 @@ class BlameTest {
   }
 
   @Test
-  void theStudentsFixIsNotTheCauseAndIsNotQuoted() {
+  void aLineEditedSinceTheRunIsNeitherBlamedNorQuoted() {
     Blame fixed = blame(DETECTED.withSource(WRONG).proved(), code(FIXED, true));
 
     assertThat(fixed.isCause()).isFalse();
@@ -62,7 +62,7 @@ class BlameTest {
   }
 
   @Test
-  void serversOnOtherPeersHaveTheirCode() {
+  void sourcesAreFoundForServersThatRunOnAnotherSolutionsPeers() {
     List<Header.Node> nodes = List.of(new Header.Node("s0", Header.Node.SERVER));
     String solution = new SolutionName("skeleton", "reference").stored();
     Header header =

@@ -9,7 +9,7 @@ import paxoslab.wire.Place;
 
 class SnippetTest {
   @Test
-  void aLineThatOnlyReturnsAVariableStandsForItsMethod() {
+  void aLineThatOnlyReturnsAVariableIsWidenedToItsMethod() {
     List<String> lines =
         List.of(
             "Reply vote(Args args) {", "  Reply reply = new Reply(true);", "  return reply;", "}");
@@ -21,7 +21,7 @@ class SnippetTest {
   }
 
   @Test
-  void aMethodOfOneStatementIsShownWholeSoThatWhatIsMissingIsSeen() {
+  void aMethodWithOneStatementIsShownWhole() {
     List<String> lines =
         List.of("int seen;", "void forget(int min) {", "  var old = all.headMap(min);", "", "}");
     RunSources code = new RunSources(Map.of("P.java", lines), false, false);
@@ -31,7 +31,7 @@ class SnippetTest {
   }
 
   @Test
-  void aCallGoesOnToTheEndOfItsCallback() {
+  void aCallIsWidenedToTheEndOfItsCallback() {
     List<String> lines =
         List.of(
             "if (due) {",
