@@ -13,11 +13,11 @@ import java.util.TreeMap;
 final class ChangingValues<K, V> {
   private final Map<K, NavigableMap<Integer, V>> changes = new HashMap<>();
   private final BitSet indexes = new BitSet();
-  private final V first;
+  private final V initialValue;
 
-  /** Each key has the value {@code first} until it changes. */
-  ChangingValues(V first) {
-    this.first = first;
+  /** Each key has the value {@code initialValue} until it changes. */
+  ChangingValues(V initialValue) {
+    this.initialValue = initialValue;
   }
 
   /** Sets a key's value from an event on. Call this in ascending event order. */
@@ -31,7 +31,7 @@ final class ChangingValues<K, V> {
   /** The value of a key right after the event at {@code index}. */
   V at(int index, K key) {
     var last = changes.getOrDefault(key, Collections.emptyNavigableMap()).floorEntry(index);
-    return last == null ? first : last.getValue();
+    return last == null ? initialValue : last.getValue();
   }
 
   /** The indexes of the events at which any value changes. */

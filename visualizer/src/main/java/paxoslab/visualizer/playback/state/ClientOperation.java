@@ -7,9 +7,11 @@ import paxoslab.visualizer.playback.Wording;
 import paxoslab.wire.Brief;
 
 /**
- * One operation of a store's client. Events are given by index.
+ * One operation of a client, from its call to its result. Events are given by timeline index.
  *
- * @param op {@code get}, {@code put} or {@code append}
+ * @param client the client's node number
+ * @param op the operation's name, such as {@code get}, {@code put} or {@code append}
+ * @param key the first of the objects
  * @param objects the objects that it touches: its key, or several
  * @param written the value put or appended; "" for a get
  * @param read the value that a get returned; "" for other operations and while pending
@@ -35,7 +37,7 @@ public record ClientOperation(
   public boolean isWrong(Timeline run) {
     return !isPending()
         && run.trace().findings().stream()
-            .anyMatch(found -> Findings.blamesResult(found, result, run));
+            .anyMatch(finding -> Findings.blamesResult(finding, result, run));
   }
 
   public boolean isRead() {
@@ -53,7 +55,8 @@ public record ClientOperation(
   }
 
   /**
-   * The lab's own name for the operation. For example, a deposit of nothing may be a {@code read}.
+   * The name in the operation's label. It may differ from {@code op}: a lab may label {@code
+   * deposit(0)} as a read.
    */
   public String verb() {
     return label.contains("(") ? label.substring(0, label.indexOf('(')) : op;

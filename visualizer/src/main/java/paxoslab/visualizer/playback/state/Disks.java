@@ -23,20 +23,34 @@ import paxoslab.wire.Brief;
 import paxoslab.wire.Value;
 import paxoslab.wire.Words;
 
-/** Reconstructs each peer's disk at every event, and identifies the crashes that erase memory. */
+/**
+ * Reconstructs the contents of each node's simulated disk after every event of a run, and describes
+ * changes to them.
+ *
+ * <p>A disk maps file names to values. A write or deletion is <i>unsynced</i> at first, and becomes
+ * <i>durable</i> when a sync that began after it completes. In a crash, the simulator undoes some
+ * unsynced writes and records each as {@link DiskOp#LOST}; the others survive.
+ *
+ * <p>An {@code index} is an event's position in the timeline, and a {@code peer} is a node's
+ * number.
+ */
 public final class Disks {
-  private static final Entry NOTHING = new Entry("", null, null, -1);
-  private static final int LAST_ITEMS = 3;
+  private static final Entry ABSENT = new Entry("", null, null, -1);
+
+  /** A description of a list shows only this many of its last items. */
+  private static final int MAX_LIST_ITEMS = 3;
 
   private final List<TraceEvent> events;
   private final Map<Integer, PeerDiskState> disksByPeer = new HashMap<>();
-  private final Set<Integer> lost;
+
+  /** The event ids of the writes that a crash undoes. */
+  private final Set<Integer> lostWriteIds;
 
   /** By peer, the index of the event at which it last sent a request or a reply. */
   private final ChangingValues<Integer, Integer> lastSent = new ChangingValues<>(-1);
 
   /**
-   * The state of one name on a disk.
+   * The state of one file.
    *
    * @param durable the value that survives a crash, or null if there is none
    * @param unsynced the last unsynced write or deletion, which a crash may undo, or null
@@ -48,7 +62,7 @@ public final class Disks {
       return unsynced == null ? durable : unsynced.value();
     }
 
-    /** True if that value is, or contains, another one. */
+    /** True if the latest value equals or contains {@code part}. */
     boolean holds(Value part) {
       Value value = latest();
       return value != null && value.contains(part);
@@ -57,33 +71,45 @@ public final class Disks {
 
   /** One peer's disk. */
   private static final class PeerDiskState {
-    private final ChangingValues<String, Entry> entries = new ChangingValues<>(NOTHING);
-    private final List<Disk> open = new ArrayList<>();
+    private final ChangingValues<String, Entry> entries = new ChangingValues<>(ABSENT);
+    private final List<Disk> unsyncedWrites = new ArrayList<>();
 
-    void see(int index, Disk disk) {
-      if (disk.op() == DiskOp.SYNCED) {
-        close(index, write -> write.id() < disk.cause(), true);
-      } else if (disk.op() == DiskOp.LOST) {
-        close(index, write -> write.id() == disk.cause(), false);
-      } else if (disk.name() != null) {
-        open.add(disk);
-        change(index, disk.name(), entries.at(index, disk.name()).durable());
+    void apply(int index, Disk event) {
+      if (event.op() == DiskOp.SYNCED) {
+        // The cause of this event is the start of the sync.
+        makeDurable(index, write -> write.id() < event.cause());
+      } else if (event.op() == DiskOp.LOST) {
+        // The cause of this event is the write that is lost.
+        for (Disk write : takeUnsynced(candidate -> candidate.id() == event.cause())) {
+          String name = Objects.requireNonNull(write.name());
+          updateEntry(index, name, entries.at(index, name).durable());
+        }
+      } else if (event.name() != null) {
+        unsyncedWrites.add(event);
+        updateEntry(index, event.name(), entries.at(index, event.name()).durable());
       }
     }
 
-    /** Resolves the matching unsynced writes: they either become durable or are lost. */
-    void close(int index, Predicate<Disk> which, boolean survive) {
-      List<Disk> closed = open.stream().filter(which).toList();
-      open.removeAll(closed);
-      for (Disk write : closed) {
-        String name = Objects.requireNonNull(write.name());
-        change(index, name, survive ? write.value() : entries.at(index, name).durable());
+    void makeDurable(int index, Predicate<Disk> filter) {
+      for (Disk write : takeUnsynced(filter)) {
+        updateEntry(index, Objects.requireNonNull(write.name()), write.value());
       }
     }
 
-    private void change(int index, String name, @Nullable Value safe) {
-      Disk last = open.stream().filter(w -> name.equals(w.name())).reduce((a, b) -> b).orElse(null);
-      entries.set(index, name, new Entry(name, safe, last, index));
+    /** Removes and returns the matching unsynced writes. */
+    private List<Disk> takeUnsynced(Predicate<Disk> filter) {
+      List<Disk> taken = unsyncedWrites.stream().filter(filter).toList();
+      unsyncedWrites.removeAll(taken);
+      return taken;
+    }
+
+    private void updateEntry(int index, String name, @Nullable Value durable) {
+      Disk lastUnsynced =
+          unsyncedWrites.stream()
+              .filter(write -> name.equals(write.name()))
+              .reduce((earlier, later) -> later)
+              .orElse(null);
+      entries.set(index, name, new Entry(name, durable, lastUnsynced, index));
     }
   }
 
@@ -94,12 +120,12 @@ public final class Disks {
   private Disks(Timeline timeline) {
     events = timeline.trace().events();
     Stream<Disk> losses = RunIndex.all(events, Disk.class).filter(disk -> disk.op() == DiskOp.LOST);
-    lost = losses.map(Disk::cause).collect(Collectors.toSet());
+    lostWriteIds = losses.map(Disk::cause).collect(Collectors.toSet());
     for (int i = 0; i < events.size(); i++) {
       if (events.get(i) instanceof Disk disk) {
-        disksByPeer.computeIfAbsent(disk.peer(), peer -> new PeerDiskState()).see(i, disk);
+        disksByPeer.computeIfAbsent(disk.peer(), peer -> new PeerDiskState()).apply(i, disk);
       } else if (events.get(i) instanceof Kill kill && disksByPeer.containsKey(kill.peer())) {
-        disksByPeer.get(kill.peer()).close(i, write -> !lost.contains(write.id()), true);
+        disksByPeer.get(kill.peer()).makeDurable(i, write -> !lostWriteIds.contains(write.id()));
       } else if (timeline.carries(i) != null) {
         lastSent.set(i, timeline.lane(i), i);
       }
@@ -111,7 +137,10 @@ public final class Disks {
     return !disksByPeer.isEmpty();
   }
 
-  /** The index of the last disk event that directly follows an event and is caused by it. */
+  /**
+   * Skips the disk and logging events that directly follow an event and are caused by it. Returns
+   * the index of the last of them, or {@code index} if there are none.
+   */
   public int afterWrites(int index) {
     int last = index;
     while (last + 1 < events.size()
@@ -128,39 +157,41 @@ public final class Disks {
 
   /** The records that a write or deletion replaces, and that are nowhere else on that disk. */
   Set<Value> removed(int index, Disk change) {
-    Set<Value> gone = new HashSet<>();
+    Set<Value> removed = new HashSet<>();
     Entry old =
         Objects.requireNonNull(disksByPeer.get(change.peer()))
             .entries
             .at(index - 1, Objects.requireNonNull(change.name()));
-    Records.within(old.latest(), Value.Struct.class).forEach(gone::add);
-    if (!gone.isEmpty()) {
+    Records.within(old.latest(), Value.Struct.class).forEach(removed::add);
+    if (!removed.isEmpty()) {
       at(index, change.peer())
           .forEach(
-              entry -> Records.within(entry.latest(), Value.Struct.class).forEach(gone::remove));
+              entry -> Records.within(entry.latest(), Value.Struct.class).forEach(removed::remove));
     }
-    return gone;
+    return removed;
   }
 
   /** True for a write that a crash undid. */
   public boolean isUndone(TraceEvent event) {
-    return lost.contains(event.id());
+    return lostWriteIds.contains(event.id());
   }
 
-  /** True if the event is a crash that erases the peer's memory, rather than only pausing it. */
+  /**
+   * True if the event is a crash that erases the peer's memory. A test may also restart a peer with
+   * its memory intact. A peer that never restarts counts as erased if it uses its disk.
+   */
   public boolean forgets(int index) {
     return events.get(index) instanceof Kill kill
         && RunIndex.all(events.subList(index, events.size()), Restart.class)
-            .filter(back -> back.peer() == kill.peer())
+            .filter(restart -> restart.peer() == kill.peer())
             .findFirst()
-            .map(back -> !back.memory())
+            .map(restart -> !restart.memory())
             .orElse(disksByPeer.containsKey(kill.peer()));
   }
 
   /**
-   * Describes the writes that no message of a server can have reported yet: the difference between
-   * its disk now and the durable state at its last send. For a record, lists only the changed
-   * fields.
+   * Describes what a server has written but can't have revealed in a message yet. This is the
+   * difference between its disk now and its durable state when it last sent a message.
    *
    * @return a text such as {@code current term 5}, latest change first; "" if nothing differs
    */
@@ -171,7 +202,7 @@ public final class Disks {
     return at(index, peer).stream()
         .filter(entry -> entry.latest() != null)
         .map(entry -> difference(entry, entries.at(sent, entry.name()).durable()))
-        .filter(words -> !words.isEmpty())
+        .filter(text -> !text.isEmpty())
         .collect(Collectors.joining(", "));
   }
 
@@ -182,22 +213,24 @@ public final class Disks {
       return entry.name() + ": deleted";
     }
     Stream<Value.Field> fields =
-        now.equals(before) ? Stream.of() : changed(entry.name(), now, before);
+        now.equals(before) ? Stream.of() : changedFields(entry.name(), now, before);
     return fields.map(Disks::describeField).collect(Collectors.joining(", "));
   }
 
-  private static Stream<Value.Field> changed(String name, Value now, @Nullable Value before) {
+  /** The changed fields of a record. Other values, and records that a lab labels, are one field. */
+  private static Stream<Value.Field> changedFields(String name, Value now, @Nullable Value before) {
     if (!(now instanceof Value.Struct record) || Words.template(record).isPresent()) {
       return Stream.of(new Value.Field(name, now));
     }
-    List<Value.Field> old = before instanceof Value.Struct its ? its.fields() : List.of();
+    List<Value.Field> old =
+        before instanceof Value.Struct oldRecord ? oldRecord.fields() : List.of();
     return record.fields().stream().filter(field -> !old.contains(field));
   }
 
   /** Describes a field. For a list, shows only the end, which is the part that changes. */
   private static String describeField(Value.Field field) {
     if (field.value() instanceof Value.Sequence list && !list.items().isEmpty()) {
-      int hidden = Math.max(0, list.items().size() - LAST_ITEMS);
+      int hidden = Math.max(0, list.items().size() - MAX_LIST_ITEMS);
       return list.items().stream()
           .skip(hidden)
           .map(Records::label)
@@ -208,7 +241,7 @@ public final class Disks {
         : Brief.parts(new Value.Struct("", List.of(field)));
   }
 
-  /** What a peer's disk holds right after the event at {@code index}, what changed last first. */
+  /** The files on a peer's disk right after an event, with the most recently changed first. */
   public List<Entry> at(int index, int peer) {
     ChangingValues<String, Entry> entries =
         disksByPeer.getOrDefault(peer, new PeerDiskState()).entries;

@@ -10,7 +10,9 @@ import paxoslab.trace.Sentence;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
 
-/** A violation's sentences as a diagram shows them. */
+/**
+ * Adapts the texts of a violation, which are written for a terminal report, for use in a diagram.
+ */
 public record FindingText(Finding finding, Timeline timeline) {
   /** The headline. */
   public String verdict() {
@@ -28,15 +30,15 @@ public record FindingText(Finding finding, Timeline timeline) {
   }
 
   /**
-   * Adapts a text for a diagram: removes terminal-only asides, and labels operations like their
-   * bars.
+   * Removes the remarks that only a terminal report needs, and names operations as the diagram
+   * does.
    */
-  public String forDiagram(String words) {
-    String text = finding.summary().withoutAsides(words);
-    for (ClientOperation one : Operations.of(timeline).all()) {
-      if (!one.label().isEmpty()) {
-        String call = Pattern.quote(OperationText.call(SerialReplay.call(timeline, one)));
-        text = text.replaceAll("\\b" + call, Matcher.quoteReplacement(one.label()));
+  public String forDiagram(String original) {
+    String text = finding.summary().withoutAsides(original);
+    for (ClientOperation operation : Operations.of(timeline).all()) {
+      if (!operation.label().isEmpty()) {
+        String call = Pattern.quote(OperationText.call(SerialReplay.call(timeline, operation)));
+        text = text.replaceAll("\\b" + call, Matcher.quoteReplacement(operation.label()));
       }
     }
     return Wording.asHeadline(Sentence.of(text).words());
@@ -47,12 +49,12 @@ public record FindingText(Finding finding, Timeline timeline) {
     return timeline.cached(
         this,
         () -> {
-          TreeMap<Integer, String> clauses = new TreeMap<>();
+          TreeMap<Integer, String> captions = new TreeMap<>();
           for (Finding.Step caption : finding.summary().captions()) {
-            clauses.put(timeline.indexOf(caption.event()), forDiagram(caption.text()));
+            captions.put(timeline.indexOf(caption.event()), forDiagram(caption.text()));
           }
-          clauses.remove(-1);
-          return clauses;
+          captions.remove(-1);
+          return captions;
         });
   }
 

@@ -16,11 +16,15 @@ import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
- * Tracks done() and min(): which instances each peer must keep, and which peers it is waiting for.
+ * Tracks how Paxos peers discard old instances. An application calls {@code done(seq)} when it no
+ * longer needs the instances up to {@code seq}, and its peer announces that number to the others.
+ * Once all peers are done with an instance, they may forget it, and {@code min()} rises above it.
+ *
+ * <p>An {@code index} is an event's position in the timeline, and a {@code lane} is a peer's
+ * number.
  */
 public final class ForgettingTracker {
-
-  private static final Set<String> RULES =
+  private static final Set<String> FORGETTING_RULES =
       Stream.of(
               Rules.MIN_BOUND,
               Rules.MIN_MONOTONE,
@@ -38,16 +42,16 @@ public final class ForgettingTracker {
   private final Timeline timeline;
 
   /** The index of the first event at which an application is done with an instance. */
-  private int begins = Integer.MAX_VALUE;
+  private int firstDoneIndex = Integer.MAX_VALUE;
 
   /** By lane, the last result of min(). */
   private final ChangingValues<Integer, Integer> min = new ChangingValues<>(MIN_UNKNOWN);
 
-  /** By a peer and another one, up to which instance the first knows the second to be done. */
+  /** By the pair (observer, peer), the highest done number of that peer that the observer knows. */
   private final ChangingValues<List<Integer>, Integer> done = new ChangingValues<>(TraceEvent.NONE);
 
   /** By lane, true once a peer has received a negative done number. */
-  private final ChangingValues<Integer, Boolean> negative = new ChangingValues<>(false);
+  private final ChangingValues<Integer, Boolean> receivedNegativeDone = new ChangingValues<>(false);
 
   public static ForgettingTracker of(Timeline timeline) {
     return timeline.cached(ForgettingTracker.class, () -> new ForgettingTracker(timeline));
@@ -58,12 +62,13 @@ public final class ForgettingTracker {
     for (int i = 0; i < timeline.size(); i++) {
       TraceEvent event = timeline.event(i);
       if (event instanceof TraceEvent.Call call && call.op().equals("done")) {
-        begins = Math.min(begins, i);
+        firstDoneIndex = Math.min(firstDoneIndex, i);
         recordDone(i, call.peer(), call.peer(), call.seq());
-      } else if (event instanceof TraceEvent.Deliver heard
-          && timeline.carries(timeline.sent(i)) instanceof SeqArgs says) {
-        recordDone(i, heard.to(), heard.from(), says.seq());
-        negative.set(i, heard.to(), says.seq() < 0 || negative.at(i, heard.to()));
+      } else if (event instanceof TraceEvent.Deliver delivery
+          && timeline.carries(timeline.sent(i)) instanceof SeqArgs announcement) {
+        recordDone(i, delivery.to(), delivery.from(), announcement.seq());
+        receivedNegativeDone.set(
+            i, delivery.to(), announcement.seq() < 0 || receivedNegativeDone.at(i, delivery.to()));
       } else if (event instanceof TraceEvent.Result result && result.op().equals("min")) {
         min.set(i, result.peer(), result.number());
       }
@@ -94,12 +99,15 @@ public final class ForgettingTracker {
         .mapToInt(call -> timeline.indexOf(call.id()));
   }
 
-  /** True if the run is about forgetting at an event: done and min then matter more than votes. */
+  /**
+   * True if a diagram should show done and min instead of votes. That is so after the first call of
+   * done(), unless the run violates a rule that is unrelated to forgetting.
+   */
   public boolean isTopic(int index) {
-    return index >= begins
+    return index >= firstDoneIndex
         && Findings.main(timeline.trace())
             .map(Finding::rule)
-            .filter(rule -> !RULES.contains(rule))
+            .filter(rule -> !FORGETTING_RULES.contains(rule))
             .isEmpty();
   }
 
@@ -108,8 +116,8 @@ public final class ForgettingTracker {
     return done.changes();
   }
 
-  private void recordDone(int index, int knows, int peer, int seq) {
-    List<Integer> pair = List.of(knows, peer);
+  private void recordDone(int index, int observer, int peer, int seq) {
+    List<Integer> pair = List.of(observer, peer);
     done.set(index, pair, Math.max(seq, done.at(index, pair)));
   }
 
@@ -117,40 +125,45 @@ public final class ForgettingTracker {
    * A peer's status after an event, such as {@code min 0, no done from p2}. Empty before the first
    * done(), and in runs with clients, whose operations matter more.
    */
-  public String at(int present, int lane) {
-    if (present < begins || timeline.hasClients() || timeline.killedAt(lane) <= present) {
+  public String at(int index, int lane) {
+    if (index < firstDoneIndex || timeline.hasClients() || timeline.killedAt(lane) <= index) {
       return "";
     }
-    int keeps = Math.max(0, min(present, lane));
-    List<String> silent =
+    int lowestKept = Math.max(0, min(index, lane));
+    List<String> awaitedPeers =
         timeline.peerLanes().stream()
-            .filter(peer -> peer != lane && done.at(present, List.of(lane, peer)) < keeps)
-            .filter(peer -> !isArriving(present, peer, lane, keeps))
+            .filter(peer -> peer != lane && done.at(index, List.of(lane, peer)) < lowestKept)
+            .filter(peer -> !isArriving(index, peer, lane, lowestKept))
             .map(timeline::laneName)
             .toList();
     // If min is above 0, every peer has already reported done for the lower instances.
-    String missing = keeps > 0 || negative.at(present, lane) ? "done > " + (keeps - 1) : "done";
+    String missing =
+        lowestKept > 0 || receivedNegativeDone.at(index, lane)
+            ? "done > " + (lowestKept - 1)
+            : "done";
     boolean knowsAny =
-        done(present, lane) >= keeps || silent.size() < timeline.peerLanes().size() - 1;
-    boolean some = !silent.isEmpty() && knowsAny;
-    String waits = some ? "no %s from %s".formatted(missing, Names.listed(silent)) : "";
-    if (isTopic(present) || min(present, lane) == MIN_UNKNOWN) {
-      return waits; // The columns show min, or it is unknown.
+        done(index, lane) >= lowestKept || awaitedPeers.size() < timeline.peerLanes().size() - 1;
+    boolean isWaiting = !awaitedPeers.isEmpty() && knowsAny;
+    String waitText =
+        isWaiting ? "no %s from %s".formatted(missing, Names.listed(awaitedPeers)) : "";
+    if (isTopic(index) || min(index, lane) == MIN_UNKNOWN) {
+      return waitText; // The columns show min, or it is unknown.
     }
-    return "min " + min(present, lane) + (waits.isEmpty() ? "" : ", " + waits);
+    return "min " + min(index, lane) + (waitText.isEmpty() ? "" : ", " + waitText);
   }
 
-  /** A done number that is in flight and will arrive would be mistaken for a missing one. */
-  private boolean isArriving(int present, int from, int to, int least) {
-    return timeline.arrows().crossing(present, present).stream()
+  /** True if a sufficient done number is in flight and will arrive, so that it isn't missing. */
+  private boolean isArriving(int index, int from, int to, int minInstance) {
+    return timeline.arrows().crossing(index, index).stream()
         .filter(arrow -> arrow.from() == from && arrow.to() == to)
-        .filter(arrow -> arrow.isHeard() && arrow.isUnderWay(present))
+        .filter(arrow -> arrow.isHeard() && arrow.isUnderWay(index))
         .anyMatch(
             arrow ->
-                timeline.carries(arrow.start()) instanceof SeqArgs says && says.seq() >= least);
+                timeline.carries(arrow.start()) instanceof SeqArgs announcement
+                    && announcement.seq() >= minInstance);
   }
 
-  /** True where a peer may forget more than before. */
+  /** True for a result of min() above 0, which means that the peer has forgotten instances. */
   public static boolean isRise(TraceEvent.Result result) {
     return result.op().equals("min") && result.number() > 0;
   }

@@ -13,28 +13,31 @@ import paxoslab.wire.Words;
 /**
  * A shard move, as parsed from a request.
  *
+ * @param parts the numbers of the shards
  * @param to the number of the receiving group
  * @param numbers all numeric fields of the request, such as the configuration number; they
  *     distinguish a late duplicate from a later move of the same shards
  */
 record Handover(List<Integer> parts, int to, List<Value> numbers) {
-  /** Separates parts and next owner in a template of {@link Parts#moves}. */
+  /** Separates the shards from their next owner in a template of {@link Parts#moves}. */
   private static final String TO = " to ";
 
   /** Empty for a request that moves nothing. */
-  static Optional<Handover> of(LabRequest request, Parts declared, ToIntFunction<String> group) {
+  static Optional<Handover> of(
+      LabRequest request, Parts declared, ToIntFunction<String> groupByName) {
     return declared.moves().entrySet().stream()
         .filter(move -> move.getKey().getSimpleName().equals(Messages.name(request)))
         .map(Map.Entry::getValue)
         .filter(template -> template.contains(TO))
-        .map(template -> of(template, request.body(), group))
+        .map(template -> parse(template, request.body(), groupByName))
         .findFirst();
   }
 
-  private static Handover of(String template, Value.Struct request, ToIntFunction<String> group) {
-    int to = template.lastIndexOf(TO);
+  private static Handover parse(
+      String template, Value.Struct request, ToIntFunction<String> groupByName) {
+    int separator = template.lastIndexOf(TO);
     List<Integer> moved =
-        Words.values(template.substring(0, to), request).stream()
+        Words.values(template.substring(0, separator), request).stream()
             .map(value -> value instanceof Value.Scalar scalar ? scalar.boxed() : value)
             .filter(Number.class::isInstance)
             .map(number -> ((Number) number).intValue())
@@ -44,7 +47,7 @@ record Handover(List<Integer> parts, int to, List<Value> numbers) {
             .map(Value.Field::value)
             .filter(Value.Scalar.class::isInstance)
             .toList();
-    String next = Words.fill(template.substring(to + TO.length()), request);
-    return new Handover(moved, group.applyAsInt(next), numbers);
+    String nextOwner = Words.fill(template.substring(separator + TO.length()), request);
+    return new Handover(moved, groupByName.applyAsInt(nextOwner), numbers);
   }
 }

@@ -15,52 +15,59 @@ import paxoslab.visualizer.playback.state.Roles.Role;
 import paxoslab.wire.Value;
 
 /**
- * Extracts the leader from a lab's messages, using the lab's declaration. Without one, it guesses:
- * a field such as {@code primary} or {@code leaderId} names the leader, and a view or term field in
- * the same record gives the number.
+ * Reads from a message who leads, and in which <i>epoch</i> (a term, view or ballot). A lab
+ * declares this with templates such as {@code {leaderId} leads term {term}} or {@code asks to lead
+ * ballot {ballot}}. If it declares no leaders, this class guesses from field names: a field such as
+ * {@code primary} or {@code leaderId} names the leader, and one such as {@code view} or {@code
+ * term} gives the epoch.
  */
 final class LeaderFields {
-  private static final Pattern WHO = Pattern.compile("(primary|leader|master|coordinator)(Id)?");
-  private static final Pattern WHEN = Pattern.compile("(term|view|epoch|number|round)(Number)?");
+  private static final Pattern LEADER_FIELD =
+      Pattern.compile("(primary|leader|master|coordinator)(Id)?");
+  private static final Pattern EPOCH_FIELD =
+      Pattern.compile("(term|view|epoch|number|round)(Number)?");
 
-  private final Map<String, Optional<Sentence>> sentences = new TreeMap<>();
-  private final boolean declared;
+  /** The template of each record type; an empty one if the type is known to name no leader. */
+  private final Map<String, Optional<LeaderTemplate>> templates = new TreeMap<>();
 
-  /** By the type of a request that starts an election, the match that names its number field. */
+  private final boolean hasDeclarations;
+
+  /** For each type of vote request, a match whose groups are the epoch's name and its field. */
   private final Map<String, MatchResult> candidacies = new TreeMap<>();
 
   /**
    * The fields through which a record names the leader.
    *
-   * @param who the field with the leader's name; "" if the sender is the leader
+   * @param leaderField the field with the leader's name; "" if the sender is the leader
    * @param title the title, such as {@code primary of view}
    * @param verb {@code "is "} if that precedes the title, else ""
-   * @param time the name of the epoch: {@code view} or {@code term}
-   * @param number the field with the epoch's number
+   * @param epochName the name of the epoch: {@code view} or {@code term}
+   * @param epochField the field with the epoch's number
    */
-  private record Sentence(String who, String title, String verb, String time, String number) {
+  private record LeaderTemplate(
+      String leaderField, String title, String verb, String epochName, String epochField) {
     @Nullable Value leader(Value.Struct record, String sender) {
-      return who.isEmpty() ? new Value.Text(sender) : Records.part(record, who);
+      return leaderField.isEmpty() ? new Value.Text(sender) : Records.part(record, leaderField);
     }
 
-    Role leader(int n) {
-      return new Role(title + " " + n, verb + title + " " + n, time, n);
+    Role leaderRole(int epoch) {
+      return new Role(title + " " + epoch, verb + title + " " + epoch, epochName, epoch);
     }
   }
 
   LeaderFields(Optional<Lab> lab) {
     lab.map(Lab::leaders)
         .orElse(Map.of())
-        .forEach((type, words) -> declare(type.getSimpleName(), words));
-    this.declared = !sentences.isEmpty();
+        .forEach((type, declaration) -> declare(type.getSimpleName(), declaration));
+    this.hasDeclarations = !templates.isEmpty();
   }
 
-  private void declare(String type, String words) {
-    Matcher candidacy = Sentences.CANDIDATE.matcher(words);
+  private void declare(String type, String declaration) {
+    Matcher candidacy = Sentences.CANDIDATE.matcher(declaration);
     if (candidacy.matches()) {
       candidacies.put(type, candidacy.toMatchResult());
     } else {
-      sentences.put(type, sentence(words));
+      templates.put(type, parseTemplate(declaration));
     }
   }
 
@@ -77,17 +84,20 @@ final class LeaderFields {
   boolean namesLeader(@Nullable Record message) {
     return Records.within(Records.body(message), Value.Struct.class)
         .anyMatch(
-            its -> sentences.getOrDefault(Records.simpleName(its), Optional.empty()).isPresent());
+            record ->
+                templates.getOrDefault(Records.simpleName(record), Optional.empty()).isPresent());
   }
 
-  /** In a record that names the leader, the other field that names this server. */
+  /**
+   * The field, such as {@code backup}, that names this server in a record that names the leader.
+   */
   Optional<String> post(String server, @Nullable Record message) {
     for (Value.Struct record : Records.within(Records.body(message), Value.Struct.class).toList()) {
-      Sentence sentence =
-          sentences.getOrDefault(Records.simpleName(record), Optional.empty()).orElse(null);
+      LeaderTemplate template =
+          templates.getOrDefault(Records.simpleName(record), Optional.empty()).orElse(null);
       for (Value.Field field : record.fields()) {
-        if (sentence != null
-            && !field.name().equals(sentence.who())
+        if (template != null
+            && !field.name().equals(template.leaderField())
             && field.value().equals(new Value.Text(server))) {
           return Optional.of(field.name());
         }
@@ -96,14 +106,17 @@ final class LeaderFields {
     return Optional.empty();
   }
 
-  private static Optional<Sentence> sentence(String words) {
-    Matcher parts = Sentences.LEADER.matcher(words);
+  private static Optional<LeaderTemplate> parseTemplate(String declaration) {
+    Matcher parts = Sentences.LEADER.matcher(declaration);
     if (!parts.matches()) {
       return Optional.empty();
     }
-    String who = Objects.requireNonNullElse(parts.group(1), "");
-    String verb = words.substring(who.isEmpty() ? 0 : parts.end(1) + "} ".length(), parts.start(2));
-    return Optional.of(new Sentence(who, parts.group(2), verb, parts.group(3), parts.group(4)));
+    String leaderField = Objects.requireNonNullElse(parts.group(1), "");
+    String verb =
+        declaration.substring(
+            leaderField.isEmpty() ? 0 : parts.end(1) + "} ".length(), parts.start(2));
+    return Optional.of(
+        new LeaderTemplate(leaderField, parts.group(2), verb, parts.group(3), parts.group(4)));
   }
 
   /** A server's role after it sends or receives a message. The highest view or term wins. */
@@ -120,45 +133,58 @@ final class LeaderFields {
     MatchResult candidacy = candidacies.get(type);
     if (candidacy != null) {
       return Records.number(record, candidacy.group(2))
-          .filter(n -> n > known.number())
-          .map(n -> Role.follower(candidacy.group(1), n));
+          .filter(epoch -> epoch > known.number())
+          .map(epoch -> Role.follower(candidacy.group(1), epoch));
     }
-    if (!declared) {
-      sentences.computeIfAbsent(type, any -> guess(type, record));
+    if (!hasDeclarations) {
+      templates.computeIfAbsent(type, any -> guess(type, record));
     }
-    Sentence sentence = sentences.getOrDefault(type, Optional.empty()).orElse(null);
-    if (sentence != null && sentence.leader(record, sender) instanceof Value.Text who) {
-      boolean own = who.text().equals(server);
-      return Records.number(record, sentence.number())
-          .filter(n -> n > known.number() || (n == known.number() && !who.text().isEmpty()))
-          .map(n -> own ? sentence.leader(n) : Role.follower(sentence.time(), n));
+    LeaderTemplate template = templates.getOrDefault(type, Optional.empty()).orElse(null);
+    if (template != null && template.leader(record, sender) instanceof Value.Text leaderName) {
+      boolean isLeader = leaderName.text().equals(server);
+      return Records.number(record, template.epochField())
+          .filter(
+              epoch ->
+                  epoch > known.number()
+                      || (epoch == known.number() && !leaderName.text().isEmpty()))
+          .map(
+              epoch ->
+                  isLeader
+                      ? template.leaderRole(epoch)
+                      : Role.follower(template.epochName(), epoch));
     }
-    // A candidate's request has the term, too.
-    return sentences.values().stream()
+    // Any other record may also reveal a later epoch, in a field such as "term".
+    return templates.values().stream()
         .flatMap(Optional::stream)
-        .map(Sentence::time)
-        .flatMap(time -> Records.number(record, time).map(n -> Role.follower(time, n)).stream())
+        .map(LeaderTemplate::epochName)
+        .flatMap(
+            epochName ->
+                Records.number(record, epochName)
+                    .map(epoch -> Role.follower(epochName, epoch))
+                    .stream())
         .findFirst()
         .filter(role -> role.number() > known.number());
   }
 
-  private static Optional<Sentence> guess(String type, Value.Struct record) {
-    String who = "";
+  private static Optional<LeaderTemplate> guess(String type, Value.Struct record) {
+    String leaderField = "";
     String leaderTitle = "";
-    String number = "";
+    String epochField = "";
     for (Value.Field field : record.fields()) {
-      Matcher leader = WHO.matcher(field.name());
+      Matcher leader = LEADER_FIELD.matcher(field.name());
       if (leader.matches() && field.value() instanceof Value.Text) {
-        who = field.name();
+        leaderField = field.name();
         leaderTitle = leader.group(1);
-      } else if (number.isEmpty() && WHEN.matcher(field.name()).matches()) {
-        number = Records.number(record, field.name()).isPresent() ? field.name() : "";
+      } else if (epochField.isEmpty() && EPOCH_FIELD.matcher(field.name()).matches()) {
+        epochField = Records.number(record, field.name()).isPresent() ? field.name() : "";
       }
     }
     // A field called "number" takes its meaning from the record's name, as in View.number.
-    String time = number.equals("number") ? type.toLowerCase(Locale.ROOT) : number;
-    return who.isEmpty() || number.isEmpty()
+    String epochName = epochField.equals("number") ? type.toLowerCase(Locale.ROOT) : epochField;
+    return leaderField.isEmpty() || epochField.isEmpty()
         ? Optional.empty()
-        : Optional.of(new Sentence(who, leaderTitle + " of " + time, "is ", time, number));
+        : Optional.of(
+            new LeaderTemplate(
+                leaderField, leaderTitle + " of " + epochName, "is ", epochName, epochField));
   }
 }

@@ -3,7 +3,6 @@ package paxoslab.visualizer.playback.state;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.MatchResult;
@@ -18,21 +17,37 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.wire.Value;
 
 /**
- * Fills a {@link ServerLog} from one source, which the legend names: what the servers write to
- * their disks if {@link SavedLogs} can read that, or else what they send and acknowledge.
+ * Fills a {@link ServerLog} from the events of a run, for protocols such as Raft. A trace doesn't
+ * show a server's memory, so its log comes from one of two sources. If {@link SavedLogs} recognizes
+ * the log in the servers' disk writes, those are used. Otherwise a server is assumed to have the
+ * entries that it sends or acknowledges. Commit indexes always come from messages.
+ *
+ * <p>The lab declares which requests carry entries, with a template such as {@code log {entries}
+ * after {prevLogIndex}, {leaderCommit} committed}. A <i>scripted</i> server is one that the test
+ * controls. It has no disk, so its log always comes from messages.
+ *
+ * <p>An {@code index} is an event's position in the timeline, and a {@code lane} is a node's
+ * number.
  */
 final class LogColumns {
+  // The groups of Sentences.COLUMN that name a request's fields.
+  private static final int ENTRIES_GROUP = 2;
+  private static final int PREVIOUS_INDEX_GROUP = 4;
+  private static final int COMMIT_INDEX_GROUP = 5;
+
   private final Timeline timeline;
   private final ServerLog log;
 
-  /** By the type of a request with entries, its match of {@link Sentences#COLUMN}. */
-  private final Map<String, MatchResult> carried;
+  /** For each type of request with entries, its template as matched by {@link Sentences#COLUMN}. */
+  private final Map<String, MatchResult> templates;
 
   /** By the type of a snapshot record, the field that counts the entries it covers. */
-  private final Map<String, String> snapshots;
+  private final Map<String, String> snapshotFields;
 
-  private final @Nullable SavedLogs saved;
-  private final Set<String> scripted = new HashSet<>();
+  /** Reads logs from disk writes; null if the servers don't save them in a recognizable form. */
+  private final @Nullable SavedLogs savedLogs;
+
+  private final Set<String> scriptedServers = new HashSet<>();
 
   /**
    * The entries in a request.
@@ -40,7 +55,7 @@ final class LogColumns {
    * @param before how many entries come before them
    * @param committed the sender's commit index; empty if the lab declares none
    */
-  private record Span(int before, List<Value> entries, Optional<Integer> committed) {
+  private record SentEntries(int before, List<Value> entries, Optional<Integer> committed) {
     int end() {
       return before + entries.size();
     }
@@ -49,156 +64,186 @@ final class LogColumns {
   LogColumns(
       Timeline timeline,
       ServerLog log,
-      Map<String, MatchResult> carried,
-      Map<String, String> snapshots,
+      Map<String, MatchResult> templates,
+      Map<String, String> snapshotFields,
       Set<String> entryTypes) {
     this.timeline = timeline;
     this.log = log;
-    this.carried = carried;
-    this.snapshots = snapshots;
+    this.templates = templates;
+    this.snapshotFields = snapshotFields;
     RunIndex.all(timeline.trace().events(), TraceEvent.Note.class)
-        .forEach(note -> scripted.addAll(note.scripted()));
+        .forEach(note -> scriptedServers.addAll(note.scripted()));
     Set<Value> sent = new HashSet<>();
-    RunIndex.all(carried.isEmpty() ? List.of() : timeline.trace().events(), TraceEvent.Send.class)
-        .flatMap(send -> Stream.ofNullable(span((Record) send.msg())))
-        .forEach(span -> sent.addAll(span.entries()));
-    this.saved =
-        SavedLogs.of(timeline, entryTypes, value -> inSnapshot(value).isPresent(), sent::contains)
+    RunIndex.all(templates.isEmpty() ? List.of() : timeline.trace().events(), TraceEvent.Send.class)
+        .flatMap(send -> Stream.ofNullable(entriesIn((Record) send.msg())))
+        .forEach(carried -> sent.addAll(carried.entries()));
+    this.savedLogs =
+        SavedLogs.of(
+                timeline, entryTypes, value -> snapshotLength(value).isPresent(), sent::contains)
             .orElse(null);
   }
 
-  /** A scripted server has no disk. */
+  /** True if a server's log comes from its disk writes. */
   boolean isFromDisk(int lane) {
-    return saved != null && !scripted.contains(timeline.laneName(lane));
+    return savedLogs != null && !scriptedServers.contains(timeline.laneName(lane));
   }
 
-  /** True if the log of one of the solution's servers is only inferred from its messages. */
+  /** True if a log without slots comes only from messages, although its server isn't scripted. */
   boolean isInferred(int lane) {
-    return saved == null && !log.hasSlots() && !scripted.contains(timeline.laneName(lane));
+    return savedLogs == null
+        && !log.hasSlots()
+        && !scriptedServers.contains(timeline.laneName(lane));
   }
 
   /** True for a request with an empty list of entries. */
   boolean isEmpty(Record message) {
-    Span span = span(message);
-    return span != null && span.entries().isEmpty();
+    SentEntries carried = entriesIn(message);
+    return carried != null && carried.entries().isEmpty();
   }
 
+  /** Updates the log for one event. Call this for all events, in order. */
   void see(int index) {
     TraceEvent event = timeline.event(index);
     if (event instanceof TraceEvent.Send send) {
-      Span sent = span((Record) send.msg());
-      if (sent != null && !timeline.isClient(send.from())) {
-        claim(index, send.from(), send.from(), sent);
-        // A script sends stale requests on purpose.
-        boolean script = scripted.contains(timeline.laneName(send.from()));
-        int least = script ? log.committed(index, send.from()) : Integer.MIN_VALUE;
-        sent.committed().ifPresent(n -> log.commit(index, send.from(), Math.max(least, n), true));
-      } else if (scripted.contains(timeline.laneName(send.from()))) {
-        // A receiver's snapshot takes its entries from a server that had it first.
-        inSnapshot(Records.body((Record) send.msg()))
-            .filter(count -> count > log.inSnapshot(index, send.from()))
-            .ifPresent(count -> log.snapshot(index, send.from(), count));
-      }
-    } else if (event instanceof TraceEvent.Deliver got) {
-      receive(index, got);
-      install(index, got);
+      onSend(index, send);
+    } else if (event instanceof TraceEvent.Deliver delivery) {
+      onEntriesDelivered(index, delivery);
+      onSnapshotDelivered(index, delivery);
     } else if (event instanceof TraceEvent.Reply reply && Replies.isOk(reply.msg())) {
-      Value.Struct asked = Records.body((Record) timeline.matter().asked(index));
-      if (asked != null && timeline.isClient(reply.to())) {
-        int term = Roles.of(timeline).at(index, reply.from()).number();
-        RequestedOperation.id(asked)
-            .ifPresent(id -> log.answer(index, reply.from(), id, timeline.peerLanes(), term));
-      }
+      onSuccessfulReply(index, reply);
     } else if (event instanceof TraceEvent.Disk write && write.op() == TraceEvent.DiskOp.WRITE) {
-      write(index, write);
+      onWrite(index, write);
     } else if (event instanceof TraceEvent.Kill kill && Disks.of(timeline).forgets(index)) {
-      crash(index, kill);
+      onCrash(index, kill);
     }
   }
 
-  private void claim(int index, int lane, int source, Span span) {
-    if (!isFromDisk(lane)) {
-      log.put(index, lane, source, span.before(), span.entries());
+  private void onSend(int index, TraceEvent.Send send) {
+    int sender = send.from();
+    boolean isScripted = scriptedServers.contains(timeline.laneName(sender));
+    SentEntries sent = entriesIn((Record) send.msg());
+    if (sent != null && !timeline.isClient(sender)) {
+      inferEntries(index, sender, sender, sent);
+      // A scripted server sends stale requests on purpose, so they don't lower its commit index.
+      int minCommit = isScripted ? log.committed(index, sender) : Integer.MIN_VALUE;
+      sent.committed()
+          .ifPresent(count -> log.announceCommit(index, sender, Math.max(minCommit, count)));
+    } else if (isScripted) {
+      // Record the sender's snapshot, so that the receiver's log can copy its entries.
+      snapshotLength(Records.body((Record) send.msg()))
+          .filter(count -> count > log.inSnapshot(index, sender))
+          .ifPresent(count -> log.snapshot(index, sender, count));
+    }
+  }
+
+  /** A reply to a client may show that the operation's entry is committed. */
+  private void onSuccessfulReply(int index, TraceEvent.Reply reply) {
+    Value.Struct request = Records.body((Record) timeline.matter().asked(index));
+    if (request != null && timeline.isClient(reply.to())) {
+      int term = Roles.of(timeline).at(index, reply.from()).number();
+      RequestedOperation.id(request)
+          .ifPresent(id -> log.answer(index, reply.from(), id, timeline.peerLanes(), term));
     }
   }
 
   /**
-   * Entries count from their arrival: a server may reply to a client before it acknowledges them.
+   * Adds the entries of a message from {@code source} to a log, unless that log comes from disk.
    */
-  private void receive(int index, TraceEvent.Deliver got) {
-    Span sent = span(timeline.carries(timeline.sent(index)));
+  private void inferEntries(int index, int lane, int source, SentEntries carried) {
+    if (!isFromDisk(lane)) {
+      log.put(index, lane, source, carried.before(), carried.entries());
+    }
+  }
+
+  /**
+   * Applies a request that its receiver will acknowledge. The entries count from their arrival,
+   * because the server may reply to a client before it sends that acknowledgement.
+   */
+  private void onEntriesDelivered(int index, TraceEvent.Deliver delivery) {
+    SentEntries sent = entriesIn(timeline.carries(timeline.sent(index)));
     if (sent != null && timeline.answer(index).filter(r -> Replies.isOk(r.msg())).isPresent()) {
-      claim(index, got.to(), got.from(), sent);
+      inferEntries(index, delivery.to(), delivery.from(), sent);
       // The server's entries beyond the request's last one may be stale.
       sent.committed()
-          .ifPresent(count -> log.commit(index, got.to(), Math.min(count, sent.end()), false));
+          .ifPresent(count -> log.learnCommit(index, delivery.to(), Math.min(count, sent.end())));
     }
   }
 
-  /** A scripted server writes nothing, but takes a longer snapshot unless its sender is stale. */
-  private void install(int index, TraceEvent.Deliver got) {
+  /**
+   * Assumes that a scripted server installs a snapshot longer than its log, unless the term is old.
+   */
+  private void onSnapshotDelivered(int index, TraceEvent.Deliver delivery) {
     int sent = timeline.sent(index);
-    if (scripted.contains(timeline.laneName(got.to())) && sent >= 0) {
+    if (scriptedServers.contains(timeline.laneName(delivery.to())) && sent >= 0) {
       Roles roles = Roles.of(timeline);
-      boolean stale = roles.numberOf(sent, timeline) < roles.at(index, got.to()).number();
-      inSnapshot(Records.body(timeline.carries(sent)))
-          .filter(count -> !stale && count > log.at(index, got.to()).size())
-          .ifPresent(count -> log.snapshot(index, got.to(), count));
+      boolean stale = roles.numberOf(sent, timeline) < roles.at(index, delivery.to()).number();
+      snapshotLength(Records.body(timeline.carries(sent)))
+          .filter(count -> !stale && count > log.at(index, delivery.to()).size())
+          .ifPresent(count -> log.snapshot(index, delivery.to(), count));
     }
   }
 
-  private void write(int index, TraceEvent.Disk write) {
+  private void onWrite(int index, TraceEvent.Disk write) {
     int lane = write.peer();
-    inSnapshot(write.value())
+    snapshotLength(write.value())
         .filter(count -> count != log.inSnapshot(index, lane))
         .ifPresent(count -> log.snapshot(index, lane, count));
-    if (saved != null && saved.name().equals(write.name())) {
-      // A step's first change belongs to the message that caused it, where a diagram labels it.
+    if (savedLogs != null && savedLogs.name().equals(write.name())) {
+      // Date a handler's first change back to the event that triggered it, where a diagram labels
+      // it.
       int cause = timeline.cause(index);
-      boolean first =
+      boolean isFirstChange =
           cause >= 0
               && timeline.time(cause) == timeline.time(index)
               && log.at(cause - 1, lane).equals(log.at(index, lane))
               && log.inSnapshot(cause - 1, lane) == log.inSnapshot(index, lane);
-      log.replace(first ? cause : index, lane, saved.entries(write.value()));
+      log.replace(isFirstChange ? cause : index, lane, savedLogs.entries(write.value()));
     }
   }
 
-  private void crash(int index, TraceEvent.Kill kill) {
+  /** Resets a crashed server's log and snapshot to what is durable on its disk. */
+  private void onCrash(int index, TraceEvent.Kill kill) {
     List<Disks.Entry> disk = Disks.of(timeline).at(index, kill.peer());
     if (!isFromDisk(kill.peer()) && !timeline.run().comesBack(kill)) {
-      return;
+      return; // Keep showing the last known log of a server that never restarts.
     }
-    IntStream counts = disk.stream().mapToInt(entry -> inSnapshot(entry.durable()).orElse(0));
+    IntStream counts = disk.stream().mapToInt(entry -> snapshotLength(entry.durable()).orElse(0));
     log.snapshot(index, kill.peer(), counts.max().orElse(0));
-    if (saved == null) {
+    if (savedLogs == null) {
       log.crash(index, kill.peer(), disk);
     } else {
-      String name = saved.name();
+      String name = savedLogs.name();
       var file = disk.stream().filter(entry -> entry.name().equals(name)).findFirst();
-      log.replace(index, kill.peer(), saved.entries(file.map(Disks.Entry::durable).orElse(null)));
+      log.replace(
+          index, kill.peer(), savedLogs.entries(file.map(Disks.Entry::durable).orElse(null)));
     }
   }
 
   /** The entries in a message; null unless it continues a log. */
-  private @Nullable Span span(@Nullable Record message) {
+  private @Nullable SentEntries entriesIn(@Nullable Record message) {
     Value.Struct body = Records.body(message);
-    MatchResult form = body == null ? null : carried.get(Value.shortType(body.type()));
+    MatchResult template = body == null ? null : templates.get(Value.shortType(body.type()));
     if (body == null
-        || form == null
-        || !(Records.part(body, form.group(2)) instanceof Value.Sequence entries)) {
+        || template == null
+        || !(Records.part(body, template.group(ENTRIES_GROUP)) instanceof Value.Sequence entries)) {
       return null;
     }
-    return new Span(
-        Math.max(0, Records.number(body, form.group(4)).orElse(0)),
+    return new SentEntries(
+        Math.max(0, Records.number(body, template.group(PREVIOUS_INDEX_GROUP)).orElse(0)),
         entries.items(),
-        Records.number(body, Objects.requireNonNullElse(form.group(5), "")));
+        Optional.ofNullable(template.group(COMMIT_INDEX_GROUP))
+            .flatMap(field -> Records.number(body, field)));
   }
 
-  /** How many entries the snapshot in a value stands for; empty if it holds none. */
-  private Optional<Integer> inSnapshot(@Nullable Value written) {
+  /**
+   * The number of entries that the snapshot in a value covers; empty if it contains no snapshot.
+   */
+  private Optional<Integer> snapshotLength(@Nullable Value written) {
     return Records.within(written, Value.Struct.class)
-        .map(its -> Records.number(its, snapshots.getOrDefault(Value.shortType(its.type()), "")))
+        .map(
+            record ->
+                Records.number(
+                    record, snapshotFields.getOrDefault(Value.shortType(record.type()), "")))
         .flatMap(Optional::stream)
         .filter(count -> count <= Math.max(ServerLog.MAX_ENTRIES, timeline.size()))
         .max(Integer::compare);

@@ -23,6 +23,9 @@ import paxoslab.wire.Value;
  * clients observed it. A value begins when a server replies to the operation that wrote it, or
  * knows that this write and all earlier ones are chosen.
  *
+ * <p>For the store on Paxos, the values are computed from the chosen operations. In other labs,
+ * they are the results that the writes returned, checked against a {@link SerialReplay}.
+ *
  * @param name the object's name; "" if the service has only one
  * @param values the values in order; empty if the results don't reveal them
  */
@@ -35,7 +38,11 @@ public record ObjectHistory(String name, List<Held> values) {
    * @param by the operation that wrote it; null for the initial value
    * @param again true if that operation had already taken effect once
    */
-  public record Held(String value, int from, @Nullable ClientOperation by, boolean again) {}
+  public record Held(String value, int from, @Nullable ClientOperation by, boolean again) {
+    private static Held initial(String value) {
+      return new Held(value, -1, null, false);
+    }
+  }
 
   /** The history of the object that the run's violation concerns. */
   public static ObjectHistory of(Timeline timeline) {
@@ -45,66 +52,80 @@ public record ObjectHistory(String name, List<Held> values) {
   private static ObjectHistory compute(Timeline timeline) {
     SerialReplay replay = new SerialReplay(timeline);
     String key = ViolationObjects.of(timeline).main();
-    Optional<Held> repetition = repetition(timeline);
+    Optional<Held> repetition = findRepetition(timeline);
     // If a repeated operation explains all results, the object really held those values.
-    Predicate<ClientOperation> wrong = one -> repetition.isEmpty() && one.isWrong(timeline);
+    Predicate<ClientOperation> hasWrongResult =
+        operation -> repetition.isEmpty() && operation.isWrong(timeline);
     List<Held> effects = new ArrayList<>(repetition.stream().toList());
-    // Instances may be learned in any order. In other labs, different groups' instances can't be
-    // compared.
+    // Only the store on Paxos has a single log that orders all writes.
     boolean fromLog = timeline.isPaxos();
     Map<ClientOperation, ClientOperation> logged =
         fromLog ? ServerStores.of(timeline).logged() : Map.of();
-    Map<ClientOperation, Integer> places = new HashMap<>();
-    logged.keySet().forEach(one -> places.put(one, places.size()));
-    Comparator<ClientOperation> byLog = Comparator.comparing(one -> places.getOrDefault(one, -1));
+    Map<ClientOperation, Integer> logPositions = new HashMap<>();
+    logged.keySet().forEach(operation -> logPositions.put(operation, logPositions.size()));
+    Comparator<ClientOperation> byLog =
+        Comparator.comparing(operation -> logPositions.getOrDefault(operation, -1));
     String written = "";
     int from = -1;
     List<ClientOperation> writes =
         Operations.of(timeline).on(key).stream()
-            .filter(one -> !one.isRead() && replay.effect(one) >= 0)
+            .filter(operation -> !operation.isRead() && replay.effect(operation) >= 0)
             .sorted(byLog.thenComparing(replay.order()))
             .toList();
-    for (ClientOperation one : writes) {
-      String got = wrong.test(one) ? replay.expectedResult(one) : answer(timeline, one);
-      if (!got.isEmpty()) {
-        written = logged.getOrDefault(one, one).after(written);
-        from = Math.max(from, replay.effect(one));
-        String value = fromLog ? Wording.quoted(written, Integer.MAX_VALUE) : got;
-        effects.add(new Held(value, from, one, false));
+    for (ClientOperation operation : writes) {
+      String result =
+          hasWrongResult.test(operation)
+              ? replay.expectedResult(operation)
+              : answer(timeline, operation);
+      if (!result.isEmpty()) {
+        written = logged.getOrDefault(operation, operation).after(written);
+        from = Math.max(from, replay.effect(operation));
+        String value = fromLog ? Wording.quoted(written, Integer.MAX_VALUE) : result;
+        effects.add(new Held(value, from, operation, false));
       }
     }
+    List<Held> values = distinctInOrder(fromLog ? "\"\"" : "", effects);
+    boolean resultsShowState =
+        fromLog || writes.stream().allMatch(operation -> returnsState(timeline, operation));
+    // A write without a reply may have taken effect, and replies may leave in another order.
+    boolean complete =
+        fromLog
+            || repetition.isPresent()
+            || writes.stream().filter(hasWrongResult.negate()).allMatch(replay::confirms);
+    boolean supportsViolation =
+        complete
+            && Findings.concernsResults(timeline.trace())
+            && timeline.trace().findings().stream()
+                .allMatch(finding -> agreesWithReplay(finding, timeline));
+    return new ObjectHistory(key, resultsShowState && supportsViolation ? values : List.of());
+  }
+
+  /** The initial value, followed in time order by the effects that change the value. */
+  private static List<Held> distinctInOrder(String initialValue, List<Held> effects) {
     effects.sort(Comparator.comparingInt(Held::from));
-    List<Held> values = new ArrayList<>(List.of(new Held(fromLog ? "\"\"" : "", -1, null, false)));
+    List<Held> values = new ArrayList<>(List.of(Held.initial(initialValue)));
     for (Held effect : effects) {
       if (!effect.value().equals(values.get(values.size() - 1).value())) {
         values.add(effect);
       }
     }
-    boolean observed = fromLog || writes.stream().allMatch(one -> returnsState(timeline, one));
-    // A write without a reply may have taken effect, and replies may leave in another order.
-    boolean complete =
-        fromLog
-            || repetition.isPresent()
-            || writes.stream().filter(wrong.negate()).allMatch(replay::confirms);
-    boolean proves =
-        complete
-            && Findings.concernsResults(timeline.trace())
-            && timeline.trace().findings().stream().allMatch(finding -> agrees(finding, timeline));
-    return new ObjectHistory(key, observed && proves ? values : List.of());
+    return values;
   }
 
   /**
    * False if an operation's result can't be the object's value, because it is missing or boolean.
    */
-  private static boolean returnsState(Timeline timeline, ClientOperation one) {
-    return !one.isPending()
-        && timeline.event(one.result()) instanceof TraceEvent.Result result
+  private static boolean returnsState(Timeline timeline, ClientOperation operation) {
+    return !operation.isPending()
+        && timeline.event(operation.result()) instanceof TraceEvent.Result result
         && result.value() != null
         && !(result.value() instanceof Value.Scalar scalar && scalar.boxed() instanceof Boolean);
   }
 
-  /** The second effect that a lab's violation is about, if the lab's model can place it. */
-  private static Optional<Held> repetition(Timeline timeline) {
+  /**
+   * If the violation is that an operation was executed twice, the value after the second execution.
+   */
+  private static Optional<Held> findRepetition(Timeline timeline) {
     Finding finding = Findings.main(timeline.trace()).orElse(null);
     if (finding == null || finding.kind() != Finding.Kind.REPEATED || timeline.isPaxos()) {
       return Optional.empty();
@@ -115,8 +136,8 @@ public record ObjectHistory(String name, List<Held> values) {
         .flatMap(
             wrong ->
                 ViolationObjects.blamedOperation(finding, timeline)
-                    .filter(twice -> !twice.equals(wrong))
-                    .flatMap(twice -> new SerialReplay(timeline).repetition(twice, wrong)));
+                    .filter(repeated -> !repeated.equals(wrong))
+                    .flatMap(repeated -> new SerialReplay(timeline).repetition(repeated, wrong)));
   }
 
   /** The value with which an operation took effect a second time; empty if there is none. */
@@ -125,12 +146,12 @@ public record ObjectHistory(String name, List<Held> values) {
   }
 
   /** False if the violation expects a different result than the serial replay gives. */
-  private static boolean agrees(Finding finding, Timeline timeline) {
+  private static boolean agreesWithReplay(Finding finding, Timeline timeline) {
     List<String> expected = finding.facts().expected();
     return Operations.of(timeline).all().stream()
-        .filter(one -> !expected.isEmpty() && one.result() == timeline.indexOf(finding))
+        .filter(operation -> !expected.isEmpty() && operation.result() == timeline.indexOf(finding))
         .map(new SerialReplay(timeline)::expectedResult)
-        .allMatch(right -> right.isEmpty() || expected.contains(right));
+        .allMatch(replayed -> replayed.isEmpty() || expected.contains(replayed));
   }
 
   /** A client's result as text; "–" for none. */
@@ -139,10 +160,10 @@ public record ObjectHistory(String name, List<Held> values) {
   }
 
   /** The operations that wrote and overwrote the value which the given operation returned. */
-  public List<ClientOperation> around(Timeline timeline, ClientOperation observed) {
-    int place = source(timeline, observed);
+  public List<ClientOperation> around(Timeline timeline, ClientOperation operation) {
+    int position = source(timeline, operation);
     List<Held> both =
-        place < 0 ? List.of() : values.subList(place, Math.min(place + 2, values.size()));
+        position < 0 ? List.of() : values.subList(position, Math.min(position + 2, values.size()));
     return both.stream().map(Held::by).filter(Objects::nonNull).toList();
   }
 
@@ -150,8 +171,10 @@ public record ObjectHistory(String name, List<Held> values) {
   public boolean hasAllWrites(Timeline timeline) {
     SerialReplay replay = new SerialReplay(timeline);
     return Operations.of(timeline).on(name).stream()
-        .filter(one -> !one.isRead() && !one.isPending())
-        .allMatch(one -> replay.effect(one) >= 0 && replay.effect(one) <= one.result());
+        .filter(operation -> !operation.isRead() && !operation.isPending())
+        .allMatch(
+            operation ->
+                replay.effect(operation) >= 0 && replay.effect(operation) <= operation.result());
   }
 
   /** True if no two operations on the object overlap, so that it can have no other values. */
@@ -163,13 +186,13 @@ public record ObjectHistory(String name, List<Held> values) {
 
   /** The value when an operation begins. */
   public String before(ClientOperation operation) {
-    Stream<Held> earlier = values.stream().takeWhile(held -> held.from() < operation.call());
+    Stream<Held> earlier = values.stream().takeWhile(version -> version.from() < operation.call());
     return earlier.map(Held::value).reduce("", (first, later) -> later);
   }
 
   /** The position of the last value, before an operation began, that equals its result; or -1. */
   public int source(Timeline timeline, ClientOperation operation) {
-    Stream<Held> before = values.stream().takeWhile(held -> held.from() < operation.call());
+    Stream<Held> before = values.stream().takeWhile(version -> version.from() < operation.call());
     return before.map(Held::value).toList().lastIndexOf(answer(timeline, operation));
   }
 }

@@ -60,6 +60,7 @@ final class Records {
     return type.substring(type.lastIndexOf('$') + 1);
   }
 
+  /** The value of a record's field; null if it has no such field. */
   static @Nullable Value part(Value.Struct record, String name) {
     for (Value.Field field : record.fields()) {
       if (field.name().equals(name)) {
@@ -69,9 +70,11 @@ final class Records {
     return null;
   }
 
+  /** The value of a numeric field; empty if the field is missing or isn't a number. */
   static Optional<Integer> number(Value.Struct record, String name) {
-    return part(record, name) instanceof Value.Scalar scalar && scalar.boxed() instanceof Number n
-        ? Optional.of(n.intValue())
+    return part(record, name) instanceof Value.Scalar scalar
+            && scalar.boxed() instanceof Number number
+        ? Optional.of(number.intValue())
         : Optional.empty();
   }
 
@@ -85,7 +88,9 @@ final class Records {
           .or(() -> texts(record).stream().findFirst().map(text -> text.isEmpty() ? "\"\"" : text))
           .orElseGet(() -> Brief.of(record));
     }
-    return value instanceof Value.Text t && !t.text().isEmpty() ? t.text() : Brief.ofField(value);
+    return value instanceof Value.Text string && !string.text().isEmpty()
+        ? string.text()
+        : Brief.ofField(value);
   }
 
   /** The string fields of a record, such as a key and a value. */

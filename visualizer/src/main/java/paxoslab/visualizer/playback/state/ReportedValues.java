@@ -11,19 +11,20 @@ import paxoslab.wire.LabRequest;
 import paxoslab.wire.Value;
 
 /**
- * The object values that servers report in read replies and shard handovers. Any other value is a
- * guess, because a buggy server may acknowledge a write that it doesn't store.
+ * Collects the values of keys (objects) that the servers of a sharded store reveal, in replies to
+ * reads and in shard handovers. Only these values are certain, because a buggy server may
+ * acknowledge a write that it doesn't store.
  */
 public final class ReportedValues {
   private record Report(int index, int lane, String object, String value) {}
 
   private final List<Report> reports = new ArrayList<>();
 
-  public static ReportedValues of(Timeline run, ShardHistory parts) {
-    return run.cached(ReportedValues.class, () -> new ReportedValues(run, parts));
+  public static ReportedValues of(Timeline run, ShardHistory history) {
+    return run.cached(ReportedValues.class, () -> new ReportedValues(run, history));
   }
 
-  private ReportedValues(Timeline run, ShardHistory parts) {
+  private ReportedValues(Timeline run, ShardHistory history) {
     ViolationObjects topic = ViolationObjects.of(run);
     for (int i = 0; i < run.size(); i++) {
       TraceEvent event = run.event(i);
@@ -34,16 +35,19 @@ public final class ReportedValues {
       Value.Struct body = reportsValues ? Records.body(run.carries(i)) : null;
       if (body != null && run.matter().asked(i) instanceof LabRequest request) {
         // A read names an object and nothing else, and its reply has one value.
-        List<String> asked = Records.texts(request.body());
-        List<String> answer = Records.texts(body);
+        List<String> requestStrings = Records.texts(request.body());
+        List<String> replyStrings = Records.texts(body);
         Map<String, String> values = Map.of();
-        if (Handover.of(request, parts.declared(), any -> 0).isPresent()) {
-          values = topic.valuesIn(body, parts::part);
-        } else if (event instanceof TraceEvent.Reply && asked.size() == 1 && answer.size() == 1) {
-          values = Map.of(asked.get(0), answer.get(0));
+        if (Handover.of(request, history.declared(), any -> 0).isPresent()) {
+          values = topic.valuesIn(body, history::part);
+        } else if (event instanceof TraceEvent.Reply
+            && requestStrings.size() == 1
+            && replyStrings.size() == 1) {
+          values = Map.of(requestStrings.get(0), replyStrings.get(0));
         }
         int index = i;
-        values.forEach((its, value) -> reports.add(new Report(index, run.lane(index), its, value)));
+        values.forEach(
+            (object, value) -> reports.add(new Report(index, run.lane(index), object, value)));
       }
     }
   }
@@ -56,8 +60,8 @@ public final class ReportedValues {
    */
   public boolean confirm(String object, String value, IntPredicate lanes, int from, int until) {
     return reports.stream()
-        .filter(one -> one.index() >= from && one.index() < until)
-        .filter(one -> one.object().equals(object) && lanes.test(one.lane()))
+        .filter(report -> report.index() >= from && report.index() < until)
+        .filter(report -> report.object().equals(object) && lanes.test(report.lane()))
         .map(Report::value)
         .distinct()
         .toList()

@@ -15,7 +15,7 @@ import paxoslab.wire.Value;
  */
 public record RequestedOperation(Id id, ClientOperation operation) {
 
-  /** The client and operation that a request or a proposed value names. */
+  /** The id in a record's fields {@code clientId} and {@code opId}; empty if it lacks them. */
   static Optional<Id> id(Value.Struct record) {
     Value client = Records.part(record, "clientId");
     String name = client instanceof Value.Text text ? text.text() : String.valueOf(client);
@@ -27,8 +27,9 @@ public record RequestedOperation(Id id, ClientOperation operation) {
   }
 
   /**
-   * The write that a proposed record states for this operation. A buggy server may propose another
-   * kind or text than its client asked for; parts that are ambiguous stay the client's.
+   * This operation as it appears in a proposed value. A buggy server may turn a put into an append,
+   * or propose a different string. Where the value is ambiguous, the result keeps what the client
+   * requested.
    */
   ClientOperation asProposedIn(@Nullable Object value) {
     if (!(value instanceof Value.Struct record)
@@ -37,7 +38,8 @@ public record RequestedOperation(Id id, ClientOperation operation) {
       return operation;
     }
     List<String> texts = new ArrayList<>(Records.texts(record));
-    boolean other = texts.remove(operation.key()) && !texts.contains(operation.written());
+    boolean writesOtherValue =
+        texts.remove(operation.key()) && !texts.contains(operation.written());
     texts.remove(id.clientId());
     List<String> kinds =
         Records.within(record, Value.Constant.class)
@@ -46,7 +48,7 @@ public record RequestedOperation(Id id, ClientOperation operation) {
             .toList();
     return operation.writing(
         kinds.size() == 1 ? kinds.get(0) : operation.op(),
-        other && texts.size() == 1 ? texts.get(0) : operation.written());
+        writesOtherValue && texts.size() == 1 ? texts.get(0) : operation.written());
   }
 
   /** The key by which servers deduplicate operations: the client's id and its operation number. */

@@ -20,39 +20,50 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.wire.Value;
 
 /**
- * Infers each server's role and view or term from its messages and disk writes. A change counts
- * from the delivery or timer that began the server's step (its response to that stimulus).
+ * Infers, for every event of a run, each server's <i>epoch</i> (its term, view or ballot) and
+ * whether it believes that it leads. A trace doesn't show a server's memory, and the server may be
+ * buggy, so this class credits a server only with what it reveals:
  *
- * <p>A term that a server receives counts only if that step sends or writes it. If servers save no
- * such number, a message that names the leader is enough, unless it is rejected. A leader keeps its
- * role until it crashes, or a message or write shows another term or leader.
+ * <ul>
+ *   <li>A server has the epoch and role that it sends in a message ({@link LeaderFields} reads
+ *       them), and the epoch that it writes to disk.
+ *   <li>It adopts an epoch that it receives only if its reaction confirms that; see {@link
+ *       #adopts}.
+ *   <li>A leader keeps its role until it crashes, or until it reveals another epoch or leader.
+ * </ul>
+ *
+ * <p>A <i>step</i> is a server's reaction to one delivered message or timer. A change counts from
+ * the event that began its step. An {@code index} is an event's position in the timeline, and a
+ * {@code lane} is a node's number.
  */
 public final class Roles {
   private final ChangingValues<Integer, Role> roles = new ChangingValues<>(Role.NONE);
-  private final ChangingValues<Integer, Post> posts = new ChangingValues<>(Post.NONE);
+  private final ChangingValues<Integer, SecondaryRole> secondaryRoles =
+      new ChangingValues<>(SecondaryRole.NONE);
   private final LeaderFields leaderFields;
-  private final String time;
-  private final @Nullable SavedField saved;
 
-  /**
-   * By the index of the event that begins a step, the view or term numbers that the step sends or
-   * writes.
-   */
-  private final Map<Integer, Set<Integer>> stated = new HashMap<>();
+  /** The lab's word for an epoch, such as "term"; "" if no message has one. */
+  private final String epochName;
 
-  /** By a server's name and a role, the index of its last message in that role. */
-  private final Map<List<Object>, Integer> lastLed = new HashMap<>();
+  /** Where the servers save their epoch on disk; null if no such place was found. */
+  private final @Nullable SavedField savedEpoch;
 
-  /** The scripted servers seen so far. */
-  private final Set<String> scripted = new HashSet<>();
+  /** The epochs that each step sends or writes, by the index of the event that begins the step. */
+  private final Map<Integer, Set<Integer>> epochsByStep = new HashMap<>();
+
+  /** For each pair of a server's name and a role, the index of its last message in that role. */
+  private final Map<List<Object>, Integer> lastMessageInRole = new HashMap<>();
+
+  /** The names of the servers that the test controls with a script, as far as the scan has seen. */
+  private final Set<String> scriptedServers = new HashSet<>();
 
   /**
    * The role that a server believes it has.
    *
    * @param words the title, such as {@code primary of view 3}; "" unless the server leads
    * @param predicate the text that follows the server's name, such as {@code is primary of view 3}
-   * @param time the name of the epoch: {@code view} or {@code term}
-   * @param number the latest view or term that the server knows, or -1
+   * @param time the lab's word for an epoch, such as {@code view} or {@code term}
+   * @param number the server's current epoch, or -1 if it is unknown
    */
   public record Role(String words, String predicate, String time, int number) {
     static final Role NONE = follower("", -1);
@@ -73,8 +84,8 @@ public final class Roles {
   }
 
   /** A role other than the leader's, such as {@code backup}, in one view. */
-  private record Post(String title, int number) {
-    static final Post NONE = new Post("", -1);
+  private record SecondaryRole(String title, int number) {
+    static final SecondaryRole NONE = new SecondaryRole("", -1);
   }
 
   public static Roles of(Timeline timeline) {
@@ -83,15 +94,13 @@ public final class Roles {
 
   private Roles(Timeline timeline) {
     // A replicated service uses the leaders of the consensus protocol that it runs on.
-
     leaderFields =
         new LeaderFields(
             timeline.lab().filter(lab -> !lab.leaders().isEmpty()).or(timeline::baseLab));
-    SortedMap<Integer, Value> sent = new TreeMap<>();
-    String counted = "";
-    // Scans backwards, so that lastLed gets a leader's last message, and the run's first such
-    // message
-    // decides the word for its numbers, such as "term" or "view".
+    SortedMap<Integer, Value> sentEpochs = new TreeMap<>();
+    String firstEpochName = "";
+    // Scan backwards, so that lastMessageInRole keeps each role's last message, and the run's
+    // first message decides the word for an epoch.
     for (int i = timeline.size() - 1; i >= 0; i--) {
       Record message = timeline.carries(i);
       if (Records.body(message) == null || timeline.isClient(timeline.lane(i))) {
@@ -100,56 +109,62 @@ public final class Roles {
       String name = timeline.laneName(timeline.lane(i));
       Role role = leaderFields.after(Role.NONE, name, name, message);
       if (role.number() >= 0) {
-        lastLed.putIfAbsent(List.of(name, role), i);
-        sent.put(i, new Value.Scalar(role.number()));
-        state(Origins.trigger(timeline, i), role.number());
-        counted = role.time();
+        lastMessageInRole.putIfAbsent(List.of(name, role), i);
+        sentEpochs.put(i, new Value.Scalar(role.number()));
+        recordEpoch(Origins.trigger(timeline, i), role.number());
+        firstEpochName = role.time();
       }
     }
-    time = counted;
-    saved = SavedField.find(timeline, sent).orElse(null);
-    if (!sent.isEmpty()) {
-      follow(timeline);
+    epochName = firstEpochName;
+    savedEpoch = SavedField.find(timeline, sentEpochs).orElse(null);
+    if (!sentEpochs.isEmpty()) {
+      computeRoles(timeline);
     }
   }
 
-  private void state(int step, int number) {
-    stated.computeIfAbsent(step, any -> new HashSet<>()).add(number);
+  private void recordEpoch(int step, int epoch) {
+    epochsByStep.computeIfAbsent(step, any -> new HashSet<>()).add(epoch);
   }
 
-  private void follow(Timeline timeline) {
-    Map<Integer, Integer> timeouts = timeouts(timeline);
-    Map<Integer, Integer> writes = writes(timeline);
-    writes.forEach(this::state);
+  private void computeRoles(Timeline timeline) {
+    Map<Integer, Integer> requestByTimer = firstRequestByTimer(timeline);
+    Map<Integer, Integer> writes = epochWrites(timeline);
+    writes.forEach(this::recordEpoch);
     Map<Integer, Integer> onDisk = new HashMap<>();
     for (int i = 0; i < timeline.size(); i++) {
       TraceEvent event = timeline.event(i);
       int lane = timeline.lane(i);
       if (event instanceof TraceEvent.Kill) {
         roles.set(i, lane, Role.NONE);
-        posts.set(i, lane, Post.NONE);
+        secondaryRoles.set(i, lane, SecondaryRole.NONE);
       } else if (event instanceof TraceEvent.Note note) {
-        scripted.addAll(note.scripted());
+        scriptedServers.addAll(note.scripted());
       } else if (lane >= 0
           && !timeline.isClient(lane)
           && !(Timeline.isOnTheWay(event) || event instanceof TraceEvent.Timeout)) {
-        seeMessage(timeline, i, timeouts.getOrDefault(i, i));
+        onMessage(timeline, i, requestByTimer.getOrDefault(i, i));
       }
-      Integer number = writes.get(i);
-      if (number != null) {
-        // A candidate may send a number before it saves it, and meanwhile rewrite the old one.
-        boolean falls = number < onDisk.getOrDefault(lane, -1);
-        if (falls || number > at(i, lane).number()) {
-          roles.set(i, lane, Role.follower(time, number));
+      Integer epoch = writes.get(i);
+      if (epoch != null) {
+        // A write may lag behind the server's messages, so it lowers the epoch only if it
+        // overwrites a higher one on the disk.
+        boolean overwritesHigher = epoch < onDisk.getOrDefault(lane, -1);
+        if (overwritesHigher || epoch > at(i, lane).number()) {
+          roles.set(i, lane, Role.follower(epochName, epoch));
         }
-        onDisk.put(lane, number);
+        onDisk.put(lane, epoch);
       }
     }
   }
 
-  /** Follows the message that leaves at {@code own}, or else the one that arrives at the index. */
-  private void seeMessage(Timeline timeline, int index, int own) {
-    int sent = timeline.carries(own) != null ? own : timeline.sent(index);
+  /**
+   * Updates a server's role from the message that it sends or receives at an event.
+   *
+   * @param sendIndex for a timer, the first request that it triggers; otherwise equal to {@code
+   *     index}
+   */
+  private void onMessage(Timeline timeline, int index, int sendIndex) {
+    int sent = timeline.carries(sendIndex) != null ? sendIndex : timeline.sent(index);
     if (sent < 0) {
       return;
     }
@@ -157,39 +172,52 @@ public final class Roles {
     String sender = timeline.laneName(timeline.lane(sent));
     String name = timeline.laneName(lane);
     Record message = timeline.carries(sent);
-    Role known = at(index, lane);
-    Role next = leaderFields.after(known, name, sender, message);
-    int view = leaderFields.after(Role.NONE, name, sender, message).number();
+    Role inMessage = leaderFields.after(Role.NONE, name, sender, message);
+    Role updated = leaderFields.after(at(index, lane), name, sender, message);
     leaderFields
         .post(name, message)
-        .ifPresent(title -> posts.set(index, lane, new Post(title, view)));
-    if (sent == own) {
-      Role claimed = leaderFields.after(Role.NONE, name, sender, message);
-      roles.set(index, lane, falls(timeline, index, claimed) ? claimed : next);
-      return;
-    }
-    // Ending a leadership that continues later would draw a second election.
-    boolean keepsLeading = known.leads() && lastLed.getOrDefault(List.of(name, known), -1) > index;
-    if (adopts(timeline, index, next.number())) {
-      roles.set(index, lane, keepsLeading && next.number() == known.number() ? known : next);
-    } else if (scripted.contains(name)
-        && known.leads()
-        && !keepsLeading
-        && next.number() > known.number()) {
-      // A scripted server has no disk and might not reply, so nothing else would depose it.
-      roles.set(index, lane, Role.follower(known.time(), known.number()));
+        .ifPresent(
+            title -> secondaryRoles.set(index, lane, new SecondaryRole(title, inMessage.number())));
+    boolean isOutgoing = sent == sendIndex;
+    if (isOutgoing) {
+      roles.set(index, lane, revertsToOlderEpoch(timeline, index, inMessage) ? inMessage : updated);
+    } else {
+      onReceive(timeline, index, updated);
     }
   }
 
   /**
-   * True if the step that receives a view or term number sends or writes it. If servers never save
-   * the number, it is enough to acknowledge it, or not to reject a message that names the leader,
-   * such as one from a view service.
+   * Gives the receiver the role that a correct server would now have, if its behaviour confirms it.
    */
-  private boolean adopts(Timeline timeline, int arrival, int number) {
-    Set<Integer> own = stated.get(arrival);
-    if (own != null || saved != null) {
-      return own != null && own.contains(number);
+  private void onReceive(Timeline timeline, int index, Role expected) {
+    int lane = timeline.lane(index);
+    String name = timeline.laneName(lane);
+    Role current = at(index, lane);
+    // Interrupting a leadership that continues later would look like a second election.
+    boolean keepsLeading =
+        current.leads() && lastMessageInRole.getOrDefault(List.of(name, current), -1) > index;
+    if (adopts(timeline, index, expected.number())) {
+      roles.set(
+          index, lane, keepsLeading && expected.number() == current.number() ? current : expected);
+    } else if (scriptedServers.contains(name)
+        && current.leads()
+        && !keepsLeading
+        && expected.number() > current.number()) {
+      // A scripted server has no disk and might not reply, so nothing else would depose it.
+      roles.set(index, lane, Role.follower(current.time(), current.number()));
+    }
+  }
+
+  /**
+   * True if a server confirms an epoch that it receives. Normally it must send or write that epoch
+   * in the same step. If the step states no epoch and the servers never save one, a positive reply
+   * is enough. For a message that names the leader, such as one from a view service, it is enough
+   * not to reject it.
+   */
+  private boolean adopts(Timeline timeline, int arrival, int epoch) {
+    Set<Integer> confirmed = epochsByStep.get(arrival);
+    if (confirmed != null || savedEpoch != null) {
+      return confirmed != null && confirmed.contains(epoch);
     }
     return leaderFields.namesLeader(timeline.carries(timeline.sent(arrival)))
         ? !Replies.isRejected(arrival, timeline)
@@ -197,69 +225,70 @@ public final class Roles {
   }
 
   /**
-   * The view or term numbers that servers write, by event index. A step's first write is placed at
+   * The epochs that servers write to disk, by event index. A step's first write is dated back to
    * the event that begins the step.
    */
-  private Map<Integer, Integer> writes(Timeline timeline) {
+  private Map<Integer, Integer> epochWrites(Timeline timeline) {
     Map<Integer, Integer> writes = new HashMap<>();
-    for (int i = 0; i < timeline.size() && saved != null; i++) {
-      if (saved.writtenBy(timeline.event(i)).orElse(null) instanceof Value.Scalar scalar
-          && scalar.boxed() instanceof Integer number) {
+    for (int i = 0; i < timeline.size() && savedEpoch != null; i++) {
+      if (savedEpoch.writtenBy(timeline.event(i)).orElse(null) instanceof Value.Scalar scalar
+          && scalar.boxed() instanceof Integer epoch) {
         int cause = timeline.cause(i);
-        boolean first =
+        boolean isFirstOfStep =
             cause >= 0 && timeline.time(cause) == timeline.time(i) && !writes.containsKey(cause);
-        writes.put(first ? cause : i, number);
+        writes.put(isFirstOfStep ? cause : i, epoch);
       }
     }
     return writes;
   }
 
   /**
-   * True if a server states a lower number than it had when it began that step. Only a reply or a
-   * violation shows this, because a correct server may retransmit an old request. A deposed leader
-   * that does so hasn't become leader again.
+   * True if an outgoing message shows that a buggy server has returned to an epoch below the one in
+   * which its step began. A correct server may retransmit an old request, so only a reply or a
+   * message that violates a rule counts. A message that claims leadership never does, because it
+   * would make a deposed leader lead again.
    */
-  private boolean falls(Timeline timeline, int index, Role claimed) {
+  private boolean revertsToOlderEpoch(Timeline timeline, int index, Role claimed) {
     int lane = timeline.lane(index);
-    int number = claimed.number();
-    return number >= 0
+    int epoch = claimed.number();
+    return epoch >= 0
         && !claimed.leads()
-        && number < at(index, lane).number()
-        && number < at(Origins.trigger(timeline, index), lane).number()
+        && epoch < at(index, lane).number()
+        && epoch < at(Origins.trigger(timeline, index), lane).number()
         && (timeline.event(index) instanceof TraceEvent.Reply
             || timeline.findingIndexes().contains(index));
   }
 
   /**
-   * By the index of a timer, the first request sent because of it. The server had that state when
-   * the timer fired, even if it waited for its disk before sending.
+   * Maps each timer's index to the first request that it triggers. The request shows the server's
+   * state when the timer fired, even if the server waited for its disk before sending.
    */
-  private static Map<Integer, Integer> timeouts(Timeline timeline) {
-    Map<Integer, Integer> timeouts = new HashMap<>();
+  private static Map<Integer, Integer> firstRequestByTimer(Timeline timeline) {
+    Map<Integer, Integer> requestByTimer = new HashMap<>();
     for (int sent : timeline.where(TraceEvent.Send.class::isInstance).stream().toArray()) {
       int cause = Origins.trigger(timeline, sent);
       if (cause >= 0 && timeline.event(cause) instanceof TraceEvent.Timer) {
-        timeouts.putIfAbsent(cause, sent);
+        requestByTimer.putIfAbsent(cause, sent);
       }
     }
-    return timeouts;
+    return requestByTimer;
   }
 
-  /** The name of the run's epochs: {@code view} or {@code term}; "" if it has none. */
+  /** The lab's word for an epoch, such as {@code view} or {@code term}; "" if the run has none. */
   public String time() {
-    return time;
+    return epochName;
   }
 
-  /** The views or terms that servers send or write. */
+  /** All epochs that servers send or write. */
   public SortedSet<Integer> numbers() {
     SortedSet<Integer> all = new TreeSet<>();
-    stated.values().forEach(all::addAll);
+    epochsByStep.values().forEach(all::addAll);
     return all;
   }
 
-  /** Where the view or term numbers come from, such as {@code as sent or saved}. */
+  /** Says where the epochs come from, for a diagram's legend. */
   public String source() {
-    return saved == null ? "from messages" : "as sent or saved";
+    return savedEpoch == null ? "from messages" : "as sent or saved";
   }
 
   /** True if the lab declares a request with which a server asks to lead. */
@@ -283,35 +312,37 @@ public final class Roles {
       return role.words()
           .replaceFirst("( of)? " + Pattern.quote(role.time() + " " + role.number()) + "$", "");
     }
-    Post post = posts.at(index, lane);
-    return post.number() == role.number() ? post.title() : "";
+    SecondaryRole secondary = secondaryRoles.at(index, lane);
+    return secondary.number() == role.number() ? secondary.title() : "";
   }
 
   /**
-   * The view or term of the message that leaves at an event, or else of its sender. The sender may
-   * have reached a later one while the message waited for the disk.
+   * The epoch in the message that is sent at an event or, if it has none, its sender's epoch. The
+   * two can differ, because the sender may have reached a later epoch while the message waited for
+   * the disk.
    */
   public int numberOf(int sent, Timeline timeline) {
-    int own = leaderFields.after(Role.NONE, "", "", timeline.carries(sent)).number();
-    return own >= 0 ? own : at(sent, timeline.lane(sent)).number();
+    int inMessage = leaderFields.after(Role.NONE, "", "", timeline.carries(sent)).number();
+    return inMessage >= 0 ? inMessage : at(sent, timeline.lane(sent)).number();
   }
 
-  /** True if an event brings a server to a later view or term. */
+  /** True if an event brings a server to a later epoch. */
   public boolean rises(int index, int lane) {
     return at(index, lane).number() > at(index - 1, lane).number();
   }
 
   /**
-   * The indexes of the events at which a server learns a new view or term, from the first operation
-   * or fault on; earlier ones are set-up. Without either, the run is about elections and all count.
+   * The indexes of the events at which any server's role or epoch changes. Changes before the first
+   * client operation, crash or partition are omitted as mere setup, unless the run has no such
+   * event.
    */
   public BitSet changes(Timeline timeline) {
     BitSet changed = roles.changes();
-    changed.clear(0, Math.max(0, timeline.where(Roles::isBeginning).nextSetBit(0)));
+    changed.clear(0, Math.max(0, timeline.where(Roles::endsSetup).nextSetBit(0)));
     return changed;
   }
 
-  private static boolean isBeginning(TraceEvent event) {
+  private static boolean endsSetup(TraceEvent event) {
     return (event instanceof TraceEvent.Call call && call.isStores())
         || event instanceof TraceEvent.Kill
         || event instanceof TraceEvent.Partition;

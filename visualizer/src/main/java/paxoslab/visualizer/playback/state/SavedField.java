@@ -30,7 +30,7 @@ record SavedField(List<String> path) {
    * @param stated by message index, the value that its sender states
    */
   static Optional<SavedField> find(Timeline run, SortedMap<Integer, Value> stated) {
-    Map<List<String>, Integer> agreements = new HashMap<>();
+    Map<List<String>, Integer> matches = new HashMap<>();
     Map<List<String>, Integer> blanks = new HashMap<>();
     Set<List<Object>> compared = new HashSet<>();
     Disks disks = Disks.of(run);
@@ -41,24 +41,26 @@ record SavedField(List<String> path) {
           && disks.isUsed(lane)
           && compared.add(List.of(lane, value))) {
         for (Disks.Entry entry : disks.at(message.getKey(), lane)) {
-          visit(
+          forEachLeaf(
               List.of(entry.name()),
               entry.latest(),
               (path, saved) -> {
-                agreements.merge(path, value.equals(saved) ? 1 : 0, Integer::sum);
+                matches.merge(path, value.equals(saved) ? 1 : 0, Integer::sum);
                 blanks.merge(path, isBlank(saved) ? 1 : 0, Integer::sum);
               });
         }
       }
     }
-    int most = agreements.values().stream().reduce(0, Math::max);
+    int maxMatches = matches.values().stream().reduce(0, Math::max);
     var best =
-        agreements.keySet().stream()
-            .filter(path -> agreements.getOrDefault(path, 0) == most)
+        matches.keySet().stream()
+            .filter(path -> matches.getOrDefault(path, 0) == maxMatches)
             .toList();
-    return best.size() == 1
-            && most > 0
-            && 2 * most > compared.size() - blanks.getOrDefault(best.get(0), 0)
+    if (best.size() != 1 || maxMatches == 0) {
+      return Optional.empty();
+    }
+    int comparisons = compared.size() - blanks.getOrDefault(best.get(0), 0);
+    return 2 * maxMatches > comparisons
         ? Optional.of(new SavedField(best.get(0)))
         : Optional.empty();
   }
@@ -68,16 +70,16 @@ record SavedField(List<String> path) {
     return saved instanceof Value.Nil || new Value.Text("").equals(saved);
   }
 
-  private static void visit(
-      List<String> path, @Nullable Value value, BiConsumer<List<String>, @Nullable Value> leaves) {
+  private static void forEachLeaf(
+      List<String> path, @Nullable Value value, BiConsumer<List<String>, @Nullable Value> action) {
     if (value instanceof Value.Struct record) {
       for (Value.Field field : record.fields()) {
         List<String> longer = new ArrayList<>(path);
         longer.add(field.name());
-        visit(longer, field.value(), leaves);
+        forEachLeaf(longer, field.value(), action);
       }
     } else {
-      leaves.accept(path, value);
+      action.accept(path, value);
     }
   }
 

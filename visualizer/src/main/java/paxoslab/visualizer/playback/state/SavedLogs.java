@@ -19,12 +19,14 @@ import paxoslab.wire.Value;
  * Reads the logs of servers that write their whole log as one list. Unlike a reply, such a write
  * shows what even a buggy server has done with the entries that it was sent.
  *
- * @param name under which the servers write it
+ * @param name the name of the file that holds the log
  * @param entryTypes the simple names of the records that a log holds
  * @param padding how many placeholders precede the first entry, as with a dummy at index 0
  */
 record SavedLogs(String name, Set<String> entryTypes, int padding) {
-  /** The simple name of the items' type in a list field of a record; empty if it is no list. */
+  /**
+   * The simple name of the items' type in a record's list field; empty if the field isn't a list.
+   */
   static Optional<String> itemType(Class<? extends Record> record, String field) {
     return Stream.of(record.getRecordComponents())
         .filter(component -> component.getName().equals(field))
@@ -45,24 +47,26 @@ record SavedLogs(String name, Set<String> entryTypes, int padding) {
    */
   static Optional<SavedLogs> of(
       Timeline run, Set<String> entryTypes, Predicate<Value> hasSnapshot, Predicate<Value> isSent) {
-    SavedLogs any = new SavedLogs("", entryTypes, 0);
+    SavedLogs probe = new SavedLogs("", entryTypes, 0);
     List<TraceEvent.Disk> writes =
         RunIndex.all(run.trace().events(), TraceEvent.Disk.class)
             .filter(disk -> disk.op() == TraceEvent.DiskOp.WRITE && !entryTypes.isEmpty())
             .toList();
     Set<String> names =
         writes.stream()
-            .filter(write -> any.hasEntry(write.value()) || hasSnapshot.test(write.value()))
+            .filter(write -> probe.hasEntry(write.value()) || hasSnapshot.test(write.value()))
             .map(write -> Objects.requireNonNull(write.name()))
             .collect(Collectors.toSet());
-    if (names.size() != 1 || writes.stream().allMatch(w -> any.entries(w.value()).isEmpty())) {
+    if (names.size() != 1
+        || writes.stream().allMatch(write -> probe.entries(write.value()).isEmpty())) {
       return Optional.empty();
     }
     String name = names.iterator().next();
+    // A first entry that is always present and never sent is a dummy.
     boolean padded =
         writes.stream()
             .filter(write -> name.equals(write.name()))
-            .map(write -> any.entries(write.value()))
+            .map(write -> probe.entries(write.value()))
             .allMatch(list -> !list.isEmpty() && !isSent.test(list.get(0)));
     return Optional.of(new SavedLogs(name, entryTypes, padded ? 1 : 0));
   }

@@ -18,7 +18,11 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.state.ObjectHistory.Held;
 
-/** Replays the clients' operations on the lab's model, in the order in which they took effect. */
+/**
+ * Computes the results that a correct service would have returned. It replays the clients'
+ * operations one at a time on the lab's sequential {@link Model}, in the order in which they took
+ * effect in the run. Events are given by timeline index.
+ */
 record SerialReplay(Timeline timeline) {
   /**
    * The index at which an operation took effect: where a server first knew that it was chosen, or
@@ -40,37 +44,38 @@ record SerialReplay(Timeline timeline) {
     Operations operations = Operations.of(timeline);
     int chosen = operations.chosenAt(operation);
     // A write that no instance has chosen has no effect, whatever reply its client got.
-    boolean proposed =
+    boolean mustBeChosen =
         !operation.isRead()
             && operations.on(operation.key()).stream()
-                .anyMatch(one -> operations.chosenAt(one) >= 0);
-    return proposed || chosen >= 0 ? chosen : replyIndex(operation);
+                .anyMatch(other -> operations.chosenAt(other) >= 0);
+    return mustBeChosen || chosen >= 0 ? chosen : replyIndex(operation);
   }
 
   /** The result that the sequential model gives an operation; "" if the model has none. */
   String expectedResult(ClientOperation operation) {
-    return answer(between(0, effect(operation)), operation);
+    return resultAfter(operationsBetween(0, effect(operation)), operation);
   }
 
   /** False if the sequential model's result differs from the one that the client got. */
   boolean confirms(ClientOperation operation) {
-    String right = expectedResult(operation);
-    return right.isEmpty() || right.equals(result(timeline, operation));
+    String expected = expectedResult(operation);
+    return expected.isEmpty() || expected.equals(result(timeline, operation));
   }
 
   /**
-   * Finds a second execution of {@code twice} that explains the result of {@code wrong}: repeating
-   * it where a server replied again makes the model give exactly that result.
+   * Finds a second execution of {@code repeated} that explains the result of {@code wrong}. It
+   * tries each further reply to {@code repeated} as the moment of that execution, until the model
+   * gives that result.
    */
-  Optional<Held> repetition(ClientOperation twice, ClientOperation wrong) {
+  Optional<Held> repetition(ClientOperation repeated, ClientOperation wrong) {
     int end = effect(wrong);
-    for (int again : replies(twice, end).skip(1).toArray()) {
-      List<ClientOperation> order = new ArrayList<>(between(0, again));
-      String value = answer(order, twice);
-      order.add(twice);
-      order.addAll(between(again, end));
-      if (answer(order, wrong).equals(result(timeline, wrong))) {
-        return Optional.of(new Held(value, again, twice, true));
+    for (int laterReply : successfulReplies(repeated, end).skip(1).toArray()) {
+      List<ClientOperation> order = new ArrayList<>(operationsBetween(0, laterReply));
+      String value = resultAfter(order, repeated);
+      order.add(repeated);
+      order.addAll(operationsBetween(laterReply, end));
+      if (resultAfter(order, wrong).equals(result(timeline, wrong))) {
+        return Optional.of(new Held(value, laterReply, repeated, true));
       }
     }
     return Optional.empty();
@@ -82,40 +87,40 @@ record SerialReplay(Timeline timeline) {
         .equals(queryStateAfter(List.of(operation, operation), state -> state));
   }
 
-  private List<ClientOperation> between(int first, int end) {
+  private List<ClientOperation> operationsBetween(int first, int end) {
     return Operations.of(timeline).all().stream()
-        .filter(one -> effect(one) >= first && effect(one) < end)
+        .filter(operation -> effect(operation) >= first && effect(operation) < end)
         .sorted(order())
         .toList();
   }
 
-  private String answer(List<ClientOperation> before, ClientOperation operation) {
+  private String resultAfter(List<ClientOperation> before, ClientOperation operation) {
     return queryStateAfter(before, state -> state.answer(call(timeline, operation)))
         .map(value -> Wording.value(value, Integer.MAX_VALUE))
         .orElse("");
   }
 
   private <T> Optional<T> queryStateAfter(
-      List<ClientOperation> operations, Function<State, @Nullable T> question) {
+      List<ClientOperation> operations, Function<State, @Nullable T> query) {
     Optional<State> state = Labs.model(timeline.trace().header().lab()).map(Model::initial);
     try {
-      for (ClientOperation one : operations) {
-        state = state.map(before -> before.after(call(timeline, one)));
+      for (ClientOperation operation : operations) {
+        state = state.map(before -> before.after(call(timeline, operation)));
       }
-      return state.map(question);
+      return state.map(query);
     } catch (SolutionException | IllegalArgumentException e) {
       return Optional.empty(); // The run is of another version of the lab.
     }
   }
 
   /** The indexes before {@code end} at which a server replies to an operation with success. */
-  private IntStream replies(ClientOperation operation, int end) {
+  private IntStream successfulReplies(ClientOperation operation, int end) {
     return IntStream.range(operation.call(), end)
         .filter(
             i ->
                 timeline.answersClient(i)
-                    && timeline.event(i) instanceof TraceEvent.Reply r
-                    && Replies.isOk(r.msg()))
+                    && timeline.event(i) instanceof TraceEvent.Reply reply
+                    && Replies.isOk(reply.msg()))
         .filter(i -> Operations.of(timeline).at(i).equals(Optional.of(operation)));
   }
 
@@ -124,16 +129,16 @@ record SerialReplay(Timeline timeline) {
    * to it, even if the reply was lost.
    */
   private int replyIndex(ClientOperation operation) {
-    int heard = operation.isPending() ? -1 : timeline.cause(operation.result());
-    if (heard >= 0 && timeline.event(heard) instanceof TraceEvent.Timeout) {
+    int completion = operation.isPending() ? -1 : timeline.cause(operation.result());
+    if (completion >= 0 && timeline.event(completion) instanceof TraceEvent.Timeout) {
       // The client gave up. In a store on Paxos, only an instance would show an effect.
       return timeline.isPaxos() ? -1 : operation.result();
     }
-    int sent = heard < 0 ? -1 : timeline.sent(heard);
+    int sent = completion < 0 ? -1 : timeline.sent(completion);
     if (sent < 0) {
       return operation.result();
     }
-    return replies(operation, operation.isRead() ? 0 : sent)
+    return successfulReplies(operation, operation.isRead() ? 0 : sent)
         .filter(i -> timeline.lane(i) == timeline.lane(sent))
         .findFirst()
         .orElse(sent);
@@ -147,9 +152,9 @@ record SerialReplay(Timeline timeline) {
   }
 
   /** An operation as the lab's model knows it. */
-  static Operation call(Timeline timeline, ClientOperation one) {
-    TraceEvent.Call call = (TraceEvent.Call) timeline.event(one.call());
+  static Operation call(Timeline timeline, ClientOperation operation) {
+    TraceEvent.Call call = (TraceEvent.Call) timeline.event(operation.call());
     return new Operation(
-        one.client(), call.op(), "", call.arguments(), null, call.t(), Operation.PENDING);
+        operation.client(), call.op(), "", call.arguments(), null, call.t(), Operation.PENDING);
   }
 }

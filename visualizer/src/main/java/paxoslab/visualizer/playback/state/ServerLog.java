@@ -14,36 +14,49 @@ import java.util.stream.Stream;
 import paxoslab.wire.Brief;
 import paxoslab.wire.Value;
 
-/** The log of each server of a lab, as far as its messages or its disk show it. */
+/**
+ * Stores each server's replicated log, commit index and snapshot length after every event of a run,
+ * for the visualizer to draw. {@link LogColumns} infers the changes from messages and disk writes,
+ * and records them in event order through the package-private methods. The public methods then look
+ * up any moment.
+ *
+ * <p>This class models a Raft log, in which a conflicting entry truncates the rest. {@link SlotLog}
+ * models Multi-Paxos. In both, a snapshot doesn't shorten the list of entries, but only marks a
+ * prefix.
+ *
+ * <p>An {@code index} is always an event's position in the timeline, and never a position in a log.
+ * A {@code lane} is a server's number.
+ */
 public sealed class ServerLog permits SlotLog {
-  /** A buggy server may name any index; this many entries always fit into memory. */
+  /** Limits the log positions taken from messages, because a buggy server may send any number. */
   static final int MAX_ENTRIES = 10_000;
 
-  private final String head;
-  private final String time;
+  private final String name;
+  private final String epochName;
   private final ChangingValues<Integer, List<Entry>> logs = new ChangingValues<>(List.of());
-  private final ChangingValues<Integer, Integer> commits = new ChangingValues<>(0);
+  private final ChangingValues<Integer, Integer> commitIndexes = new ChangingValues<>(0);
 
   /** By lane, the highest commit index so far, even if its entries were later replaced. */
-  private final Map<Integer, Integer> highest = new HashMap<>();
+  private final Map<Integer, Integer> highestCommitIndexes = new HashMap<>();
 
   /** How many of its first entries a server has replaced by a snapshot. */
-  private final ChangingValues<Integer, Integer> snapshots = new ChangingValues<>(0);
+  private final ChangingValues<Integer, Integer> snapshotLengths = new ChangingValues<>(0);
 
-  /** The indexes of the events at which a server commits an entry by its own decision. */
-  private final BitSet decides = new BitSet();
+  /** The events at which a server announces a commit index higher than any that it had before. */
+  private final BitSet ownCommits = new BitSet();
 
   /**
    * A log entry.
    *
    * @param text its label, such as the command that a client wrote
    * @param number its term or view; -1 for none
-   * @param chosen true if the server knows this of the entry itself, not from a commit index
+   * @param value the entry as the trace records it
+   * @param chosen true if the server knows that this slot is chosen; only a {@link SlotLog} sets it
    */
   public record Entry(String text, int number, Value value, boolean chosen) {
     static final Entry HOLE = new Entry("hole", -1, new Value.Nil(), false);
 
-    /** True for an empty slot. */
+    /** True for an empty slot, or for an entry in a snapshot that the trace never showed. */
     public boolean isHole() {
       return equals(HOLE);
     }
@@ -52,17 +65,17 @@ public sealed class ServerLog permits SlotLog {
   /**
    * Creates empty logs.
    *
-   * @param head the lab's name for the log
-   * @param time the name of an entry's number, such as {@code term}
+   * @param name the lab's name for the log
+   * @param epochName the name of an entry's number, such as {@code term}
    */
-  ServerLog(String head, String time) {
-    this.head = head;
-    this.time = time;
+  ServerLog(String name, String epochName) {
+    this.name = name;
+    this.epochName = epochName;
   }
 
-  /** The lab's name for the log, such as {@code log}. */
+  /** The lab's name for the log, such as {@code log}; "" if the lab declares no log. */
   public String head() {
-    return head;
+    return name;
   }
 
   /** True for a log of slots, which may have holes. */
@@ -85,60 +98,71 @@ public sealed class ServerLog permits SlotLog {
   }
 
   final void setSnapshot(int index, int lane, int count) {
-    snapshots.set(index, lane, count);
+    snapshotLengths.set(index, lane, count);
   }
 
-  /** A server's log as text, such as {@code x (term 2)}. One item stands for the whole snapshot. */
+  /** A server's log as text, such as {@code snapshot 3, x (term 1), y (term 2)}. */
   public String describe(int index, int lane) {
-    List<String> words = new ArrayList<>();
-    int dropped = inSnapshot(index, lane);
-    List<Entry> entries = at(index, lane).stream().skip(Math.max(0, dropped - 1)).toList();
+    List<String> items = new ArrayList<>();
+    int snapshotLength = inSnapshot(index, lane);
+    List<Entry> entries = at(index, lane).stream().skip(Math.max(0, snapshotLength - 1)).toList();
     for (int i = 0; i < entries.size(); i++) {
       Entry entry = entries.get(i);
       // Entries of one term name it once, after the last of them.
-      boolean more = i + 1 < entries.size() && entries.get(i + 1).number() == entry.number();
-      String since =
-          more || entry.number() < 0 ? "" : " (" + time + "\u00a0" + entry.number() + ")";
-      words.add((dropped > 0 && words.isEmpty() ? "snapshot " + dropped : entry.text()) + since);
+      boolean sameTermFollows =
+          i + 1 < entries.size() && entries.get(i + 1).number() == entry.number();
+      String termSuffix =
+          sameTermFollows || entry.number() < 0
+              ? ""
+              : " (" + epochName + "\u00a0" + entry.number() + ")";
+      items.add(
+          (snapshotLength > 0 && items.isEmpty() ? "snapshot " + snapshotLength : entry.text())
+              + termSuffix);
     }
-    return String.join(", ", words);
+    return String.join(", ", items);
   }
 
   /**
    * Stores entries in a server's log from an event on. A conflicting entry truncates the log.
    *
-   * @param source the server that sent them, whose log has the same prefix
+   * @param source the server that sent them; any missing earlier entries are copied from its log
    * @param before the number of entries that precede them
    */
   void put(int index, int lane, int source, int before, List<Value> entries) {
     List<Entry> log = new ArrayList<>(at(index, lane));
-    List<Entry> same = at(index, source);
-    if (log.size() < Math.min(before, same.size())) {
-      log.addAll(same.subList(log.size(), Math.min(before, same.size())));
+    List<Entry> sourceLog = at(index, source);
+    if (log.size() < Math.min(before, sourceLog.size())) {
+      log.addAll(sourceLog.subList(log.size(), Math.min(before, sourceLog.size())));
     }
     // A student's servers may count entries from 0, or leave some out.
     List<Entry> rest = log.subList(Math.max(0, Math.min(before, log.size())), log.size());
-    List<Entry> sent = entries.stream().map(this::entry).toList();
-    if (shared(rest, sent) < sent.size()) {
+    List<Entry> sent = entries.stream().map(this::toEntry).toList();
+    if (commonPrefixLength(rest, sent) < sent.size()) {
       rest.clear();
       log.addAll(sent);
     }
     rewrite(index, lane, log);
   }
 
-  /** From an event on, a server has exactly these entries after its snapshot. */
+  /** Replaces all of a server's entries after its snapshot. */
   void replace(int index, int lane, List<Value> entries) {
-    int dropped = snapshots.at(index, lane);
-    List<Entry> log = new ArrayList<>(padded(index, lane, dropped).subList(0, dropped));
-    entries.forEach(value -> log.add(entry(value)));
+    int snapshotLength = snapshotLengths.at(index, lane);
+    List<Entry> log =
+        new ArrayList<>(padded(index, lane, snapshotLength).subList(0, snapshotLength));
+    entries.forEach(value -> log.add(toEntry(value)));
     rewrite(index, lane, log);
   }
 
-  /** An entry that takes the place of a committed one has not been reported as committed. */
+  /**
+   * Sets a server's log. If that removes committed entries, the commit index falls too, so that
+   * their replacements aren't shown as committed. A commit index that this very event changed is
+   * kept.
+   */
   private void rewrite(int index, int lane, List<Entry> log) {
-    int same = shared(at(index, lane), log);
-    if (same < at(index, lane).size() && committed(index, lane) == committed(index - 1, lane)) {
-      commits.set(index, lane, Math.min(same, committed(index, lane)));
+    int unchanged = commonPrefixLength(at(index, lane), log);
+    if (unchanged < at(index, lane).size()
+        && committed(index, lane) == committed(index - 1, lane)) {
+      commitIndexes.set(index, lane, Math.min(unchanged, committed(index, lane)));
     }
     set(index, lane, log);
   }
@@ -152,18 +176,18 @@ public sealed class ServerLog permits SlotLog {
     return log;
   }
 
-  private Entry entry(Value value) {
+  private Entry toEntry(Value value) {
     if (!(value instanceof Value.Struct record)) {
       return new Entry(
-          value instanceof Value.Text t ? t.text() : Brief.of(value), -1, value, false);
+          value instanceof Value.Text string ? string.text() : Brief.of(value), -1, value, false);
     }
     String text = Records.texts(record).stream().findFirst().orElseGet(() -> Brief.of(record));
-    return new Entry(text, Records.number(record, time).orElse(-1), value, false);
+    return new Entry(text, Records.number(record, epochName).orElse(-1), value, false);
   }
 
   /** The number of a server's entries that are only in its snapshot, right after an event. */
   public int inSnapshot(int index, int lane) {
-    return Math.min(snapshots.at(index, lane), at(index, lane).size());
+    return Math.min(snapshotLengths.at(index, lane), at(index, lane).size());
   }
 
   /**
@@ -172,89 +196,104 @@ public sealed class ServerLog permits SlotLog {
    */
   void snapshot(int index, int lane, int count) {
     if (count < inSnapshot(index, lane)) {
-      cut(index, lane, Math.max(0, count));
+      truncate(index, lane, Math.max(0, count));
     }
-    snapshots.keys().stream()
+    snapshotLengths.keys().stream()
         .filter(other -> other != lane && inSnapshot(index, other) >= count)
         .findFirst()
         .map(other -> at(index, other).stream().limit(count).map(Entry::value).toList())
         .ifPresent(entries -> put(index, lane, lane, 0, entries));
     // The trace may never have shown the entries that the snapshot covers.
     set(index, lane, padded(index, lane, count));
-    snapshots.set(index, lane, Math.max(0, count));
+    snapshotLengths.set(index, lane, Math.max(0, count));
   }
 
   /** The length of the common prefix of two logs. */
-  private static int shared(List<Entry> one, List<Entry> other) {
-    int differs = Arrays.mismatch(one.toArray(), other.toArray());
-    return differs < 0 ? one.size() : differs;
+  private static int commonPrefixLength(List<Entry> first, List<Entry> second) {
+    int mismatch = Arrays.mismatch(first.toArray(), second.toArray());
+    return mismatch < 0 ? first.size() : mismatch;
   }
 
   /** Truncates a server's log to {@code count} entries. */
-  private void cut(int index, int lane, int count) {
+  private void truncate(int index, int lane, int count) {
     logs.set(index, lane, List.copyOf(at(index, lane).subList(0, count)));
   }
 
-  /** After a crash a server has only the entries that are on its disk. */
+  /** Truncates a crashed server's log at the first entry that isn't on its disk. */
   void crash(int index, int lane, List<Disks.Entry> disk) {
-    Set<Value> kept = new HashSet<>();
-    disk.forEach(entry -> Records.within(entry.durable(), Value.class).forEach(kept::add));
-    int dropped = inSnapshot(index, lane);
-    Stream<Entry> rest = at(index, lane).stream().skip(dropped);
-    cut(index, lane, dropped + (int) rest.takeWhile(entry -> mayHold(kept, entry)).count());
+    Set<Value> durableValues = new HashSet<>();
+    disk.forEach(entry -> Records.within(entry.durable(), Value.class).forEach(durableValues::add));
+    int snapshotLength = inSnapshot(index, lane);
+    Stream<Entry> rest = at(index, lane).stream().skip(snapshotLength);
+    truncate(
+        index,
+        lane,
+        snapshotLength + (int) rest.takeWhile(entry -> mayHold(durableValues, entry)).count());
   }
 
-  /** A disk without records of the entry's type may hold it in a format of the solution's own. */
+  /**
+   * True if an entry seems to be among the values on a disk. If the disk has no records of the
+   * entry's type, the student may have serialized the log, so a string that contains the entry's
+   * text counts.
+   */
   private static boolean mayHold(Set<Value> disk, Entry entry) {
     if (!(entry.value() instanceof Value.Struct record)) {
       return false;
     } else if (disk.stream()
-        .anyMatch(its -> its instanceof Value.Struct other && other.type().equals(record.type()))) {
+        .anyMatch(
+            value -> value instanceof Value.Struct other && other.type().equals(record.type()))) {
       return disk.contains(record);
     } else if (entry.text().isEmpty() && disk.contains(new Value.Sequence(List.of()))) {
-      return false; // Every string contains the empty one, and the empty list may be the log.
+      // Any string would match the empty text, but the empty list suggests an empty log.
+      return false;
     }
     return disk.stream()
-        .anyMatch(its -> its instanceof Value.Text text && text.text().contains(entry.text()));
+        .anyMatch(value -> value instanceof Value.Text text && text.text().contains(entry.text()));
+  }
+
+  /** Records the commit index that a leader sends. It is taken as is, even if it is lower. */
+  void announceCommit(int index, int lane, int count) {
+    if (count > highestCommitIndexes.getOrDefault(lane, 0)) {
+      ownCommits.set(index);
+    }
+    highestCommitIndexes.merge(lane, count, Math::max);
+    commitIndexes.set(index, lane, count);
+  }
+
+  /** Records that a server knows at least {@code count} entries to be committed. */
+  void learnCommit(int index, int lane, int count) {
+    highestCommitIndexes.merge(lane, count, Math::max);
+    commitIndexes.set(index, lane, Math.max(count, committed(index, lane)));
   }
 
   /**
-   * Records that a server knows {@code count} entries to be committed.
+   * Infers a commit from a server's reply to a client. If a majority has the operation's entry, the
+   * server has committed up to that entry. The reply shows nothing about later entries.
    *
-   * @param own true if the server decided this itself, rather than being informed
-   */
-  void commit(int index, int lane, int count, boolean own) {
-    decides.set(index, decides.get(index) || (own && count > highest.getOrDefault(lane, 0)));
-    highest.merge(lane, count, Math::max);
-    // A late message never lowers the commit index.
-    commits.set(index, lane, own ? count : Math.max(count, committed(index, lane)));
-  }
-
-  /**
-   * A server replies to a client, which shows that it has committed that operation's entry, if a
-   * majority has it. It shows nothing about later entries.
+   * @param term the replying server's current term
    */
   void answer(
       int index, int lane, RequestedOperation.Id operation, List<Integer> servers, int term) {
     List<Entry> log = at(index, lane);
-    IntStream have = servers.stream().mapToInt(other -> shared(log, at(index, other)));
-    int median = have.sorted().skip((servers.size() - 1) / 2).findFirst().orElse(0);
-    // Counting replicas doesn't commit an entry from an earlier term.
-    int since = median == 0 ? -1 : log.get(median - 1).number();
-    if (since < 0 || since >= term) {
-      IntStream.range(0, median)
-          .filter(
-              place ->
-                  log.get(place).value() instanceof Value.Struct entry
-                      && RequestedOperation.id(entry).equals(Optional.of(operation)))
-          .findFirst()
-          .ifPresent(place -> commit(index, lane, place + 1, false));
+    IntStream matchLengths =
+        servers.stream().mapToInt(other -> commonPrefixLength(log, at(index, other)));
+    int majorityLength = matchLengths.sorted().skip((servers.size() - 1) / 2).findFirst().orElse(0);
+    int lastTerm = majorityLength == 0 ? -1 : log.get(majorityLength - 1).number();
+    if (lastTerm >= 0 && lastTerm < term) {
+      return; // Counting replicas doesn't commit an entry from an earlier term.
+    }
+    for (int position = 0; position < majorityLength; position++) {
+      if (log.get(position).value() instanceof Value.Struct entry
+          && RequestedOperation.id(entry).equals(Optional.of(operation))) {
+        learnCommit(index, lane, position + 1);
+        return;
+      }
     }
   }
 
   /** A server's commit index right after an event. */
   public int committed(int index, int lane) {
-    return commits.at(index, lane);
+    return commitIndexes.at(index, lane);
   }
 
   /** The kinds of change to a server's log. */
@@ -270,7 +309,7 @@ public sealed class ServerLog permits SlotLog {
   /**
    * The change to a server's log at an event.
    *
-   * @param entry the text of the first entry concerned; "" for none
+   * @param entry the text of the first changed entry, or of the last committed one; "" for none
    * @param label a label such as {@code adds "a"}; "" if nothing changes
    */
   public record Update(Action action, String entry, String label) {
@@ -279,34 +318,49 @@ public sealed class ServerLog permits SlotLog {
     static Update snapshot(int count) {
       return new Update(Action.SNAPSHOTS, "", "snapshot up to " + count);
     }
+
+    private static Update adds(Entry added) {
+      return new Update(Action.ADDS, added.text(), "adds " + quoted(added));
+    }
+
+    private static Update replaces(Entry added, Entry old) {
+      return new Update(Action.REPLACES, added.text(), quoted(added) + " replaces " + quoted(old));
+    }
+
+    private static Update loses(Entry first, int count) {
+      return new Update(
+          Action.LOSES, first.text(), "loses " + (count > 1 ? count + " entries" : quoted(first)));
+    }
+
+    private static Update commits(Entry last) {
+      return new Update(Action.COMMITS, last.text(), "commits " + quoted(last));
+    }
+
+    private static String quoted(Entry entry) {
+      return '"' + entry.text() + '"';
+    }
   }
 
+  /** How an event changes a server's log. A snapshot takes precedence, and a commit comes last. */
   public Update update(int index, int lane) {
     List<Entry> before = at(index - 1, lane);
     List<Entry> now = at(index, lane);
     if (inSnapshot(index, lane) != inSnapshot(index - 1, lane)) {
       return Update.snapshot(inSnapshot(index, lane));
     }
-    int same = shared(before, now);
-    if (same < now.size()) {
-      String entry = now.get(same).text();
-      return same == before.size()
-          ? new Update(Action.ADDS, entry, "adds \"" + entry + '"')
-          : new Update(
-              Action.REPLACES,
-              entry,
-              "\"%s\" replaces \"%s\"".formatted(entry, before.get(same).text()));
-    } else if (same < before.size()) {
-      int lost = before.size() - same;
-      String entry = before.get(same).text();
-      return new Update(
-          Action.LOSES, entry, "loses " + (lost > 1 ? lost + " entries" : '"' + entry + '"'));
+    int unchanged = commonPrefixLength(before, now);
+    if (unchanged < now.size()) {
+      Entry added = now.get(unchanged);
+      return unchanged == before.size()
+          ? Update.adds(added)
+          : Update.replaces(added, before.get(unchanged));
+    } else if (unchanged < before.size()) {
+      return Update.loses(before.get(unchanged), before.size() - unchanged);
     }
     int count = committed(index, lane);
     // A buggy server's commit index may be beyond its log, and then names no entry.
-    if (decides.get(index) && count > 0 && count <= now.size()) {
-      String entry = now.get(count - 1).text();
-      return new Update(Action.COMMITS, entry, "commits \"" + entry + '"');
+    if (ownCommits.get(index) && count > 0 && count <= now.size()) {
+      return Update.commits(now.get(count - 1));
     }
     return Update.NONE;
   }

@@ -17,18 +17,22 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
 
 /**
- * Computes each server's store from the gap-free prefix of instances that its peer has learned. The
- * trace doesn't show whether the server has applied them.
+ * Computes the contents of each server's key-value store by applying the Paxos instances that it
+ * has learned, up to the first gap. This is what the server should have; the trace doesn't show
+ * what it really applied. An {@code index} is an event's position in the timeline, and a {@code
+ * lane} is a server's number.
  */
 public final class ServerStores {
   private final Timeline timeline;
-  private final List<Known> learned = new ArrayList<>();
+  private final List<LearnedInstance> learned = new ArrayList<>();
 
-  /** The writes that a client has seen take effect each time that they were chosen. */
-  private final Set<ClientOperation> repeated = new HashSet<>();
+  /**
+   * The writes that, according to a violation, weren't deduplicated. They apply whenever chosen.
+   */
+  private final Set<ClientOperation> repeatedWrites = new HashSet<>();
 
   /** The operations chosen in an instance, and the event at which a server knows of them. */
-  private record Known(
+  private record LearnedInstance(
       int lane,
       int instance,
       @Nullable Object value,
@@ -43,33 +47,38 @@ public final class ServerStores {
     this.timeline = timeline;
     for (Finding finding : timeline.trace().findings()) {
       Operations.of(timeline).all().stream()
-          .filter(one -> finding.rule().equals(StoreRules.KV_ONCE.id()) && !one.isRead())
-          .filter(one -> finding.evidence().contains(timeline.event(one.call()).id()))
-          .forEach(repeated::add);
+          .filter(
+              operation -> finding.rule().equals(StoreRules.KV_ONCE.id()) && !operation.isRead())
+          .filter(operation -> finding.evidence().contains(timeline.event(operation.call()).id()))
+          .forEach(repeatedWrites::add);
     }
-    Set<List<Integer>> known = new HashSet<>();
+    Set<List<Integer>> seen = new HashSet<>();
     int end = Operations.of(timeline).all().isEmpty() ? 0 : timeline.size();
     for (int i = 0; i < end; i++) {
-      LearnedDecision fact = LearnedDecision.at(timeline, i).orElse(null);
-      if (fact != null && known.add(List.of(fact.lane(), fact.instance()))) {
-        List<RequestedOperation> operations = Operations.of(timeline).ofValue(fact.value());
+      LearnedDecision decision = LearnedDecision.at(timeline, i).orElse(null);
+      if (decision != null && seen.add(List.of(decision.lane(), decision.instance()))) {
+        List<RequestedOperation> operations = Operations.of(timeline).ofValue(decision.value());
         learned.add(
-            new Known(
-                fact.lane(), fact.instance(), fact.value(), operations, fact.since(timeline, i)));
+            new LearnedInstance(
+                decision.lane(),
+                decision.instance(),
+                decision.value(),
+                operations,
+                decision.since(timeline, i)));
       }
     }
-    learned.sort(Comparator.comparingInt(Known::instance));
+    learned.sort(Comparator.comparingInt(LearnedInstance::instance));
   }
 
   /** The indexes of the events at which a server learns a decision, with their messages. */
   public BitSet changes() {
     BitSet changes = new BitSet();
-    for (Known known : learned) {
-      changes.set(known.at());
+    for (LearnedInstance entry : learned) {
+      changes.set(entry.at());
       // A peer that reports a decision may have learned it from a message.
-      int cause = timeline.cause(known.at());
+      int cause = timeline.cause(entry.at());
       int shown =
-          cause >= 0 && LearnedDecision.at(timeline, cause).isPresent() ? cause : known.at();
+          cause >= 0 && LearnedDecision.at(timeline, cause).isPresent() ? cause : entry.at();
       int sent = timeline.sent(shown);
       changes.set(shown);
       changes.set(sent < 0 ? shown : sent);
@@ -82,19 +91,22 @@ public final class ServerStores {
    * instance that holds it; otherwise empty.
    */
   public List<Integer> repeated(ClientOperation operation) {
-    if (!repeated.contains(operation)) {
+    if (!repeatedWrites.contains(operation)) {
       return List.of();
     }
     Map<Integer, Integer> first = new TreeMap<>();
     learned.stream()
-        .filter(known -> known.operations().stream().anyMatch(a -> a.operation() == operation))
-        .forEach(known -> first.merge(known.instance(), known.at(), Math::min));
+        .filter(
+            entry ->
+                entry.operations().stream()
+                    .anyMatch(requested -> requested.operation() == operation))
+        .forEach(entry -> first.merge(entry.instance(), entry.at(), Math::min));
     return first.size() > 1 ? List.copyOf(first.values()) : List.of();
   }
 
   /** Abbreviates a long value to the text that was written twice, with an ellipsis for the rest. */
   public String abbreviate(String value) {
-    return repeated.stream()
+    return repeatedWrites.stream()
         .map(ClientOperation::written)
         .filter(text -> !text.isEmpty() && value.contains(text))
         .findFirst()
@@ -110,12 +122,12 @@ public final class ServerStores {
     return Wording.quotedEnd(shown, shown.equals(value) ? limit : shown.length());
   }
 
-  /** The clients' operations in the order of their first instances, each as it was proposed. */
+  /** Maps each chosen operation, in log order, to the form in which its server proposed it. */
   Map<ClientOperation, ClientOperation> logged() {
     Map<ClientOperation, ClientOperation> logged = new LinkedHashMap<>();
-    for (Known known : learned) {
-      for (RequestedOperation asked : known.operations()) {
-        logged.putIfAbsent(asked.operation(), asked.asProposedIn(known.value()));
+    for (LearnedInstance entry : learned) {
+      for (RequestedOperation requested : entry.operations()) {
+        logged.putIfAbsent(requested.operation(), requested.asProposedIn(entry.value()));
       }
     }
     return logged;
@@ -124,16 +136,22 @@ public final class ServerStores {
   /** The value of each key by a server's log, right after an event. */
   public Map<String, String> at(int index, int lane) {
     Map<String, String> store = new LinkedHashMap<>();
-    Set<RequestedOperation.Id> done = new HashSet<>();
-    int next = 0;
-    for (Known known : learned) {
-      if (known.lane() == lane && known.instance() == next && known.at() <= index) {
-        next++;
-        known.operations().stream()
-            .filter(asked -> done.add(asked.id()) || repeated.contains(asked.operation()))
-            .map(asked -> asked.asProposedIn(known.value()))
-            .filter(one -> !one.isRead())
-            .forEach(one -> store.put(one.key(), one.after(store.getOrDefault(one.key(), ""))));
+    Set<RequestedOperation.Id> appliedIds = new HashSet<>();
+    int nextInstance = 0;
+    for (LearnedInstance entry : learned) {
+      if (entry.lane() == lane && entry.instance() == nextInstance && entry.at() <= index) {
+        nextInstance++;
+        entry.operations().stream()
+            .filter(
+                requested ->
+                    appliedIds.add(requested.id())
+                        || repeatedWrites.contains(requested.operation()))
+            .map(requested -> requested.asProposedIn(entry.value()))
+            .filter(operation -> !operation.isRead())
+            .forEach(
+                operation ->
+                    store.put(
+                        operation.key(), operation.after(store.getOrDefault(operation.key(), ""))));
       }
     }
     return store;

@@ -5,60 +5,96 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import paxoslab.diagnose.StoreText;
 import paxoslab.lab.Lab;
 import paxoslab.lab.Sentences;
 import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Replies;
-import paxoslab.visualizer.playback.Round;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.state.ColumnCells.Cell;
-import paxoslab.wire.LabReply;
 import paxoslab.wire.Value;
 
 /**
- * The state of a lab's servers as they last sent or saved it, in the columns that the lab declares;
- * none without them.
+ * Reconstructs the table of server state that a diagram shows for a lab such as Raft: one row for
+ * each server, with columns such as "term" and "voted for", and the server's log.
+ *
+ * <p>A trace doesn't show a server's memory, so the values are those that the server last sent,
+ * accepted or saved. {@link Lab#columns} declares what each message type reveals, with templates
+ * such as:
+ *
+ * <ul>
+ *   <li>{@code voted for {candidateId} in {term}}: a column, which {@link ColumnCells} tracks;
+ *   <li>{@code log {entries} after {prevLogIndex}} and {@code snapshot up to {lastIncludedIndex}}:
+ *       a Raft log, which {@link LogColumns} fills;
+ *   <li>{@code log {command} at {slot} in {ballot}}: a Multi-Paxos log, which {@link SlotColumns}
+ *       fills.
+ * </ul>
+ *
+ * <p>The first column is the term or view from {@link Roles}, if there is one. The templates also
+ * reveal the purpose of a message, so this class can recognize votes and heartbeats. An {@code
+ * index} is an event's position in the timeline, and a {@code lane} is a node's number.
  */
 public final class ServerTable {
+  // The groups of Sentences.COLUMN, as in "voted for {candidateId} in {term}".
+  private static final int HEADING_GROUP = 1;
+  private static final int FIELD_GROUP = 2;
+  private static final int PREPOSITION_GROUP = 3;
+  private static final int TERM_FIELD_GROUP = 4;
 
   private final Timeline timeline;
-  private final List<String> heads = new ArrayList<>();
+  private final List<String> headings = new ArrayList<>();
 
   /** The columns, by the type of the record that supplies their values. */
-  private final Map<String, List<Column>> columns = new HashMap<>();
+  private final Map<String, List<Column>> columnsByType = new HashMap<>();
 
-  /** The cells of the declared columns, by column index. */
+  /** The cells of the declared columns, by the columns' positions. */
   private final Map<Integer, ColumnCells> cells = new TreeMap<>();
 
-  private final SlotColumns slots;
-
-  private final LogColumns entries;
+  private final SlotColumns slotReader;
+  private final LogColumns logReader;
   private final ServerLog log;
 
   /**
    * A column that a lab declares.
    *
-   * @param place its index among the headings
-   * @param part the record field that it shows
-   * @param term the field with the term in which the value counts; "" for none
+   * @param position its index among the headings
+   * @param field the record field that it shows
+   * @param termField for a vote, the field with the term in which it is valid; otherwise null
    */
-  private record Column(int place, String part, String term) {
+  private record Column(int position, String field, @Nullable String termField) {
     boolean isVote() {
-      return !term.isEmpty();
+      return termField != null;
+    }
+
+    Cell read(Value.Struct record) {
+      Value value = Records.part(record, field);
+      String text = value instanceof Value.Text name ? name.text() : String.valueOf(value);
+      Optional<Integer> term =
+          termField == null ? Optional.empty() : Records.number(record, termField);
+      return new Cell(text, term.orElse(Integer.MAX_VALUE));
+    }
+  }
+
+  /** Collects the templates that describe a Raft log, for {@link LogColumns}. */
+  private static final class LogTemplates {
+    final Map<String, MatchResult> byRequestType = new TreeMap<>();
+    final Map<String, String> snapshotFieldByType = new HashMap<>();
+    final Set<String> entryTypes = new HashSet<>();
+
+    String logName() {
+      return byRequestType.values().stream()
+          .map(template -> template.group(HEADING_GROUP))
+          .findFirst()
+          .orElse("");
     }
   }
 
@@ -66,10 +102,15 @@ public final class ServerTable {
     return timeline.cached(ServerTable.class, () -> new ServerTable(timeline, timeline.lab()));
   }
 
-  /** For a service that declares no columns, the table of the lab that replicates it. */
+  /**
+   * Like {@link #of}, except for a service that declares no state and runs on a consensus lab such
+   * as Raft. It gets the table of that lab.
+   */
   public static ServerTable ofReplication(Timeline timeline) {
     Optional<Lab> base = timeline.baseLab();
-    if (base.isEmpty() || !of(timeline).columns.isEmpty() || !of(timeline).log.head().isEmpty()) {
+    if (base.isEmpty()
+        || !of(timeline).columnsByType.isEmpty()
+        || !of(timeline).log.head().isEmpty()) {
       return of(timeline);
     }
     return timeline.cached(
@@ -78,66 +119,77 @@ public final class ServerTable {
 
   private ServerTable(Timeline timeline, Optional<Lab> lab) {
     this.timeline = timeline;
-    this.slots = new SlotColumns(timeline);
+    this.slotReader = new SlotColumns(timeline);
 
     Map<Class<? extends Record>, String> declared = lab.map(Lab::columns).orElse(Map.of());
-    String time = Roles.of(timeline).time();
-    if (!declared.isEmpty() && !time.isEmpty()) {
-      heads.add(time);
+    String epochName = Roles.of(timeline).time();
+    if (!declared.isEmpty() && !epochName.isEmpty()) {
+      headings.add(epochName);
     }
-    Map<String, MatchResult> logs = new TreeMap<>();
-    Map<String, String> snapshots = new HashMap<>();
-    Set<String> entryTypes = new HashSet<>();
+    LogTemplates logs = new LogTemplates();
     // Sort, because a map's iteration order may vary between runs.
-    for (var record : declared.entrySet().stream().sorted(Map.Entry.comparingByValue()).toList()) {
-      String type = record.getKey().getSimpleName();
-      for (String words : Sentences.BETWEEN.splitAsStream(record.getValue()).toList()) {
-        Matcher form = Sentences.COLUMN.matcher(words);
-        if (slots.declare(type, words) || !form.matches()) {
-          continue;
-        } else if (form.group(1).endsWith(" up to")) {
-          snapshots.put(type, form.group(2));
-        } else if ("after".equals(form.group(3))) {
-          logs.put(type, form.toMatchResult());
-          SavedLogs.itemType(record.getKey(), form.group(2)).ifPresent(entryTypes::add);
-        } else {
-          declare(type, form);
-        }
-      }
+    for (var entry : declared.entrySet().stream().sorted(Map.Entry.comparingByValue()).toList()) {
+      Sentences.BETWEEN
+          .splitAsStream(entry.getValue())
+          .forEach(template -> register(entry.getKey(), template, logs));
     }
-    String head = logs.values().stream().map(form -> form.group(1)).findFirst().orElse("");
+    Optional<String> slotLogName = slotReader.heads().findFirst();
     this.log =
-        slots
-            .heads()
-            .findFirst()
-            .<ServerLog>map(its -> new SlotLog(its, time))
-            .orElseGet(() -> new ServerLog(head, time));
-    this.entries = new LogColumns(timeline, log, logs, snapshots, entryTypes);
-    for (int i = 0; i < timeline.size() && !declared.isEmpty(); i++) {
-      entries.see(i);
-      if (log instanceof SlotLog withHoles) {
-        slots.see(i, withHoles);
+        slotLogName.isPresent()
+            ? new SlotLog(slotLogName.get(), epochName)
+            : new ServerLog(logs.logName(), epochName);
+    this.logReader =
+        new LogColumns(
+            timeline, log, logs.byRequestType, logs.snapshotFieldByType, logs.entryTypes);
+    if (!declared.isEmpty()) {
+      readEvents();
+    }
+  }
+
+  /**
+   * Registers a template of a record type as one for slots, a snapshot, log entries or a column.
+   */
+  private void register(Class<? extends Record> recordType, String template, LogTemplates logs) {
+    String type = recordType.getSimpleName();
+    Matcher parts = Sentences.COLUMN.matcher(template);
+    boolean isAboutSlots = slotReader.declare(type, template);
+    if (isAboutSlots || !parts.matches()) {
+      return;
+    }
+    String heading = parts.group(HEADING_GROUP);
+    String field = parts.group(FIELD_GROUP);
+    if (heading.endsWith(" up to")) {
+      logs.snapshotFieldByType.put(type, field);
+    } else if ("after".equals(parts.group(PREPOSITION_GROUP))) {
+      logs.byRequestType.put(type, parts.toMatchResult());
+      SavedLogs.itemType(recordType, field).ifPresent(logs.entryTypes::add);
+    } else {
+      if (!headings.contains(heading)) {
+        headings.add(heading);
+      }
+      Column column = new Column(headings.indexOf(heading), field, parts.group(TERM_FIELD_GROUP));
+      columnsByType.computeIfAbsent(type, any -> new ArrayList<>()).add(column);
+    }
+  }
+
+  /** Fills the logs and the cells for the whole run. */
+  private void readEvents() {
+    for (int i = 0; i < timeline.size(); i++) {
+      logReader.see(i);
+      if (log instanceof SlotLog slotLog) {
+        slotReader.see(i, slotLog);
       }
     }
-    for (int place : allColumns().map(Column::place).distinct().toList()) {
-      cells.put(place, new ColumnCells(timeline, sent(place), isVoteColumn(place)));
+    for (int position : allColumns().map(Column::position).distinct().toList()) {
+      cells.put(position, new ColumnCells(timeline, sentValues(position), isVoteColumn(position)));
     }
   }
 
-  private void declare(String type, MatchResult form) {
-    String head = form.group(1);
-    if (!heads.contains(head)) {
-      heads.add(head);
-    }
-    columns
-        .computeIfAbsent(type, any -> new ArrayList<>())
-        .add(
-            new Column(
-                heads.indexOf(head), form.group(2), Objects.requireNonNullElse(form.group(4), "")));
-  }
-
-  /** By index, the values for a column that servers send, reply with or accept. */
-  private SortedMap<Integer, Cell> sent(int place) {
+  /**
+   * The values of one column that servers reveal in their messages, by event index. A positive
+   * reply also reveals the value in its request: granting a vote shows whom the server voted for.
+   */
+  private SortedMap<Integer, Cell> sentValues(int position) {
     SortedMap<Integer, Cell> sent = new TreeMap<>();
     for (int i = 0; i < timeline.size(); i++) {
       Record message = timeline.carries(i);
@@ -147,8 +199,8 @@ public final class ServerTable {
       boolean replies = timeline.event(i) instanceof TraceEvent.Reply;
       if (!replies || Replies.isOk(message)) {
         Optional<Cell> accepted =
-            replies ? cell((Record) timeline.matter().asked(i), place) : Optional.empty();
-        Cell cell = accepted.or(() -> cell(message, place)).orElse(null);
+            replies ? cellIn((Record) timeline.matter().asked(i), position) : Optional.empty();
+        Cell cell = accepted.or(() -> cellIn(message, position)).orElse(null);
         if (cell != null) {
           sent.put(i, cell);
         }
@@ -157,168 +209,96 @@ public final class ServerTable {
     return sent;
   }
 
-  private Optional<Cell> cell(@Nullable Record message, int place) {
+  private Optional<Cell> cellIn(@Nullable Record message, int position) {
     Value.Struct record = Records.body(message);
-    for (Column column : columns(message)) {
-      if (record != null && column.place() == place) {
-        Value value = Records.part(record, column.part());
-        String text = value instanceof Value.Text name ? name.text() : String.valueOf(value);
-        return Optional.of(
-            new Cell(text, Records.number(record, column.term()).orElse(Integer.MAX_VALUE)));
+    for (Column column : columnsOf(message)) {
+      if (record != null && column.position() == position) {
+        return Optional.of(column.read(record));
       }
     }
     return Optional.empty();
   }
 
-  private List<Column> columns(@Nullable Record message) {
+  private List<Column> columnsOf(@Nullable Record message) {
     Value.Struct record = Records.body(message);
     return record == null
         ? List.of()
-        : columns.getOrDefault(Value.shortType(record.type()), List.of());
+        : columnsByType.getOrDefault(Value.shortType(record.type()), List.of());
   }
 
   private Stream<Column> allColumns() {
-    return columns.values().stream().flatMap(List::stream);
+    return columnsByType.values().stream().flatMap(List::stream);
   }
 
   /**
-   * A label for a server's action at an event, such as {@code voted for s2}; "" if no column shows
-   * one.
+   * A label for a server's action at an event, such as {@code voted for s2}; "" if there is none.
    */
   public String actionLabel(int index) {
     // Cached, because every frame of a page or an animation calls this.
-    return timeline.cached(List.of(this, index), () -> describe(index));
+    return timeline.cached(
+        List.of(this, index), () -> new ServerActionLabels(timeline, this).at(index).orElse(""));
   }
 
-  private String describe(int index) {
-    int lane = timeline.lane(index);
-    return cells.entrySet().stream()
-        .flatMap(
-            its ->
-                its
-                    .getValue()
-                    .newValues(index)
-                    .map(v -> actionLabel(index, its.getKey(), v))
-                    .stream())
-        .findFirst()
-        .or(() -> Optional.of(logLabel(index, lane)).filter(words -> !words.isEmpty()))
-        .or(() -> Optional.of(replyLabel(index)).filter(words -> !words.isEmpty()))
-        .orElseGet(() -> Operations.of(timeline).told(index));
-  }
-
-  /**
-   * A message doesn't show whether or when a server stored an entry. If it is the first sign of one
-   * of an earlier term, its sender had that before.
-   */
-  private String logLabel(int index, int lane) {
-    ServerLog.Update update = log.update(index, lane);
-    boolean stores =
-        update.action() == ServerLog.Action.ADDS || update.action() == ServerLog.Action.REPLACES;
-    if (stores && entries.isInferred(lane)) {
-      String verb = timeline.event(index) instanceof TraceEvent.Send ? "sends" : "acknowledges";
-      return verb + " \"" + update.entry() + '"';
-    }
-    boolean earlier =
-        update.action() == ServerLog.Action.ADDS
-            && !log.hasSlots()
-            && timeline.event(index) instanceof TraceEvent.Send
-            && log.at(index, lane).get(log.at(index - 1, lane).size()).number()
-                < Roles.of(timeline).at(index, lane).number();
-    return earlier ? "sends \"" + update.entry() + '"' : update.label();
-  }
-
-  private String actionLabel(int index, int place, String held) {
-    if (!held.equals(timeline.laneName(timeline.lane(index)))) {
-      return heads.get(place) + " " + held;
-    }
-    return asksForVote(index) ? "starts an election" : heads.get(place) + " itself";
+  /** A column's value in the event's message, if it differs from the one that was last sent. */
+  Optional<String> newValue(int index, int position) {
+    return Optional.ofNullable(cells.get(position)).flatMap(column -> column.newValues(index));
   }
 
   /** True for a request that would extend a log, but has no entries. */
   public boolean isHeartbeat(Record message) {
-    return entries.isEmpty(message) || slots.isEmpty(message);
+    return logReader.isEmpty(message) || slotReader.isEmpty(message);
   }
 
   /** True for any event of a request that proposes values for slots, or of its reply. */
   public boolean isOfPhase2(int index) {
-    return log.hasSlots() && slots.proposes((Record) timeline.matter().asked(index));
+    return log.hasSlots() && slotReader.proposes((Record) timeline.matter().asked(index));
   }
 
   /** True for any event of a request that announces chosen slots, or of its reply. */
   public boolean isOfDecision(int index) {
-    return slots.announces((Record) timeline.matter().asked(index));
+    return slotReader.announces((Record) timeline.matter().asked(index));
   }
 
   /** True for a column that holds a server's vote, which lasts for one term. */
-  private boolean isVoteColumn(int place) {
-    return allColumns().anyMatch(its -> its.place() == place && its.isVote());
-  }
-
-  /** The label for a server's reply to a client, such as {@code replies 5}. */
-  private String replyLabel(int index) {
-    if (!timeline.answersClient(index) || !(timeline.carries(index) instanceof LabReply reply)) {
-      return "";
-    }
-    // A group's servers share one lane, and its shards already show the objects' values.
-    boolean grouped = ShardHistory.of(timeline).isPresent();
-    if (StoreText.isRefusal(reply)) {
-      return grouped ? timeline.laneName(timeline.lane(index)) + " rejects" : "rejects";
-    }
-    return grouped ? "" : "replies " + StoreText.outcome(reply);
+  private boolean isVoteColumn(int position) {
+    return allColumns().anyMatch(column -> column.position() == position && column.isVote());
   }
 
   /**
-   * The votes that a server had received when it became leader, such as {@code votes from s0, s1};
-   * "" if it never requested votes in this term, or has led since. Its own vote has no event unless
-   * it sends itself a request.
+   * A label for a server that becomes leader at an event, such as {@code votes from s0, s1}; "" if
+   * no election of this term leads up to it. Its own vote is listed only if it sent itself a
+   * request.
    */
   public String votes(int index, int lane) {
-    return timeline.cached(List.of(this, index, lane), () -> voters(index, lane));
+    return timeline.cached(
+        List.of(this, index, lane),
+        () -> new ServerActionLabels(timeline, this).votes(index, lane).orElse(""));
   }
 
-  private String voters(int index, int lane) {
-    int term = Roles.of(timeline).at(index, lane).number();
-    Predicate<TraceEvent> asks =
-        event -> event instanceof TraceEvent.Send && asksForVote(timeline.indexOf(event.id()));
-    if (timeline.last(index, lane, asks).orElse(null) instanceof TraceEvent.Send voteRequest
-        && Roles.of(timeline).numberOf(timeline.indexOf(voteRequest.id()), timeline) == term
-        && IntStream.range(timeline.indexOf(voteRequest.id()), index)
-            .noneMatch(i -> Roles.of(timeline).at(i, lane).leads())) {
-      List<String> names =
-          Round.yes(voteRequest, index, timeline, List.of()).stream()
-              .map(vote -> timeline.laneName(vote.from()))
-              .sorted()
-              .toList();
-      String from = names.size() == 1 ? "a vote from " : "votes from ";
-      return names.isEmpty() ? "no vote from others" : from + String.join(", ", names);
-    }
-    return "";
-  }
-
-  private boolean hasVotes() {
+  private boolean hasElections() {
     return allColumns().anyMatch(Column::isVote) || Roles.of(timeline).hasCandidates();
   }
 
-  /** True where a server's timer begins an election. */
+  /** True if the event is a timer at which a server begins an election. */
   public boolean beginsElection(int index) {
     return timeline.event(index) instanceof TraceEvent.Timer
-        && hasVotes()
+        && hasElections()
         && !Roles.of(timeline).at(index, timeline.lane(index)).leads()
         && Roles.of(timeline).rises(index, timeline.lane(index));
   }
 
   /** True for a reply that grants a vote. */
-  public boolean isVote(int replied) {
-    return timeline.event(replied) instanceof TraceEvent.Reply reply
+  public boolean isVote(int index) {
+    return timeline.event(index) instanceof TraceEvent.Reply reply
         && Replies.isOk(reply.msg())
-        && isOfElection(replied);
+        && isOfElection(index);
   }
 
   /** True for a reply that only confirms that the server's log matches the sender's. */
-  public boolean isAck(int replied) {
-    return timeline.event(replied) instanceof TraceEvent.Reply reply
+  public boolean isAck(int index) {
+    return timeline.event(index) instanceof TraceEvent.Reply reply
         && Replies.isOk(reply.msg())
-        && !(log.head().isEmpty() || isOfElection(replied) || timeline.isClient(reply.to()));
+        && !(log.head().isEmpty() || isOfElection(index) || timeline.isClient(reply.to()));
   }
 
   /** True for any event of a vote request or of its reply. */
@@ -329,13 +309,12 @@ public final class ServerTable {
   /** True for a message with which a server asks for a vote. */
   public boolean asksForVote(int sent) {
     Record request = timeline.carries(sent);
-    return columns(request).stream().anyMatch(Column::isVote)
+    return columnsOf(request).stream().anyMatch(Column::isVote)
         || Roles.of(timeline).asksToLead(request);
   }
 
-  /** The column headings. */
   public List<String> heads() {
-    return heads;
+    return headings;
   }
 
   /** The servers' logs; empty if the lab declares none. */
@@ -345,22 +324,28 @@ public final class ServerTable {
 
   /** True if a server's log comes from its disk writes rather than from its messages. */
   public boolean isLogFromDisk(int lane) {
-    return entries.isFromDisk(lane);
+    return logReader.isFromDisk(lane);
+  }
+
+  /** See {@link LogColumns#isInferred}. */
+  boolean isLogInferred(int lane) {
+    return logReader.isInferred(lane);
   }
 
   /** A server's cell in a column, right after an event. */
-  public String at(int index, int lane, int place) {
-
-    int alive = Math.min(index, timeline.killedAt(lane) - 1); // A dead server keeps its values.
-    ColumnCells declared = cells.get(place);
+  public String at(int index, int lane, int position) {
+    // A server that never restarts keeps showing its last values.
+    int lastAlive = Math.min(index, timeline.killedAt(lane) - 1);
+    ColumnCells declared = cells.get(position);
     if (declared != null) {
-      return declared.at(alive, lane);
+      return declared.at(lastAlive, lane);
     }
-    int now = Roles.of(timeline).at(alive, lane).number();
-    if (now >= 0) {
-      return String.valueOf(now);
+    // The only undeclared column is the term or view.
+    int epoch = Roles.of(timeline).at(lastAlive, lane).number();
+    if (epoch >= 0) {
+      return String.valueOf(epoch);
     }
-    boolean crashed = timeline.last(alive, lane, Origins::isCrash).isPresent();
+    boolean crashed = timeline.last(lastAlive, lane, Origins::isCrash).isPresent();
     return crashed ? StateTable.UNKNOWN : StateTable.NOTHING;
   }
 }

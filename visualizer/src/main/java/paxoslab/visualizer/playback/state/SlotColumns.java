@@ -6,7 +6,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -14,49 +13,67 @@ import paxoslab.lab.Sentences;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.state.SlotTemplate.Slot;
 import paxoslab.wire.Value;
-import paxoslab.wire.Words;
 
-/** Fills a {@link SlotLog} from the messages that a lab declares to carry slots, and from disks. */
+/**
+ * Fills a {@link SlotLog}, the Multi-Paxos logs of all servers, from the events of a run. A trace
+ * doesn't show a server's memory, so the logs are inferred:
+ *
+ * <ul>
+ *   <li>A server has accepted the proposals that it sends, acknowledges, reports in a promise, or
+ *       writes to disk.
+ *   <li>It knows that a slot is chosen if it sends or receives a message that says so, or if a
+ *       majority has accepted its proposal.
+ *   <li>It loses the proposals that it deletes from its disk, or that a crash erases.
+ * </ul>
+ *
+ * <p>The lab declares which messages carry slots ({@link SlotTemplate}). Each change has a verb for
+ * its label in the diagram, as in "accepts x in slot 2". An {@code index} is an event's position in
+ * the timeline, and a {@code lane} is a node's number.
+ */
 final class SlotColumns {
   private final Timeline timeline;
 
-  /** By the type of a record, its matches of {@link Sentences#SLOTS}. */
-  private final Map<String, List<MatchResult>> carried = new HashMap<>();
+  /** The templates of each message type. */
+  private final Map<String, List<SlotTemplate>> templatesByType = new HashMap<>();
 
-  /** The patterns for single proposals in a message's list, each with its own ballot. */
-  private final List<MatchResult> items = new ArrayList<>();
+  /** Templates for a single item of a list of proposals. They recognize proposals on a disk. */
+  private final List<SlotTemplate> itemTemplates = new ArrayList<>();
 
-  /** By the type of a record, its match of {@link Sentences#CHOSEN}. */
-  private final Map<String, MatchResult> chosenUpTo = new HashMap<>();
+  /** The message types that announce a whole prefix of the log as chosen. */
+  private final Map<String, ChosenPrefix> chosenPrefixByType = new HashMap<>();
 
-  /** The servers whose vote for a proposal has reached its proposer. */
+  /** For each proposal, the servers whose votes have reached its proposer. */
   private final Map<Slot, Set<Integer>> votes = new HashMap<>();
 
   /** The proposals that their proposer has sent to itself, instead of voting without a message. */
   private final Set<Slot> sentToSelf = new HashSet<>();
 
+  /** Caches {@link #lastSent()}; null until it is needed. */
   private @Nullable Map<List<Object>, Integer> lastSent;
 
-  /** A value for a slot in a message; the ballot is -1 if the lab names none. */
-  private record Slot(int number, Value value, int ballot, boolean chosen) {}
+  /** The two fields in a template such as {@code chosen up to {last} in {ballot}}. */
+  private record ChosenPrefix(String lastSlotField, String ballotField) {}
 
   SlotColumns(Timeline timeline) {
     this.timeline = timeline;
   }
 
-  /** Registers one of a lab's column declarations; false if it isn't about slots. */
-  boolean declare(String type, String form) {
-    Matcher slots = Sentences.SLOTS.matcher(form);
-    Matcher chosen = Sentences.CHOSEN.matcher(form);
-    if (slots.matches()) {
-      Matcher item = Sentences.SLOTS.matcher(form.replaceAll("\\{\\w+\\.", "{"));
-      if (slots.group(5) != null && slots.group(5).contains(".") && item.matches()) {
-        items.add(item.toMatchResult());
+  /** Registers a lab's template for a message type. Returns false if it isn't about slots. */
+  boolean declare(String type, String declaration) {
+    SlotTemplate template = SlotTemplate.parse(declaration).orElse(null);
+    if (template != null) {
+      templatesByType.computeIfAbsent(type, any -> new ArrayList<>()).add(template);
+      if (template.hasBallotPerItem()) {
+        // Remove the list's name, so that {accepted.slot} becomes {slot}.
+        SlotTemplate.parse(declaration.replaceAll("\\{\\w+\\.", "{")).ifPresent(itemTemplates::add);
       }
-      return carried.computeIfAbsent(type, any -> new ArrayList<>()).add(slots.toMatchResult());
-    } else if (chosen.matches()) {
-      chosenUpTo.put(type, chosen.toMatchResult());
+      return true;
+    }
+    Matcher chosen = Sentences.CHOSEN.matcher(declaration);
+    if (chosen.matches()) {
+      chosenPrefixByType.put(type, new ChosenPrefix(chosen.group(1), chosen.group(2)));
       return true;
     }
     return false;
@@ -64,83 +81,119 @@ final class SlotColumns {
 
   /** The lab's names for the log; none if it declares no slots. */
   Stream<String> heads() {
-    return carried.values().stream().flatMap(List::stream).map(form -> form.group(1)).sorted();
+    return templatesByType.values().stream()
+        .flatMap(List::stream)
+        .map(SlotTemplate::logName)
+        .sorted();
   }
 
-  /** True for a message that asks its receiver to accept something: phase 2. */
+  /** True for a phase 2 request, which asks its receiver to accept a value. */
   boolean proposes(@Nullable Record message) {
-    return slots(message).stream().anyMatch(slot -> !slot.chosen());
+    return slotsIn(message).stream().anyMatch(slot -> !slot.chosen());
   }
 
+  /** True for a message that carries chosen values. */
   boolean announces(@Nullable Record message) {
-    return slots(message).stream().anyMatch(Slot::chosen);
+    return slotsIn(message).stream().anyMatch(Slot::chosen);
   }
 
   /** True for a message whose list of slots is empty. */
   boolean isEmpty(@Nullable Record message) {
     Value.Struct body = Records.body(message);
     return body != null
-        && carried.containsKey(Value.shortType(body.type()))
-        && slots(message).isEmpty();
+        && templatesByType.containsKey(Value.shortType(body.type()))
+        && slotsIn(message).isEmpty();
   }
 
-  /**
-   * Updates the log for an event. A server has the slots that it sends, reports or acknowledges,
-   * and those that a reply announces as chosen.
-   */
+  /** Updates the log for one event. Call this for all events, in order. */
   void see(int index, SlotLog log) {
     TraceEvent event = timeline.event(index);
     int lane = timeline.lane(index);
     if (lane < 0 || timeline.isClient(lane)) {
       return;
-    } else if (event instanceof TraceEvent.Send send) {
-      sent(index, send, log);
+    }
+    if (event instanceof TraceEvent.Send send) {
+      onSend(index, send, log);
     } else if (event instanceof TraceEvent.Disk disk && disk.name() != null) {
-      Set<Value> removed = Disks.of(timeline).removed(index, disk);
-      log.remove(index, lane, (slot, entry) -> removed.contains(entry.value()));
-      if (disk.op() == TraceEvent.DiskOp.WRITE) {
-        // A leader's proposal is drawn and labelled where it is sent, if it ever is.
-        saved(disk.value())
-            .filter(slot -> lastSent().getOrDefault(List.of(lane, slot), -1) < index)
-            .forEach(slot -> keep(index, slot, "saves", log));
-      }
+      onDiskChange(index, disk, log);
     } else if (event instanceof TraceEvent.Kill kill && Disks.of(timeline).forgets(index)) {
-      List<Slot> kept =
-          Disks.of(timeline).at(index, lane).stream().flatMap(its -> saved(its.durable())).toList();
-      // The disk may hold a lost proposal's value in another slot, or from an earlier ballot.
-      if (!kept.isEmpty() && timeline.run().comesBack(kill)) {
-        log.remove(
-            index, lane, (n, its) -> !kept.contains(new Slot(n, its.value(), its.number(), false)));
-      }
-      kept.forEach(slot -> keep(index, slot, "keeps", log));
+      onCrash(index, kill, log);
     } else if (event instanceof TraceEvent.Reply reply) {
-      // A promise may report a stale proposal for a slot that its server knows to be chosen.
-      slots(reply.msg()).stream()
-          .filter(slot -> !slot.chosen() && !log.in(index, lane, slot.number()).chosen())
-          .forEach(s -> log.accept(index, lane, s.number(), s.value(), s.ballot(), "reports"));
-      mention(index, reply.msg(), "reports", log);
-      learn(index, reply.msg(), log);
+      onReply(index, reply, log);
     } else if (event instanceof TraceEvent.Deliver) {
-      if (timeline.answer(index).filter(reply -> Replies.isOk(reply.msg())).isPresent()) {
-        Record request = timeline.carries(timeline.sent(index));
-        slots(request).stream()
-            .filter(slot -> !slot.chosen())
-            .forEach(s -> log.accept(index, lane, s.number(), s.value(), s.ballot(), "accepts"));
-        mention(index, request, "accepts", log);
-        learn(index, request, log);
+      onRequestDelivered(index, log);
+    } else if (event instanceof TraceEvent.DeliverReply delivery) {
+      onReplyDelivered(index, delivery, log);
+    }
+  }
+
+  private void onDiskChange(int index, TraceEvent.Disk disk, SlotLog log) {
+    int lane = timeline.lane(index);
+    Set<Value> removed = Disks.of(timeline).removed(index, disk);
+    log.remove(index, lane, (slot, entry) -> removed.contains(entry.value()));
+    if (disk.op() == TraceEvent.DiskOp.WRITE) {
+      // Skip a proposal that the server sends later, because the diagram shows it at that send.
+      savedProposals(disk.value())
+          .filter(slot -> lastSent().getOrDefault(List.of(lane, slot), -1) < index)
+          .forEach(slot -> acceptIfNewer(index, slot, "saves", log));
+    }
+  }
+
+  private void onCrash(int index, TraceEvent.Kill kill, SlotLog log) {
+    int lane = timeline.lane(index);
+    List<Slot> durable =
+        Disks.of(timeline).at(index, lane).stream()
+            .flatMap(file -> savedProposals(file.durable()))
+            .toList();
+    // Compare whole proposals, because the disk may have the same value in another slot or ballot.
+    if (!durable.isEmpty() && timeline.run().comesBack(kill)) {
+      log.remove(
+          index,
+          lane,
+          (slot, entry) ->
+              !durable.contains(
+                  new Slot(slot, entry.value(), entry.number(), /* chosen= */ false)));
+    }
+    durable.forEach(slot -> acceptIfNewer(index, slot, "keeps", log));
+  }
+
+  private void onReply(int index, TraceEvent.Reply reply, SlotLog log) {
+    int lane = timeline.lane(index);
+    for (Slot slot : proposalsIn(reply.msg())) {
+      // A promise may report a stale proposal for a slot that its server knows to be chosen.
+      if (!log.in(index, lane, slot.number()).chosen()) {
+        log.accept(index, lane, slot.number(), slot.value(), slot.ballot(), "reports");
       }
-    } else if (event instanceof TraceEvent.DeliverReply heard) {
-      Record reply = timeline.matter().answer(index);
-      if (reply != null && Replies.isOk(reply)) {
-        learn(index, reply, log);
-        slots((Record) timeline.matter().asked(index)).stream()
-            .filter(slot -> !slot.chosen())
-            .forEach(slot -> count(index, heard, slot, log));
+    }
+    listInLabel(index, reply.msg(), "reports", log);
+    learnChosen(index, reply.msg(), log);
+  }
+
+  private void onRequestDelivered(int index, SlotLog log) {
+    boolean isAcknowledged =
+        timeline.answer(index).filter(reply -> Replies.isOk(reply.msg())).isPresent();
+    if (isAcknowledged) {
+      int lane = timeline.lane(index);
+      Record request = timeline.carries(timeline.sent(index));
+      for (Slot slot : proposalsIn(request)) {
+        log.accept(index, lane, slot.number(), slot.value(), slot.ballot(), "accepts");
+      }
+      listInLabel(index, request, "accepts", log);
+      learnChosen(index, request, log);
+    }
+  }
+
+  private void onReplyDelivered(int index, TraceEvent.DeliverReply delivery, SlotLog log) {
+    Record reply = timeline.matter().answer(index);
+    if (reply != null && Replies.isOk(reply)) {
+      learnChosen(index, reply, log);
+      for (Slot slot : proposalsIn((Record) timeline.matter().asked(index))) {
+        countVote(index, delivery, slot, log);
       }
     }
   }
 
-  private void keep(int index, Slot slot, String verb, SlotLog log) {
+  private void acceptIfNewer(int index, Slot slot, String verb, SlotLog log) {
     int lane = timeline.lane(index);
     ServerLog.Entry old = log.in(index, lane, slot.number());
     if (!old.chosen() && old.number() < slot.ballot()) {
@@ -148,20 +201,22 @@ final class SlotColumns {
     }
   }
 
-  /** The proposals in a value on a disk: records like those that a message lists. */
-  private Stream<Slot> saved(@Nullable Value written) {
+  /** The proposals in a value on a disk, if they have the same fields as those in messages. */
+  private Stream<Slot> savedProposals(@Nullable Value written) {
     return Records.within(written, Value.Struct.class)
-        .flatMap(record -> items.stream().flatMap(form -> slots(form, record).stream()))
+        .flatMap(record -> extractSlots(itemTemplates, record))
         .filter(slot -> slot.ballot() >= 0);
   }
 
-  /** By a server and a proposal, the index of its last request with it. */
+  /**
+   * For each pair of a server and a proposal, the index of the last request in which it sends it.
+   */
   private Map<List<Object>, Integer> lastSent() {
     if (lastSent == null) {
       lastSent = new HashMap<>();
       for (int i = 0; i < timeline.size(); i++) {
         if (timeline.event(i) instanceof TraceEvent.Send send) {
-          for (Slot slot : slots((Record) send.msg())) {
+          for (Slot slot : slotsIn((Record) send.msg())) {
             lastSent.put(List.of(send.from(), slot), i);
           }
         }
@@ -170,8 +225,8 @@ final class SlotColumns {
     return lastSent;
   }
 
-  private void sent(int index, TraceEvent.Send send, SlotLog log) {
-    for (Slot slot : slots((Record) send.msg())) {
+  private void onSend(int index, TraceEvent.Send send, SlotLog log) {
+    for (Slot slot : slotsIn((Record) send.msg())) {
       // A deposed leader may still retransmit what its own acceptor has replaced.
       if (!slot.chosen() && slot.ballot() >= log.in(index, send.from(), slot.number()).number()) {
         log.accept(index, send.from(), slot.number(), slot.value(), slot.ballot(), "proposes");
@@ -180,29 +235,30 @@ final class SlotColumns {
         sentToSelf.add(slot);
       }
     }
-    mention(index, (Record) send.msg(), "proposes", log);
-    learn(index, (Record) send.msg(), log);
+    listInLabel(index, (Record) send.msg(), "proposes", log);
+    learnChosen(index, (Record) send.msg(), log);
   }
 
-  private void mention(int index, @Nullable Record message, String verb, SlotLog log) {
-    slots(message).stream()
-        .filter(slot -> !slot.chosen())
-        .forEach(slot -> log.mention(index, verb, slot.number(), slot.value()));
+  /** Makes the event's label list all of the message's proposals, and not only the new ones. */
+  private void listInLabel(int index, @Nullable Record message, String verb, SlotLog log) {
+    proposalsIn(message).forEach(slot -> log.mention(index, verb, slot.number(), slot.value()));
   }
 
-  private void count(int index, TraceEvent.DeliverReply heard, Slot slot, SlotLog log) {
+  /** Counts an acceptance at the proposer, and marks the slot as chosen once it has a majority. */
+  private void countVote(int index, TraceEvent.DeliverReply vote, Slot slot, SlotLog log) {
     Set<Integer> voters = votes.computeIfAbsent(slot, any -> new HashSet<>());
-    voters.add(heard.from());
-    if (!voters.contains(heard.to()) && votesLocally(index, heard.to(), slot)) {
-      voters.add(heard.to());
+    voters.add(vote.from());
+    if (!voters.contains(vote.to()) && votesLocally(index, vote.to(), slot)) {
+      voters.add(vote.to());
     }
     if (2 * voters.size() > timeline.peerLanes().size()) {
-      log.learn(index, heard.to(), slot.number(), slot.value(), "majority for");
+      log.learn(index, vote.to(), slot.number(), slot.value(), "majority for");
     }
   }
 
   /**
-   * A proposer may vote without a message. If servers use their disks, its own has to show that.
+   * True if a proposer has accepted its own proposal without a message. If the servers use their
+   * disks, its disk must hold the proposal, or at least the value if the format isn't recognized.
    */
   private boolean votesLocally(int index, int lane, Slot slot) {
     Disks disks = Disks.of(timeline);
@@ -211,25 +267,29 @@ final class SlotColumns {
     }
     List<Disks.Entry> files =
         disks.at(index, lane).stream().filter(file -> file.holds(slot.value())).toList();
-    List<Slot> proposals = files.stream().flatMap(file -> saved(file.latest())).toList();
+    List<Slot> proposals = files.stream().flatMap(file -> savedProposals(file.latest())).toList();
     return proposals.isEmpty() ? !disks.areUsed() || !files.isEmpty() : proposals.contains(slot);
   }
 
-  private void learn(int index, @Nullable Record message, SlotLog log) {
+  /** Marks the slots that a message announces as chosen, individually or as a prefix. */
+  private void learnChosen(int index, @Nullable Record message, SlotLog log) {
     int lane = timeline.lane(index);
     // The trace doesn't show what a server does with a decision that it receives.
     String verb = timeline.carries(index) == null ? "is told of" : "announces";
-    slots(message).stream()
+    slotsIn(message).stream()
         .filter(Slot::chosen)
         .forEach(slot -> log.learn(index, lane, slot.number(), slot.value(), verb));
     Value.Struct body = Records.body(message);
-    MatchResult form = body == null ? null : chosenUpTo.get(Value.shortType(body.type()));
-    if (body != null && form != null) {
-      List<ServerLog.Entry> own = log.at(index, lane);
-      int last = Math.min(own.size(), Records.number(body, form.group(1)).orElse(0));
-      int ballot = Records.number(body, form.group(2)).orElse(-1);
+    ChosenPrefix prefix =
+        body == null ? null : chosenPrefixByType.get(Value.shortType(body.type()));
+    if (body != null && prefix != null) {
+      // A prefix has no values, so it applies only to entries that were accepted in the same
+      // ballot.
+      List<ServerLog.Entry> entries = log.at(index, lane);
+      int last = Math.min(entries.size(), Records.number(body, prefix.lastSlotField()).orElse(0));
+      int ballot = Records.number(body, prefix.ballotField()).orElse(-1);
       for (int slot = 1; slot <= last; slot++) {
-        ServerLog.Entry entry = own.get(slot - 1);
+        ServerLog.Entry entry = entries.get(slot - 1);
         if (!entry.isHole() && !entry.chosen() && entry.number() == ballot) {
           log.learn(index, lane, slot, entry.value(), verb);
         }
@@ -237,38 +297,21 @@ final class SlotColumns {
     }
   }
 
-  private List<Slot> slots(@Nullable Record message) {
+  private List<Slot> slotsIn(@Nullable Record message) {
     Value.Struct body = Records.body(message);
     if (body == null) {
       return List.of();
     }
-    return carried.getOrDefault(Value.shortType(body.type()), List.of()).stream()
-        .flatMap(form -> slots(form, body).stream())
+    return extractSlots(templatesByType.getOrDefault(Value.shortType(body.type()), List.of()), body)
         .toList();
   }
 
-  private List<Slot> slots(MatchResult form, Value.Struct body) {
-    List<Slot> slots = new ArrayList<>();
-    boolean consecutive = form.group(3).equals("from");
-    List<Integer> numbers = numbers(form.group(4), body);
-    List<Integer> ballots = numbers(form.group(5), body);
-    List<Value> values = Words.values(form.group(2), body);
-    if (!consecutive && numbers.size() == 1 && values.size() > 1) {
-      values = List.of(new Value.Sequence(values));
-    }
-    for (int i = 0; i < values.size() && (consecutive ? 0 : i) < numbers.size(); i++) {
-      int number = consecutive ? numbers.get(0) + i : numbers.get(i);
-      int ballot = ballots.isEmpty() ? -1 : ballots.get(Math.min(i, ballots.size() - 1));
-      if (number >= 1 && number <= Math.max(ServerLog.MAX_ENTRIES, timeline.size())) {
-        slots.add(new Slot(number, values.get(i), ballot, form.group(6) != null));
-      }
-    }
-    return slots;
+  private List<Slot> proposalsIn(@Nullable Record message) {
+    return slotsIn(message).stream().filter(slot -> !slot.chosen()).toList();
   }
 
-  private static List<Integer> numbers(@Nullable String field, Value.Struct body) {
-    return Words.values(field == null ? "" : field, body).stream()
-        .map(v -> v instanceof Value.Scalar s && s.boxed() instanceof Number n ? n.intValue() : -1)
-        .toList();
+  private Stream<Slot> extractSlots(List<SlotTemplate> templates, Value.Struct record) {
+    int maxNumber = Math.max(ServerLog.MAX_ENTRIES, timeline.size());
+    return templates.stream().flatMap(template -> template.slotsIn(record, maxNumber).stream());
   }
 }

@@ -11,15 +11,21 @@ import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import paxoslab.wire.Value;
 
-/** Logs whose slots are filled and chosen in any order, as in Multi-Paxos. Slots start at 1. */
+/**
+ * The servers' logs in a protocol such as Multi-Paxos, whose slots are filled and chosen in any
+ * order. Slots are numbered from 1. Each change has a verb, from which the event gets a label such
+ * as "accepts x in slot 2". An {@code index} is an event's position in the timeline, and a {@code
+ * lane} is a server's number.
+ */
 final class SlotLog extends ServerLog {
   /** A label lists up to this many slots; with more, it gives only their count. */
   private static final int MAX_LISTED_SLOTS = 2;
 
-  private final Map<Integer, Change> changes = new HashMap<>();
+  private final Map<Integer, SlotChange> changes = new HashMap<>();
 
   /** A server's change to some slots at one event, with their new texts. */
-  private record Change(int lane, Action action, String verb, SortedMap<Integer, String> slots) {
+  private record SlotChange(
+      int lane, Action action, String verb, SortedMap<Integer, String> slots) {
     Update update() {
       String first = slots.values().iterator().next();
       if (action == Action.SNAPSHOTS) {
@@ -34,8 +40,8 @@ final class SlotLog extends ServerLog {
     }
   }
 
-  SlotLog(String head, String time) {
-    super(head, time);
+  SlotLog(String name, String epochName) {
+    super(name, epochName);
   }
 
   @Override
@@ -45,7 +51,7 @@ final class SlotLog extends ServerLog {
 
   @Override
   public Update update(int index, int lane) {
-    Change change = changes.get(index);
+    SlotChange change = changes.get(index);
     return change != null && change.lane() == lane ? change.update() : Update.NONE;
   }
 
@@ -58,10 +64,10 @@ final class SlotLog extends ServerLog {
   /** A server proposes or accepts a value. It replaces that slot's entry, and no other. */
   void accept(int index, int lane, int slot, Value value, int ballot, String verb) {
     Entry old = in(index, lane, slot);
-    boolean same = !old.isHole() && old.value().equals(value);
-    Entry entry = new Entry(Records.label(value), ballot, value, same && old.chosen());
-    Action action = old.isHole() || same ? Action.ADDS : Action.REPLACES;
-    place(index, lane, slot, entry, action, verb);
+    boolean sameValue = !old.isHole() && old.value().equals(value);
+    Entry entry = new Entry(Records.label(value), ballot, value, sameValue && old.chosen());
+    Action action = old.isHole() || sameValue ? Action.ADDS : Action.REPLACES;
+    setSlot(index, lane, slot, entry, action, verb);
   }
 
   /** A server learns that a value is chosen, from a message or from a majority of votes. */
@@ -69,30 +75,33 @@ final class SlotLog extends ServerLog {
     Entry old = in(index, lane, slot);
     Entry entry =
         new Entry(Records.label(value), old.value().equals(value) ? old.number() : -1, value, true);
-    place(index, lane, slot, entry, Action.COMMITS, verb);
+    setSlot(index, lane, slot, entry, Action.COMMITS, verb);
   }
 
-  private void place(int index, int lane, int slot, Entry entry, Action action, String verb) {
+  private void setSlot(int index, int lane, int slot, Entry entry, Action action, String verb) {
     if (slot > inSnapshot(index, lane) && !entry.equals(in(index, lane, slot))) {
       List<Entry> log = padded(index, lane, slot);
       log.set(slot - 1, entry);
       set(index, lane, log);
-      note(index, lane, action, verb, slot, entry.text());
+      recordChange(index, lane, action, verb, slot, entry.text());
     }
   }
 
-  /** If a message both proposes and announces slots, the label describes whichever comes first. */
-  private void note(int index, int lane, Action action, String verb, int slot, String text) {
-    Change change =
-        changes.computeIfAbsent(index, any -> new Change(lane, action, verb, new TreeMap<>()));
+  /**
+   * Adds a slot to the event's label. A label has only one verb, which the first change decides.
+   */
+  private void recordChange(
+      int index, int lane, Action action, String verb, int slot, String text) {
+    SlotChange change =
+        changes.computeIfAbsent(index, any -> new SlotChange(lane, action, verb, new TreeMap<>()));
     if (change.verb().equals(verb)) {
       change.slots().put(slot, text);
     }
   }
 
-  /** A label that describes a message includes its slots that changed nothing in the log. */
+  /** Adds an unchanged slot to the event's label, if it already has a label with this verb. */
   void mention(int index, String verb, int slot, Value value) {
-    Change change = changes.get(index);
+    SlotChange change = changes.get(index);
     if (change != null && change.verb().equals(verb)) {
       change.slots().put(slot, Records.label(value));
     }
@@ -106,47 +115,46 @@ final class SlotLog extends ServerLog {
     set(index, lane, log);
     setSnapshot(index, lane, Math.max(0, count));
     if (count > before) {
-      note(index, lane, Action.SNAPSHOTS, "", count, "");
+      recordChange(index, lane, Action.SNAPSHOTS, "", count, "");
     }
   }
 
-  /** A restarted server has the values that are on its disk, and has to learn them again. */
+  /** Keeps only the values that are on the server's disk, and forgets that they were chosen. */
   @Override
   void crash(int index, int lane, List<Disks.Entry> disk) {
-    Set<Value> kept =
+    Set<Value> durableValues =
         disk.stream()
             .flatMap(entry -> Records.within(entry.durable(), Value.class))
             .collect(Collectors.toSet());
     List<Entry> log = new ArrayList<>(at(index, lane));
-    int dropped = inSnapshot(index, lane);
-    for (int place = log.size() - 1; place >= dropped; place--) {
-      Entry old = log.get(place);
-      boolean stays = !old.isHole() && kept.contains(old.value());
-      log.set(place, stays ? new Entry(old.text(), old.number(), old.value(), false) : Entry.HOLE);
-      if (!stays && place == log.size() - 1) {
-        log.remove(place);
+    int snapshotLength = inSnapshot(index, lane);
+    for (int position = log.size() - 1; position >= snapshotLength; position--) {
+      Entry old = log.get(position);
+      boolean stays = !old.isHole() && durableValues.contains(old.value());
+      log.set(
+          position, stays ? new Entry(old.text(), old.number(), old.value(), false) : Entry.HOLE);
+      if (!stays && position == log.size() - 1) {
+        log.remove(position);
       }
       if (!stays && old.number() >= 0) {
-        note(index, lane, Action.LOSES, "loses", place + 1, old.text());
+        recordChange(index, lane, Action.LOSES, "loses", position + 1, old.text());
       }
     }
     set(index, lane, log);
   }
 
-  /**
-   * A server no longer has some proposals, given by slot and entry, because its disk lacks them.
-   */
+  /** Turns into holes the unchosen entries that match a predicate on slot number and entry. */
   void remove(int index, int lane, BiPredicate<Integer, Entry> removed) {
     List<Entry> log = new ArrayList<>(at(index, lane));
-    for (int place = inSnapshot(index, lane); place < log.size(); place++) {
-      if (!log.get(place).chosen() && removed.test(place + 1, log.get(place))) {
-        log.set(place, Entry.HOLE);
+    for (int position = inSnapshot(index, lane); position < log.size(); position++) {
+      if (!log.get(position).chosen() && removed.test(position + 1, log.get(position))) {
+        log.set(position, Entry.HOLE);
       }
     }
     set(index, lane, log);
   }
 
-  /** Only messages show which slots are chosen. */
+  /** Does nothing, because a reply to a client doesn't show which slots are chosen. */
   @Override
   void answer(
       int index, int lane, RequestedOperation.Id operation, List<Integer> servers, int term) {}

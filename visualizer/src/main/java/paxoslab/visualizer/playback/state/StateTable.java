@@ -6,8 +6,9 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
 
 /**
- * The table of each server's state after an event. The lane headers, the narrow page and the
- * step-by-step page show it, and the run's protocol chooses the implementation.
+ * The table of server state that the visualizer shows beside a diagram, with one row for each
+ * server. The run's protocol chooses the implementation. An {@code index} is an event's position in
+ * the timeline, and a {@code lane} is a server's number.
  */
 public sealed interface StateTable {
   /** The cell for a server about which the {@link #source} has no data. */
@@ -19,7 +20,7 @@ public sealed interface StateTable {
   /** The column headings. */
   List<String> heads();
 
-  /** Where the values come from, since a trace has no server's memory. */
+  /** Says how the values were inferred, because a trace doesn't record a server's memory. */
   String source();
 
   /** A cell right after an event. */
@@ -114,7 +115,7 @@ public sealed interface StateTable {
   /** The values of some keys in a store on Paxos. */
   record Keys(Timeline timeline, List<String> keys) implements StateTable {
     /** Number of trailing characters shown of a long value, because the end is most informative. */
-    private static final int END = 12;
+    private static final int MAX_VALUE_LENGTH = 12;
 
     @Override
     public List<String> heads() {
@@ -134,7 +135,8 @@ public sealed interface StateTable {
     @Override
     public String at(int index, int lane, int column) {
       ServerStores stores = ServerStores.of(timeline);
-      return stores.quoted(stores.at(index, lane).getOrDefault(keys.get(column), ""), END);
+      return stores.quoted(
+          stores.at(index, lane).getOrDefault(keys.get(column), ""), MAX_VALUE_LENGTH);
     }
   }
 

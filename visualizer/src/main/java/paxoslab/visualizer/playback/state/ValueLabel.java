@@ -7,32 +7,46 @@ import paxoslab.visualizer.playback.Wording;
 import paxoslab.wire.Brief;
 import paxoslab.wire.Value;
 
-/** The label of a value in a run. */
+/**
+ * Labels a Paxos value. A value that encodes a client's operation is shown as that operation, such
+ * as {@code c0's put(k, "a")}, or {@code c0 "a"} if room is short. A batch of three adds {@code
+ * +2}.
+ */
 public final class ValueLabel {
+  /**
+   * The room that the long form needs for the client's name, the operation's name and punctuation.
+   */
+  private static final int LONG_FORM_OVERHEAD = 20;
+
+  /** An operation's arguments get at least this many characters. */
+  private static final int MIN_ARGUMENT_LENGTH = 8;
+
   private ValueLabel() {}
 
   /**
-   * A short label for a value: the operation that it stands for, or the value itself.
+   * Labels a value of the given run.
    *
-   * @param limit the maximum number of characters
+   * @param limit the approximate maximum number of characters
    */
   public static String of(@Nullable Object value, int limit, Timeline timeline) {
-
-    List<RequestedOperation> asked = Operations.of(timeline).ofValue(value);
-    if (asked.isEmpty()) {
+    List<RequestedOperation> operations = Operations.of(timeline).ofValue(value);
+    if (operations.isEmpty()) {
       return value instanceof Value.Text text && text.text().length() > limit
           ? Wording.quoted(ServerStores.of(timeline).abbreviate(text.text()), limit)
           : Wording.value(value, limit);
     }
-    ClientOperation first = asked.get(0).asProposedIn(value);
+    ClientOperation first = operations.get(0).asProposedIn(value);
     String client = timeline.laneName(first.client());
-    String more = asked.size() == 1 ? "" : " +" + (asked.size() - 1);
-    if (limit < 20 || !first.label().isEmpty()) {
-      String brief = first.isRead() ? "get" : '"' + Brief.fit(first.written(), 8) + '"';
-      return client + " " + (first.label().isEmpty() ? brief : first.label()) + more;
+    String batchSuffix = operations.size() == 1 ? "" : " +" + (operations.size() - 1);
+    if (!first.label().isEmpty()) {
+      return client + " " + first.label() + batchSuffix;
+    } else if (limit < LONG_FORM_OVERHEAD) {
+      String brief =
+          first.isRead() ? "get" : '"' + Brief.fit(first.written(), MIN_ARGUMENT_LENGTH) + '"';
+      return client + " " + brief + batchSuffix;
     }
-    String text = first.text(Math.max(8, limit - 20));
-    boolean own = first.equals(asked.get(0).operation());
-    return (own ? client + "'s " + text : text + " for " + client) + more;
+    String text = first.text(Math.max(MIN_ARGUMENT_LENGTH, limit - LONG_FORM_OVERHEAD));
+    boolean isAsRequested = first.equals(operations.get(0).operation());
+    return (isAsRequested ? client + "'s " + text : text + " for " + client) + batchSuffix;
   }
 }

@@ -30,28 +30,27 @@ record ViolationObjects(String main, List<String> all, Set<ClientOperation> oper
 
   /** False if the violation is in the Paxos layer below the lab's servers. */
   static boolean areKnown(Timeline timeline) {
-    List<String> known = LabRules.ofEachLab().stream().map(rule -> rule.id()).toList();
+    List<String> serviceRules = LabRules.ofEachLab().stream().map(rule -> rule.id()).toList();
     return Findings.main(timeline.trace()).stream()
-        .allMatch(finding -> finding.law() != null || known.contains(finding.rule()));
+        .allMatch(finding -> finding.law() != null || serviceRules.contains(finding.rule()));
   }
 
   /**
-   * True if a client passes the object's name as an argument. A lab may also name objects that no
-   * client does.
+   * True if a client passes the object's name as an argument, unlike a name that the lab invents.
    */
   static boolean isKey(String object, Timeline timeline) {
     return Operations.of(timeline).on(object).stream()
-        .map(one -> (TraceEvent.Call) timeline.event(one.call()))
+        .map(operation -> (TraceEvent.Call) timeline.event(operation.call()))
         .anyMatch(call -> call.arguments().contains(new Value.Text(object)));
   }
 
   static ViolationObjects of(Timeline timeline) {
     Operations operations = Operations.of(timeline);
-    Set<ClientOperation> accused = new HashSet<>();
+    Set<ClientOperation> blamed = new HashSet<>();
     timeline
         .trace()
         .findings()
-        .forEach(one -> blamedOperation(one, timeline).ifPresent(accused::add));
+        .forEach(finding -> blamedOperation(finding, timeline).ifPresent(blamed::add));
     String main =
         Findings.main(timeline.trace())
             .flatMap(finding -> blamedOperation(finding, timeline))
@@ -59,7 +58,7 @@ record ViolationObjects(String main, List<String> all, Set<ClientOperation> oper
             .or(
                 () ->
                     operations.all().stream()
-                        .filter(one -> isKey(one.key(), timeline))
+                        .filter(operation -> isKey(operation.key(), timeline))
                         .findFirst()
                         .map(ClientOperation::key))
             .or(() -> operations.all().stream().findFirst().map(ClientOperation::key))
@@ -67,7 +66,7 @@ record ViolationObjects(String main, List<String> all, Set<ClientOperation> oper
     Set<String> all = new LinkedHashSet<>(List.of(main));
     Stream<List<String>> touched = operations.all().stream().map(ClientOperation::objects);
     touched.filter(objects -> objects.contains(main)).forEach(all::addAll);
-    return new ViolationObjects(main, all.stream().limit(MAX_OBJECTS).sorted().toList(), accused);
+    return new ViolationObjects(main, all.stream().limit(MAX_OBJECTS).sorted().toList(), blamed);
   }
 
   /** True if a violation says that an operation took effect more than once. */
@@ -90,19 +89,20 @@ record ViolationObjects(String main, List<String> all, Set<ClientOperation> oper
    * The object values found in a shard handover message. An object missing from its shard's list
    * counts as empty.
    */
-  Map<String, String> valuesIn(@Nullable Value payload, ToIntFunction<String> part) {
+  Map<String, String> valuesIn(@Nullable Value payload, ToIntFunction<String> shardOf) {
     Map<String, String> found = new HashMap<>();
     for (Value.Struct record : Records.within(payload, Value.Struct.class).toList()) {
       List<String> texts = Records.texts(record);
-      // In a record with more strings, such as a lock, the value means something else.
+      // Two strings are a key and its value. A record with more, such as a lock, is something else.
       if (texts.size() == 2 && all.contains(texts.get(0))) {
         found.put(texts.get(0), texts.get(1));
       }
       List<Value> fields = record.fields().stream().map(Value.Field::value).toList();
+      // A nested record with a list and a shard's number holds that shard's contents.
       if (record != payload && fields.stream().anyMatch(Value.Sequence.class::isInstance)) {
         all.stream()
-            .filter(its -> fields.contains(new Value.Scalar(part.applyAsInt(its))))
-            .forEach(its -> found.putIfAbsent(its, ""));
+            .filter(object -> fields.contains(new Value.Scalar(shardOf.applyAsInt(object))))
+            .forEach(object -> found.putIfAbsent(object, ""));
       }
     }
     return found;

@@ -15,8 +15,9 @@ import paxoslab.wire.LabReply;
 import paxoslab.wire.Value;
 
 /**
- * A group's wrong value for an object at a violation, which differs from the value that the earlier
- * operations produced.
+ * The wrong value behind a violation in a sharded store: a replica group has a value for an object
+ * (a key) that the earlier operations didn't produce. The group reveals it in a reply to a client,
+ * or when it hands over a shard that lacks the last write. Events are given by timeline index.
  *
  * @param index the event at which a server of the group reveals the value
  * @param group the number of the group that has the value
@@ -36,74 +37,86 @@ public record WrongValue(
     String caption) {
 
   /** The wrong value behind the run's main violation; empty for other kinds of violation. */
-  public static Optional<WrongValue> of(Timeline run, ShardHistory parts) {
+  public static Optional<WrongValue> of(Timeline run, ShardHistory history) {
     Finding finding = Findings.main(run.trace()).orElse(null);
     TraceEvent event = finding == null ? null : run.run().event(finding.at()).orElse(null);
-    // A second effect explains a wrong result, but within one group no reply shows it.
-    boolean twice = parts.effects().stream().anyMatch(ShardHistory.Effect::again);
+    // If the history already shows a write taking effect twice, that explains the wrong result.
+    boolean hasRepeatedWrite = history.effects().stream().anyMatch(ShardHistory.Effect::again);
     if (event instanceof TraceEvent.Result result
         && finding != null
-        && !(twice && finding.rule().equals(LabRules.ONCE.id()))
+        && !(hasRepeatedWrite && finding.rule().equals(LabRules.ONCE.id()))
         && Findings.blamesResult(finding, run.indexOf(result.id()), run)
-        && result.value() instanceof Value.Text answer) {
+        && result.value() instanceof Value.Text returned) {
       return run.run()
           .event(result.cause())
           .flatMap(run.run()::reply)
-          .filter(reply -> parts.groupOf(reply.from()) >= 0 && Replies.isOk(reply.msg()))
+          .filter(reply -> history.groupOf(reply.from()) >= 0 && Replies.isOk(reply.msg()))
           // A client may return a different value than its server replied.
           .filter(
               reply ->
-                  reply.msg() instanceof LabReply said
-                      && Records.texts(said.body()).contains(answer.text()))
-          .map(reply -> fromReply(reply, result.peer(), answer.text(), run, parts));
+                  reply.msg() instanceof LabReply labReply
+                      && Records.texts(labReply.body()).contains(returned.text()))
+          .map(reply -> fromReply(reply, result.peer(), returned.text(), run, history));
     }
     return event instanceof TraceEvent.Send send
-        ? fromHandover(send, run, parts)
+        ? fromHandover(send, run, history)
         : Optional.empty();
   }
 
   private static WrongValue fromReply(
-      TraceEvent.Reply reply, int client, String value, Timeline run, ShardHistory parts) {
+      TraceEvent.Reply reply, int client, String value, Timeline run, ShardHistory history) {
     int index = run.indexOf(reply.id());
-    int group = parts.groupOf(reply.from());
-    String object = parts.object();
-    int part = parts.part(object);
-    Optional<Move> last =
-        Stream.concat(parts.moves().stream(), parts.duplicateMoves().stream())
+    int group = history.groupOf(reply.from());
+    String object = history.object();
+    int part = history.part(object);
+    Optional<Move> lastMove =
+        Stream.concat(history.moves().stream(), history.duplicateMoves().stream())
             .filter(move -> move.to() == group && move.parts().contains(part))
             .filter(move -> move.arrives() < index)
             .max(Comparator.comparing(Move::arrives));
     // A move is to blame if it came after the last change, and carried the wrong value.
-    ShardHistory.Effect effect = parts.latest(object, index - 1).orElse(null);
-    int differs = effect == null || effect.value().equals(value) ? run.size() : effect.index();
+    ShardHistory.Effect effect = history.latest(object, index - 1).orElse(null);
+    int contradictingWrite =
+        effect == null || effect.value().equals(value) ? run.size() : effect.index();
     Optional<Move> blamed =
-        last.filter(move -> move.arrives() > differs && value.equals(move.values().get(object)));
+        lastMove.filter(
+            move -> move.arrives() > contradictingWrite && value.equals(move.values().get(object)));
     int since = blamed.map(Move::arrives).orElse(index);
-    Optional<Move> late = blamed.filter(parts.duplicateMoves()::contains);
+    Optional<Move> late = blamed.filter(history.duplicateMoves()::contains);
     return new WrongValue(index, group, client, object, value, since, late, "");
   }
 
-  /** A server may hand over an older value, also once another one has handed over the latest. */
+  /**
+   * The wrong value in a handover that lacks the last write. The handover may be a late duplicate.
+   */
   private static Optional<WrongValue> fromHandover(
-      TraceEvent.Send send, Timeline run, ShardHistory parts) {
+      TraceEvent.Send send, Timeline run, ShardHistory history) {
     int index = run.indexOf(send.id());
-    String object = parts.object();
-    String value = parts.value(object, index - 1);
+    String object = history.object();
+    String value = history.value(object, index - 1);
     // The value may include unacknowledged writes, and a swap may have moved it away.
-    String written = parts.latest(object, index - 1).map(e -> e.operation().written()).orElse("");
-    Stream<Move> all = Stream.concat(parts.duplicateMoves().stream(), parts.moves().stream());
-    Predicate<Move> differs = its -> !its.values().getOrDefault(object, written).contains(written);
-    Move move = all.filter(its -> its.leaves() == index).filter(differs).findFirst().orElse(null);
-    if (move == null || parts.objects().size() > 1) {
+    String written =
+        history.latest(object, index - 1).map(effect -> effect.operation().written()).orElse("");
+    Stream<Move> all = Stream.concat(history.duplicateMoves().stream(), history.moves().stream());
+    Predicate<Move> lacksLastWrite =
+        candidate -> !candidate.values().getOrDefault(object, written).contains(written);
+    Move move =
+        all.filter(candidate -> candidate.leaves() == index)
+            .filter(lacksLastWrite)
+            .findFirst()
+            .orElse(null);
+    if (move == null || history.objects().size() > 1) {
       return Optional.empty();
     }
-    String old = move.values().getOrDefault(object, value);
-    String who = run.laneName(send.from());
-    String words = "%s hands over \"%s\", which lacks \"%s\"".formatted(who, old, written);
-    int since = parts.arrived(object, index - 1).map(Move::arrives).orElse(index);
+    String staleValue = move.values().getOrDefault(object, value);
+    String sender = run.laneName(send.from());
+    String caption =
+        "%s hands over \"%s\", which lacks \"%s\"".formatted(sender, staleValue, written);
+    int since = history.arrived(object, index - 1).map(Move::arrives).orElse(index);
     return Optional.of(
-        parts.duplicateMoves().contains(move)
-            ? new WrongValue(index, move.to(), -1, object, value, index, Optional.of(move), words)
-            : new WrongValue(index, move.from(), -1, object, old, since, Optional.empty(), words));
+        history.duplicateMoves().contains(move)
+            ? new WrongValue(index, move.to(), -1, object, value, index, Optional.of(move), caption)
+            : new WrongValue(
+                index, move.from(), -1, object, staleValue, since, Optional.empty(), caption));
   }
 }

@@ -27,20 +27,20 @@ class ClausesTest {
   }
 
   @Test
-  void eachClauseTellsTheEventOfItsPlace() throws IOException {
+  void eachClauseCaptionsTheKeyEventAtTheSamePosition() throws IOException {
     assertThat(told("only g2a has \"a, b\", and c1's get(a, b) is refused"))
         .isEqualTo(Map.of(2, "Only g2a has \"a, b\"", 6, "c1's get(a, b) is refused"));
   }
 
   @Test
-  void aSentenceThatNamesOthersOrMoreTellsNone() throws IOException {
+  void clausesThatDoNotMatchTheKeyEventsGiveNoCaptions() throws IOException {
     assertThat(told("g2a isn't told, and would do it again")).isEmpty();
     assertThat(told("g2a has it, c1 asks, and g2b refuses")).isEmpty();
     assertThat(told("g2a has it")).isEmpty();
   }
 
   @Test
-  void aServerThatKeepsRefusingHasNothing() throws IOException {
+  void aServerThatKeepsRejectingAClientShowsNoValue() throws IOException {
     Timeline run = new Timeline(ShardRuns.toldToOne(folder));
     ShardCaptions words = new ShardCaptions(run, ShardHistory.of(run).orElseThrow());
     assertThat(words.held("a", 2, 6, 8)).contains("\"\"?");

@@ -25,7 +25,7 @@ class DisksTest {
     return Disks.of(new Timeline(new Trace(empty.header(), List.of(), List.of(events), List.of())));
   }
 
-  /** What would be left of a name after a crash, and what a crash may undo. */
+  /** A file's durable value, and its unsynced value that a crash may undo. */
   private static List<String> held(Disks disks, int index) {
     return disks.at(index, 0).stream()
         .map(
@@ -38,7 +38,7 @@ class DisksTest {
   }
 
   @Test
-  void aWriteIsSafeOnceASyncThatBeganAfterItHasEnded() {
+  void aWriteIsDurableOnceALaterSyncCompletes() {
     Disks disks =
         disks(
             disk(0, DiskOp.WRITE, "a", "1", -1),
@@ -57,7 +57,7 @@ class DisksTest {
   }
 
   @Test
-  void aCrashKeepsABeginningAndUndoesWhatTheTraceCallsLost() {
+  void aCrashUndoesOnlyTheWritesRecordedAsLost() {
     Disks disks =
         disks(
             disk(0, DiskOp.WRITE, "a", "1", -1),
@@ -72,7 +72,7 @@ class DisksTest {
   }
 
   @Test
-  void onlyACrashThatLeavesNoMemoryMakesAPeerForget() {
+  void aCrashErasesMemoryUnlessThePeerRestartsWithIt() {
     Disks slow = disks(new Kill(0, 0, 0), new Restart(1, 0, 0, true), new Kill(2, 0, 0));
     assertThat(slow.forgets(0)).isFalse();
     assertThat(slow.forgets(2)).as("stopped for good, and without a disk").isFalse();

@@ -10,7 +10,7 @@ import paxoslab.wire.LabRequest;
 import paxoslab.wire.Value;
 import paxoslab.wire.Value.Field;
 
-/** A lab that declares nothing has its servers' roles from the names of its records' parts. */
+/** If a lab declares no leaders, roles are guessed from the field names in its messages. */
 class LeaderFieldsTest {
   private static final Field NUMBER = new Field("number", new Value.Scalar(3));
 

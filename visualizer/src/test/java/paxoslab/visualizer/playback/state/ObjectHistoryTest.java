@@ -21,8 +21,7 @@ class ObjectHistoryTest {
       "\"msg\":{\"type\":\"AddReply\",\"fields\":{\"sum\":{\"type\":\"int\",\"value\":1}}}";
 
   @Test
-  void aValueBeginsWhereAServerFirstAnsweredEvenIfThatReplyWasLost(@TempDir Path folder)
-      throws IOException {
+  void aValueBeginsAtTheFirstReplyEvenIfThatReplyIsLost(@TempDir Path folder) throws IOException {
     Labs.use("counter", ProjectRoot.ofProcess());
     Path known = ProjectRoot.ofProcess().resolve("labs/counter/gallery/late-copy.jsonl");
     String run =

@@ -80,7 +80,7 @@ class OnlyProvenStateTest {
   }
 
   @Test
-  void aTermThatFallsInAReplyFallsInTheDiagram() throws IOException {
+  void aReplyWithALowerTermLowersTheShownTerm() throws IOException {
     Timeline run =
         edited(
             ONE_WORD,
@@ -95,7 +95,7 @@ class OnlyProvenStateTest {
   }
 
   @Test
-  void aTermThatAServerNeitherSendsNorWritesIsNotItsOwn() throws IOException {
+  void aTermThatAServerNeitherSendsNorWritesIsNotAdopted() throws IOException {
     Timeline run = recorded(ONE_WORD);
     int arrives = Roles.of(run).changes(1).get(0);
     int writes = run.where(e -> e instanceof TraceEvent.Disk d && d.peer() == 1).nextSetBit(0);
@@ -135,7 +135,7 @@ class OnlyProvenStateTest {
   }
 
   @Test
-  void aTermInAReplyThatItsReceiverIgnoresIsNotItsOwn() throws IOException {
+  void aTermInAnIgnoredReplyIsNotAdopted() throws IOException {
     Timeline run =
         edited(
             ONE_WORD,
@@ -164,7 +164,7 @@ class OnlyProvenStateTest {
   }
 
   @Test
-  void aScriptsStaleRequestTakesNoCommitBack() throws IOException {
+  void aScriptedStaleRequestDoesNotLowerTheCommitIndex() throws IOException {
     Timeline real = recorded(ONE_WORD);
     TraceEvent.Send stale =
         (TraceEvent.Send) real.event(Roles.of(real).begins(real).findFirst().orElseThrow());

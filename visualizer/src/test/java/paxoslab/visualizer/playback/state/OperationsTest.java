@@ -47,7 +47,7 @@ class OperationsTest {
   }
 
   @Test
-  void aProposedValueIsKnownByClientAndNumberWhateverItsFieldsAreCalled() {
+  void aProposedValueIsMatchedByClientAndNumberRegardlessOfFieldNames() {
     assertThat(operations.ofValue(StoreSample.op("c1", 1, "append")))
         .extracting(asked -> asked.operation().text(9))
         .containsExactly("append(k, \"b\")");
@@ -55,7 +55,7 @@ class OperationsTest {
   }
 
   @Test
-  void aNumberThatAClientUsesTwiceNamesTheOperationThatWasProposed() {
+  void aReusedOperationNumberIsMatchedToTheProposedOperation() {
     TraceBuilder b = TraceBuilder.store("T", "test", 1, 1);
     List<Value> values = new ArrayList<>();
     for (String text : List.of("a", "b")) {
@@ -95,7 +95,7 @@ class OperationsTest {
   }
 
   @Test
-  void aValueThatNamesNobodyIsWhatTheServerHandledWhenItProposed() {
+  void aValueWithoutAnIdIsMatchedToTheRequestBeingHandled() {
     TraceBuilder b = TraceBuilder.store("T", "test", 1, 1);
     int ask = b.asks(1, "put", 0, "k", "v");
     int send = b.send(1, 0, new PutArgs("k", "v", "c0", 1), ask);
@@ -110,7 +110,7 @@ class OperationsTest {
 
   /** A server may propose one client's operation while it handles another's. */
   @Test
-  void aValueThatNamesItsClientIsThatClientsWhoeverAskedLast() {
+  void aValueWithAnIdIsMatchedToThatClientRegardlessOfTheLastRequest() {
     TraceBuilder b = TraceBuilder.store("T", "test", 1, 2);
     b.deliver(b.send(1, 0, new AppendArgs("k", "a", "c0", 1), b.asks(1, "append", 0, "k", "a")));
     int last =
@@ -193,7 +193,7 @@ class OperationsTest {
   }
 
   @Test
-  void oneJumpsFromAnOperationToItsInstanceAndBack() {
+  void counterpartLinksAnOperationAndItsInstanceBothWays() {
     ClientOperation append = one("append(k, \"b\")");
     int instance = operations.counterpart(append.call());
     assertThat(run.event(instance))
@@ -216,7 +216,7 @@ class OperationsTest {
   // ---- the servers ----
 
   @Test
-  void aStoreIsWhatIsKnownWithoutAHoleAndGrowsWithThePlayhead() {
+  void aStoreAppliesLearnedInstancesUpToTheFirstGap() {
     ServerStores stores = ServerStores.of(run);
     int end = run.size() - 1;
     assertThat(stores.at(end, 0)).isEqualTo(Map.of("k", "a"));
@@ -227,7 +227,7 @@ class OperationsTest {
   }
 
   @Test
-  void aServerKnowsWhatItIsToldAndWhatItTells() {
+  void aServerLearnsADecisionBySendingOrReceivingIt() {
     TraceBuilder b = TraceBuilder.store("T", "test", 2, 1);
     Value value = StoreSample.op("c0", 1, "put");
     int ask = b.asks(2, "put", 0, "k", "v");
@@ -270,7 +270,7 @@ class OperationsTest {
   }
 
   @Test
-  void ofALongValueTheTextThatTookEffectTwiceIsTold() {
+  void aLongValueIsAbbreviatedToTheTextThatWasWrittenTwice() {
     TraceBuilder b = TraceBuilder.store("T", "test", 1, 1);
     int ask = b.asks(1, "append", 0, "k", "(1.0)");
     b.deliver(b.send(1, 0, new AppendArgs("k", "(1.0)", "c0", 1), ask));
@@ -283,7 +283,7 @@ class OperationsTest {
 
   /** Its peer knows the decision, but the server has not applied it. */
   @Test
-  void aStoreFollowsFromTheLogWhateverItsServerAnswers() {
+  void aStoreIsComputedFromTheLogRegardlessOfReplies() {
     TraceBuilder b = TraceBuilder.store("T", "test", 2, 2);
     Value value = StoreSample.op("c0", 1, "put");
     int ask = b.asks(2, "put", 0, "k", "v");
@@ -302,7 +302,7 @@ class OperationsTest {
   // ---- words ----
 
   @Test
-  void sentencesSpeakOfOperations() {
+  void captionsNameTheClientOperations() {
     Captions captions = new Captions(run);
     assertThat(IntStream.range(0, run.size()).mapToObj(captions::at))
         .contains(

@@ -38,7 +38,7 @@ import paxoslab.visualizer.playback.source.Blame;
 import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.wire.Value;
 
-/** Boxes, line and table tell the truth about servers with Raft's known faults. */
+/** Checks the proof steps, blamed line and state table for Raft's seeded bugs. */
 @Tag("slow")
 class RaftProofsTest {
   private static final String DELETION = "log.subList(index - 1, log.size()).clear();";
@@ -62,7 +62,7 @@ class RaftProofsTest {
             .broken(FaultFile.read(lab.faults().resolve(fault)));
     LessonMethod method =
         LessonMethod.of(lab).stream()
-            .filter(one -> one.id().equals(lesson))
+            .filter(candidate -> candidate.id().equals(lesson))
             .findFirst()
             .orElseThrow();
     try (CarrierPool pool = new CarrierPool()) {
@@ -103,7 +103,7 @@ class RaftProofsTest {
   }
 
   @Test
-  void aLateVoteBlamesTheCallThatAskedForItAndNotTheHeartbeat() {
+  void aLateVoteBlamesTheVoteRequestAndNotTheHeartbeat() {
     play("late-votes-count", "T07", 6);
 
     assertThat(steps).hasSize(3);
@@ -117,7 +117,7 @@ class RaftProofsTest {
   }
 
   @Test
-  void aCrashIsAStepInItsPlaceButNoMistake() {
+  void aCrashIsAProofStepButIsNotMarkedWrong() {
     play("vote-is-not-on-disk", "T22", 2);
 
     assertThat(steps.get(2).caption()).isEqualTo("s1 crashed");
@@ -138,7 +138,7 @@ class RaftProofsTest {
   }
 
   @Test
-  void aWhatIfDoesNotCallAStallHiddenWhileTheClientStillWaits() throws Exception {
+  void aWhatIfReportsAStallWhileTheClientStillWaits() throws Exception {
     play("client-stays-with-its-server", "T09", 1);
     WhatIf tree = WhatIf.of(run.trace(), wrong);
     Change other = Runs.changes(tree.original(), run.indexOf(finding.at())).get(0);
@@ -165,14 +165,14 @@ class RaftProofsTest {
   }
 
   @Test
-  void aLeaderHasNoVotesForATermInWhichItNeverStood() {
+  void aLeaderHasNoVotesForATermInWhichItWasNeverACandidate() {
     play("old-leader-goes-on", "T04", 4);
 
     assertThat(ServerTable.of(run).votes(run.indexOf(finding), finding.peer())).isEmpty();
   }
 
   @Test
-  void aLeaderThatIgnoresALaterTermKeepsItsOwnInThePicture() {
+  void aLeaderThatIgnoresALaterTermKeepsItsTermInTheDiagram() {
     play("replys-term-is-ignored", "T22", 2);
 
     assertThat(Roles.of(run).at(run.indexOf(finding), finding.peer()).words())
@@ -189,7 +189,7 @@ class RaftProofsTest {
   }
 
   @Test
-  void aPictureHasTheLabelsOfItsOwnFindingAndNoBystanders() {
+  void aDiagramUsesItsViolationsLabelsAndOmitsUninvolvedServers() {
     play("another-entry-is-answered", "T15", 8);
 
     List<String> otherLabels =
@@ -226,7 +226,7 @@ class RaftProofsTest {
   }
 
   @Test
-  void ofALongLogTheEntryIsShownThatTheCauseNames() {
+  void aLongLogShowsTheEntryThatTheCauseNames() {
     play("leader-never-goes-back", "T12", 5);
 
     assertThat(steps.get(0).caption()).contains("entry 8");
@@ -267,8 +267,7 @@ class RaftProofsTest {
   }
 
   @Test
-  void aServerThatIgnoresItsSavedLogHasNoneOnceItOverwritesIt(@TempDir Path folder)
-      throws IOException {
+  void aServerThatOverwritesItsSavedLogLosesThoseEntries(@TempDir Path folder) throws IOException {
     playEdited(folder, "log = new ArrayList<>(kept.log());", "log = new ArrayList<>();", "T21");
 
     assertThat(ServerTable.of(run).log().at(run.indexOf(finding), finding.peer())).isEmpty();

@@ -29,7 +29,7 @@ class ServerLogTest {
   }
 
   @Test
-  void anotherEntryReplacesOneAndAllAfterIt() {
+  void aConflictingEntryTruncatesTheLog() {
     log.put(1, 0, 0, 0, entries("a", "b", "c"));
     log.put(2, 0, 1, 1, entries("x"));
     assertThat(texts(1, 0)).containsExactly("a", "b", "c");
@@ -40,7 +40,7 @@ class ServerLogTest {
   private record Entry(int term, String word) {}
 
   @Test
-  void entriesOfOneTermSayItOnce() {
+  void consecutiveEntriesOfOneTermNameTheTermOnce() {
     List<Value> entries =
         Stream.of(new Entry(1, "a"), new Entry(1, "a"), new Entry(2, "b"))
             .map(Encoder::encode)
@@ -50,7 +50,7 @@ class ServerLogTest {
   }
 
   @Test
-  void aSnapshotIsOneEntryAndTheLogGoesOnAfterIt() {
+  void aSnapshotIsDescribedAsOneItemBeforeTheRemainingEntries() {
     log.put(1, 0, 0, 0, entries("a", "b"));
     log.snapshot(2, 0, 2);
     log.snapshot(3, 1, 2);
@@ -62,7 +62,7 @@ class ServerLogTest {
   }
 
   @Test
-  void aCrashLosesNoEntryThatTheDiskHoldsInAFormatOfItsOwn() {
+  void aCrashKeepsEntriesSavedInACustomFormat() {
     Value a = Encoder.encode(new Entry(1, "a"));
     List<Value> both = List.of(a, Encoder.encode(new Entry(1, "b")));
     log.put(1, 0, 0, 0, both);
@@ -77,7 +77,7 @@ class ServerLogTest {
   }
 
   @Test
-  void aSavedVoteIsNoSignOfAnEntryWithoutText() {
+  void aSavedVoteIsNotMistakenForAnEntryWithEmptyText() {
     log.put(1, 0, 0, 0, List.of(Encoder.encode(new Entry(1, ""))));
     var vote = new Disks.Entry("vote", new Value.Text("s0"), null, 1);
 
@@ -87,7 +87,7 @@ class ServerLogTest {
   }
 
   @Test
-  void theSameEntriesAgainEndNothing() {
+  void repeatedEntriesDoNotTruncateTheLog() {
     log.put(1, 0, 0, 0, entries("a", "b"));
     log.put(2, 0, 1, 0, entries("a"));
     assertThat(texts(2, 0)).containsExactly("a", "b");
@@ -95,32 +95,32 @@ class ServerLogTest {
   }
 
   @Test
-  void serversThatCountFromZeroHaveALogAsWell() {
+  void aPreviousIndexOfMinusOneStartsTheLog() {
     log.put(1, 0, 0, -1, entries("a", "b"));
     assertThat(texts(1, 0)).containsExactly("a", "b");
   }
 
   @Test
-  void whatComesBeforeIsAsInTheSendersLog() {
+  void missingEarlierEntriesAreCopiedFromTheSendersLog() {
     log.put(1, 0, 0, 0, entries("a", "b"));
     log.put(2, 1, 0, 1, entries("b"));
     assertThat(texts(2, 1)).containsExactly("a", "b");
   }
 
   @Test
-  void aLateMessageTakesNoCommitBack() {
-    log.commit(3, 1, 2, false);
-    log.commit(4, 1, 0, false);
+  void aLateMessageDoesNotLowerTheCommitIndex() {
+    log.learnCommit(3, 1, 2);
+    log.learnCommit(4, 1, 0);
     assertThat(log.committed(4, 1)).isEqualTo(2);
   }
 
   @Test
-  void aNewLeaderThatRepeatsWhatItHeardCommitsNothing() {
+  void announcingALearnedCommitIndexIsNotANewCommit() {
     log.put(1, 0, 0, 0, entries("a"));
     log.put(2, 1, 0, 0, entries("a"));
-    log.commit(3, 0, 1, true);
-    log.commit(4, 1, 1, false);
-    log.commit(5, 1, 1, true);
+    log.announceCommit(3, 0, 1);
+    log.learnCommit(4, 1, 1);
+    log.announceCommit(5, 1, 1);
     assertThat(log.update(3, 0).label()).isEqualTo("commits \"a\"");
     assertThat(log.update(5, 1).label()).isEmpty();
     assertThat(log.committed(5, 1)).isEqualTo(1);

@@ -37,7 +37,7 @@ class ServerTableTest {
     return new Value.Field(name, value instanceof Value v ? v : new Value.Scalar(value));
   }
 
-  /** The leader s1 sends what follows so many entries. */
+  /** The leader s1 sends the entries that follow the given log index. */
   private int send(int before, Value... entries) {
     List<Value.Field> parts =
         List.of(
@@ -80,7 +80,7 @@ class ServerTableTest {
   }
 
   @Test
-  void aLogIsWhatItsServerWroteWhateverItAcknowledged() {
+  void aSavedLogTakesPrecedenceOverAcknowledgedEntries() {
     int first = write(answer(send(0, ENTRY), true), "log");
     int second = write(answer(send(0, ENTRY), true), "log", ENTRY, ENTRY);
 
@@ -106,7 +106,7 @@ class ServerTableTest {
   }
 
   @Test
-  void aLogThatIsWrittenInPiecesIsWhatItsServerAcknowledged() {
+  void aLogSavedInSeveralFilesIsInferredFromAcknowledgements() {
     write(answer(send(0, ENTRY), true), "log-1", ENTRY);
     int wrote = write(answer(send(1, entry(1, "b")), true), "log-2", entry(1, "b"));
 

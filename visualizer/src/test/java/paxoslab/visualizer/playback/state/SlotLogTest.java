@@ -93,7 +93,7 @@ class SlotLogTest {
   }
 
   @Test
-  void anEarlierVoteForTheSameValueIsNotTheLeadersOwn() {
+  void aLeadersVoteInAnEarlierBallotDoesNotCountForItsMajority() {
     write(1, 3, "x");
     roundTrip(send(1, 6, 1, 0, "x"), true);
     assertThat(slots(log(AT, LISTED), 0)).containsExactly("x");
@@ -157,7 +157,7 @@ class SlotLogTest {
   }
 
   @Test
-  void aLeaderThatSendsToItselfCountsOnlyThatReply() {
+  void aLeaderThatSendsToItselfNeedsTheReplyToCountItsOwnVote() {
     roundTrip(send(1, 1, 1, 0, "a"), true);
     int own = send(0, 1, 2, 0, "b");
     roundTrip(send(1, 1, 2, 0, "b"), true);

@@ -106,7 +106,7 @@ class StateFromDiskTest {
     InstalledLab lab = Labs.find("snapshots", root);
     LessonMethod test =
         LessonMethod.of(lab).stream()
-            .filter(one -> one.id().equals("U09"))
+            .filter(candidate -> candidate.id().equals("U09"))
             .findFirst()
             .orElseThrow();
     Timeline run;

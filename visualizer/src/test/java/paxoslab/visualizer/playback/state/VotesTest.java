@@ -16,7 +16,7 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.playback.selection.Selection;
 
-/** How a run of Raft tells of elections. */
+/** Tests how the elections in a run of Raft are shown. */
 class VotesTest {
   private static final String RUN = "labs/raft/gallery/forgotten-vote.jsonl";
   private static final int TIMEOUT = 1;
@@ -58,9 +58,9 @@ class VotesTest {
     assertThat(ServerTable.of(asks).at(asks.indexOf(VOTE + 1), 1, 1)).isEqualTo("s2");
   }
 
-  /** Its candidate could not lead otherwise. */
+  /** Otherwise the candidate would seem to lead without a majority. */
   @Test
-  void aVoteThatAFindingSpeaksOfIsSeenToArrive() {
+  void aVoteInAViolationsEvidenceIsShownArriving() {
     assertThat(Selection.of(run).steps().orElseThrow().stream())
         .contains(run.indexOf(VOTE), run.indexOf(VOTE_ARRIVES));
   }
