@@ -21,39 +21,45 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow.Kind;
 import paxoslab.visualizer.playback.Arrow.Outcome;
 
-/** The arrows of all messages in a run, in order of departure. */
+/**
+ * The arrows of all messages in a run, in order of departure. Events are identified by their index
+ * in the {@link Timeline}.
+ */
 public final class Arrows extends AbstractList<Arrow> implements RandomAccess {
   private final Timeline timeline;
   private final List<Arrow> all = new ArrayList<>();
-  private final Map<Integer, List<Arrow>> leaving;
+  private final Map<Integer, List<Arrow>> byStart;
 
-  /** Search index: each arrow that ends later than all earlier ones, keyed by its end event. */
-  private final NavigableMap<Integer, Integer> firsts = new TreeMap<>();
+  /**
+   * Lets {@link #crossing} skip the arrows that have already ended. For each arrow that ends later
+   * than all arrows before it, this maps its last event to its position in the list.
+   */
+  private final NavigableMap<Integer, Integer> positionByEnd = new TreeMap<>();
 
   /** Pairs each message's departure with its arrival or loss. Duplicates end in FIFO order. */
   Arrows(Timeline timeline) {
     this.timeline = timeline;
     // By departure index: for each copy in flight, whether it is a duplicate made by the network.
-    Map<Integer, Deque<Boolean>> underway = new HashMap<>();
+    Map<Integer, Deque<Boolean>> inFlight = new HashMap<>();
     for (int i = 0; i < timeline.size(); i++) {
       TraceEvent event = timeline.event(i);
-      Deque<Boolean> copies = underway.get(timeline.sent(i));
+      Deque<Boolean> copies = inFlight.get(timeline.sent(i));
       if (timeline.carries(i) != null) {
-        underway.put(i, new ArrayDeque<>(List.of(false)));
+        inFlight.put(i, new ArrayDeque<>(List.of(false)));
       } else if (copies != null && event instanceof TraceEvent.Duplicate) {
         copies.add(true);
       } else if (copies != null && !copies.isEmpty() && !(event instanceof TraceEvent.Timeout)) {
         all.add(arrow(timeline.sent(i), i, outcome(event), copies.remove()));
       }
     }
-    underway.forEach(
+    inFlight.forEach(
         (start, copies) ->
             copies.forEach(copy -> all.add(arrow(start, -1, Outcome.IN_FLIGHT, copy))));
     all.sort(Comparator.comparingInt(Arrow::start).thenComparing(Arrow::copy));
-    leaving = all.stream().collect(Collectors.groupingBy(Arrow::start));
+    byStart = all.stream().collect(Collectors.groupingBy(Arrow::start));
     for (int i = 0; i < size(); i++) {
-      if (firsts.ceilingKey(reach(get(i))) == null) {
-        firsts.put(reach(get(i)), i);
+      if (positionByEnd.ceilingKey(lastEvent(get(i))) == null) {
+        positionByEnd.put(lastEvent(get(i)), i);
       }
     }
   }
@@ -79,7 +85,7 @@ public final class Arrows extends AbstractList<Arrow> implements RandomAccess {
   }
 
   /** A message that never ends counts as ending where it leaves. */
-  private static int reach(Arrow arrow) {
+  private static int lastEvent(Arrow arrow) {
     return Math.max(arrow.start(), arrow.end());
   }
 
@@ -98,16 +104,16 @@ public final class Arrows extends AbstractList<Arrow> implements RandomAccess {
    * order. An arrow that never ends counts as ending where it leaves.
    */
   public List<Arrow> crossing(int first, int last) {
-    var begin = firsts.ceilingEntry(first);
-    return all.subList(begin == null ? size() : begin.getValue(), size()).stream()
+    var firstCandidate = positionByEnd.ceilingEntry(first);
+    return all.subList(firstCandidate == null ? size() : firstCandidate.getValue(), size()).stream()
         .takeWhile(arrow -> arrow.start() <= last)
-        .filter(arrow -> reach(arrow) >= first)
+        .filter(arrow -> lastEvent(arrow) >= first)
         .toList();
   }
 
   /** The arrows that leave at an event: a message and its duplicates. */
   public Stream<Arrow> leaving(int index) {
-    return leaving.getOrDefault(index, List.of()).stream();
+    return byStart.getOrDefault(index, List.of()).stream();
   }
 
   /** The arrows that arrive or are lost at an event. */
@@ -116,16 +122,16 @@ public final class Arrows extends AbstractList<Arrow> implements RandomAccess {
   }
 
   /** The indexes of the start and end events of the matching arrows. */
-  public BitSet events(Predicate<Arrow> which) {
+  public BitSet events(Predicate<Arrow> filter) {
     BitSet events = new BitSet();
-    all.stream().filter(which).forEach(arrow -> arrow.addTo(events));
+    all.stream().filter(filter).forEach(arrow -> arrow.addTo(events));
     return events;
   }
 
   /** Like {@link #events}, for the matching requests and the replies to those that arrive. */
   public BitSet withReplies(Predicate<Arrow> requests) {
     BitSet events = events(requests);
-    events.or(events(a -> a.kind() == Kind.REPLY && a.follows(events, timeline)));
+    events.or(events(arrow -> arrow.kind() == Kind.REPLY && arrow.follows(events, timeline)));
     return events;
   }
 

@@ -12,6 +12,7 @@ import paxoslab.wire.Messages;
 
 /**
  * Looks up the message that an event sends, delivers, drops or replies to, and its Paxos fields.
+ * Events are identified by their index in the timeline.
  */
 public record EventMessages(Timeline timeline) {
   /** The Paxos instance of an event's call, result or message, or -1. */
@@ -27,8 +28,8 @@ public record EventMessages(Timeline timeline) {
   }
 
   /**
-   * True if a message of its instance has just brought the decision that a peer reports. Otherwise
-   * the peer may have known it long before the simulator first asked.
+   * True if the decision that a peer reports at the event {@code result} was triggered by a message
+   * of the same instance. Otherwise the peer may have learned it long before the simulator asked.
    */
   public boolean isJustLearned(int result) {
     int cause = Origins.trigger(timeline, result);

@@ -8,7 +8,7 @@ import paxoslab.rules.LabRules;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 
-/** Picks a run's main violation, and classifies violations. */
+/** Picks a run's main violation, and classifies violations. A {@link Finding} is one violation. */
 public final class Findings {
   private static final Set<String> WRONG_RESULT_RULES =
       Set.of(LabRules.ONCE.id(), LabRules.LINEARIZABLE.id());
@@ -21,7 +21,7 @@ public final class Findings {
    */
   public static Optional<Finding> main(Trace trace) {
     Stream<Finding> wrongResults =
-        trace.findings().stream().filter(one -> WRONG_RESULT_RULES.contains(one.rule()));
+        trace.findings().stream().filter(finding -> WRONG_RESULT_RULES.contains(finding.rule()));
     return wrongResults
         .findFirst()
         .or(trace::failure)
@@ -29,14 +29,14 @@ public final class Findings {
   }
 
   /**
-   * False if the run violates an invariant between servers or makes no progress, because the value
-   * of the clients' object proves nothing there.
+   * True if the run has no violation, or if its main violation may be about a client's result. Only
+   * then does it help to draw the values that the clients read and wrote.
    */
   public static boolean concernsResults(Trace trace) {
     return main(trace).filter(finding -> !isWrongResult(finding)).isEmpty();
   }
 
-  /** True if the violation is a wrong result returned to a client. */
+  /** False for a violation of a lab's own invariant, of progress, or of a test's expectation. */
   private static boolean isWrongResult(Finding finding) {
     return finding.law() == null
         && finding.kind() != Finding.Kind.PROGRESS
@@ -45,19 +45,21 @@ public final class Findings {
 
   /** True if a violation says that the result which a client gets at an event is wrong. */
   public static boolean blamesResult(Finding finding, int index, Timeline run) {
-    boolean ofResult =
+    boolean concernsResult =
         switch (finding.kind()) {
           case WRONG_ANSWER, REPEATED -> true;
           case PROGRESS, EXPECTATION -> false;
           // A violation inside a server is detected at whichever event comes last.
           case OTHER -> finding.law() != null && finding.evidence().contains(run.event(index).id());
         };
-    return ofResult && run.indexOf(finding) == index;
+    return concernsResult && run.indexOf(finding) == index;
   }
 
-  /** True if the run's violation knows that just this result would have been correct. */
+  /** True if, according to the run's main violation, {@code result} is the only correct result. */
   public static boolean expectsOnly(String result, Trace trace) {
-    return main(trace).filter(one -> one.facts().expected().equals(List.of(result))).isPresent();
+    return main(trace)
+        .filter(finding -> finding.facts().expected().equals(List.of(result)))
+        .isPresent();
   }
 
   /**

@@ -6,9 +6,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Orders the lanes from top to bottom. Each side of a partition is kept together, so that one line
- * draws the partition, and the side with the violation comes last. Clients stay below the servers
- * where that allows.
+ * Orders a diagram's lanes (one horizontal line for each node) from top to bottom. Each side of a
+ * network partition is kept together, so that a single line can show the partition, and the side
+ * with the violation comes last. Among equally good orders, one with the clients below the servers
+ * wins.
  *
  * @param ranks each lane's position, from 0; a lane without an entry keeps its index
  */
@@ -29,26 +30,31 @@ public record LaneOrder(List<Integer> ranks) {
   }
 
   private static LaneOrder compute(Timeline timeline) {
-    int lanes = timeline.laneNames().size();
+    int laneCount = timeline.laneNames().size();
     int violation = Findings.main(timeline.trace()).map(timeline::indexOf).orElse(timeline.size());
-    List<int[]> cuts =
+    // Each array gives the side of every lane in one partition.
+    List<int[]> partitions =
         timeline.cuts().stream()
             .filter(cut -> cut.groups().size() > 1)
-            // Prefer the partition in which the violation occurs, or the latest earlier one.
+            // Prefer the partitions that begin closest to the violation.
             .sorted(Comparator.comparing(cut -> Math.abs(violation - cut.start())))
             .map(cut -> cut.sides(timeline))
             .limit(MAX_PARTITIONS)
             .toList();
-    if (cuts.isEmpty()) {
+    if (partitions.isEmpty()) {
       return PLAIN;
     }
-    int last = violation < timeline.size() ? timeline.lane(violation) : -1;
-    IntStream mirrorings = IntStream.range(0, 1 << cuts.size());
-    Stream<List<Integer>> orders = mirrorings.mapToObj(mirrored -> order(cuts, mirrored, lanes));
-    Comparator<List<Integer>> cheapest = Comparator.comparing(o -> cost(o, cuts, last));
+    int violationLane = violation < timeline.size() ? timeline.lane(violation) : -1;
+    IntStream mirrorings = IntStream.range(0, 1 << partitions.size());
+    Stream<List<Integer>> orders =
+        mirrorings.mapToObj(mirrored -> sortBySides(partitions, mirrored, laneCount));
+    Comparator<List<Integer>> byCost =
+        Comparator.comparing(order -> cost(order, partitions, violationLane));
     List<Integer> best =
-        orders.min(cheapest.thenComparing(o -> hasClientAboveServer(o, timeline))).orElseThrow();
-    return new LaneOrder(IntStream.range(0, lanes).mapToObj(best::indexOf).toList());
+        orders
+            .min(byCost.thenComparing(order -> hasClientAboveServer(order, timeline)))
+            .orElseThrow();
+    return new LaneOrder(IntStream.range(0, laneCount).mapToObj(best::indexOf).toList());
   }
 
   /**
@@ -56,14 +62,14 @@ public record LaneOrder(List<Integer> ranks) {
    *
    * @param mirrored one bit per partition, set if its last side comes first
    */
-  private static List<Integer> order(List<int[]> cuts, int mirrored, int lanes) {
+  private static List<Integer> sortBySides(List<int[]> partitions, int mirrored, int laneCount) {
     Comparator<Integer> order = Comparator.comparing(lane -> 0);
-    for (int i = 0; i < cuts.size(); i++) {
-      int[] sides = cuts.get(i);
+    for (int i = 0; i < partitions.size(); i++) {
+      int[] sides = partitions.get(i);
       int sign = (mirrored >> i & 1) == 0 ? 1 : -1;
       order = order.thenComparing(lane -> sign * sides[lane]);
     }
-    return IntStream.range(0, lanes).boxed().sorted(order).toList();
+    return IntStream.range(0, laneCount).boxed().sorted(order).toList();
   }
 
   private static boolean hasClientAboveServer(List<Integer> order, Timeline run) {
@@ -75,15 +81,17 @@ public record LaneOrder(List<Integer> ranks) {
    * Scores an order by the number of borders between lanes needed to draw the partitions, plus a
    * penalty if the violation's side isn't last.
    */
-  private static long cost(List<Integer> order, List<int[]> cuts, int violation) {
+  private static long cost(List<Integer> order, List<int[]> partitions, int violationLane) {
     long borders = 0;
     for (int place = 1; place < order.size(); place++) {
       int upper = order.get(place - 1);
       int lower = order.get(place);
-      borders += cuts.stream().filter(cut -> cut[upper] != cut[lower]).count();
+      borders +=
+          partitions.stream().filter(sideByLane -> sideByLane[upper] != sideByLane[lower]).count();
     }
-    int[] sides = cuts.get(0);
-    boolean ends = violation < 0 || sides[violation] == sides[order.get(order.size() - 1)];
-    return 2 * borders + (ends ? 0 : 1);
+    int[] sides = partitions.get(0);
+    boolean violationSideIsLast =
+        violationLane < 0 || sides[violationLane] == sides[order.get(order.size() - 1)];
+    return 2 * borders + (violationSideIsLast ? 0 : 1);
   }
 }

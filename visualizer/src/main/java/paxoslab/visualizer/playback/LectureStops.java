@@ -12,7 +12,8 @@ import paxoslab.visualizer.playback.file.Note;
 import paxoslab.visualizer.playback.file.Notes;
 
 /**
- * The events at which a lecture pauses.
+ * The events at which a lecture pauses. A lecture is a recorded run that is presented as slides,
+ * with one stop for each {@link Note} that has a text or a question.
  *
  * @param noted all notes by event index, including plain bookmarks
  * @param notes the notes that have a text or a question
@@ -27,13 +28,13 @@ public record LectureStops(NavigableMap<Integer, Note> noted, NavigableMap<Integ
   }
 
   /** The stops for the notes whose events exist in the run. */
-  public static LectureStops of(Notes written, Timeline run) {
-    NavigableMap<Integer, Note> noted = new TreeMap<>();
-    written.all().forEach((event, note) -> noted.put(run.indexOf(event), note));
-    noted.remove(-1);
-    NavigableMap<Integer, Note> notes = new TreeMap<>(noted);
-    notes.values().removeIf(note -> note.text().isEmpty() && note.ask().isEmpty());
-    return new LectureStops(noted, notes);
+  public static LectureStops of(Notes source, Timeline run) {
+    NavigableMap<Integer, Note> byIndex = new TreeMap<>();
+    source.all().forEach((event, note) -> byIndex.put(run.indexOf(event), note));
+    byIndex.remove(-1);
+    NavigableMap<Integer, Note> withText = new TreeMap<>(byIndex);
+    withText.values().removeIf(note -> note.text().isEmpty() && note.ask().isEmpty());
+    return new LectureStops(byIndex, withText);
   }
 
   /** The indexes of the events that a note points to. */
@@ -42,16 +43,21 @@ public record LectureStops(NavigableMap<Integer, Note> noted, NavigableMap<Integ
   }
 
   /**
-   * The last event that a stop shows. Once its question is answered, this covers the peer's whole
-   * step, the events that the answer points to, and the arrival of a rejection.
+   * The index of the last event that the stop at {@code index} shows. Normally this is the stop's
+   * own event. Once its question is answered, the stop also shows the node's whole reaction to that
+   * event, the events that the answer points to, and the arrival of the node's reply if that is a
+   * rejection.
+   *
+   * @param note the stop's note; null between two stops
+   * @param awaitsAnswer true until the answer to the note's question is revealed
    */
-  public static int shown(@Nullable Note note, int index, boolean waits, Timeline run) {
-    if (waits || note == null || note.ask().isEmpty()) {
+  public static int shown(@Nullable Note note, int index, boolean awaitsAnswer, Timeline run) {
+    if (awaitsAnswer || note == null || note.ask().isEmpty()) {
       return index;
     }
-    int replied = run.answer(index).map(reply -> run.indexOf(reply.id())).orElse(-1);
+    int replyIndex = run.answer(index).map(reply -> run.indexOf(reply.id())).orElse(-1);
     Stream<Integer> rejectionArrivals =
-        run.arrows().leaving(replied).filter(Arrow::rejected).map(Arrow::end);
+        run.arrows().leaving(replyIndex).filter(Arrow::rejected).map(Arrow::end);
     return Stream.concat(marks(note, run).stream(), rejectionArrivals)
         .reduce(run.lastOfStep(index), Math::max);
   }

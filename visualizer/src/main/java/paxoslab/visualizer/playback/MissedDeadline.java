@@ -1,15 +1,20 @@
 package paxoslab.visualizer.playback;
 
 import java.math.BigDecimal;
+import java.util.Optional;
 import paxoslab.trace.Finding;
 
-/** Describes a run that fails because an expected event never happens, which no event can show. */
+/**
+ * Recognizes a run that fails because its test waited in vain. No event records the end of the
+ * wait, so diagrams have to show it separately.
+ */
 public final class MissedDeadline {
 
   private MissedDeadline() {}
 
+  /** True if the violation is a missed deadline that is shown at the end of the run. */
   static boolean isReasonOf(Finding finding) {
-    // A proof that explains the missing progress ends at its last step.
+    // If the violation has a step-by-step proof, it is shown at the proof's last step instead.
     return finding.facts().waited() > 0
         && (finding.kind() != Finding.Kind.OTHER || finding.steps().isEmpty());
   }
@@ -24,13 +29,17 @@ public final class MissedDeadline {
    * The length of the missed deadline, such as {@code 30 s}, if the peers were idle for most of it;
    * otherwise empty.
    */
-  public static String of(Timeline timeline) {
-    long last = timeline.size() == 0 ? 0 : timeline.time(timeline.size() - 1);
+  public static Optional<String> durationText(Timeline timeline) {
+    long lastEventMicros = timeline.size() == 0 ? 0 : timeline.time(timeline.size() - 1);
     return timeline.trace().findings().stream()
         .map(finding -> finding.facts().waited())
-        .filter(waited -> waited > 2 * last)
-        .map(waited -> BigDecimal.valueOf(waited, 6).stripTrailingZeros().toPlainString() + " s")
-        .findFirst()
-        .orElse("");
+        .filter(micros -> micros > 2 * lastEventMicros)
+        .map(micros -> BigDecimal.valueOf(micros, 6).stripTrailingZeros().toPlainString() + " s")
+        .findFirst();
+  }
+
+  /** Like {@link #durationText}, with "" if there is none. */
+  public static String of(Timeline timeline) {
+    return durationText(timeline).orElse("");
   }
 }

@@ -13,33 +13,35 @@ import paxoslab.wire.Messages;
 
 /**
  * Computes the causes of events by following handlers and messages back to an application call, a
- * timer or a timeout. A vote also brings in the votes that its proposer already had, and the result
- * includes the crashes and restarts in between.
+ * timer or a timeout. If a Paxos vote is among the causes, so are the votes that its proposer had
+ * already received for the same request. So are all crashes and restarts between the first cause
+ * and the last event.
  */
 public final class Origins {
   private Origins() {}
 
   /** The indexes of the given events and all their causes. */
   public static BitSet of(Timeline timeline, Collection<Integer> events) {
-    BitSet led = new BitSet();
-    events.forEach(led::set);
+    BitSet causes = new BitSet();
+    events.forEach(causes::set);
     // The (proposer, request) pairs whose votes are being counted.
     Set<List<Object>> counted = new HashSet<>();
-    for (int i = led.length() - 1; i >= 0; i--) {
+    for (int i = causes.length() - 1; i >= 0; i--) {
       int proposer = timeline.lane(i);
-      Optional<List<Object>> vote = votedFor(timeline, i).map(asked -> List.of(proposer, asked));
-      led.set(i, led.get(i) || vote.filter(counted::contains).isPresent());
-      if (!led.get(i) || endsWait(timeline.event(i))) {
+      Optional<List<Object>> vote =
+          votedFor(timeline, i).map(request -> List.of(proposer, request));
+      causes.set(i, causes.get(i) || vote.filter(counted::contains).isPresent());
+      if (!causes.get(i) || endsWait(timeline.event(i))) {
         continue;
       }
       vote.ifPresent(counted::add);
-      IntStream.of(timeline.cause(i), timeline.sent(i)).filter(at -> at >= 0).forEach(led::set);
+      IntStream.of(timeline.cause(i), timeline.sent(i)).filter(at -> at >= 0).forEach(causes::set);
     }
-    int first = led.nextSetBit(0);
-    timeline.where(Origins::isCrash).get(0, led.length()).stream()
+    int first = causes.nextSetBit(0);
+    timeline.where(Origins::isCrash).get(0, causes.length()).stream()
         .filter(i -> i > first)
-        .forEach(led::set);
-    return led;
+        .forEach(causes::set);
+    return causes;
   }
 
   /** True for a timer or timeout, where a peer acts on its own initiative. */
@@ -62,9 +64,9 @@ public final class Origins {
   }
 
   /** The request that a delivered promise or acceptance replies to; empty for other events. */
-  private static Optional<Request<?>> votedFor(Timeline timeline, int heard) {
-    boolean arrives = timeline.event(heard) instanceof TraceEvent.DeliverReply;
-    boolean vote = arrives && Messages.isYes(timeline.matter().answer(heard));
-    return Optional.ofNullable(vote ? timeline.matter().asked(heard) : null);
+  private static Optional<Request<?>> votedFor(Timeline timeline, int index) {
+    boolean arrives = timeline.event(index) instanceof TraceEvent.DeliverReply;
+    boolean isVote = arrives && Messages.isYes(timeline.matter().answer(index));
+    return Optional.ofNullable(isVote ? timeline.matter().asked(index) : null);
   }
 }

@@ -19,15 +19,15 @@ public final class Replies {
   public static boolean isOk(Record message) {
     if (message instanceof PrepareReply || message instanceof AcceptReply) {
       return Messages.isYes(message);
-    } else if (message instanceof ChooseReply c) {
-      return c.ok();
-    } else if (message instanceof SeqReply s) {
-      return s.ok();
+    } else if (message instanceof ChooseReply chooseReply) {
+      return chooseReply.ok();
+    } else if (message instanceof SeqReply doneReply) {
+      return doneReply.ok();
     }
     return !StoreText.isRefusal(message);
   }
 
-  /** True for a lab's positive reply that has no string field to qualify it. */
+  /** True for a lab's reply that has a true boolean field, and no string that might qualify it. */
   public static boolean isPlainYes(@Nullable Record message) {
     if (!(message instanceof LabReply reply)) {
       return false;

@@ -13,7 +13,7 @@ class ArrowsTest {
   private final Arrows arrows = timeline.arrows();
 
   @Test
-  void crossingFindsAllThatAReaderOfTheWholeListFinds() {
+  void crossingFindsTheSameArrowsAsALinearScan() {
     for (int first = 0; first < timeline.size(); first += 97) {
       int from = first;
       int to = first + SIGHT;

@@ -32,7 +32,7 @@ class CutTest {
   }
 
   @Test
-  void aPartitionCutsWhatNoGroupHolds() {
+  void aPartitionSeparatesPeersThatShareNoGroup() {
     assertThat(isCut(0, 2, "0 2 | 1")).isFalse();
     assertThat(isCut(0, 1, "0 2 | 1")).isTrue();
     assertThat(isCut(3, 4, "0 2 | 1")).as("who is not named is alone").isTrue();
@@ -121,7 +121,7 @@ class CutTest {
   }
 
   @Test
-  void onlyAMessageBetweenAFreeClientAndTheCutOffSideIsAnException() {
+  void theLabelExemptsClientsOnlyIfAnUnpartitionedClientReachesTheCutOffSide() {
     assertThat(wordsWhileDelivering(5, 1)).contains("not from clients");
     assertThat(wordsWhileDelivering(1, 5)).contains("not from clients");
     assertThat(wordsWhileDelivering(5, 2)).as("to the majority").doesNotContain("clients");

@@ -16,7 +16,7 @@ class OriginsTest {
   private final Timeline run = new Timeline(Samples.brokenPromise());
 
   @Test
-  void aPromiseCameOfARequestThatCameOfACall() {
+  void causesOfAPromiseIncludeItsRequestAndTheCall() {
     int promise = run.indexOf(run.trace().findings().get(0).evidence().get(0));
     BitSet led = Origins.of(run, List.of(promise));
     assertThat(led.get(promise)).isTrue();
@@ -32,14 +32,14 @@ class OriginsTest {
   }
 
   @Test
-  void aDecisionCameOfTheProposersOwnVoteToo() throws IOException {
+  void causesOfADecisionIncludeTheProposersOwnVote() throws IOException {
     BitSet led = ledTo("10-why-a-majority.jsonl", 63);
     assertThat(led.stream()).as("p0 accepts, and hears that").contains(47, 48, 51);
     assertThat(led.get(52)).as("p1's vote is for another ballot").isFalse();
   }
 
   @Test
-  void whoCrashedAndCameBackMeanwhileIsPartOfIt() throws IOException {
+  void causesIncludeCrashesAndRestartsInBetween() throws IOException {
     assertThat(ledTo("18-early-reply.jsonl", 42, 78).stream()).contains(44, 57);
     assertThat(ledTo("18-early-reply.jsonl", 42).get(44)).as("later").isFalse();
   }
