@@ -26,8 +26,10 @@ import paxoslab.visualizer.playback.state.ShardHistory;
 
 /**
  * Selects the events for the diagram of a violation that comes with a step-by-step proof: the
- * captioned steps, their messages, and a little context. Events are given by timeline index, and
- * nodes by lane (their number).
+ * captioned steps, their messages, and a little context. A <i>step</i> is one node's reaction to
+ * one stimulus, and takes one column of the diagram. Most methods add to or remove from {@code
+ * kept}, the indexes of the events to draw; {@code last} is the diagram's last event, and a lane is
+ * a node's number.
  */
 final class ProofEvents {
   /** With more lanes than this, a small diagram has no room for the step captions. */
@@ -49,7 +51,7 @@ final class ProofEvents {
     int last = run.lastOfStep(Math.max(steps.last(), run.indexOf(finding)));
     var captioned = proof.numbers().entrySet().stream().filter(event -> event.getValue() > 0);
     BitSet kept = around(captioned.map(Map.Entry::getKey).toList(), last, run);
-    // For other evidence, such as the replies that a leader counts, the events are enough.
+    // Uncaptioned evidence, such as a reply that a leader counts, needs only its own message.
     proof.numbers().keySet().stream().filter(i -> i >= first).forEach(kept::set);
     kept.or(
         run.arrows()
@@ -152,65 +154,72 @@ final class ProofEvents {
       IntStream ends = IntStream.of(index, run.sent(index), run.matter().sentAt(index));
       ends.filter(i -> i >= 0).map(run::lane).forEach(involved::add);
       boolean receiverMatters = run.isClient(run.lane(index)) || index == kept.length() - 1;
-      run.arrows()
-          .leaving(index)
-          .filter(any -> receiverMatters)
-          .forEach(sent -> involved.add(sent.to()));
+      if (receiverMatters) {
+        run.arrows().leaving(index).forEach(sent -> involved.add(sent.to()));
+      }
     }
     return run.peerLanes().stream().filter(lane -> !involved.contains(lane)).toList();
   }
 
-  /** The given events with their requests and replies that arrive by event {@code last}. */
+  /**
+   * The given events, with the messages that they receive and send, and their client operations.
+   */
   static BitSet around(List<Integer> events, int last, Timeline run) {
     BitSet kept = new BitSet();
     for (int index : events) {
-      boolean deliversReply = run.event(index) instanceof TraceEvent.DeliverReply;
-      int reply = deliversReply ? Math.max(0, run.sent(index)) : index;
-      int requestArrival =
-          run.event(reply) instanceof TraceEvent.Reply ? Origins.trigger(run, reply) : index;
-      boolean sendsRequest = run.event(index) instanceof TraceEvent.Send;
-      // In a broadcast, a lost message matters if it is the given event, or its receiver has one of
-      // the given events.
-      Predicate<Arrow> matters =
-          arrow ->
-              arrow.start() == index
-                  || arrow.isHeard()
-                  || events.stream().anyMatch(i -> run.lane(i) == arrow.to());
-      Predicate<Arrow> inSameBroadcast =
-          arrow -> sendsRequest && run.column(arrow.start()) == run.column(index);
-      Predicate<Arrow> isOutgoing =
-          inSameBroadcast
-              .or(arrow -> arrow.start() == index)
-              .and(matters)
-              .and(
-                  arrow ->
-                      !arrow.copy() && (arrow.isHeard() || arrow.start() < run.firstOfStep(last)));
-      Predicate<Arrow> isIncoming =
-          arrow -> arrow.end() >= 0 && (arrow.end() == index || arrow.end() == requestArrival);
-      kept.or(
-          run.arrows()
-              .events(
-                  isIncoming.or(isOutgoing.and(arrow -> arrow.end() >= 0 && arrow.end() <= last))));
       kept.set(index);
-      // An operation is drawn as a bar that begins at its call, and its requests start from that
-      // bar.
+      kept.or(run.arrows().events(incoming(index, run).or(outgoing(index, events, last, run))));
       for (ClientOperation operation : Operations.of(run).at(List.of(index))) {
         kept.set(operation.call());
-        kept.set(
-            operation.isPending() || operation.result() > last
-                ? operation.call()
-                : operation.result());
+        if (!operation.isPending() && operation.result() <= last) {
+          kept.set(operation.result());
+        }
       }
     }
     return kept;
+  }
+
+  /**
+   * Matches the message that arrives at an event and, if the event concerns a reply, its request.
+   */
+  private static Predicate<Arrow> incoming(int index, Timeline run) {
+    boolean deliversReply = run.event(index) instanceof TraceEvent.DeliverReply;
+    int reply = deliversReply ? Math.max(0, run.sent(index)) : index;
+    int requestArrival =
+        run.event(reply) instanceof TraceEvent.Reply ? Origins.trigger(run, reply) : index;
+    return arrow -> arrow.end() >= 0 && (arrow.end() == index || arrow.end() == requestArrival);
+  }
+
+  /**
+   * Matches the message that an event sends, and the rest of its broadcast, if they end in time.
+   */
+  private static Predicate<Arrow> outgoing(
+      int index, List<Integer> events, int last, Timeline run) {
+    boolean sendsRequest = run.event(index) instanceof TraceEvent.Send;
+    return arrow -> {
+      boolean isOwn = arrow.start() == index;
+      boolean inBroadcast = sendsRequest && run.column(arrow.start()) == run.column(index);
+      boolean endsInTime = arrow.end() >= 0 && arrow.end() <= last;
+      if (!(isOwn || inBroadcast) || !endsInTime || arrow.copy()) {
+        return false;
+      } else if (arrow.isHeard()) {
+        return true;
+      }
+      // A lost message can only explain a later step, and only if the diagram is about it or its
+      // receiver.
+      boolean receiverIsDrawn = events.stream().anyMatch(i -> run.lane(i) == arrow.to());
+      return (isOwn || receiverIsDrawn) && arrow.start() < run.firstOfStep(last);
+    };
   }
 
   /** Adds the request of each reply in {@code kept}, so that none is drawn without it. */
   static BitSet withRequests(BitSet kept, Timeline run) {
     for (Arrow reply : kept.stream().boxed().flatMap(run.arrows()::leaving).toList()) {
       boolean drawn = reply.end() < 0 || kept.get(reply.end());
-      int requestSend =
-          drawn && reply.kind() == Arrow.Kind.REPLY ? run.matter().sentAt(reply.start()) : -1;
+      if (!drawn || reply.kind() != Arrow.Kind.REPLY) {
+        continue;
+      }
+      int requestSend = run.matter().sentAt(reply.start());
       List<Arrow> copies =
           run.arrows()
               .leaving(requestSend)

@@ -76,6 +76,7 @@ public final class Selection {
     this.effects = new Effects(timeline).all();
     this.decisions = relevance.decisions();
     effects.or(decisions);
+    // These events have a label in the diagram, so they stay even if Paxos's messages are hidden.
     BitSet captioned = (BitSet) decisions.clone();
     for (Finding finding : timeline.trace().findings()) {
       Evidence.of(finding, timeline).numbers().keySet().forEach(captioned::set);
