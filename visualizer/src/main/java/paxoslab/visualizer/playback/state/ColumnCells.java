@@ -22,6 +22,7 @@ final class ColumnCells {
 
   private final Roles roles;
   private final Disks disks;
+  private final boolean isVote;
 
   /** True if the column holds votes, and their location on the servers' disks wasn't found. */
   private final boolean mayBeOnDiskUnseen;
@@ -30,6 +31,13 @@ final class ColumnCells {
 
   /** By event index, the value in a message that differs from the one its sender sent before. */
   private final Map<Integer, String> newValues = new HashMap<>();
+
+  // Each server's latest values while the constructor scans the run.
+  private final Map<Integer, Cell> lastSent = new HashMap<>();
+  private final Map<Integer, Value> lastWritten = new HashMap<>();
+
+  /** For each server, the last event that caused it to save a different vote. */
+  private final Map<Integer, Integer> lastVoteChange = new HashMap<>();
 
   /**
    * A value in the column.
@@ -47,43 +55,56 @@ final class ColumnCells {
   ColumnCells(Timeline run, SortedMap<Integer, Cell> sent, boolean isVote) {
     roles = Roles.of(run);
     disks = Disks.of(run);
+    this.isVote = isVote;
     SortedMap<Integer, Value> votes = new TreeMap<>();
     sent.forEach((index, cell) -> votes.put(index, new Value.Text(cell.text())));
     Optional<SavedField> savedVote = isVote ? SavedField.find(run, votes) : Optional.empty();
     mayBeOnDiskUnseen = isVote && savedVote.isEmpty();
-    Map<Integer, Cell> lastSent = new HashMap<>();
-    Map<Integer, Value> onDisk = new HashMap<>();
-    // By lane, the start of the last step that saved a different value.
-    Map<Integer, Integer> lastSavingStep = new HashMap<>();
     for (int i = 0; i < run.size(); i++) {
       TraceEvent event = run.event(i);
-      int lane = run.lane(i);
-      Cell cell = event instanceof TraceEvent.Kill ? UNKNOWN : sent.get(i);
-      Value written = savedVote.flatMap(location -> location.writtenBy(event)).orElse(null);
-      if (cell != null) {
-        if (!cell.equals(lastSent.put(lane, cell)) && sent.containsKey(i)) {
-          newValues.put(i, cell.text());
-        }
-        // A message may have waited for the disk while its term ended, or its vote was replaced.
-        boolean replaced =
-            sent.containsKey(i) && Origins.trigger(run, i) < lastSavingStep.getOrDefault(lane, -1);
-        // A request for votes doesn't show that its sender took back a vote of the same term.
-        boolean alreadyVoted =
-            isVote && event instanceof TraceEvent.Send && cells.at(i, lane).until() == cell.until();
-        if (cell.until() >= roles.at(i, lane).number() && !replaced && !alreadyVoted) {
-          cells.set(i, lane, cell);
-        }
-      } else if (written != null) {
-        boolean changed = !written.equals(onDisk.put(lane, written));
-        if (changed) {
-          lastSavingStep.put(lane, Origins.trigger(run, i));
-        }
-        if (written instanceof Value.Text candidate && run.laneNames().contains(candidate.text())) {
-          cells.set(i, lane, new Cell(candidate.text(), roles.at(i, lane).number()));
-        } else if (changed || cells.at(i, lane).equals(UNKNOWN)) {
-          cells.set(i, lane, EMPTY);
-        }
+      if (event instanceof TraceEvent.Kill) {
+        lastSent.put(run.lane(i), UNKNOWN);
+        cells.set(i, run.lane(i), UNKNOWN);
+      } else if (sent.containsKey(i)) {
+        onMessage(run, i, sent.get(i));
+      } else {
+        int index = i;
+        savedVote
+            .flatMap(location -> location.writtenBy(event))
+            .ifPresent(vote -> onVoteWritten(run, index, vote));
       }
+    }
+  }
+
+  private void onMessage(Timeline run, int index, Cell cell) {
+    int lane = run.lane(index);
+    if (!cell.equals(lastSent.put(lane, cell))) {
+      newValues.put(index, cell.text());
+    }
+    // A message may have waited for the disk while its term ended, or its vote was replaced.
+    boolean termHasEnded = cell.until() < roles.at(index, lane).number();
+    boolean replaced = Origins.trigger(run, index) < lastVoteChange.getOrDefault(lane, -1);
+    // A request for votes doesn't show that its sender took back a vote of the same term.
+    boolean alreadyVoted =
+        isVote
+            && run.event(index) instanceof TraceEvent.Send
+            && cells.at(index, lane).until() == cell.until();
+    if (!termHasEnded && !replaced && !alreadyVoted) {
+      cells.set(index, lane, cell);
+    }
+  }
+
+  /** A saved value that isn't a node's name means that the server hasn't voted. */
+  private void onVoteWritten(Timeline run, int index, Value vote) {
+    int lane = run.lane(index);
+    boolean changed = !vote.equals(lastWritten.put(lane, vote));
+    if (changed) {
+      lastVoteChange.put(lane, Origins.trigger(run, index));
+    }
+    if (vote instanceof Value.Text candidate && run.laneNames().contains(candidate.text())) {
+      cells.set(index, lane, new Cell(candidate.text(), roles.at(index, lane).number()));
+    } else if (changed || cells.at(index, lane).equals(UNKNOWN)) {
+      cells.set(index, lane, EMPTY);
     }
   }
 

@@ -61,17 +61,9 @@ public record ObjectHistory(String name, List<Held> values) {
     boolean fromLog = timeline.isPaxos();
     Map<ClientOperation, ClientOperation> logged =
         fromLog ? ServerStores.of(timeline).logged() : Map.of();
-    Map<ClientOperation, Integer> logPositions = new HashMap<>();
-    logged.keySet().forEach(operation -> logPositions.put(operation, logPositions.size()));
-    Comparator<ClientOperation> byLog =
-        Comparator.comparing(operation -> logPositions.getOrDefault(operation, -1));
+    List<ClientOperation> writes = writesInOrder(key, logged.keySet(), timeline);
     String written = "";
     int from = -1;
-    List<ClientOperation> writes =
-        Operations.of(timeline).on(key).stream()
-            .filter(operation -> !operation.isRead() && replay.effect(operation) >= 0)
-            .sorted(byLog.thenComparing(replay.order()))
-            .toList();
     for (ClientOperation operation : writes) {
       String result =
           hasWrongResult.test(operation)
@@ -85,6 +77,8 @@ public record ObjectHistory(String name, List<Held> values) {
       }
     }
     List<Held> values = distinctInOrder(fromLog ? "\"\"" : "", effects);
+
+    // Return the values only if they are reliable, and consistent with the run's violations.
     boolean resultsShowState =
         fromLog || writes.stream().allMatch(operation -> returnsState(timeline, operation));
     // A write without a reply may have taken effect, and replies may leave in another order.
@@ -98,6 +92,20 @@ public record ObjectHistory(String name, List<Held> values) {
             && timeline.trace().findings().stream()
                 .allMatch(finding -> agreesWithReplay(finding, timeline));
     return new ObjectHistory(key, resultsShowState && supportsViolation ? values : List.of());
+  }
+
+  /** The writes to an object that took effect, by their order in the log and then by time. */
+  private static List<ClientOperation> writesInOrder(
+      String key, Iterable<ClientOperation> log, Timeline timeline) {
+    SerialReplay replay = new SerialReplay(timeline);
+    Map<ClientOperation, Integer> logPositions = new HashMap<>();
+    log.forEach(operation -> logPositions.put(operation, logPositions.size()));
+    Comparator<ClientOperation> byLog =
+        Comparator.comparing(operation -> logPositions.getOrDefault(operation, -1));
+    return Operations.of(timeline).on(key).stream()
+        .filter(operation -> !operation.isRead() && replay.effect(operation) >= 0)
+        .sorted(byLog.thenComparing(replay.order()))
+        .toList();
   }
 
   /** The initial value, followed in time order by the effects that change the value. */

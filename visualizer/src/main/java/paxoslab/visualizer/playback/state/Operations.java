@@ -126,8 +126,8 @@ public final class Operations {
   }
 
   /**
-   * The keys, accounts or other objects that an operation touches; [""] if the service has only
-   * one.
+   * The keys or accounts that an operation touches. A service with only one such object calls it
+   * "".
    */
   private List<String> touchedObjects(Call call) {
     if (timeline.isPaxos()) {
@@ -148,7 +148,7 @@ public final class Operations {
         first instanceof LabRequest request ? Words.of(request.body()) : Optional.empty();
     String label = declaredLabel.orElseGet(() -> StoreText.call(call));
     for (String object : objects) {
-      // If the label already begins with the unquoted name, a quoted match is the written value.
+      // If the first argument is already the unquoted name, a quoted match is the written value.
       String inCall = "\\w+\\(" + Pattern.quote(object) + "[,)].*";
       boolean keepsQuotes = object.isEmpty() || object.contains(" ") || label.matches(inCall);
       label = keepsQuotes ? label : label.replace('"' + object + '"', object);

@@ -68,8 +68,8 @@ public final class Roles {
   public record Role(String words, String predicate, String time, int number) {
     static final Role NONE = follower("", -1);
 
-    static Role follower(String time, int number) {
-      return new Role("", "", time, number);
+    static Role follower(String epochName, int epoch) {
+      return new Role("", "", epochName, epoch);
     }
 
     /** The role as a sentence about the server. */
@@ -172,8 +172,8 @@ public final class Roles {
     String sender = timeline.laneName(timeline.lane(sent));
     String name = timeline.laneName(lane);
     Record message = timeline.carries(sent);
-    Role inMessage = leaderFields.after(Role.NONE, name, sender, message);
     Role updated = leaderFields.after(at(index, lane), name, sender, message);
+    Role inMessage = leaderFields.after(Role.NONE, name, sender, message);
     leaderFields
         .post(name, message)
         .ifPresent(

@@ -31,6 +31,7 @@ import paxoslab.wire.LabRequest;
 public final class ShardHistory {
   private final Timeline timeline;
   private final Parts declaration;
+  private final List<Group> groups;
   private final ShardScanner scanner;
 
   /** The objects and operations that the run's violation concerns. */
@@ -90,6 +91,7 @@ public final class ShardHistory {
   private ShardHistory(Timeline timeline, Parts declaration) {
     this.timeline = timeline;
     this.declaration = declaration;
+    this.groups = timeline.trace().header().groups();
     this.topic = ViolationObjects.of(timeline);
     this.scanner = new ShardScanner(timeline, declaration, topic);
     timeline.trace().findings().stream()
@@ -162,7 +164,7 @@ public final class ShardHistory {
   }
 
   public List<Group> groups() {
-    return timeline.trace().header().groups();
+    return groups;
   }
 
   /** The moves of all shards in order of arrival, without duplicates. */

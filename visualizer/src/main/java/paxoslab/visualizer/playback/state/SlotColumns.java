@@ -150,9 +150,10 @@ final class SlotColumns {
       log.remove(
           index,
           lane,
-          (slot, entry) ->
+          (number, entry) ->
               !durable.contains(
-                  new Slot(slot, entry.value(), entry.number(), /* chosen= */ false)));
+                  new Slot(
+                      number, entry.value(), /* ballot= */ entry.number(), /* chosen= */ false)));
     }
     durable.forEach(slot -> acceptIfNewer(index, slot, "keeps", log));
   }
