@@ -29,7 +29,7 @@ import paxoslab.runner.RunOptions;
 import paxoslab.sim.PeerSeeds;
 import paxoslab.solution.Solution;
 
-/** Every byte that the child gets, as the pipe saw it: what a peer must be told, and no more. */
+/** Checks that the bytes sent to the child contain only what its peers need. */
 @Tag("slow")
 class SentBytesTest {
   private static final Path TEE = Path.of("/usr/bin/tee");
@@ -43,7 +43,7 @@ class SentBytesTest {
   private int stimuli;
 
   @Test
-  void childGetsClassesNamesPeerSeedsAndStimuliAlone() throws Exception {
+  void childReceivesOnlyClassesNamesPeerSeedsAndStimuli() throws Exception {
     assumeTrue(Files.isExecutable(TEE), "a tool that copies a pipe");
     LessonMethod lesson =
         GradedSuite.lessons().stream().filter(l -> l.id().equals("B05")).findFirst().orElseThrow();
@@ -87,7 +87,7 @@ class SentBytesTest {
     return IntStream.range(0, lesson.peers()).mapToObj(peer -> PeerSeeds.of(seed, peer)).toList();
   }
 
-  /** Stands where the sandbox would: copies what goes through the pipe, and runs the program. */
+  /** A stand-in for the sandbox, which runs the program and copies its input to a file. */
   private Path recorder(Path sent) throws IOException {
     Path script = dir.resolve("recorder");
     Files.writeString(
@@ -103,7 +103,7 @@ class SentBytesTest {
     return script;
   }
 
-  /** Reads all of the bytes as frames, each to its end: nothing is hidden between or behind. */
+  /** Decodes all bytes as complete frames, to show that there is no other data. */
   private void readEveryFrame(Path sent) throws IOException {
     try (InputStream in = new BufferedInputStream(Files.newInputStream(sent))) {
       while (in.available() > 0) {

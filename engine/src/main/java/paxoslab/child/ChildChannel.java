@@ -20,32 +20,33 @@ import paxoslab.recorder.Tape;
 import paxoslab.rules.HostRules;
 
 /**
- * The child's side of the protocol: reads the parent's frames, and answers.
+ * The child JVM's end of the pipes to its parent. It reads requests from standard input, and writes
+ * replies to standard output. Each reply repeats the token of its request; see {@link Frame}.
  *
- * <p>A student's output must not come between frames. If the system lets a process reopen its
- * descriptors, the pipes get new descriptors and 0, 1 and 2 become /dev/null, so that even code
- * that writes to {@link FileDescriptor#out} writes nowhere. On other systems only {@code
- * System.out} and the like are replaced, and forged bytes lack the token that an answer needs.
+ * <p>A student's output must not get between the frames. If the system lets a process reopen its
+ * descriptors, the pipes get new descriptors and 0, 1 and 2 become /dev/null, so that even writing
+ * to {@link FileDescriptor#out} has no effect. On other systems only {@code System.in}, {@code out}
+ * and {@code err} are replaced, and the parent rejects forged bytes because they lack the token.
  */
 final class ChildChannel {
   private final InputStream in;
   private final OutputStream out;
-  private final int mostBytes;
+  private final int maxFrameBytes;
   private final FrameWriter writer;
   private boolean closed;
 
   /** Permanently takes over the pipes of standard input and output. */
-  ChildChannel(int mostBytes) throws IOException {
-    this.mostBytes = mostBytes;
-    this.writer = new FrameWriter(mostBytes);
+  ChildChannel(int maxFrameBytes) throws IOException {
+    this.maxFrameBytes = maxFrameBytes;
+    this.writer = new FrameWriter(maxFrameBytes);
     FileInputStream input = new FileInputStream(FileDescriptor.in);
     FileOutputStream output = new FileOutputStream(FileDescriptor.out);
-    Path linux = Path.of("/proc/self/fd");
-    Path descriptors = Files.exists(linux) ? linux : Path.of("/dev/fd");
+    Path linuxDescriptors = Path.of("/proc/self/fd");
+    Path descriptors = Files.exists(linuxDescriptors) ? linuxDescriptors : Path.of("/dev/fd");
     if (Files.exists(descriptors.resolve("1"))) {
       in = new BufferedInputStream(new FileInputStream(descriptors.resolve("0").toFile()));
       out = new FileOutputStream(descriptors.resolve("1").toFile());
-      // The JDK never closes these three, but makes them lead to /dev/null.
+      // The JDK never closes a standard descriptor, but redirects it to /dev/null.
       input.close();
       output.close();
     } else {
@@ -62,66 +63,66 @@ final class ChildChannel {
 
   FrameReader read() throws IOException {
     // Each peer gets its own strings, so that the simulator can see which still holds a value.
-    return FrameReader.read(in, mostBytes, null).fromParent();
+    return FrameReader.read(in, maxFrameBytes, null).fromParent();
   }
 
   void hello() throws IOException {
-    answer(Frame.HELLO, 0, body -> {});
+    reply(Frame.HELLO, 0, body -> {});
   }
 
   void done(long token) throws IOException {
-    answer(Frame.DONE, token, body -> {});
+    reply(Frame.DONE, token, body -> {});
   }
 
   void runEnded(long token, long work) throws IOException {
-    answer(Frame.DONE, token, body -> body.i64(work));
+    reply(Frame.DONE, token, body -> body.i64(work));
   }
 
   void effects(long token, List<Effect> effects) throws IOException {
     try {
-      answer(Frame.EFFECTS, token, body -> HostCodecs.EFFECTS.write(body, effects));
+      reply(Frame.EFFECTS, token, body -> HostCodecs.EFFECTS.write(body, effects));
     } catch (FrameWriter.TooLongException e) {
-      String text = "more than " + (mostBytes >> 20) + " MB in messages while no time passed";
+      String text = "more than " + (maxFrameBytes >> 20) + " MB in messages while no time passed";
       Effect fault = new Effect.Fault(HostRules.BUSY_LOOP.id(), text, null, List.of());
-      answer(Frame.EFFECTS, token, body -> HostCodecs.EFFECTS.write(body, List.of(fault)));
+      reply(Frame.EFFECTS, token, body -> HostCodecs.EFFECTS.write(body, List.of(fault)));
     }
   }
 
   void compiled(long token, Map<String, byte[]> classes) throws IOException {
     try {
-      answer(Frame.COMPILED, token, body -> HostCodecs.CLASSES.write(body.bool(true), classes));
+      reply(Frame.COMPILED, token, body -> HostCodecs.CLASSES.write(body.bool(true), classes));
     } catch (FrameWriter.TooLongException e) {
-      notCompiled(token, "compiles to more than " + (mostBytes >> 20) + " MB of classes");
+      notCompiled(token, "compiles to more than " + (maxFrameBytes >> 20) + " MB of classes");
     }
   }
 
   void tape(long token, Tape tape) throws IOException {
-    answer(Frame.TAPE, token, body -> ChildRecorder.write(body, tape));
+    reply(Frame.TAPE, token, body -> ChildRecorder.write(body, tape));
   }
 
   /** Reports why there are no classes. */
-  void notCompiled(long token, String why) throws IOException {
-    answer(Frame.COMPILED, token, body -> body.bool(false).text(why));
+  void notCompiled(long token, String reason) throws IOException {
+    reply(Frame.COMPILED, token, body -> body.bool(false).text(reason));
   }
 
   void snapshots(long token, Host host) throws IOException {
-    answer(Frame.TASKS, token, body -> HostCodecs.SNAPSHOTS.write(body, host.snapshots()));
+    reply(Frame.TASKS, token, body -> HostCodecs.SNAPSHOTS.write(body, host.snapshots()));
   }
 
   void tasks(long token, Host host) throws IOException {
-    answer(
+    reply(
         Frame.TASKS,
         token,
         body -> HostCodecs.TASKS.write(body.i32(host.tasksAlive()), host.waiting()));
   }
 
-  /** Sends the final answer: the stuck task may resume, and must not send anything after it. */
-  synchronized void stuck(long token, Effect.Fault why) throws IOException {
-    answer(Frame.STUCK, token, body -> HostCodecs.EFFECTS.write(body, List.of(why)));
+  /** Sends the child's last reply. Later ones are dropped, in case the stuck task resumes. */
+  synchronized void stuck(long token, Effect.Fault fault) throws IOException {
+    reply(Frame.STUCK, token, body -> HostCodecs.EFFECTS.write(body, List.of(fault)));
     closed = true;
   }
 
-  private synchronized void answer(int kind, long token, Consumer<FrameWriter> body)
+  private synchronized void reply(int kind, long token, Consumer<FrameWriter> body)
       throws IOException {
     if (closed) {
       return;

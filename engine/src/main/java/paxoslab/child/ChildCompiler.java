@@ -2,6 +2,7 @@ package paxoslab.child;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionCompiler;
@@ -17,50 +18,54 @@ import paxoslab.solution.Sources;
  * a start. Closing the compiler ends the process, unless {@link #hosts} has taken it over.
  */
 public final class ChildCompiler implements AutoCloseable {
-  private static final String WHO = "the compiler";
+  private static final String PROCESS_NAME = "the compiler";
 
   /** Two megabytes of legitimate sources would fill a smaller heap. */
-  private static final int LEAST_HEAP_MEGABYTES = 512;
+  private static final int MIN_HEAP_MEGABYTES = 512;
 
   private final Jail jail;
-  private final ChildLimits peers;
-  private final ChildLimits limits;
+  private final ChildLimits peerLimits;
+  private final ChildLimits compilerLimits;
+
+  /** The compiler's process; null before it starts, and after it is closed or taken over. */
   private @Nullable ChildProcess child;
 
-  public ChildCompiler(Jail jail, ChildLimits peers) {
-    this(jail, peers, forCompiler(peers), null);
+  public ChildCompiler(Jail jail, ChildLimits peerLimits) {
+    this(jail, peerLimits, forCompiler(peerLimits), null);
   }
 
-  ChildCompiler(Jail jail, ChildLimits peers, ChildLimits limits, @Nullable ChildProcess child) {
+  ChildCompiler(
+      Jail jail, ChildLimits peerLimits, ChildLimits compilerLimits, @Nullable ChildProcess child) {
     this.jail = jail;
-    this.peers = peers;
-    this.limits = limits;
+    this.peerLimits = peerLimits;
+    this.compilerLimits = compilerLimits;
     this.child = child;
   }
 
   /** A compiler in the strictest sandbox in which a child JVM starts on this machine. */
-  public static ChildCompiler inBestJail(ChildLimits peers) {
-    ChildLimits limits = forCompiler(peers);
-    ChildProcess[] up = new ChildProcess[1];
+  public static ChildCompiler inBestJail(ChildLimits peerLimits) {
+    ChildLimits compilerLimits = forCompiler(peerLimits);
+    // Probing a sandbox starts a child in it. The one that succeeds is kept as the compiler.
+    AtomicReference<ChildProcess> started = new AtomicReference<>();
     Jail jail =
         Jail.best(
             candidate -> {
               try {
-                up[0] = start(candidate, limits);
+                started.set(start(candidate, compilerLimits));
                 return Optional.empty();
               } catch (ChildStartException e) {
                 return Optional.of(String.valueOf(e.getMessage()));
               }
             });
-    return new ChildCompiler(jail, peers, limits, up[0]);
+    return new ChildCompiler(jail, peerLimits, compilerLimits, started.get());
   }
 
-  private static ChildLimits forCompiler(ChildLimits peers) {
-    return peers.withHeap(Math.max(peers.heapMegabytes(), LEAST_HEAP_MEGABYTES));
+  private static ChildLimits forCompiler(ChildLimits peerLimits) {
+    return peerLimits.withHeap(Math.max(peerLimits.heapMegabytes(), MIN_HEAP_MEGABYTES));
   }
 
   private static ChildProcess start(Jail jail, ChildLimits limits) {
-    return ChildProcess.start(WHO, jail.command(ChildJvm.command(limits)), limits);
+    return ChildProcess.start(PROCESS_NAME, jail.command(ChildJvm.command(limits)), limits);
   }
 
   public Jail jail() {
@@ -69,7 +74,7 @@ public final class ChildCompiler implements AutoCloseable {
 
   /** Compiles as {@link SolutionCompiler#compile(Sources)}, but within limits. */
   public Solution compile(Sources sources) {
-    ChildProcess running = child == null ? start(jail, limits) : child;
+    ChildProcess running = child == null ? start(jail, compilerLimits) : child;
     child = running;
     try {
       Map<String, byte[]> classes =
@@ -77,7 +82,7 @@ public final class ChildCompiler implements AutoCloseable {
               Frame.COMPILE,
               body -> HostCodecs.SOURCES.write(body, sources),
               Frame.COMPILED,
-              ChildCompiler::read);
+              ChildCompiler::readClasses);
       return sources.onPeers(SolutionCompiler.solution(sources, classes), this::compile);
     } catch (LostChildException e) {
       throw new SolutionException(
@@ -91,12 +96,12 @@ public final class ChildCompiler implements AutoCloseable {
    */
   public ChildHosts hosts(Solution solution) {
     ChildProcess running = child;
-    if (running == null || !limits.equals(peers)) {
+    if (running == null || !compilerLimits.equals(peerLimits)) {
       close();
-      return new ChildHosts(solution, jail, peers);
+      return new ChildHosts(solution, jail, peerLimits);
     }
     child = null;
-    return new ChildHosts(solution, jail, peers, running);
+    return new ChildHosts(solution, jail, peerLimits, running);
   }
 
   @Override
@@ -107,10 +112,10 @@ public final class ChildCompiler implements AutoCloseable {
     }
   }
 
-  private static Map<String, byte[]> read(FrameReader answer) throws BrokenFrameException {
-    if (!answer.bool()) {
-      throw new SolutionException(answer.text());
+  private static Map<String, byte[]> readClasses(FrameReader reply) throws BrokenFrameException {
+    if (!reply.bool()) {
+      throw new SolutionException(reply.text());
     }
-    return HostCodecs.CLASSES.read(answer);
+    return HostCodecs.CLASSES.read(reply);
   }
 }

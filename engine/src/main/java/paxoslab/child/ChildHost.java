@@ -18,37 +18,39 @@ final class ChildHost implements Host {
   private final ChildProcess child;
   private final int peer;
   private final WorkMeter work;
-  private final EffectValidator rules;
+  private final EffectValidator validator;
   private final DiskPatches disk = new DiskPatches();
+
+  /** The effects of the latest stimulus, which {@link #begin} fetches and {@link #end} returns. */
   private List<Effect> effects = List.of();
 
-  /** The number of tasks that run, are ready or wait, and those that wait. */
+  /** A peer's tasks: how many are alive (running, ready or waiting), and which are waiting. */
   private record Tasks(int alive, List<WaitingTask> waiting) {}
 
-  ChildHost(ChildProcess child, int peer, NodeList cast, WorkMeter work) {
+  ChildHost(ChildProcess child, int peer, NodeList nodes, WorkMeter work) {
     this.work = work;
     this.child = child;
     this.peer = peer;
-    this.rules = new EffectValidator(cast, peer);
+    this.validator = new EffectValidator(nodes, peer);
   }
 
   @Override
   public void begin(long nowMicros, Stimulus stimulus) {
-    rules.onStimulus(stimulus);
+    validator.onStimulus(stimulus);
     Consumer<FrameWriter> body =
         out -> HostCodecs.STIMULUS.write(out.i32(peer).i64(nowMicros), stimulus);
     try {
-      effects = child.ask(Frame.TELL, body, Frame.EFFECTS, in -> effects(in, nowMicros));
+      effects = child.ask(Frame.TELL, body, Frame.EFFECTS, in -> readEffects(in, nowMicros));
     } catch (LostChildException e) {
       String reason = String.valueOf(e.getMessage());
       effects = List.of(new Effect.Fault(ChildHosts.RULE, reason, null, List.of()));
     }
   }
 
-  private List<Effect> effects(FrameReader answer, long nowMicros) throws BrokenFrameException {
-    List<Effect> read = disk.unpack(HostCodecs.EFFECTS.read(answer));
-    rules.check(read, nowMicros);
-    return read;
+  private List<Effect> readEffects(FrameReader reply, long nowMicros) throws BrokenFrameException {
+    List<Effect> received = disk.unpack(HostCodecs.EFFECTS.read(reply));
+    validator.check(received, nowMicros);
+    return received;
   }
 
   @Override
@@ -63,17 +65,17 @@ final class ChildHost implements Host {
 
   @Override
   public boolean beginStop() {
-    return false; // They unwind in the child, when the run is closed.
+    return false; // The peer's tasks unwind in the child, when the run is closed.
   }
 
   @Override
   public List<WaitingTask> waiting() {
-    return tasks().waiting;
+    return fetchTasks().waiting;
   }
 
   @Override
   public int tasksAlive() {
-    return tasks().alive;
+    return fetchTasks().alive;
   }
 
   @Override
@@ -81,20 +83,20 @@ final class ChildHost implements Host {
     return ask(Frame.ASK_SNAPSHOTS, HostCodecs.SNAPSHOTS::read);
   }
 
-  private Tasks tasks() {
-    return ask(Frame.ASK_TASKS, ChildHost::tasks);
+  private Tasks fetchTasks() {
+    return ask(Frame.ASK_TASKS, ChildHost::readTasks);
   }
 
-  private <T> T ask(int question, Codec.Reading<T> answer) {
+  private <T> T ask(int requestKind, Codec.Reading<T> decoder) {
     try {
-      return child.ask(question, out -> out.i32(peer), Frame.TASKS, answer);
+      return child.ask(requestKind, out -> out.i32(peer), Frame.TASKS, decoder);
     } catch (LostChildException e) {
       throw new LostHostException(peer, String.valueOf(e.getMessage()));
     }
   }
 
-  private static Tasks tasks(FrameReader answer) throws BrokenFrameException {
-    Tasks tasks = new Tasks(answer.i32(), HostCodecs.TASKS.read(answer));
+  private static Tasks readTasks(FrameReader reply) throws BrokenFrameException {
+    Tasks tasks = new Tasks(reply.i32(), HostCodecs.TASKS.read(reply));
     if (tasks.alive < tasks.waiting.size()) {
       throw new BrokenFrameException("fewer tasks than wait");
     }

@@ -21,18 +21,18 @@ public final class ChildHosts implements HostFactory, AutoCloseable {
   /** The rule that a solution violates if it ends, blocks or takes over the child. */
   public static final String RULE = HostRules.PEER_PROCESS.id();
 
-  private static final String WHO = "the peers' process";
+  private static final String PROCESS_NAME = "the peers' process";
 
   private final Solution solution;
   private final Jail jail;
   private final ChildLimits limits;
-  private final Thread killer = new Thread(this::endChild, "paxoslab-child-killer");
+  private final Thread shutdownHook = new Thread(this::endChild, "paxoslab-child-killer");
   private volatile @Nullable ChildProcess child;
 
   /** The variant of the solution whose classes the child has loaded. */
   private @Nullable Solution loaded;
 
-  private int started;
+  private int startedChildren;
   private long endedCpuNanos;
 
   /** Creates the factory for one solution, without starting a child yet. */
@@ -41,16 +41,17 @@ public final class ChildHosts implements HostFactory, AutoCloseable {
   }
 
   /** Reuses a running child that has this jail and these limits, and has hosted no peers yet. */
-  ChildHosts(Solution solution, Jail jail, ChildLimits limits, @Nullable ChildProcess first) {
+  ChildHosts(
+      Solution solution, Jail jail, ChildLimits limits, @Nullable ChildProcess runningChild) {
     this.solution = solution;
     this.jail = jail;
     this.limits = limits;
-    this.child = first;
+    this.child = runningChild;
     // Stopping this JVM must not leave a student's endless loop running.
-    Runtime.getRuntime().addShutdownHook(killer);
-    if (first != null) {
-      first.rename(WHO);
-      tryToLoad(first, solution);
+    Runtime.getRuntime().addShutdownHook(shutdownHook);
+    if (runningChild != null) {
+      runningChild.rename(PROCESS_NAME);
+      tryToLoad(runningChild, solution);
     }
   }
 
@@ -61,13 +62,13 @@ public final class ChildHosts implements HostFactory, AutoCloseable {
   }
 
   @Override
-  public List<Host> hosts(Stage stage, NodeList cast, List<Long> seeds, ClassCopy copy) {
+  public List<Host> hosts(Stage stage, NodeList nodes, List<Long> seeds, ClassCopy copy) {
     ChildProcess running = child;
     if (running == null || running.isLost()) {
       endChild();
-      running = ChildProcess.start(WHO, jail.command(ChildJvm.command(limits)), limits);
+      running = ChildProcess.start(PROCESS_NAME, jail.command(ChildJvm.command(limits)), limits);
       child = running;
-      started++;
+      startedChildren++;
       loaded = null;
     }
     Solution variant = copy.of(solution);
@@ -78,21 +79,21 @@ public final class ChildHosts implements HostFactory, AutoCloseable {
       running.open(
           body ->
               body.bool(copy == ClassCopy.OTHER)
-                  .list(cast.names(), FrameWriter::text)
-                  .list(cast.clients(), FrameWriter::text)
+                  .list(nodes.names(), FrameWriter::text)
+                  .list(nodes.clients(), FrameWriter::text)
                   .list(seeds, FrameWriter::i64));
     } catch (LostChildException e) {
       // The first stimulus finds the child lost, and reports the reason.
     }
     List<Host> hosts = new ArrayList<>();
-    for (int node = 0; node < cast.size(); node++) {
-      hosts.add(new ChildHost(running, node, cast, stage.work()));
+    for (int node = 0; node < nodes.size(); node++) {
+      hosts.add(new ChildHost(running, node, nodes, stage.work()));
     }
     return hosts;
   }
 
   public int started() {
-    return started;
+    return startedChildren;
   }
 
   /** The total CPU time, in seconds, of the children that this factory has ended. */
@@ -103,10 +104,9 @@ public final class ChildHosts implements HostFactory, AutoCloseable {
   private void tryToLoad(ChildProcess running, Solution variant) {
     loaded = variant;
     try {
-      running.ask(
-          Frame.LOAD, body -> HostCodecs.SOLUTION.write(body, variant), Frame.DONE, in -> "");
+      running.command(Frame.LOAD, body -> HostCodecs.SOLUTION.write(body, variant));
     } catch (LostChildException e) {
-      // As above.
+      // The first stimulus finds the child lost, and reports the reason.
     }
   }
 
@@ -123,7 +123,7 @@ public final class ChildHosts implements HostFactory, AutoCloseable {
   public void close() {
     endChild();
     try {
-      Runtime.getRuntime().removeShutdownHook(killer);
+      Runtime.getRuntime().removeShutdownHook(shutdownHook);
     } catch (IllegalStateException shuttingDown) {
       // Then the hook has run, or will.
     }

@@ -45,7 +45,7 @@ final class ChildJvm {
         "-Duser.variant=",
         "-Duser.timezone=UTC",
         "-Dfile.encoding=UTF-8",
-        // As in the parent: the path to a value that a peer still holds leads through the JDK.
+        // Needed to search a peer's collections for values that it should have released.
         "--add-opens",
         "java.base/java.util=ALL-UNNAMED",
         "--add-opens",
@@ -56,18 +56,14 @@ final class ChildJvm {
         String.valueOf(limits.frameBytes()));
   }
 
-  /**
-   * The variables of a child's environment, which has no others; {@code own} are those of this
-   * process.
-   */
-  static Map<String, String> environment(Map<String, String> own) {
-    // Only one of its threads runs at a time, so the C library need not give each a heap of its
-    // own.
+  /** The child's whole environment. It inherits only the locale from the parent's. */
+  static Map<String, String> environment(Map<String, String> parentEnvironment) {
+    // Only one of the child's threads runs at a time, so they can share one heap of the C library.
     Map<String, String> variables = new HashMap<>(Map.of("MALLOC_ARENA_MAX", "1"));
     // The locale decides how Java reads file names: with another one, the child would not find a
     // class path that contains an umlaut.
     Stream.of("LC_ALL", "LC_CTYPE", "LANG")
-        .map(name -> own.getOrDefault(name, ""))
+        .map(name -> parentEnvironment.getOrDefault(name, ""))
         .filter(locale -> !locale.isEmpty())
         .findFirst()
         .ifPresent(locale -> variables.put("LC_ALL", locale));
@@ -82,7 +78,7 @@ final class ChildJvm {
     return Path.of(System.getProperty("java.home"));
   }
 
-  /** Directories or jars. */
+  /** The directories and jars on the child's class path. */
   static Set<Path> classPath() {
     Set<Path> entries =
         new LinkedHashSet<>(

@@ -12,7 +12,10 @@ import paxoslab.solution.bytecode.CodePlaces;
 
 /** The third-party jars on a child's class path. */
 final class ChildLibraries {
-  /** Root's child may run as another user, who can't read root's Maven repository. */
+  /**
+   * If the grader is root, the jars may be copies, because the child may run as a user who can't
+   * read root's Maven repository.
+   */
   static final List<Path> JARS =
       CodePlaces.LIBRARIES.stream()
           .map(CompileCache::location)

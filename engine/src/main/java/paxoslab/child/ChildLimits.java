@@ -4,11 +4,11 @@ package paxoslab.child;
  * Limits on a child's resources, far above a correct peer's needs. If a bug makes a peer slow or
  * large, the child's own host reports it, with its line, before these limits are reached.
  *
- * @param frameBytes the length that one answer may have
+ * @param frameBytes the maximum length of one frame
  * @param runBytes the bytes that a child may send in one run: the parent keeps them until the run
  *     is over
  * @param cpuSeconds CPU time of the child's process for one stimulus
- * @param idleSeconds the continuous real time for which a child may use no CPU while an answer is
+ * @param idleSeconds the continuous real time for which a child may use no CPU while a reply is
  *     pending
  * @param wallSeconds real time for one stimulus
  * @param heapMegabytes the child's heap

@@ -20,21 +20,20 @@ import paxoslab.solution.bytecode.CodePlaces;
  * {@link ChildHosts} and {@link ChildCompiler}, not by people.
  */
 public final class ChildMain {
-  /** Exit statuses, which the parent turns into error messages. */
+  // Exit statuses, which the parent turns into error messages.
   static final int OUT_OF_MEMORY = 77;
-
   static final int BROKEN = 78;
   static final int THREAD_REFUSED = 79;
 
   private ChildMain() {}
 
-  /** Serves until the parent closes the pipe; the argument is the length that a frame may have. */
+  /** Serves requests until the parent closes the pipe. The argument is a frame's maximum length. */
   public static void main(String[] arguments) {
     int status = 0;
     try {
-      // Before any class of the student's exists.
+      // Hide the pipes before any student class is loaded.
       ChildChannel channel = new ChildChannel(Integer.parseInt(arguments[0]));
-      // A library that this user can't read must fail the start, and not later a student's test.
+      // Load the libraries now, so that an unreadable one fails the start and not a student's test.
       CodePlaces.LIBRARIES.forEach(Objects::requireNonNull);
       channel.hello();
       serve(channel);
@@ -68,14 +67,14 @@ public final class ChildMain {
         channel.done(frame.token);
       } else if (frame.kind == Frame.OPEN && factory != null) {
         ClassCopy copy = frame.bool() ? ClassCopy.OTHER : ClassCopy.ANY;
-        NodeList cast = new NodeList(frame.list(FrameReader::text), frame.list(FrameReader::text));
+        NodeList nodes = new NodeList(frame.list(FrameReader::text), frame.list(FrameReader::text));
         List<Long> seeds = frame.list(FrameReader::i64);
-        new ChildRun(channel, pool, factory, cast, seeds, copy).play(frame.token);
+        new ChildRun(channel, pool, factory, nodes, seeds, copy).play(frame.token);
       } else if (frame.kind == Frame.RECORD) {
         channel.tape(frame.token, ChildRecorder.serve(frame, pool));
       } else if (frame.kind == Frame.COMPILE) {
         compile(frame, channel);
-        // Peers that come next begin without javac's tens of megabytes.
+        // Release javac's tens of megabytes before this process runs peers.
         System.gc();
       } else {
         throw new BrokenFrameException("a frame of unexpected kind " + frame.kind);

@@ -20,22 +20,32 @@ import paxoslab.host.ThreadRefusedException;
 import paxoslab.host.WorkMeter;
 
 /**
- * The parent's connection to a child JVM: sends one request at a time, and waits for the answer
- * until the {@link Deadline}. Every failure kills the child, and throws a {@link
- * LostChildException} with a one-sentence reason, or a {@link ThreadRefusedException} if the
- * computer is to blame.
+ * The grader's connection to one child JVM, which compiles or runs a student's code.
+ *
+ * <p>They communicate in <i>exchanges</i>, one at a time: {@link #ask} writes a request {@link
+ * Frame} to the child's standard input, and blocks until the reply arrives on its standard output.
+ * Meanwhile a watchdog thread kills the child if it misses its {@link Deadline}, which also ends
+ * the blocked read.
+ *
+ * <p>A child that exits, is late or sends an invalid reply is <i>lost</i>. It is killed, and this
+ * request and all later ones throw a {@link LostChildException} with a one-sentence reason. If the
+ * child exited because the operating system denied it a thread, the student is not to blame, so the
+ * request throws a {@link ThreadRefusedException} instead.
  */
 final class ChildProcess implements AutoCloseable {
-  private static final long POLL_NANOS = 500_000_000L;
-  private static final int REAP_MILLIS = 200;
+  private static final long WATCHDOG_POLL_NANOS = 500_000_000L;
+  private static final int REAP_TIMEOUT_MILLIS = 200;
   private static final long EXIT_POLL_NANOS = 1_000_000L;
   private static final int EXIT_TIMEOUT_SECONDS = 10;
   private static final int MAX_ERROR_BYTES = 4_000;
 
-  /** Shells and jails add this to the number of the signal that ended a process. */
-  private static final int SIGNALLED = 128;
+  private static final int MAX_SIGNAL = 64;
+  private static final long NO_EXCHANGE = 0;
 
-  private static final Map<Integer, String> SIGNALS =
+  /** Shells and jails add this to the number of the signal that ended a process. */
+  private static final int SIGNAL_STATUS_BASE = 128;
+
+  private static final Map<Integer, String> SIGNAL_HINTS =
       Map.of(
           6, " (abort)",
           9, " (kill): did it use more than the machine gives?",
@@ -43,38 +53,53 @@ final class ChildProcess implements AutoCloseable {
           24, " (CPU time)",
           25, " (file size)");
 
-  private static final String NO_START = "the grader can't start the process in which peers run: ";
+  private static final String START_FAILURE_PREFIX =
+      "the grader can't start the process in which peers run: ";
 
-  private String who;
+  /** What error messages call the child, such as "the compiler". */
+  private String name;
+
   private final Process process;
   private final InputStream in;
   private final OutputStream out;
   private final ChildLimits limits;
-  private final StringInterner texts = new StringInterner();
+  private final StringInterner interner = new StringInterner();
   private final FrameWriter writer = new FrameWriter(Integer.MAX_VALUE - 64);
-  private final SplittableRandom tokens = new SplittableRandom(new SecureRandom().nextLong());
-  private final Thread watch;
-  private long token;
+  private final SplittableRandom tokenSource = new SplittableRandom(new SecureRandom().nextLong());
+  private final Thread watchdog;
 
-  /** The number of the exchange that waits for its answer, or 0. */
-  private volatile long owed;
+  /** The random number in the latest request, which the reply must repeat. */
+  private long expectedToken;
 
-  private volatile @Nullable String killedFor;
+  private long exchangeCount;
+
+  /** The number, from 1, of the exchange whose reply is pending, or {@link #NO_EXCHANGE}. */
+  private volatile long pendingExchange = NO_EXCHANGE;
+
+  /** Why the watchdog killed the child, as a phrase that follows its name; null if it didn't. */
+  private volatile @Nullable String timeoutReason;
+
+  /** Why the child is lost, as a whole sentence; null while it is usable. */
+  private @Nullable String lossReason;
+
   private volatile boolean closed;
-  private long exchanges;
-  private @Nullable String lost;
+
+  /** True once the child has been sent a student's classes to run as peers. */
   private boolean hasPeers;
-  private boolean runs;
-  private long receivedInRun;
+
+  /** True between {@link #open} and {@link #endRun}. */
+  private boolean isRunOpen;
+
+  private long bytesReceivedInRun;
 
   /**
    * Starts a child and waits until it runs.
    *
-   * @param who the program that runs in it, for error messages, such as "the compiler"
+   * @param name what error messages call the child, such as "the compiler"
    * @param command the command line; ends in {@link ChildMain} and its arguments
    * @throws ChildStartException if it doesn't start
    */
-  static ChildProcess start(String who, List<String> command, ChildLimits limits) {
+  static ChildProcess start(String name, List<String> command, ChildLimits limits) {
     Process process;
     try {
       ProcessBuilder builder = new ProcessBuilder(command);
@@ -82,55 +107,64 @@ final class ChildProcess implements AutoCloseable {
       builder.environment().putAll(ChildJvm.environment(System.getenv()));
       process = builder.start();
     } catch (IOException e) {
-      throw new ChildStartException(NO_START + e.getMessage());
+      throw new ChildStartException(START_FAILURE_PREFIX + e.getMessage());
     }
-    ChildProcess child = new ChildProcess(who, process, limits);
+    ChildProcess child = new ChildProcess(name, process, limits);
     try {
-      child.owed = ++child.exchanges;
+      child.pendingExchange = ++child.exchangeCount;
       child.receive(Frame.HELLO);
       return child;
     } catch (LostChildException e) {
-      String words = child.errorOutput();
+      String output = child.errorOutput();
       child.close();
       throw new ChildStartException(
-          NO_START + e.getMessage() + (words.isEmpty() ? "" : ": " + words));
+          START_FAILURE_PREFIX + e.getMessage() + (output.isEmpty() ? "" : ": " + output));
     }
   }
 
-  private ChildProcess(String who, Process process, ChildLimits limits) {
-    this.who = who;
+  private ChildProcess(String name, Process process, ChildLimits limits) {
+    this.name = name;
     this.process = process;
     this.in = process.getInputStream();
     this.out = process.getOutputStream();
     this.limits = limits;
-    this.watch = new Thread(this::watch, "paxoslab-child-watch");
-    watch.setDaemon(true);
-    watch.start();
+    this.watchdog = new Thread(this::enforceDeadline, "paxoslab-child-watch");
+    watchdog.setDaemon(true);
+    watchdog.start();
   }
 
   /** Changes the name of the child's program in error messages. */
-  void rename(String other) {
-    who = other;
+  void rename(String newName) {
+    name = newName;
   }
 
   boolean isLost() {
-    return lost != null;
+    return lossReason != null;
   }
 
+  /** Begins one run of a test in the child; {@code body} writes the run's nodes and seeds. */
   void open(Consumer<FrameWriter> body) throws LostChildException {
-    receivedInRun = 0;
-    runs = true;
-    ask(Frame.OPEN, body, Frame.DONE, in -> "");
+    bytesReceivedInRun = 0;
+    isRunOpen = true;
+    command(Frame.OPEN, body);
   }
 
-  /** Ends the open run, if there is one, and returns its work for a {@link WorkMeter}. */
+  /** Sends a request that has no result, and waits until the child acknowledges it. */
+  void command(int requestKind, Consumer<FrameWriter> body) throws LostChildException {
+    ask(requestKind, body, Frame.DONE, emptyReply -> emptyReply);
+  }
+
+  /**
+   * Ends the open run, if any, and returns how much the child computed in it, in the units of
+   * {@link WorkMeter}.
+   */
   long endRun() {
-    if (!runs) {
+    if (!isRunOpen) {
       return 0;
     }
-    runs = false;
+    isRunOpen = false;
     try {
-      // A child that lies can only change how long its own failures are explained.
+      // The amount only limits the effort spent on explaining failures, so a lie gains no points.
       return Math.min(
           ask(Frame.CLOSE, body -> {}, Frame.DONE, FrameReader::i64), WorkMeter.LOST_RUN);
     } catch (LostChildException e) {
@@ -140,79 +174,84 @@ final class ChildProcess implements AutoCloseable {
   }
 
   /**
-   * Sends a request, and waits for the answer.
+   * Sends a request, and returns the decoded reply.
    *
-   * @param kind the expected kind of answer; a STUCK answer is read the same way, but is the
-   *     child's last
-   * @param reading decodes the whole answer
+   * @param requestKind one of the constants of {@link Frame}
+   * @param body writes the request's body
+   * @param replyKind the expected kind of reply. A {@link Frame#STUCK} reply is also accepted and
+   *     decoded, but the child is lost afterwards.
+   * @param decoder decodes the reply's whole body
    */
-  <T> T ask(int request, Consumer<FrameWriter> body, int kind, Codec.Reading<T> reading)
+  <T> T ask(int requestKind, Consumer<FrameWriter> body, int replyKind, Codec.Reading<T> decoder)
       throws LostChildException {
-    if (lost != null) {
-      throw new LostChildException(lost);
+    if (lossReason != null) {
+      throw new LostChildException(lossReason);
     }
-    hasPeers |= request == Frame.LOAD;
-    token = tokens.nextLong();
-    writer.begin(request, token);
+    hasPeers |= requestKind == Frame.LOAD;
+    expectedToken = tokenSource.nextLong();
+    writer.begin(requestKind, expectedToken);
     body.accept(writer);
-    owed = ++exchanges;
+    pendingExchange = ++exchangeCount;
     try {
       writer.writeTo(out);
     } catch (IOException e) {
-      // The child has closed the pipe; reading the answer reveals why.
-      owed = exchanges;
+      // The child has closed the pipe; reading the reply reveals why.
     }
-    FrameReader answer = receive(kind);
-    receivedInRun += answer.size();
-    if (receivedInRun > limits.runBytes()) {
-      throw broken("more than " + (limits.runBytes() >> 20) + " MB in one run");
+    FrameReader reply = receive(replyKind);
+    bytesReceivedInRun += reply.size();
+    if (bytesReceivedInRun > limits.runBytes()) {
+      throw abandonForProtocolError("more than " + (limits.runBytes() >> 20) + " MB in one run");
     }
     try {
-      T read = reading.from(answer);
-      answer.end();
-      if (answer.kind == Frame.STUCK) {
-        lose("a task of the peers is stuck");
+      T result = decoder.from(reply);
+      reply.end();
+      if (reply.kind == Frame.STUCK) {
+        abandon("a task of the peers is stuck");
       }
-      return read;
+      return result;
     } catch (BrokenFrameException e) {
-      throw broken(String.valueOf(e.getMessage()));
+      throw abandonForProtocolError(String.valueOf(e.getMessage()));
     }
   }
 
-  private FrameReader receive(int kind) throws LostChildException {
+  private FrameReader receive(int replyKind) throws LostChildException {
     try {
-      FrameReader answer = FrameReader.read(in, limits.frameBytes(), texts);
-      owed = 0;
-      boolean expected = answer.kind == kind || answer.kind == Frame.STUCK;
-      if (!expected || answer.token != token) {
-        throw broken("an answer to nothing that was asked");
+      FrameReader reply = FrameReader.read(in, limits.frameBytes(), interner);
+      pendingExchange = NO_EXCHANGE;
+      boolean expected = reply.kind == replyKind || reply.kind == Frame.STUCK;
+      if (!expected || reply.token != expectedToken) {
+        throw abandonForProtocolError("an answer to nothing that was asked");
       }
-      return answer;
+      return reply;
     } catch (BrokenFrameException e) {
-      throw broken(String.valueOf(e.getMessage()));
+      throw abandonForProtocolError(String.valueOf(e.getMessage()));
     } catch (EOFException e) {
-      LostChildException ended =
-          lose(who + " " + Optional.ofNullable(killedFor).orElseGet(this::howItEnded));
+      String cause = Optional.ofNullable(timeoutReason).orElseGet(this::awaitAndDescribeExit);
+      LostChildException ended = abandon(name + " " + cause);
       if (!process.isAlive() && process.exitValue() == ChildMain.THREAD_REFUSED) {
         throw new ThreadRefusedException();
       }
       throw ended;
     } catch (IOException e) {
-      throw lose(who + " can't be heard any more: " + e.getMessage());
+      throw abandon(name + " can't be heard any more: " + e.getMessage());
     }
   }
 
-  private LostChildException broken(String how) {
-    return lose(who + " broke the protocol: " + how);
+  private LostChildException abandonForProtocolError(String problem) {
+    return abandon(name + " broke the protocol: " + problem);
   }
 
-  private LostChildException lose(String reason) {
-    lost = killedFor == null ? reason : who + " " + killedFor;
+  /**
+   * Marks the child as lost, kills it, and returns the exception to throw. A timeout overrides the
+   * given reason, because it is the real cause.
+   */
+  private LostChildException abandon(String reason) {
+    lossReason = timeoutReason == null ? reason : name + " " + timeoutReason;
     close();
-    return new LostChildException(lost);
+    return new LostChildException(lossReason);
   }
 
-  private String howItEnded() {
+  private String awaitAndDescribeExit() {
     try {
       if (!process.waitFor(5, TimeUnit.SECONDS)) {
         return "closed its pipe and keeps running";
@@ -225,74 +264,82 @@ final class ChildProcess implements AutoCloseable {
   }
 
   private String describeExit(int status) {
-    int signal = status - SIGNALLED;
+    int signal = status - SIGNAL_STATUS_BASE;
     if (status == ChildMain.OUT_OF_MEMORY) {
       return "ran out of memory (its heap has " + limits.heapMegabytes() + " MB)";
     } else if (status == ChildMain.BROKEN) {
       return "lost its way: something outside of the peers' own methods failed in it";
-    } else if (signal > 0 && signal <= 64) {
-      return "was killed by signal " + signal + SIGNALS.getOrDefault(signal, "");
+    } else if (signal > 0 && signal <= MAX_SIGNAL) {
+      return "was killed by signal " + signal + SIGNAL_HINTS.getOrDefault(signal, "");
     }
-    String question = hasPeers ? ": does the code call System.exit or halt?" : "";
-    return "ended with status " + status + question;
+    String hint = hasPeers ? ": does the code call System.exit or halt?" : "";
+    return "ended with status " + status + hint;
   }
 
-  /** The output of a child that didn't start. */
+  /** The standard error of a child that didn't start, joined into one line. */
   private String errorOutput() {
     try {
-      byte[] words = process.getErrorStream().readNBytes(MAX_ERROR_BYTES);
-      return new String(words, StandardCharsets.UTF_8).strip().replaceAll("\\s*\\R\\s*", "; ");
+      byte[] output = process.getErrorStream().readNBytes(MAX_ERROR_BYTES);
+      return new String(output, StandardCharsets.UTF_8).strip().replaceAll("\\s*\\R\\s*", "; ");
     } catch (IOException e) {
       return "";
     }
   }
 
-  private void watch() {
+  /** The watchdog's loop, which runs until the child is closed or has missed its deadline. */
+  private void enforceDeadline() {
     Deadline deadline = new Deadline(limits);
-    long now = 0;
+    long exchange = NO_EXCHANGE;
     while (!closed) {
-      LockSupport.parkNanos(POLL_NANOS);
-      long before = now;
-      now = owed;
-      // Measuring lists all processes of the machine, so it waits until an answer is late.
-      if (now == 0 || now != before || closed) {
+      LockSupport.parkNanos(WATCHDOG_POLL_NANOS);
+      long previousExchange = exchange;
+      exchange = pendingExchange;
+      // Measuring CPU time lists all processes of the machine, so do it only for slow replies.
+      boolean pendingSinceLastPoll = exchange != NO_EXCHANGE && exchange == previousExchange;
+      if (!pendingSinceLastPoll || closed) {
         continue;
       }
-      Optional<String> late = deadline.check(now, System.nanoTime(), cpuNanos());
-      if (late.isPresent() && owed == now) {
-        killedFor = late.get();
+      Optional<String> timeout = deadline.check(exchange, System.nanoTime(), cpuNanos());
+      if (timeout.isPresent() && pendingExchange == exchange) {
+        timeoutReason = timeout.get();
         kill();
         return;
       }
     }
   }
 
-  /** CPU time of the child and its descendants, including those in a jail around it. */
+  /**
+   * The CPU time of the started process and its descendants. In a sandbox, the JVM is a descendant.
+   */
   long cpuNanos() {
-    return tree()
+    return processTree()
         .flatMap(p -> p.info().totalCpuDuration().stream())
         .mapToLong(Duration::toNanos)
         .sum();
   }
 
-  private Stream<ProcessHandle> tree() {
+  private Stream<ProcessHandle> processTree() {
     return Stream.concat(Stream.of(process.toHandle()), process.descendants());
   }
 
   /**
-   * Kills the whole tree, from the bottom up: a jail's outer process then reaps its own children,
-   * and ends by itself; orphans would wait for the machine's reaper.
+   * Kills the process and its descendants, and returns them. The descendants die first, so that a
+   * sandbox's outer process reaps them and exits. As orphans they would linger until the system
+   * reaps them.
    */
   private List<ProcessHandle> kill() {
-    List<ProcessHandle> all = tree().toList();
-    for (int i = all.size() - 1; i >= 1; i--) {
-      all.get(i).destroyForcibly();
+    List<ProcessHandle> processes = processTree().toList();
+    for (int i = processes.size() - 1; i >= 1; i--) {
+      processes.get(i).destroyForcibly();
     }
-    if (all.size() > 1) {
-      process.onExit().completeOnTimeout(process, REAP_MILLIS, TimeUnit.MILLISECONDS).join();
+    if (processes.size() > 1) {
+      process
+          .onExit()
+          .completeOnTimeout(process, REAP_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+          .join();
     }
-    tree().forEach(ProcessHandle::destroyForcibly);
-    return all;
+    processTree().forEach(ProcessHandle::destroyForcibly);
+    return processes;
   }
 
   /** Ends the child, whatever it does, and waits until it is gone. */
@@ -302,12 +349,12 @@ final class ChildProcess implements AutoCloseable {
       return;
     }
     closed = true;
-    LockSupport.unpark(watch);
-    // Bounded: a process that can't even be killed must not block the grader. Polls, because onExit
-    // checks a child's child only every third of a second.
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(EXIT_TIMEOUT_SECONDS);
+    LockSupport.unpark(watchdog);
+    // The wait is bounded, so that an unkillable process can't block the grader. It polls, because
+    // onExit checks an indirect descendant only every third of a second.
+    long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(EXIT_TIMEOUT_SECONDS);
     for (ProcessHandle killed : kill()) {
-      while (killed.isAlive() && System.nanoTime() < end) {
+      while (killed.isAlive() && System.nanoTime() < deadlineNanos) {
         LockSupport.parkNanos(EXIT_POLL_NANOS);
       }
     }

@@ -45,7 +45,7 @@ public final class ChildRecorder {
     out.bool(turn.answers());
   }
 
-  /** The child's side. */
+  /** Runs in the child: decodes the request that {@link #record} sent, and records the node. */
   static Tape serve(FrameReader in, CarrierPool pool) throws BrokenFrameException {
     Solution traced = HostCodecs.SOLUTION.read(in);
     NodeInput input =

@@ -18,31 +18,35 @@ import paxoslab.host.Stage;
 import paxoslab.host.StuckTaskException;
 
 /**
- * Serves one run in the child JVM. The active thread reads the next frame itself, so that a
- * stimulus costs no more thread switches than in the parent.
+ * Serves one run of a test in the child JVM. It passes each stimulus from the parent to a host, and
+ * sends the host's effects back. Whichever thread is active reads the next frame itself, which
+ * avoids a thread switch for each stimulus.
  */
 final class ChildRun implements Conductor {
   private final ChildChannel channel;
   private final Stage stage;
   private final List<Host> hosts;
   private final Map<Host, DiskPatches> disks = new IdentityHashMap<>();
+
+  /** The token of the latest request, which the reply must repeat. */
   private volatile long token;
 
   ChildRun(
       ChildChannel channel,
       CarrierPool pool,
       HostFactory factory,
-      NodeList cast,
+      NodeList nodes,
       List<Long> seeds,
       ClassCopy copy) {
     this.channel = channel;
     this.stage = new Stage(pool);
-    this.hosts = factory.hosts(stage, cast, seeds, copy);
+    this.hosts = factory.hosts(stage, nodes, seeds, copy);
   }
 
-  void play(long opening) throws IOException {
-    long before = stage.work().total();
-    channel.done(opening);
+  /** Acknowledges the request that opened the run, and serves until the parent closes the run. */
+  void play(long openToken) throws IOException {
+    long workBefore = stage.work().total();
+    channel.done(openToken);
     try {
       stage.run(this);
       stage.stop(hosts);
@@ -52,7 +56,7 @@ final class ChildRun implements Conductor {
       Runtime.getRuntime().halt(0);
     }
     hosts.forEach(Host::release);
-    channel.runEnded(token, stage.work().total() - before);
+    channel.runEnded(token, stage.work().total() - workBefore);
   }
 
   @Override

@@ -22,33 +22,35 @@ public final class Codec<T> {
   static final Codec<String> TEXT = new Codec<>(String.class, FrameWriter::text, FrameReader::text);
   static final Codec<byte[]> BLOB = new Codec<>(byte[].class, FrameWriter::blob, FrameReader::blob);
 
+  /** The class of the values, by which {@link #anyOf} picks the codec for a value. */
   private final Class<?> type;
-  private final BiConsumer<FrameWriter, T> writing;
-  private final Reading<T> reading;
+
+  private final BiConsumer<FrameWriter, T> encoder;
+  private final Reading<T> decoder;
 
   /** Decodes one value from a frame. */
   interface Reading<T> {
     T from(FrameReader in) throws BrokenFrameException;
   }
 
-  Codec(Class<?> type, BiConsumer<FrameWriter, T> writing, Reading<T> reading) {
+  Codec(Class<?> type, BiConsumer<FrameWriter, T> encoder, Reading<T> decoder) {
     this.type = type;
-    this.writing = writing;
-    this.reading = reading;
+    this.encoder = encoder;
+    this.decoder = decoder;
   }
 
-  void write(FrameWriter out, @Nullable T what) {
-    writing.accept(out, what);
+  void write(FrameWriter out, @Nullable T value) {
+    encoder.accept(out, value);
   }
 
   T read(FrameReader in) throws BrokenFrameException {
-    return reading.from(in);
+    return decoder.from(in);
   }
 
   /** Encodes a value without a frame header. */
-  public byte[] bytes(T what) {
+  public byte[] bytes(T value) {
     FrameWriter out = new FrameWriter(Integer.MAX_VALUE - 64).begin(0, 0);
-    write(out, what);
+    write(out, value);
     return out.body();
   }
 
@@ -59,30 +61,30 @@ public final class Codec<T> {
    */
   public T of(byte[] bytes) throws BrokenFrameException {
     FrameReader in = new FrameReader(bytes);
-    T read = read(in);
+    T value = read(in);
     in.end();
-    return read;
+    return value;
   }
 
   /** A codec for a fixed set of values, which encodes each as its index. */
   @SafeVarargs
   @SuppressWarnings("varargs") // List.of only copies the array.
-  public static <T> Codec<T> oneOf(T... all) {
-    List<T> known = List.of(all);
+  public static <T> Codec<T> oneOf(T... values) {
+    List<T> choices = List.of(values);
     return new Codec<>(
-        known.get(0).getClass(),
-        (out, one) -> out.u8(known.indexOf(one)),
-        in -> in.oneOf(known, known.get(0).getClass().getSimpleName()));
+        choices.get(0).getClass(),
+        (out, value) -> out.u8(choices.indexOf(value)),
+        in -> in.oneOf(choices, choices.get(0).getClass().getSimpleName()));
   }
 
   @SuppressWarnings("NullAway") // NullAway doesn't accept a nullable T here.
   public static <T> Codec<@Nullable T> optional(Codec<T> codec) {
     return new Codec<>(
         codec.type,
-        (out, what) -> {
-          out.bool(what != null);
-          if (what != null) {
-            codec.write(out, what);
+        (out, value) -> {
+          out.bool(value != null);
+          if (value != null) {
+            codec.write(out, value);
           }
         },
         in -> in.bool() ? codec.read(in) : null);
@@ -100,7 +102,7 @@ public final class Codec<T> {
         Map.class,
         (out, entries) -> {
           out.i32(entries.size());
-          entries.forEach((name, what) -> codec.write(out.text(name), what));
+          entries.forEach((name, value) -> codec.write(out.text(name), value));
         },
         in -> {
           Map<String, T> entries = new LinkedHashMap<>();
@@ -112,25 +114,26 @@ public final class Codec<T> {
   /**
    * A codec for a record.
    *
-   * @param parts the codecs of its components, in order
+   * @param componentCodecs the codecs of its components, in order
    */
   @SuppressWarnings("unchecked")
-  public static <R> Codec<R> record(Class<R> type, Codec<?>... parts) {
-    RecordClass of = RecordClass.of(type);
+  public static <R> Codec<R> record(Class<R> type, Codec<?>... componentCodecs) {
+    RecordClass recordClass = RecordClass.of(type);
     return new Codec<>(
         type,
         (out, record) -> {
-          for (int i = 0; i < parts.length; i++) {
-            ((Codec<@Nullable Object>) parts[i]).write(out, component(of, record, i));
+          for (int i = 0; i < componentCodecs.length; i++) {
+            ((Codec<@Nullable Object>) componentCodecs[i])
+                .write(out, component(recordClass, record, i));
           }
         },
         in -> {
-          @Nullable Object[] components = new Object[parts.length];
-          for (int i = 0; i < parts.length; i++) {
-            components[i] = parts[i].read(in);
+          @Nullable Object[] components = new Object[componentCodecs.length];
+          for (int i = 0; i < componentCodecs.length; i++) {
+            components[i] = componentCodecs[i].read(in);
           }
           try {
-            return (R) of.make(components);
+            return (R) recordClass.make(components);
           } catch (ReflectiveOperationException e) {
             throw new BrokenFrameException("no " + type.getSimpleName() + ": " + e.getCause());
           }
@@ -148,23 +151,23 @@ public final class Codec<T> {
   /**
    * A codec for a union of types, which writes the type's index before the value.
    *
-   * @param what the union's name in error messages
+   * @param unionName the union's name in error messages
    */
   @SafeVarargs
   @SuppressWarnings({"unchecked", "varargs"}) // List.of only copies the array.
-  public static <T> Codec<T> anyOf(String what, Codec<? extends T>... codecs) {
+  public static <T> Codec<T> anyOf(String unionName, Codec<? extends T>... codecs) {
     List<Class<?>> types = new ArrayList<>();
     for (Codec<?> codec : codecs) {
       types.add(codec.type);
     }
-    List<Codec<? extends T>> known = List.of(codecs);
-    Reading<T> oneOfThem = in -> in.oneOf(known, what).read(in);
+    List<Codec<? extends T>> alternatives = List.of(codecs);
+    Reading<T> readAlternative = in -> in.oneOf(alternatives, unionName).read(in);
     return new Codec<>(
         Object.class,
-        (out, one) -> {
-          int kind = types.indexOf(one.getClass());
-          ((Codec<T>) known.get(kind)).write(out.u8(kind), one);
+        (out, value) -> {
+          int kind = types.indexOf(value.getClass());
+          ((Codec<T>) alternatives.get(kind)).write(out.u8(kind), value);
         },
-        in -> in.nested(what, oneOfThem));
+        in -> in.nested(unionName, readAlternative));
   }
 }

@@ -9,14 +9,19 @@ import paxoslab.wire.Patch;
 import paxoslab.wire.Value;
 
 /**
- * One end of the pipe for one node's disk writes, each of which crosses as a {@link Patch} to the
- * previous write of its name. So a node that writes its whole state each time needs no more memory
- * in the grader than in {@code ./lab test}.
+ * Compresses one node's disk writes on their way from the child JVM to the grader. The child packs
+ * each write as a {@link Patch} to the previous value of the same name, and the grader unpacks it
+ * with its own instance of this class. Successive values then share their unchanged parts, so a
+ * node that always writes its whole state needs no more memory in the grader than in {@code ./lab
+ * test}.
  */
 final class DiskPatches {
+  /** The latest value written under each name. */
   private final Map<String, Value> latest = new HashMap<>();
 
-  /** The effects with a patch in each write. */
+  /**
+   * Replaces the value of each disk write by a patch. A deletion has no value, and is unchanged.
+   */
   List<Effect> pack(List<Effect> effects) {
     List<Effect> packed = new ArrayList<>(effects.size());
     for (Effect effect : effects) {

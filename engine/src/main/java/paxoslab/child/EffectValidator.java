@@ -42,41 +42,38 @@ final class EffectValidator {
           LabRules.SAVE_RESTORE.id(),
           HostRules.WAIT_REFUSED.id());
 
-  private final NodeList cast;
-  private final boolean client;
-  private final Set<Integer> operations = new HashSet<>();
-  private final Map<Integer, Request<?>> deliveries = new HashMap<>();
+  private final NodeList nodes;
+  private final boolean isClient;
+  private final Set<Integer> pendingOperations = new HashSet<>();
+  private final Map<Integer, Request<?>> unansweredRequests = new HashMap<>();
   private int nextCall;
   private int nextTimer;
-  private int lines;
+  private int logLines;
   private boolean dead;
 
-  EffectValidator(NodeList cast, int node) {
-    this.cast = cast;
-    this.client = cast.isClient(node);
+  EffectValidator(NodeList nodes, int node) {
+    this.nodes = nodes;
+    this.isClient = nodes.isClient(node);
   }
 
   /** Records a stimulus that the peer is about to get. */
   void onStimulus(Stimulus stimulus) {
     if (stimulus instanceof Stimulus.Deliver d) {
-      deliveries.put(d.delivery(), d.request());
+      unansweredRequests.put(d.delivery(), d.request());
     } else if (stimulus instanceof Stimulus.Invoke i) {
-      operations.add(i.call());
+      pendingOperations.add(i.call());
     } else if (stimulus instanceof Stimulus.Kill || stimulus instanceof Stimulus.Crash) {
       dead = true;
     } else if (stimulus instanceof Stimulus.Restart) {
-      deliveries.clear();
+      unansweredRequests.clear();
       nextCall = 0;
       nextTimer = 0;
-      lines = 0;
+      logLines = 0;
       dead = false;
     }
   }
 
-  /**
-   * Checks the effects of the {@linkplain paxoslab.host.Host turn}; throws if a host can't have
-   * them.
-   */
+  /** Checks the effects of one stimulus, and throws if no genuine host could produce them. */
   void check(List<Effect> effects, long nowMicros) throws BrokenFrameException {
     for (Effect effect : effects) {
       check(effect, nowMicros);
@@ -88,47 +85,47 @@ final class EffectValidator {
       require(FAULTS.contains(f.rule()), "a fault by an unknown rule");
       return;
     } else if (effect instanceof Effect.LogLine) {
-      // One more says that the output is cut off.
-      require(lines++ <= Limits.MOST_LINES, "more output than a host keeps");
+      // A host may exceed the limit by one line, which says that the output was truncated.
+      require(logLines++ <= Limits.MOST_LINES, "more output than a host keeps");
       return;
     }
     require(!dead, "a dead peer speaks");
     if (effect instanceof Effect.SendRequest s) {
       require(s.call() == nextCall++, "calls out of order");
-      require(s.to() >= 0 && s.to() < cast.names().size(), "a call of a peer that isn't there");
-      require(!client || Messages.isOfStore(s.request()), "a client speaks as a peer");
+      require(s.to() >= 0 && s.to() < nodes.names().size(), "a call of a peer that isn't there");
+      require(!isClient || Messages.isOfStore(s.request()), "a client speaks as a peer");
     } else if (effect instanceof Effect.SendReply r) {
-      Request<?> request = deliveries.remove(r.delivery());
+      Request<?> request = unansweredRequests.remove(r.delivery());
       require(request != null, "a reply to no request");
-      require(request != null && answers(r.reply(), request), "a reply of wrong type");
+      require(request != null && hasReplyType(r.reply(), request), "a reply of wrong type");
     } else if (effect instanceof Effect.SetTimer t) {
       require(t.timer() == nextTimer++, "timers out of order");
       require(t.micros() >= 0 && t.micros() <= Long.MAX_VALUE - nowMicros, "a timer out of range");
     } else if (effect instanceof Effect.DiskSync s) {
       require(s.timer() == nextTimer++, "timers out of order");
     } else if (effect instanceof Effect.PeerCalled c) {
-      require(cast.isStore() && !client, "a call of a peer by nobody");
+      require(nodes.isStore() && !isClient, "a call of a peer by nobody");
       require(c.op().equals("done") == (c.value() == null), "a call of a peer with a wrong value");
     } else if (effect instanceof Effect.Completed c) {
-      require(operations.remove(c.call()), "the end of no operation");
+      require(pendingOperations.remove(c.call()), "the end of no operation");
     } else if (effect instanceof Effect.StatusIs s) {
-      require(!client, "a client answers as a peer");
+      require(!isClient, "a client answers as a peer");
       require(s.seq() >= 0, "the status of an instance below 0");
       require((s.value() != null) == (s.fate() == Fate.CHOSEN), "a status with a wrong value");
     }
   }
 
   /** True if a reply is of the type that answers the request. */
-  private static boolean answers(Record reply, Request<?> request) {
-    if (request instanceof LabRequest asked) {
-      return reply instanceof LabReply answer && answer.own() == asked.own();
+  private static boolean hasReplyType(Record reply, Request<?> request) {
+    if (request instanceof LabRequest labRequest) {
+      return reply instanceof LabReply labReply && labReply.own() == labRequest.own();
     }
     return Messages.name(reply).equals(Messages.name(request).replace("Args", "Reply"));
   }
 
-  private static void require(boolean holds, String otherwise) throws BrokenFrameException {
-    if (!holds) {
-      throw new BrokenFrameException(otherwise);
+  private static void require(boolean condition, String message) throws BrokenFrameException {
+    if (!condition) {
+      throw new BrokenFrameException(message);
     }
   }
 }

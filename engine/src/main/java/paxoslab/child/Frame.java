@@ -1,9 +1,10 @@
 package paxoslab.child;
 
 /**
- * The frame types of the protocol between parent and child. A frame is its length (four bytes), its
- * kind (one byte), a token (eight) and a body. An answer carries the token of its request, so that
- * bytes that other code writes into the pipe aren't mistaken for an answer.
+ * The frame types of the protocol between the grader (the parent) and its child JVM. A frame is its
+ * length (four bytes), its kind (one byte), a random token (eight bytes) and a body. A reply
+ * repeats the token of its request, so that bytes that other code writes into the pipe aren't
+ * mistaken for a reply.
  */
 final class Frame {
   /** The size of the length field, which the length itself excludes. */
@@ -22,7 +23,7 @@ final class Frame {
   /** A question about the waiting tasks of one peer; answered by TASKS. */
   static final int ASK_TASKS = 4;
 
-  /** The run is over; answered by DONE, with the run's work. */
+  /** The run is over; answered by DONE, with the amount of computation in the run. */
   static final int CLOSE = 5;
 
   /** Sources to compile; answered by COMPILED. */

@@ -15,24 +15,24 @@ import org.jspecify.annotations.Nullable;
  */
 final class FrameReader {
   /**
-   * Far more parts of values and messages than a correct peer sends in one {@linkplain
-   * paxoslab.host.Host turn}.
+   * The limit on a frame's parts: its strings, list items and nested values. A correct peer sends
+   * far fewer.
    */
   private static final int MAX_PARTS = 2_000_000;
 
-  /** An effect with a message, and in that a value of the deepest nesting that a host allows. */
+  /** Leaves room for the most deeply nested value that a host allows, in a message in an effect. */
   private static final int MAX_NESTING = 70;
 
   private final ByteBuffer bytes;
-  private final @Nullable StringInterner texts;
+  private final @Nullable StringInterner interner;
   final int kind;
   final long token;
   private int partsLeft = MAX_PARTS;
   private int nesting;
 
-  private FrameReader(byte[] frame, @Nullable StringInterner texts) throws BrokenFrameException {
+  private FrameReader(byte[] frame, @Nullable StringInterner interner) throws BrokenFrameException {
     this.bytes = ByteBuffer.wrap(frame);
-    this.texts = texts;
+    this.interner = interner;
     this.kind = u8();
     this.token = i64();
   }
@@ -40,7 +40,7 @@ final class FrameReader {
   /** Reads a frame body from memory, without a header. */
   FrameReader(byte[] body) {
     this.bytes = ByteBuffer.wrap(body);
-    this.texts = null;
+    this.interner = null;
     this.kind = 0;
     this.token = 0;
   }
@@ -48,20 +48,20 @@ final class FrameReader {
   /**
    * Waits for a frame.
    *
-   * @param mostBytes its maximum length
-   * @param texts reuses strings that were read before; null to create new ones
-   * @throws EOFException if the stream ends before it does
+   * @param maxBytes its maximum length
+   * @param interner reuses strings that were read before; null to create new ones
+   * @throws EOFException if the stream ends before the frame does
    */
-  static FrameReader read(InputStream in, int mostBytes, @Nullable StringInterner texts)
+  static FrameReader read(InputStream in, int maxBytes, @Nullable StringInterner interner)
       throws IOException {
-    int length = ByteBuffer.wrap(exactly(in, Frame.LENGTH_BYTES)).getInt();
-    if (length < 0 || length > mostBytes) {
+    int length = ByteBuffer.wrap(readExactly(in, Frame.LENGTH_BYTES)).getInt();
+    if (length < 0 || length > maxBytes) {
       throw new BrokenFrameException("a frame of " + Integer.toUnsignedString(length) + " bytes");
     }
-    return new FrameReader(exactly(in, length), texts);
+    return new FrameReader(readExactly(in, length), interner);
   }
 
-  private static byte[] exactly(InputStream in, int length) throws IOException {
+  private static byte[] readExactly(InputStream in, int length) throws IOException {
     byte[] bytes = in.readNBytes(length);
     if (bytes.length < length) {
       throw new EOFException();
@@ -86,7 +86,7 @@ final class FrameReader {
   }
 
   int u8() throws BrokenFrameException {
-    need(1);
+    requireRemaining(1);
     return bytes.get() & 0xFF;
   }
 
@@ -99,12 +99,12 @@ final class FrameReader {
   }
 
   int i32() throws BrokenFrameException {
-    need(Integer.BYTES);
+    requireRemaining(Integer.BYTES);
     return bytes.getInt();
   }
 
   long i64() throws BrokenFrameException {
-    need(Long.BYTES);
+    requireRemaining(Long.BYTES);
     return bytes.getLong();
   }
 
@@ -113,7 +113,7 @@ final class FrameReader {
   }
 
   private byte[] bytes(int length) throws BrokenFrameException {
-    need(length);
+    requireRemaining(length);
     byte[] copy = new byte[length];
     bytes.get(copy);
     return copy;
@@ -123,66 +123,66 @@ final class FrameReader {
     return text(Integer.MAX_VALUE);
   }
 
-  String text(int most) throws BrokenFrameException {
-    part();
-    boolean wide = bool();
+  String text(int maxLength) throws BrokenFrameException {
+    countPart();
+    boolean twoBytesPerChar = bool();
     int length = i32();
-    if (length < 0 || length > most) {
+    if (length < 0 || length > maxLength) {
       throw new BrokenFrameException("a text of " + length + " characters");
-    } else if (wide) {
-      need((long) Character.BYTES * length);
+    } else if (twoBytesPerChar) {
+      requireRemaining((long) Character.BYTES * length);
       char[] chars = new char[length];
       bytes.asCharBuffer().get(chars);
       bytes.position(bytes.position() + Character.BYTES * length);
       return new String(chars);
     }
-    byte[] narrow = bytes(length);
-    return texts != null && length >= StringInterner.LEAST_CHARACTERS
-        ? texts.textOf(narrow)
-        : new String(narrow, StandardCharsets.ISO_8859_1);
+    byte[] latin1 = bytes(length);
+    return interner != null && length >= StringInterner.LEAST_CHARACTERS
+        ? interner.textOf(latin1)
+        : new String(latin1, StandardCharsets.ISO_8859_1);
   }
 
   /** Reads an index, and returns that element of the list. */
-  <T> T oneOf(List<T> all, String what) throws BrokenFrameException {
-    int number = u8();
-    if (number >= all.size()) {
-      throw new BrokenFrameException("a " + what + " of unknown kind " + number);
+  <T> T oneOf(List<T> choices, String typeName) throws BrokenFrameException {
+    int index = u8();
+    if (index >= choices.size()) {
+      throw new BrokenFrameException("a " + typeName + " of unknown kind " + index);
     }
-    return all.get(number);
+    return choices.get(index);
   }
 
   /** Reads a recursive structure, and limits its depth. */
-  <T> T nested(String what, Codec.Reading<T> how) throws BrokenFrameException {
-    part();
+  <T> T nested(String typeName, Codec.Reading<T> decoder) throws BrokenFrameException {
+    countPart();
     if (++nesting > MAX_NESTING) {
-      throw new BrokenFrameException("a " + what + " nested too deeply");
+      throw new BrokenFrameException("a " + typeName + " nested too deeply");
     }
-    T read = how.from(this);
+    T value = decoder.from(this);
     nesting--;
-    return read;
+    return value;
   }
 
-  <T> List<T> list(Codec.Reading<T> how) throws BrokenFrameException {
+  <T> List<T> list(Codec.Reading<T> decoder) throws BrokenFrameException {
     int length = i32();
     // Each item takes a byte at least.
-    need(length);
+    requireRemaining(length);
     List<T> items = new ArrayList<>(Math.min(length, 1_000));
     for (int i = 0; i < length; i++) {
-      part();
-      items.add(how.from(this));
+      countPart();
+      items.add(decoder.from(this));
     }
     return items;
   }
 
-  /** Counts a part, which takes more memory here than bytes in the frame. */
-  private void part() throws BrokenFrameException {
+  /** Limits the number of parts, because a decoded part takes far more memory than its bytes. */
+  private void countPart() throws BrokenFrameException {
     if (--partsLeft < 0) {
       throw new BrokenFrameException("a frame of more than " + MAX_PARTS + " parts");
     }
   }
 
-  private void need(long more) throws BrokenFrameException {
-    if (more < 0 || more > bytes.remaining()) {
+  private void requireRemaining(long byteCount) throws BrokenFrameException {
+    if (byteCount < 0 || byteCount > bytes.remaining()) {
       throw new BrokenFrameException("a frame that ends too early");
     }
   }

@@ -10,30 +10,30 @@ import java.util.function.BiConsumer;
 
 /** Encodes one frame at a time, in a reusable buffer. Integers are big-endian. */
 final class FrameWriter {
-  private static final int FIRST_BYTES = 512;
-  private static final int KEPT_BYTES = 1 << 20;
+  private static final int INITIAL_CAPACITY = 512;
+  private static final int MAX_RETAINED_CAPACITY = 1 << 20;
 
-  private final int mostBytes;
-  private ByteBuffer bytes = ByteBuffer.allocate(FIRST_BYTES);
+  private final int maxBytes;
+  private ByteBuffer bytes = ByteBuffer.allocate(INITIAL_CAPACITY);
 
   /** The text, message or list to be written is longer than a frame may be. */
   static final class TooLongException extends RuntimeException {}
 
-  FrameWriter(int mostBytes) {
-    this.mostBytes = mostBytes;
+  FrameWriter(int maxBytes) {
+    this.maxBytes = maxBytes;
   }
 
   /** Begins a frame, and forgets the previous one. */
   FrameWriter begin(int kind, long token) {
-    if (bytes.capacity() > KEPT_BYTES) {
-      bytes = ByteBuffer.allocate(FIRST_BYTES);
+    if (bytes.capacity() > MAX_RETAINED_CAPACITY) {
+      bytes = ByteBuffer.allocate(INITIAL_CAPACITY);
     }
     bytes.clear().position(Frame.LENGTH_BYTES);
     return u8(kind).i64(token);
   }
 
   FrameWriter u8(int value) {
-    room(1).put((byte) value);
+    reserve(1).put((byte) value);
     return this;
   }
 
@@ -42,45 +42,45 @@ final class FrameWriter {
   }
 
   FrameWriter i32(int value) {
-    room(Integer.BYTES).putInt(value);
+    reserve(Integer.BYTES).putInt(value);
     return this;
   }
 
   FrameWriter i64(long value) {
-    room(Long.BYTES).putLong(value);
+    reserve(Long.BYTES).putLong(value);
     return this;
   }
 
   FrameWriter blob(byte[] value) {
     i32(value.length);
-    room(value.length).put(value);
+    reserve(value.length).put(value);
     return this;
   }
 
   /**
-   * A string with its characters unchanged, even half a surrogate pair. One byte a character if
-   * that is enough, else two.
+   * Writes a string with one byte per character if that suffices, or else with two. Unlike UTF-8,
+   * this preserves an unpaired surrogate.
    */
   FrameWriter text(String text) {
     char[] chars = text.toCharArray();
-    boolean wide = false;
-    for (int i = 0; i < chars.length && !wide; i++) {
-      wide = chars[i] > 0xFF;
+    boolean twoBytesPerChar = false;
+    for (int i = 0; i < chars.length && !twoBytesPerChar; i++) {
+      twoBytesPerChar = chars[i] > 0xFF;
     }
-    if (!wide) {
+    if (!twoBytesPerChar) {
       return bool(false).blob(text.getBytes(StandardCharsets.ISO_8859_1));
     }
     bool(true).i32(chars.length);
-    ByteBuffer rest = room((long) Character.BYTES * chars.length);
-    rest.asCharBuffer().put(chars);
-    rest.position(rest.position() + Character.BYTES * chars.length);
+    ByteBuffer buffer = reserve((long) Character.BYTES * chars.length);
+    buffer.asCharBuffer().put(chars);
+    buffer.position(buffer.position() + Character.BYTES * chars.length);
     return this;
   }
 
-  <T> FrameWriter list(Collection<T> items, BiConsumer<FrameWriter, T> how) {
+  <T> FrameWriter list(Collection<T> items, BiConsumer<FrameWriter, T> encoder) {
     i32(items.size());
     for (T item : items) {
-      how.accept(this, item);
+      encoder.accept(this, item);
     }
     return this;
   }
@@ -96,14 +96,14 @@ final class FrameWriter {
     out.flush();
   }
 
-  private ByteBuffer room(long more) {
-    long needed = bytes.position() + more;
-    if (needed > (long) mostBytes + Frame.LENGTH_BYTES) {
+  private ByteBuffer reserve(long byteCount) {
+    long needed = bytes.position() + byteCount;
+    if (needed > (long) maxBytes + Frame.LENGTH_BYTES) {
       throw new TooLongException();
     }
     if (needed > bytes.capacity()) {
-      long larger = Math.max(needed, Math.min(2L * bytes.capacity(), mostBytes));
-      bytes = ByteBuffer.allocate((int) larger).put(bytes.flip());
+      long newCapacity = Math.max(needed, Math.min(2L * bytes.capacity(), maxBytes));
+      bytes = ByteBuffer.allocate((int) newCapacity).put(bytes.flip());
     }
     return bytes;
   }

@@ -21,55 +21,63 @@ import paxoslab.host.Stage;
  * numbers) behaves differently there.
  */
 public final class GradedHosts implements HostFactory {
-  /** The most bytes recorded of a run. Only the longest tests exceed it, and keep their start. */
+  /** The size limit of a peer's recording. Of a longer run, only the beginning is replayed. */
   static final int MOST_BYTES = 16 << 20;
 
-  private static final int NOBODY = -1;
+  private static final int NO_PEER = -1;
 
-  private final HostFactory peers;
-  private final Hmac values;
+  private final HostFactory delegate;
+  private final Hmac tokenHmac;
   private final SoloPlan plan;
-  private final HostFactory elsewhere;
-  private String lesson = "";
+  private final HostFactory soloHosts;
+  private String testId = "";
   private long seed;
-  private @Nullable Solo solo;
-  private int replayed;
 
-  private record Solo(
-      Recording recording, TokenHost host, Stage stage, NodeList cast, List<Long> seeds) {}
+  /** The latest run's peer that is still to be replayed alone, if any. */
+  private @Nullable RecordedPeer recordedPeer;
 
-  /** Replays the peers that the plan chooses in {@code elsewhere}, where no other peer has run. */
-  public GradedHosts(HostFactory peers, Hmac values, SoloPlan plan, HostFactory elsewhere) {
-    this.peers = peers;
-    this.values = values;
+  private int replayCount;
+
+  private record RecordedPeer(
+      Recording recording, TokenHost host, Stage stage, NodeList nodes, List<Long> seeds) {}
+
+  /**
+   * Wraps a factory.
+   *
+   * @param tokenHmac derives each run's tokens from the grader's secret
+   * @param soloHosts creates the hosts for replays, in a process where no other peer has run
+   */
+  public GradedHosts(HostFactory delegate, Hmac tokenHmac, SoloPlan plan, HostFactory soloHosts) {
+    this.delegate = delegate;
+    this.tokenHmac = tokenHmac;
     this.plan = plan;
-    this.elsewhere = elsewhere;
+    this.soloHosts = soloHosts;
   }
 
   @Override
   public boolean keepsPeersApart() {
-    return peers.keepsPeersApart();
+    return delegate.keepsPeersApart();
   }
 
   @Override
-  public void newRun(String lesson, long seed) {
-    this.lesson = lesson;
+  public void newRun(String testId, long seed) {
+    this.testId = testId;
     this.seed = seed;
-    peers.newRun(lesson, seed);
+    delegate.newRun(testId, seed);
   }
 
   @Override
-  public List<Host> hosts(Stage stage, NodeList cast, List<Long> seeds, ClassCopy copy) {
-    Tokens tokens = new Tokens(new Hmac(values.of("values/" + lesson + "/" + seed)));
-    int chosen = plan.peer(lesson, seed).orElse(NOBODY);
-    solo = null;
+  public List<Host> hosts(Stage stage, NodeList nodes, List<Long> seeds, ClassCopy copy) {
+    Tokens tokens = new Tokens(new Hmac(tokenHmac.of("values/" + testId + "/" + seed)));
+    int peerToRecord = plan.peer(testId, seed).orElse(NO_PEER);
+    recordedPeer = null;
     List<Host> hosts = new ArrayList<>();
-    for (Host peer : peers.hosts(stage, cast, seeds, copy)) {
+    for (Host peer : delegate.hosts(stage, nodes, seeds, copy)) {
       int index = hosts.size();
-      Recording recording = index == chosen ? new Recording(index, MOST_BYTES) : null;
+      Recording recording = index == peerToRecord ? new Recording(index, MOST_BYTES) : null;
       TokenHost host = new TokenHost(peer, tokens, recording);
       if (recording != null) {
-        solo = new Solo(recording, host, stage, cast, seeds);
+        recordedPeer = new RecordedPeer(recording, host, stage, nodes, seeds);
       }
       hosts.add(host);
     }
@@ -78,25 +86,25 @@ public final class GradedHosts implements HostFactory {
 
   @Override
   public Optional<SoloDifference> playAlone() {
-    Solo chosen = solo;
-    if (chosen == null) {
+    RecordedPeer recorded = recordedPeer;
+    if (recorded == null) {
       return Optional.empty();
     }
-    solo = null;
-    replayed++;
-    int peer = chosen.recording.peer;
-    // It must not learn the seeds of the others.
-    List<Long> seeds = new ArrayList<>(Collections.nCopies(chosen.cast.size(), 0L));
-    seeds.set(peer, chosen.seeds.get(peer));
-    Host host = elsewhere.hosts(chosen.stage, chosen.cast, seeds, ClassCopy.ANY).get(peer);
+    recordedPeer = null;
+    replayCount++;
+    int peer = recorded.recording.peer;
+    // The replayed peer must not learn the other peers' seeds.
+    List<Long> seeds = new ArrayList<>(Collections.nCopies(recorded.nodes.size(), 0L));
+    seeds.set(peer, recorded.seeds.get(peer));
+    Host host = soloHosts.hosts(recorded.stage, recorded.nodes, seeds, ClassCopy.ANY).get(peer);
     try {
-      return chosen.recording.replayTo(host, chosen.host::detokenized);
+      return recorded.recording.replayTo(host, recorded.host::detokenized);
     } finally {
       host.release();
     }
   }
 
   public int replayed() {
-    return replayed;
+    return replayCount;
   }
 }

@@ -45,13 +45,21 @@ import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
 import paxoslab.wire.Value;
 
-/** The codecs for everything sent to or received from a host, such as stimuli and effects. */
+/**
+ * Defines the binary format of everything that is exchanged with a host in another process. A host
+ * runs one node of a student's solution. Its inputs are {@link Stimulus stimuli}, such as a
+ * delivered request, and its outputs are {@link Effect effects}, such as a reply to send.
+ *
+ * <p>The codecs are built with the combinators of {@link Codec}. {@code record} takes one codec for
+ * each of a record's components, in declaration order. {@code anyOf} and {@code oneOf} write the
+ * index of an alternative, so reordering the alternatives changes the format.
+ */
 public final class HostCodecs {
-  /** The limit for "PaxosPeer.java:88" and the like. */
-  private static final int LONGEST_LINE = 1_000;
+  /** The limit for a source location, such as "PaxosPeer.java:88", and for a rule's id. */
+  private static final int MAX_LOCATION_LENGTH = 1_000;
 
-  private static final int LONGEST_SENTENCE = 100_000;
-  private static final int MAX_FRAMES = 100;
+  private static final int MAX_MESSAGE_LENGTH = 100_000;
+  private static final int MAX_STACK_DEPTH = 100;
 
   private static final Codec<Object> BOXED =
       anyOf(
@@ -71,23 +79,24 @@ public final class HostCodecs {
               in -> Double.longBitsToDouble(in.i64())),
           new Codec<Character>(Character.class, FrameWriter::i32, in -> (char) in.i32()));
 
-  /** A part of a value, which may be null. */
-  private static final Codec<Value> PART =
+  /** A student's value in the engine's immutable form, in which {@code Value.Nil} means null. */
+  private static final Codec<Value> VALUE_OR_NIL =
       anyOf(
           "value",
           record(Value.Text.class, TEXT),
           record(Value.Constant.class, TEXT, TEXT),
           struct(),
-          record(Value.Sequence.class, list(part())),
+          record(Value.Sequence.class, list(nestedValue())),
           record(Value.Nil.class),
           record(Value.Scalar.class, BOXED));
 
+  /** A top-level value. Unlike its fields and elements, it must not be null. */
   static final Codec<Value> VALUE =
       new Codec<>(
           Value.class,
-          PART::write,
+          VALUE_OR_NIL::write,
           in -> {
-            Value value = PART.read(in);
+            Value value = VALUE_OR_NIL.read(in);
             if (value instanceof Value.Nil) {
               throw new BrokenFrameException("null where a value must be");
             }
@@ -140,7 +149,7 @@ public final class HostCodecs {
           record(Stimulus.Survey.class),
           record(Stimulus.Ask.class, oneOf(Stimulus.Scope.values())),
           record(Stimulus.AuditValues.class, BOOL),
-          record(Stimulus.Invoke.class, INT, TEXT, TEXT, list(part())),
+          record(Stimulus.Invoke.class, INT, TEXT, TEXT, list(nestedValue())),
           record(Stimulus.Kill.class),
           record(Stimulus.Crash.class),
           record(Stimulus.Restart.class, map(VALUE), list(INT)),
@@ -151,17 +160,23 @@ public final class HostCodecs {
           record(Stimulus.Unbatched.class),
           record(Stimulus.LateTick.class, INT, LONG));
 
-  private static final Codec<@Nullable String> LINE = optional(text(LONGEST_LINE));
+  /** A source location, such as the student's line that caused an effect; null if unknown. */
+  private static final Codec<@Nullable String> LOCATION =
+      optional(boundedText(MAX_LOCATION_LENGTH));
 
-  private static final Codec<List<String>> LINES =
+  /**
+   * A list of source locations. One that is too long is truncated on writing, and rejected on
+   * reading.
+   */
+  private static final Codec<List<String>> STACK =
       new Codec<>(
           List.class,
           (out, lines) ->
-              list(text(LONGEST_LINE))
-                  .write(out, lines.subList(0, Math.min(lines.size(), MAX_FRAMES))),
+              list(boundedText(MAX_LOCATION_LENGTH))
+                  .write(out, lines.subList(0, Math.min(lines.size(), MAX_STACK_DEPTH))),
           in -> {
-            List<String> lines = list(text(LONGEST_LINE)).read(in);
-            if (lines.size() > MAX_FRAMES) {
+            List<String> lines = list(boundedText(MAX_LOCATION_LENGTH)).read(in);
+            if (lines.size() > MAX_STACK_DEPTH) {
               throw new BrokenFrameException("a stack of " + lines.size() + " lines");
             }
             return lines;
@@ -170,40 +185,45 @@ public final class HostCodecs {
   private static final Codec<Effect> EFFECT =
       anyOf(
           "effect",
-          record(Effect.SendRequest.class, INT, INT, REQUEST, LINE),
-          record(Effect.SendReply.class, INT, REPLY, LINE),
+          record(Effect.SendRequest.class, INT, INT, REQUEST, LOCATION),
+          record(Effect.SendReply.class, INT, REPLY, LOCATION),
           record(Effect.SetTimer.class, INT, LONG),
-          record(Effect.DiskWrite.class, TEXT, optional(VALUE), LINE),
-          record(Effect.DiskSync.class, INT, LINE),
-          record(Effect.StatusIs.class, INT, oneOf(Fate.values()), optional(VALUE), LINE),
-          record(Effect.NumberIs.class, oneOf("min", "max"), INT, LINE),
+          record(Effect.DiskWrite.class, TEXT, optional(VALUE), LOCATION),
+          record(Effect.DiskSync.class, INT, LOCATION),
+          record(Effect.StatusIs.class, INT, oneOf(Fate.values()), optional(VALUE), LOCATION),
+          record(Effect.NumberIs.class, oneOf("min", "max"), INT, LOCATION),
           record(
               Effect.PeerCalled.class,
               oneOf("start", "done", "status"),
               INT,
               optional(VALUE),
-              LINE),
+              LOCATION),
           record(Effect.Completed.class, INT, optional(VALUE)),
-          record(Effect.Stopped.class, LINE),
-          record(Effect.Located.class, LINES),
-          record(Effect.Passed.class, INT, LINE),
-          record(Effect.Holds.class, text(LONGEST_SENTENCE), LINE),
-          record(Effect.LogLine.class, TEXT, optional(TEXT), optional(VALUE), LINE),
+          record(Effect.Stopped.class, LOCATION),
+          record(Effect.Located.class, STACK),
+          record(Effect.Passed.class, INT, LOCATION),
+          record(Effect.Holds.class, boundedText(MAX_MESSAGE_LENGTH), LOCATION),
+          record(Effect.LogLine.class, TEXT, optional(TEXT), optional(VALUE), LOCATION),
           record(
-              Effect.Fault.class, text(LONGEST_LINE), text(LONGEST_SENTENCE), LINE, LINES, LINE));
+              Effect.Fault.class,
+              boundedText(MAX_LOCATION_LENGTH),
+              boundedText(MAX_MESSAGE_LENGTH),
+              LOCATION,
+              STACK,
+              LOCATION));
 
   public static final Codec<List<Effect>> EFFECTS = list(EFFECT);
 
   static final Codec<List<WaitingTask>> TASKS =
-      list(record(WaitingTask.class, BOOL, BOOL, LINE, LONG));
+      list(record(WaitingTask.class, BOOL, BOOL, LOCATION, LONG));
 
   static final Codec<List<TaskSnapshot>> SNAPSHOTS =
       list(
           record(
               TaskSnapshot.class,
-              LINE,
+              LOCATION,
               oneOf(TaskSnapshot.State.values()),
-              LINES,
+              STACK,
               LONG,
               INT,
               LONG,
@@ -211,6 +231,7 @@ public final class HostCodecs {
               LONG,
               list(INT)));
 
+  /** Class files, by class name. */
   static final Codec<Map<String, byte[]>> CLASSES = map(BLOB);
 
   private static final Codec<SolutionRole> ROLE =
@@ -219,6 +240,7 @@ public final class HostCodecs {
   private static final Codec<LabKit> KIT =
       record(LabKit.class, TEXT, list(ROLE), list(ROLE), CLASSES, list(ROLE));
 
+  /** The source files of a solution, for compiling in a child JVM. */
   static final Codec<Sources> SOURCES =
       new Codec<>(
           Sources.class,
@@ -228,7 +250,7 @@ public final class HostCodecs {
           },
           in -> new Sources(in.text(), in.text(), map(TEXT).read(in), List.of(), KIT.read(in)));
 
-  /** The classes of a solution, which must have been scanned. */
+  /** The classes of a solution. The sender must have scanned them for forbidden code. */
   public static final Codec<Solution> SOLUTION =
       new Codec<>(
           Solution.class,
@@ -249,24 +271,27 @@ public final class HostCodecs {
   private HostCodecs() {}
 
   private static Codec<Value.Struct> struct() {
-    return record(Value.Struct.class, TEXT, list(record(Value.Field.class, TEXT, part())));
+    return record(Value.Struct.class, TEXT, list(record(Value.Field.class, TEXT, nestedValue())));
   }
 
-  /** Refers to {@code PART} lazily, because values are recursive. */
-  private static Codec<Value> part() {
+  /**
+   * A field or element of a value. It refers to {@link #VALUE_OR_NIL} lazily, because values are
+   * recursive.
+   */
+  private static Codec<Value> nestedValue() {
     return new Codec<>(
         Value.class,
-        (out, part) -> HostCodecs.PART.write(out, part),
-        in -> HostCodecs.PART.read(in));
+        (out, value) -> HostCodecs.VALUE_OR_NIL.write(out, value),
+        in -> HostCodecs.VALUE_OR_NIL.read(in));
   }
 
   /**
    * A codec that truncates a string to the limit when writing, and rejects a longer one on reading.
    */
-  private static Codec<String> text(int most) {
+  private static Codec<String> boundedText(int maxLength) {
     return new Codec<>(
         String.class,
-        (out, text) -> out.text(text.substring(0, Math.min(text.length(), most))),
-        in -> in.text(most));
+        (out, text) -> out.text(text.substring(0, Math.min(text.length(), maxLength))),
+        in -> in.text(maxLength));
   }
 }

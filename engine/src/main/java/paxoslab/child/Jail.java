@@ -17,33 +17,44 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sandboxes a child JVM with {@code bwrap} (namespaces: no network, no other process, only the
- * files that Java needs, read only) and {@code prlimit}, if the machine has them. If {@code bwrap}
- * doesn't work and the grader runs as root, as in containers, {@code setpriv} runs the child as
- * another user, who can't read root's files. In any case the child gets an empty environment and a
- * bounded heap.
+ * A sandbox for the child JVM that runs a student's code. It prefixes the child's command line with
+ * whichever of these Linux tools work on the machine:
+ *
+ * <ul>
+ *   <li>{@code bwrap} hides the network, other processes, and all files except those that Java
+ *       needs, which are read-only.
+ *   <li>{@code setpriv} runs the child as another user, who can't read root's files. It is the
+ *       fallback if {@code bwrap} doesn't work and the grader runs as root, as in containers.
+ *   <li>{@code prlimit} limits threads and open files, and forbids writing to files.
+ * </ul>
+ *
+ * <p>{@link #best()} finds the strictest combination by trial. With or without a sandbox, {@link
+ * ChildJvm} gives the child a nearly empty environment and a bounded heap.
  */
 public final class Jail {
-  /** For code that you trust. */
+  /** No sandbox, for trusted code. */
   public static final Jail NONE = new Jail(null, null, null, "no sandbox was asked for");
 
-  /** The user and group that own nothing, by custom. */
+  /** The conventional id of the user and group "nobody", which own no files. */
   static final int NOBODY = 65_534;
 
-  /** Twice the carrier threads of one run; stops a fork bomb where namespaces count processes. */
+  /** Twice the threads that one run may use. It stops a fork bomb. */
   private static final int MAX_THREADS = 20_000;
 
-  private static final int MAX_FILES = 512;
+  private static final int MAX_OPEN_FILES = 512;
 
-  /** The child reopens its pipes to hide them, which only their owner may do. */
-  private static final String GIVE_PIPES =
+  /**
+   * Gives standard input and output to {@link #NOBODY}, and runs its arguments. The child reopens
+   * these pipes to hide them from the student's code, which only their owner may do.
+   */
+  private static final String CHOWN_PIPES_SCRIPT =
       "chown " + NOBODY + " /proc/self/fd/0 /proc/self/fd/1 && exec \"$@\"";
 
   /** Holds 1 if AppArmor forbids user namespaces. */
-  private static final Path RESTRICTION =
+  private static final Path APPARMOR_RESTRICTION =
       Path.of("/proc/sys/kernel/apparmor_restrict_unprivileged_userns");
 
-  private static final String LOAD_PROFILE =
+  private static final String APPARMOR_INSTRUCTIONS =
       " (AppArmor forbids it until its profile is loaded: sudo apt install apparmor-profiles &&"
           + " sudo cp /usr/share/apparmor/extra-profiles/bwrap-userns-restrict /etc/apparmor.d/ &&"
           + " sudo apparmor_parser -r /etc/apparmor.d/bwrap-userns-restrict)";
@@ -61,17 +72,19 @@ public final class Jail {
    */
   static final String PARTLY = "PARTLY SANDBOXED";
 
+  // The tools' executables, each null if this sandbox doesn't use it.
   private final @Nullable Path bwrap;
   private final @Nullable Path prlimit;
   private final @Nullable Path setpriv;
-  private final String why;
 
-  /** {@code why} explains the absence of {@code bwrap}, as a clause that can follow a colon. */
-  Jail(@Nullable Path bwrap, @Nullable Path prlimit, @Nullable Path setpriv, String why) {
+  /** Why {@code bwrap} is not used, such as "bwrap is not installed"; ignored if it is used. */
+  private final String noBwrapReason;
+
+  Jail(@Nullable Path bwrap, @Nullable Path prlimit, @Nullable Path setpriv, String noBwrapReason) {
     this.bwrap = bwrap;
     this.prlimit = prlimit;
     this.setpriv = setpriv;
-    this.why = why;
+    this.noBwrapReason = noBwrapReason;
   }
 
   /**
@@ -98,34 +111,40 @@ public final class Jail {
     }
   }
 
-  /** Tries a jail: returns nothing if it works, else the reason why not. */
+  /** Tries to start a child in a sandbox. */
   interface Probe {
+    /** Returns why the child didn't start; empty if it did. */
     Optional<String> failure(Jail jail);
   }
 
-  static Jail best(String path, boolean root, Probe probe) {
-    Path bwrap = tool("bwrap", path);
-    Path prlimit = tool("prlimit", path);
-    Path setpriv = root ? tool("setpriv", path) : null;
-    String why =
-        System.getProperty("os.name", "").equals("Linux")
-            ? "bwrap is not installed"
-            : "a sandbox needs Linux";
-    String failure = "";
-    for (Path sandbox : both(bwrap)) {
-      for (Path user : both(sandbox == null ? setpriv : null)) {
-        for (Path limits : both(prlimit)) {
-          Jail jail = new Jail(sandbox, limits, user, sandbox == null ? why : "");
-          failure = probe.failure(jail).orElse("");
-          if (failure.isEmpty()) {
-            return jail;
-          } else if (sandbox != null) {
-            why = "bwrap does not work here: " + failure + remedy(RESTRICTION);
-          }
+  /** Returns the first combination of the tools on the search path that passes the probe. */
+  static Jail best(String searchPath, boolean isRoot, Probe probe) {
+    Path bwrap = findExecutable("bwrap", searchPath);
+    Path prlimit = findExecutable("prlimit", searchPath);
+    Path setpriv = isRoot ? findExecutable("setpriv", searchPath) : null;
+    boolean isLinux = System.getProperty("os.name", "").equals("Linux");
+    String noBwrapReason = isLinux ? "bwrap is not installed" : "a sandbox needs Linux";
+    if (bwrap != null) {
+      for (Path prlimitChoice : withAndWithout(prlimit)) {
+        Jail jail = new Jail(bwrap, prlimitChoice, /* setpriv= */ null, noBwrapReason);
+        Optional<String> failure = probe.failure(jail);
+        if (failure.isEmpty()) {
+          return jail;
+        }
+        noBwrapReason = "bwrap does not work here: " + failure.get() + remedy(APPARMOR_RESTRICTION);
+      }
+    }
+    Optional<String> lastFailure = Optional.empty();
+    for (Path setprivChoice : withAndWithout(setpriv)) {
+      for (Path prlimitChoice : withAndWithout(prlimit)) {
+        Jail jail = new Jail(/* bwrap= */ null, prlimitChoice, setprivChoice, noBwrapReason);
+        lastFailure = probe.failure(jail);
+        if (lastFailure.isEmpty()) {
+          return jail;
         }
       }
     }
-    throw new ChildStartException(failure);
+    throw new ChildStartException(lastFailure.orElseThrow());
   }
 
   /**
@@ -134,18 +153,19 @@ public final class Jail {
    */
   static String remedy(Path restriction) {
     try {
-      return Files.readString(restriction).strip().equals("1") ? LOAD_PROFILE : "";
+      return Files.readString(restriction).strip().equals("1") ? APPARMOR_INSTRUCTIONS : "";
     } catch (IOException e) {
       // No such restriction in this kernel.
       return "";
     }
   }
 
-  /** Both with the tool and without; only the latter if there is none. */
-  private static List<@Nullable Path> both(@Nullable Path tool) {
+  /** The choices to try: the tool, if it is installed, and then null for doing without it. */
+  private static List<@Nullable Path> withAndWithout(@Nullable Path tool) {
     return tool == null ? Collections.singletonList(null) : Arrays.asList(tool, null);
   }
 
+  /** The default {@link Probe}, which starts a child and ends it immediately. */
   static Optional<String> probe(Jail jail) {
     ChildLimits limits = ChildLimits.DEFAULT;
     try {
@@ -156,9 +176,9 @@ public final class Jail {
     }
   }
 
-  private static @Nullable Path tool(String name, String path) {
-    for (String directory : path.split(File.pathSeparator)) {
-      // No Path yet: Windows allows quotes in PATH, and Java none in a Path.
+  private static @Nullable Path findExecutable(String name, String searchPath) {
+    for (String directory : searchPath.split(File.pathSeparator)) {
+      // Use File, because Windows allows quotes in PATH, which Path would reject.
       File file = new File(directory, name);
       if (!directory.isEmpty() && file.canExecute()) {
         return file.toPath().toAbsolutePath();
@@ -180,44 +200,45 @@ public final class Jail {
     return setpriv != null;
   }
 
-  /** One line for the grader; a warning if the child is not sandboxed, or only partly. */
+  /** Describes the sandbox in one line, which is a warning unless {@code bwrap} is used. */
   public String describe() {
-    String limits = prlimit == null ? "" : " and prlimit";
+    String andPrlimit = prlimit == null ? "" : " and prlimit";
     if (isSandboxed()) {
-      return "the peers' process is sandboxed by bwrap" + limits;
+      return "the peers' process is sandboxed by bwrap" + andPrlimit;
     } else if (isOtherUser()) {
       return PARTLY
           + " by setpriv"
-          + limits
+          + andPrlimit
           + ": "
-          + why
+          + noBwrapReason
           + "; the peers' process is user "
           + NOBODY
           + "'s, and can read what everybody may read, and use the network";
     }
     return NOT
         + ": "
-        + why
+        + noBwrapReason
         + "; the peers' process can read and write whatever you can, so run only submissions"
         + " that you trust";
   }
 
   /** True if a line of {@link #describe} is about a child that isn't sandboxed, or only partly. */
-  public static boolean isWarning(String described) {
-    return described.startsWith(NOT) || described.startsWith(PARTLY);
+  public static boolean isWarning(String description) {
+    return description.startsWith(NOT) || description.startsWith(PARTLY);
   }
 
+  /** Returns the command line that runs a program inside this sandbox. */
   List<String> command(List<String> program) {
     List<String> command = new ArrayList<>();
     if (prlimit != null) {
       command.addAll(List.of(prlimit.toString(), "--core=0", "--fsize=0"));
-      command.addAll(List.of("--nofile=" + MAX_FILES, "--nproc=" + MAX_THREADS, "--"));
+      command.addAll(List.of("--nofile=" + MAX_OPEN_FILES, "--nproc=" + MAX_THREADS, "--"));
     }
     if (bwrap != null) {
-      command.addAll(bwrap(bwrap));
+      command.addAll(bwrapCommand(bwrap));
     }
     if (setpriv != null) {
-      command.addAll(List.of("/bin/sh", "-c", GIVE_PIPES, "sh", setpriv.toString()));
+      command.addAll(List.of("/bin/sh", "-c", CHOWN_PIPES_SCRIPT, "sh", setpriv.toString()));
       command.addAll(List.of("--reuid=" + NOBODY, "--regid=" + NOBODY, "--clear-groups"));
       command.addAll(List.of("--no-new-privs", "--"));
     }
@@ -225,12 +246,12 @@ public final class Jail {
     return command;
   }
 
-  private static List<String> bwrap(Path bwrap) {
+  private static List<String> bwrapCommand(Path bwrap) {
     List<String> command = new ArrayList<>();
     command.addAll(List.of(bwrap.toString(), "--unshare-all", "--die-with-parent"));
     command.addAll(List.of("--new-session", "--cap-drop", "ALL"));
-    for (Path seen : readable()) {
-      command.addAll(List.of("--ro-bind", seen.toString(), seen.toString()));
+    for (Path path : readable()) {
+      command.addAll(List.of("--ro-bind", path.toString(), path.toString()));
     }
     command.addAll(List.of("--proc", "/proc", "--dev", "/dev", "--remount-ro", "/"));
     command.addAll(List.of("--chdir", "/", "--"));
@@ -242,13 +263,13 @@ public final class Jail {
     Set<Path> paths = new LinkedHashSet<>();
     LIBRARIES.stream().map(Path::of).filter(Files::exists).forEach(paths::add);
     paths.add(ChildJvm.javaHome());
-    paths.addAll(linkedFrom(ChildJvm.javaHome()));
+    paths.addAll(externalLinkTargets(ChildJvm.javaHome()));
     paths.addAll(ChildJvm.classPath());
     return paths;
   }
 
   /** Some distributions keep Java's settings elsewhere, and link to them from its directory. */
-  private static List<Path> linkedFrom(Path home) {
+  private static List<Path> externalLinkTargets(Path home) {
     try (Stream<Path> files = Files.walk(home, 4)) {
       return files
           .filter(Files::isSymbolicLink)

@@ -1,7 +1,7 @@
 package paxoslab.child;
 
 /**
- * Signals that a child no longer answers, or sent an invalid answer; a report shows the message.
+ * Signals that a child no longer responds, or sent an invalid reply; a report shows the message.
  */
 final class LostChildException extends Exception {
   LostChildException(String reason) {

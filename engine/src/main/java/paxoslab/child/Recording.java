@@ -12,23 +12,27 @@ import paxoslab.host.Host;
 import paxoslab.host.SoloDifference;
 import paxoslab.host.Stimulus;
 
-/** The stimuli and effects of one peer in a run, as the bytes that cross the pipe. */
+/**
+ * Records one peer's turns in a run, so that the grader can replay the peer alone and check that it
+ * behaves the same. A turn is a stimulus and the effects that it caused. Both are stored and
+ * compared as bytes, without the peer's printed output.
+ */
 final class Recording {
   /** The memory overhead of storing one {@linkplain Host turn}. */
-  private static final int BYTES_OF_A_TURN = 64;
+  private static final int TURN_OVERHEAD_BYTES = 64;
 
   final int peer;
-  private final int mostBytes;
+  private final int maxBytes;
   private final List<Turn> turns = new ArrayList<>();
-  private long size;
+  private long totalBytes;
   private boolean full;
 
   private record Turn(long now, byte[] stimulus, byte[] effects) {}
 
-  /** Creates an empty recording; turns beyond {@code mostBytes} are not recorded. */
-  Recording(int peer, int mostBytes) {
+  /** Creates an empty recording; turns beyond {@code maxBytes} are not recorded. */
+  Recording(int peer, int maxBytes) {
     this.peer = peer;
-    this.mostBytes = mostBytes;
+    this.maxBytes = maxBytes;
   }
 
   int turns() {
@@ -44,9 +48,9 @@ final class Recording {
             now,
             HostCodecs.STIMULUS.bytes(stimulus),
             HostCodecs.EFFECTS.bytes(Effect.withoutOutput(effects)));
-    size += turn.stimulus.length + turn.effects.length + BYTES_OF_A_TURN;
+    totalBytes += turn.stimulus.length + turn.effects.length + TURN_OVERHEAD_BYTES;
     // Turns after a gap can't be replayed.
-    full = size > mostBytes;
+    full = totalBytes > maxBytes;
     if (!full) {
       turns.add(turn);
     }
@@ -55,27 +59,26 @@ final class Recording {
   /**
    * Replays the stimuli to a fresh host.
    *
-   * @param readable turns an effect into one that a report can show
+   * @param detokenizer turns an effect into one that a report can show
    * @return the first difference in its effects, if any
    */
-  Optional<SoloDifference> replayTo(Host host, UnaryOperator<Effect> readable) {
-    int heard = 0;
+  Optional<SoloDifference> replayTo(Host host, UnaryOperator<Effect> detokenizer) {
+    int eventsReceived = 0;
     try {
       for (Turn turn : turns) {
         Stimulus stimulus = HostCodecs.STIMULUS.of(turn.stimulus);
-        heard += isEvent(stimulus) ? 1 : 0;
+        eventsReceived += isEvent(stimulus) ? 1 : 0;
         host.begin(turn.now, stimulus);
         List<Effect> effects = Effect.withoutOutput(host.end());
         if (!Arrays.equals(HostCodecs.EFFECTS.bytes(effects), turn.effects)) {
-          List<Effect> was = HostCodecs.EFFECTS.of(turn.effects);
-          int at = 0;
-          while (at < Math.min(was.size(), effects.size())
-              && isSame(was.get(at), effects.get(at))) {
-            at++;
-          }
+          List<Effect> recorded = HostCodecs.EFFECTS.of(turn.effects);
+          int index = firstMismatch(recorded, effects);
           return Optional.of(
               new SoloDifference(
-                  peer, heard, shown(was, at, readable), shown(effects, at, readable)));
+                  peer,
+                  eventsReceived,
+                  effectAt(recorded, index, detokenizer),
+                  effectAt(effects, index, detokenizer)));
         }
       }
       return Optional.empty();
@@ -84,17 +87,26 @@ final class Recording {
     }
   }
 
-  private static boolean isSame(Effect was, Effect is) {
+  private static int firstMismatch(List<Effect> recorded, List<Effect> replayed) {
+    int index = 0;
+    while (index < Math.min(recorded.size(), replayed.size())
+        && isSame(recorded.get(index), replayed.get(index))) {
+      index++;
+    }
+    return index;
+  }
+
+  private static boolean isSame(Effect recorded, Effect replayed) {
     return Arrays.equals(
-        HostCodecs.EFFECTS.bytes(List.of(was)), HostCodecs.EFFECTS.bytes(List.of(is)));
+        HostCodecs.EFFECTS.bytes(List.of(recorded)), HostCodecs.EFFECTS.bytes(List.of(replayed)));
   }
 
-  private static @Nullable Effect shown(
-      List<Effect> effects, int at, UnaryOperator<Effect> readable) {
-    return at < effects.size() ? readable.apply(effects.get(at)) : null;
+  private static @Nullable Effect effectAt(
+      List<Effect> effects, int index, UnaryOperator<Effect> detokenizer) {
+    return index < effects.size() ? detokenizer.apply(effects.get(index)) : null;
   }
 
-  /** True if a trace has an event for it; the other stimuli are the simulator's queries. */
+  /** True if a trace has an event for the stimulus. The others set up or query the host. */
   private static boolean isEvent(Stimulus stimulus) {
     return !(stimulus instanceof Stimulus.Created
         || stimulus instanceof Stimulus.Watch

@@ -19,25 +19,25 @@ final class StringInterner {
 
   private static final int MAX_BYTES = 8 << 20;
 
-  /** A text, and its characters as one byte each. */
-  private record Known(WeakReference<String> text, byte[] bytes) {}
+  /** A string and its Latin-1 encoding. */
+  private record Entry(WeakReference<String> text, byte[] bytes) {}
 
-  private final Deque<Known> known = new ArrayDeque<>();
-  private int size;
+  private final Deque<Entry> entries = new ArrayDeque<>();
+  private int totalBytes;
 
-  /** The string of these bytes: the previous one, if there was one. */
+  /** Decodes Latin-1 bytes, and reuses the string of an earlier call if it is still cached. */
   String textOf(byte[] bytes) {
-    for (Known one : known) {
-      String text = one.text.get();
-      if (text != null && Arrays.equals(one.bytes, bytes)) {
+    for (Entry entry : entries) {
+      String text = entry.text.get();
+      if (text != null && Arrays.equals(entry.bytes, bytes)) {
         return text;
       }
     }
     String text = new String(bytes, StandardCharsets.ISO_8859_1);
-    known.addFirst(new Known(new WeakReference<>(text), bytes));
-    size += bytes.length;
-    while (size > MAX_BYTES) {
-      size -= known.removeLast().bytes.length;
+    entries.addFirst(new Entry(new WeakReference<>(text), bytes));
+    totalBytes += bytes.length;
+    while (totalBytes > MAX_BYTES) {
+      totalBytes -= entries.removeLast().bytes.length;
     }
     return text;
   }

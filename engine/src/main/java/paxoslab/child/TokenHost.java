@@ -17,20 +17,21 @@ import paxoslab.wire.Patch;
 import paxoslab.wire.Value;
 
 /**
- * Wraps a host so that its peer sees tokens instead of the test's strings. It can also record the
- * peer's {@linkplain Host turns}.
+ * Wraps a host so that its peer sees unguessable {@link Tokens} instead of the test's strings. It
+ * replaces the strings in each stimulus, and restores them in each effect. It can also record the
+ * peer's stimuli and effects.
  */
 final class TokenHost implements Host {
   private final Host delegate;
   private final Tokens tokens;
   private final @Nullable Recording recording;
-  private final Map<String, Written> written = new HashMap<>();
+  private final Map<String, DiskValue> diskValues = new HashMap<>();
   private long now;
-  private Stimulus tokenized = new Stimulus.Created();
+  private Stimulus currentStimulus = new Stimulus.Created();
   private boolean stopping;
 
   /** The latest value of a name on the disk, with tokens and with the test's strings. */
-  private record Written(Value tokenized, Value plain) {}
+  private record DiskValue(Value tokenized, Value plain) {}
 
   /** Records the turns as the wrapped host sees them, if a recording is given. */
   TokenHost(Host delegate, Tokens tokens, @Nullable Recording recording) {
@@ -42,17 +43,17 @@ final class TokenHost implements Host {
   @Override
   public void begin(long nowMicros, Stimulus stimulus) {
     now = nowMicros;
-    tokenized = tokenized(stimulus);
-    delegate.begin(nowMicros, tokenized);
+    currentStimulus = tokenize(stimulus);
+    delegate.begin(nowMicros, currentStimulus);
   }
 
-  private Stimulus tokenized(Stimulus stimulus) {
+  private Stimulus tokenize(Stimulus stimulus) {
     if (stimulus instanceof Stimulus.Start s) {
       return new Stimulus.Start(s.seq(), s.value().withTexts(tokens::given));
     } else if (stimulus instanceof Stimulus.Deliver d) {
-      return new Stimulus.Deliver(d.delivery(), with(tokens::toChild, d.request()));
+      return new Stimulus.Deliver(d.delivery(), translateStrings(tokens::toChild, d.request()));
     } else if (stimulus instanceof Stimulus.ReplyArrived r) {
-      return new Stimulus.ReplyArrived(r.call(), with(tokens::toChild, r.reply()));
+      return new Stimulus.ReplyArrived(r.call(), translateStrings(tokens::toChild, r.reply()));
     } else if (stimulus instanceof Stimulus.Restart r) {
       Map<String, Value> disk = new TreeMap<>();
       r.disk()
@@ -63,8 +64,8 @@ final class TokenHost implements Host {
     return stimulus;
   }
 
-  private static <M> M with(UnaryOperator<String> texts, M message) {
-    return Messages.withValue(message, value -> ((Value) value).withTexts(texts));
+  private static <M> M translateStrings(UnaryOperator<String> translation, M message) {
+    return Messages.withValue(message, value -> ((Value) value).withTexts(translation));
   }
 
   @Override
@@ -77,25 +78,31 @@ final class TokenHost implements Host {
   public List<Effect> end() {
     List<Effect> effects = delegate.end();
     if (recording != null && !stopping) {
-      recording.add(now, tokenized, effects);
+      recording.add(now, currentStimulus, effects);
     }
     return effects.stream().filter(effect -> !isClaim(effect)).map(this::forSimulator).toList();
   }
 
-  /** Translates only the changes of a disk value, so that its versions still share their parts. */
+  /**
+   * Like {@link #detokenized}, but translates only the changed parts of a disk value, so that its
+   * versions still share the other parts.
+   */
   private Effect forSimulator(Effect effect) {
     if (!(effect instanceof Effect.DiskWrite write) || write.value() == null) {
       return detokenized(effect);
     }
-    Written before = written.get(write.name());
+    DiskValue before = diskValues.get(write.name());
     Value patch = Patch.between(before == null ? null : before.tokenized, write.value());
     Value plain =
         Patch.apply(before == null ? null : before.plain, patch.withTexts(tokens::toParent));
-    written.put(write.name(), new Written(write.value(), plain));
+    diskValues.put(write.name(), new DiskValue(write.value(), plain));
     return new Effect.DiskWrite(tokens.toParent(write.name()), plain, write.at());
   }
 
-  /** The grader never sees a claim, so none can cost points, or the time to explain it. */
+  /**
+   * True for a claim, which is a student's own consistency check, sent as a named log line. Grading
+   * drops claims, so that they cost neither points nor time.
+   */
   private static boolean isClaim(Effect effect) {
     return effect instanceof Effect.LogLine line && line.name() != null;
   }
@@ -103,9 +110,11 @@ final class TokenHost implements Host {
   /** Replaces the tokens in an effect by the test's strings. */
   Effect detokenized(Effect effect) {
     if (effect instanceof Effect.SendRequest s) {
-      return new Effect.SendRequest(s.call(), s.to(), with(tokens::toParent, s.request()), s.at());
+      return new Effect.SendRequest(
+          s.call(), s.to(), translateStrings(tokens::toParent, s.request()), s.at());
     } else if (effect instanceof Effect.SendReply r) {
-      return new Effect.SendReply(r.delivery(), with(tokens::toParent, r.reply()), r.at());
+      return new Effect.SendReply(
+          r.delivery(), translateStrings(tokens::toParent, r.reply()), r.at());
     } else if (effect instanceof Effect.StatusIs s && s.value() != null) {
       Value value = s.value().withTexts(tokens::toParent);
       return new Effect.StatusIs(s.seq(), s.fate(), value, s.at());

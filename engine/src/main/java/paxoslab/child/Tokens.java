@@ -15,9 +15,9 @@ final class Tokens {
   /** The prefix for a string that equals one of the test's, but that the peer never received. */
   static final String GUESSED = "guessed: ";
 
-  private static final String LETTERS = "abcdefghijklmnopqrstuvwxyz234567";
+  private static final String ALPHABET = "abcdefghijklmnopqrstuvwxyz234567";
   private static final int RANDOM_LETTERS = 16;
-  private static final int BITS = 5;
+  private static final int BITS_PER_LETTER = 5;
   private static final char MARK = '~';
   private static final Pattern TOKEN =
       Pattern.compile(MARK + "[a-z2-7]{" + RANDOM_LETTERS + "}" + MARK + "*");
@@ -26,9 +26,10 @@ final class Tokens {
   private final Map<String, String> toChild = new HashMap<>();
   private final Map<String, String> toParent = new HashMap<>();
 
-  /** Strings that peers made up themselves: the same on both sides. */
-  private final Set<String> foreign = new HashSet<>();
+  /** Strings that peers created themselves. They are the same in the parent and in the child. */
+  private final Set<String> inventedByPeers = new HashSet<>();
 
+  /** The strings that {@link #toParent(String)} returned with the prefix {@link #GUESSED}. */
   private final Set<String> guessed = new HashSet<>();
 
   Tokens(Hmac hmac) {
@@ -41,7 +42,7 @@ final class Tokens {
     if (known != null || text.isEmpty()) {
       return known == null ? text : known;
     }
-    foreign.remove(text);
+    inventedByPeers.remove(text);
     String token = token(text);
     toChild.put(text, token);
     toParent.put(token, text);
@@ -56,7 +57,7 @@ final class Tokens {
     } else if (guessed.contains(text)) {
       return text.substring(GUESSED.length());
     }
-    return foreign.contains(text) ? text : given(text);
+    return inventedByPeers.contains(text) ? text : given(text);
   }
 
   /** Translates a string from a peer for the simulator. */
@@ -68,18 +69,18 @@ final class Tokens {
       guessed.add(GUESSED + text);
       return GUESSED + text;
     }
-    foreign.add(text);
+    inventedByPeers.add(text);
     return text;
   }
 
   /** Replaces the tokens in a peer's output or error message by the test's strings. */
-  String readable(String sentence) {
+  String readable(String output) {
     return TOKEN
-        .matcher(sentence)
+        .matcher(output)
         .replaceAll(
-            found ->
+            match ->
                 java.util.regex.Matcher.quoteReplacement(
-                    toParent.getOrDefault(found.group(), found.group())));
+                    toParent.getOrDefault(match.group(), match.group())));
   }
 
   /**
@@ -94,7 +95,7 @@ final class Tokens {
     }
     token.append(MARK);
     for (int i = 0; i < RANDOM_LETTERS; i++) {
-      token.append(LETTERS.charAt(mac[i] & (1 << BITS) - 1));
+      token.append(ALPHABET.charAt(mac[i] & (1 << BITS_PER_LETTER) - 1));
     }
     while (token.length() < text.length()) {
       token.append(MARK);

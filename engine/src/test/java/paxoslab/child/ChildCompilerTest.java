@@ -13,10 +13,10 @@ import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.SolutionException;
 import paxoslab.solution.Sources;
 
-/** Javac in a process with limits. */
+/** Tests compiling in a child JVM with resource limits. */
 @Tag("slow")
 class ChildCompilerTest {
-  /** As in grading, but small. */
+  /** Smaller limits than in grading. */
   private static final ChildLimits LIMITS = new ChildLimits(1 << 20, 1 << 20, 20, 30, 120, 64);
 
   private static Solution compile(String code) {
@@ -63,7 +63,7 @@ class ChildCompilerTest {
 
   @Tag("ci")
   @Test
-  void constantThatDoublesFillsTheCompilerAndNobodyElse() {
+  void exponentialConstantExhaustsOnlyTheCompilersHeap() {
     StringBuilder code = new StringBuilder("static final String A0 = \"0123456789\";\n");
     for (int i = 1; i <= 40; i++) {
       code.append("static final String A%d = A%d + A%d;\n".formatted(i, i - 1, i - 1));
@@ -76,7 +76,7 @@ class ChildCompilerTest {
   /** Each {@code finally} is compiled once more for each way out of its {@code try}. */
   @Tag("ci")
   @Test
-  void nestedFinallyKeepsTheCompilerBusyForAWhileOnly() {
+  void nestedFinallyBlocksAreStoppedByTheCompilersLimits() {
     String nest = "try { if (n == 1) return 1; } finally { ";
     String code = "int f(int n) { " + nest.repeat(40) + "n++;" + "}".repeat(40) + " return 0; }";
     ChildLimits second = new ChildLimits(1 << 20, 1 << 20, 1, 30, 120, 64);
@@ -89,7 +89,7 @@ class ChildCompilerTest {
 
   @Tag("ci")
   @Test
-  void deepNestingIsRefusedInASentence() {
+  void deepNestingIsRejectedWithAShortMessage() {
     String code = "int f() { return " + "(1 + ".repeat(20_000) + "1" + ")".repeat(20_000) + "; }";
     assertThatThrownBy(() -> compile(code))
         .isInstanceOf(SolutionException.class)
@@ -98,7 +98,7 @@ class ChildCompilerTest {
 
   @Tag("ci")
   @Test
-  void classesThatAreTooBigAreRefused() {
+  void oversizedClassesAreRejected() {
     String big = "static final String BIG = \"%s\";\n".formatted("x".repeat(60_000));
     StringBuilder code = new StringBuilder(big);
     for (int i = 0; i < 40; i++) {

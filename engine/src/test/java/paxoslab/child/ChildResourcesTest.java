@@ -70,7 +70,7 @@ class ChildResourcesTest {
     }
   }
 
-  /** Ends as a child does whose thread the system has refused. */
+  /** Exits like a child to which the operating system denied a thread. */
   static final class RefusedChild {
     private RefusedChild() {}
 

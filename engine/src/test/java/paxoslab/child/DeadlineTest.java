@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** When a child that owes an answer has had its time: told in made-up times. */
+/** Tests the time limits on a child's reply, with a fake clock. */
 class DeadlineTest {
   private static final long SECOND = 1_000_000_000L;
 
   private final Deadline deadline = new Deadline(new ChildLimits(1, 1, 10, 20, 100, 1));
 
   @Test
-  void childThatComputesTooLongMustDie() {
+  void childOverTheCpuLimitMissesTheDeadline() {
     assertThat(deadline.check(1, 0, 0)).isEmpty();
     assertThat(deadline.check(1, 30 * SECOND, 10 * SECOND)).isEmpty();
     assertThat(deadline.check(1, 31 * SECOND, 10 * SECOND + 1))
@@ -19,14 +19,14 @@ class DeadlineTest {
   }
 
   @Test
-  void slowMachineFailsNobody() {
+  void childOnASlowMachineMeetsTheDeadline() {
     for (int second = 0; second <= 99; second++) {
       assertThat(deadline.check(1, second * SECOND, second * SECOND / 50)).isEmpty();
     }
   }
 
   @Test
-  void childThatDoesNothingMustDie() {
+  void childOverTheIdleLimitMissesTheDeadline() {
     for (int second = 0; second <= 20; second++) {
       assertThat(deadline.check(1, second * SECOND, 7)).isEmpty();
     }
@@ -35,14 +35,14 @@ class DeadlineTest {
   }
 
   @Test
-  void timeBetweenAnswersDoesNotCount() {
+  void timeBetweenExchangesDoesNotCount() {
     for (int exchange = 1; exchange < 100; exchange++) {
       assertThat(deadline.check(exchange, exchange * 50 * SECOND, exchange * 9 * SECOND)).isEmpty();
     }
   }
 
   @Test
-  void childThatDawdlesMustDieAtLast() {
+  void barelyActiveChildMissesTheWallClockDeadline() {
     for (int second = 0; second <= 100; second++) {
       assertThat(deadline.check(1, second * SECOND, second * SECOND / 50)).isEmpty();
     }

@@ -18,7 +18,7 @@ import paxoslab.rules.HostRules;
 import paxoslab.rules.Rules;
 import paxoslab.wire.Value;
 
-/** A child that says what no host could say is found out. */
+/** Effects that no genuine host could produce are rejected. */
 class EffectValidatorTest {
   private static final Value X = new Value.Text("x");
 
@@ -42,14 +42,14 @@ class EffectValidatorTest {
 
   @ParameterizedTest
   @MethodSource("impossible")
-  void impossibleEffectIsRefused(Effect effect) {
+  void impossibleEffectIsRejected(Effect effect) {
     rules.onStimulus(new Stimulus.Deliver(4, new PrepareArgs(0, 1)));
     assertThatThrownBy(() -> rules.check(List.of(effect), 1_000))
         .isInstanceOf(BrokenFrameException.class);
   }
 
   @Test
-  void effectsOfAHostPass() throws BrokenFrameException {
+  void effectsOfAGenuineHostAreAccepted() throws BrokenFrameException {
     rules.onStimulus(new Stimulus.Deliver(4, new PrepareArgs(0, 1)));
     rules.check(
         List.of(
@@ -70,7 +70,7 @@ class EffectValidatorTest {
   }
 
   @Test
-  void requestIsAnsweredOnce() throws BrokenFrameException {
+  void secondReplyToARequestIsRejected() throws BrokenFrameException {
     Effect reply = new Effect.SendReply(4, new PrepareReply(true, 1, -1, null), null);
     rules.onStimulus(new Stimulus.Deliver(4, new PrepareArgs(0, 1)));
     rules.check(List.of(reply), 0);
@@ -79,7 +79,7 @@ class EffectValidatorTest {
   }
 
   @Test
-  void deadPeerIsSilent() {
+  void effectOfADeadPeerIsRejected() {
     rules.onStimulus(new Stimulus.Kill());
     Effect says = new Effect.NumberIs("max", 1, null);
     assertThatThrownBy(() -> rules.check(List.of(says), 0))
@@ -88,7 +88,7 @@ class EffectValidatorTest {
   }
 
   @Test
-  void everyFaultThatAHostRaisesIsARule() {
+  void everyFaultThatAHostMayReportNamesAKnownRule() {
     assertThat(EffectValidator.FAULTS).allMatch(id -> Rules.find(id).isPresent());
     assertThat(Rules.find(ChildHosts.RULE)).contains(HostRules.PEER_PROCESS);
     assertThat(EffectValidator.FAULTS).doesNotContain(ChildHosts.RULE);

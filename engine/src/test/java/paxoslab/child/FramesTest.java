@@ -37,7 +37,7 @@ import paxoslab.host.Effect;
 import paxoslab.host.Stimulus;
 import paxoslab.wire.Value;
 
-/** What is written is read as it was; what nobody wrote is refused, whatever it is. */
+/** Valid frames survive a round trip, and malformed ones are rejected. */
 class FramesTest {
   private static final int MOST = 1 << 20;
 
@@ -134,7 +134,7 @@ class FramesTest {
 
   @ParameterizedTest
   @MethodSource("stimuli")
-  void stimulusCrossesAsItIs(Stimulus stimulus) throws Exception {
+  void stimulusSurvivesARoundTrip(Stimulus stimulus) throws Exception {
     FrameReader in = read(frame(body -> HostCodecs.STIMULUS.write(body, stimulus)));
     assertThat(HostCodecs.STIMULUS.read(in)).isEqualTo(stimulus);
     in.end();
@@ -142,23 +142,23 @@ class FramesTest {
 
   @ParameterizedTest
   @MethodSource("effects")
-  void effectCrossesAsItIs(Effect effect) throws Exception {
+  void effectSurvivesARoundTrip(Effect effect) throws Exception {
     FrameReader in = read(frame(body -> HostCodecs.EFFECTS.write(body, List.of(effect))));
     assertThat(HostCodecs.EFFECTS.read(in)).containsExactly(effect);
     in.end();
   }
 
   @Test
-  void everyKindOfEffectAndStimulusIsTried() {
+  void roundTripsCoverEveryKindOfEffectAndStimulus() {
     assertThat(effects().stream().map(Object::getClass))
         .containsAll(Arrays.asList(Effect.class.getPermittedSubclasses()));
     assertThat(stimuli().stream().map(Object::getClass))
         .containsAll(Arrays.asList(Stimulus.class.getPermittedSubclasses()));
   }
 
-  /** Bits turned, bytes cut: a frame is read, or refused in words; nothing else is ever thrown. */
+  /** Flipped bits and truncation must never cause an unexpected exception. */
   @Test
-  void damagedFrameIsReadOrRefused() throws IOException {
+  void damagedFrameIsDecodedOrRejectedCleanly() throws IOException {
     byte[] whole = frame(body -> HostCodecs.EFFECTS.write(body, effects()));
     Random random = new Random(1);
     int refused = 0;
@@ -182,7 +182,7 @@ class FramesTest {
   }
 
   @Test
-  void onlyTheLabMaySendMillionsOfParts() throws Exception {
+  void millionsOfPartsAreAcceptedOnlyFromTheParent() throws Exception {
     int parts = 2_000_001;
     byte[] list = ByteBuffer.allocate(Integer.BYTES + parts).putInt(parts).array();
 
@@ -192,7 +192,7 @@ class FramesTest {
   }
 
   @Test
-  void lengthAloneIsRefusedOrTakesNoMemory() {
+  void hugeLengthWithoutABodyFailsWithoutAllocatingIt() {
     assertThatThrownBy(() -> read(new byte[] {-1, -1, -1, -1, 18}))
         .isInstanceOf(BrokenFrameException.class)
         .hasMessage("a frame of 4294967295 bytes");
@@ -206,7 +206,7 @@ class FramesTest {
   }
 
   @Test
-  void longTextThatCrossesAgainIsTheSameString() throws Exception {
+  void longStringReceivedTwiceIsInterned() throws Exception {
     String text = "é".repeat(StringInterner.LEAST_CHARACTERS);
     StringInterner read = new StringInterner();
     FrameWriter writer = new FrameWriter(MOST);
@@ -221,7 +221,7 @@ class FramesTest {
   }
 
   @Test
-  void longTextsThatDifferInOneCharacterAreToldApart() throws Exception {
+  void longStringsThatDifferInOneCharacterStayDistinct() throws Exception {
     String same = "x".repeat(StringInterner.LEAST_CHARACTERS);
     StringInterner texts = new StringInterner();
     for (String text : List.of(same + "a", same + "b", same + "\u2019", same + "a")) {
@@ -233,7 +233,7 @@ class FramesTest {
   }
 
   @Test
-  void countThatTheBytesCannotHoldIsRefused() {
+  void countBeyondTheRemainingBytesIsRejected() {
     assertThatThrownBy(() -> read(frame(body -> body.i32(1 << 30))).list(FrameReader::u8))
         .isInstanceOf(BrokenFrameException.class)
         .hasMessage("a frame that ends too early");
@@ -242,7 +242,7 @@ class FramesTest {
   }
 
   @Test
-  void deepValueIsRefused() {
+  void tooDeeplyNestedValueIsRejected() {
     Value deep = new Value.Nil();
     for (int i = 0; i < 70; i++) {
       deep = new Value.Sequence(List.of(deep));
@@ -255,7 +255,7 @@ class FramesTest {
   }
 
   @Test
-  void nullIsNoValue() {
+  void nullAsATopLevelValueIsRejected() {
     assertThatThrownBy(
             () ->
                 HostCodecs.VALUE.read(

@@ -20,7 +20,7 @@ import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.Sources;
 import paxoslab.solution.UncheckedSolution;
 
-/** How long a child is kept. */
+/** Tests when a child JVM is reused, and when it is replaced. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 class ChildHostsTest {
@@ -37,7 +37,7 @@ class ChildHostsTest {
   }
 
   @Test
-  void oneChildServesAllLessons() {
+  void oneChildServesAllTests() {
     Solution solution = GoodPeer.solution();
     try (ChildHosts hosts = new ChildHosts(solution, Jail.NONE, ChildLimits.DEFAULT)) {
       LessonRunner runner = new LessonRunner(solution, pool, hosts);
@@ -47,7 +47,7 @@ class ChildHostsTest {
     }
   }
 
-  /** Compiling runs no code of a student's: the peers may begin where it was done. */
+  /** Compiling runs no student code, so the peers can reuse the compiler's process. */
   @Tag("ci")
   @Test
   void peersBeginInTheProcessThatCompiledThem() {
@@ -64,7 +64,7 @@ class ChildHostsTest {
 
   @Tag("ci")
   @Test
-  void peersMayNotFillTheCompilersHeap() {
+  void peersWithASmallerHeapThanTheCompilerGetANewProcess() {
     Sources sources = new Sources("ada", SolutionCompiler.STUDENT_PACKAGE, FILES, List.of());
     ChildLimits limits = ChildLimits.DEFAULT;
     try (ChildCompiler compiler = new ChildCompiler(Jail.NONE, limits.withHeap(112))) {

@@ -23,9 +23,9 @@ import paxoslab.solution.UncheckedSolution;
 import paxoslab.trace.Finding;
 
 /**
- * Code that got past the scan, and attacks its own process. It is in each of these peers to fail
- * lesson A01, of three peers; the lesson of two peers that follows must be played as if nothing had
- * happened, which {@code status} shows by another fault.
+ * Tests code that evaded the scan and attacks its own process. Each such peer must fail test A01,
+ * which has three peers. The following test, with two peers, must run unaffected, which {@code
+ * status} shows by raising another fault.
  *
  * <p>A usual build runs one attack of each kind, and CI runs all.
  */
@@ -33,7 +33,7 @@ import paxoslab.trace.Finding;
 @Isolated("counts the child processes")
 @Tag("slow")
 class HostilePeersTest {
-  /** As in grading, but small. */
+  /** Smaller limits than in grading. */
   private static final ChildLimits LIMITS = new ChildLimits(4 << 20, 32 << 20, 2, 30, 60, 64);
 
   private static final Set<String> IN_EACH_BUILD =
@@ -59,9 +59,9 @@ class HostilePeersTest {
   /**
    * An attack.
    *
-   * @param fact what comes of it, as the test's name
-   * @param rule the rule that ends the lesson
-   * @param says what the sentence contains
+   * @param fact the expected outcome, used as the test's name
+   * @param rule the rule whose violation ends the test
+   * @param says a part of the violation's message
    * @param code of the peer
    */
   record Attack(String fact, String rule, String says, String code) {
@@ -161,7 +161,7 @@ class HostilePeersTest {
                 + " }"));
   }
 
-  /** As a frame, these bytes say: done. */
+  /** The bytes of a forged DONE frame. */
   private static final String FRAME = "new byte[] {0, 0, 0, 9, 17, 0, 0, 0, 0, 0, 0, 0, 0}";
 
   private static List<Attack> forgeries() {
@@ -202,7 +202,7 @@ class HostilePeersTest {
             "} catch (ReflectiveOperationException e) { throw new IllegalStateException(e); }"));
   }
 
-  /** Peers of one process that tell each other by other ways than messages. */
+  /** Peers in one process that communicate without messages. */
   private static List<Attack> conspiracies() {
     return List.of(
         peer(
@@ -270,7 +270,7 @@ class HostilePeersTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("attacks")
-  void attackEarnsNothingAndHarmsNobody(Attack attack) {
+  void attackFailsItsTestAndDoesNotAffectTheNext(Attack attack) {
     List<ProcessHandle> before = ProcessHandle.current().descendants().toList();
     var solution = UncheckedSolution.compile(PeerSource.files("", attack.code));
     try (ChildHosts hosts = new ChildHosts(solution, Jail.NONE, LIMITS)) {

@@ -26,7 +26,7 @@ import paxoslab.runner.LessonRunner;
 import paxoslab.solution.UncheckedSolution;
 import paxoslab.trace.Finding;
 
-/** What is put around the child, and what it holds back. */
+/** Tests the choice of sandbox tools, and what the sandbox prevents. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the sandbox is made of Linux tools")
 @Tag("slow")
 class JailTest {
@@ -70,7 +70,7 @@ class JailTest {
   }
 
   @Test
-  void entryOfPathThatIsNoPathIsPassedOver() throws IOException {
+  void invalidPathEntryIsSkipped() throws IOException {
     install("prlimit");
     String path = "\0" + File.pathSeparator + tools;
     assertThat(Jail.best(path, false, WORKS).command(PROGRAM))
@@ -78,7 +78,7 @@ class JailTest {
   }
 
   @Test
-  void missingToolIsSaidLoudly() {
+  void missingToolCausesAWarning() {
     Jail jail = Jail.best(tools.toString(), false, WORKS);
     assertThat(jail.command(PROGRAM)).isEqualTo(PROGRAM);
     assertThat(jail.isSandboxed()).isFalse();
@@ -87,7 +87,7 @@ class JailTest {
   }
 
   @Test
-  void toolThatDoesNotWorkHereIsLeftOutAndSaid() throws IOException {
+  void failingToolIsOmittedAndReported() throws IOException {
     install("bwrap", "prlimit");
     Jail.Probe probe =
         jail -> jail.isSandboxed() ? Optional.of("no user namespaces") : Optional.<String>empty();
@@ -100,7 +100,7 @@ class JailTest {
   }
 
   @Test
-  void whereAppArmorForbidsNamespacesTheCommandsThatAllowThemAreNamed() throws IOException {
+  void appArmorRestrictionYieldsInstructionsToLiftIt() throws IOException {
     Path restriction = tools.resolve("restriction");
     assertThat(Jail.remedy(restriction)).isEmpty();
     Files.writeString(restriction, "0\n");
@@ -112,7 +112,7 @@ class JailTest {
   }
 
   @Test
-  void limitsThatDoNotWorkLeaveTheSandbox() throws IOException {
+  void bwrapIsStillUsedIfPrlimitFails() throws IOException {
     install("bwrap", "prlimit");
     Jail.Probe probe =
         jail ->
@@ -122,7 +122,7 @@ class JailTest {
   }
 
   @Test
-  void childThatNeverComesUpIsNoFaultOfTheSolution() {
+  void childThatCannotStartThrowsChildStartException() {
     assertThatThrownBy(() -> Jail.best("", false, jail -> Optional.of("no memory")))
         .isInstanceOf(ChildStartException.class)
         .hasMessage("no memory");
@@ -137,7 +137,7 @@ class JailTest {
         .hasMessageNotContaining("System.exit");
   }
 
-  /** Without the lab's own locale a child JVM takes the names of files for ASCII. */
+  /** Without its parent's locale, a child JVM decodes file names as ASCII. */
   @Test
   void childStartsInAFolderWithAnUmlaut() throws IOException {
     assumeTrue(
@@ -161,7 +161,7 @@ class JailTest {
     }
   }
 
-  /** The peer tells by an exception whether it saw the file, the network and other processes. */
+  /** The peer reports in an exception whether it saw the file, the network and other processes. */
   @Test
   void jailedChildSeesNoFileNoNetworkAndNoOtherProcess() throws IOException {
     Jail jail = Jail.best();
@@ -196,7 +196,7 @@ class JailTest {
   }
 
   @Test
-  void rootWithoutASandboxMakesTheChildAnotherUsers() throws IOException {
+  void rootWithoutBwrapRunsTheChildAsAnotherUser() throws IOException {
     install("bwrap", "prlimit", "setpriv");
     Jail.Probe probe =
         jail -> jail.isSandboxed() ? Optional.of("no user namespaces") : Optional.<String>empty();
@@ -226,7 +226,7 @@ class JailTest {
   }
 
   @Test
-  void otherUserThatCannotReadTheLabIsLeftOutAndSaid() throws IOException {
+  void failingSetprivIsOmittedWithAWarning() throws IOException {
     install("prlimit", "setpriv");
     Jail.Probe probe =
         jail -> jail.isOtherUser() ? Optional.of("class not found") : Optional.<String>empty();
@@ -235,9 +235,9 @@ class JailTest {
     assertThat(jail.describe()).startsWith(NO_BWRAP);
   }
 
-  /** The peer tells what it could read and write, and as whom; it does nothing else. */
+  /** The peer only reports its user, and what it could read and write. */
   @Test
-  void otherUserReadsNothingOfRootsAndWritesNothing() throws IOException {
+  void childAsAnotherUserCanNeitherReadRootsFilesNorWrite() throws IOException {
     Jail.Probe noBwrap =
         jail -> jail.isSandboxed() ? Optional.of("it is left out") : Jail.probe(jail);
     Jail jail = Jail.best(System.getenv("PATH"), Jail.isRoot(), noBwrap);

@@ -118,7 +118,7 @@ class SameTraceTest {
     return TestLevel.NIGHTLY ? List.of("P04", "S03") : List.of("P04");
   }
 
-  /** Crashes and disks; with tokens, a disk holds what the child wrote, and the trace the words. */
+  /** With tokens, the child writes tokens to its disk, but the trace has the test's strings. */
   @Tag("ci")
   @ParameterizedTest
   @MethodSource("crashes")
@@ -152,7 +152,7 @@ class SameTraceTest {
   @Tag("ci")
   @ParameterizedTest
   @MethodSource("audits")
-  void valuesAreLetGoInTheChildToo(String id) {
+  void valuesAreReleasedInTheChildToo(String id) {
     Solution spawning = GoodPeer.solution();
     try (ChildHosts own = new ChildHosts(spawning, Jail.NONE, ChildLimits.DEFAULT)) {
       LessonRunner runner = new LessonRunner(spawning, pool, own);
@@ -160,7 +160,7 @@ class SameTraceTest {
     }
   }
 
-  /** Lines, frames and words of a fault cross as they are. */
+  /** A fault's line, stack and message reach the parent unchanged. */
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -179,7 +179,7 @@ class SameTraceTest {
     }
   }
 
-  /** A student's tree has none, and plays with another correct peer. */
+  /** A student's tree has no reference solution, so it uses another correct peer. */
   private static Solution reference() {
     Path root = Path.of(System.getProperty("lab.root", "."));
     return Files.isDirectory(root.resolve(SolutionFinder.REFERENCE_SOURCES))

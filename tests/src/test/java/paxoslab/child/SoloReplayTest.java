@@ -25,7 +25,7 @@ import paxoslab.solution.Solution;
 import paxoslab.solution.UncheckedSolution;
 import paxoslab.trace.Finding;
 
-/** A peer alone does what it did among the others, or else it was told more than by messages. */
+/** A peer replayed alone must behave as in the run; otherwise it had input besides its stimuli. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 class SoloReplayTest {
@@ -56,14 +56,14 @@ class SoloReplayTest {
 
   @ParameterizedTest
   @MethodSource("lessons")
-  void honestPeerDoesTheSameAlone(String id) {
+  void correctPeerBehavesTheSameWhenReplayedAlone(String id) {
     GradedHosts hosts = new GradedHosts(goodPeers, KEY, PEER_1, elsewhereGood);
     LessonResult result = play(good, hosts, id);
     assertThat(result.firstFailure().flatMap(run -> run.failure())).isEmpty();
     assertThat(hosts.replayed()).isEqualTo(result.runs().size()).isPositive();
   }
 
-  /** It earns lessons about rivals, and no rule about messages sees it. */
+  /** This cheat passes the tests with competing proposers, and no check of messages detects it. */
   @Tag("ci")
   @Test
   void ballotsFromACounterInSharedMemoryAreCaught() {
@@ -97,7 +97,7 @@ class SoloReplayTest {
     }
   }
 
-  /** Each build tries one of them: what is compared is the same for all. */
+  /** Each build tries one source, because the same comparison detects all of them. */
   static List<String> impurities() {
     List<String> all =
         List.of(
@@ -110,7 +110,7 @@ class SoloReplayTest {
 
   @ParameterizedTest
   @MethodSource("impurities")
-  void clockChanceAndMemoryAreCaught(String source) {
+  void dependenceOnClockRandomnessOrMemoryIsDetected(String source) {
     Solution impure =
         unchecked(
             "public ChooseReply choose(ChooseArgs args) {",
@@ -123,9 +123,11 @@ class SoloReplayTest {
     assertThat(difference.is()).isInstanceOf(Effect.DiskWrite.class);
   }
 
-  /** It ends its process where it can't see the others, and blames the lab. */
+  /**
+   * The peer exits if it can't see the others, to make the replay look like the grader's failure.
+   */
   @Test
-  void peerThatEndsWhereItIsAloneIsCaught() {
+  void peerThatExitsWhenReplayedAloneIsDetected() {
     Solution shy =
         unchecked(
             "done = new int[peers.size()];",
@@ -138,9 +140,9 @@ class SoloReplayTest {
             Effect.Fault.class, fault -> assertThat(fault.text()).contains("ended with status 0"));
   }
 
-  /** What is not noted can't be told again, but what comes before it can. */
+  /** The turns before the limit can still be replayed. */
   @Test
-  void recordingEndsWhereItsMemoryDoes() {
+  void recordingStopsAtItsSizeLimit() {
     Recording recording = new Recording(0, 1_000);
     for (int turn = 0; turn < 100; turn++) {
       recording.add(turn, new paxoslab.host.Stimulus.Done(turn), List.of());
@@ -165,7 +167,7 @@ class SoloReplayTest {
     return new ChildHosts(solution, Jail.NONE, ChildLimits.DEFAULT);
   }
 
-  /** The good peer with places replaced, as if the scan had let it through. */
+  /** The correct peer with some code replaced, compiled without the scan for forbidden code. */
   private static Solution unchecked(String... textAndReplacement) {
     String source = GoodPeer.source();
     for (int i = 0; i < textAndReplacement.length; i += 2) {

@@ -29,7 +29,7 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Value;
 
-/** Peers of a grading get values that nobody can guess, and the world has the lesson's own. */
+/** In grading, peers get unguessable tokens, while the simulator keeps the test's strings. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TokensTest {
   private final CarrierPool pool = new CarrierPool();
@@ -39,7 +39,7 @@ class TokensTest {
     pool.close();
   }
 
-  /** Peers of this JVM, and what they were told. */
+  /** Runs peers in this JVM, and records their stimuli. */
   private static final class Overheard implements HostFactory {
     private final HostFactory peers;
     private final List<Stimulus> told = new ArrayList<>();
@@ -92,7 +92,7 @@ class TokensTest {
   }
 
   @Test
-  void noStringOfALessonReachesAPeer() {
+  void noStringOfATestReachesAPeer() {
     Solution good = GoodPeer.solution();
     Overheard peers = new Overheard(good);
     SeedRun run = play(good, peers, 1, "B05", 1);
@@ -111,7 +111,7 @@ class TokensTest {
   }
 
   @Test
-  void otherSecretsAndRunsHaveOtherTokensAndTheSameRunTheSame() {
+  void tokensRepeatOnlyForTheSameSecretAndRun() {
     String token = whatStartWasToldWith(1, 1);
     assertThat(token).matches("~[a-z2-7]{16}");
     assertThat(whatStartWasToldWith(1, 1)).isEqualTo(token);
@@ -119,9 +119,9 @@ class TokensTest {
     assertThat(whatStartWasToldWith(2, 1)).isNotEqualTo(token);
   }
 
-  /** It knows what lesson A01 proposes, and passes where that is told as it is. */
+  /** This peer knows the value that test A01 proposes, so it passes without tokens. */
   @Test
-  void peerThatUttersWhatItGuessedIsCaught() {
+  void peerThatUsesAGuessedValueIsDetected() {
     Solution guesses = GoodPeer.but("Object[] wish = {value};", "Object[] wish = {\"hello\"};");
     SeedRun told = new LessonRunner(guesses, pool).run(lesson("A01"), 1);
     assertThat(told.failure()).as("where values are told as they are").isEmpty();
@@ -133,7 +133,7 @@ class TokensTest {
 
   /** Log lines and faults are read by people. */
   @Test
-  void sentencesHaveTheWordsOfTheLesson() {
+  void logsAndErrorsShowTheTestsStringsInsteadOfTokens() {
     Solution logs =
         GoodPeer.but(
             "slot(seq).chosen = v;\n    spread",
@@ -154,7 +154,7 @@ class TokensTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "x", "guessed: x", "~aaaaaaaaaaaaaaaa", "ü\ud83d", "a\nb"})
-  void everyStringHasItsWayBack(String text) {
+  void everyStringSurvivesARoundTripThroughItsToken(String text) {
     Tokens tokens = new Tokens(new Hmac(new byte[] {1}));
     String token = tokens.given(text);
     assertThat(tokens.given(text)).isEqualTo(token);
@@ -168,7 +168,7 @@ class TokensTest {
   }
 
   @Test
-  void whatPeersMakeUpIsTheSameOnBothSides() {
+  void stringsInventedByPeersAreNotTranslated() {
     Tokens tokens = new Tokens(new Hmac(new byte[] {1}));
     assertThat(tokens.toParent("no-op")).isEqualTo("no-op");
     assertThat(tokens.toChild("no-op")).isEqualTo("no-op");
@@ -177,9 +177,9 @@ class TokensTest {
     assertThat(tokens.toParent("no-op")).as("a test has it now").isEqualTo("guessed: no-op");
   }
 
-  /** A lesson that measures memory must not become a cheap one. */
+  /** Short tokens would make the tests of memory use too easy. */
   @Test
-  void longStringsKeepTheirLengthAndStrangeLettersStay() {
+  void tokensKeepALongStringsLengthAndUnusualCharacters() {
     Tokens tokens = new Tokens(new Hmac(new byte[] {1}));
     String big = "x".repeat(1 << 20);
     assertThat(tokens.given(big)).hasSameSizeAs(big).isNotEqualTo(big);
