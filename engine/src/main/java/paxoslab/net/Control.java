@@ -18,13 +18,22 @@ import java.util.List;
 import paxoslab.os.HeldFiles;
 
 /**
- * Receives fault commands for a run from other terminals. A file in the run's folder, which only
- * its owner can read, holds the port and the run's token.
+ * Lets another terminal inject faults, such as {@code kill s2}, into a run of real processes. The
+ * launcher's process listens on a loopback port. A caller sends the run's secret token and a
+ * command, each on one line. The reply is "+" and a description, or "-" and an error message.
+ *
+ * <p>Callers find the port and the token in a file in the run's folder, which only its owner can
+ * read.
  */
 public final class Control implements Closeable {
   static final String FILE = "control";
   private static final int REPLY_TIMEOUT_MILLIS = 60_000;
   private static final int COMMAND_TIMEOUT_MILLIS = 5_000;
+
+  // The indexes of the file's lines.
+  private static final int CONTROL_PORT_LINE = 0;
+  private static final int TOKEN_LINE = 1;
+  private static final int HTTP_PORT_LINE = 2;
 
   private final Launcher launcher;
   private final Path file;
@@ -40,13 +49,13 @@ public final class Control implements Closeable {
     ServerSocket socket = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
     Path file = folder.resolve(FILE);
     boolean posix = FileSystems.getDefault().supportedFileAttributeViews().contains("posix");
-    FileAttribute<?>[] owner =
+    FileAttribute<?>[] ownerOnly =
         posix
             ? new FileAttribute<?>[] {
               PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
             }
             : new FileAttribute<?>[0];
-    Files.createFile(file, owner);
+    Files.createFile(file, ownerOnly);
     Files.write(
         file,
         List.of(
@@ -71,11 +80,11 @@ public final class Control implements Closeable {
 
   /** The HTTP port of a run's first server, which distinguishes concurrent runs. */
   public static int firstPort(Path folder) throws IOException {
-    return Integer.parseInt(Files.readAllLines(folder.resolve(FILE)).get(2));
+    return Integer.parseInt(Files.readAllLines(folder.resolve(FILE)).get(HTTP_PORT_LINE));
   }
 
   private static int port(Path folder) throws IOException {
-    return Integer.parseInt(Files.readAllLines(folder.resolve(FILE)).get(0));
+    return Integer.parseInt(Files.readAllLines(folder.resolve(FILE)).get(CONTROL_PORT_LINE));
   }
 
   /**
@@ -86,16 +95,16 @@ public final class Control implements Closeable {
    * @throws IOException if that run is over, or rejects the command; the message says why
    */
   public static String ask(Path folder, String command) throws IOException {
-    String token = Files.readAllLines(folder.resolve(FILE)).get(1);
+    String token = Files.readAllLines(folder.resolve(FILE)).get(TOKEN_LINE);
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port(folder));
         BufferedReader in = reader(socket)) {
       socket.setSoTimeout(REPLY_TIMEOUT_MILLIS);
       write(socket, token + "\n" + command + "\n");
-      String answer = in.readLine();
-      if (answer == null || !answer.startsWith("+")) {
-        throw new IOException(answer == null ? "the run has just ended" : answer.substring(1));
+      String reply = in.readLine();
+      if (reply == null || !reply.startsWith("+")) {
+        throw new IOException(reply == null ? "the run has just ended" : reply.substring(1));
       }
-      return answer.substring(1);
+      return reply.substring(1);
     }
   }
 
@@ -116,7 +125,7 @@ public final class Control implements Closeable {
           BufferedReader in = reader(caller)) {
         caller.setSoTimeout(COMMAND_TIMEOUT_MILLIS);
         if (launcher.token.equals(in.readLine())) {
-          write(caller, answer(String.valueOf(in.readLine())) + "\n");
+          write(caller, handle(String.valueOf(in.readLine())) + "\n");
         }
       } catch (IOException e) {
         // The caller is gone; or this socket is closed, and the loop ends.
@@ -124,25 +133,28 @@ public final class Control implements Closeable {
     }
   }
 
-  private String answer(String command) {
+  private String handle(String command) {
     try {
-      String happened = execute(command.split(" ", 2));
-      launcher.announce(happened);
-      return "+" + happened;
+      String description = execute(command.split(" ", 2));
+      launcher.announce(description);
+      return "+" + description;
     } catch (IOException | RuntimeException e) {
       return "-" + e.getMessage();
     }
   }
 
   private String execute(String[] command) throws IOException {
-    String what = command.length == 2 ? command[1] : "";
-    String[] parts = what.split(" ");
+    String argument = command.length == 2 ? command[1] : "";
+    String[] words = argument.split(" ");
     return switch (command[0]) {
-      case "kill" -> launcher.kill(what);
-      case "cut" -> "the network is cut: " + launcher.cut(what);
-      case "slow" -> launcher.slow(parts[0], Long.parseLong(parts[1]));
+      case "kill" -> launcher.kill(argument);
+      case "cut" -> "the network is cut: " + launcher.cut(argument);
+      case "slow" -> launcher.slow(words[0], Long.parseLong(words[1]));
       case "heal" -> launcher.heal();
-      case "restart" -> launcher.restart(parts[0], parts.length == 1);
+      // The only word that can follow the server's name is --without-memory.
+      case "restart" ->
+          launcher.restart(
+              words[0], words.length == 1 ? Launcher.Memory.KEEP : Launcher.Memory.ERASE);
       default -> throw new IllegalArgumentException("no such fault: " + command[0]);
     };
   }

@@ -29,20 +29,31 @@ import paxoslab.net.Http.Answer;
 import paxoslab.wire.Value;
 
 /**
- * A server's HTTP API. For a store, PUT, GET and POST on a key become operations of the student's
- * client, whose result is the response. For peers without a store, POST starts an instance, and GET
- * returns its status.
+ * The HTTP interface of one server process in {@code ./lab run}. It validates each request, passes
+ * it to the process's event loop, and responds in plain text. The routes depend on what the process
+ * runs:
+ *
+ * <ul>
+ *   <li>For a key-value store, GET, PUT and POST on {@code /<key>} call get, put and append on the
+ *       student's client.
+ *   <li>For a plain Paxos peer, POST on {@code /paxos/<seq>} proposes the body for that instance,
+ *       and GET returns the instance's status.
+ * </ul>
+ *
+ * @param reactor the event loop that runs the student's code
+ * @param isStore true for a store's server, false for a plain Paxos peer
+ * @param timeoutMillis how long a request waits for the student's code
  */
-record HttpApi(Reactor reactor, boolean store, int port, long timeoutMillis) {
+record HttpApi(Reactor reactor, boolean isStore, int port, long timeoutMillis) {
   /** The longest value. Longer ones would exceed the RPC timeout, and be resent repeatedly. */
   static final int MOST_BYTES = 64 << 10;
 
-  private static final int LONGEST_KEY = 1_000;
-  private static final int LONGEST_SILENCE_MILLIS = 10_000;
+  private static final int MAX_KEY_LENGTH = 1_000;
+  private static final int READ_TIMEOUT_MILLIS = 10_000;
   private static final int MAX_THREADS = 4 * Reactor.MOST_CLIENTS;
-  private static final Pattern INSTANCE = Pattern.compile("/paxos/(\\d{1,9})");
-  private static final Pattern NO_ESCAPE = Pattern.compile("%(?![0-9a-fA-F]{2}).{0,2}");
-  private static final Pattern HERE =
+  private static final Pattern INSTANCE_PATH = Pattern.compile("/paxos/(\\d{1,9})");
+  private static final Pattern INVALID_ESCAPE = Pattern.compile("%(?![0-9a-fA-F]{2}).{0,2}");
+  private static final Pattern LOOPBACK_HOST =
       Pattern.compile("(localhost|127\\.0\\.0\\.1|\\[::1])(:\\d+)?");
 
   /**
@@ -53,9 +64,10 @@ record HttpApi(Reactor reactor, boolean store, int port, long timeoutMillis) {
    * @throws java.net.BindException if the port is taken
    */
   @SuppressWarnings("resource") // open until the process ends
-  static int open(Reactor reactor, boolean store, int port, long timeoutMillis) throws IOException {
+  static int open(Reactor reactor, boolean isStore, int port, long timeoutMillis)
+      throws IOException {
     ServerSocket listener = new ServerSocket(port, 0, InetAddress.getLoopbackAddress());
-    HttpApi front = new HttpApi(reactor, store, listener.getLocalPort(), timeoutMillis);
+    HttpApi api = new HttpApi(reactor, isStore, listener.getLocalPort(), timeoutMillis);
     ExecutorService threads =
         Executors.newFixedThreadPool(
             MAX_THREADS,
@@ -64,74 +76,76 @@ record HttpApi(Reactor reactor, boolean store, int port, long timeoutMillis) {
               thread.setDaemon(true);
               return thread;
             });
-    Links.inBackground(
-        "http",
-        () -> {
-          while (!listener.isClosed()) {
-            try {
-              Socket client = listener.accept();
-              threads.execute(() -> front.handle(client));
-            } catch (IOException e) {
-              // That client is gone; keep accepting others.
-            }
-          }
-        });
+    Links.inBackground("http", () -> api.acceptConnections(listener, threads));
     return listener.getLocalPort();
+  }
+
+  private void acceptConnections(ServerSocket listener, ExecutorService threads) {
+    while (!listener.isClosed()) {
+      try {
+        Socket client = listener.accept();
+        threads.execute(() -> handle(client));
+      } catch (IOException e) {
+        // That client is gone; keep accepting others.
+      }
+    }
   }
 
   private void handle(Socket client) {
     try (client) {
-      client.setSoTimeout(LONGEST_SILENCE_MILLIS);
+      client.setSoTimeout(READ_TIMEOUT_MILLIS);
       InputStream in = new BufferedInputStream(client.getInputStream());
       OutputStream out = client.getOutputStream();
-      Answer answer;
-      boolean head = false;
+      Answer response;
+      boolean headersOnly = false;
       try {
         Http.Request request = Http.read(in, out, MOST_BYTES);
-        head = request.method().equals("HEAD");
-        answer = answer(request);
+        headersOnly = request.method().equals("HEAD");
+        response = respond(request);
       } catch (ProtocolException e) {
-        answer = sentence(400, String.valueOf(e.getMessage()));
+        response = lineResponse(400, String.valueOf(e.getMessage()));
       }
-      Http.write(out, answer, head);
+      Http.write(out, response, headersOnly);
     } catch (IOException e) {
       // The client didn't wait for its response.
     }
   }
 
-  private Answer answer(Http.Request request) {
-    // A web page can request any name that resolves to this machine, but can't forge this header.
-    if (!HERE.matcher(request.host()).matches()) {
-      return sentence(403, "this server answers to localhost only, not to " + request.host());
-    } else if (request.body().isEmpty()) {
-      return sentence(413, "a value may have 64 KB");
+  private Answer respond(Http.Request request) {
+    // Prevents DNS rebinding: a web page can point its own name at this machine, but it can't forge
+    // the Host header.
+    if (!LOOPBACK_HOST.matcher(request.host()).matches()) {
+      return lineResponse(403, "this server answers to localhost only, not to " + request.host());
+    } else if (request.isBodyTooLarge()) {
+      return lineResponse(413, "a value may have 64 KB");
     }
     String value;
     try {
-      value = text(request.body().get());
+      value = decodeUtf8(request.body().get());
     } catch (CharacterCodingException e) {
-      return sentence(400, "a value is text in UTF-8; this one is not");
+      return lineResponse(400, "a value is text in UTF-8; this one is not");
     }
     String target = request.target().replaceFirst("^https?://[^/]*", "");
     if (target.contains("?")) {
-      return sentence(400, "a key has no query; if the question mark belongs to it, write %3F");
+      return lineResponse(400, "a key has no query; if the question mark belongs to it, write %3F");
     }
-    Matcher wrong = NO_ESCAPE.matcher(target);
-    if (wrong.find()) {
-      return sentence(400, "a % in a key is written %25; this one has " + wrong.group());
+    Matcher invalidEscape = INVALID_ESCAPE.matcher(target);
+    if (invalidEscape.find()) {
+      return lineResponse(
+          400, "a % in a key is written %25; this one has " + invalidEscape.group());
     }
     String path;
     try {
-      path = text(unescaped(target));
+      path = decodeUtf8(percentDecode(target));
     } catch (CharacterCodingException e) {
-      return sentence(400, "a key is text in UTF-8; this one is not");
+      return lineResponse(400, "a key is text in UTF-8; this one is not");
     }
-    // A request for the headers alone.
+    // HEAD is a GET whose response body is left out when it is written.
     String method = request.method().equals("HEAD") ? "GET" : request.method();
-    return store ? operate(method, path, value) : agree(method, path, value);
+    return isStore ? respondAsStore(method, path, value) : respondAsPeer(method, path, value);
   }
 
-  private static byte[] unescaped(String target) {
+  private static byte[] percentDecode(String target) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     for (int i = 0; i < target.length(); i++) {
       if (target.charAt(i) == '%') {
@@ -144,94 +158,95 @@ record HttpApi(Reactor reactor, boolean store, int port, long timeoutMillis) {
     return bytes.toByteArray();
   }
 
-  private static String text(byte[] bytes) throws CharacterCodingException {
+  private static String decodeUtf8(byte[] bytes) throws CharacterCodingException {
     return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
   }
 
-  private static Answer sentence(int status, String text) {
+  private static Answer lineResponse(int status, String text) {
     return new Answer(status, text + "\n");
   }
 
   // ---- a store ----
 
-  private Answer operate(String method, String path, String value) {
+  private Answer respondAsStore(String method, String path, String value) {
     String key = path.startsWith("/") ? path.substring(1) : "";
     if (key.isEmpty()) {
-      return sentence(400, "name a key, as in " + address("greeting"));
-    } else if (key.length() > LONGEST_KEY) {
-      return sentence(400, "a key may have 1000 characters");
+      return lineResponse(400, "name a key, as in " + exampleUrl("greeting"));
+    } else if (key.length() > MAX_KEY_LENGTH) {
+      return lineResponse(400, "a key may have 1000 characters");
     } else if (value.isEmpty() && (method.equals("PUT") || method.equals("POST"))) {
       // A store can't distinguish an empty value from a missing one.
-      return sentence(
+      return lineResponse(
           400,
           "an empty value can't be stored; give one, as in curl -X %s -d hello %s"
-              .formatted(method, address("greeting")));
+              .formatted(method, exampleUrl("greeting")));
     }
     return switch (method) {
       case "GET" ->
           // A store returns an empty string for a missing key.
-          operate(
+          execute(
               Stimulus.Op.GET,
               key,
               null,
-              read -> read.isEmpty() ? sentence(404, "no value") : new Answer(200, read));
-      case "PUT" -> operate(Stimulus.Op.PUT, key, value, done -> sentence(200, "ok"));
-      case "POST" -> operate(Stimulus.Op.APPEND, key, value, done -> sentence(200, "ok"));
-      default -> sentence(405, "a store knows GET, HEAD, PUT, and POST, which appends");
+              stored -> stored.isEmpty() ? lineResponse(404, "no value") : new Answer(200, stored));
+      case "PUT" -> execute(Stimulus.Op.PUT, key, value, unused -> lineResponse(200, "ok"));
+      case "POST" -> execute(Stimulus.Op.APPEND, key, value, unused -> lineResponse(200, "ok"));
+      default -> lineResponse(405, "a store knows GET, HEAD, PUT, and POST, which appends");
     };
   }
 
-  private String address(String path) {
+  private String exampleUrl(String path) {
     return "localhost:" + port + "/" + path;
   }
 
-  private Answer operate(
+  /** Has the student's client execute an operation, and converts its result to a response. */
+  private Answer execute(
       Stimulus.Op op, String key, @Nullable String value, Function<String, Answer> toResponse) {
-    String full = Reactor.MOST_CLIENTS + " requests wait here already; try again later";
+    String busyMessage = Reactor.MOST_CLIENTS + " requests wait here already; try again later";
     return reactor
         .operate(op, key, value)
-        .map(answer -> await(answer, toResponse))
-        .orElseGet(() -> sentence(503, full));
+        .map(result -> await(result, toResponse))
+        .orElseGet(() -> lineResponse(503, busyMessage));
   }
 
-  private <T> Answer await(CompletableFuture<T> answer, Function<T, Answer> toResponse) {
+  private <T> Answer await(CompletableFuture<T> result, Function<T, Answer> toResponse) {
     try {
-      return toResponse.apply(answer.get(timeoutMillis, TimeUnit.MILLISECONDS));
+      return toResponse.apply(result.get(timeoutMillis, TimeUnit.MILLISECONDS));
     } catch (TimeoutException e) {
       String text =
           "no reply for %d s: is a majority alive, and connected to this"
               + " server?\nThe operation may still take effect.";
-      return sentence(504, text.formatted(timeoutMillis / 1000));
+      return lineResponse(504, text.formatted(timeoutMillis / 1000));
     } catch (InterruptedException | ExecutionException e) {
       Thread.currentThread().interrupt();
-      return sentence(503, "this server is stopping");
+      return lineResponse(503, "this server is stopping");
     }
   }
 
   // ---- peers without a store ----
 
-  private Answer agree(String method, String path, String value) {
-    Matcher instance = INSTANCE.matcher(path);
+  private Answer respondAsPeer(String method, String path, String value) {
+    Matcher instance = INSTANCE_PATH.matcher(path);
     if (!instance.matches()) {
-      return sentence(
-          400, "these are peers without a store; name an instance, as in " + address("paxos/0"));
+      return lineResponse(
+          400, "these are peers without a store; name an instance, as in " + exampleUrl("paxos/0"));
     }
     int seq = Integer.parseInt(instance.group(1));
     return switch (method) {
-      case "GET" -> await(reactor.status(seq), HttpApi::fate);
+      case "GET" -> await(reactor.status(seq), HttpApi::statusResponse);
       case "POST" -> {
         reactor.start(seq, value);
-        yield sentence(202, "started");
+        yield lineResponse(202, "started");
       }
-      default -> sentence(405, "an instance knows POST, which starts it, and GET");
+      default -> lineResponse(405, "an instance knows POST, which starts it, and GET");
     };
   }
 
-  private static Answer fate(Effect.StatusIs status) {
+  private static Answer statusResponse(Effect.StatusIs status) {
     String value =
         status.fate() == Fate.CHOSEN && status.value() instanceof Value.Text text
             ? " " + text.text()
             : "";
-    return sentence(200, status.fate() + value);
+    return lineResponse(200, status.fate() + value);
   }
 }

@@ -11,8 +11,12 @@ import paxoslab.host.NodeList;
 import paxoslab.host.Stimulus;
 
 /**
- * One lifetime of a server's memory: a process, or several if each resumed with the state of the
- * previous one. Also called a life.
+ * One lifetime of a server's memory in a run of real processes. A restart that loses the memory
+ * begins a new incarnation. A restart that restores it continues the same incarnation in a new
+ * process.
+ *
+ * <p>The process has several <i>hosts</i>, each of which runs one node of the student's code: the
+ * server, and any clients that execute the operations requested there.
  *
  * @param servers the number of servers in the run
  * @param store true for a store's servers, false for plain Paxos peers
@@ -33,7 +37,7 @@ record Incarnation(int servers, boolean store, int node, int number, long seed, 
   /** The number of the server's host in its process; its clients follow. */
   static final int SERVER = 0;
 
-  /** The nodes that a host of this incarnation knows. */
+  /** The nodes that a host knows: all servers and, in a store, one client named after the host. */
   NodeList knownNodes(int host) {
     return store
         ? new NodeList(NodeList.store(servers, 1).names(), List.of(client(host)))

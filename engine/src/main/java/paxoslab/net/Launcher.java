@@ -21,6 +21,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.child.HostCodecs;
+import paxoslab.host.NodeList;
 import paxoslab.host.Stimulus;
 import paxoslab.sim.Journal;
 import paxoslab.solution.Solution;
@@ -32,43 +33,77 @@ import paxoslab.trace.files.Folders;
 import paxoslab.wire.Value;
 
 /**
- * Manages a run of real processes: starts one for each server, injects the faults that the user
- * asks for, and merges their records into one trace. Closing it ends all processes.
+ * Runs a student's servers as real processes, for {@code ./lab run}.
+ *
+ * <p>It starts one process per server, and injects the faults that the user asks for: kills,
+ * restarts, partitions and delays. The processes apply partitions and delays themselves, so after
+ * each change the launcher sends them the state of their links.
+ *
+ * <p>Each process logs its inputs and outputs to a {@link TurnFile} in the run's folder. {@link
+ * #end} merges these logs and the injected faults into one trace. Closing the launcher kills all
+ * processes.
  */
 public final class Launcher implements AutoCloseable {
+  /** What happens to a server's in-memory state when it restarts. */
+  public enum Memory {
+    /** The new process restores it from the log, as if the server had only been very slow. */
+    KEEP,
+    /** The new process starts without it, as after a real crash. */
+    ERASE
+  }
+
+  private static final int ANY_FREE_PORT = 0;
+
+  /** The message port of a server that is dead or not yet up. */
+  private static final int NO_PORT = 0;
+
   private final Path folder;
   private final Solution solution;
-  private final boolean store;
+  private final boolean isStore;
+
+  /** The secret that authenticates messages between the servers, and fault commands. */
   final String token = UUID.randomUUID().toString();
+
   private final Consumer<String> notices;
-  private final long begun = System.nanoTime();
-  private final List<Merger.Moment> moments = new ArrayList<>();
+  private final long startNanos = System.nanoTime();
+  private final List<Merger.Moment> faultEvents = new ArrayList<>();
   private final List<Server> servers = new ArrayList<>();
-  private int lives;
-  private boolean over;
+  private int incarnationCount;
+  private boolean closed;
 
   /** A server and its current process. */
   private static final class Server {
     private final int node;
     private final String name;
-    private int life;
-    private @Nullable ServerProcess process;
-    private int http;
-    private int port;
-    private int group;
-    private long slowMicros;
 
-    Server(int node, String name, int http) {
+    /** The number of its {@link Incarnation}, which changes whenever it loses its memory. */
+    private int incarnation;
+
+    /** Null while the server is dead. */
+    private @Nullable ServerProcess process;
+
+    private int httpPort;
+
+    /** The port on which it receives the other servers' messages. */
+    private int messagePort = NO_PORT;
+
+    /** Its side of the network partition. Only servers in the same group can communicate. */
+    private int group;
+
+    /** The extra delay of each message to or from it. */
+    private long delayMicros;
+
+    Server(int node, String name, int httpPort) {
       this.node = node;
       this.name = name;
-      this.http = http;
+      this.httpPort = httpPort;
     }
   }
 
-  private Launcher(Path folder, Solution solution, boolean store, Consumer<String> notices) {
+  private Launcher(Path folder, Solution solution, boolean isStore, Consumer<String> notices) {
     this.folder = folder;
     this.solution = solution;
-    this.store = store;
+    this.isStore = isStore;
     this.notices = notices;
   }
 
@@ -76,27 +111,35 @@ public final class Launcher implements AutoCloseable {
    * Starts the servers, and waits until all are up.
    *
    * @param folder for the run's files; must not exist
-   * @param store true for a store's servers, false for plain Paxos peers
-   * @param port the first server's HTTP port, followed by the others'; 0 for any free ones
+   * @param isStore true for a store's servers, false for plain Paxos peers
+   * @param firstPort the first server's HTTP port, followed by the others'; 0 for any free ones
    * @param notices receives one-line notices, such as that a server has stopped
    * @throws IOException if they don't come up; the message says why
    */
   public static Launcher start(
-      Path folder, Solution solution, boolean store, int count, int port, Consumer<String> notices)
+      Path folder,
+      Solution solution,
+      boolean isStore,
+      int serverCount,
+      int firstPort,
+      Consumer<String> notices)
       throws IOException {
-    for (int taken = port; port != 0 && taken < port + count; taken++) {
-      requireFree(taken);
+    if (firstPort != ANY_FREE_PORT) {
+      for (int port = firstPort; port < firstPort + serverCount; port++) {
+        requireFree(port);
+      }
     }
-    Launcher launcher = new Launcher(folder, solution, store, notices);
+    Launcher launcher = new Launcher(folder, solution, isStore, notices);
     Files.createDirectories(folder);
     Files.write(RunFolder.solution(folder), HostCodecs.SOLUTION.bytes(solution));
-    for (String name :
-        new Incarnation(count, store, 0, 0, 0).knownNodes(Incarnation.SERVER).names()) {
+    NodeList nodes = isStore ? NodeList.store(serverCount, 1) : NodeList.peers(serverCount);
+    for (String name : nodes.names()) {
       int node = launcher.servers.size();
-      launcher.servers.add(new Server(node, name, port == 0 ? 0 : port + node));
+      int httpPort = firstPort == ANY_FREE_PORT ? ANY_FREE_PORT : firstPort + node;
+      launcher.servers.add(new Server(node, name, httpPort));
     }
     try {
-      launcher.start();
+      launcher.startAll();
       return launcher;
     } catch (IOException e) {
       launcher.close();
@@ -114,15 +157,15 @@ public final class Launcher implements AutoCloseable {
     }
   }
 
-  private synchronized void start() throws IOException {
+  private synchronized void startAll() throws IOException {
     for (Server server : servers) {
-      begin(server, new Stimulus.Created());
-      start(server);
+      createIncarnation(server, new Stimulus.Created());
+      startProcess(server);
     }
     for (Server server : servers) {
       awaitUp(server);
     }
-    link();
+    updateLinks();
   }
 
   void announce(String line) {
@@ -134,78 +177,81 @@ public final class Launcher implements AutoCloseable {
   }
 
   public synchronized int port(int node) {
-    return servers.get(node).http;
+    return servers.get(node).httpPort;
   }
 
-  private long now() {
-    return (System.nanoTime() - begun) / 1000;
+  private long elapsedMicros() {
+    return (System.nanoTime() - startNanos) / 1000;
   }
 
   // ---- processes ----
 
-  /** Prepares a new incarnation of a server, with empty memory. */
-  private void begin(Server server, Stimulus first) throws IOException {
-    server.life = lives++;
+  /** Creates an empty log for the server, so that its next process starts with empty memory. */
+  private void createIncarnation(Server server, Stimulus firstStimulus) throws IOException {
+    server.incarnation = incarnationCount++;
     long seed = new SecureRandom().nextLong();
     TurnFile.create(
-        RunFolder.turns(folder, server.life),
-        new Incarnation(servers.size(), store, server.node, server.life, seed, first));
+        RunFolder.turns(folder, server.incarnation),
+        new Incarnation(
+            servers.size(), isStore, server.node, server.incarnation, seed, firstStimulus));
   }
 
-  private void start(Server server) throws IOException {
+  private void startProcess(Server server) throws IOException {
     server.process =
         new ServerProcess(
             server.name,
-            RunFolder.turns(folder, server.life),
-            begun,
-            server.http,
+            RunFolder.turns(folder, server.incarnation),
+            startNanos,
+            server.httpPort,
             token,
-            (process, why) -> hasStopped(server, process, why));
+            (process, reasonSuffix) -> onProcessExit(server, process, reasonSuffix));
   }
 
   private void awaitUp(Server server) throws IOException {
-    int[] ports = Objects.requireNonNull(server.process, "started before").awaitPorts();
-    server.http = ports[0];
-    server.port = ports[1];
+    ServerProcess.Ports ports =
+        Objects.requireNonNull(server.process, "started before").awaitPorts();
+    server.httpPort = ports.http();
+    server.messagePort = ports.messages();
   }
 
-  private synchronized void hasStopped(Server server, ServerProcess process, String why) {
-    if (server.process == process && server.port != 0 && !over) {
-      ended(server);
-      notices.accept(server.name + " has stopped" + why);
+  /** Reports an exit, unless the launcher killed the process or the process never came up. */
+  private synchronized void onProcessExit(
+      Server server, ServerProcess process, String reasonSuffix) {
+    if (server.process == process && server.messagePort != NO_PORT && !closed) {
+      markDead(server);
+      notices.accept(server.name + " has stopped" + reasonSuffix);
     }
   }
 
   /** Records that a server's process has ended, for whatever reason. */
-  private void ended(Server server) {
+  private void markDead(Server server) {
     server.process = null;
-    server.port = 0;
-    happened((id, t) -> new TraceEvent.Kill(id, t, server.node));
+    server.messagePort = NO_PORT;
+    recordFault((id, t) -> new TraceEvent.Kill(id, t, server.node));
     try {
-      link();
+      updateLinks();
     } catch (IOException e) {
       notices.accept(String.valueOf(e.getMessage()));
     }
   }
 
-  private void happened(Journal.Making<?> event) {
-    moments.add(new Merger.Moment(now(), event));
+  private void recordFault(Journal.Making<?> event) {
+    faultEvents.add(new Merger.Moment(elapsedMicros(), event));
   }
 
-  // ---- faults: each returns a description of what happened ----
-
-  private void link() throws IOException {
+  /** Sends each live process the state of its link to every other server. */
+  private void updateLinks() throws IOException {
     for (Server from : servers) {
       for (Server to : servers) {
         if (from.process != null && from != to) {
           boolean cut = from.group != to.group;
-          from.process.link(to.node, to.port, cut, from.slowMicros + to.slowMicros);
+          from.process.link(to.node, to.messagePort, cut, from.delayMicros + to.delayMicros);
         }
       }
     }
   }
 
-  private Server server(String name) {
+  private Server serverNamed(String name) {
     return servers.stream()
         .filter(server -> server.name.equals(name))
         .findFirst()
@@ -215,16 +261,18 @@ public final class Launcher implements AutoCloseable {
                     "no server %s; there are %s".formatted(name, String.join(", ", names()))));
   }
 
+  // ---- faults: each returns a description of what happened ----
+
   /** Kills a server's process immediately, as if its machine had lost power. */
   public synchronized String kill(String name) {
-    Server server = server(name);
+    Server server = serverNamed(name);
     ServerProcess process = server.process;
     if (process == null) {
       throw new IllegalArgumentException(name + " is dead already");
     }
     server.process = null;
     process.kill();
-    ended(server);
+    markDead(server);
     return name + " is dead";
   }
 
@@ -235,83 +283,92 @@ public final class Launcher implements AutoCloseable {
    * @return all groups in the same format, with a warning if none is a majority
    */
   public synchronized String cut(String groups) throws IOException {
-    List<List<String>> sides = NetworkCut.names(groups);
-    int[] group = new int[servers.size()];
-    Arrays.fill(group, sides.size());
-    for (int i = 0; i < sides.size(); i++) {
-      for (String name : sides.get(i)) {
-        group[server(name).node] = i;
-      }
-    }
-    Collection<List<Server>> all =
+    int[] groupByNode = parseGroups(groups);
+    Collection<List<Server>> sides =
         servers.stream()
-            .collect(Collectors.groupingBy(s -> group[s.node], TreeMap::new, Collectors.toList()))
+            .collect(
+                Collectors.groupingBy(
+                    server -> groupByNode[server.node], TreeMap::new, Collectors.toList()))
             .values();
-    if (all.size() == 1) {
+    if (sides.size() == 1) {
       throw new IllegalArgumentException("\"" + groups + "\" leaves all servers together");
     }
-    servers.forEach(server -> server.group = group[server.node]);
-    link();
-    String description = all.stream().map(Launcher::names).collect(Collectors.joining(" | "));
-    happened((id, t) -> new TraceEvent.Partition(id, t, description.replaceAll("[sp]", "")));
-    boolean majority = all.stream().anyMatch(side -> 2 * side.size() > servers.size());
-    return majority ? description : description + "; none of these groups is a majority";
+    servers.forEach(server -> server.group = groupByNode[server.node]);
+    updateLinks();
+    String description = sides.stream().map(Launcher::joinNames).collect(Collectors.joining(" | "));
+    // A trace lists the servers by index, as in "0 | 1 2".
+    recordFault((id, t) -> new TraceEvent.Partition(id, t, description.replaceAll("[sp]", "")));
+    boolean hasMajority = sides.stream().anyMatch(side -> 2 * side.size() > servers.size());
+    return hasMajority ? description : description + "; none of these groups is a majority";
   }
 
-  private static String names(List<Server> servers) {
+  /** Returns each server's group number. The unnamed servers share the last number. */
+  private int[] parseGroups(String groups) {
+    List<List<String>> namedGroups = NetworkCut.names(groups);
+    int[] groupByNode = new int[servers.size()];
+    Arrays.fill(groupByNode, namedGroups.size());
+    for (int group = 0; group < namedGroups.size(); group++) {
+      for (String name : namedGroups.get(group)) {
+        groupByNode[serverNamed(name).node] = group;
+      }
+    }
+    return groupByNode;
+  }
+
+  private static String joinNames(List<Server> servers) {
     return servers.stream().map(server -> server.name).collect(Collectors.joining(" "));
   }
 
   /** Delays each message to and from a server by this time; returns a description. */
   synchronized String slow(String name, long millis) throws IOException {
-    server(name).slowMicros = TimeUnit.MILLISECONDS.toMicros(millis);
-    link();
+    serverNamed(name).delayMicros = TimeUnit.MILLISECONDS.toMicros(millis);
+    updateLinks();
     String note = "messages to and from %s take %d ms longer".formatted(name, millis);
-    happened((id, t) -> new TraceEvent.Note(id, t, note));
+    recordFault((id, t) -> new TraceEvent.Note(id, t, note));
     return note;
   }
 
+  /** Removes all partitions and delays. */
   public synchronized String heal() throws IOException {
     for (Server server : servers) {
       server.group = 0;
-      server.slowMicros = 0;
+      server.delayMicros = 0;
     }
-    link();
-    happened(TraceEvent.Heal::new);
+    updateLinks();
+    recordFault(TraceEvent.Heal::new);
     return "the network is healed";
   }
 
   /**
-   * Restarts a server, killing it first if it is alive. A peer that uses its disk, as in part D,
-   * recovers what it had synced.
-   *
-   * @param memory true to keep its in-memory state, as if it had only been very slow
+   * Restarts a server, killing it first if it is alive. A plain Paxos peer that has written to its
+   * disk always loses its memory, and recovers from the data that it had synced.
    */
-  public synchronized String restart(String name, boolean memory) throws IOException {
-    Server server = server(name);
+  public synchronized String restart(String name, Memory memory) throws IOException {
+    Server server = serverNamed(name);
     if (server.process != null) {
       kill(name);
     }
     Optional<Map<String, Value>> disk =
-        store ? Optional.empty() : TurnFile.disk(RunFolder.turns(folder, server.life));
-    boolean remembers = memory && disk.isEmpty();
-    happened((id, t) -> new TraceEvent.Restart(id, t, server.node, remembers));
-    if (!remembers) {
-      begin(
-          server,
-          disk.<Stimulus>map(content -> new Stimulus.Restart(content, List.of()))
-              .orElseGet(Stimulus.Created::new));
+        isStore ? Optional.empty() : TurnFile.disk(RunFolder.turns(folder, server.incarnation));
+    boolean keepsMemory = memory == Memory.KEEP && disk.isEmpty();
+    recordFault((id, t) -> new TraceEvent.Restart(id, t, server.node, keepsMemory));
+    if (disk.isPresent()) {
+      createIncarnation(server, new Stimulus.Restart(disk.get(), List.of()));
+    } else if (!keepsMemory) {
+      createIncarnation(server, new Stimulus.Created());
     }
-    start(server);
+    startProcess(server);
     awaitUp(server);
-    link();
-    String knows = "nothing";
-    if (remembers) {
-      knows = "what it knew";
-    } else if (disk.isPresent()) {
-      knows = "what its disk held";
+    updateLinks();
+    return "%s is up again, and knows %s"
+        .formatted(name, describeRecoveredState(memory, disk.isPresent()));
+  }
+
+  private static String describeRecoveredState(Memory memory, boolean usesDisk) {
+    if (usesDisk) {
+      return "what its disk held";
     }
-    return "%s is up again, and knows %s".formatted(name, knows);
+    return memory == Memory.KEEP ? "what it knew" : "nothing";
   }
 
   // ---- the end ----
@@ -321,12 +378,12 @@ public final class Launcher implements AutoCloseable {
     close();
     return Merger.merge(
         folder,
-        moments,
+        faultEvents,
         nodes ->
             new Header(
                 Header.PROCESSES,
                 "A run of real processes",
-                0,
+                /* seed= */ 0,
                 Map.of(),
                 nodes,
                 solution.name(),
@@ -337,7 +394,7 @@ public final class Launcher implements AutoCloseable {
 
   @Override
   public synchronized void close() {
-    over = true;
+    closed = true;
     for (Server server : servers) {
       ServerProcess process = server.process;
       server.process = null;

@@ -24,8 +24,8 @@ import paxoslab.trace.TraceEvent.Why;
  * ignored.
  */
 final class Links implements Reactor.Transport, Closeable {
-  private static final int MAX_WAITING = 10_000;
-  private static final int MAX_BYTES = 16 << 20;
+  private static final int MAX_QUEUED_MESSAGES = 10_000;
+  private static final int MAX_MESSAGE_BYTES = 16 << 20;
 
   private final ServerSocket socket;
   private final byte[] token;
@@ -33,17 +33,23 @@ final class Links implements Reactor.Transport, Closeable {
 
   /** The connection to one server. It has its own thread, so a slow server delays no other. */
   private static final class Link {
-    private final BlockingQueue<Waiting> waiting = new LinkedBlockingQueue<>(MAX_WAITING);
+    private final BlockingQueue<QueuedMessage> queue =
+        new LinkedBlockingQueue<>(MAX_QUEUED_MESSAGES);
+
+    /** The port on which the server receives messages; 0 if it is dead. */
     private volatile int port;
+
+    /** True if a partition separates this process from the server. */
     private volatile boolean cut;
+
     private volatile long delayNanos;
 
     // Used only by the writing thread.
     private @Nullable DataOutputStream out;
-    private int connectedTo;
+    private int connectedPort;
   }
 
-  private record Waiting(Envelope envelope, long dueNanos) {}
+  private record QueuedMessage(Envelope envelope, long dueNanos) {}
 
   /** Opens a port on which the others can connect, if they know the run's token. */
   Links(int servers, String token) throws IOException {
@@ -58,16 +64,16 @@ final class Links implements Reactor.Transport, Closeable {
   }
 
   /** Starts carrying messages to and from a reactor. */
-  void open(Reactor here) {
-    inBackground("accept", () -> accept(here));
+  void open(Reactor reactor) {
+    inBackground("accept", () -> acceptLoop(reactor));
     for (Link link : links) {
-      inBackground("send", () -> write(link, here));
+      inBackground("send", () -> sendLoop(link, reactor));
     }
   }
 
   /** Starts a thread that doesn't keep the process alive. */
-  static void inBackground(String what, Runnable work) {
-    Thread thread = new Thread(work, "paxoslab-" + what);
+  static void inBackground(String threadName, Runnable work) {
+    Thread thread = new Thread(work, "paxoslab-" + threadName);
     thread.setDaemon(true);
     thread.start();
   }
@@ -85,21 +91,21 @@ final class Links implements Reactor.Transport, Closeable {
   public void send(int to, Envelope envelope) {
     Link link = links[to];
     // If a server is far too slow, its queue fills and messages are lost, as in any network.
-    link.waiting.offer(new Waiting(envelope, System.nanoTime() + link.delayNanos));
+    link.queue.offer(new QueuedMessage(envelope, System.nanoTime() + link.delayNanos));
   }
 
-  private void write(Link link, Reactor here) {
+  private void sendLoop(Link link, Reactor reactor) {
     try {
       while (true) {
-        Waiting next = link.waiting.take();
-        long left = next.dueNanos - System.nanoTime();
-        if (left > 0) {
-          TimeUnit.NANOSECONDS.sleep(left);
+        QueuedMessage next = link.queue.take();
+        long remainingNanos = next.dueNanos - System.nanoTime();
+        if (remainingNanos > 0) {
+          TimeUnit.NANOSECONDS.sleep(remainingNanos);
         }
         if (link.cut) {
-          here.lost(next.envelope, Why.PARTITION);
-        } else if (!isSent(link, Envelope.CODEC.bytes(next.envelope))) {
-          here.lost(next.envelope, Why.DEAD);
+          reactor.lost(next.envelope, Why.PARTITION);
+        } else if (!trySend(link, Envelope.CODEC.bytes(next.envelope))) {
+          reactor.lost(next.envelope, Why.DEAD);
         }
       }
     } catch (InterruptedException e) {
@@ -108,13 +114,13 @@ final class Links implements Reactor.Transport, Closeable {
   }
 
   /** Sends a message, reconnecting once if the old connection leads to a process that is gone. */
-  private boolean isSent(Link link, byte[] envelope) {
-    boolean fresh = false;
-    while (link.port != 0 && !fresh) {
+  private boolean trySend(Link link, byte[] envelope) {
+    boolean reconnected = false;
+    while (link.port != 0 && !reconnected) {
       try {
         DataOutputStream out = link.out;
-        if (out == null || link.connectedTo != link.port) {
-          fresh = true;
+        if (out == null || link.connectedPort != link.port) {
+          reconnected = true;
           out = connect(link);
         }
         out.writeInt(envelope.length);
@@ -130,8 +136,8 @@ final class Links implements Reactor.Transport, Closeable {
 
   private DataOutputStream connect(Link link) throws IOException {
     close(link);
-    link.connectedTo = link.port;
-    Socket socket = new Socket(InetAddress.getLoopbackAddress(), link.connectedTo);
+    link.connectedPort = link.port;
+    Socket socket = new Socket(InetAddress.getLoopbackAddress(), link.connectedPort);
     socket.setTcpNoDelay(true);
     DataOutputStream out =
         new DataOutputStream(new BufferedOutputStream(socket.getOutputStream(), 1 << 16));
@@ -159,18 +165,18 @@ final class Links implements Reactor.Transport, Closeable {
     socket.close();
   }
 
-  private void accept(Reactor here) {
+  private void acceptLoop(Reactor reactor) {
     while (!socket.isClosed()) {
       try {
         Socket caller = socket.accept();
-        inBackground("receive", () -> receive(caller, here));
+        inBackground("receive", () -> receiveLoop(caller, reactor));
       } catch (IOException e) {
         // The caller will try again.
       }
     }
   }
 
-  private void receive(Socket caller, Reactor here) {
+  private void receiveLoop(Socket caller, Reactor reactor) {
     try (caller;
         DataInputStream in =
             new DataInputStream(new BufferedInputStream(caller.getInputStream(), 1 << 16))) {
@@ -179,10 +185,10 @@ final class Links implements Reactor.Transport, Closeable {
       }
       while (true) {
         int length = in.readInt();
-        if (length < 0 || length > MAX_BYTES) {
+        if (length < 0 || length > MAX_MESSAGE_BYTES) {
           return;
         }
-        here.receive(Envelope.CODEC.of(in.readNBytes(length)));
+        reactor.receive(Envelope.CODEC.of(in.readNBytes(length)));
       }
     } catch (IOException e) {
       // The other process is gone, or truncated a message. Its server will retry.

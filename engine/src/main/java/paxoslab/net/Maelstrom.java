@@ -1,6 +1,5 @@
 package paxoslab.net;
 
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
@@ -21,21 +20,28 @@ import paxoslab.host.Stimulus;
 import paxoslab.solution.Solution;
 
 /**
- * Runs one server as a Maelstrom node for the workload {@code lin-kv}. Messages are lines of JSON
- * on standard input and output, and Maelstrom is the network. Its clients' requests become
- * operations of the student's client.
+ * Runs one server of a student's key-value store as a node of Maelstrom, Jepsen's test harness, for
+ * the workload {@code lin-kv}.
+ *
+ * <p>Maelstrom is the network, and messages are lines of JSON on standard input and output. Its
+ * clients' read and write requests become get and put operations of the student's client. Messages
+ * between the student's nodes travel in binary form, encoded as Base64 in a JSON field.
  *
  * @see <a href="https://github.com/jepsen-io/maelstrom/blob/main/doc/protocol.md">The protocol</a>
  */
 public final class Maelstrom implements Reactor.Transport {
+  // Maelstrom's error codes.
   private static final int NOT_SUPPORTED = 10;
   private static final int UNAVAILABLE = 11;
   private static final int NO_SUCH_KEY = 20;
 
+  /** The JSON field that holds a message between the student's nodes. */
+  private static final String ENVELOPE_FIELD = "letter";
+
   private final PrintWriter out;
   private final PrintWriter log;
-  private final String name;
-  private final List<String> nodes = new ArrayList<>();
+  private final String nodeId;
+  private final List<String> nodeIds = new ArrayList<>();
   private final Reactor reactor;
 
   /**
@@ -47,39 +53,45 @@ public final class Maelstrom implements Reactor.Transport {
     JsonObject init = message.getAsJsonObject("body");
     this.out = out;
     this.log = log;
-    this.name = init.get("node_id").getAsString();
-    init.getAsJsonArray("node_ids").forEach(id -> nodes.add(id.getAsString()));
-    answer(message, "init_ok", null);
-    int node = nodes.indexOf(name);
-    long begun = System.nanoTime();
+    this.nodeId = init.get("node_id").getAsString();
+    init.getAsJsonArray("node_ids").forEach(id -> nodeIds.add(id.getAsString()));
+    replyOk(message, "init_ok");
+    int node = nodeIds.indexOf(nodeId);
+    long startNanos = System.nanoTime();
     this.reactor =
         new Reactor(
             solution.get(),
-            new Incarnation(nodes.size(), true, node, node, new SecureRandom().nextLong()),
-            turn -> {},
-            () -> (System.nanoTime() - begun) / 1000,
+            new Incarnation(
+                nodeIds.size(),
+                /* store= */ true,
+                node,
+                /* number= */ node,
+                new SecureRandom().nextLong()),
+            entry -> {}, // Nothing is logged to disk.
+            () -> (System.nanoTime() - startNanos) / 1000,
             this);
   }
 
   /**
-   * Serves until the student's code fails, and returns the failure; or until Maelstrom disconnects.
+   * Waits for Maelstrom's init message, and then serves until the student's code fails.
    *
    * @param solution compiles the student's code, after the reply to init
    * @param log receives all output that isn't a message
-   * @param gone called when the input ends
+   * @param onInputEnd called on another thread if the input ends after init
+   * @return the failure; empty if the input ended before init
    */
   public static Optional<Effect.Fault> serve(
       Supplier<Solution> solution,
       BufferedReader in,
       PrintWriter out,
       PrintWriter log,
-      Runnable gone)
+      Runnable onInputEnd)
       throws IOException {
     for (String line = in.readLine(); line != null; line = in.readLine()) {
-      JsonObject message = message(line, log);
+      JsonObject message = parseMessage(line, log);
       if (message != null && type(message).equals("init")) {
         Maelstrom node = new Maelstrom(message, solution, out, log);
-        Links.inBackground("maelstrom", () -> node.listen(in, gone));
+        Links.inBackground("maelstrom", () -> node.listen(in, onInputEnd));
         return Optional.of(node.reactor.run());
       }
       log.println("before Maelstrom's init: " + line);
@@ -87,10 +99,11 @@ public final class Maelstrom implements Reactor.Transport {
     return Optional.empty();
   }
 
-  private static @Nullable JsonObject message(String line, PrintWriter log) {
+  /** Parses a line. If it is no valid message, logs it and returns null. */
+  private static @Nullable JsonObject parseMessage(String line, PrintWriter log) {
     try {
       JsonObject message = JsonParser.parseString(line).getAsJsonObject();
-      type(message);
+      type(message); // Throws if the message has no body or no type.
       return message;
     } catch (JsonParseException | IllegalStateException | NullPointerException e) {
       log.println("no message of Maelstrom: " + line);
@@ -102,10 +115,10 @@ public final class Maelstrom implements Reactor.Transport {
     return message.getAsJsonObject("body").get("type").getAsString();
   }
 
-  private void listen(BufferedReader in, Runnable gone) {
+  private void listen(BufferedReader in, Runnable onInputEnd) {
     try {
       for (String line = in.readLine(); line != null; line = in.readLine()) {
-        JsonObject message = message(line, log);
+        JsonObject message = parseMessage(line, log);
         if (message != null) {
           receive(message);
         }
@@ -113,50 +126,41 @@ public final class Maelstrom implements Reactor.Transport {
     } catch (IOException e) {
       log.println("Maelstrom can't be heard any more: " + e.getMessage());
     }
-    gone.run();
+    onInputEnd.run();
   }
 
   private void receive(JsonObject message) throws IOException {
     JsonObject body = message.getAsJsonObject("body");
     switch (type(message)) {
       case "read" ->
-          operate(
-              message,
-              Stimulus.Op.GET,
-              null,
-              read -> {
-                // A store returns an empty string for a missing key.
-                if (read.isEmpty()) {
-                  refuse(message, NO_SUCH_KEY, "nobody has written this key");
-                } else {
-                  answer(message, "read_ok", JsonParser.parseString(read));
-                }
-              });
+          execute(
+              message, Stimulus.Op.GET, /* value= */ null, stored -> replyToRead(message, stored));
       case "write" ->
-          operate(
+          execute(
               message,
               Stimulus.Op.PUT,
               body.get("value").toString(),
-              done -> answer(message, "write_ok", null));
+              unused -> replyOk(message, "write_ok"));
       default -> {
-        if (body.has("letter")) {
-          byte[] envelope = Base64.getDecoder().decode(body.get("letter").getAsString());
+        if (body.has(ENVELOPE_FIELD)) {
+          byte[] envelope = Base64.getDecoder().decode(body.get(ENVELOPE_FIELD).getAsString());
           reactor.receive(Envelope.CODEC.of(envelope));
         } else {
-          refuse(message, NOT_SUPPORTED, "the lab's store knows no " + type(message));
+          replyError(message, NOT_SUPPORTED, "the lab's store knows no " + type(message));
         }
       }
     }
   }
 
-  private void operate(
-      JsonObject message, Stimulus.Op op, @Nullable String value, Consumer<String> answering) {
+  /** Has the student's client execute an operation on the message's key, unless all are busy. */
+  private void execute(
+      JsonObject message, Stimulus.Op op, @Nullable String value, Consumer<String> onResult) {
     String key = message.getAsJsonObject("body").get("key").toString();
-    Optional<CompletableFuture<String>> answer = reactor.operate(op, key, value);
-    if (answer.isEmpty()) {
-      refuse(message, UNAVAILABLE, Reactor.MOST_CLIENTS + " requests wait here already");
+    Optional<CompletableFuture<String>> result = reactor.operate(op, key, value);
+    if (result.isEmpty()) {
+      replyError(message, UNAVAILABLE, Reactor.MOST_CLIENTS + " requests wait here already");
     } else {
-      answer.get().thenAccept(answering);
+      result.get().thenAccept(onResult);
     }
   }
 
@@ -167,20 +171,30 @@ public final class Maelstrom implements Reactor.Transport {
     JsonObject body = new JsonObject();
     // Maelstrom's diagrams show the type.
     body.addProperty("type", envelope.type());
-    body.addProperty("letter", Base64.getEncoder().encodeToString(Envelope.CODEC.bytes(envelope)));
-    send(nodes.get(to), body);
+    body.addProperty(
+        ENVELOPE_FIELD, Base64.getEncoder().encodeToString(Envelope.CODEC.bytes(envelope)));
+    send(nodeIds.get(to), body);
   }
 
-  private void answer(JsonObject message, String type, @Nullable JsonElement value) {
-    JsonObject body = new JsonObject();
-    body.addProperty("type", type);
-    if (value != null) {
-      body.add("value", value);
+  private void replyToRead(JsonObject message, String stored) {
+    // A store returns an empty string for a missing key.
+    if (stored.isEmpty()) {
+      replyError(message, NO_SUCH_KEY, "nobody has written this key");
+      return;
     }
+    JsonObject body = new JsonObject();
+    body.addProperty("type", "read_ok");
+    body.add("value", JsonParser.parseString(stored));
     reply(message, body);
   }
 
-  private void refuse(JsonObject message, int code, String text) {
+  private void replyOk(JsonObject message, String type) {
+    JsonObject body = new JsonObject();
+    body.addProperty("type", type);
+    reply(message, body);
+  }
+
+  private void replyError(JsonObject message, int code, String text) {
     JsonObject body = new JsonObject();
     body.addProperty("type", "error");
     body.addProperty("code", code);
@@ -195,7 +209,7 @@ public final class Maelstrom implements Reactor.Transport {
 
   private void send(String to, JsonObject body) {
     JsonObject message = new JsonObject();
-    message.addProperty("src", name);
+    message.addProperty("src", nodeId);
     message.addProperty("dest", to);
     message.add("body", body);
     synchronized (out) {

@@ -23,233 +23,318 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.DiskOp;
 
 /**
- * Merges the {@linkplain paxoslab.host.Host turns} of all processes into one trace. Turns are
- * ordered by the machine's clock, but none precedes its cause.
+ * Merges the logs of a run of real processes into one trace, like the trace of a simulated run.
+ *
+ * <p>Each log is a {@link TurnFile}. Its entries are dropped messages and <i>turns</i>. A turn is
+ * one stimulus, such as a request or a timer, that a <i>host</i> (the process's server or one of
+ * its clients) handled, with the effects that it caused.
+ *
+ * <p>The merge repeatedly takes the earliest of the logs' next entries and the next injected fault,
+ * and translates it into trace events. An entry about a message is held back until the sending of
+ * that message is in the trace, so no event precedes its cause.
  */
 final class Merger {
-  private final List<Source> sources = new ArrayList<>();
-  private final Deque<Moment> moments;
-  private final Map<CallId, Sent> calls = new HashMap<>();
+  private final List<LogCursor> logs = new ArrayList<>();
+
+  /** The injected faults that are not yet in the trace, in time order. */
+  private final Deque<Moment> faults;
+
+  private final Map<CallId, RpcEvents> calls = new HashMap<>();
   private final List<Node> nodes = new ArrayList<>();
   private final List<TraceEvent> events = new ArrayList<>();
-  private final Journal journal = new Journal(events::add);
-  private final List<Finding> findings = new ArrayList<>();
 
-  /** An event that no server causes. */
+  /** Appends to {@link #events}, and gives each event its id and its time. */
+  private final Journal journal = new Journal(events::add);
+
+  private final List<Finding> violations = new ArrayList<>();
+
+  /** A fault that the launcher injected or observed, with its time in microseconds. */
   record Moment(long t, Journal.Making<?> event) {}
 
   /** An RPC's events in the trace. */
-  private static final class Sent {
-    private final TraceEvent.Send event;
-    private int reply = TraceEvent.NONE;
+  private static final class RpcEvents {
+    private final TraceEvent.Send request;
 
-    Sent(TraceEvent.Send event) {
-      this.event = event;
+    /** The id of the event that sent the reply; NONE until that is merged. */
+    private int replyEvent = TraceEvent.NONE;
+
+    RpcEvents(TraceEvent.Send request) {
+      this.request = request;
     }
   }
 
-  /** A delivered request, and the event of its delivery. */
-  private record Delivery(CallId call, int at) {}
+  /** A delivered request, and the id of the event that delivered it. */
+  private record Delivery(CallId call, int event) {}
 
   /** A host's node in the trace, and its pending timers, syncs and requests. */
-  private static final class Actor {
+  private static final class HostState {
     private final int node;
-    private final Map<Integer, Integer> timers = new HashMap<>();
 
-    /** Maps a timer to the disk sync that it completes. */
-    private final Map<Integer, Integer> syncs = new HashMap<>();
+    /** Maps a timer to the id of the event that the host was handling when it set the timer. */
+    private final Map<Integer, Integer> timerCauses = new HashMap<>();
 
+    /** Maps a timer that signals the end of a disk sync to the id of the sync's event. */
+    private final Map<Integer, Integer> syncEvents = new HashMap<>();
+
+    /** The requests that await the host's reply, by delivery number. */
     private final Map<Integer, Delivery> deliveries = new HashMap<>();
+
+    /** A client's latest operation. */
     private Stimulus.@Nullable Invoke operation;
 
-    Actor(int node) {
+    HostState(int node) {
       this.node = node;
     }
   }
 
-  /** The remaining turns of one incarnation; {@code head} is the next one to merge. */
-  private static final class Source {
-    private final TurnFile.Reader in;
-    private final Map<Integer, Actor> actors = new HashMap<>();
+  /** A position in one log. {@code head} is the next entry to merge, or null at the end. */
+  private static final class LogCursor {
+    private final TurnFile.Reader reader;
+    private final Map<Integer, HostState> hosts = new HashMap<>();
     private TurnFile.@Nullable Entry head;
 
-    Source(TurnFile.Reader in) throws IOException {
-      this.in = in;
-      next();
+    LogCursor(TurnFile.Reader reader) throws IOException {
+      this.reader = reader;
+      advance();
     }
 
-    void next() throws IOException {
-      head = in.entry().orElse(null);
+    void advance() throws IOException {
+      head = reader.entry().orElse(null);
     }
   }
 
-  private Merger(List<Moment> moments) {
-    this.moments = new ArrayDeque<>(moments);
+  private Merger(List<Moment> faults) {
+    this.faults = new ArrayDeque<>(faults);
   }
 
   /** Merges the turns of a run and its injected faults, in time order. */
-  static Trace merge(Path folder, List<Moment> moments, Function<List<Node>, Header> header)
+  static Trace merge(Path folder, List<Moment> faults, Function<List<Node>, Header> header)
       throws IOException {
-    Merger merger = new Merger(moments);
+    Merger merger = new Merger(faults);
     for (Path file : RunFolder.turns(folder)) {
-      merger.sources.add(new Source(new TurnFile.Reader(file)));
+      merger.logs.add(new LogCursor(new TurnFile.Reader(file)));
     }
-    merger.all();
-    return new Trace(header.apply(merger.nodes), List.of(), merger.events, merger.findings);
+    merger.addServerNodes();
+    merger.mergeAll();
+    return new Trace(header.apply(merger.nodes), List.of(), merger.events, merger.violations);
   }
 
-  private void all() throws IOException {
-    Incarnation any = sources.get(0).in.life;
-    for (String name : any.knownNodes(Incarnation.SERVER).names()) {
-      nodes.add(new Node(name, any.store() ? Node.SERVER : Node.PEER));
+  private void addServerNodes() {
+    Incarnation first = logs.get(0).reader.life;
+    for (String name : first.knownNodes(Incarnation.SERVER).names()) {
+      nodes.add(new Node(name, first.store() ? Node.SERVER : Node.PEER));
     }
-    for (Source next = earliest(); next != null || !moments.isEmpty(); next = earliest()) {
-      TurnFile.Entry entry = next == null ? null : next.head;
-      Moment moment = moments.peek();
-      if (moment != null && (entry == null || moment.t <= entry.t())) {
-        journal.now(Math.max(journal.now(), moment.t));
-        journal.write(moments.remove().event);
-        continue;
-      }
-      Source source = Objects.requireNonNull(next);
-      journal.now(Math.max(journal.now(), Objects.requireNonNull(entry).t()));
+  }
+
+  private void mergeAll() throws IOException {
+    for (LogCursor log = earliestReadyLog(); log != null; log = earliestReadyLog()) {
+      TurnFile.Entry entry = Objects.requireNonNull(log.head);
+      mergeFaultsUpTo(entry.t());
+      advanceClockTo(entry.t());
       if (entry instanceof TurnFile.Turn turn) {
-        turn(source, turn);
+        mergeTurn(log, turn);
       } else {
-        dropped((TurnFile.Dropped) entry);
+        mergeDrop((TurnFile.Dropped) entry);
       }
-      source.next();
+      log.advance();
+    }
+    mergeFaultsUpTo(Long.MAX_VALUE);
+  }
+
+  private void mergeFaultsUpTo(long micros) {
+    while (!faults.isEmpty() && faults.element().t <= micros) {
+      Moment fault = faults.remove();
+      advanceClockTo(fault.t);
+      journal.write(fault.event);
     }
   }
 
-  /** The source with the earliest entry of those whose causes are in the trace. */
-  private @Nullable Source earliest() {
-    Source earliest = null;
-    for (Source source : sources) {
-      TurnFile.Entry head = source.head;
+  /** Sets the time of the next events. It never goes back, even for an entry that was held back. */
+  private void advanceClockTo(long micros) {
+    journal.now(Math.max(journal.now(), micros));
+  }
+
+  /** Among the logs whose next entry is ready, the one whose entry is earliest; null if none is. */
+  private @Nullable LogCursor earliestReadyLog() {
+    LogCursor earliest = null;
+    for (LogCursor log : logs) {
+      TurnFile.Entry head = log.head;
       if (head != null
-          && isCaused(head)
+          && isReady(head)
           && (earliest == null || head.t() < Objects.requireNonNull(earliest.head).t())) {
-        earliest = source;
+        earliest = log;
       }
     }
     return earliest;
   }
 
-  private boolean isCaused(TurnFile.Entry entry) {
+  /** False if the entry refers to a message whose sending is not yet in the trace. */
+  private boolean isReady(TurnFile.Entry entry) {
     if (entry instanceof TurnFile.Dropped dropped) {
-      return isKnown(dropped.call(), dropped.reply());
+      return wasSent(dropped.call(), dropped.reply());
     }
     TurnFile.Turn turn = (TurnFile.Turn) entry;
     return turn.call() == null
-        || isKnown(turn.call(), turn.stimulus() instanceof Stimulus.ReplyArrived);
+        || wasSent(turn.call(), turn.stimulus() instanceof Stimulus.ReplyArrived);
   }
 
-  private boolean isKnown(CallId call, boolean reply) {
-    Sent sent = calls.get(call);
-    return sent != null && (!reply || sent.reply != TraceEvent.NONE);
+  private boolean wasSent(CallId call, boolean isReply) {
+    RpcEvents rpcEvents = calls.get(call);
+    return rpcEvents != null && (!isReply || rpcEvents.replyEvent != TraceEvent.NONE);
   }
 
-  private void dropped(TurnFile.Dropped dropped) {
-    Sent sent = sent(dropped.call());
-    int message = dropped.reply() ? sent.reply : sent.event.id();
+  private void mergeDrop(TurnFile.Dropped dropped) {
+    RpcEvents rpcEvents = eventsOf(dropped.call());
+    int message = dropped.reply() ? rpcEvents.replyEvent : rpcEvents.request.id();
     journal.write((id, t) -> new TraceEvent.Drop(id, t, message, dropped.why()));
   }
 
-  private Sent sent(CallId call) {
+  private RpcEvents eventsOf(CallId call) {
     return Objects.requireNonNull(calls.get(call), "a call is sent before it arrives");
   }
 
   // ---- turns ----
 
-  private void turn(Source source, TurnFile.Turn turn) {
+  private void mergeTurn(LogCursor log, TurnFile.Turn turn) {
     Stimulus stimulus = turn.stimulus();
-    Incarnation life = source.in.life;
-    Actor actor = source.actors.computeIfAbsent(turn.host(), host -> actor(life, host));
-    TraceEvent event = event(actor, stimulus, turn.call());
+    Incarnation incarnation = log.reader.life;
+    HostState host = log.hosts.computeIfAbsent(turn.host(), number -> addHost(incarnation, number));
+    CallId call = turn.call();
+    TraceEvent event =
+        call != null ? writeRpcStimulus(stimulus, call) : writeLocalStimulus(host, stimulus);
     int cause = event == null ? TraceEvent.NONE : event.id();
-    if (stimulus instanceof Stimulus.Deliver d) {
-      actor.deliveries.put(d.delivery(), new Delivery(Objects.requireNonNull(turn.call()), cause));
+    if (stimulus instanceof Stimulus.Deliver deliver) {
+      host.deliveries.put(deliver.delivery(), new Delivery(Objects.requireNonNull(call), cause));
     } else if (stimulus instanceof Stimulus.Invoke operation) {
-      actor.operation = operation;
+      host.operation = operation;
     }
     for (Effect effect : turn.effects()) {
-      effect(new CallId(life.node(), life.number(), turn.host(), 0), actor, effect, cause);
-    }
-  }
-
-  private Actor actor(Incarnation life, int host) {
-    if (host == Incarnation.SERVER) {
-      return new Actor(life.node());
-    }
-    nodes.add(new Node(life.client(host), Node.CLIENT));
-    return new Actor(nodes.size() - 1);
-  }
-
-  private @Nullable TraceEvent event(Actor actor, Stimulus stimulus, @Nullable CallId call) {
-    int node = actor.node;
-    if (call != null) {
-      Sent sent = sent(call);
-      TraceEvent.Send s = sent.event;
-      if (stimulus instanceof Stimulus.Deliver) {
-        return journal.write(
-            (id, t) -> new TraceEvent.Deliver(id, t, s.rpc(), s.from(), s.to(), s.id()));
-      } else if (stimulus instanceof Stimulus.ReplyArrived) {
-        return journal.write(
-            (id, t) -> new TraceEvent.DeliverReply(id, t, s.rpc(), s.to(), s.from(), sent.reply));
+      if (effect instanceof Effect.SendRequest send) {
+        CallId newCall =
+            new CallId(incarnation.node(), incarnation.number(), turn.host(), send.call());
+        writeRequest(host, newCall, send, cause);
+      } else if (effect instanceof Effect.SendReply send) {
+        writeReply(host, send);
+      } else {
+        mergeLocalEffect(host, effect, cause);
       }
-      return journal.write((id, t) -> new TraceEvent.Timeout(id, t, s.rpc(), s.from(), s.id()));
-    } else if (stimulus instanceof Stimulus.TimerFired f && actor.syncs.containsKey(f.timer())) {
-      int sync = Objects.requireNonNull(actor.syncs.remove(f.timer()));
+    }
+  }
+
+  /** Creates a host's state at its first turn. A client also becomes a new node of the trace. */
+  private HostState addHost(Incarnation incarnation, int hostNumber) {
+    if (hostNumber == Incarnation.SERVER) {
+      return new HostState(incarnation.node());
+    }
+    nodes.add(new Node(incarnation.client(hostNumber), Node.CLIENT));
+    return new HostState(nodes.size() - 1);
+  }
+
+  /** Writes the event for the arrival of an RPC's request or reply, or for its timeout. */
+  private TraceEvent writeRpcStimulus(Stimulus stimulus, CallId call) {
+    RpcEvents rpcEvents = eventsOf(call);
+    TraceEvent.Send send = rpcEvents.request;
+    if (stimulus instanceof Stimulus.Deliver) {
       return journal.write(
-          (id, t) -> new TraceEvent.Disk(id, t, node, DiskOp.SYNCED, null, null, sync, null));
-    } else if (stimulus instanceof Stimulus.TimerFired f) {
-      int setBy = Objects.requireNonNull(actor.timers.remove(f.timer()));
+          (id, t) -> new TraceEvent.Deliver(id, t, send.rpc(), send.from(), send.to(), send.id()));
+    } else if (stimulus instanceof Stimulus.ReplyArrived) {
+      return journal.write(
+          (id, t) ->
+              new TraceEvent.DeliverReply(
+                  id, t, send.rpc(), send.to(), send.from(), rpcEvents.replyEvent));
+    }
+    return journal.write(
+        (id, t) -> new TraceEvent.Timeout(id, t, send.rpc(), send.from(), send.id()));
+  }
+
+  /**
+   * Writes the event for a timer or an application's call. Returns null for any other stimulus,
+   * such as a host's creation, because it has no event.
+   */
+  private @Nullable TraceEvent writeLocalStimulus(HostState host, Stimulus stimulus) {
+    int node = host.node;
+    if (stimulus instanceof Stimulus.TimerFired fired) {
+      Integer syncEvent = host.syncEvents.remove(fired.timer());
+      if (syncEvent != null) {
+        return journal.write(
+            (id, t) ->
+                new TraceEvent.Disk(id, t, node, DiskOp.SYNCED, null, null, syncEvent, null));
+      }
+      int setBy = Objects.requireNonNull(host.timerCauses.remove(fired.timer()));
       return journal.write((id, t) -> new TraceEvent.Timer(id, t, node, setBy));
-    } else if (stimulus instanceof Stimulus.Start s) {
+    } else if (stimulus instanceof Stimulus.Start start) {
       return journal.write(
-          (id, t) -> new TraceEvent.Call(id, t, node, "start", s.seq(), s.value()));
-    } else if (stimulus instanceof Stimulus.Invoke i) {
+          (id, t) -> new TraceEvent.Call(id, t, node, "start", start.seq(), start.value()));
+    } else if (stimulus instanceof Stimulus.Invoke invoke) {
       return journal.write(
           (id, t) ->
               new TraceEvent.Call(
-                  id, t, node, i.op(), i.call(), i.value(), i.key(), TraceEvent.NONE));
+                  id,
+                  t,
+                  node,
+                  invoke.op(),
+                  invoke.call(),
+                  invoke.value(),
+                  invoke.key(),
+                  TraceEvent.NONE));
     }
     return null;
   }
 
-  private void effect(CallId from, Actor actor, Effect effect, int cause) {
-    int node = actor.node;
-    if (effect instanceof Effect.SendRequest s) {
-      int rpc = calls.size();
-      TraceEvent.Send send =
-          journal.write(
-              (id, t) -> new TraceEvent.Send(id, t, rpc, node, s.to(), s.request(), cause, s.at()));
-      calls.put(new CallId(from.node(), from.life(), from.host(), s.call()), new Sent(send));
-    } else if (effect instanceof Effect.SendReply r) {
-      Delivery delivery = Objects.requireNonNull(actor.deliveries.remove(r.delivery()));
-      Sent sent = sent(delivery.call);
-      TraceEvent.Send request = sent.event;
-      sent.reply = journal.next();
+  private void writeRequest(HostState host, CallId call, Effect.SendRequest send, int cause) {
+    int rpc = calls.size();
+    TraceEvent.Send event =
+        journal.write(
+            (id, t) ->
+                new TraceEvent.Send(
+                    id, t, rpc, host.node, send.to(), send.request(), cause, send.at()));
+    calls.put(call, new RpcEvents(event));
+  }
+
+  private void writeReply(HostState host, Effect.SendReply send) {
+    Delivery delivery = Objects.requireNonNull(host.deliveries.remove(send.delivery()));
+    RpcEvents rpcEvents = eventsOf(delivery.call);
+    TraceEvent.Send request = rpcEvents.request;
+    rpcEvents.replyEvent = journal.next();
+    journal.write(
+        (id, t) ->
+            new TraceEvent.Reply(
+                id,
+                t,
+                request.rpc(),
+                host.node,
+                request.from(),
+                send.reply(),
+                delivery.event,
+                send.at()));
+  }
+
+  /** Merges an effect that sends no message; {@code cause} is the event of the turn's stimulus. */
+  private void mergeLocalEffect(HostState host, Effect effect, int cause) {
+    int node = host.node;
+    if (effect instanceof Effect.SetTimer setTimer) {
+      host.timerCauses.put(setTimer.timer(), cause);
+    } else if (effect instanceof Effect.Completed completed) {
+      Stimulus.Invoke operation = Objects.requireNonNull(host.operation);
       journal.write(
           (id, t) ->
-              new TraceEvent.Reply(
-                  id, t, request.rpc(), node, request.from(), r.reply(), delivery.at, r.at()));
-    } else if (effect instanceof Effect.SetTimer t) {
-      actor.timers.put(t.timer(), cause);
-    } else if (effect instanceof Effect.Completed c) {
-      Stimulus.Invoke what = Objects.requireNonNull(actor.operation);
-      journal.write(
-          (id, t) ->
-              TraceEvent.Result.ofStore(id, t, node, what.op(), what.call(), c.value(), cause));
-    } else if (effect instanceof Effect.Fault f) {
-      findings.add(
+              TraceEvent.Result.ofStore(
+                  id, t, node, operation.op(), operation.call(), completed.value(), cause));
+    } else if (effect instanceof Effect.Fault failure) {
+      int lastEvent = journal.next() - 1;
+      violations.add(
           new Finding(
-                  f.rule(), Severity.HARD, journal.next() - 1, node, f.text(), List.of(), f.where())
-              .because(f.cause()));
+                  failure.rule(),
+                  Severity.HARD,
+                  lastEvent,
+                  node,
+                  failure.text(),
+                  List.of(),
+                  failure.where())
+              .because(failure.cause()));
     } else {
-      if (effect instanceof Effect.DiskSync s) {
-        actor.syncs.put(s.timer(), journal.next());
+      if (effect instanceof Effect.DiskSync sync) {
+        host.syncEvents.put(sync.timer(), journal.next());
       }
       journal.write(node, effect, cause);
     }

@@ -34,9 +34,19 @@ import paxoslab.trace.TraceEvent.Why;
 import paxoslab.wire.Value;
 
 /**
- * The event loop of one server's process, without its sockets. It runs the server and the clients
- * that execute operations requested here. Their hosts get stimuli from outside and from the clock,
- * one at a time, and each turn (a stimulus with its effects) is on disk before its effects go out.
+ * The event loop of one server's process in a run of real processes. It takes the place of the
+ * simulator, and leaves the sockets to a {@link Transport}.
+ *
+ * <p>The student's code runs in {@link Host}s: one for the server, and one for each client that
+ * executes the operations requested at this process. The {@link Stage} runs one <i>turn</i> at a
+ * time, by calling back into this class, which is its {@link Conductor}:
+ *
+ * <ol>
+ *   <li>{@link #next} picks a stimulus (an input, such as a message or a timer), from the agenda if
+ *       one is due, or else from the inbox.
+ *   <li>A host handles the stimulus, and returns its effects.
+ *   <li>{@link #ended} logs the turn, and only then executes the effects, such as sending messages.
+ * </ol>
  *
  * <p>Only one thread may call {@link #run}; any thread may call the methods for outside input.
  */
@@ -44,9 +54,7 @@ final class Reactor implements Conductor {
   /** The most concurrent operations in this process; each client executes one. */
   static final int MOST_CLIENTS = 16;
 
-  /**
-   * The same sync time as in the tests, so that a peer can be killed while it waits for its disk.
-   */
+  /** A disk sync takes as long as in the tests, so that a peer can be killed during one. */
   private static final long SYNC_MICROS = 2_000;
 
   /** Carries messages to the servers' processes. It may lose or delay them. */
@@ -55,48 +63,63 @@ final class Reactor implements Conductor {
     void send(int to, Envelope envelope);
   }
 
-  private final Stage stage = new Stage(showingOutput());
+  private final Stage stage = new Stage(poolThatShowsOutput());
   private final Solution solution;
-  private final Incarnation life;
-  private final TurnFile.Sink file;
+  private final Incarnation incarnation;
+  private final TurnFile.Sink log;
   private final LongSupplier clock;
   private final Transport transport;
 
-  private final BlockingQueue<Step> inbox = new LinkedBlockingQueue<>();
-  private final PriorityQueue<Due> agenda =
-      new PriorityQueue<>(Comparator.comparingLong(Due::time).thenComparingLong(Due::order));
-  private long order;
+  /** Input from any thread: messages and users' requests. */
+  private final BlockingQueue<Action> inbox = new LinkedBlockingQueue<>();
+
+  /** Actions that are due at a given time, such as timers and RPC timeouts. */
+  private final PriorityQueue<Scheduled> agenda =
+      new PriorityQueue<>(
+          Comparator.comparingLong(Scheduled::time).thenComparingLong(Scheduled::order));
+
+  private long scheduledCount;
 
   private final Map<Integer, HostState> hostStates = new HashMap<>();
   private final HostState server;
   private int nextClient = Incarnation.SERVER + 1;
-  private final ArrayDeque<HostState> idle = new ArrayDeque<>();
-  private final AtomicInteger busy = new AtomicInteger();
+  private final ArrayDeque<HostState> idleClients = new ArrayDeque<>();
+  private final AtomicInteger pendingOperations = new AtomicInteger();
+
+  /** The latest status of each Paxos instance that the server's host was asked to watch. */
   private final Map<Integer, Effect.StatusIs> statuses = new HashMap<>();
 
+  /** The time of the current turn, in microseconds. */
   private long now;
-  private @Nullable Input current;
+
+  /** The input of the current or latest turn; null before the first. */
+  private @Nullable Input currentInput;
+
+  /** The failure of the student's code, which ends the loop. */
   private Effect.@Nullable Fault fault;
 
-  /** A queued action, which yields a stimulus for a host, or null. */
-  private interface Step {
-    @Nullable Input happen() throws IOException;
+  /** Work for the loop. It returns the input for a turn, or null if no turn is needed. */
+  private interface Action {
+    @Nullable Input perform() throws IOException;
   }
 
-  private record Due(long time, long order, Step step) {}
+  private record Scheduled(long time, long order, Action action) {}
 
+  /** A stimulus for a host, and the RPC that it belongs to, if any. */
   private record Input(HostState to, Stimulus stimulus, @Nullable CallId call) {}
 
   /** A host in this process, with its pending calls, timers and requests. */
   private static final class HostState {
     private final int number;
     private final Host host;
-    private final Set<Integer> open = new HashSet<>();
-    private final Set<Integer> timers = new HashSet<>();
-    private final Map<Integer, CallId> deliveries = new HashMap<>();
+    private final Set<Integer> pendingCalls = new HashSet<>();
+    private final Set<Integer> pendingTimers = new HashSet<>();
+    private final Map<Integer, CallId> unansweredRequests = new HashMap<>();
     private int nextDelivery;
-    private int operations;
-    private @Nullable CompletableFuture<String> answer;
+    private int operationCount;
+
+    /** Receives the result of a client's current operation. */
+    private @Nullable CompletableFuture<String> result;
 
     HostState(int number, Host host) {
       this.number = number;
@@ -107,27 +130,27 @@ final class Reactor implements Conductor {
   /**
    * Creates the event loop; the server starts in {@link #run}.
    *
-   * @param file receives its turns
+   * @param log receives each turn and each dropped message
    * @param clock microseconds since the run began; the same for all processes of the run
    * @param transport carries messages to other processes
    */
   Reactor(
       Solution solution,
-      Incarnation life,
-      TurnFile.Sink file,
+      Incarnation incarnation,
+      TurnFile.Sink log,
       LongSupplier clock,
       Transport transport) {
     this.solution = solution;
-    this.life = life;
-    this.file = file;
+    this.incarnation = incarnation;
+    this.log = log;
     this.clock = clock;
     this.transport = transport;
     this.server = createHost(Incarnation.SERVER);
   }
 
   /** Restores the server's state by replaying the turns of an earlier process. */
-  Replay.Outcome restore(TurnFile.Reader before) throws IOException {
-    Replay replay = new Replay(this, before);
+  Replay.Outcome restore(TurnFile.Reader earlierLog) throws IOException {
+    Replay replay = new Replay(this, earlierLog);
     drive(replay);
     replay.inFlight().forEach(this::receive);
     return replay.outcome();
@@ -140,13 +163,14 @@ final class Reactor implements Conductor {
    * @throws IOException if the turns can't be written
    */
   Effect.Fault run() throws IOException {
-    if (current == null) {
+    if (currentInput == null) {
       // This runs before everything that is already in the inbox.
-      after(0, () -> server(life.first()));
+      schedule(0, () -> toServer(incarnation.first()));
     }
     return drive(this).orElseThrow();
   }
 
+  /** Runs turns until the conductor has no more, and returns the student's failure, if any. */
   private Optional<Effect.Fault> drive(Conductor conductor) throws IOException {
     try {
       stage.run(conductor);
@@ -162,14 +186,15 @@ final class Reactor implements Conductor {
 
   /** Queues a message from another process. */
   void receive(Envelope envelope) {
-    inbox.add(() -> arrive(envelope));
+    inbox.add(() -> route(envelope));
   }
 
   /** Records that a message was dropped. */
   void lost(Envelope envelope, Why why) {
     try {
-      file.write(new TurnFile.Dropped(clock.getAsLong(), envelope.call(), envelope.isReply(), why));
+      log.write(new TurnFile.Dropped(clock.getAsLong(), envelope.call(), envelope.isReply(), why));
     } catch (IOException e) {
+      // Rethrow in the event loop, so that the process stops.
       inbox.add(
           () -> {
             throw e;
@@ -185,31 +210,32 @@ final class Reactor implements Conductor {
    *     are busy
    */
   Optional<CompletableFuture<String>> operate(Stimulus.Op op, String key, @Nullable String value) {
-    if (busy.incrementAndGet() > MOST_CLIENTS) {
-      busy.decrementAndGet();
+    if (pendingOperations.incrementAndGet() > MOST_CLIENTS) {
+      pendingOperations.decrementAndGet();
       return Optional.empty();
     }
-    CompletableFuture<String> answer = new CompletableFuture<>();
-    inbox.add(() -> operate(op, key, value, answer));
-    return Optional.of(answer);
+    CompletableFuture<String> result = new CompletableFuture<>();
+    inbox.add(() -> assignToClient(op, key, value, result));
+    return Optional.of(result);
   }
 
   /** Starts an instance at this process's peer. */
   void start(int seq, String value) {
-    inbox.add(() -> server(new Stimulus.Watch(seq)));
-    inbox.add(() -> server(new Stimulus.Start(seq, new Value.Text(value))));
+    inbox.add(() -> toServer(new Stimulus.Watch(seq)));
+    inbox.add(() -> toServer(new Stimulus.Start(seq, new Value.Text(value))));
   }
 
   /** Asks this process's peer for the status of an instance. */
   CompletableFuture<Effect.StatusIs> status(int seq) {
-    CompletableFuture<Effect.StatusIs> answer = new CompletableFuture<>();
-    inbox.add(() -> server(new Stimulus.Watch(seq)));
+    CompletableFuture<Effect.StatusIs> result = new CompletableFuture<>();
+    // Watch makes the host report the status, which the second action then reads.
+    inbox.add(() -> toServer(new Stimulus.Watch(seq)));
     inbox.add(
         () -> {
-          answer.complete(Objects.requireNonNull(statuses.get(seq), "a watched instance"));
+          result.complete(Objects.requireNonNull(statuses.get(seq), "a watched instance"));
           return null;
         });
-    return answer;
+    return result;
   }
 
   // ---- the event loop ----
@@ -217,71 +243,75 @@ final class Reactor implements Conductor {
   @Override
   public @Nullable Cue next() {
     try {
-      Input next = null;
-      while (next == null && fault == null) {
-        next = await().happen();
+      Input input = null;
+      while (input == null && fault == null) {
+        input = awaitAction().perform();
       }
-      return next == null || fault != null ? null : cue(next);
+      return input == null || fault != null ? null : beginTurn(input);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
   /** Prepares a recorded turn of the server for replay. */
-  Cue cue(TurnFile.Turn past) {
-    now = past.t();
-    return cue(new Input(server, past.stimulus(), past.call()));
+  Cue cue(TurnFile.Turn recorded) {
+    now = recorded.t();
+    return beginTurn(new Input(server, recorded.stimulus(), recorded.call()));
   }
 
   /** Prepares a stimulus for a host, and updates the host's pending calls, timers and requests. */
-  private Cue cue(Input next) {
-    current = next;
-    HostState to = next.to;
-    if (next.stimulus instanceof Stimulus.Deliver d) {
-      to.deliveries.put(d.delivery(), Objects.requireNonNull(next.call));
-      to.nextDelivery = d.delivery() + 1;
-    } else if (next.stimulus instanceof Stimulus.TimerFired t) {
-      to.timers.remove(t.timer());
-    } else if (next.call != null) {
-      to.open.remove(next.call.number());
+  private Cue beginTurn(Input input) {
+    currentInput = input;
+    HostState to = input.to;
+    if (input.stimulus instanceof Stimulus.Deliver deliver) {
+      to.unansweredRequests.put(deliver.delivery(), Objects.requireNonNull(input.call));
+      to.nextDelivery = deliver.delivery() + 1;
+    } else if (input.stimulus instanceof Stimulus.TimerFired fired) {
+      to.pendingTimers.remove(fired.timer());
+    } else if (input.call != null) {
+      to.pendingCalls.remove(input.call.number());
     }
-    return new Cue(to.host, now, next.stimulus);
+    return new Cue(to.host, now, input.stimulus);
   }
 
-  private Step await() {
+  private Action awaitAction() {
     while (true) {
-      Due due = agenda.peek();
-      long wait = due == null ? Long.MAX_VALUE : due.time() - clock.getAsLong();
-      Step step = null;
-      if (due != null && wait <= 0) {
-        step = agenda.remove().step();
+      Scheduled earliest = agenda.peek();
+      long waitMicros = earliest == null ? Long.MAX_VALUE : earliest.time() - clock.getAsLong();
+      Action action = null;
+      if (earliest != null && waitMicros <= 0) {
+        action = agenda.remove().action();
       } else {
         try {
-          step = inbox.poll(wait, TimeUnit.MICROSECONDS);
+          action = inbox.poll(waitMicros, TimeUnit.MICROSECONDS);
         } catch (InterruptedException e) {
           // An interrupted task may have left the flag set; nothing interrupts this wait itself.
           continue;
         }
       }
-      if (step != null) {
+      if (action != null) {
         now = Math.max(now, clock.getAsLong());
-        return step;
+        return action;
       }
     }
   }
 
-  private void after(long micros, Step step) {
-    agenda.add(new Due(now + micros, order++, step));
+  private void schedule(long micros, Action action) {
+    agenda.add(new Scheduled(now + micros, scheduledCount++, action));
   }
 
-  private Input server(Stimulus stimulus) {
+  private Input toServer(Stimulus stimulus) {
     return new Input(server, stimulus, null);
   }
 
   private HostState createHost(int number) {
     Host host =
         new LocalHost(
-            stage, solution, life.knownNodes(number), life.place(number), life.seed() + number);
+            stage,
+            solution,
+            incarnation.knownNodes(number),
+            incarnation.place(number),
+            incarnation.seed() + number);
     HostState state = new HostState(number, host);
     hostStates.put(number, state);
     return state;
@@ -292,26 +322,31 @@ final class Reactor implements Conductor {
     nextClient = Math.max(nextClient, client + 1);
   }
 
-  private Input operate(
-      Stimulus.Op op, String key, @Nullable String value, CompletableFuture<String> answer) {
-    HostState client = idle.poll();
+  /** Gives an operation to an idle client. If there is none, creates one and tries again. */
+  private Input assignToClient(
+      Stimulus.Op op, String key, @Nullable String value, CompletableFuture<String> result) {
+    HostState client = idleClients.poll();
     if (client == null) {
-      HostState fresh = createHost(nextClient++);
-      idle.add(fresh);
-      after(0, () -> operate(op, key, value, answer));
-      return new Input(fresh, new Stimulus.Created(), null);
+      HostState newClient = createHost(nextClient++);
+      idleClients.add(newClient);
+      schedule(0, () -> assignToClient(op, key, value, result));
+      return new Input(newClient, new Stimulus.Created(), null);
     }
-    client.answer = answer;
-    return new Input(client, Stimulus.Invoke.of(client.operations++, op, key, value), null);
+    client.result = result;
+    return new Input(client, Stimulus.Invoke.of(client.operationCount++, op, key, value), null);
   }
 
-  private @Nullable Input arrive(Envelope envelope) {
+  /**
+   * Addresses a request to the server, and a reply to its caller. Drops a reply, and returns null,
+   * if the caller is gone or no longer waits.
+   */
+  private @Nullable Input route(Envelope envelope) {
     CallId call = envelope.call();
-    if (envelope.stimulus() instanceof Stimulus.Deliver d) {
-      return new Input(server, new Stimulus.Deliver(server.nextDelivery, d.request()), call);
+    if (envelope.stimulus() instanceof Stimulus.Deliver deliver) {
+      return new Input(server, new Stimulus.Deliver(server.nextDelivery, deliver.request()), call);
     }
-    HostState caller = call.life() == life.number() ? hostStates.get(call.host()) : null;
-    if (caller == null || !caller.open.contains(call.number())) {
+    HostState caller = call.life() == incarnation.number() ? hostStates.get(call.host()) : null;
+    if (caller == null || !caller.pendingCalls.contains(call.number())) {
       lost(envelope, caller == null ? Why.DEAD : Why.LATE);
       return null;
     }
@@ -322,9 +357,9 @@ final class Reactor implements Conductor {
 
   @Override
   public void ended(Host host, List<Effect> effects) {
-    Input turn = Objects.requireNonNull(current, "a turn has a stimulus");
+    Input turn = Objects.requireNonNull(currentInput, "a turn has a stimulus");
     try {
-      file.write(new TurnFile.Turn(now, turn.to.number, turn.call, turn.stimulus, effects));
+      log.write(new TurnFile.Turn(now, turn.to.number, turn.call, turn.stimulus, effects));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -332,7 +367,7 @@ final class Reactor implements Conductor {
   }
 
   boolean isHere(int server) {
-    return server == life.node();
+    return server == incarnation.node();
   }
 
   private void send(int to, Envelope envelope) {
@@ -344,50 +379,54 @@ final class Reactor implements Conductor {
     }
   }
 
-  private static CarrierPool showingOutput() {
+  private static CarrierPool poolThatShowsOutput() {
     CarrierPool pool = new CarrierPool();
     pool.quiet(false);
     return pool;
   }
 
   /** Executes the effects of the latest turn, sending its messages through the given transport. */
-  void happen(List<Effect> effects, Transport by) {
-    HostState from = Objects.requireNonNull(current, "a turn has a stimulus").to;
+  void happen(List<Effect> effects, Transport sender) {
+    HostState from = Objects.requireNonNull(currentInput, "a turn has a stimulus").to;
     for (Effect effect : effects) {
-      happen(from, effect, by);
+      executeEffect(from, effect, sender);
     }
   }
 
-  private void happen(HostState from, Effect effect, Transport by) {
-    if (effect instanceof Effect.SendRequest s) {
-      CallId call = new CallId(life.node(), life.number(), from.number, s.call());
-      from.open.add(s.call());
-      Input noReply = new Input(from, new Stimulus.NoReply(s.call()), call);
-      after(Header.RPC_TIMEOUT_MICROS, () -> from.open.contains(s.call()) ? noReply : null);
-      by.send(s.to(), new Envelope(call, new Stimulus.Deliver(0, s.request())));
-    } else if (effect instanceof Effect.SendReply r) {
-      CallId call = Objects.requireNonNull(from.deliveries.remove(r.delivery()));
-      by.send(call.node(), new Envelope(call, new Stimulus.ReplyArrived(call.number(), r.reply())));
-    } else if (effect instanceof Effect.SetTimer t) {
-      wake(from, t.timer(), t.micros());
-    } else if (effect instanceof Effect.DiskSync s) {
-      // The turn's record holds what was written.
-      wake(from, s.timer(), SYNC_MICROS);
-    } else if (effect instanceof Effect.StatusIs s) {
-      statuses.put(s.seq(), s);
-    } else if (effect instanceof Effect.Completed c) {
-      Objects.requireNonNull(from.answer, "one operation at a time")
-          .complete(c.value() instanceof Value.Text text ? text.text() : "");
-      idle.add(from);
-      busy.decrementAndGet();
-    } else if (effect instanceof Effect.Fault f) {
-      fault = f;
+  private void executeEffect(HostState from, Effect effect, Transport sender) {
+    if (effect instanceof Effect.SendRequest send) {
+      CallId call = new CallId(incarnation.node(), incarnation.number(), from.number, send.call());
+      from.pendingCalls.add(send.call());
+      Input noReply = new Input(from, new Stimulus.NoReply(send.call()), call);
+      schedule(
+          Header.RPC_TIMEOUT_MICROS,
+          () -> from.pendingCalls.contains(send.call()) ? noReply : null);
+      // The receiver replaces the 0 by its own delivery number.
+      sender.send(send.to(), new Envelope(call, new Stimulus.Deliver(0, send.request())));
+    } else if (effect instanceof Effect.SendReply send) {
+      CallId call = Objects.requireNonNull(from.unansweredRequests.remove(send.delivery()));
+      sender.send(
+          call.node(), new Envelope(call, new Stimulus.ReplyArrived(call.number(), send.reply())));
+    } else if (effect instanceof Effect.SetTimer setTimer) {
+      setTimer(from, setTimer.timer(), setTimer.micros());
+    } else if (effect instanceof Effect.DiskSync sync) {
+      // The log already holds the written data, so a sync only takes time.
+      setTimer(from, sync.timer(), SYNC_MICROS);
+    } else if (effect instanceof Effect.StatusIs status) {
+      statuses.put(status.seq(), status);
+    } else if (effect instanceof Effect.Completed completed) {
+      Objects.requireNonNull(from.result, "one operation at a time")
+          .complete(completed.value() instanceof Value.Text text ? text.text() : "");
+      idleClients.add(from);
+      pendingOperations.decrementAndGet();
+    } else if (effect instanceof Effect.Fault failure) {
+      fault = failure;
     }
   }
 
-  private void wake(HostState sleeper, int timer, long micros) {
-    sleeper.timers.add(timer);
-    Input fired = new Input(sleeper, new Stimulus.TimerFired(timer), null);
-    after(micros, () -> sleeper.timers.contains(timer) ? fired : null);
+  private void setTimer(HostState owner, int timer, long micros) {
+    owner.pendingTimers.add(timer);
+    Input fired = new Input(owner, new Stimulus.TimerFired(timer), null);
+    schedule(micros, () -> owner.pendingTimers.contains(timer) ? fired : null);
   }
 }

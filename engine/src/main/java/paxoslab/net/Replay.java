@@ -16,15 +16,15 @@ import paxoslab.host.Host;
 import paxoslab.solution.Solution;
 
 /**
- * Replays the stimuli of an earlier process to a server, to restore its state. No message leaves
- * this process meanwhile.
+ * Restores a server's state by replaying the stimuli that an earlier process logged, and checks
+ * that each causes the same effects as it did then. No message leaves this process meanwhile.
  */
 public final class Replay implements Conductor {
   private final Reactor reactor;
-  private final TurnFile.Reader past;
-  private List<Effect> effectsThen = List.of();
+  private final TurnFile.Reader log;
+  private List<Effect> recordedEffects = List.of();
   private int turns;
-  private boolean same = true;
+  private boolean effectsMatch = true;
 
   /** The server's messages to itself whose arrival no {@linkplain Host turn} has recorded. */
   private final Map<CallId, Envelope> inFlight = new LinkedHashMap<>();
@@ -37,9 +37,9 @@ public final class Replay implements Conductor {
    */
   public record Outcome(int turns, boolean same) {}
 
-  Replay(Reactor reactor, TurnFile.Reader past) {
+  Replay(Reactor reactor, TurnFile.Reader log) {
     this.reactor = reactor;
-    this.past = past;
+    this.log = log;
   }
 
   /**
@@ -49,21 +49,21 @@ public final class Replay implements Conductor {
    */
   public static Outcome of(Path folder, int node) throws IOException {
     Solution solution = RunFolder.readSolution(folder);
-    Outcome all = new Outcome(0, true);
+    Outcome total = new Outcome(0, true);
     for (Path file : RunFolder.turns(folder)) {
-      TurnFile.Reader turns = new TurnFile.Reader(file);
-      if (all.same && turns.life.node() == node) {
+      TurnFile.Reader reader = new TurnFile.Reader(file);
+      if (total.same && reader.life.node() == node) {
         Reactor server =
-            new Reactor(solution, turns.life, entry -> {}, () -> 0, (to, envelope) -> {});
-        Outcome one = server.restore(turns);
-        all = new Outcome(all.turns + one.turns, one.same);
+            new Reactor(solution, reader.life, entry -> {}, () -> 0, (to, envelope) -> {});
+        Outcome outcome = server.restore(reader);
+        total = new Outcome(total.turns + outcome.turns, outcome.same);
       }
     }
-    return all;
+    return total;
   }
 
   Outcome outcome() {
-    return new Outcome(turns, same);
+    return new Outcome(turns, effectsMatch);
   }
 
   /** The messages that must still be delivered to the server. */
@@ -74,10 +74,10 @@ public final class Replay implements Conductor {
   @Override
   public @Nullable Cue next() {
     try {
-      for (var entry = past.entry(); same && entry.isPresent(); entry = past.entry()) {
+      for (var entry = log.entry(); effectsMatch && entry.isPresent(); entry = log.entry()) {
         if (entry.get() instanceof TurnFile.Turn turn) {
           if (turn.host() == Incarnation.SERVER) {
-            effectsThen = turn.effects();
+            recordedEffects = turn.effects();
             inFlight.remove(turn.call());
             return reactor.cue(turn);
           }
@@ -93,14 +93,14 @@ public final class Replay implements Conductor {
   @Override
   public void ended(Host host, List<Effect> effects) {
     turns++;
-    same =
+    effectsMatch =
         Arrays.equals(
             HostCodecs.EFFECTS.bytes(Effect.withoutOutput(effects)),
-            HostCodecs.EFFECTS.bytes(Effect.withoutOutput(effectsThen)));
-    reactor.happen(effects, this::keep);
+            HostCodecs.EFFECTS.bytes(Effect.withoutOutput(recordedEffects)));
+    reactor.happen(effects, this::keepIfSentToSelf);
   }
 
-  private void keep(int to, Envelope envelope) {
+  private void keepIfSentToSelf(int to, Envelope envelope) {
     if (reactor.isHere(to) && envelope.call().host() == Incarnation.SERVER) {
       inFlight.put(envelope.call(), envelope);
     }

@@ -13,9 +13,9 @@ import paxoslab.child.HostCodecs;
 import paxoslab.solution.Solution;
 import paxoslab.trace.files.Folders;
 
-/** Locates and reads the files of one run. */
+/** Locates and reads the files of one run of real processes. */
 public final class RunFolder {
-  private static final String TURNS = ".turns";
+  private static final String TURNS_SUFFIX = ".turns";
 
   private RunFolder() {}
 
@@ -35,16 +35,16 @@ public final class RunFolder {
       return;
     }
     try (Stream<Path> files = Files.list(folder)) {
-      if (!files.allMatch(file -> isOfRun(file, folder))) {
+      if (!files.allMatch(file -> belongsToRun(file, folder))) {
         return;
       }
     }
     Folders.delete(folder);
   }
 
-  private static boolean isOfRun(Path file, Path folder) {
+  private static boolean belongsToRun(Path file, Path folder) {
     return List.of(trace(folder), solution(folder), folder.resolve(Control.FILE)).contains(file)
-        || file.getFileName().toString().matches("\\d+" + Pattern.quote(TURNS));
+        || file.getFileName().toString().matches("\\d+" + Pattern.quote(TURNS_SUFFIX));
   }
 
   /** False if another version of Paxos Lab recorded the run in a different format. */
@@ -52,8 +52,8 @@ public final class RunFolder {
     try {
       readSolution(folder);
       for (Path file : turns(folder)) {
-        TurnFile.Reader turns = new TurnFile.Reader(file);
-        while (turns.entry().isPresent()) {}
+        TurnFile.Reader reader = new TurnFile.Reader(file);
+        while (reader.entry().isPresent()) {}
       }
       return true;
     } catch (BrokenFrameException e) {
@@ -66,18 +66,19 @@ public final class RunFolder {
   }
 
   /** The {@link TurnFile} of one incarnation. */
-  static Path turns(Path folder, int life) {
-    return folder.resolve(life + TURNS);
+  static Path turns(Path folder, int incarnation) {
+    return folder.resolve(incarnation + TURNS_SUFFIX);
   }
 
   /** The turn files of all incarnations, oldest first. */
   static List<Path> turns(Path folder) throws IOException {
     try (Stream<Path> files = Files.list(folder)) {
       return files
-          .filter(file -> file.toString().endsWith(TURNS))
+          .filter(file -> file.toString().endsWith(TURNS_SUFFIX))
           .sorted(
               Comparator.comparingInt(
-                  file -> Integer.parseInt(file.getFileName().toString().replace(TURNS, ""))))
+                  file ->
+                      Integer.parseInt(file.getFileName().toString().replace(TURNS_SUFFIX, ""))))
           .toList();
     }
   }

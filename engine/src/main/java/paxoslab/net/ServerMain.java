@@ -35,8 +35,9 @@ public final class ServerMain {
   public static void main(String[] arguments) {
     // The same locale as in the launcher, which may replay these turns, and for HTTP clients.
     RegionalSettings.standardize();
-    PrintStream answers = stream(FileDescriptor.out);
-    // Ctrl-C in the launcher's terminal reaches this process too, but the launcher decides.
+    PrintStream replies = stream(FileDescriptor.out);
+    // Ctrl-C in the launcher's terminal reaches this process too. This hook never returns, so the
+    // process keeps running until the launcher ends it.
     Runtime.getRuntime().addShutdownHook(new Thread(new CompletableFuture<Void>()::join));
     // The output of the student's code is for the user, not for the launcher.
     System.setOut(stream(FileDescriptor.err));
@@ -48,45 +49,50 @@ public final class ServerMain {
           new BufferedReader(
               new InputStreamReader(
                   new FileInputStream(FileDescriptor.in), StandardCharsets.UTF_8)),
-          answers);
+          replies);
     } catch (IOException | RuntimeException e) {
-      answers.println(ServerProcess.BROKE + e.getMessage());
+      replies.println(ServerProcess.BROKE + e.getMessage());
     } finally {
       Runtime.getRuntime().halt(1);
     }
   }
 
-  private static PrintStream stream(FileDescriptor file) {
-    return new PrintStream(new FileOutputStream(file), true, StandardCharsets.UTF_8);
+  private static PrintStream stream(FileDescriptor descriptor) {
+    return new PrintStream(new FileOutputStream(descriptor), true, StandardCharsets.UTF_8);
   }
 
   private static void serve(
-      Path turns, long begun, int port, BufferedReader commands, PrintStream answers)
+      Path turnFile, long startNanos, int port, BufferedReader commands, PrintStream replies)
       throws IOException {
-    Solution solution = RunFolder.readSolution(turns.resolveSibling("."));
-    TurnFile file = TurnFile.resume(turns, TurnFile.MOST_BYTES);
-    TurnFile.Reader before = new TurnFile.Reader(turns);
-    Incarnation life = before.life;
-    Links links = new Links(life.servers(), commands.readLine());
+    Solution solution = RunFolder.readSolution(turnFile.resolveSibling("."));
+    TurnFile log = TurnFile.resume(turnFile, TurnFile.MOST_BYTES);
+    TurnFile.Reader earlierTurns = new TurnFile.Reader(turnFile);
+    Incarnation incarnation = earlierTurns.life;
+    Links links = new Links(incarnation.servers(), commands.readLine());
     Reactor reactor =
-        new Reactor(solution, life, file::write, () -> (System.nanoTime() - begun) / 1000, links);
-    if (!reactor.restore(before).same()) {
+        new Reactor(
+            solution,
+            incarnation,
+            log::write,
+            () -> (System.nanoTime() - startNanos) / 1000,
+            links);
+    if (!reactor.restore(earlierTurns).same()) {
       throw new IOException("it did something else when its past was replayed");
     }
     links.open(reactor);
-    int http = HttpApi.open(reactor, life.store(), port, REQUEST_TIMEOUT_MILLIS);
-    answers.println(ServerProcess.UP + http + " " + links.port());
-    Links.inBackground("launcher", () -> listen(commands, links, answers));
+    int httpPort = HttpApi.open(reactor, incarnation.store(), port, REQUEST_TIMEOUT_MILLIS);
+    replies.println(ServerProcess.UP + httpPort + " " + links.port());
+    Links.inBackground("launcher", () -> listen(commands, links, replies));
     Effect.Fault fault = reactor.run();
-    String where = fault.where() == null ? "" : " (" + fault.where() + ")";
-    answers.println(ServerProcess.BROKE + fault.text() + where);
+    String location = fault.where() == null ? "" : " (" + fault.where() + ")";
+    replies.println(ServerProcess.BROKE + fault.text() + location);
   }
 
   /**
    * Reads link commands, one per line: a server's index, its port, whether it is cut off, its
    * delay.
    */
-  private static void listen(BufferedReader commands, Links links, PrintStream answers) {
+  private static void listen(BufferedReader commands, Links links, PrintStream replies) {
     try {
       for (String line = commands.readLine(); line != null; line = commands.readLine()) {
         String[] fields = line.split(" ");
@@ -95,12 +101,12 @@ public final class ServerMain {
             Integer.parseInt(fields[1]),
             Boolean.parseBoolean(fields[2]),
             Long.parseLong(fields[3]));
-        answers.println("done");
+        replies.println("done");
       }
     } catch (IOException e) {
-      answers.println(ServerProcess.BROKE + e.getMessage());
+      replies.println(ServerProcess.BROKE + e.getMessage());
     }
-    // Without shutdown hooks: a student's may never end.
+    // Skip the shutdown hooks, because they may never return.
     Runtime.getRuntime().halt(0);
   }
 }

@@ -24,25 +24,28 @@ final class ServerProcess {
 
   private final String name;
   private final Process process;
-  private final BlockingQueue<String> answers = new LinkedBlockingQueue<>();
+  private final BlockingQueue<String> replies = new LinkedBlockingQueue<>();
+
+  /** The ports on which a process receives HTTP requests, and the other servers' messages. */
+  record Ports(int http, int messages) {}
 
   /**
    * Starts a process, which connects to the others once {@link #link} has given it their ports.
    *
    * @param name the server's name
-   * @param turns the {@link TurnFile} of the incarnation that it begins or continues
-   * @param begun the time at which the run began
-   * @param http the HTTP port; 0 for any free one
+   * @param turnFile the {@link TurnFile} of the incarnation that it begins or continues
+   * @param startNanos the time at which the run began
+   * @param httpPort the HTTP port; 0 for any free one
    * @param token the run's token
-   * @param ended called when the process ends, with a reason that can follow "has stopped"
+   * @param onExit called when the process ends, with a reason that can follow "has stopped"
    */
   ServerProcess(
       String name,
-      Path turns,
-      long begun,
-      int http,
+      Path turnFile,
+      long startNanos,
+      int httpPort,
       String token,
-      BiConsumer<ServerProcess, String> ended)
+      BiConsumer<ServerProcess, String> onExit)
       throws IOException {
     List<String> command =
         List.of(
@@ -55,32 +58,35 @@ final class ServerProcess {
             "-cp",
             System.getProperty("java.class.path"),
             ServerMain.class.getName(),
-            JvmArguments.encode(turns.toString()),
-            String.valueOf(begun),
-            String.valueOf(http));
+            JvmArguments.encode(turnFile.toString()),
+            String.valueOf(startNanos),
+            String.valueOf(httpPort));
     this.name = name;
     this.process =
         new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
     trySend(token);
-    Links.inBackground(name, () -> ended.accept(this, listen()));
+    Links.inBackground(name, () -> onExit.accept(this, listen()));
   }
 
-  /** Reads the process's output until it ends; returns the reason. */
+  /**
+   * Queues the process's replies until it exits. Then queues and returns the reason for the exit,
+   * so that nobody keeps waiting for a reply.
+   */
   private String listen() {
-    String why = " by itself";
+    String reasonSuffix = " by itself";
     try (BufferedReader in = process.inputReader(StandardCharsets.UTF_8)) {
       for (String line = in.readLine(); line != null; line = in.readLine()) {
         if (line.startsWith(BROKE)) {
-          why = ": " + line.substring(BROKE.length());
+          reasonSuffix = ": " + line.substring(BROKE.length());
         } else {
-          answers.add(line);
+          replies.add(line);
         }
       }
     } catch (IOException e) {
       // The process is gone.
     }
-    answers.add(why);
-    return why;
+    replies.add(reasonSuffix);
+    return reasonSuffix;
   }
 
   /** Sends a line to the process; false if it is gone, which its listener notices. */
@@ -95,11 +101,11 @@ final class ServerProcess {
     }
   }
 
-  private String answer() throws IOException {
+  private String awaitReply() throws IOException {
     try {
-      String answer = answers.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-      if (answer != null) {
-        return answer;
+      String reply = replies.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+      if (reply != null) {
+        return reply;
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -108,14 +114,14 @@ final class ServerProcess {
         "%s hasn't responded for %d s: is the machine busy?".formatted(name, TIMEOUT_SECONDS));
   }
 
-  /** Waits until the process is up; returns its HTTP port and its message port. */
-  int[] awaitPorts() throws IOException {
-    String reply = answer();
+  /** Waits until the process is up. */
+  Ports awaitPorts() throws IOException {
+    String reply = awaitReply();
     if (!reply.startsWith(UP)) {
       throw new IOException(name + " has stopped" + reply);
     }
     String[] ports = reply.substring(UP.length()).split(" ");
-    return new int[] {Integer.parseInt(ports[0]), Integer.parseInt(ports[1])};
+    return new Ports(Integer.parseInt(ports[0]), Integer.parseInt(ports[1]));
   }
 
   /**
@@ -123,9 +129,9 @@ final class ServerProcess {
    *
    * @param port that server's message port; 0 if it is dead
    */
-  void link(int node, int port, boolean cut, long slowMicros) throws IOException {
-    if (trySend("%d %d %b %d".formatted(node, port, cut, slowMicros))) {
-      answer();
+  void link(int node, int port, boolean cut, long delayMicros) throws IOException {
+    if (trySend("%d %d %b %d".formatted(node, port, cut, delayMicros))) {
+      awaitReply();
     }
   }
 

@@ -24,11 +24,14 @@ import paxoslab.trace.TraceEvent.Why;
 import paxoslab.wire.Value;
 
 /**
- * The on-disk log of one {@link Incarnation}'s {@linkplain paxoslab.host.Host turns}. Each entry is
- * written before its turn's messages leave the process, so even after a kill, every recorded
+ * The on-disk log of one {@link Incarnation} of a server. It holds the incarnation and then its
+ * entries, each preceded by its length. Most entries are <i>turns</i>: a stimulus that a host
+ * handled, with the effects that it caused.
+ *
+ * <p>A turn is written before its messages leave the process, so even after a kill, every recorded
  * receipt has a recorded send.
  */
-record TurnFile(FileChannel channel, long mostBytes) {
+record TurnFile(FileChannel channel, long maxBytes) {
   /**
    * The size limit, which keeps the trace checkable: a day of an idle store, or some ten thousand
    * operations.
@@ -71,20 +74,20 @@ record TurnFile(FileChannel channel, long mostBytes) {
   record Dropped(long t, CallId call, boolean reply, Why why) implements Entry {}
 
   /** Creates an incarnation's file, and writes its header. */
-  static void create(Path file, Incarnation life) throws IOException {
+  static void create(Path file, Incarnation incarnation) throws IOException {
     try (FileChannel channel =
         FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-      new TurnFile(channel, MOST_BYTES).write(Incarnation.CODEC.bytes(life));
+      new TurnFile(channel, MOST_BYTES).write(Incarnation.CODEC.bytes(incarnation));
     }
   }
 
   /** Opens a file for appending, and discards a truncated last entry. */
-  static TurnFile resume(Path file, long mostBytes) throws IOException {
-    Reader before = new Reader(file);
-    while (before.entry().isPresent()) {}
-    int size = before.rest.position();
+  static TurnFile resume(Path file, long maxBytes) throws IOException {
+    Reader reader = new Reader(file);
+    while (reader.entry().isPresent()) {}
+    int size = reader.buffer.position();
     FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE);
-    return new TurnFile(channel.truncate(size).position(size), mostBytes);
+    return new TurnFile(channel.truncate(size).position(size), maxBytes);
   }
 
   /**
@@ -93,29 +96,30 @@ record TurnFile(FileChannel channel, long mostBytes) {
    */
   static Optional<Map<String, Value>> disk(Path file) throws IOException {
     DiskImage disk = new DiskImage();
-    Map<Integer, Long> syncs = new HashMap<>();
-    Reader past = new Reader(file);
-    boolean used = past.life.first() instanceof Stimulus.Restart;
-    if (past.life.first() instanceof Stimulus.Restart again) {
-      again.disk().forEach((name, value) -> disk.write(new DiskImage.Write(0, name, value)));
+    Map<Integer, Long> writeCountBySyncTimer = new HashMap<>();
+    Reader reader = new Reader(file);
+    boolean usesDisk = reader.life.first() instanceof Stimulus.Restart;
+    if (reader.life.first() instanceof Stimulus.Restart restart) {
+      restart.disk().forEach((name, value) -> disk.write(new DiskImage.Write(0, name, value)));
       disk.synced(disk.written());
     }
-    for (var entry = past.entry(); entry.isPresent(); entry = past.entry()) {
+    for (var entry = reader.entry(); entry.isPresent(); entry = reader.entry()) {
       if (entry.get() instanceof Turn turn && turn.host() == Incarnation.SERVER) {
-        if (turn.stimulus() instanceof Stimulus.TimerFired t && syncs.containsKey(t.timer())) {
-          disk.synced(syncs.remove(t.timer()));
+        if (turn.stimulus() instanceof Stimulus.TimerFired fired
+            && writeCountBySyncTimer.containsKey(fired.timer())) {
+          disk.synced(writeCountBySyncTimer.remove(fired.timer()));
         }
         for (Effect effect : turn.effects()) {
-          if (effect instanceof Effect.DiskWrite w) {
-            disk.write(new DiskImage.Write(0, w.name(), w.value()));
-            used = true;
-          } else if (effect instanceof Effect.DiskSync s) {
-            syncs.put(s.timer(), disk.written());
+          if (effect instanceof Effect.DiskWrite write) {
+            disk.write(new DiskImage.Write(0, write.name(), write.value()));
+            usesDisk = true;
+          } else if (effect instanceof Effect.DiskSync sync) {
+            writeCountBySyncTimer.put(sync.timer(), disk.written());
           }
         }
       }
     }
-    return used ? Optional.of(disk.content()) : Optional.empty();
+    return usesDisk ? Optional.of(disk.content()) : Optional.empty();
   }
 
   synchronized void write(Entry entry) throws IOException {
@@ -123,41 +127,42 @@ record TurnFile(FileChannel channel, long mostBytes) {
   }
 
   private void write(byte[] entry) throws IOException {
-    ByteBuffer all = ByteBuffer.allocate(Integer.BYTES + entry.length);
-    all.putInt(entry.length).put(entry).flip();
-    if (channel.position() + all.capacity() > mostBytes) {
+    ByteBuffer framed = ByteBuffer.allocate(Integer.BYTES + entry.length);
+    framed.putInt(entry.length).put(entry).flip();
+    if (channel.position() + framed.capacity() > maxBytes) {
       throw new IOException(
-          "its record has reached %d MB, the most that a run may have".formatted(mostBytes >> 20));
+          "its record has reached %d MB, the most that a run may have".formatted(maxBytes >> 20));
     }
-    while (all.hasRemaining()) {
-      channel.write(all);
+    while (framed.hasRemaining()) {
+      channel.write(framed);
     }
   }
 
   /** Reads a file from the beginning, and ignores a truncated last entry. */
   static final class Reader {
-    private final ByteBuffer rest;
+    private final ByteBuffer buffer;
     final Incarnation life;
 
     Reader(Path file) throws IOException {
-      this.rest = ByteBuffer.wrap(Files.readAllBytes(file));
+      this.buffer = ByteBuffer.wrap(Files.readAllBytes(file));
       this.life =
-          Incarnation.CODEC.of(next().orElseThrow(() -> new IOException(file + " holds nothing")));
+          Incarnation.CODEC.of(
+              nextBlock().orElseThrow(() -> new IOException(file + " holds nothing")));
     }
 
     Optional<Entry> entry() throws IOException {
-      Optional<byte[]> next = next();
-      return next.isEmpty() ? Optional.empty() : Optional.of(ENTRY.of(next.get()));
+      Optional<byte[]> block = nextBlock();
+      return block.isEmpty() ? Optional.empty() : Optional.of(ENTRY.of(block.get()));
     }
 
-    private Optional<byte[]> next() {
-      int room = rest.remaining() - Integer.BYTES;
-      int length = room < 0 ? -1 : rest.getInt(rest.position());
-      if (length < 0 || length > room) {
+    private Optional<byte[]> nextBlock() {
+      int available = buffer.remaining() - Integer.BYTES;
+      int length = available < 0 ? -1 : buffer.getInt(buffer.position());
+      if (length < 0 || length > available) {
         return Optional.empty();
       }
       byte[] bytes = new byte[length];
-      rest.position(rest.position() + Integer.BYTES).get(bytes);
+      buffer.position(buffer.position() + Integer.BYTES).get(bytes);
       return Optional.of(bytes);
     }
   }

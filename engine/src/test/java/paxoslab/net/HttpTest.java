@@ -19,7 +19,7 @@ class HttpTest {
   }
 
   @Test
-  void aBodyHasTheLengthThatItsHeaderNames() throws IOException {
+  void bodyIsReadUpToItsContentLength() throws IOException {
     Http.Request request =
         read("PUT /k HTTP/1.1\r\nHost: localhost:1\r\ncontent-length: 2\r\n\r\nabc");
 
@@ -31,7 +31,7 @@ class HttpTest {
   }
 
   @Test
-  void aBodyMayComeInChunksAfterTheClientWasToldToGoOn() throws IOException {
+  void chunkedBodyIsReadAfter100Continue() throws IOException {
     Http.Request request =
         read(
             "POST /k HTTP/1.1\r\nTransfer-Encoding: chunked\r\nExpect: 100-continue\r\n\r\n"
@@ -52,7 +52,7 @@ class HttpTest {
   }
 
   @Test
-  void whatIsNoHttpIsRefusedInWords() {
+  void malformedRequestIsRejectedWithAReason() {
     assertThatExceptionOfType(ProtocolException.class)
         .isThrownBy(() -> read("hello\r\n\r\n"))
         .withMessage("this server speaks HTTP/1.1 only");

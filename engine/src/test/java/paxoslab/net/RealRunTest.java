@@ -61,7 +61,7 @@ class RealRunTest {
     return Launcher.start(run, solution, true, servers, port, news::add);
   }
 
-  /** Status and text of an answer; asks again if the machine is too busy for one. */
+  /** Returns a response's status and text; retries if the machine is too busy. */
   private String ask(Launcher launcher, int node, String method, String path, String body)
       throws IOException, InterruptedException {
     URI uri = URI.create("http://localhost:" + launcher.port(node) + path);
@@ -76,7 +76,7 @@ class RealRunTest {
         : (answer.statusCode() + " " + answer.body()).strip();
   }
 
-  /** Asks a peer until it knows a decision; the test's own limit ends a wait that is in vain. */
+  /** Polls a peer until it knows a decision, or the test times out. */
   private void awaitChosen(Launcher launcher, int node, String value) throws Exception {
     String answer = "";
     while (!answer.contains("CHOSEN")) {
@@ -93,7 +93,7 @@ class RealRunTest {
   }
 
   @Test
-  void peersThatUseTheirDisksComeBackWithNothingElse() throws Exception {
+  void durablePeersRestartWithOnlyTheirDiskContents() throws Exception {
     Path root = Path.of(System.getProperty("lab.root", "."));
     Solution durable =
         SolutionFinder.find(root.resolve("tests/src/test/durable/names").toString(), root);
@@ -101,8 +101,8 @@ class RealRunTest {
     try (Launcher launcher = Launcher.start(run, durable, false, 3, 0, news::add)) {
       assertThat(ask(launcher, 0, "POST", "/paxos/0", "a")).isEqualTo("202 started");
       awaitChosen(launcher, 0, "a");
-      launcher.restart("p1", true);
-      assertThat(launcher.restart("p2", true))
+      launcher.restart("p1", Launcher.Memory.KEEP);
+      assertThat(launcher.restart("p2", Launcher.Memory.KEEP))
           .isEqualTo("p2 is up again, and knows what its disk held");
       launcher.kill("p0");
       assertThat(ask(launcher, 1, "POST", "/paxos/0", "b")).isEqualTo("202 started");
@@ -117,14 +117,14 @@ class RealRunTest {
   }
 
   @Test
-  void storeOutlivesKilledServersWhichRememberWhatTheyKnew() throws Exception {
+  void storeSurvivesKillsIfServersRestartWithTheirMemory() throws Exception {
     Trace trace;
     try (Launcher launcher = start(3, 0)) {
       assertThat(ask(launcher, 0, "PUT", "/k", "a")).isEqualTo("200 ok");
       launcher.kill("s2");
       assertThat(ask(launcher, 1, "PUT", "/k", "b")).isEqualTo("200 ok");
       assertThat(launcher.cut("s1")).isEqualTo("s1 | s0 s2");
-      launcher.restart("s2", true);
+      launcher.restart("s2", Launcher.Memory.KEEP);
       assertThat(ask(launcher, 0, "GET", "/k", "")).isEqualTo("200 b");
       launcher.heal();
 
@@ -143,16 +143,16 @@ class RealRunTest {
     }
   }
 
-  /** Two of three say yes to a write; one of them forgets, and the other one dies. */
+  /** Two of three servers accept a write. One loses its memory, and the other dies. */
   @Tag("ci")
   @Test
-  void storeLosesWhatAServerForgets() throws Exception {
+  void storeLosesAWriteIfAServerRestartsWithoutMemory() throws Exception {
     try (Launcher launcher = start(3, 0)) {
       launcher.kill("s2");
       assertThat(ask(launcher, 0, "PUT", "/k", "a")).isEqualTo("200 ok");
-      launcher.restart("s1", false);
+      launcher.restart("s1", Launcher.Memory.ERASE);
       launcher.kill("s0");
-      launcher.restart("s2", true);
+      launcher.restart("s2", Launcher.Memory.KEEP);
 
       assertThat(ask(launcher, 2, "GET", "/k", "")).isEqualTo("404 no value");
       assertThat(broken(launcher.end())).contains("one-choice", "kv-linearizable");
@@ -160,7 +160,7 @@ class RealRunTest {
   }
 
   @Test
-  void serverSaysWhatItCannotTake() throws Exception {
+  void invalidRequestsAreRejectedWithAReason() throws Exception {
     try (Launcher launcher = start(1, 0)) {
       assertThat(ask(launcher, 0, "GET", "/k", "")).isEqualTo("404 no value");
       String here = "localhost:" + launcher.port(0);
@@ -194,7 +194,7 @@ class RealRunTest {
   }
 
   @Test
-  void answersHaveTheSameDigitsWhateverTheComputersLanguage() throws Exception {
+  void responsesUseTheSameDigitsInEveryLocale() throws Exception {
     Files.createDirectories(run);
     Files.write(RunFolder.solution(run), HostCodecs.SOLUTION.bytes(solution));
     Path turns = RunFolder.turns(run, 0);
@@ -222,7 +222,7 @@ class RealRunTest {
   }
 
   @Test
-  void processWithoutTheRunsTokenIsNotHeard() throws IOException {
+  void connectionWithoutTheRunsTokenIsRejected() throws IOException {
     try (Links links = new Links(1, "secret")) {
       links.open(
           new Reactor(solution, new Incarnation(1, true, 0, 0, 0), entry -> {}, () -> 0, links));

@@ -47,7 +47,7 @@ class TurnFileTest {
   }
 
   @Test
-  void entryThatWasCutOffCountsAsNeverWrittenAndTheNextOneReplacesIt() throws IOException {
+  void truncatedEntryIsIgnoredAndOverwrittenByTheNext() throws IOException {
     TurnFile.Dropped dropped = new TurnFile.Dropped(7, CALL, true, Why.LATE);
     TurnFile first = TurnFile.resume(path, 1_000);
     first.write(turn(5, 0, null, "a"));
@@ -61,7 +61,7 @@ class TurnFileTest {
   }
 
   @Test
-  void fullFileTakesNoMore() throws IOException {
+  void fullFileRejectsFurtherEntries() throws IOException {
     TurnFile file = TurnFile.resume(path, 1 << 20);
     TurnFile.Turn turn = turn(5, 0, null, "x".repeat(600 << 10));
     file.write(turn);
