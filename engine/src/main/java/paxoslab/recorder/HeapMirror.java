@@ -19,8 +19,17 @@ import paxoslab.recorder.ObjectReader.Layout;
 import paxoslab.recorder.Tape.Op;
 
 /**
- * Keeps a copy of every object on the tape, and writes the differences when an object changes. So a
- * write costs time for one object, not for the node's whole state.
+ * Records a student's objects, and their changes, on the debugger's {@link Tape}.
+ *
+ * <p>An object's content is a list of <i>slots</i>: its fields, its elements, or its keys and
+ * values. This class keeps a <i>mirror</i> of each recorded object, which is a shallow copy of its
+ * slots. When the object may have changed, it is compared with its mirror, and only the range of
+ * slots that differs is written. So a write costs time for one object, not for the node's whole
+ * state.
+ *
+ * <p>On the tape, a value is an int: an object's id or, if negative, the complement of the index of
+ * a text such as {@code 42} or {@code null}. A {@code line} is the tape's number for one execution
+ * of a source line, or {@link Tape#NONE} if that is unknown.
  */
 final class HeapMirror {
   /** Thrown on entry to a student's method, if reading an object would call it. */
@@ -32,20 +41,31 @@ final class HeapMirror {
     }
   }
 
-  /** An object's copy. Weak, because the node may hold megabytes in objects that it soon drops. */
+  /**
+   * An object's last recorded content. The reference to the object is weak, because the node may
+   * hold megabytes in objects that it soon drops.
+   */
   private static final class Mirror extends WeakReference<Object> {
     final int hash;
     final int id;
     final Layout layout;
-    @Nullable Mirror sameHash;
+    @Nullable Mirror nextWithSameHash;
     List<@Nullable Object> slots = List.of();
-    int[] values = {};
-    int size = Integer.MIN_VALUE;
-    int version;
-    int scan;
 
-    Mirror(Object object, int id, Layout layout, ReferenceQueue<Object> dropped) {
-      super(object, dropped);
+    /** The tape's value for each slot. */
+    int[] values = {};
+
+    /** The recorded size. It starts at an impossible one, so that the first read is a change. */
+    int size = Integer.MIN_VALUE;
+
+    /** How often the object's content has been written to the tape. */
+    int version;
+
+    /** The number of the last call of {@link #updateAll} that visited the object. */
+    int lastScan;
+
+    Mirror(Object object, int id, Layout layout, ReferenceQueue<Object> collected) {
+      super(object, collected);
       this.hash = System.identityHashCode(object);
       this.id = id;
       this.layout = layout;
@@ -54,15 +74,18 @@ final class HeapMirror {
 
   private final TapeWriter tape;
   private final ObjectReader reader;
+
+  /** The mirrors by their objects' identity hash. Those with equal hashes form a linked list. */
   private final Map<Integer, Mirror> mirrors = new HashMap<>();
-  private final ReferenceQueue<Object> dropped = new ReferenceQueue<>();
-  private final Map<Layout, Integer> types = new IdentityHashMap<>();
+
+  private final ReferenceQueue<Object> collected = new ReferenceQueue<>();
+  private final Map<Layout, Integer> typeIds = new IdentityHashMap<>();
 
   /** New objects whose content is still unread. A queue, because reference chains may be long. */
   private final Queue<Object> unread = new ArrayDeque<>();
 
-  private int objects;
-  private int scans;
+  private int objectCount;
+  private int scanCount;
   private boolean reading;
 
   HeapMirror(TapeWriter tape, ObjectReader reader) {
@@ -77,20 +100,21 @@ final class HeapMirror {
 
   /** The tape's value for an object, which is recorded first if it is new. */
   int value(@Nullable Object object) {
-    int value = number(object);
+    int value = encode(object);
     readNewObjects();
     return value;
   }
 
-  /** The number of an object that the tape has already, or else NONE. */
+  /** The id of an object, or {@link Tape#NONE} if it is not on the tape. */
   int knownNumber(Object object) {
     Mirror mirror = find(object);
     return mirror == null ? Tape.NONE : mirror.id;
   }
 
   /**
-   * False for an object that has nothing to show, such as a stream, and for a temporary collection,
-   * which would have to be copied.
+   * Decides whether to record a value that a line only reads. It skips an object with nothing to
+   * show, such as a stream, and a collection that is not yet on the tape, because that is probably
+   * temporary and costly to copy.
    */
   boolean isWorthReading(@Nullable Object object) {
     if (object == null) {
@@ -111,35 +135,38 @@ final class HeapMirror {
   void update(Object object, int line) {
     Mirror mirror = find(object);
     if (mirror != null) {
-      read(mirror, object, line);
+      refresh(mirror, object, line);
     }
   }
 
   /** Updates every object reachable from the roots; returns the number of slots read. */
   long updateAll(Collection<Object> roots, int line) {
-    scans++;
-    long work = 0;
-    Queue<Object> open = new ArrayDeque<>(roots);
-    while (!open.isEmpty()) {
-      Object object = open.remove();
+    scanCount++;
+    long slotsVisited = 0;
+    Queue<Object> pending = new ArrayDeque<>(roots);
+    while (!pending.isEmpty()) {
+      Object object = pending.remove();
       Mirror mirror = find(object);
-      if (mirror != null && mirror.scan != scans) {
-        mirror.scan = scans;
+      if (mirror != null && mirror.lastScan != scanCount) {
+        mirror.lastScan = scanCount;
+        // A record's fields can't change, but the objects in them can.
         if (mirror.layout.shape() != Tape.Shape.RECORD) {
           update(object, line);
         }
-        work += mirror.values.length;
+        slotsVisited += mirror.values.length;
         for (int i = 0; i < mirror.values.length; i++) {
-          if (mirror.values[i] >= 0) {
-            open.add(mirror.slots.get(i));
+          boolean isObject = mirror.values[i] >= 0;
+          if (isObject) {
+            pending.add(mirror.slots.get(i));
           }
         }
       }
     }
-    return work;
+    return slotsVisited;
   }
 
-  private int number(@Nullable Object object) {
+  /** Returns the tape's value. A new object gets an id, but its content is only queued. */
+  private int encode(@Nullable Object object) {
     if (object == null || reader.layout(object).shape() == null) {
       return ~tape.text(reader.text(object));
     }
@@ -148,76 +175,85 @@ final class HeapMirror {
   }
 
   private Mirror add(Object object) {
-    forgetDropped();
+    removeCollected();
     Layout layout = reader.layout(object);
-    int type = type(layout);
+    int type = typeId(layout);
     tape.op(Op.OBJECT).add(type);
-    Mirror mirror = new Mirror(object, objects++, layout, dropped);
-    mirror.sameHash = mirrors.put(mirror.hash, mirror);
+    Mirror mirror = new Mirror(object, objectCount++, layout, collected);
+    mirror.nextWithSameHash = mirrors.put(mirror.hash, mirror);
     unread.add(object);
     return mirror;
   }
 
-  private int type(Layout layout) {
-    Integer known = types.get(layout);
+  private int typeId(Layout layout) {
+    Integer known = typeIds.get(layout);
     if (known != null) {
       return known;
     }
-    int[] names = layout.fields().stream().mapToInt(field -> tape.text(field.getName())).toArray();
+    int[] fieldNames =
+        layout.fields().stream().mapToInt(field -> tape.text(field.getName())).toArray();
     int shape = Objects.requireNonNull(layout.shape()).ordinal();
-    tape.op(Op.TYPE).add(shape).add(tape.text(layout.name())).list(names);
-    types.put(layout, types.size());
-    return types.size() - 1;
+    tape.op(Op.TYPE).add(shape).add(tape.text(layout.name())).list(fieldNames);
+    typeIds.put(layout, typeIds.size());
+    return typeIds.size() - 1;
   }
 
   private void readNewObjects() {
     while (!unread.isEmpty()) {
       Object object = unread.remove();
-      read(Objects.requireNonNull(find(object)), object, Tape.NONE);
+      refresh(Objects.requireNonNull(find(object)), object, Tape.NONE);
     }
   }
 
-  private void read(Mirror mirror, Object object, int line) {
+  /** Reads an object and, if it differs from its mirror, writes the change to the tape. */
+  private void refresh(Mirror mirror, Object object, int line) {
     if (tape.isFull()) {
       return;
     }
-    Content content = content(mirror, object);
+    Content content = readContent(mirror, object);
     List<@Nullable Object> slots = content.slots();
-    int[] old = mirror.values;
-    int[] now = new int[slots.size()];
-    for (int i = 0; i < now.length; i++) {
+    int[] oldValues = mirror.values;
+    int[] newValues = new int[slots.size()];
+    for (int i = 0; i < newValues.length; i++) {
       Object slot = slots.get(i);
-      now[i] = i < old.length && slot == mirror.slots.get(i) ? old[i] : number(slot);
+      boolean unchanged = i < oldValues.length && slot == mirror.slots.get(i);
+      newValues[i] = unchanged ? oldValues[i] : encode(slot);
     }
     mirror.slots = slots;
     if (mirror.version > 0) {
       // A change shows its new values, so their content must come first on the tape.
       readNewObjects();
     }
-    int differs = Arrays.mismatch(old, now);
-    if (differs < 0 && content.size() == mirror.size) {
+    int mismatch = Arrays.mismatch(oldValues, newValues);
+    if (mismatch < 0 && content.size() == mirror.size) {
       return;
     }
-    int head = differs < 0 ? now.length : differs;
-    int tail = 0;
-    while (tail < Math.min(old.length, now.length) - head
-        && old[old.length - 1 - tail] == now[now.length - 1 - tail]) {
-      tail++;
-    }
+    int prefixLength = mismatch < 0 ? newValues.length : mismatch;
+    int suffixLength = commonSuffixLength(oldValues, newValues, prefixLength);
     tape.op(Op.SET)
         .add(mirror.id)
         .add(line)
         .add(content.size())
-        .add(head)
-        .add(tail)
-        .list(now, head, now.length - tail);
-    mirror.values = now;
+        .add(prefixLength)
+        .add(suffixLength)
+        .list(newValues, prefixLength, newValues.length - suffixLength);
+    mirror.values = newValues;
     mirror.size = content.size();
     mirror.version++;
   }
 
-  /** An object that can't be read has no slots and the size NONE. */
-  private Content content(Mirror mirror, Object object) {
+  /** The length of the longest common suffix that doesn't overlap the common prefix. */
+  private static int commonSuffixLength(int[] a, int[] b, int prefixLength) {
+    int maxLength = Math.min(a.length, b.length) - prefixLength;
+    int length = 0;
+    while (length < maxLength && a[a.length - 1 - length] == b[b.length - 1 - length]) {
+      length++;
+    }
+    return length;
+  }
+
+  /** Reads an object. If that is impossible, returns no slots and the size {@link Tape#NONE}. */
+  private Content readContent(Mirror mirror, Object object) {
     reading = true;
     try {
       return reader.read(object, mirror.layout);
@@ -232,18 +268,23 @@ final class HeapMirror {
   private @Nullable Mirror find(@Nullable Object object) {
     Mirror mirror = object == null ? null : mirrors.get(System.identityHashCode(object));
     while (mirror != null && !mirror.refersTo(object)) {
-      mirror = mirror.sameHash;
+      mirror = mirror.nextWithSameHash;
     }
     return mirror;
   }
 
-  /** A dropped mirror stays if another with the same hash precedes it, but that is rare. */
-  private void forgetDropped() {
-    for (Reference<?> gone = dropped.poll(); gone != null; gone = dropped.poll()) {
-      Mirror mirror = (Mirror) gone;
+  /**
+   * Removes the mirrors of garbage-collected objects. A mirror that isn't first in its linked list
+   * is only emptied, which is good enough because equal hashes are rare.
+   */
+  private void removeCollected() {
+    for (Reference<?> reference = collected.poll();
+        reference != null;
+        reference = collected.poll()) {
+      Mirror mirror = (Mirror) reference;
       mirror.slots = List.of();
       mirrors.computeIfPresent(
-          mirror.hash, (hash, first) -> first == mirror ? first.sameHash : first);
+          mirror.hash, (hash, first) -> first == mirror ? first.nextWithSameHash : first);
     }
   }
 }

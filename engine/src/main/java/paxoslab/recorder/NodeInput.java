@@ -5,7 +5,8 @@ import paxoslab.host.NodeList;
 import paxoslab.host.Stimulus;
 
 /**
- * Everything that one node received in a run. A host is a pure function of it.
+ * Everything that one node received in a run. That is enough to replay the node alone, because its
+ * behaviour depends on nothing else.
  *
  * @param seed the seed of the node's own random numbers
  * @param openPackages the packages whose objects may be shown, such as {@code paxoslab.student}
@@ -15,8 +16,8 @@ public record NodeInput(
   /**
    * One stimulus.
    *
-   * @param answers true if the run has a new result of status, min or max after this stimulus; only
-   *     then are the lines of these methods recorded
+   * @param answers whether to record the lines of status, min and max, which the simulator polls
+   *     after the stimulus; true if the run has a new result from them
    */
   public record Turn(long nowMicros, Stimulus stimulus, boolean answers) {}
 

@@ -11,18 +11,22 @@ import paxoslab.host.StuckTaskException;
 import paxoslab.host.local.RestartableHost;
 import paxoslab.solution.Solution;
 
-/** Replays one node alone, and records it on a tape. No other node or invariant check runs. */
+/**
+ * Replays one node alone for the debugger, and records its lines and variables on a {@link Tape}.
+ * The replay is a series of <i>turns</i>, in each of which the node handles one stimulus of its
+ * input. No other node or invariant check runs.
+ */
 public final class Recorder {
   /**
-   * The last {@linkplain paxoslab.host.Host turns} of a long run keep their lines, because that is
-   * where the run fails.
+   * Once the tape is half full, lines are recorded only in this many final turns, because that is
+   * where a run fails.
    */
-  private static final int LAST_TURNS = 200;
+  private static final int FINAL_TURNS_WITH_LINES = 200;
 
   private final NodeInput input;
   private final TapeWriter tape = new TapeWriter();
   private final TapeTracer tracer;
-  private int begun;
+  private int startedTurns;
 
   private Recorder(Solution traced, NodeInput input) {
     this.input = input;
@@ -45,7 +49,7 @@ public final class Recorder {
     try {
       IsolatedPeer.play(stage, host, recorder::turns);
     } catch (StuckTaskException e) {
-      // The run ended in the same way, and the lines so far show where.
+      // The original run got stuck too, and the lines recorded so far show where.
       recorder.tracer.abandonTurn();
     }
     Tape tape = recorder.tape.tape();
@@ -54,7 +58,10 @@ public final class Recorder {
     return tape;
   }
 
-  /** Iterates over the input. It is called between turns, so it also ends each turn on the tape. */
+  /**
+   * Iterates over the input. The caller appends each finished turn's effects to {@code effects}, so
+   * {@code hasNext} also ends that turn on the tape.
+   */
   private Iterator<IsolatedPeer.Turn> turns(List<List<Effect>> effects) {
     return new Iterator<>() {
       @Override
@@ -62,15 +69,17 @@ public final class Recorder {
         if (!effects.isEmpty()) {
           tracer.endTurn(receivers(effects.remove(0)));
         }
-        return begun < input.turns().size() && !tape.isFull();
+        return startedTurns < input.turns().size() && !tape.isFull();
       }
 
       @Override
       public IsolatedPeer.Turn next() {
-        NodeInput.Turn turn = input.turns().get(begun++);
-        boolean withLines = !tape.isHalfFull() || input.turns().size() - begun < LAST_TURNS;
+        NodeInput.Turn turn = input.turns().get(startedTurns++);
+        boolean withLines =
+            !tape.isHalfFull() || input.turns().size() - startedTurns < FINAL_TURNS_WITH_LINES;
         tracer.beginTurn(turn, withLines);
-        // An audit would count the recorder's copies as values that the node still holds.
+        // Replace a memory audit by a harmless query, because the audit would count the
+        // recorder's copies as values that the node still holds.
         Stimulus stimulus =
             turn.stimulus() instanceof Stimulus.AuditValues
                     || turn.stimulus() instanceof Stimulus.AuditTexts

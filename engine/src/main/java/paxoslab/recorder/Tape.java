@@ -4,12 +4,23 @@ import java.nio.IntBuffer;
 import java.util.List;
 
 /**
- * A node's recording: a sequence of {@link Op}s, each followed by its operands.
+ * The debugger's raw recording of one node: the lines that it executed, and the changes of its
+ * objects. It holds only numbers and strings, so it can be sent from a sandboxed JVM. The
+ * descriptions of the operands use these terms:
  *
- * <p>A <i>value</i> is the number of an object, or the complement ({@code ~}) of the number of a
- * text. A <i>list</i> is its length and its elements. Types, objects, tasks and lines are numbered
- * from 0, in the order in which the tape introduces them. A <i>turn</i> is the node's handling of
- * one stimulus, until all its tasks wait.
+ * <ul>
+ *   <li>A <i>turn</i> is the node's handling of one stimulus, until all its tasks wait.
+ *   <li>A <i>site</i> is a method's number and a source line, packed into one int.
+ *   <li>A <i>line</i> is one execution of a site. Lines, types, objects and tasks are numbered from
+ *       0, in the order in which the tape introduces them.
+ *   <li>A <i>value</i> is an object's number, or the complement ({@code ~}) of an index into {@code
+ *       texts}.
+ *   <li>A <i>slot</i> is a field, element, key or value in an object.
+ *   <li>A <i>list</i> is written as its length, followed by its elements.
+ * </ul>
+ *
+ * @param words the ordinals of {@link Op}s, each followed by its operands
+ * @param texts the strings that operands refer to by index
  */
 public record Tape(IntBuffer words, List<String> texts) {
   /** The most items of a collection that are recorded. */
@@ -21,7 +32,7 @@ public record Tape(IntBuffer words, List<String> texts) {
   /** Marks an absent line, site or text. */
   public static final int NONE = -1;
 
-  /** The kinds of record. */
+  /** The kinds of entry. Each comment lists the operands after its colon. */
   public enum Op {
     /** The next turn begins. */
     TURN,
@@ -57,7 +68,10 @@ public record Tape(IntBuffer words, List<String> texts) {
      * its beginning and at its end, and the list of the values between them.
      */
     SET,
-    /** An object is one of the node's roots, or in the twin check its only one: its number. */
+    /**
+     * An object becomes a root of the node's state, such as the server or its state machine: the
+     * object's number. During the check of save and restore, it replaces the previous root.
+     */
     ROOT
   }
 

@@ -2,7 +2,6 @@ package paxoslab.recorder;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -13,18 +12,31 @@ import paxoslab.host.local.TaskTracer;
 import paxoslab.recorder.Tape.Op;
 import paxoslab.recorder.Tape.Role;
 
-/** Writes the steps of traced classes to a tape, tracking each task's call stack. */
+/**
+ * Records a node's execution on the debugger's {@link Tape}. The student's classes are instrumented
+ * to call this tracer at each method, line, read and write. It keeps a copy of the running task's
+ * call stack, writes the lines and their values, and has the {@link HeapMirror} write the changes
+ * of objects.
+ *
+ * <p>It records one <i>turn</i> at a time, which is the node's handling of one stimulus. A turn
+ * that runs too long is truncated: its remaining lines are omitted, and its changes are found at
+ * its end by scanning all of the node's objects.
+ *
+ * <p>A <i>site</i> is a method's number and a source line, packed into one int. A {@code line} is
+ * the tape's number for one execution of a site.
+ */
 final class TapeTracer implements TaskTracer {
-  /**
-   * The most lines, values and writes recorded per {@linkplain paxoslab.host.Host turn}, which
-   * bounds an endless loop.
-   */
-  private static final int MAX_STEPS = 100_000;
+  /** Bounds an endless loop. A <i>step</i> is a recorded line, value or write. */
+  private static final int MAX_STEPS_PER_TURN = 100_000;
 
-  private static final int VIEWS_KEPT = 64;
+  /** Scanning this many slots (fields or elements) counts as one step. */
+  private static final int SLOTS_PER_STEP = 10;
 
-  /** The average number of slots per turn that may be read to find writes that no call reported. */
-  private static final int CHECKS_OF_TURN = 500;
+  /** The average number of slots per turn that may be scanned for unreported writes. */
+  private static final int SCAN_BUDGET_PER_TURN = 500;
+
+  /** A value on the tape and, if it is an object, the version of its content. */
+  private record VersionedValue(int value, int version) {}
 
   /** A running method. */
   private static final class Frame {
@@ -36,10 +48,8 @@ final class TapeTracer implements TaskTracer {
     /** True until its first line begins: locals are arguments until then. */
     boolean entering = true;
 
-    /**
-     * The value and version already on the tape for the running line, by the number of its name.
-     */
-    final Map<Integer, Long> shown = new HashMap<>();
+    /** The values already written for the running line, by the index of the variable's name. */
+    final Map<Integer, VersionedValue> recordedValues = new HashMap<>();
 
     Frame(int site) {
       this.site = site;
@@ -48,27 +58,35 @@ final class TapeTracer implements TaskTracer {
 
   private final TapeWriter tape;
   private final HeapMirror heap;
+  private final RecentViews views = new RecentViews();
+
+  /** The objects from which the node's state is reachable, such as its server and state machine. */
   private final List<Object> roots = new ArrayList<>();
 
-  /** The latest views and iterators, each followed by its collection. */
-  private final @Nullable Object[] views = new Object[2 * VIEWS_KEPT];
-
-  private int nextView;
   private List<Frame> stack = new ArrayList<>();
-  private int tasks;
+  private int taskCount;
 
   /** The number of the running task; NONE until its first line, because most tasks run none. */
   private int task = Tape.NONE;
 
+  /** The name of the request that the running task handles; null if the task is no handler. */
   private @Nullable String request;
-  private int lines;
-  private long steps;
+
+  private int lineCount;
+  private long stepsInTurn;
   private int firstLineOfTurn;
-  private boolean answers;
-  private boolean comparesTwins;
-  private boolean withLines;
-  private boolean cut;
-  private long checksLeft = 1_000L * CHECKS_OF_TURN;
+
+  /** Whether to record the simulator's calls of status, min and max at the end of this turn. */
+  private boolean recordsPolls;
+
+  /** True during the twin check, which compares a state machine with restored copies of it. */
+  private boolean isTwinCheck;
+
+  private boolean recordingLines;
+  private boolean truncated;
+
+  /** The slots that may still be scanned for unreported writes. */
+  private long scanBudget = 1_000L * SCAN_BUDGET_PER_TURN;
 
   /** Volatile, because a stuck task's thread may still call after its turn was abandoned. */
   private volatile boolean inTurn;
@@ -83,58 +101,63 @@ final class TapeTracer implements TaskTracer {
     if (turn.stimulus() instanceof Stimulus.Restart) {
       roots.clear();
     }
-    firstLineOfTurn = lines;
-    steps = 0;
-    answers = turn.answers();
-    comparesTwins = turn.stimulus() instanceof Stimulus.CompareTwins;
-    withLines = true;
-    cut = false;
+    firstLineOfTurn = lineCount;
+    stepsInTurn = 0;
+    recordsPolls = turn.answers();
+    isTwinCheck = turn.stimulus() instanceof Stimulus.CompareTwins;
+    recordingLines = true;
+    truncated = false;
     inTurn = true;
     if (!recordsLines) {
-      cut();
+      truncateTurn();
     }
   }
 
+  /** Ends the turn; {@code receivers} are the nodes to which it sent requests. */
   void endTurn(int[] receivers) {
     inTurn = false;
-    checksLeft += CHECKS_OF_TURN;
-    // Finds the changes of a truncated turn, and rare untraced ones, as by a stored set::add.
-    if (cut || (checksLeft > 0 && lines > firstLineOfTurn)) {
-      checksLeft -= heap.updateAll(roots, Tape.NONE);
+    scanBudget += SCAN_BUDGET_PER_TURN;
+    // Scan for a truncated turn's changes and, as the budget allows, for the rare writes that the
+    // instrumentation misses, such as those through a stored set::add.
+    boolean ranLines = lineCount > firstLineOfTurn;
+    if (truncated || (scanBudget > 0 && ranLines)) {
+      scanBudget -= heap.updateAll(roots, Tape.NONE);
     }
     if (!tape.isFull()) {
       tape.op(Op.END).list(receivers);
     }
   }
 
+  /** Ends a turn whose task is stuck, without reading any object. */
   void abandonTurn() {
     inTurn = false;
     tape.op(Op.END).list(new int[0]);
   }
 
-  private void cut() {
+  private void truncateTurn() {
     tape.op(Op.CUT);
-    withLines = false;
-    cut = true;
+    recordingLines = false;
+    truncated = true;
   }
 
   // ---- tasks ----
 
   @Override
-  public void begins(@Nullable String handled) {
+  public void begins(@Nullable String requestName) {
     stack = new ArrayList<>();
     task = Tape.NONE;
-    request = handled;
+    request = requestName;
   }
 
   @Override
   public void questionsBegin() {
-    withLines &= answers;
-    if (inTurn && withLines) {
+    recordingLines &= recordsPolls;
+    if (inTurn && recordingLines) {
       tape.op(Op.QUESTIONS);
     }
   }
 
+  /** Records that the running task waits, and returns the action that restores its stack later. */
   @Override
   public Runnable waits(Wait kind) {
     List<Frame> frames = stack;
@@ -144,40 +167,43 @@ final class TapeTracer implements TaskTracer {
           .add(kind.ordinal())
           .list(frames.stream().mapToInt(frame -> frame.site).toArray());
     }
-    int waiting = task;
-    String handled = request;
+    int savedTask = task;
+    String savedRequest = request;
     return () -> {
       stack = frames;
-      task = waiting;
-      request = handled;
-      frames.forEach(frame -> frame.shown.clear());
-      if (inTurn && waiting != Tape.NONE) {
-        tape.op(Op.RESUME).add(waiting);
+      task = savedTask;
+      request = savedRequest;
+      frames.forEach(frame -> frame.recordedValues.clear());
+      if (inTurn && savedTask != Tape.NONE) {
+        tape.op(Op.RESUME).add(savedTask);
       }
     };
   }
 
   @Override
   public void escaped(Throwable thrown) {
-    throwsHere(thrown.getClass().getSimpleName());
+    writeThrow(thrown.getClass().getSimpleName());
   }
 
-  private void throwsHere(String exception) {
-    if (!stack.isEmpty() && isRecording()) {
-      int line = presentLine();
+  private void writeThrow(String exception) {
+    if (!stack.isEmpty() && admitStep()) {
+      int line = currentLine();
       tape.op(Op.THROWS).add(line).add(tape.text(exception));
     }
   }
 
   private void introduceTask() {
     if (task == Tape.NONE) {
-      task = tasks++;
+      task = taskCount++;
       tape.op(Op.TASK).add(request == null ? Tape.NONE : tape.text(request));
     }
   }
 
   // ---- lines ----
 
+  /**
+   * Aborts the reading of an object if it calls a student's method, which could have side effects.
+   */
   @Override
   public void enterUntraced() {
     if (heap.isReading()) {
@@ -188,25 +214,29 @@ final class TapeTracer implements TaskTracer {
   @Override
   public void enter(@Nullable Object self, int site) {
     enterUntraced();
-    if (comparesTwins && self instanceof StateMachine) {
-      twinRuns(self);
+    if (isTwinCheck && self instanceof StateMachine) {
+      switchRootTo(self);
     }
-    if (isRecording()) {
+    if (admitStep()) {
+      // Put the receiver and the calling line on the tape, unless they are there already.
       heap.value(self);
       if (!stack.isEmpty()) {
-        presentLine();
+        currentLine();
       }
     }
     stack.add(new Frame(site));
-    if (isRecording()) {
-      writeLine(true);
+    if (admitStep()) {
+      writeLine(/* isMethodEntry= */ true);
     }
   }
 
-  /** The twin check calls many state machines. The running one becomes the node's only root. */
-  private void twinRuns(Object machine) {
+  /**
+   * Makes the running state machine the only root, because the twin check calls many copies. Each
+   * call from the check gets a fresh limit on steps.
+   */
+  private void switchRootTo(Object machine) {
     if (stack.isEmpty()) {
-      steps = 0;
+      stepsInTurn = 0;
     }
     if (inTurn && (roots.size() != 1 || roots.get(0) != machine)) {
       roots.clear();
@@ -216,25 +246,27 @@ final class TapeTracer implements TaskTracer {
 
   @Override
   public void line(int site) {
-    // An exception has ended the methods above this one.
-    if (isAbove(site)) {
-      throwsHere("an exception");
+    if (isTopFrameStale(site)) {
+      writeThrow("an exception");
     }
-    while (isAbove(site)) {
+    while (isTopFrameStale(site)) {
       leave();
     }
     Frame frame = top();
     frame.entering = false;
     if (frame.site != site) {
       frame.site = site;
-      frame.shown.clear();
-      if (isRecording()) {
-        writeLine(false);
+      frame.recordedValues.clear();
+      if (admitStep()) {
+        writeLine(/* isMethodEntry= */ false);
       }
     }
   }
 
-  private boolean isAbove(int site) {
+  /**
+   * True if the site is in another method than the top frame, so an exception has ended that frame.
+   */
+  private boolean isTopFrameStale(int site) {
     return stack.size() > 1 && top().site >>> LINE_BITS != site >>> LINE_BITS;
   }
 
@@ -247,25 +279,31 @@ final class TapeTracer implements TaskTracer {
     return stack.get(stack.size() - 1);
   }
 
-  private boolean isRecording() {
-    if (withLines && inTurn && (++steps > MAX_STEPS || tape.isFull())) {
-      cut();
+  /**
+   * Counts a step, truncates the turn if a limit is reached, and returns whether to record the
+   * step.
+   */
+  private boolean admitStep() {
+    if (recordingLines && inTurn && (++stepsInTurn > MAX_STEPS_PER_TURN || tape.isFull())) {
+      truncateTurn();
     }
-    return withLines && inTurn;
+    return recordingLines && inTurn;
   }
 
-  private void writeLine(boolean entry) {
+  private void writeLine(boolean isMethodEntry) {
     introduceTask();
     int depth = stack.size() - 1;
     int caller = depth == 0 ? Tape.NONE : stack.get(depth - 1).site;
-    tape.op(Op.LINE).add(top().site).add(caller).add(depth).add(entry ? 1 : 0);
-    top().line = lines++;
+    tape.op(Op.LINE).add(top().site).add(caller).add(depth).add(isMethodEntry ? 1 : 0);
+    top().line = lineCount++;
   }
 
-  /** The running line on the tape; a line that has waited appears again in this turn. */
-  private int presentLine() {
+  /**
+   * Returns the running line. If it began in an earlier turn and waited, it is written again first.
+   */
+  private int currentLine() {
     if (top().line < firstLineOfTurn) {
-      writeLine(false);
+      writeLine(/* isMethodEntry= */ false);
     }
     return top().line;
   }
@@ -273,97 +311,81 @@ final class TapeTracer implements TaskTracer {
   // ---- values ----
 
   @Override
-  public void local(@Nullable Object value, int name) {
-    if (isRecording()) {
-      show(value, name, top().entering ? Role.ARGUMENT : Role.RESULT, null);
+  public void local(@Nullable Object value, int nameIndex) {
+    if (admitStep()) {
+      writeValue(value, nameIndex, top().entering ? Role.ARGUMENT : Role.RESULT, /* owner= */ null);
     }
   }
 
   @Override
-  public void read(@Nullable Object value, @Nullable Object owner, int name, boolean passedOn) {
-    if (isRecording() && heap.isWorthReading(value)) {
-      show(value, name, passedOn ? Role.PASSED_ON : Role.READ, owner);
+  public void read(
+      @Nullable Object value, @Nullable Object owner, int nameIndex, boolean passedOn) {
+    if (admitStep() && heap.isWorthReading(value)) {
+      writeValue(value, nameIndex, passedOn ? Role.PASSED_ON : Role.READ, owner);
     }
   }
 
-  private void show(@Nullable Object value, int name, Role role, @Nullable Object owner) {
-    if (value != null && isView(value)) {
+  /** Writes a variable's value for the running line, unless that line already has the same one. */
+  private void writeValue(
+      @Nullable Object value, int nameIndex, Role role, @Nullable Object owner) {
+    if (value != null && RecentViews.isView(value)) {
+      // The view's collection may have changed since the view was last read.
       heap.update(value, Tape.NONE);
     }
     int number = heap.value(value);
-    long state = (long) heap.version(value) << Integer.SIZE | Integer.toUnsignedLong(number);
-    Long before = top().shown.put(name, state);
-    if (before == null || before != state) {
-      int line = presentLine();
-      tape.op(Op.LOCAL).add(line).add(name).add(number).add(role.ordinal());
+    VersionedValue current = new VersionedValue(number, heap.version(value));
+    VersionedValue previous = top().recordedValues.put(nameIndex, current);
+    if (!current.equals(previous)) {
+      int line = currentLine();
+      tape.op(Op.LOCAL).add(line).add(nameIndex).add(number).add(role.ordinal());
       tape.add(owner == null ? Tape.NONE : heap.knownNumber(owner));
     }
   }
 
   @Override
   public void wrote(@Nullable Object target) {
-    if (!inTurn || cut) {
+    if (!inTurn || truncated) {
       return;
     }
-    int line = isRecording() ? presentLine() : Tape.NONE;
+    int line = admitStep() ? currentLine() : Tape.NONE;
+    // A write through a view also changes the collection behind it, which may be a view too.
     Object changed = target;
-    for (int i = 0; changed != null && i < VIEWS_KEPT; i++) {
+    for (int i = 0; changed != null && i < RecentViews.CAPACITY; i++) {
       heap.update(changed, line);
       if (line != Tape.NONE) {
-        showAgain(changed);
+        rewriteVariablesHolding(changed);
       }
-      if (!isView(changed)) {
+      if (!RecentViews.isView(changed)) {
         return;
       }
-      changed = collectionOf(changed);
+      changed = views.backingCollection(changed);
     }
-    steps += heap.updateAll(roots, line) / 10;
+    // It is unknown which object changed, so scan them all.
+    stepsInTurn += heap.updateAll(roots, line) / SLOTS_PER_STEP;
   }
 
   /** Records the new content for the running line's variables that hold a changed object. */
-  private void showAgain(Object changed) {
+  private void rewriteVariablesHolding(Object changed) {
     int number = heap.knownNumber(changed);
     if (number != Tape.NONE) {
-      new TreeMap<>(top().shown)
+      new TreeMap<>(top().recordedValues)
           .forEach(
-              (name, state) -> {
-                if (state.intValue() == number) {
-                  show(changed, name, Role.READ, null);
+              (nameIndex, recorded) -> {
+                if (recorded.value() == number) {
+                  writeValue(changed, nameIndex, Role.READ, /* owner= */ null);
                 }
               });
     }
   }
 
-  /** True for the JDK's objects that can change a collection other than themselves. */
-  private static boolean isView(Object object) {
-    Class<?> type = object.getClass();
-    return (ObjectReader.isCollection(object)
-            || object instanceof Iterator
-            || object instanceof Map.Entry)
-        && type.getName().startsWith("java.")
-        && type.getName().indexOf('$') > 0
-        && !type.getName().startsWith("java.util.ImmutableCollections");
-  }
-
-  private @Nullable Object collectionOf(Object view) {
-    for (int i = 0; i < views.length; i += 2) {
-      if (views[i] == view) {
-        return views[i + 1];
-      }
-    }
-    return null;
-  }
-
   @Override
   public void derived(@Nullable Object view, Object collection) {
-    views[nextView] = view;
-    views[nextView + 1] = collection;
-    nextView = (nextView + 2) % views.length;
+    views.add(view, collection);
   }
 
   @Override
   public void constructing(Object root) {
-    if (inTurn && !comparesTwins && roots.stream().noneMatch(known -> known == root)) {
+    if (inTurn && !isTwinCheck && roots.stream().noneMatch(known -> known == root)) {
       addRoot(root);
     }
   }

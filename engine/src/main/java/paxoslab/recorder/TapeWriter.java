@@ -9,18 +9,21 @@ import java.util.Map;
 
 /** Writes a {@link Tape}. */
 final class TapeWriter {
-  /** The tape's capacity, chosen so that it fits into one frame of a child JVM with its texts. */
+  /**
+   * The capacity in ints, including texts, chosen so that a child JVM can send a tape in one frame.
+   */
   private static final int MAX_WORDS = 8_000_000;
 
   /**
-   * The fixed cost of a text, because a child's frame counts each as a part and limits its parts.
+   * The capacity that each text uses besides its characters, because a frame also limits the number
+   * of strings.
    */
-  private static final int WORDS_OF_A_TEXT = 8;
+  private static final int TEXT_OVERHEAD_WORDS = 8;
 
   private int[] words = new int[1 << 14];
   private int length;
   private final List<String> texts = new ArrayList<>();
-  private final Map<String, Integer> numbers = new HashMap<>();
+  private final Map<String, Integer> textIndexes = new HashMap<>();
   private long textWords;
 
   TapeWriter op(Tape.Op op) {
@@ -49,12 +52,12 @@ final class TapeWriter {
 
   /** Returns the number of a text, adding the text if it is new. */
   int text(String text) {
-    Integer known = numbers.putIfAbsent(text, texts.size());
+    Integer known = textIndexes.putIfAbsent(text, texts.size());
     if (known != null) {
       return known;
     }
     texts.add(text);
-    textWords += WORDS_OF_A_TEXT + text.length() / 2;
+    textWords += TEXT_OVERHEAD_WORDS + text.length() / 2;
     return texts.size() - 1;
   }
 
