@@ -6,7 +6,7 @@ import paxoslab.wire.Place;
  * The {@link Step} in which a server applied a client's operation.
  *
  * @param place the first line of the method that applied it
- * @param exact true if {@code StateMachine.apply} got that very request; false if an argument with
- *     the request's values identifies the method
+ * @param exact true if {@code StateMachine.apply} received the request itself; false if the method
+ *     was only inferred from an argument that has the request's values
  */
 public record Applied(int node, int event, Place place, boolean exact) {}

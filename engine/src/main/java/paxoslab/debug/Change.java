@@ -7,10 +7,10 @@ import paxoslab.wire.Place;
 /**
  * A change of a variable, or of a part of it.
  *
- * @param differences the parts of the variable that differ, or else one for all of it
- * @param place null if the line is unknown
- * @param caller the line that called the method of that line, or null
- * @param restart true for the value that a constructor has left after a crash
+ * @param differences the parts of the variable that differ, or a single difference for all of it
+ * @param place the line that made the change; null if it is unknown
+ * @param caller the line that called that line's method, or null
+ * @param restart true if this is the variable's initial value after a restart
  */
 public record Change(
     int event,
@@ -32,7 +32,7 @@ public record Change(
     return new Change(event, path, differences.subList(0, 1), place, caller, restart);
   }
 
-  /** The text without the path of a variable that contains it, such as {@code [2] removed}. */
+  /** The text relative to an enclosing variable, such as {@code [2] removed} within {@code log}. */
   public String textWithin(String variable) {
     return text().substring(HeapValue.contains(variable, path) ? variable.length() : 0).strip();
   }

@@ -12,29 +12,31 @@ import paxoslab.trace.RunIndex;
 
 /**
  * Finds a node's timeout, such as its election timer, without knowing the field's name: it is a
- * {@link java.time.Duration} that the node sets repeatedly, and always to a time in the future.
+ * {@link java.time.Duration} that the node sets repeatedly, and always to a time in the future. If
+ * several fields qualify, the one that is set most often wins.
  */
 public final class Deadlines {
   /** The tape's format of a duration; a string would have quotes. */
   private static final Pattern DURATION = Pattern.compile("(-?\\d{1,12}(?:\\.\\d+)?) ms");
 
-  /** By event: the time on the node's clock, and the virtual time. */
-  private final NavigableMap<Integer, Reading> clock = new TreeMap<>();
+  /** The time of each of the node's turns, by event. Its clock may differ from the simulator's. */
+  private final NavigableMap<Integer, ClockReading> clock = new TreeMap<>();
 
-  /** By the event at which the node sets it: the deadline on the node's clock. */
+  /** The deadlines on the node's clock, by the event at which each was set. */
   private NavigableMap<Integer, Long> deadlines = new TreeMap<>();
 
-  private record Reading(long own, long virtual) {}
+  private record ClockReading(long nodeMicros, long virtualMicros) {}
 
   /** A running timeout, in virtual microseconds. */
   public record Countdown(long start, long end) {}
 
   public Deadlines(Recording recording, NodeFields fields, RunIndex run) {
-    clock.put(Integer.MIN_VALUE, new Reading(0, 0));
+    clock.put(Integer.MIN_VALUE, new ClockReading(0, 0));
     for (Turn turn : recording.turns()) {
       if (!turn.events.isEmpty()) {
         run.event(turn.event)
-            .ifPresent(event -> clock.put(event.id(), new Reading(turn.clockMicros, event.t())));
+            .ifPresent(
+                event -> clock.put(event.id(), new ClockReading(turn.clockMicros, event.t())));
       }
     }
     for (String path : fields.durations(clock.lastKey())) {
@@ -45,12 +47,12 @@ public final class Deadlines {
     }
   }
 
-  /** A field's values by event; none if one of them was not in the future. */
+  /** A field's nonzero values by event; empty if any of them was not in the future when set. */
   private NavigableMap<Integer, Long> futureValues(Recording recording, String path) {
     NavigableMap<Integer, Long> values = new TreeMap<>();
     for (Sample sample : recording.values(path)) {
       long value = sample.text() == null ? 0 : micros(sample.text()).orElse(0);
-      if (value > reading(sample.event()).own()) {
+      if (value > clockAt(sample.event()).nodeMicros()) {
         values.put(sample.event(), value);
       } else if (value != 0) {
         return new TreeMap<>();
@@ -66,17 +68,18 @@ public final class Deadlines {
         : OptionalLong.empty();
   }
 
-  private Reading reading(int event) {
+  private ClockReading clockAt(int event) {
     return clock.floorEntry(event).getValue();
   }
 
   /** The timeout that the node has set last, up to an event. */
   public Optional<Countdown> at(int event) {
-    Map.Entry<Integer, Long> set = deadlines.floorEntry(event);
-    if (set == null) {
+    Map.Entry<Integer, Long> latest = deadlines.floorEntry(event);
+    if (latest == null) {
       return Optional.empty();
     }
-    long ahead = reading(event).own() - reading(event).virtual();
-    return Optional.of(new Countdown(reading(set.getKey()).virtual(), set.getValue() - ahead));
+    long clockOffset = clockAt(event).nodeMicros() - clockAt(event).virtualMicros();
+    return Optional.of(
+        new Countdown(clockAt(latest.getKey()).virtualMicros(), latest.getValue() - clockOffset));
   }
 }

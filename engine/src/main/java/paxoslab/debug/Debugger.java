@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
@@ -42,30 +41,53 @@ import paxoslab.trace.TruncatedTrace;
 import paxoslab.wire.Place;
 
 /**
- * Shows the executed lines and the variables of a recorded run. It compiles, replays and records
- * only on demand, and is thread-safe.
+ * Shows the executed lines and the variables of a recorded run. A trace contains neither, so the
+ * debugger recomputes them from the student's code:
+ *
+ * <ol>
+ *   <li>It replays the whole run once, to collect each node's stimuli: the messages, timers and
+ *       calls that the node received.
+ *   <li>To {@linkplain #record record} a node, it feeds those stimuli to that node alone, using
+ *       classes that are instrumented to write each line and value to a {@link Tape}.
+ *   <li>It parses the tape into a {@link Recording}, with {@link Notice}s that tell the user what
+ *       is missing.
+ * </ol>
+ *
+ * <p>All this happens on demand, and in a sandboxed child JVM if the code is untrusted. This class
+ * is thread-safe.
  */
 public final class Debugger {
-  private static final int RECORDINGS_KEPT = 3;
+  private static final int MAX_CACHED_RECORDINGS = 3;
 
-  /** The result of the one replay of the whole run; the jail is null outside the sandbox. */
-  private record Replayed(
-      Replay replay, Solution solution, TracedClasses code, @Nullable Jail jail) {}
+  /**
+   * The result of replaying the whole run.
+   *
+   * @param tracedSolution the solution with the instrumented classes of {@code code}
+   * @param jail the sandbox; null if the code runs in this JVM
+   */
+  private record ReplayedRun(
+      Replay replay, Solution tracedSolution, TracedClasses code, @Nullable Jail jail) {}
 
   private final Debuggee debuggee;
   private final Trace trace;
   private final Map<String, List<String>> sources = new TreeMap<>();
-  private final List<String> openPackages = new ArrayList<>();
+
+  /** The packages whose lines and variables may be shown. */
+  private final List<String> visiblePackages = new ArrayList<>();
+
+  /** Cached recordings by node, the least recently used first. */
   private final Map<Integer, Recording> recordings = new LinkedHashMap<>();
-  private @Nullable Replayed replayed;
+
+  private @Nullable ReplayedRun replayedRun;
 
   public Debugger(Debuggee debuggee) {
     this.debuggee = debuggee;
     this.trace = debuggee.trace();
+    // Visit the solution and the consensus code that it builds on. If that is the private reference
+    // solution, it has no source files.
     for (Sources code = debuggee.sources(); code != null; code = code.peers()) {
-      // A stand-in for the reference jar has no files.
       if (!code.files().isEmpty()) {
-        openPackages.add(code.packageName());
+        visiblePackages.add(code.packageName());
       }
     }
     debuggee.sources().quoted().forEach((file, text) -> sources.put(file, text.lines().toList()));
@@ -94,7 +116,10 @@ public final class Debugger {
     return notices;
   }
 
-  /** The event that the report blames; empty if the run passed, or the hints withhold it. */
+  /**
+   * The event that the failure report blames. Empty if the run passed, the trace lacks the event,
+   * or the course's hints setting withholds it.
+   */
   public OptionalInt failingEvent() {
     Finding failure = trace.failure().orElse(null);
     if (failure == null || debuggee.hints() == Hints.NONE || trace.events().isEmpty()) {
@@ -103,13 +128,14 @@ public final class Debugger {
       return OptionalInt.empty();
     }
     RunIndex run = new RunIndex(trace.events());
-    int ran = run.eventOfLine(failure);
-    // An earlier result of max() may have been correct until the step of the violation.
+    int eventOfLine = run.eventOfLine(failure);
+    // If the blamed line returned a result of max(), that result may have been correct at the time,
+    // and only become outdated later. Then show the event of the violation instead.
     boolean outdated =
         failure.rule().equals(Rules.MAX_LAW.id())
             && !failure.origin().proved()
-            && run.event(ran).orElse(null) instanceof TraceEvent.Result;
-    int event = outdated ? failure.at() : ran;
+            && run.event(eventOfLine).orElse(null) instanceof TraceEvent.Result;
+    int event = outdated ? failure.at() : eventOfLine;
     return OptionalInt.of(
         event == TraceEvent.NONE ? trace.events().get(trace.events().size() - 1).id() : event);
   }
@@ -125,7 +151,10 @@ public final class Debugger {
         : Optional.of(new FailureSearch(this, trace).from(event.getAsInt()));
   }
 
-  /** The line that the report names; empty if there is none, the hints withhold it, or it moved. */
+  /**
+   * The line that the failure report names. Empty if there is none, the hints setting withholds it,
+   * or the code has changed since.
+   */
   public Optional<Place> failingLine() {
     return trace
         .failure()
@@ -134,19 +163,19 @@ public final class Debugger {
         .filter(place -> sources.containsKey(place.file()));
   }
 
-  /** Records a node, given by its index in the header. May take seconds. */
+  /** Records a node, given by its index in the trace's header. May take seconds. */
   public synchronized Recording record(int node) throws DebugException {
     Recording recording = recordings.remove(node);
     if (recording == null) {
       try {
-        recording = record(node, replayed());
+        recording = createRecording(node, replayOnce());
       } catch (ChildStartException | LostHostException e) {
         throw new DebugException(
             Notice.Kind.NOT_REPLAYABLE, "The sandbox failed: " + e.getMessage());
       }
     }
     recordings.put(node, recording);
-    if (recordings.size() > RECORDINGS_KEPT) {
+    if (recordings.size() > MAX_CACHED_RECORDINGS) {
       recordings.remove(recordings.keySet().iterator().next());
     }
     return recording;
@@ -160,19 +189,20 @@ public final class Debugger {
    *     reply to it
    */
   public synchronized Optional<Applied> applied(int event) throws DebugException {
-    Optional<TraceEvent> named = new RunIndex(trace.events()).event(event);
-    if (named.orElse(null) instanceof TraceEvent.Reply reply
-        && reply.to() >= trace.header().peers()) {
+    TraceEvent selected = new RunIndex(trace.events()).event(event).orElse(null);
+    if (selected instanceof TraceEvent.Reply reply && isClient(reply.to())) {
       Recording server = record(reply.from());
-      return OperationSearch.ofReply(trace, reply).flatMap(own -> own.before(reply, server));
+      return OperationSearch.ofReply(trace, reply).flatMap(search -> search.before(reply, server));
     }
-    OperationSearch search =
-        named
-            .filter(own -> own.peer() >= trace.header().peers())
-            .flatMap(own -> OperationSearch.of(trace, own))
-            .orElse(null);
-    for (int server : search == null ? List.<Integer>of() : search.servers()) {
-      Optional<Applied> applied = Objects.requireNonNull(search).in(record(server));
+    if (selected == null || !isClient(selected.peer())) {
+      return Optional.empty();
+    }
+    OperationSearch search = OperationSearch.of(trace, selected).orElse(null);
+    if (search == null) {
+      return Optional.empty();
+    }
+    for (int server : search.servers()) {
+      Optional<Applied> applied = search.in(record(server));
       if (applied.isPresent()) {
         return applied;
       }
@@ -180,23 +210,27 @@ public final class Debugger {
     return Optional.empty();
   }
 
-  private Replayed replayed() throws DebugException {
-    if (replayed == null) {
+  private boolean isClient(int node) {
+    return node >= trace.header().peers();
+  }
+
+  private ReplayedRun replayOnce() throws DebugException {
+    if (replayedRun == null) {
       try (CarrierPool pool = new CarrierPool()) {
-        replayed = debuggee.sandboxed() ? replayInChild(pool) : replayHere(pool);
+        replayedRun = debuggee.sandboxed() ? replayInChild(pool) : replayInThisJvm(pool);
       } catch (SolutionException e) {
         throw new DebugException(Notice.Kind.NOT_COMPILED, String.valueOf(e.getMessage()));
       }
     }
-    return replayed;
+    return replayedRun;
   }
 
-  private Replayed replayHere(CarrierPool pool) throws DebugException {
-    Solution solution = debuggee.builder().build(null);
-    return replay(solution, pool, new LocalHosts(solution), null);
+  private ReplayedRun replayInThisJvm(CarrierPool pool) throws DebugException {
+    Solution solution = debuggee.builder().build(/* compiler= */ null);
+    return replay(solution, pool, new LocalHosts(solution), /* jail= */ null);
   }
 
-  private Replayed replayInChild(CarrierPool pool) throws DebugException {
+  private ReplayedRun replayInChild(CarrierPool pool) throws DebugException {
     try (ChildCompiler compiler = ChildCompiler.inBestJail(ChildLimits.DEFAULT)) {
       Solution solution = debuggee.builder().build(compiler::compile);
       try (ChildHosts hosts = compiler.hosts(solution)) {
@@ -205,7 +239,7 @@ public final class Debugger {
     }
   }
 
-  private Replayed replay(
+  private ReplayedRun replay(
       Solution solution, CarrierPool pool, HostFactory hosts, @Nullable Jail jail)
       throws DebugException {
     if (!solution.refusals().isEmpty()) {
@@ -214,10 +248,12 @@ public final class Debugger {
           "The solution has forbidden code: " + solution.refusals().get(0));
     }
     Replay.Listener stimuli = new Replay.Listener();
-    Trace again = debuggee.scenario().replay(solution, pool, hosts, stimuli);
+    Trace replayedTrace = debuggee.scenario().replay(solution, pool, hosts, stimuli);
     TracedClasses code =
         TracedClasses.of(
-            solution.classes(), type -> NodeInput.isIn(openPackages, type), solution.kit().api());
+            solution.classes(),
+            type -> NodeInput.isIn(visiblePackages, type),
+            solution.kit().api());
     Solution traced =
         Solution.ofClasses(
             solution.peerClass(),
@@ -225,15 +261,51 @@ public final class Debugger {
             code.classes(),
             solution.withoutWait(),
             solution.kit());
-    return new Replayed(new Replay(trace, again, stimuli), traced, code, jail);
+    return new ReplayedRun(new Replay(trace, replayedTrace, stimuli), traced, code, jail);
   }
 
-  private Recording record(int node, Replayed run) throws DebugException {
-    List<Replay.Received> all = run.replay.of(node);
-    List<Replay.Received> own = all.stream().takeWhile(turn -> !turn.beginsScript()).toList();
-    List<Replay.Received> replayedTurns = new ArrayList<>(own);
-    if (!own.isEmpty() && failedTwinCheck(node)) {
-      replayedTurns.add(own.get(own.size() - 1).thenTwinCheck());
+  private Recording createRecording(int node, ReplayedRun run) throws DebugException {
+    List<Replay.Received> allStimuli = run.replay.of(node);
+    // A test may take over a node and script its messages. The student's code stops running then.
+    List<Replay.Received> studentStimuli =
+        allStimuli.stream().takeWhile(stimulus -> !stimulus.beginsScript()).toList();
+    TapeReader tape = recordAndParse(node, run, studentStimuli);
+
+    List<Notice> notices = new ArrayList<>();
+    int firstUncoveredEvent = run.replay.divergence.orElse(Integer.MAX_VALUE);
+    String name = nodes().name(node);
+    int recordedCount = tape.turns.size();
+    if (recordedCount < studentStimuli.size()) {
+      firstUncoveredEvent =
+          Math.min(firstUncoveredEvent, studentStimuli.get(recordedCount).event());
+      notices.add(
+          tape.differs
+              ? nondeterminismNotice(name, firstUncoveredEvent)
+              : fullTapeNotice(name, firstUncoveredEvent));
+    } else if (studentStimuli.size() < allStimuli.size()) {
+      firstUncoveredEvent =
+          Math.min(firstUncoveredEvent, allStimuli.get(studentStimuli.size()).event());
+      boolean scriptedFromStart = studentStimuli.isEmpty() || firstUncoveredEvent < 0;
+      notices.add(
+          scriptedFromStart ? scriptedNotice(name) : takeoverNotice(name, firstUncoveredEvent));
+    }
+    run.replay.divergence.ifPresent(event -> notices.add(divergenceNotice(event, run.replay)));
+    notices.addAll(codeNotices(run));
+    return new Recording(
+        node,
+        tape,
+        new RunIndex(trace.events()),
+        firstUncoveredEvent,
+        notices,
+        failingLine().orElse(null));
+  }
+
+  /** Replays a node alone, followed by the twin check if it failed that, and parses the tape. */
+  private TapeReader recordAndParse(int node, ReplayedRun run, List<Replay.Received> runStimuli)
+      throws DebugException {
+    List<Replay.Received> stimuli = new ArrayList<>(runStimuli);
+    if (!runStimuli.isEmpty() && failedTwinCheck(node)) {
+      stimuli.add(runStimuli.get(runStimuli.size() - 1).thenTwinCheck());
     }
     NodeList nodes = nodes();
     NodeInput input =
@@ -241,44 +313,20 @@ public final class Debugger {
             nodes,
             node,
             PeerSeeds.of(trace.header().seed(), node),
-            openPackages,
-            replayedTurns.stream().map(Replay.Received::turn).toList());
-    TapeReader tape =
+            visiblePackages,
+            stimuli.stream().map(Replay.Received::turn).toList());
+    TapeReader reader =
         new TapeReader(
-            tape(run, input), run.code, mainClass(run.solution, nodes, node), replayedTurns);
-    tape.read();
-
-    List<Notice> notices = new ArrayList<>();
-    int end = run.replay.divergence.orElse(Integer.MAX_VALUE);
-    String name = nodes.name(node);
-    if (tape.turns.size() < own.size()) {
-      end = Math.min(end, own.get(tape.turns.size()).event());
-      notices.add(
-          tape.differs
-              ? new Notice(
-                  Notice.Kind.DIVERGES,
-                  "%s behaves differently in each replay from event %d on, so its code is not deterministic."
-                      .formatted(name, end))
-              : new Notice(
-                  Notice.Kind.TRUNCATED,
-                  "The recording of %s is full at event %d. Debug a shorter run."
-                      .formatted(name, end)));
-    } else if (own.size() < all.size()) {
-      end = Math.min(end, all.get(own.size()).event());
-      notices.add(
-          new Notice(
-              Notice.Kind.NO_CODE,
-              own.isEmpty() || end < 0
-                  ? "The test acts as %s, so none of your code runs there.".formatted(name)
-                  : "From event %d on, the test acts as %s, so your code no longer runs there."
-                      .formatted(end, name)));
-    }
-    run.replay.divergence.ifPresent(event -> notices.add(divergence(event, run.replay)));
-    notices.addAll(aboutCode(run));
-    return new Recording(
-        node, tape, new RunIndex(trace.events()), end, notices, failingLine().orElse(null));
+            recordTape(run, input), run.code, mainClass(run.tracedSolution, nodes, node), stimuli);
+    reader.read();
+    return reader;
   }
 
+  /**
+   * True if the node failed the <i>twin check</i>, which follows the run and compares its state
+   * machine with a copy restored from a snapshot. A failure with the cause {@code MACHINE_UNFIT}
+   * doesn't count, because it occurs during the run.
+   */
   boolean failedTwinCheck(int node) {
     return trace
         .failure()
@@ -288,16 +336,42 @@ public final class Debugger {
         .isPresent();
   }
 
-  private static Tape tape(Replayed run, NodeInput input) {
+  private static Tape recordTape(ReplayedRun run, NodeInput input) {
     if (run.jail != null) {
-      return ChildRecorder.record(run.solution, input, run.jail, ChildLimits.DEFAULT);
+      return ChildRecorder.record(run.tracedSolution, input, run.jail, ChildLimits.DEFAULT);
     }
     try (CarrierPool pool = new CarrierPool()) {
-      return Recorder.record(run.solution, input, pool);
+      return Recorder.record(run.tracedSolution, input, pool);
     }
   }
 
-  private Notice divergence(int event, Replay replay) {
+  private static Notice nondeterminismNotice(String nodeName, int event) {
+    return new Notice(
+        Notice.Kind.DIVERGES,
+        "%s behaves differently in each replay from event %d on, so its code is not deterministic."
+            .formatted(nodeName, event));
+  }
+
+  private static Notice fullTapeNotice(String nodeName, int event) {
+    return new Notice(
+        Notice.Kind.TRUNCATED,
+        "The recording of %s is full at event %d. Debug a shorter run.".formatted(nodeName, event));
+  }
+
+  private static Notice scriptedNotice(String nodeName) {
+    return new Notice(
+        Notice.Kind.NO_CODE,
+        "The test acts as %s, so none of your code runs there.".formatted(nodeName));
+  }
+
+  private static Notice takeoverNotice(String nodeName, int event) {
+    return new Notice(
+        Notice.Kind.NO_CODE,
+        "From event %d on, the test acts as %s, so your code no longer runs there."
+            .formatted(event, nodeName));
+  }
+
+  private Notice divergenceNotice(int event, Replay replay) {
     if (replay.isOfOtherVersion) {
       return new Notice(
           Notice.Kind.DIVERGES,
@@ -309,9 +383,9 @@ public final class Debugger {
     return new Notice(Notice.Kind.DIVERGES, text.formatted(event, debuggee.sources().name()));
   }
 
-  private List<Notice> aboutCode(Replayed run) {
+  private List<Notice> codeNotices(ReplayedRun run) {
     List<Notice> notices = new ArrayList<>();
-    if (!NodeInput.isIn(openPackages, run.solution.peerClass())) {
+    if (!NodeInput.isIn(visiblePackages, run.tracedSolution.peerClass())) {
       notices.add(
           new Notice(
               Notice.Kind.REFERENCE,
@@ -336,6 +410,7 @@ public final class Debugger {
     return new NodeList(names.subList(0, peers), names.subList(peers, names.size()));
   }
 
+  /** The simple name of the student's class that the node runs. */
   private static String mainClass(Solution solution, NodeList nodes, int node) {
     if (!solution.kit().isPaxos()) {
       return solution.kit().role(node, nodes.names().size()).simpleName();

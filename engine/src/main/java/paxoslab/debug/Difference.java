@@ -17,63 +17,68 @@ import paxoslab.recorder.Tape.Shape;
  */
 public record Difference(String label, @Nullable String before, @Nullable String after) {
   private static final int MAX_PARTS = 4;
-  private static final int DEEPEST = 3;
+  private static final int MAX_DEPTH = 3;
 
   /** Two collections with at most this many characters in total are compared as a whole. */
-  private static final int FEW_LETTERS = 48;
+  private static final int MAX_CHARS_SHOWN_WHOLE = 48;
 
   /** The smallest parts in which two values differ, or larger ones if those would be too many. */
   static List<Difference> between(@Nullable HeapValue before, @Nullable HeapValue after) {
-    for (int depth = DEEPEST; depth > 0; depth--) {
-      List<Difference> found = new ArrayList<>();
-      collect("", before, after, depth, found);
-      if (!found.isEmpty() && found.size() <= MAX_PARTS) {
-        return List.copyOf(found);
+    for (int depth = MAX_DEPTH; depth > 0; depth--) {
+      List<Difference> differences = new ArrayList<>();
+      collect("", before, after, depth, differences);
+      if (!differences.isEmpty() && differences.size() <= MAX_PARTS) {
+        return List.copyOf(differences);
       }
     }
     return List.of(whole("", before, after));
   }
 
+  /** Adds the differences between two values, descending at most {@code depth} levels into them. */
   private static void collect(
       String label,
       @Nullable HeapValue before,
       @Nullable HeapValue after,
       int depth,
-      List<Difference> found) {
+      List<Difference> differences) {
     if (before == null || after == null || depth == 0 || !isComparedByParts(before, after)) {
-      found.add(whole(label, before, after));
+      differences.add(whole(label, before, after));
       return;
     }
-    int[] old = before.slots();
-    int[] now = after.slots();
-    int stride = after.stride();
+    int[] oldSlots = before.slots();
+    int[] newSlots = after.slots();
+    int slotsPerPart = after.stride();
     // Skip the common prefix and suffix, so that an element that shifts in a list is no difference.
-    int head = 0;
-    int tail = 0;
-    int most = Math.min(old.length, now.length);
-    while (head < most && HeapValue.same(before.of(old[head]), after.of(now[head]))) {
-      head++;
+    int prefixLength = 0;
+    int suffixLength = 0;
+    int commonLength = Math.min(oldSlots.length, newSlots.length);
+    while (prefixLength < commonLength
+        && HeapValue.same(before.of(oldSlots[prefixLength]), after.of(newSlots[prefixLength]))) {
+      prefixLength++;
     }
-    while (head + tail < most
+    while (prefixLength + suffixLength < commonLength
         && HeapValue.same(
-            before.of(old[old.length - 1 - tail]), after.of(now[now.length - 1 - tail]))) {
-      tail++;
+            before.of(oldSlots[oldSlots.length - 1 - suffixLength]),
+            after.of(newSlots[newSlots.length - 1 - suffixLength]))) {
+      suffixLength++;
     }
-    head -= head % stride;
-    tail -= tail % stride;
-    Map<String, HeapValue> gone = new LinkedHashMap<>();
+    prefixLength -= prefixLength % slotsPerPart;
+    suffixLength -= suffixLength % slotsPerPart;
+    Map<String, HeapValue> unmatchedOldParts = new LinkedHashMap<>();
     before
-        .parts(old, head, old.length - tail)
-        .forEach(part -> gone.put(part.label(), part.value()));
-    for (HeapValue.Part part : after.parts(now, head, now.length - tail)) {
-      HeapValue was = gone.remove(part.label());
-      if (was == null && after.has(Shape.SET)) {
-        found.add(new Difference(label + part.label(), null, ""));
-      } else if (found.size() <= MAX_PARTS && !HeapValue.same(was, part.value())) {
-        collect(label + part.label(), was, part.value(), depth - 1, found);
+        .parts(oldSlots, prefixLength, oldSlots.length - suffixLength)
+        .forEach(part -> unmatchedOldParts.put(part.label(), part.value()));
+    for (HeapValue.Part part :
+        after.parts(newSlots, prefixLength, newSlots.length - suffixLength)) {
+      HeapValue oldValue = unmatchedOldParts.remove(part.label());
+      if (oldValue == null && after.has(Shape.SET)) {
+        differences.add(new Difference(label + part.label(), null, ""));
+      } else if (differences.size() <= MAX_PARTS && !HeapValue.same(oldValue, part.value())) {
+        collect(label + part.label(), oldValue, part.value(), depth - 1, differences);
       }
     }
-    gone.forEach((part, was) -> found.add(whole(label + part, was, null)));
+    unmatchedOldParts.forEach(
+        (part, oldValue) -> differences.add(whole(label + part, oldValue, null)));
   }
 
   private static boolean isComparedByParts(HeapValue before, HeapValue after) {
@@ -82,7 +87,7 @@ public record Difference(String label, @Nullable String before, @Nullable String
     }
     return after.hasFields()
         ? after.type().equals(before.type())
-        : before.text().length() + after.text().length() > FEW_LETTERS;
+        : before.text().length() + after.text().length() > MAX_CHARS_SHOWN_WHOLE;
   }
 
   private static Difference whole(

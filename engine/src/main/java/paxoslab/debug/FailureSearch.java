@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
@@ -15,12 +16,14 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Place;
 
 /**
- * Finds the {@link Step} in which the student's code failed, starting from the event that a report
- * blames.
+ * Finds the {@link Step} of the student's code that the debugger opens for a failed run. It starts
+ * at the event that the report blames, and moves on if that event shows nothing useful: from a
+ * timeout to the last relevant event, from a client's wrong result to the server that produced it,
+ * and from a node that the test scripts to the student's node that sent it a message.
  */
 final class FailureSearch {
   private static final int MAX_FIELDS = 4;
-  private static final Set<String> LIMITS =
+  private static final Set<String> LIMIT_RULES =
       Set.of(HostRules.RUN_LIMITS.id(), HostRules.TASK_LEAK.id());
 
   private final Debugger debugger;
@@ -36,36 +39,51 @@ final class FailureSearch {
   }
 
   FailingStep from(int event) throws DebugException {
-    int own = run.event(event).map(TraceEvent::peer).orElse(TraceEvent.NONE);
-    boolean isNamed = failure.peer() >= 0 && (failure.blamed().isEmpty() || own < 0);
-    Position blamed = new Position(isNamed ? failure.peer() : Math.max(0, own), event, null);
+    Position blamed = new Position(blamedNode(event), event, /* line= */ null);
     if (debugger.failedTwinCheck(failure.peer())
         && debugger.record(failure.peer()).hasTwinCheck()) {
-      return new FailingStep(
-          withLine(new Position(failure.peer(), Step.TWIN_CHECK, null)), List.of(), null, false);
+      Position twinCheck =
+          withLine(new Position(failure.peer(), Step.TWIN_CHECK, /* line= */ null));
+      return new FailingStep(twinCheck, List.of(), /* restore= */ null, /* arbitrary= */ false);
     }
     Optional<Position> found =
-        isTimeUp(event) ? lastEvidence(blamed.node()) : Optional.of(answered(blamed));
-    Position at = withLine(withCode(found.orElse(blamed)));
-    Place line = at.line();
+        isTimeUp(event) ? lastEvidence(blamed.node()) : Optional.of(traceResultToServer(blamed));
+    Position position = withLine(moveToStudentCode(found.orElse(blamed)));
+    Place line = position.line();
     List<String> fields =
         line == null
             ? List.of()
-            : debugger.record(at.node()).fieldsRead(at.event(), line).limit(MAX_FIELDS).toList();
-    return new FailingStep(at, fields, restoreOf(at), found.isEmpty());
+            : debugger
+                .record(position.node())
+                .fieldsRead(position.event(), line)
+                .limit(MAX_FIELDS)
+                .toList();
+    return new FailingStep(position, fields, lastRestore(position), found.isEmpty());
+  }
+
+  /**
+   * The node that the violation names, unless it blames a particular event at a node. Falls back to
+   * the event's node, and then to node 0.
+   */
+  private int blamedNode(int event) {
+    int eventNode = run.event(event).map(TraceEvent::peer).orElse(TraceEvent.NONE);
+    if (failure.peer() >= 0 && (failure.blamed().isEmpty() || eventNode < 0)) {
+      return failure.peer();
+    }
+    return Math.max(0, eventNode);
   }
 
   /** True if the event only happens to be the last one before a deadline or a limit. */
   private boolean isTimeUp(int event) {
-    return (failure.facts().waited() > 0 || LIMITS.contains(failure.rule()))
+    return (failure.facts().waited() > 0 || LIMIT_RULES.contains(failure.rule()))
         && event == failure.at()
         && failure.blamed().isEmpty()
         && !failure.evidence().contains(event);
   }
 
   /**
-   * The step of the last evidence, at the violation's node if it names one; or else the node's last
-   * step that ran the violation's line.
+   * Finds the last event that the violation cites as evidence, at the violation's node if it names
+   * one. Without such an event, finds the node's last step that ran the failing line.
    */
   private Optional<Position> lastEvidence(int node) throws DebugException {
     Optional<Position> last =
@@ -84,40 +102,51 @@ final class FailureSearch {
   }
 
   /**
-   * Follows a wrong result back to the server, because a client only forwards it unless it invented
-   * it. Returns the step in which the replying server applied the operation, or the step of its
-   * reply if it didn't apply it or has restarted since.
+   * Follows a client's wrong result back to the server that sent it. Returns the step in which that
+   * server applied the operation, or the step of its reply if it didn't apply it or has restarted
+   * since. Returns {@code blamed} for any other event, and for a result that the client invented.
    */
-  private Position answered(Position blamed) throws DebugException {
+  private Position traceResultToServer(Position blamed) throws DebugException {
     TraceEvent event = run.event(blamed.event()).orElse(null);
     boolean isResult = event instanceof TraceEvent.Result && isClient(event.peer());
-    boolean isAnswer = event instanceof TraceEvent.Reply reply && isClient(reply.to());
-    if (event == null || !(isResult || isAnswer) || Cause.MADE_UP.id().equals(failure.cause())) {
+    boolean isReplyToClient = event instanceof TraceEvent.Reply reply && isClient(reply.to());
+    if (event == null
+        || !(isResult || isReplyToClient)
+        || Cause.MADE_UP.id().equals(failure.cause())) {
       return blamed;
     }
-    TraceEvent.Reply answer =
+    TraceEvent.Reply serverReply =
         run.event(isResult ? event.cause() : event.id())
             .flatMap(run::reply)
             .filter(reply -> !TraceEvent.PLAYED.equals(reply.at()))
             .orElse(null);
-    if (blamed.node() != event.peer() && (answer == null || blamed.node() != answer.from())) {
+    if (blamed.node() != event.peer()
+        && (serverReply == null || blamed.node() != serverReply.from())) {
       return blamed;
     }
     Optional<Applied> applied = debugger.applied(event.id());
-    if (answer != null && applied.filter(one -> leadsTo(one, answer)).isEmpty()) {
-      applied = debugger.applied(answer.id());
+    if (serverReply != null
+        && applied.filter(application -> leadsTo(application, serverReply)).isEmpty()) {
+      applied = debugger.applied(serverReply.id());
     }
     return applied
-        .map(one -> new Position(one.node(), one.event(), one.place()))
-        .orElse(answer == null ? blamed : positionOf(answer));
+        .map(
+            application ->
+                new Position(application.node(), application.event(), application.place()))
+        .orElse(serverReply == null ? blamed : positionOf(serverReply));
   }
 
-  private boolean leadsTo(Applied applied, TraceEvent.Reply answer) {
-    return applied.node() == answer.from()
-        && applied.event() <= answer.id()
+  /**
+   * True if the replying server applied the operation before its reply, with no restart between.
+   */
+  private boolean leadsTo(Applied applied, TraceEvent.Reply serverReply) {
+    return applied.node() == serverReply.from()
+        && applied.event() <= serverReply.id()
         && trace.events().stream()
-            .filter(event -> event instanceof TraceEvent.Restart && event.peer() == answer.from())
-            .noneMatch(restart -> applied.event() < restart.id() && restart.id() < answer.id());
+            .filter(
+                event -> event instanceof TraceEvent.Restart && event.peer() == serverReply.from())
+            .noneMatch(
+                restart -> applied.event() < restart.id() && restart.id() < serverReply.id());
   }
 
   private boolean isClient(int node) {
@@ -128,50 +157,54 @@ final class FailureSearch {
    * A scripted node runs none of the student's code, so this moves to the sender of the last
    * message that it got from that code.
    */
-  private Position withCode(Position at) throws DebugException {
-    Recording recording = debugger.record(at.node());
-    if (recording.covers(at.event()) || recording.notices().get(0).kind() != Notice.Kind.NO_CODE) {
-      return at;
+  private Position moveToStudentCode(Position position) throws DebugException {
+    Recording recording = debugger.record(position.node());
+    if (recording.covers(position.event())
+        || recording.notices().get(0).kind() != Notice.Kind.NO_CODE) {
+      return position;
     }
     return trace.events().stream()
-        .filter(event -> event.id() <= at.event() && event.peer() == at.node())
+        .filter(event -> event.id() <= position.event() && event.peer() == position.node())
         .flatMap(event -> run.event(event.send()).stream())
         .filter(sent -> !TraceEvent.PLAYED.equals(sent.at()))
         .reduce((earlier, later) -> later)
         .map(FailureSearch::positionOf)
-        .orElse(at);
+        .orElse(position);
   }
 
-  private Position withLine(Position at) throws DebugException {
-    Optional<Step> step = debugger.record(at.node()).step(at.event());
-    Place line =
-        debugger
-            .failingLine()
-            .filter(place -> step.isPresent() && step.get().ran(place))
-            .or(() -> Optional.ofNullable(at.line()))
-            .or(
-                () ->
-                    run.event(at.event())
-                        .flatMap(event -> Place.of(event.at()))
-                        .filter(place -> step.isPresent() && step.get().ran(place)))
-            .orElse(null);
-    return new Position(at.node(), at.event(), line);
+  /** Chooses the line to point out: the report's, or else the position's, or else the event's. */
+  private Position withLine(Position position) throws DebugException {
+    Optional<Step> step = debugger.record(position.node()).step(position.event());
+    Predicate<Place> ranInStep = place -> step.isPresent() && step.get().ran(place);
+    Place line = debugger.failingLine().filter(ranInStep).orElse(position.line());
+    if (line == null) {
+      line =
+          run.event(position.event())
+              .flatMap(event -> Place.of(event.at()))
+              .filter(ranInStep)
+              .orElse(null);
+    }
+    return new Position(position.node(), position.event(), line);
   }
 
-  private @Nullable Position restoreOf(Position at) throws DebugException {
+  /**
+   * The node's last restart or snapshot restore between the first evidence and the violation, other
+   * than in the failing step itself.
+   */
+  private @Nullable Position lastRestore(Position position) throws DebugException {
     if (failure.rule().equals(LabRules.CLAIMS_AGREE.id())) {
       return null; // Two claims can be far apart, so a restart between them proves nothing.
     }
-    int first = failure.evidence().stream().min(Integer::compare).orElse(Integer.MAX_VALUE);
+    int firstEvidence = failure.evidence().stream().min(Integer::compare).orElse(Integer.MAX_VALUE);
     Position last = null;
-    for (Turn turn : debugger.record(at.node()).turns()) {
-      if (first <= turn.event && turn.event <= failure.at()) {
+    for (Turn turn : debugger.record(position.node()).turns()) {
+      if (firstEvidence <= turn.event && turn.event <= failure.at()) {
         List<RecordedLine> restores =
             turn.lines.stream().filter(RecordedLine::beginsRestore).toList();
-        if ((turn.constructs || !restores.isEmpty()) && !turn.events.contains(at.event())) {
+        if ((turn.constructs || !restores.isEmpty()) && !turn.events.contains(position.event())) {
           last =
               new Position(
-                  at.node(), turn.event, restores.isEmpty() ? null : restores.get(0).place());
+                  position.node(), turn.event, restores.isEmpty() ? null : restores.get(0).place());
         }
       }
     }

@@ -9,11 +9,15 @@ import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.TreeSet;
 
-/** Says when a node wrote its fields after its construction. */
+/**
+ * An index of the {@link Turn}s in which a node wrote each field, not counting its construction.
+ */
 final class FieldWrites {
   private final List<Turn> turns;
 
-  /** By path, the indexes of the turns that wrote it or a part of it. */
+  /**
+   * Maps a path, such as {@code log[2]}, to the indexes of the turns that wrote it or a part of it.
+   */
   private final Map<String, NavigableSet<Integer>> writers = new HashMap<>();
 
   FieldWrites(List<Turn> turns) {
@@ -25,6 +29,7 @@ final class FieldWrites {
     }
   }
 
+  /** Indexes a write under its path and each enclosing path, without their leading dot. */
   private void add(String path, Turn turn) {
     for (int end = 1; end <= path.length(); end++) {
       if (end == path.length() || path.charAt(end) == '.' || path.charAt(end) == '[') {
@@ -38,19 +43,20 @@ final class FieldWrites {
   }
 
   /** The index of the last turn up to this one that wrote a path or a part of it; else -1. */
-  int lastWriter(String path, Turn now) {
+  int lastWriter(String path, Turn current) {
     return Objects.requireNonNullElse(
-        writers.getOrDefault(path, Collections.emptyNavigableSet()).floor(now.index), -1);
+        writers.getOrDefault(path, Collections.emptyNavigableSet()).floor(current.index), -1);
   }
 
   /**
-   * The states that the node's last changing step replaced, latest first. Its turns of one
-   * microsecond are one step, because a playing run shows nothing between them.
+   * Finds the node's latest turn that wrote a field, and any others that did so in the same
+   * microsecond. They count as one step, because an animation shows nothing between them. Returns
+   * the turn before each of them, latest first.
    */
-  List<Turn> beforeLastStep(Turn now) {
+  List<Turn> beforeLastStep(Turn current) {
     List<Turn> before = new ArrayList<>();
     long micros = 0;
-    for (int i = Math.min(now.index, turns.size() - 1); i > 0; i--) {
+    for (int i = Math.min(current.index, turns.size() - 1); i > 0; i--) {
       Turn turn = turns.get(i);
       if (turn.constructs || (!before.isEmpty() && turn.clockMicros != micros)) {
         break;

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import paxoslab.recorder.Tape.Shape;
 import paxoslab.wire.Place;
@@ -15,56 +16,68 @@ final class FieldsRead {
   private FieldsRead() {}
 
   /**
-   * The paths of the fields that a line read in its last execution in a {@link Turn}, followed by
-   * those that its callees read. If there are none, returns the fields that its method read, but
-   * didn't change, before it, latest first. Omits constants and references to mutable objects.
+   * Returns the paths of the fields that a line read in its last execution in a {@link Turn},
+   * followed by those that its callees read. If there are none, falls back to the fields that
+   * earlier lines of its method read without changing them, latest first. Omits constants and
+   * references to mutable objects.
    */
   static Set<String> by(Turn turn, Place place) {
-    List<RecordedLine> all = Stream.concat(turn.earlier.stream(), turn.lines.stream()).toList();
-    int last = all.stream().map(RecordedLine::place).toList().lastIndexOf(place);
+    List<RecordedLine> lines = Stream.concat(turn.earlier.stream(), turn.lines.stream()).toList();
+    int last = lines.stream().map(RecordedLine::place).toList().lastIndexOf(place);
     if (last < 0) {
       return Set.of();
     }
-    RecordedLine line = all.get(last);
-    int end = last + 1;
-    while (end < all.size()
-        && all.get(end).task() == line.task()
-        && all.get(end).depth() > line.depth()) {
+    List<RecordedLine> backwards = linesBackToMethodEntry(lines, last);
+    // A statement that spans several lines, or that waits, passes its first line more than once.
+    int statementLength =
+        backwards.stream().map(RecordedLine::place).toList().lastIndexOf(place) + 1;
+    List<RecordedLine> statement = new ArrayList<>(backwards.subList(0, statementLength));
+    statement.sort(Comparator.comparingInt(RecordedLine::depth));
+    Set<String> fields = pathsIn(statement, turn, (line, read) -> true);
+    return fields.isEmpty()
+        ? pathsIn(backwards, turn, (line, read) -> !line.changes(read))
+        : fields;
+  }
+
+  /**
+   * The lines of one task, from the last callee of the line at an index back to its method's entry.
+   */
+  private static List<RecordedLine> linesBackToMethodEntry(List<RecordedLine> lines, int index) {
+    RecordedLine line = lines.get(index);
+    int end = index + 1;
+    while (end < lines.size()
+        && lines.get(end).task() == line.task()
+        && lines.get(end).depth() > line.depth()) {
       end++;
     }
-    // A statement of several lines, or one that waits, returns to its first line.
     List<RecordedLine> backwards = new ArrayList<>();
-    int statement = 0;
     for (int i = end - 1; i >= 0; i--) {
-      RecordedLine one = all.get(i);
-      if (one.task() == line.task()) {
-        backwards.add(one);
-        statement = one.place().equals(place) ? backwards.size() : statement;
-        boolean isLambdaOfLine = place.equals(one.caller());
-        if (one.depth() <= line.depth() && one.entry() && !isLambdaOfLine) {
+      RecordedLine candidate = lines.get(i);
+      if (candidate.task() == line.task()) {
+        backwards.add(candidate);
+        boolean isLambdaOfLine = line.place().equals(candidate.caller());
+        if (candidate.depth() <= line.depth() && candidate.entry() && !isLambdaOfLine) {
           break;
         }
       }
     }
-    List<RecordedLine> own = new ArrayList<>(backwards.subList(0, statement));
-    own.sort(Comparator.comparingInt(RecordedLine::depth));
-    Set<String> fields = pathsIn(own, turn, true);
-    return fields.isEmpty() ? pathsIn(backwards, turn, false) : fields;
+    return backwards;
   }
 
-  private static Set<String> pathsIn(List<RecordedLine> lines, Turn turn, boolean withChanged) {
+  private static Set<String> pathsIn(
+      List<RecordedLine> lines, Turn turn, BiPredicate<RecordedLine, RecordedLine.Held> filter) {
     Set<String> paths = new LinkedHashSet<>();
     Set<String> seen = new HashSet<>();
     for (RecordedLine line : lines) {
-      for (RecordedLine.Held held : line.values()) {
-        HeapValue owner = held.value().of(held.owner());
+      for (RecordedLine.Held read : line.values()) {
+        HeapValue owner = read.value().of(read.owner());
         if (owner.has(Shape.OBJECT)
-            && !held.value().has(Shape.OBJECT)
-            && (withChanged || !line.changes(held))
-            && seen.add(held.owner() + held.label())) {
+            && !read.value().has(Shape.OBJECT)
+            && filter.test(line, read)
+            && seen.add(read.owner() + read.label())) {
           WriteFinder.paths(owner, turn.roots).stream()
               .limit(1)
-              .forEach(path -> paths.add((path + held.label()).substring(1)));
+              .forEach(path -> paths.add((path + read.label()).substring(1)));
         }
       }
     }

@@ -6,14 +6,20 @@ import java.util.List;
 import java.util.Objects;
 import paxoslab.recorder.Tape.Shape;
 
-/** Stores every version of every object on a tape. Time is the number of tape writes so far. */
+/**
+ * Stores every version of every object that the debugger recorded at one node. Time is the number
+ * of versions added so far.
+ *
+ * <p>An object's content is an array of <i>slots</i>, which are its fields or elements. A slot
+ * holds another object's id or, if negative, the complement ({@code ~}) of the index of a text.
+ */
 final class Heap {
   /**
    * The interval between full copies. Other versions hold only the difference from the previous.
    */
-  private static final int VERSIONS_A_COPY = 32;
+  private static final int FULL_COPY_INTERVAL = 32;
 
-  private static final int FEW_SLOTS = 16;
+  private static final int MAX_SLOTS_ALWAYS_COPIED = 16;
   private static final int[] NO_SLOTS = {};
 
   record Type(Shape shape, String name, List<String> fields) {}
@@ -44,7 +50,7 @@ final class Heap {
   private final List<String> texts;
   private final List<Entry> objects = new ArrayList<>();
   private int time;
-  private long stored;
+  private long storedSlots;
 
   Heap(List<String> texts) {
     this.texts = texts;
@@ -69,9 +75,10 @@ final class Heap {
         holders.add(id);
       }
     }
-    boolean whole = slots.length <= FEW_SLOTS || object.versions.size() % VERSIONS_A_COPY == 0;
-    object.versions.add(whole ? new Version(time, size, 0, 0, slots) : version);
-    stored += whole ? slots.length : middle.length;
+    boolean isFullCopy =
+        slots.length <= MAX_SLOTS_ALWAYS_COPIED || object.versions.size() % FULL_COPY_INTERVAL == 0;
+    object.versions.add(isFullCopy ? new Version(time, size, 0, 0, slots) : version);
+    storedSlots += isFullCopy ? slots.length : middle.length;
     object.latest = slots;
   }
 
@@ -82,7 +89,7 @@ final class Heap {
 
   /** The number of slots that all versions hold. */
   long stored() {
-    return stored;
+    return storedSlots;
   }
 
   HeapValue now(int value) {
@@ -110,9 +117,9 @@ final class Heap {
   }
 
   /** An object's slots at a given time. The caller must not modify them. */
-  int[] slots(int id, int at) {
+  int[] slots(int id, int atTime) {
     Entry object = objects.get(id);
-    int index = version(object, at);
+    int index = versionIndexAt(object, atTime);
     return index == object.versions.size() - 1 ? object.latest : slots(object, index);
   }
 
@@ -127,18 +134,18 @@ final class Heap {
   }
 
   /** A collection's real size, or {@code Tape.NONE} if it could not be read. */
-  int size(int id, int at) {
+  int size(int id, int atTime) {
     Entry object = objects.get(id);
-    int index = version(object, at);
+    int index = versionIndexAt(object, atTime);
     return index < 0 ? 0 : object.versions.get(index).size;
   }
 
-  private static int version(Entry object, int at) {
+  private static int versionIndexAt(Entry object, int atTime) {
     int low = 0;
     int high = object.versions.size();
     while (low < high) {
       int middle = (low + high) >>> 1;
-      if (object.versions.get(middle).time <= at) {
+      if (object.versions.get(middle).time <= atTime) {
         low = middle + 1;
       } else {
         high = middle;

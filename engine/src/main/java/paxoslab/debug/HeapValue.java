@@ -8,27 +8,31 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import paxoslab.recorder.Tape;
 import paxoslab.recorder.Tape.Shape;
-import paxoslab.wire.Brief;
 
 /**
- * A value in a {@link Heap} at one point in time.
+ * A value in a node's recorded memory at one point in time. It is either an object or a plain
+ * value, such as a number or a string, of which only the text was recorded.
  *
- * <p>A path of labels selects a part of it, as in Java: {@code .log[2].term}.
+ * <p>An object's <i>parts</i> are its fields, elements or map entries. They are stored in
+ * <i>slots</i>, two for a map entry and one otherwise. Each part has a <i>label</i>, such as {@code
+ * .log} or {@code [2]}, and labels form a path as in Java: {@code .log[2].term}.
+ *
+ * @param value an object's id or, if negative, the complement ({@code ~}) of a text's index; slots
+ *     have the same encoding
+ * @param time the {@link Heap}'s time, which selects the version of each object
  */
 record HeapValue(Heap heap, int value, int time) {
-  /** The number of characters for a value's one-line text. */
-  static final int ROOM = 110;
-
-  private static final int ROOM_OF_KEY = 60;
-  private static final int DEEPEST = 8;
+  private static final int MAX_LEAF_DEPTH = 2;
+  private static final int MAX_COMPARISON_DEPTH = 8;
 
   /** A field, element or entry. */
   record Part(String label, HeapValue value) {}
 
   /** True if a path leads to a variable or into it. */
-  static boolean contains(String whole, String part) {
-    return part.startsWith(whole)
-        && (part.length() == whole.length() || ".[".indexOf(part.charAt(whole.length())) >= 0);
+  static boolean contains(String variablePath, String path) {
+    return path.startsWith(variablePath)
+        && (path.length() == variablePath.length()
+            || ".[".indexOf(path.charAt(variablePath.length())) >= 0);
   }
 
   boolean isObject() {
@@ -47,16 +51,35 @@ record HeapValue(Heap heap, int value, int time) {
     return has(Shape.OBJECT) || has(Shape.RECORD);
   }
 
+  boolean isCollection() {
+    return has(Shape.LIST) || has(Shape.SET) || has(Shape.MAP);
+  }
+
+  /** True for a collection of objects other than records. Only its last item is checked. */
+  boolean holdsMutableObjects() {
+    int[] slots = slots();
+    return isCollection() && slots.length > 0 && of(slots[slots.length - 1]).has(Shape.OBJECT);
+  }
+
+  /** The recorded text of a value that is no object. */
+  String plainText() {
+    return heap.text(~value);
+  }
+
   int[] slots() {
     return isObject() ? heap.slots(value, time) : new int[0];
   }
 
+  /**
+   * An object's number of parts, including unrecorded ones; {@link Tape#NONE} if it was unreadable.
+   */
   int size() {
     return heap.size(value, time);
   }
 
-  HeapValue of(int other) {
-    return new HeapValue(heap, other, time);
+  /** The value that a slot refers to, at the same time as this one. */
+  HeapValue of(int slotValue) {
+    return new HeapValue(heap, slotValue, time);
   }
 
   /** The number of slots per part: two in a map, else one. */
@@ -83,21 +106,9 @@ record HeapValue(Heap heap, int value, int time) {
     return switch (type().shape()) {
       case OBJECT, RECORD -> "." + type().fields().get(index);
       case LIST -> "[" + index + "]";
-      case SET, MAP -> "[" + of(slots[index]).key() + "]";
+      case SET, MAP -> "[" + HeapValueFormatter.formatKey(of(slots[index])) + "]";
       case OPTIONAL, BOX -> ".value";
     };
-  }
-
-  /** Formats a key. One whose text could change or be ambiguous is shown by its object number. */
-  private String key() {
-    if (!isObject()) {
-      String text = heap.text(~value);
-      return text.length() > 2 && text.startsWith("\"")
-          ? text.substring(1, text.length() - 1)
-          : text;
-    }
-    String text = has(Shape.OBJECT) ? "…" : text(ROOM_OF_KEY, false, new HashSet<>());
-    return text.contains("…") ? type().name() + "#" + value : text;
   }
 
   /** The part at a path; null if there is none. */
@@ -125,20 +136,20 @@ record HeapValue(Heap heap, int value, int time) {
   }
 
   private boolean same(HeapValue other, Set<List<Integer>> compared, int depth) {
-    if (!isObject() || !other.isObject() || depth > DEEPEST) {
+    if (!isObject() || !other.isObject() || depth > MAX_COMPARISON_DEPTH) {
       return value == other.value;
     } else if (!compared.add(List.of(value, other.value))) {
-      return true;
+      return true; // This pair was visited before, as in a cycle.
     }
-    int[] mine = slots();
-    int[] theirs = other.slots();
+    int[] slots = slots();
+    int[] otherSlots = other.slots();
     boolean same =
         type().shape() == other.type().shape()
             && (!hasFields() || type().equals(other.type()))
-            && mine.length == theirs.length
+            && slots.length == otherSlots.length
             && size() == other.size();
-    for (int i = 0; same && i < mine.length; i++) {
-      same = of(mine[i]).same(other.of(theirs[i]), compared, depth + 1);
+    for (int i = 0; same && i < slots.length; i++) {
+      same = of(slots[i]).same(other.of(otherSlots[i]), compared, depth + 1);
     }
     return same;
   }
@@ -150,9 +161,9 @@ record HeapValue(Heap heap, int value, int time) {
 
   private List<String> leaves(int depth) {
     if (!isObject()) {
-      return List.of(heap.text(~value));
+      return List.of(plainText());
     }
-    return !has(Shape.RECORD) || depth > 2
+    return !has(Shape.RECORD) || depth > MAX_LEAF_DEPTH
         ? List.of()
         : Arrays.stream(slots())
             .boxed()
@@ -160,75 +171,15 @@ record HeapValue(Heap heap, int value, int time) {
             .toList();
   }
 
+  /** The value on one line, shortened if it is long. */
   String text() {
-    return text(ROOM, true, new HashSet<>());
+    return HeapValueFormatter.format(this, HeapValueFormatter.LINE_WIDTH);
   }
 
-  /** A record gets room for all its fields, because any of them may be the one that matters. */
+  /** Like {@link #text}, but gives a record more room, because any of its fields may matter. */
   String longText() {
-    return text(has(Shape.RECORD) ? 3 * ROOM : ROOM, true, new HashSet<>());
-  }
-
-  /**
-   * Formats the value in about {@code room} characters; {@code named} adds its own fields' names.
-   *
-   * @param open the enclosing objects being formatted, for detecting cycles
-   */
-  private String text(int room, boolean named, Set<Integer> open) {
-    if (!isObject()) {
-      return fit(heap.text(~value), room);
-    } else if (size() == Tape.NONE) {
-      return "<" + type().name() + ">";
-    }
-    int[] slots = slots();
-    if (has(Shape.BOX) && slots.length == 1 && slots[0] < 0) {
-      return of(slots[0]).text(room, named, open);
-    } else if (!open.add(value)) {
-      return "<cycle>";
-    }
-    String name = type().name();
-    String text =
-        switch (type().shape()) {
-          case OBJECT, RECORD, BOX ->
-              name + "(" + items(slots, room - name.length() - 2, named, open) + ")";
-          case OPTIONAL ->
-              slots.length == 0
-                  ? "Optional.empty"
-                  : "Optional[" + items(slots, room - 10, named, open) + "]";
-          case LIST -> "[" + items(slots, room - 2, false, open) + "]";
-          case SET, MAP -> "{" + items(slots, room - 2, false, open) + "}";
-        };
-    open.remove(value);
-    return text;
-  }
-
-  private String items(int[] slots, int room, boolean named, Set<Integer> open) {
-    StringBuilder text = new StringBuilder();
-    for (int i = 0; i + stride() <= slots.length; i += stride()) {
-      text.append(i == 0 ? "" : ", ");
-      if (text.length() >= room) {
-        return text + (hasFields() ? "…" : "… " + size() + " in all");
-      } else if (has(Shape.MAP)) {
-        text.append(
-                of(slots[i]).isObject()
-                    ? of(slots[i]).text(room - text.length(), false, open)
-                    : of(slots[i]).key())
-            .append('=');
-      } else if (named && hasFields()) {
-        text.append(type().fields().get(i)).append('=');
-      }
-      text.append(
-          of(slots[i + stride() - 1])
-              .text(room - text.length(), named && has(Shape.OPTIONAL), open));
-    }
-    return text + (size() * stride() > slots.length ? ", … " + size() + " in all" : "");
-  }
-
-  /** Keeps both ends, because a long string mostly changes at its end. */
-  private static String fit(String text, int room) {
-    int half = Math.max(room / 2, 12);
-    return text.length() <= 2 * half
-        ? text
-        : Brief.whole(text.substring(0, half - 1) + "…" + text.substring(text.length() - half));
+    return has(Shape.RECORD)
+        ? HeapValueFormatter.format(this, 3 * HeapValueFormatter.LINE_WIDTH)
+        : text();
   }
 }

@@ -7,7 +7,7 @@ import paxoslab.wire.Place;
  * One execution of a line.
  *
  * @param task the number of the task or callback that ran it
- * @param depth the number of the task's methods around this one
+ * @param depth the depth of its method in the task's call stack, from 0
  * @param event the event that began the {@link Step} in which it ran
  * @param asked true if it ran in the simulator's own call of status, min or max
  * @param locals the arguments if the line begins a method, the variables that it sets, and the

@@ -6,7 +6,7 @@ import java.util.List;
  * The value of a variable or an expression in a line. A line's result is named {@code return}, and
  * its exception {@code throws}.
  *
- * @param differences from the first value that it had in the line; empty if it stayed the same
+ * @param differences how it changed during the line; empty if it stayed the same
  */
 public record Local(String name, String text, List<Difference> differences) {
   static final String RETURN = "return";

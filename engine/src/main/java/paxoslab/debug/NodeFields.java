@@ -12,29 +12,40 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import paxoslab.recorder.Tape.Shape;
 
 /**
- * A node's state as a flat list that is short enough to watch while a run plays. The fields of
- * helper objects are listed by path, as in {@code acceptor.promised}. Objects that the debugger may
- * not read are left out.
+ * Presents a node's recorded state as a flat list of rows, short enough to watch during the
+ * animation of a run. The fields of helper objects are listed by path. A collection of such objects
+ * shows its keys, and the fields of its last few objects get their own rows:
+ *
+ * <pre>
+ * acceptor.promised      5
+ * instances              keys 0–3
+ * instances[3].chosen    "x"
+ * </pre>
+ *
+ * <p>A row also has its previous text if it was part of the node's <i>latest change</i>, which is
+ * the last step in which the node wrote any field. Objects that the debugger may not read are left
+ * out.
  */
 public final class NodeFields {
-  private static final int DEEPEST = 4;
+  private static final int MAX_DEPTH = 4;
 
-  /** The number of a collection's latest objects whose fields are listed. */
-  private static final int MOST_OBJECTS = 12;
+  private static final int MAX_OBJECTS_PER_COLLECTION = 12;
+
+  /** A field's previous text if the field didn't exist. */
+  private static final String NEWLY_ADDED = "";
 
   private final Recording recording;
-
   private final FieldWrites writes;
 
   /**
-   * One line of the list.
+   * One row of the list.
    *
-   * @param level 0 for a field, and more for the parts of an opened one
-   * @param before its text before the node's last changing step; empty if that step added it, and
-   *     null if it left it alone
+   * @param level the indentation: 0 for a field, and more for the parts of an expanded one
+   * @param hasParts true if the user can expand the row
+   * @param before its text before the latest change; "" if that change added it, and null if it
+   *     didn't affect it
    */
   public record Field(
       String path,
@@ -55,99 +66,126 @@ public final class NodeFields {
   }
 
   /**
-   * The fields after an event, each of those with an {@code opened} path followed by its parts.
-   * Those that the last step changed come first, and then the most recently written ones.
+   * The rows after an event, sorted by three criteria: fields of the latest change first,
+   * collections of objects last, and recently written fields first. A row whose path is in {@code
+   * expandedPaths} is followed by rows for its parts.
    */
-  public List<Field> at(int event, Set<String> opened) {
-    Turn now = recording.turn(event).orElse(null);
-    if (now == null) {
+  public List<Field> at(int event, Set<String> expandedPaths) {
+    Turn current = recording.turn(event).orElse(null);
+    if (current == null) {
       return List.of();
     }
-    List<Earlier> earlier =
-        writes.beforeLastStep(now).stream().map(turn -> new Earlier(flat(turn))).toList();
-    List<Variable> all = flat(now);
+    List<EarlierState> earlier =
+        writes.beforeLastStep(current).stream()
+            .map(turn -> new EarlierState(flatVariables(turn)))
+            .toList();
+    List<Variable> variables = flatVariables(current);
     Set<String> changed =
-        all.stream()
-            .filter(field -> before(field, earlier) != null)
+        variables.stream()
+            .filter(field -> previousText(field, earlier) != null)
             .map(Variable::path)
             .collect(Collectors.toSet());
     Comparator<Variable> order =
         Comparator.comparing((Variable field) -> !changed.contains(field.path()))
-            .thenComparing(field -> holdsObjects(field.value()))
-            .thenComparing(field -> -writes.lastWriter(field.path(), now));
-    List<Field> fields = new ArrayList<>();
-    all.stream().sorted(order).forEach(field -> add(field, 0, opened, earlier, fields));
-    return fields;
+            .thenComparing(field -> field.value().holdsMutableObjects())
+            .thenComparing(field -> -writes.lastWriter(field.path(), current));
+    List<Field> rows = new ArrayList<>();
+    variables.stream()
+        .sorted(order)
+        .forEach(field -> addRows(field, 0, expandedPaths, earlier, rows));
+    return rows;
   }
 
-  /** Sibling variables in an earlier state, by path. */
-  private record Earlier(Map<String, Variable> variables) {
-    Earlier(List<Variable> variables) {
+  /**
+   * The variables of one level of the list, by path, as they were before the latest change. If
+   * several handlers wrote fields at the same instant, there is one such state before each of them.
+   */
+  private record EarlierState(Map<String, Variable> variables) {
+    EarlierState(List<Variable> variables) {
       this(
           variables.stream()
-              .collect(Collectors.toMap(Variable::path, it -> it, (first, same) -> first)));
+              .collect(
+                  Collectors.toMap(
+                      Variable::path, variable -> variable, (first, duplicate) -> first)));
     }
 
-    Earlier partsOf(String path) {
-      Variable whole = variables.get(path);
-      return new Earlier(whole == null ? List.of() : whole.children());
+    EarlierState partsOf(String path) {
+      Variable parent = variables.get(path);
+      return new EarlierState(parent == null ? List.of() : parent.children());
     }
   }
 
-  private static @Nullable String before(Variable field, List<Earlier> earlier) {
-    for (Earlier state : earlier) {
+  /**
+   * The field's text in the most recent earlier state in which it differed; null if there is none.
+   */
+  private static @Nullable String previousText(Variable field, List<EarlierState> earlier) {
+    for (EarlierState state : earlier) {
       Variable old = state.variables.get(field.path());
       if (old == null) {
-        return "";
+        return NEWLY_ADDED;
       } else if (differ(old, field)) {
-        return line(old);
+        return rowText(old);
       }
     }
     return null;
   }
 
   /** The text of a long collection leaves items out, so its items are compared too. */
-  private static boolean differ(Variable old, Variable now) {
-    return !line(old).equals(line(now))
-        || (isCollection(now.value()) && !Arrays.equals(old.value().slots(), now.value().slots()));
+  private static boolean differ(Variable old, Variable current) {
+    return !rowText(old).equals(rowText(current))
+        || (current.value().isCollection()
+            && !Arrays.equals(old.value().slots(), current.value().slots()));
   }
 
-  private static String line(Variable variable) {
-    return (holdsObjects(variable.value()) ? "keys " : "") + text(variable);
+  private static String rowText(Variable variable) {
+    return (variable.value().holdsMutableObjects() ? "keys " : "") + FieldSummary.text(variable);
   }
 
-  private static void add(
-      Variable variable, int level, Set<String> opened, List<Earlier> earlier, List<Field> fields) {
+  private static void addRows(
+      Variable variable,
+      int level,
+      Set<String> expandedPaths,
+      List<EarlierState> earlier,
+      List<Field> rows) {
     String path = variable.path();
-    boolean hasParts = variable.value().slots().length > 0 && !holdsObjects(variable.value());
+    boolean hasParts =
+        variable.value().slots().length > 0 && !variable.value().holdsMutableObjects();
     String name = level == 0 ? path : variable.name();
-    fields.add(new Field(path, name, line(variable), level, hasParts, before(variable, earlier)));
-    if (hasParts && opened.contains(path)) {
-      List<Earlier> parts = earlier.stream().map(state -> state.partsOf(path)).toList();
-      variable.children().forEach(part -> add(part, level + 1, opened, parts, fields));
+    rows.add(
+        new Field(path, name, rowText(variable), level, hasParts, previousText(variable, earlier)));
+    if (hasParts && expandedPaths.contains(path)) {
+      List<EarlierState> parts = earlier.stream().map(state -> state.partsOf(path)).toList();
+      variable.children().forEach(part -> addRows(part, level + 1, expandedPaths, parts, rows));
     }
   }
 
-  private List<Variable> flat(int event) {
-    return recording.turn(event).map(this::flat).orElse(List.of());
+  private List<Variable> flatVariables(int event) {
+    return recording.turn(event).map(this::flatVariables).orElse(List.of());
   }
 
-  private List<Variable> flat(Turn turn) {
+  /** The variables that get a row, with those that are likely to change first. */
+  private List<Variable> flatVariables(Turn turn) {
     List<Variable> flat = new ArrayList<>();
     flatten(recording.fields(turn), 0, new HashSet<>(), flat);
-    flat.sort(Comparator.comparing(variable -> !isState(variable)));
+    flat.sort(Comparator.comparing(variable -> !isLikelyToChange(variable)));
     return flat;
   }
 
-  /** A plain or empty field will probably change, so it precedes constant objects. */
-  private boolean isState(Variable variable) {
+  /**
+   * True if the run writes the variable, or if it is a plain or empty field outside any collection.
+   */
+  private boolean isLikelyToChange(Variable variable) {
     boolean plain = variable.value().slots().length == 0;
     return writes.isEverWritten(variable.path()) || (plain && !variable.path().contains("["));
   }
 
-  /** An object that several fields share is listed once, by the shortest path. */
+  /**
+   * Adds variables to {@code flat}, replacing each mutable object by its fields. An object that
+   * several fields share is listed once; {@code seen} holds the ids of those already taken.
+   */
   private static void flatten(
       List<Variable> variables, int depth, Set<Integer> seen, List<Variable> flat) {
+    // Take all objects of this level before descending, so that they get the shorter path.
     List<Variable> unseen = new ArrayList<>();
     for (Variable variable : variables) {
       HeapValue value = variable.value();
@@ -156,123 +194,51 @@ public final class NodeFields {
       }
     }
     for (Variable variable : unseen) {
-      if (depth < DEEPEST && variable.isMutableObject()) {
+      if (depth < MAX_DEPTH && variable.isMutableObject()) {
         flatten(variable.children(), depth + 1, seen, flat);
         continue;
       }
       flat.add(variable);
-      if (depth < DEEPEST && holdsObjects(variable.value())) {
+      if (depth < MAX_DEPTH && variable.value().holdsMutableObjects()) {
         List<Variable> items = new ArrayList<>(variable.children());
         Collections.reverse(items);
-        flatten(items.subList(0, Math.min(items.size(), MOST_OBJECTS)), depth + 1, seen, flat);
+        flatten(
+            items.subList(0, Math.min(items.size(), MAX_OBJECTS_PER_COLLECTION)),
+            depth + 1,
+            seen,
+            flat);
       }
     }
   }
 
-  /** The tape has only a type in angle brackets for an object whose content is hidden. */
+  /** True for an object whose content is hidden, which is recorded as a name like {@code <Env>}. */
   private static boolean isOpaque(HeapValue value) {
     return !value.isObject() && value.text().startsWith("<");
   }
 
-  private static boolean isCollection(HeapValue value) {
-    return value.has(Shape.LIST) || value.has(Shape.SET) || value.has(Shape.MAP);
+  /**
+   * Summarizes the value that a selector such as {@code view.number} names; empty if the node has
+   * no such field. {@link FieldSummary} explains selectors.
+   */
+  public Optional<String> select(String selector, int event) {
+    return FieldSummary.select(selector, flatVariables(event));
   }
 
-  private static boolean holdsObjects(HeapValue value) {
-    int[] slots = value.slots();
-    return isCollection(value)
-        && slots.length > 0
-        && value.of(slots[slots.length - 1]).has(Shape.OBJECT);
-  }
-
-  /** A collection of objects is shown by its keys, because the objects' fields follow it. */
-  private static String text(Variable variable) {
-    return holdsObjects(variable.value())
-        ? listed(variable.children().stream().map(NodeFields::key).toList())
-        : variable.text();
-  }
-
-  private static String key(Variable item) {
-    return item.name().substring(1, item.name().length() - 1);
-  }
-
-  /** Joins texts, and shortens three or more consecutive numbers to a range. */
-  private static String listed(List<String> texts) {
-    List<String> parts = new ArrayList<>();
-    int first = 0;
-    while (first < texts.size()) {
-      int last = first;
-      while (last + 1 < texts.size() && follows(texts.get(last), texts.get(last + 1))) {
-        last++;
-      }
-      last = last - first < 2 ? first : last;
-      parts.add(last == first ? texts.get(first) : texts.get(first) + "–" + texts.get(last));
-      first = last + 1;
-    }
-    return String.join(", ", parts);
-  }
-
-  private static boolean follows(String number, String next) {
-    return number.matches("\\d{1,9}") && next.equals(String.valueOf(Long.parseLong(number) + 1));
+  /** True if the node's latest change affected the value that a selector names. */
+  public boolean hasChanged(String selector, int event) {
+    Optional<String> current = select(selector, event);
+    return recording.turn(event).stream()
+        .flatMap(turn -> writes.beforeLastStep(turn).stream())
+        .anyMatch(turn -> !FieldSummary.select(selector, flatVariables(turn)).equals(current));
   }
 
   /**
-   * The value that a selector such as {@code view.number} names, in few words; empty if the node
-   * has no such field. The first name may belong to a helper object. In a collection, the next name
-   * selects that field of each item.
+   * The paths of the fields that change during the run, except durations. Plain values precede
+   * objects, and the node's own fields precede those of its helper objects.
    */
-  public Optional<String> select(String selector, int event) {
-    return select(selector, flat(event));
-  }
-
-  /** True if the node's last changing step changed the value that a selector names. */
-  public boolean hasChanged(String selector, int event) {
-    Optional<String> now = select(selector, event);
-    return recording.turn(event).stream()
-        .flatMap(turn -> writes.beforeLastStep(turn).stream())
-        .anyMatch(turn -> !select(selector, flat(turn)).equals(now));
-  }
-
-  private static Optional<String> select(String selector, List<Variable> fields) {
-    List<String> names = List.of(selector.split("\\.", -1));
-    return fields.stream()
-        .filter(field -> field.name().equals(names.get(0)) || field.path().equals(selector))
-        .findFirst()
-        .flatMap(field -> select(field, field.path().equals(selector) ? List.of() : rest(names)));
-  }
-
-  private static List<String> rest(List<String> names) {
-    return names.subList(1, names.size());
-  }
-
-  private static Optional<String> select(Variable variable, List<String> names) {
-    HeapValue value = variable.value();
-    if (names.isEmpty()) {
-      String text = text(variable);
-      boolean bracketed = isCollection(value) && !holdsObjects(value);
-      return Optional.of(bracketed ? text.substring(1, text.length() - 1) : text);
-    } else if (!isCollection(value)) {
-      return variable.children().stream()
-          .filter(part -> part.name().equals(names.get(0)))
-          .findFirst()
-          .flatMap(part -> select(part, rest(names)));
-    }
-    List<String> items = new ArrayList<>();
-    for (Variable item : variable.children()) {
-      // Without the next name, the student's items are shown whole.
-      String text = select(item, names).orElseGet(item::text);
-      if (!text.isEmpty()) {
-        boolean keyed = value.has(Shape.MAP) && !item.isMutableObject();
-        items.add(keyed ? key(item) + "=" + text : text);
-      }
-    }
-    return Optional.of(listed(items));
-  }
-
-  /** The paths of the fields that change, other than times: first the node's own plain values. */
   public List<String> changingPaths(int event) {
     Stream<Variable> fields =
-        flat(event).stream()
+        flatVariables(event).stream()
             .filter(field -> writes.isEverWritten(field.path()))
             .filter(field -> Deadlines.micros(field.text()).isEmpty());
     return fields
@@ -285,7 +251,7 @@ public final class NodeFields {
 
   /** The paths of the fields that hold a {@link java.time.Duration}. */
   List<String> durations(int event) {
-    return flat(event).stream()
+    return flatVariables(event).stream()
         .filter(field -> Deadlines.micros(field.text()).isPresent())
         .map(Variable::path)
         .toList();

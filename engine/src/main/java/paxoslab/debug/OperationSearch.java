@@ -15,25 +15,38 @@ import paxoslab.wire.LabRequest;
 import paxoslab.wire.Value;
 
 /**
- * Finds where a server applied a client's operation, by the values of the client's request.
+ * Finds where a server applied a client's operation. It searches the server's recorded method calls
+ * for an argument that holds the values of the client's request. In order of preference, it takes:
  *
- * <p>That is the first call of {@code StateMachine.apply} with these values. For servers without a
- * state machine, it is the last method before the reply that got these values and changed a field.
+ * <ol>
+ *   <li>the first call of {@code StateMachine.apply} with the request itself;
+ *   <li>the first call of {@code apply} with another record that holds the values;
+ *   <li>the last call before the reply that received the values and changed a field;
+ *   <li>the last call before the reply that received the values.
+ * </ol>
  */
 final class OperationSearch {
+  /** An id later than all events, for a server that never replied. */
+  private static final int NO_REPLY = Integer.MAX_VALUE;
+
   private final Trace trace;
+
+  /** The attempts to send the operation's request, including retries. */
   private final List<TraceEvent.Send> requests;
-  private final TraceEvent.Send last;
-  private final String type;
-  private final List<String> leaves;
+
+  private final TraceEvent.Send lastRequest;
+  private final String requestType;
+
+  /** The plain values in the request, formatted as the debugger records them. */
+  private final List<String> requestValues;
 
   private OperationSearch(Trace trace, List<TraceEvent.Send> sent) {
     this.trace = trace;
-    this.last = sent.get(sent.size() - 1);
-    this.requests = sent.stream().filter(send -> send.msg().equals(last.msg())).toList();
-    Value.Struct body = body(last.msg());
-    this.type = body.type().replaceFirst(".*[.$]", "");
-    this.leaves = leaves(body).toList();
+    this.lastRequest = sent.get(sent.size() - 1);
+    this.requests = sent.stream().filter(send -> send.msg().equals(lastRequest.msg())).toList();
+    Value.Struct body = body(lastRequest.msg());
+    this.requestType = body.type().replaceFirst(".*[.$]", "");
+    this.requestValues = leaves(body).toList();
   }
 
   /**
@@ -41,13 +54,13 @@ final class OperationSearch {
    */
   static Optional<OperationSearch> of(Trace trace, TraceEvent event) {
     List<TraceEvent.Send> sent = new ArrayList<>();
-    for (TraceEvent one : trace.events()) {
-      if (one.peer() == event.peer() && one instanceof TraceEvent.Call) {
-        if (one.id() > event.id()) {
+    for (TraceEvent candidate : trace.events()) {
+      if (candidate.peer() == event.peer() && candidate instanceof TraceEvent.Call) {
+        if (candidate.id() > event.id()) {
           break;
         }
         sent.clear();
-      } else if (one.peer() == event.peer() && one instanceof TraceEvent.Send send) {
+      } else if (candidate.peer() == event.peer() && candidate instanceof TraceEvent.Send send) {
         sent.add(send);
       }
     }
@@ -57,7 +70,7 @@ final class OperationSearch {
   /** The search for the request that a server's reply belongs to. */
   static Optional<OperationSearch> ofReply(Trace trace, TraceEvent.Reply reply) {
     return trace.events().stream()
-        .flatMap(one -> one instanceof TraceEvent.Send send ? Stream.of(send) : Stream.empty())
+        .flatMap(event -> event instanceof TraceEvent.Send send ? Stream.of(send) : Stream.empty())
         .filter(send -> send.rpc() == reply.rpc())
         .findFirst()
         .map(send -> new OperationSearch(trace, List.of(send)));
@@ -65,17 +78,19 @@ final class OperationSearch {
 
   /** Finds where the state machine last applied the request between its arrival and the reply. */
   Optional<Applied> before(TraceEvent.Reply reply, Recording server) {
-    int arrived =
+    int arrivalEvent =
         trace.events().stream()
-            .filter(one -> one instanceof TraceEvent.Deliver got && got.rpc() == reply.rpc())
+            .filter(
+                event ->
+                    event instanceof TraceEvent.Deliver delivery && delivery.rpc() == reply.rpc())
             .mapToInt(TraceEvent::id)
             .findFirst()
             .orElse(reply.id());
     return server.turns().stream()
-        .filter(turn -> arrived <= turn.event && turn.event <= reply.id())
+        .filter(turn -> arrivalEvent <= turn.event && turn.event <= reply.id())
         .flatMap(turn -> turn.lines.stream())
         .filter(line -> line.entry() && line.method().applies())
-        .filter(line -> arguments(line).anyMatch(this::hasValues))
+        .filter(line -> recordArguments(line).anyMatch(this::hasRequestValues))
         .reduce((earlier, later) -> later)
         .map(
             line ->
@@ -83,7 +98,7 @@ final class OperationSearch {
                     server.node(),
                     line.turn().event,
                     line.place(),
-                    arguments(line).anyMatch(this::isRequest)));
+                    recordArguments(line).anyMatch(this::isRequest)));
   }
 
   private static Value.Struct body(Request<?> request) {
@@ -104,71 +119,86 @@ final class OperationSearch {
 
   /** The servers to search: those that the client asked, latest first, then their replicas. */
   List<Integer> servers() {
-    List<Integer> asked = new ArrayList<>();
-    requests.forEach(send -> asked.add(0, send.to()));
+    List<Integer> contacted = new ArrayList<>();
+    requests.forEach(send -> contacted.add(0, send.to()));
     Stream<Integer> replicas =
         trace.header().groups().isEmpty()
             ? IntStream.range(0, trace.header().peers()).boxed()
             : trace.header().groups().stream()
-                .filter(group -> group.nodes().stream().anyMatch(asked::contains))
+                .filter(group -> group.nodes().stream().anyMatch(contacted::contains))
                 .flatMap(group -> group.nodes().stream());
-    return Stream.concat(asked.stream(), replicas).distinct().toList();
+    return Stream.concat(contacted.stream(), replicas).distinct().toList();
   }
 
+  /** Searches one server's recording for the best match; see the class comment. */
   Optional<Applied> in(Recording server) {
-    int replied =
-        trace.events().stream()
-            .filter(
-                event ->
-                    event instanceof TraceEvent.Reply reply
-                        && reply.rpc() == last.rpc()
-                        && reply.from() == server.node())
-            .mapToInt(TraceEvent::id)
-            .findFirst()
-            .orElse(Integer.MAX_VALUE);
-    Applied byMachine = null;
-    Applied changing = null;
-    Applied reading = null;
+    int replyEvent = replyEventOf(server.node());
+    Applied firstApply = null;
+    Applied lastWriter = null;
+    Applied lastBeforeReply = null;
     for (Turn turn : server.turns()) {
-      for (int i = 0; turn.event > requests.get(0).id() && i < turn.lines.size(); i++) {
+      if (turn.event <= requests.get(0).id()) {
+        continue;
+      }
+      for (int i = 0; i < turn.lines.size(); i++) {
         RecordedLine line = turn.lines.get(i);
-        if (line.entry() && arguments(line).anyMatch(this::hasValues)) {
-          boolean exact = line.method().applies() && arguments(line).anyMatch(this::isRequest);
-          Applied here = new Applied(server.node(), turn.event, line.place(), exact);
-          if (exact) {
-            return Optional.of(here);
-          } else if (line.method().applies()) {
-            byMachine = byMachine == null ? here : byMachine;
-          } else if (turn.event < replied) {
-            changing = changesFields(turn.lines, i) ? here : changing;
-            reading = replied == Integer.MAX_VALUE ? null : here;
+        if (!line.entry() || recordArguments(line).noneMatch(this::hasRequestValues)) {
+          continue;
+        }
+        boolean isApply = line.method().applies();
+        boolean exact = isApply && recordArguments(line).anyMatch(this::isRequest);
+        Applied match = new Applied(server.node(), turn.event, line.place(), exact);
+        if (exact) {
+          return Optional.of(match);
+        } else if (isApply && firstApply == null) {
+          firstApply = match;
+        } else if (!isApply && turn.event < replyEvent) {
+          lastBeforeReply = match;
+          if (changesFields(turn.lines, i)) {
+            lastWriter = match;
           }
         }
       }
     }
-    if (byMachine != null) {
-      return Optional.of(byMachine);
+    if (firstApply != null) {
+      return Optional.of(firstApply);
+    } else if (lastWriter != null) {
+      return Optional.of(lastWriter);
     }
-    return Optional.ofNullable(changing != null ? changing : reading);
+    // A read changes no field, so only the reply shows that the server executed it.
+    return replyEvent == NO_REPLY ? Optional.empty() : Optional.ofNullable(lastBeforeReply);
   }
 
-  private static Stream<HeapValue> arguments(RecordedLine line) {
+  private int replyEventOf(int server) {
+    return trace.events().stream()
+        .filter(
+            event ->
+                event instanceof TraceEvent.Reply reply
+                    && reply.rpc() == lastRequest.rpc()
+                    && reply.from() == server)
+        .mapToInt(TraceEvent::id)
+        .findFirst()
+        .orElse(NO_REPLY);
+  }
+
+  private static Stream<HeapValue> recordArguments(RecordedLine line) {
     return line.arguments().filter(value -> value.has(Shape.RECORD));
   }
 
   private boolean isRequest(HeapValue argument) {
-    return argument.type().name().equals(type) && argument.leaves().equals(leaves);
+    return argument.type().name().equals(requestType) && argument.leaves().equals(requestValues);
   }
 
   /**
    * True if an argument holds the request's values. A record of another type may have extra ones.
    */
-  private boolean hasValues(HeapValue argument) {
-    List<String> own = new ArrayList<>(argument.leaves());
-    if (argument.type().name().equals(type) && own.size() == leaves.size()) {
-      return own.equals(leaves);
+  private boolean hasRequestValues(HeapValue argument) {
+    List<String> argumentValues = new ArrayList<>(argument.leaves());
+    if (argument.type().name().equals(requestType)
+        && argumentValues.size() == requestValues.size()) {
+      return argumentValues.equals(requestValues);
     }
-    return !leaves.isEmpty() && leaves.stream().allMatch(own::remove);
+    return !requestValues.isEmpty() && requestValues.stream().allMatch(argumentValues::remove);
   }
 
   /** True if the call that begins at a line, or one that it makes, changes a field. */

@@ -9,9 +9,12 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 
-/** Names the version as the cause of a failed replay, so that nobody blames unchanged code. */
+/**
+ * Detects that a replay differs from its trace because the test or Paxos Lab has changed since, so
+ * that the user doesn't blame an unchanged solution.
+ */
 public final class OtherVersion {
-  /** The sentence for a difference that the version {@link #explains}. */
+  /** The message to show if {@link #explains} returns true, wrapped for a terminal. */
   public static final String CAUSE_IN_LINES =
       """
       The solution is unchanged, so unless it is nondeterministic, this run was
@@ -21,13 +24,16 @@ public final class OtherVersion {
 
   private OtherVersion() {}
 
-  /** Deterministic code repeats its run, unless the test or the simulator has changed. */
-  public static boolean explains(Trace recorded, Trace again) {
+  /**
+   * True if both runs have the same solution and it should repeat its run, so that any difference
+   * points to another version of the test or the simulator.
+   */
+  public static boolean explains(Trace recorded, Trace replayed) {
     String digest = recorded.header().solutionSha256();
     return digest != null
-        && digest.equals(again.header().solutionSha256())
+        && digest.equals(replayed.header().solutionSha256())
         && recorded.failure().filter(OtherVersion::mayVary).isEmpty()
-        && Objects.equals(baseOf(recorded), baseOf(again));
+        && Objects.equals(baseOf(recorded), baseOf(replayed));
   }
 
   /** A clause about a trace whose test is missing. */
@@ -36,7 +42,9 @@ public final class OtherVersion {
         .formatted(header.scenario());
   }
 
-  /** Memory is sampled, so a run that fills it may end at another event. */
+  /**
+   * True for failures that need not repeat: nondeterminism, and full memory, which is only sampled.
+   */
   private static boolean mayVary(Finding failure) {
     return failure.rule().equals(HostRules.DETERMINISTIC.id())
         || Cause.MEMORY_FILLED.id().equals(failure.cause());

@@ -7,31 +7,32 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Place;
 
 /**
- * Filters out the simulator's own calls of status, min and max, which follow every {@link Turn}.
+ * Hides <i>polls</i> from the lines that the debugger shows. Polls are the simulator's own calls of
+ * a Paxos peer's status, min and max, which follow every {@link Turn}.
  */
 final class Polls {
   private Polls() {}
 
   /**
-   * The executed lines without those calls, except for one that gave the chosen event's result,
-   * changed a field, or is the only code that ran the failing line.
+   * Returns the lines without the irrelevant polls. A poll is kept if it returned the selected
+   * event's result, changed a field, or ran the failing line when no other code did.
    */
   static List<RecordedLine> without(
-      List<RecordedLine> lines, @Nullable TraceEvent chosen, @Nullable Place failing) {
+      List<RecordedLine> lines, @Nullable TraceEvent selectedEvent, @Nullable Place failingLine) {
     List<RecordedLine> kept = new ArrayList<>();
-    List<List<RecordedLine>> calls = new ArrayList<>();
+    List<List<RecordedLine>> polls = new ArrayList<>();
     for (RecordedLine line : lines) {
-      if (line.asked() && (calls.isEmpty() || (line.entry() && line.depth() == 0))) {
-        calls.add(new ArrayList<>());
+      if (line.asked() && (polls.isEmpty() || (line.entry() && line.depth() == 0))) {
+        polls.add(new ArrayList<>());
       }
-      (line.asked() ? calls.get(calls.size() - 1) : kept).add(line);
+      (line.asked() ? polls.get(polls.size() - 1) : kept).add(line);
     }
-    boolean isMissing = !ran(kept, failing);
-    for (List<RecordedLine> call : calls) {
-      if ((isMissing && ran(call, failing))
-          || (chosen instanceof TraceEvent.Result result && gave(call.get(0), result))
-          || call.stream().anyMatch(line -> !line.writes().isEmpty())) {
-        kept.addAll(call);
+    boolean lacksFailingLine = !ran(kept, failingLine);
+    for (List<RecordedLine> poll : polls) {
+      if ((lacksFailingLine && ran(poll, failingLine))
+          || (selectedEvent instanceof TraceEvent.Result result && returned(poll.get(0), result))
+          || poll.stream().anyMatch(line -> !line.writes().isEmpty())) {
+        kept.addAll(poll);
       }
     }
     return kept;
@@ -41,7 +42,7 @@ final class Polls {
     return lines.stream().anyMatch(line -> line.place().equals(place));
   }
 
-  private static boolean gave(RecordedLine entry, TraceEvent.Result result) {
+  private static boolean returned(RecordedLine entry, TraceEvent.Result result) {
     String seq = String.valueOf(result.seq());
     return entry.method().name().equals(result.op())
         && entry.arguments().allMatch(argument -> argument.text().equals(seq));

@@ -12,7 +12,7 @@ import paxoslab.solution.bytecode.TracedClasses;
 import paxoslab.wire.Place;
 
 /**
- * One execution of a line, as recorded on the tape.
+ * One execution of a source line, with the values that it used and the writes that it made.
  *
  * @param entry true if it begins its method
  * @param asked true if it ran in the host's own call of status, min or max
@@ -42,26 +42,30 @@ record RecordedLine(
   }
 
   Stream<HeapValue> arguments() {
-    return values.stream().filter(held -> held.role == Role.ARGUMENT).map(Held::value);
+    return values.stream().filter(recorded -> recorded.role == Role.ARGUMENT).map(Held::value);
   }
 
   boolean beginsRestore() {
     return entry && method.restores();
   }
 
+  /** Builds the public view, which merges the values of each name into one {@link Local}. */
   Line line() {
     Map<String, List<Held>> byName = new LinkedHashMap<>();
-    values.forEach(held -> byName.computeIfAbsent(held.name, any -> new ArrayList<>()).add(held));
+    values.forEach(
+        recorded -> byName.computeIfAbsent(recorded.name, any -> new ArrayList<>()).add(recorded));
     List<Local> locals = new ArrayList<>();
     byName.forEach(
-        (name, held) -> {
-          HeapValue first = held.get(0).value;
-          HeapValue last = held.get(held.size() - 1).value;
-          boolean stays = held.size() == 1 || HeapValue.same(first, last);
-          boolean hasPart = stays && byName.keySet().stream().anyMatch(part -> isPart(part, name));
-          if (held.stream().anyMatch(one -> isShown(one, hasPart))) {
+        (name, occurrences) -> {
+          HeapValue first = occurrences.get(0).value;
+          HeapValue last = occurrences.get(occurrences.size() - 1).value;
+          boolean unchanged = occurrences.size() == 1 || HeapValue.same(first, last);
+          boolean hasPart =
+              unchanged && byName.keySet().stream().anyMatch(part -> isPart(part, name));
+          if (occurrences.stream().anyMatch(occurrence -> isShown(occurrence, hasPart))) {
             locals.add(
-                new Local(name, last.text(), stays ? List.of() : Difference.between(first, last)));
+                new Local(
+                    name, last.text(), unchanged ? List.of() : Difference.between(first, last)));
           }
         });
     return new Line(
@@ -80,25 +84,27 @@ record RecordedLine(
   }
 
   /**
-   * Hides a value that the line reads if a part of it, a result or a change is more informative.
+   * Decides whether a value is worth showing. One that the line only reads is hidden if it is a
+   * mutable object, or if the line also shows a part of it ({@code hasPart}), or shows it as a
+   * result or a change.
    */
-  private boolean isShown(Held held, boolean hasPart) {
+  private boolean isShown(Held recorded, boolean hasPart) {
     // A lambda's arguments include the variables that it captured.
-    Role role = held.role == Role.ARGUMENT && method.lambda() ? Role.READ : held.role;
+    Role role = recorded.role == Role.ARGUMENT && method.lambda() ? Role.READ : recorded.role;
     return switch (role) {
       case ARGUMENT, RESULT -> true;
       case PASSED_ON -> false;
-      case READ -> !hasPart && !held.value.has(Shape.OBJECT) && !changes(held);
+      case READ -> !hasPart && !recorded.value.has(Shape.OBJECT) && !changes(recorded);
     };
   }
 
   /** True if the line also changes the field that it reads, or the collection in it. */
-  boolean changes(Held held) {
+  boolean changes(Held recorded) {
     return writes.stream()
         .anyMatch(
             write ->
-                write.object() == held.value.value()
-                    || (write.object() == held.owner
-                        && write.paths().get(0).endsWith(held.label())));
+                write.object() == recorded.value.value()
+                    || (write.object() == recorded.owner
+                        && write.paths().get(0).endsWith(recorded.label())));
   }
 }

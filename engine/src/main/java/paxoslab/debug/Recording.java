@@ -16,51 +16,70 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Place;
 
 /**
- * One node's executed lines and its variables throughout a run. Immutable. Events are the ids of
- * the trace that the {@link Debugger} was opened with.
+ * One node's executed lines and variables throughout a run, as recorded by the {@link Debugger}. It
+ * is immutable.
+ *
+ * <p>The recording is a sequence of <i>steps</i>. In each, the node handles one stimulus, such as a
+ * message or a timer. A step is stored as a {@link Turn}, and presented to callers as a {@link
+ * Step}. Callers select a step by the id of an event in the trace, and a variable by a path such as
+ * {@code log[2].term}. Internally, paths begin with a dot.
+ *
+ * <p>Two kinds of execution get special treatment. <i>Polls</i> are the simulator's own calls of a
+ * Paxos peer's status, min and max, and are mostly hidden. The <i>twin check</i> compares a state
+ * machine with a restored copy after the run. It is an extra step, and no part of any variable's
+ * history.
  */
 public final class Recording {
   private final int node;
   private final List<TracedClasses.Method> methods;
   private final Heap heap;
+
+  /** The turns of the run in order, without the twin check. */
   private final List<Turn> turns;
+
   private final RunIndex run;
-  private final @Nullable Place failure;
+
+  /** The line that the failure report names, if any. */
+  private final @Nullable Place failingLine;
+
   private final List<TapeReader.Waiting> waits;
   private final List<Notice> notices;
-  private final int firstUncovered;
-  private final Map<Integer, Turn> byOwnEvent = new HashMap<>();
-  private final NavigableMap<Integer, Turn> byStart = new TreeMap<>();
+  private final int firstUncoveredEvent;
+  private final Map<Integer, Turn> turnsByEvent = new HashMap<>();
 
-  /** The last {@link Turn}, if it has no event because the run failed in status, min or max. */
-  private final @Nullable Turn failed;
+  /** Leaves out the turns that have no event and change nothing, such as mere polls. */
+  private final NavigableMap<Integer, Turn> turnsByFirstEvent = new TreeMap<>();
+
+  /** The last turn, if it is a poll that ran the failing line and ended without an event. */
+  private final @Nullable Turn failedPoll;
 
   Recording(
       int node,
       TapeReader tape,
       RunIndex run,
-      int firstUncovered,
+      int firstUncoveredEvent,
       List<Notice> notices,
-      @Nullable Place failure) {
+      @Nullable Place failingLine) {
     this.node = node;
     this.methods = tape.code.methods();
     this.heap = tape.heap;
     this.turns = tape.turns.stream().filter(turn -> !turn.isTwinCheck()).toList();
     this.run = run;
-    this.failure = failure;
+    this.failingLine = failingLine;
     this.waits = tape.waits;
-    this.firstUncovered = firstUncovered;
+    this.firstUncoveredEvent = firstUncoveredEvent;
     this.notices = List.copyOf(notices);
     Turn last = turns.isEmpty() ? null : turns.get(turns.size() - 1);
-    boolean unseen =
+    boolean failedInPoll =
         last != null
             && last.events.isEmpty()
-            && last.lines.stream().anyMatch(line -> line.asked() && line.place().equals(failure));
-    this.failed = unseen ? last : null;
+            && last.lines.stream()
+                .anyMatch(line -> line.asked() && line.place().equals(failingLine));
+    this.failedPoll = failedInPoll ? last : null;
     for (Turn turn : tape.turns) {
-      turn.events.forEach(event -> byOwnEvent.put(event, turn));
+      turn.events.forEach(event -> turnsByEvent.put(event, turn));
       if (turn.constructs || !turn.events.isEmpty() || !turn.writes.isEmpty()) {
-        byStart.put(turn.event, turn);
+        turnsByFirstEvent.put(turn.event, turn);
       }
     }
   }
@@ -76,55 +95,65 @@ public final class Recording {
 
   /** False if the recording ends before this event; its first notice gives the reason. */
   public boolean covers(int event) {
-    return event < firstUncovered;
+    return event < firstUncoveredEvent;
   }
 
+  /** The turn that contains the event, or else the last one before it. */
   Optional<Turn> turn(int event) {
-    return covers(event)
-        ? Optional.ofNullable(byOwnEvent.get(event))
-            .or(() -> Optional.ofNullable(byStart.floorEntry(event)).map(Map.Entry::getValue))
-        : Optional.empty();
+    if (!covers(event)) {
+      return Optional.empty();
+    }
+    Turn containing = turnsByEvent.get(event);
+    if (containing != null) {
+      return Optional.of(containing);
+    }
+    return Optional.ofNullable(turnsByFirstEvent.floorEntry(event)).map(Map.Entry::getValue);
   }
 
   /**
    * The node's {@link Step} that contains the event, or else its last one before the event. It
-   * includes a call of status, min or max only if that matters to the event or the failure.
+   * includes a poll only if that matters to the event or the failure.
    */
   public Optional<Step> step(int event) {
     return turn(event).map(turn -> step(turn, run.event(event).orElse(null)));
   }
 
-  private Step step(Turn turn, @Nullable TraceEvent chosen) {
+  private Step step(Turn turn, @Nullable TraceEvent selectedEvent) {
     Stream<RecordedLine> lines = turn.lines.stream();
-    if (failed != null && turn.events.contains(failed.event)) {
-      // The failed query calls min and max again.
+    if (failedPoll != null && turn.events.contains(failedPoll.event)) {
+      // The failed poll caused no event, so it is dated to the preceding one and shown in that
+      // step.
+      // It replaces the step's own polls, because it repeats them.
       lines =
           Stream.concat(
               lines.filter(line -> !line.asked()),
-              failed.lines.stream().filter(RecordedLine::asked));
+              failedPoll.lines.stream().filter(RecordedLine::asked));
     }
-    String cut =
+    String truncationText =
         "This step is too long to record in full: some of its lines are missing, and its later changes have no line.";
     return new Step(
         turn.event,
         turn.events,
         turn.earlier.stream().map(RecordedLine::line).toList(),
-        Polls.without(lines.toList(), chosen, failure).stream().map(RecordedLine::line).toList(),
+        Polls.without(lines.toList(), selectedEvent, failingLine).stream()
+            .map(RecordedLine::line)
+            .toList(),
         turn.writes.stream().map(Write::change).toList(),
-        turn.cut ? List.of(new Notice(Notice.Kind.TRUNCATED, cut)) : List.of());
+        turn.cut ? List.of(new Notice(Notice.Kind.TRUNCATED, truncationText)) : List.of());
   }
 
-  /** The events at which the node's steps with at least one line begin, in order. */
+  /** The first event of each step that ran the student's code, in order. Polls don't count. */
   public List<Integer> steps() {
-    return byStart.values().stream()
+    return turnsByFirstEvent.values().stream()
         .filter(turn -> turn.cut || turn.lines.stream().anyMatch(line -> !line.asked()))
         .map(turn -> turn.event)
         .toList();
   }
 
   /**
-   * The fields of the peer, server or client after that step. The node's other objects, such as a
-   * state machine, follow as one variable each.
+   * The fields of the peer, server or client after the event's step. The node's other top-level
+   * objects, such as a state machine, follow as one variable each, unless a field already holds
+   * them.
    */
   public List<Variable> fields(int event) {
     return turn(event).map(this::fields).orElse(List.of());
@@ -134,8 +163,9 @@ public final class Recording {
     List<Variable> fields = new ArrayList<>();
     for (Turn.Root root : turn.roots) {
       Variable object =
-          new Variable(null, root.label(), new HeapValue(heap, root.id(), turn.time), turn);
-      if (root.label().isEmpty()) {
+          new Variable(
+              /* parent= */ null, root.label(), new HeapValue(heap, root.id(), turn.time), turn);
+      if (root.isMain()) {
         fields.addAll(object.children());
       } else if (!object.children().isEmpty() && !WriteFinder.isHeld(root, turn.roots, heap)) {
         fields.add(object);
@@ -145,26 +175,19 @@ public final class Recording {
   }
 
   /**
-   * Each change of a variable or of a part of it, across crashes. For a constructor, it has only
-   * the final value.
+   * Each change of a variable or of a part of it, across crashes. The node's construction or
+   * restart counts as one change, to the value that the constructor left.
    */
   public List<Change> history(String path) {
-    String own = "." + path;
+    String dottedPath = "." + path;
     List<Change> history = new ArrayList<>();
     for (Turn turn : turns) {
       List<Write> writes =
-          turn.writes.stream().map(write -> write.of(own)).filter(Objects::nonNull).toList();
-      HeapValue first = turn.constructs ? value(turn, own) : null;
-      if (first != null || (turn.constructs && !history.isEmpty())) {
-        RecordedLine line = writes.isEmpty() ? null : writes.get(writes.size() - 1).line();
-        history.add(
-            new Change(
-                turn.event,
-                path,
-                Difference.between(null, first),
-                line == null ? null : line.place(),
-                line == null ? null : line.caller(),
-                turn.event >= 0));
+          turn.writes.stream().map(write -> write.of(dottedPath)).filter(Objects::nonNull).toList();
+      HeapValue initialValue = turn.constructs ? valueAfter(turn, dottedPath) : null;
+      boolean lostInRestart = turn.constructs && initialValue == null && !history.isEmpty();
+      if (initialValue != null || lostInRestart) {
+        history.add(initialization(turn, path, initialValue, writes));
       } else {
         writes.forEach(write -> history.add(write.change()));
       }
@@ -172,25 +195,39 @@ public final class Recording {
     return history;
   }
 
+  /** Combines a constructor's writes into one change, attributed to the line of the last. */
+  private static Change initialization(
+      Turn turn, String path, @Nullable HeapValue value, List<Write> writes) {
+    RecordedLine line = writes.isEmpty() ? null : writes.get(writes.size() - 1).line();
+    boolean isRestart = turn.event >= 0; // The first construction has no event.
+    return new Change(
+        turn.event,
+        path,
+        Difference.between(/* before= */ null, value),
+        line == null ? null : line.place(),
+        line == null ? null : line.caller(),
+        isRestart);
+  }
+
   /** A variable's value after each step that changes its text. */
   public List<Sample> values(String path) {
-    String own = "." + path;
+    String dottedPath = "." + path;
     List<Sample> samples = new ArrayList<>();
-    String before = null;
+    String previousText = null;
     for (Turn turn : turns) {
-      if (turn.constructs || turn.writes.stream().anyMatch(write -> write.concerns(own))) {
-        HeapValue value = value(turn, own);
+      if (turn.constructs || turn.writes.stream().anyMatch(write -> write.concerns(dottedPath))) {
+        HeapValue value = valueAfter(turn, dottedPath);
         String text = value == null ? null : value.text();
-        if (!Objects.equals(before, text)) {
+        if (!Objects.equals(previousText, text)) {
           samples.add(new Sample(turn.event, text));
         }
-        before = text;
+        previousText = text;
       }
     }
     return samples;
   }
 
-  private @Nullable HeapValue value(Turn turn, String path) {
+  private @Nullable HeapValue valueAfter(Turn turn, String path) {
     return turn.roots.stream()
         .filter(root -> HeapValue.contains(root.label(), path))
         .map(
@@ -202,7 +239,7 @@ public final class Recording {
         .orElse(null);
   }
 
-  /** The paths of all variables that a step changes, in the order of their first change. */
+  /** The paths of all variables that change in the run, in the order of their first change. */
   public List<String> changedPaths() {
     return turns.stream()
         .flatMap(turn -> turn.writes.stream())
@@ -214,37 +251,43 @@ public final class Recording {
   /** False for a line that can't run, such as a comment or most closing braces. */
   public boolean hasCode(Place place) {
     return methods.stream()
-        .anyMatch(one -> one.file().equals(place.file()) && one.lines().contains(place.line()));
+        .anyMatch(
+            method -> method.file().equals(place.file()) && method.lines().contains(place.line()));
   }
 
   /** Each execution of a line, like the hits of a breakpoint. */
   public List<Line> executions(Place place) {
-    return Stream.concat(turns.stream(), Stream.ofNullable(byStart.get(Step.TWIN_CHECK)))
+    return Stream.concat(turns.stream(), Stream.ofNullable(turnsByFirstEvent.get(Step.TWIN_CHECK)))
         .flatMap(turn -> turn.lines.stream())
         .filter(line -> line.place().equals(place))
         .map(RecordedLine::line)
         .toList();
   }
 
-  /** The tasks that wait after that step, oldest first. */
+  /** The tasks that are waiting after the event's step, oldest first. */
   public List<Wait> waits(int event) {
     return turn(event).stream()
         .flatMap(
-            turn -> waits.stream().filter(one -> one.from <= turn.index && turn.index < one.until))
-        .map(one -> one.wait)
+            turn ->
+                waits.stream()
+                    .filter(interval -> interval.from <= turn.index && turn.index < interval.until))
+        .map(interval -> interval.wait)
         .toList();
   }
 
-  /** The fields with a history that a line read in the step of an event, the closest first. */
+  /**
+   * The paths of the fields that a line read in the event's step, the most relevant first. Fields
+   * without a {@link #history} are left out.
+   */
   Stream<String> fieldsRead(int event, Place place) {
     return turn(event).filter(turn -> !turn.isTwinCheck()).stream()
         .flatMap(turn -> FieldsRead.by(turn, place).stream())
         .filter(path -> !history(path).isEmpty());
   }
 
-  /** True if the twin check is recorded, with a restore. */
+  /** True if the recording includes the twin check, and the check got as far as calling restore. */
   boolean hasTwinCheck() {
-    Turn check = covers(Step.TWIN_CHECK) ? byStart.get(Step.TWIN_CHECK) : null;
+    Turn check = covers(Step.TWIN_CHECK) ? turnsByFirstEvent.get(Step.TWIN_CHECK) : null;
     return check != null && check.lines.stream().anyMatch(RecordedLine::beginsRestore);
   }
 

@@ -14,8 +14,9 @@ import paxoslab.trace.TraceDiff;
 import paxoslab.trace.TraceEvent;
 
 /**
- * Collects the stimuli that each node received in a replay, and maps them to the event ids of the
- * recorded run.
+ * The stimuli (messages, timers and calls) that each node received when the debugger replayed a
+ * whole run. It labels them with the event ids of the original trace. Those can differ from the
+ * replay's ids, because the student may have added or removed log statements since.
  */
 final class Replay {
   /**
@@ -32,9 +33,14 @@ final class Replay {
           || turn.stimulus() instanceof Stimulus.Restart;
     }
 
-    /** Creates a stimulus for the twin check, which is not part of the run and so of no replay. */
+    /**
+     * Creates the stimulus that runs the {@linkplain Step#TWIN_CHECK twin check} after this one.
+     * That check is not part of the run, so the replay lacks it.
+     */
     Received thenTwinCheck() {
-      var check = new NodeInput.Turn(turn.nowMicros(), new Stimulus.CompareTwins(false), false);
+      var check =
+          new NodeInput.Turn(
+              turn.nowMicros(), new Stimulus.CompareTwins(/* ifRestored= */ false), false);
       return new Received(check, Step.TWIN_CHECK, List.of(Step.TWIN_CHECK), List.of());
     }
 
@@ -44,47 +50,53 @@ final class Replay {
     }
   }
 
-  /** Collects the stimuli of a replay, each with the id of the next event at that moment. */
+  /** A stimulus, and the id that the replay's next event had at that moment. */
+  private record Arrival(RecordedStimulus stimulus, int nextEvent) {}
+
+  /** Collects the stimuli of all nodes during a replay. */
   static final class Listener implements ObjIntConsumer<RecordedStimulus> {
-    private final List<RecordedStimulus> heard = new ArrayList<>();
-    private final List<Integer> nextEvents = new ArrayList<>();
+    private final List<Arrival> arrivals = new ArrayList<>();
 
     @Override
-    public void accept(RecordedStimulus one, int nextEvent) {
-      heard.add(one);
-      nextEvents.add(nextEvent);
+    public void accept(RecordedStimulus stimulus, int nextEvent) {
+      arrivals.add(new Arrival(stimulus, nextEvent));
     }
   }
 
   private static final int NONE = TraceEvent.NONE;
 
-  private final Listener stimuli;
+  private final List<Arrival> arrivals;
+
+  /** The events of the replay. */
   private final List<TraceEvent> events;
-  private final Set<Integer> triggers = new HashSet<>();
+
+  /** The ids of the replayed events that are stimuli, as opposed to a node's reactions. */
+  private final Set<Integer> stimulusEvents = new HashSet<>();
 
   /** Maps a replayed event's id to the recorded id, or NONE. A new log line shifts the ids. */
   private final int[] recordedIds;
 
   /** The id of the first replayed event that the recorded run doesn't have. */
-  private final int end;
+  private final int firstDivergentId;
 
   /** The first recorded event that the replay doesn't have; empty if it has all. */
   final Optional<Integer> divergence;
 
-  /** True if a divergence isn't the code's doing. */
+  /** True if a divergence is due to another version of the test or the simulator. */
   final boolean isOfOtherVersion;
 
-  Replay(Trace recorded, Trace again, Listener stimuli) {
-    this.isOfOtherVersion = OtherVersion.explains(recorded, again);
-    this.stimuli = stimuli;
-    this.events = again.events();
-    stimuli.heard.forEach(heard -> triggers.add(heard.event()));
+  Replay(Trace recorded, Trace replayed, Listener listener) {
+    this.isOfOtherVersion = OtherVersion.explains(recorded, replayed);
+    this.arrivals = listener.arrivals;
+    this.events = replayed.events();
+    arrivals.forEach(arrival -> stimulusEvents.add(arrival.stimulus.event()));
     Optional<TraceDiff.Difference> difference =
         TraceDiff.first(
-                new Trace(again.header(), again.choices(), recorded.events(), List.of()), again)
+                new Trace(replayed.header(), replayed.choices(), recorded.events(), List.of()),
+                replayed)
             .filter(d -> d.part() == TraceDiff.Part.EVENT);
     this.divergence = difference.map(TraceDiff.Difference::leftId).filter(id -> id != NONE);
-    this.end =
+    this.firstDivergentId =
         difference
             .map(TraceDiff.Difference::rightId)
             .filter(id -> id != NONE)
@@ -92,6 +104,7 @@ final class Replay {
     this.recordedIds = align(recorded.events(), events);
   }
 
+  /** Pairs the events of both runs in order, and skips the log lines that only one of them has. */
   private static int[] align(List<TraceEvent> recorded, List<TraceEvent> replayed) {
     int[] ids = new int[replayed.size()];
     int next = 0;
@@ -110,51 +123,52 @@ final class Replay {
   /** The stimuli of one node, up to the point where the replay diverges from the recorded run. */
   List<Received> of(int node) {
     List<Received> received = new ArrayList<>();
-    for (int i = 0; i < stimuli.heard.size(); i++) {
-      RecordedStimulus heard = stimuli.heard.get(i);
-      int first = stimuli.nextEvents.get(i);
-      if (first > Math.min(end, events.size())) {
+    for (int i = 0; i < arrivals.size(); i++) {
+      RecordedStimulus stimulus = arrivals.get(i).stimulus;
+      int first = arrivals.get(i).nextEvent;
+      if (first > Math.min(firstDivergentId, events.size())) {
         break;
-      } else if (heard.node() == node) {
-        int until = i + 1 < stimuli.heard.size() ? stimuli.nextEvents.get(i + 1) : events.size();
-        received.add(received(heard, first, Math.min(until, events.size())));
+      } else if (stimulus.node() == node) {
+        int until = i + 1 < arrivals.size() ? arrivals.get(i + 1).nextEvent : events.size();
+        received.add(received(stimulus, first, Math.min(until, events.size())));
       }
     }
     return received;
   }
 
-  private Received received(RecordedStimulus heard, int first, int until) {
-    List<Integer> own = new ArrayList<>();
+  /** Describes a stimulus, given the range of replayed events between it and the next stimulus. */
+  private Received received(RecordedStimulus stimulus, int first, int until) {
+    List<Integer> nodeEvents = new ArrayList<>();
     List<Integer> receivers = new ArrayList<>();
     // A run that fails in status, min or max ends without an event for the result.
-    boolean answers = heard.event() == NONE && first == events.size();
-    if (heard.event() != NONE) {
-      own.add(recordedIds[heard.event()]);
+    boolean recordsPolls = stimulus.event() == NONE && first == events.size();
+    if (stimulus.event() != NONE) {
+      nodeEvents.add(recordedIds[stimulus.event()]);
     }
-    // After a note, the user has redirected the request, so its receiver proves nothing.
+    // A note means that the user redirected a request, so the node didn't choose its receiver.
     boolean redirected = false;
     for (TraceEvent event : events.subList(first, until)) {
-      if (event.peer() == heard.node()
-          && !triggers.contains(event.id())
+      if (event.peer() == stimulus.node()
+          && !stimulusEvents.contains(event.id())
           && !TraceEvent.PLAYED.equals(event.at())) {
-        answers |= event instanceof TraceEvent.Result;
+        recordsPolls |= event instanceof TraceEvent.Result;
         redirected |= event instanceof TraceEvent.Note;
         if (event instanceof TraceEvent.Send send && !redirected) {
           receivers.add(send.to());
         }
-        if (event.id() < end && recordedIds[event.id()] != NONE) {
-          own.add(recordedIds[event.id()]);
+        if (event.id() < firstDivergentId && recordedIds[event.id()] != NONE) {
+          nodeEvents.add(recordedIds[event.id()]);
         }
       }
     }
     int event = NONE;
-    if (!(heard.stimulus() instanceof Stimulus.Created)) {
-      event = own.isEmpty() ? lastBefore(first) : own.get(0);
+    if (!(stimulus.stimulus() instanceof Stimulus.Created)) {
+      event = nodeEvents.isEmpty() ? lastBefore(first) : nodeEvents.get(0);
     }
     return new Received(
-        new NodeInput.Turn(heard.nowMicros(), heard.stimulus(), answers),
+        new NodeInput.Turn(stimulus.nowMicros(), stimulus.stimulus(), recordsPolls),
         event,
-        List.copyOf(own),
+        List.copyOf(nodeEvents),
         receivers);
   }
 

@@ -17,20 +17,29 @@ import paxoslab.solution.bytecode.TracedClasses;
 import paxoslab.wire.Place;
 
 /**
- * Parses a tape into {@link Turn}s and a heap. It validates everything, because the tape may come
- * from an untrusted child JVM.
+ * Parses a {@link Tape}, the debugger's raw recording of one node, into a list of {@link Turn}s and
+ * a {@link Heap} with all versions of the node's objects. A turn is the node's handling of one
+ * stimulus. After {@link #read()}, the results are in the package-private fields.
+ *
+ * <p>The tape is a sequence of ints: each {@link Tape.Op} is followed by its operands. A
+ * <i>site</i> is an operand that packs a method's number and a source line.
+ *
+ * <p>The tape may come from an untrusted child JVM. So all indexes and lengths are checked, and
+ * {@link #read()} reports one that is out of bounds as a damaged recording.
  */
 final class TapeReader {
   private static final Tape.Op[] OPS = Tape.Op.values();
   private static final Tape.Role[] ROLES = Tape.Role.values();
 
-  /** The number of a task's past waits whose preceding lines a {@link Step} still shows. */
-  private static final int EARLIER_PIECES = 3;
+  /** When a task resumes, the debugger shows its last segment of lines and this many before it. */
+  private static final int MAX_EARLIER_SEGMENTS = 3;
 
-  /** Bounds the memory that the versions of huge collections take. */
+  /**
+   * The most fields and elements stored, which bounds the memory for versions of huge collections.
+   */
   private static final long MAX_SLOTS = 30_000_000;
 
-  /** A wait, from the end of one turn to the beginning of another. */
+  /** A task's wait, with the indexes of the turns in which it began and ended. */
   static final class Waiting {
     final Wait wait;
     final int from;
@@ -42,12 +51,18 @@ final class TapeReader {
     }
   }
 
+  /** A task or callback of the node. */
   private static final class Task {
     final int number;
+
+    /** The name of the request that it handles; null if it is no handler. */
     final @Nullable String request;
 
-    /** The lines between its latest waits. A sleep begins a new unit of work, so it clears them. */
-    final List<List<RecordedLine>> pieces = new ArrayList<>(List.of(new ArrayList<>()));
+    /**
+     * Its recent lines, split into segments at its waits. A sleep begins a new unit of work, so it
+     * clears them.
+     */
+    final List<List<RecordedLine>> segments = new ArrayList<>(List.of(new ArrayList<>()));
 
     @Nullable Waiting waiting;
 
@@ -66,26 +81,37 @@ final class TapeReader {
   boolean differs;
 
   private final IntBuffer words;
+
+  /** The names of variables and expressions, which the tape refers to by index. */
   private final List<String> names;
+
   private final String mainClass;
-  private final List<Replay.Received> input;
+
+  /** The stimulus of each turn. */
+  private final List<Replay.Received> stimuli;
+
   private final List<Heap.Type> types = new ArrayList<>();
   private final List<Task> tasks = new ArrayList<>();
   private final List<RecordedLine> lines = new ArrayList<>();
   private final Map<Integer, Place> places = new HashMap<>();
+
+  /** The objects from which the node's state is reachable, such as its server and state machine. */
   private List<Turn.Root> roots = List.of();
-  private @Nullable Turn turn;
-  private Task task = new Task(Tape.NONE, null);
-  private boolean asked;
+
+  private @Nullable Turn currentTurn;
+  private Task currentTask = new Task(Tape.NONE, null);
+
+  /** True while reading the simulator's own calls of status, min and max, which end a turn. */
+  private boolean inPoll;
 
   /** {@code mainClass} is the simple name of the class whose fields are shown without a prefix. */
-  TapeReader(Tape tape, TracedClasses code, String mainClass, List<Replay.Received> input) {
+  TapeReader(Tape tape, TracedClasses code, String mainClass, List<Replay.Received> stimuli) {
     this.words = tape.words().duplicate();
     this.heap = new Heap(tape.texts().stream().map(TapeReader::printable).toList());
     this.code = code;
     this.names = code.names().stream().map(TapeReader::printable).toList();
     this.mainClass = mainClass;
-    this.input = input;
+    this.stimuli = stimuli;
   }
 
   /** Escapes control characters, so that a student's strings can't move a terminal's cursor. */
@@ -93,24 +119,27 @@ final class TapeReader {
     if (text.chars().noneMatch(Character::isISOControl)) {
       return text;
     }
-    StringBuilder shown = new StringBuilder();
+    StringBuilder escaped = new StringBuilder();
     for (char c : text.toCharArray()) {
       if (c == '\n') {
-        shown.append("\\n");
+        escaped.append("\\n");
       } else if (Character.isISOControl(c)) {
-        shown.append("\\u%04x".formatted((int) c));
+        escaped.append("\\u%04x".formatted((int) c));
       } else {
-        shown.append(c);
+        escaped.append(c);
       }
     }
-    return shown.toString();
+    return escaped.toString();
   }
 
-  /** Reads all turns that the tape has in full. */
+  /**
+   * Reads the tape's complete turns. Stops early if one differs from the original run, or the heap
+   * is full.
+   */
   void read() throws DebugException {
     try {
       while (words.hasRemaining() && !differs && heap.stored() < MAX_SLOTS) {
-        read(OPS[words.get()]);
+        readEntry(OPS[words.get()]);
       }
     } catch (IndexOutOfBoundsException | BufferUnderflowException e) {
       throw new DebugException(
@@ -118,51 +147,44 @@ final class TapeReader {
     }
   }
 
-  private void read(Tape.Op op) {
+  private void readEntry(Tape.Op op) {
     switch (op) {
-      case TURN -> begin();
-      case END -> end(list());
-      case CUT -> turn().cut = true;
-      case QUESTIONS -> asked = true;
-      case TASK -> task(words.get());
-      case WAIT -> waits(TaskTracer.Wait.values()[words.get()], list());
+      case TURN -> beginTurn();
+      case END -> endTurn(readList());
+      case CUT -> requireTurn().cut = true;
+      case QUESTIONS -> inPoll = true;
+      case TASK -> readTask();
+      case WAIT -> readWait();
       case RESUME -> resume(tasks.get(words.get()));
-      case LINE -> line(words.get(), words.get(), words.get(), words.get() == 1);
-      case LOCAL ->
-          local(
-              lines.get(words.get()),
-              names.get(words.get()),
-              words.get(),
-              ROLES[words.get()],
-              words.get());
-      case THROWS ->
-          local(lines.get(words.get()), Local.THROWS, ~words.get(), Tape.Role.RESULT, Tape.NONE);
-      case TYPE -> type(Tape.Shape.values()[words.get()], heap.text(words.get()), list());
+      case LINE -> readLine();
+      case LOCAL -> readLocal();
+      case THROWS -> readThrow();
+      case TYPE -> readType();
       case OBJECT -> heap.add(types.get(words.get()));
-      case SET -> set(words.get(), words.get(), words.get(), words.get(), words.get(), list());
-      case ROOT -> root(words.get());
+      case SET -> readObjectContent();
+      case ROOT -> addRoot(words.get());
     }
   }
 
-  private int[] list() {
+  private int[] readList() {
     int[] list = new int[Objects.checkIndex(words.get(), words.remaining() + 1)];
     words.get(list);
     return list;
   }
 
-  private Turn turn() {
-    if (turn == null) {
+  private Turn requireTurn() {
+    if (currentTurn == null) {
       throw new IndexOutOfBoundsException("a record outside of a turn");
     }
-    return turn;
+    return currentTurn;
   }
 
-  private void begin() {
-    Replay.Received received = input.get(turns.size());
-    turn = new Turn(turns.size(), received);
-    roots = turn.constructs ? List.of() : roots;
-    turn.roots = roots;
-    asked = false;
+  private void beginTurn() {
+    Replay.Received received = stimuli.get(turns.size());
+    currentTurn = new Turn(turns.size(), received);
+    roots = currentTurn.constructs ? List.of() : roots;
+    currentTurn.roots = roots;
+    inPoll = false;
     Stimulus stimulus = received.turn().stimulus();
     if (stimulus instanceof Stimulus.Crash || stimulus instanceof Stimulus.Kill) {
       waits.forEach(waiting -> waiting.until = Math.min(waiting.until, turns.size()));
@@ -170,27 +192,31 @@ final class TapeReader {
   }
 
   /**
-   * The run may lack the last requests of a turn, because a crash or the run's end cut it short.
+   * Keeps the turn if it sent requests to the same nodes as in the original run. The original may
+   * lack the last of them, because a crash or the run's end cut it short.
    */
-  private void end(int[] receivers) {
-    List<Integer> inRun = input.get(turns.size()).receivers();
-    differs = inRun.size() > receivers.length;
-    for (int i = 0; !differs && i < inRun.size(); i++) {
-      differs = inRun.get(i) != receivers[i];
+  private void endTurn(int[] receivers) {
+    List<Integer> originalReceivers = stimuli.get(turns.size()).receivers();
+    differs = originalReceivers.size() > receivers.length;
+    for (int i = 0; !differs && i < originalReceivers.size(); i++) {
+      differs = originalReceivers.get(i) != receivers[i];
     }
-    turn().time = heap.time();
+    requireTurn().time = heap.time();
     if (!differs) {
-      turns.add(turn());
+      turns.add(requireTurn());
     }
-    turn = null;
+    currentTurn = null;
   }
 
-  private void task(int request) {
-    task = new Task(tasks.size(), request == Tape.NONE ? null : heap.text(request));
-    tasks.add(task);
+  private void readTask() {
+    int request = words.get();
+    currentTask = new Task(tasks.size(), request == Tape.NONE ? null : heap.text(request));
+    tasks.add(currentTask);
   }
 
-  private void waits(TaskTracer.Wait reason, int[] sites) {
+  private void readWait() {
+    TaskTracer.Wait reason = TaskTracer.Wait.values()[words.get()];
+    int[] sites = readList(); // The call stack, outermost first.
     Wait.Kind kind =
         switch (reason) {
           case REPLY -> Wait.Kind.REPLY;
@@ -199,58 +225,82 @@ final class TapeReader {
           case FUTURE, TIMED_FUTURE -> Wait.Kind.FUTURE;
         };
     List<Place> stack = new ArrayList<>();
+    // Name the task after its outermost method that is not a lambda, or after its request.
     String name = method(sites[0]).name();
     for (int i = sites.length - 1; i >= 0; i--) {
       stack.add(place(sites[i]));
       name = method(sites[i]).lambda() ? name : method(sites[i]).name();
     }
-    name = task.request == null ? name : "the handler of " + task.request;
-    task.waiting =
-        new Waiting(new Wait(name, kind, turn().event, List.copyOf(stack)), turns.size());
-    waits.add(task.waiting);
+    name = currentTask.request == null ? name : "the handler of " + currentTask.request;
+    currentTask.waiting =
+        new Waiting(new Wait(name, kind, requireTurn().event, List.copyOf(stack)), turns.size());
+    waits.add(currentTask.waiting);
     if (kind == Wait.Kind.SLEEP) {
-      task.pieces.clear();
-    } else if (task.pieces.size() > EARLIER_PIECES) {
-      task.pieces.remove(0);
+      currentTask.segments.clear();
+    } else if (currentTask.segments.size() > MAX_EARLIER_SEGMENTS) {
+      currentTask.segments.remove(0);
     }
-    task.pieces.add(new ArrayList<>());
+    currentTask.segments.add(new ArrayList<>());
   }
 
+  /**
+   * Continues a task. If it waited since an earlier turn, this turn also shows its recent lines.
+   */
   private void resume(Task resumed) {
-    task = resumed;
-    if (task.waiting != null) {
-      task.waiting.until = turns.size();
-      if (task.waiting.from < turns.size()) {
-        task.pieces.forEach(turn().earlier::addAll);
+    currentTask = resumed;
+    if (currentTask.waiting != null) {
+      currentTask.waiting.until = turns.size();
+      if (currentTask.waiting.from < turns.size()) {
+        currentTask.segments.forEach(requireTurn().earlier::addAll);
       }
-      task.waiting = null;
+      currentTask.waiting = null;
     }
   }
 
-  private void line(int site, int caller, int depth, boolean entry) {
+  private void readLine() {
+    int site = words.get();
+    int caller = words.get();
+    int depth = words.get();
+    boolean isMethodEntry = words.get() == 1;
     RecordedLine line =
         new RecordedLine(
-            turn(),
+            requireTurn(),
             method(site),
             place(site),
             caller == Tape.NONE ? null : place(caller),
-            task.number,
+            currentTask.number,
             depth,
-            entry,
-            asked,
-            new ArrayList<>(0),
-            new ArrayList<>(0));
-    if (turn().isTwinCheck() && line.beginsRestore()) {
-      // The check ends with the first twin that differs, so only the last restore matters.
-      turn().lines.clear();
-      turn().writes.clear();
+            isMethodEntry,
+            inPoll,
+            /* values= */ new ArrayList<>(0),
+            /* writes= */ new ArrayList<>(0));
+    if (requireTurn().isTwinCheck() && line.beginsRestore()) {
+      // The twin check restores copies of the state machine until one differs from the original,
+      // so only the last restore matters.
+      requireTurn().lines.clear();
+      requireTurn().writes.clear();
     }
     lines.add(line);
-    turn().lines.add(line);
-    task.pieces.get(task.pieces.size() - 1).add(line);
+    requireTurn().lines.add(line);
+    currentTask.segments.get(currentTask.segments.size() - 1).add(line);
   }
 
-  private void local(RecordedLine line, String name, int value, Tape.Role role, int owner) {
+  private void readLocal() {
+    RecordedLine line = lines.get(words.get());
+    String name = names.get(words.get());
+    int value = words.get();
+    Tape.Role role = ROLES[words.get()];
+    int owner = words.get();
+    addValue(line, name, value, role, owner);
+  }
+
+  private void readThrow() {
+    RecordedLine line = lines.get(words.get());
+    int exceptionName = ~words.get(); // As a value, a text is the complement of its index.
+    addValue(line, Local.THROWS, exceptionName, Tape.Role.RESULT, Tape.NONE);
+  }
+
+  private void addValue(RecordedLine line, String name, int value, Tape.Role role, int owner) {
     heap.check(value);
     if (owner != Tape.NONE) {
       heap.check(owner);
@@ -261,42 +311,63 @@ final class TapeReader {
     }
   }
 
-  private void type(Tape.Shape shape, String name, int[] fields) {
+  private void readType() {
+    Tape.Shape shape = Tape.Shape.values()[words.get()];
+    String name = heap.text(words.get());
+    int[] fields = readList();
     types.add(new Heap.Type(shape, name, Arrays.stream(fields).mapToObj(heap::text).toList()));
   }
 
-  private void set(int id, int line, int size, int head, int tail, int[] middle) {
+  /**
+   * Adds a version of an object. Unless it is the first, its differences become the turn's writes.
+   */
+  private void readObjectContent() {
+    int id = words.get();
+    int line = words.get();
+    int size = words.get();
+    int keptPrefix = words.get();
+    int keptSuffix = words.get();
+    int[] changedSlots = readList();
+
     boolean isChange = heap.hasContent(id);
     HeapValue old = heap.now(id);
-    heap.set(id, size, head, tail, middle);
-    HeapValue now = heap.now(id);
-    Objects.checkIndex(
-        now.slots().length,
-        (now.hasFields() ? now.type().fields().size() : 2 * Tape.MOST_ITEMS) + 1);
+    heap.set(id, size, keptPrefix, keptSuffix, changedSlots);
+    HeapValue updated = heap.now(id);
+    // A map has two slots for each item.
+    int maxSlots = updated.hasFields() ? updated.type().fields().size() : 2 * Tape.MOST_ITEMS;
+    Objects.checkIndex(updated.slots().length, maxSlots + 1);
     if (isChange) {
-      RecordedLine ran = line == Tape.NONE ? null : lines.get(line);
-      List<Write> writes = WriteFinder.writes(turn(), ran, old, now, head, tail);
-      turn().writes.addAll(writes);
-      if (ran != null) {
-        ran.writes().addAll(writes);
+      RecordedLine writingLine = line == Tape.NONE ? null : lines.get(line);
+      List<Write> writes =
+          WriteFinder.writes(requireTurn(), writingLine, old, updated, keptPrefix, keptSuffix);
+      requireTurn().writes.addAll(writes);
+      if (writingLine != null) {
+        writingLine.writes().addAll(writes);
       }
     }
   }
 
-  private void root(int id) {
-    if (turn().isTwinCheck()) {
-      roots = List.of();
+  private void addRoot(int id) {
+    if (requireTurn().isTwinCheck()) {
+      roots = List.of(); // Only the running copy of the state machine is shown.
     }
-    String name = heap.type(id).name();
-    long like = roots.stream().filter(root -> heap.type(root.id()).name().equals(name)).count();
-    String label = name.equals(mainClass) ? "" : "." + name;
-    if (like > 0) {
-      label = "." + name + "#" + (like + 1);
+    Turn.Root root = new Turn.Root(rootLabel(heap.type(id).name()), id);
+    List<Turn.Root> newRoots = new ArrayList<>(roots);
+    newRoots.add(root.isMain() ? 0 : newRoots.size(), root);
+    roots = List.copyOf(newRoots);
+    requireTurn().roots = roots;
+  }
+
+  /**
+   * The prefix of a new root's paths, such as {@code .Store}, or {@code .Store#2} for a second one.
+   */
+  private String rootLabel(String typeName) {
+    long sameTypeCount =
+        roots.stream().filter(root -> heap.type(root.id()).name().equals(typeName)).count();
+    if (sameTypeCount > 0) {
+      return "." + typeName + "#" + (sameTypeCount + 1);
     }
-    List<Turn.Root> more = new ArrayList<>(roots);
-    more.add(label.isEmpty() ? 0 : more.size(), new Turn.Root(label, id));
-    roots = List.copyOf(more);
-    turn().roots = roots;
+    return typeName.equals(mainClass) ? "" : "." + typeName;
   }
 
   private TracedClasses.Method method(int site) {

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.recorder.Tape;
 import paxoslab.recorder.Tape.Shape;
 
-/** A field, element or entry after one {@link Step}. */
+/** A field, element or map entry in a node's state, with its value after one {@link Step}. */
 public final class Variable {
   private final @Nullable Variable parent;
   private final String label;
@@ -56,7 +56,7 @@ public final class Variable {
   public List<Variable> children() {
     boolean plain =
         value.has(Shape.BOX) && value.parts().stream().noneMatch(part -> part.value().isObject());
-    return plain || cycle() != null
+    return plain || ancestorWithSameObject() != null
         ? List.of()
         : value.parts().stream()
             .map(part -> new Variable(this, part.label(), part.value(), turn))
@@ -70,12 +70,13 @@ public final class Variable {
 
   /** Why some or all of its children are missing. */
   public Optional<Notice> notice() {
-    Variable same = cycle();
-    if (same != null) {
-      String first = same.path.isEmpty() ? "this" : same.path();
+    Variable ancestor = ancestorWithSameObject();
+    if (ancestor != null) {
+      String ancestorPath = ancestor.path.isEmpty() ? "this" : ancestor.path();
       return Optional.of(
           new Notice(
-              Notice.Kind.CYCLE, "A cycle: this is the same object as %s.".formatted(first)));
+              Notice.Kind.CYCLE,
+              "A cycle: this is the same object as %s.".formatted(ancestorPath)));
     } else if (value.isObject() && value.size() == Tape.NONE) {
       return Optional.of(
           new Notice(
@@ -91,11 +92,11 @@ public final class Variable {
     return Optional.empty();
   }
 
-  private @Nullable Variable cycle() {
-    Variable above = value.isObject() ? parent : null;
-    while (above != null && above.value.value() != value.value()) {
-      above = above.parent;
+  private @Nullable Variable ancestorWithSameObject() {
+    Variable ancestor = value.isObject() ? parent : null;
+    while (ancestor != null && ancestor.value.value() != value.value()) {
+      ancestor = ancestor.parent;
     }
-    return above;
+    return ancestor;
   }
 }

@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change as recorded on the tape. Its text is built on demand.
+ * A recorded change of one variable of a node. {@link #change} formats it on demand.
  *
  * @param paths the paths from the node's roots to the changed variable, shortest first
  * @param object the object whose slots changed
@@ -20,21 +20,25 @@ record Write(
   /** True if it changes the variable at a path, a part of it, or something that holds it. */
   boolean concerns(String path) {
     return paths.stream()
-        .anyMatch(own -> HeapValue.contains(own, path) || HeapValue.contains(path, own));
+        .anyMatch(
+            writtenPath ->
+                HeapValue.contains(writtenPath, path) || HeapValue.contains(path, writtenPath));
   }
 
-  /** This write as a change of the variable at a path or of a part of it; null if it is none. */
+  /**
+   * Narrows this write to the variable at a path; null if the write doesn't change that variable.
+   */
   @Nullable Write of(String path) {
-    for (String own : paths) {
-      if (HeapValue.contains(path, own)) {
-        return new Write(turn, line, object, List.of(own), before, after);
-      } else if (HeapValue.contains(own, path)) {
-        String rest = path.substring(own.length());
-        HeapValue old = before == null ? null : before.find(rest);
-        HeapValue now = after == null ? null : after.find(rest);
-        return HeapValue.same(old, now)
+    for (String writtenPath : paths) {
+      if (HeapValue.contains(path, writtenPath)) {
+        return new Write(turn, line, object, List.of(writtenPath), before, after);
+      } else if (HeapValue.contains(writtenPath, path)) {
+        String rest = path.substring(writtenPath.length());
+        HeapValue oldPart = before == null ? null : before.find(rest);
+        HeapValue newPart = after == null ? null : after.find(rest);
+        return HeapValue.same(oldPart, newPart)
             ? null
-            : new Write(turn, line, object, List.of(path), old, now);
+            : new Write(turn, line, object, List.of(path), oldPart, newPart);
       }
     }
     return null;

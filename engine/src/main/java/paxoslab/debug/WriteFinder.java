@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.recorder.Tape.Shape;
 
 /**
- * Turns a new version of an object into writes: finds the object's paths from the node's roots, and
- * the parts that differ.
+ * Turns a new version of a recorded object into {@link Write}s, such as a change of {@code
+ * .log[2].term}. It finds the parts of the object that differ, and the paths that lead to the
+ * object from the node's roots, which are top-level objects such as the server.
  */
 final class WriteFinder {
   /** If one call changes more parts of a collection than this, they are shown as one change. */
@@ -22,110 +23,119 @@ final class WriteFinder {
   private static final int MAX_PATHS = 4;
   private static final int MAX_HOLDERS = 200;
 
-  private record Way(int from, String path) {}
+  /** A path from the object with the id {@code from} down to the object whose paths are wanted. */
+  private record PartialPath(int from, String path) {}
 
-  private record Part(String label, @Nullable HeapValue before, @Nullable HeapValue after) {}
+  private record ChangedPart(String label, @Nullable HeapValue before, @Nullable HeapValue after) {}
 
   private WriteFinder() {}
 
   /**
-   * The writes of a new version, which has kept {@code head} and {@code tail} slots of the old one.
+   * The writes that turned {@code old} into {@code updated}. The first {@code keptPrefix} and the
+   * last {@code keptSuffix} slots are known to be unchanged.
    */
   static List<Write> writes(
-      Turn turn, @Nullable RecordedLine line, HeapValue old, HeapValue now, int head, int tail) {
-    List<String> paths = paths(now, turn.roots);
+      Turn turn,
+      @Nullable RecordedLine line,
+      HeapValue old,
+      HeapValue updated,
+      int keptPrefix,
+      int keptSuffix) {
+    List<String> paths = paths(updated, turn.roots);
     return paths.isEmpty()
         ? List.of()
-        : differences(old, now, head, tail).stream()
+        : differences(old, updated, keptPrefix, keptSuffix).stream()
             .map(
                 part ->
                     new Write(
                         turn,
                         line,
-                        now.value(),
+                        updated.value(),
                         paths.stream().map(path -> path + part.label).toList(),
                         part.before,
                         part.after))
             .toList();
   }
 
-  private static List<Part> differences(HeapValue old, HeapValue now, int head, int tail) {
+  private static List<ChangedPart> differences(
+      HeapValue old, HeapValue updated, int keptPrefix, int keptSuffix) {
     int[] before = old.slots();
-    int[] after = now.slots();
-    List<Part> whole = List.of(new Part("", old, now));
-    boolean shifted = now.has(Shape.LIST) && tail > 0 && before.length != after.length;
-    if (shifted || now.has(Shape.SET) || now.has(Shape.BOX)) {
+    int[] after = updated.slots();
+    List<ChangedPart> whole = List.of(new ChangedPart("", old, updated));
+    boolean shifted = updated.has(Shape.LIST) && keptSuffix > 0 && before.length != after.length;
+    if (shifted || updated.has(Shape.SET) || updated.has(Shape.BOX)) {
       return whole;
     }
-    int from = head - head % now.stride();
-    int kept = tail - tail % now.stride();
-    Map<String, HeapValue> gone = new LinkedHashMap<>();
-    old.parts(before, from, before.length - kept)
-        .forEach(part -> gone.put(part.label(), part.value()));
-    List<Part> found = new ArrayList<>();
-    for (HeapValue.Part part : now.parts(after, from, after.length - kept)) {
-      HeapValue was = gone.remove(part.label());
+    int from = keptPrefix - keptPrefix % updated.stride();
+    int alignedSuffix = keptSuffix - keptSuffix % updated.stride();
+    Map<String, HeapValue> unmatchedOldParts = new LinkedHashMap<>();
+    old.parts(before, from, before.length - alignedSuffix)
+        .forEach(part -> unmatchedOldParts.put(part.label(), part.value()));
+    List<ChangedPart> changedParts = new ArrayList<>();
+    for (HeapValue.Part part : updated.parts(after, from, after.length - alignedSuffix)) {
+      HeapValue oldValue = unmatchedOldParts.remove(part.label());
       // An object that stays in its slot reports its own changes.
-      if (was == null
-          || (was.value() != part.value().value() && !HeapValue.same(was, part.value()))) {
-        found.add(new Part(part.label(), was, part.value()));
+      if (oldValue == null
+          || (oldValue.value() != part.value().value()
+              && !HeapValue.same(oldValue, part.value()))) {
+        changedParts.add(new ChangedPart(part.label(), oldValue, part.value()));
       }
     }
-    gone.forEach((label, was) -> found.add(new Part(label, was, null)));
-    boolean beyond = found.isEmpty() && old.size() != now.size();
-    return beyond || (found.size() > MAX_PARTS && !now.hasFields()) ? whole : found;
+    unmatchedOldParts.forEach(
+        (label, oldValue) -> changedParts.add(new ChangedPart(label, oldValue, null)));
+    boolean changedBeyondRecordedItems = changedParts.isEmpty() && old.size() != updated.size();
+    return changedBeyondRecordedItems || (changedParts.size() > MAX_PARTS && !updated.hasFields())
+        ? whole
+        : changedParts;
   }
 
   /**
-   * Searches from an object up to the roots. An object that only a task holds is named by its
-   * class; a collection that only a task holds has no path, and appears as a local variable.
+   * Finds an object's paths by a breadth-first search up its holders. If no root holds it, the path
+   * begins with the class name of the nearest mutable object, which may be the object itself. A
+   * collection that only a local variable holds has no path.
    */
   static List<String> paths(HeapValue object, List<Turn.Root> roots) {
     Heap heap = object.heap();
     List<String> paths = new ArrayList<>();
-    String ofTask = null;
+    String pathByClass = null;
     Set<Integer> seen = new HashSet<>();
-    Queue<Way> open = new ArrayDeque<>(List.of(new Way(object.value(), "")));
-    while (!open.isEmpty() && paths.size() < MAX_PATHS) {
-      Way way = open.remove();
+    Queue<PartialPath> pending = new ArrayDeque<>(List.of(new PartialPath(object.value(), "")));
+    while (!pending.isEmpty() && paths.size() < MAX_PATHS) {
+      PartialPath partial = pending.remove();
       roots.stream()
-          .filter(root -> root.id() == way.from)
-          .forEach(root -> paths.add(root.label() + way.path));
-      if (ofTask == null && object.of(way.from).has(Shape.OBJECT)) {
-        ofTask = "." + heap.type(way.from).name() + way.path;
+          .filter(root -> root.id() == partial.from)
+          .forEach(root -> paths.add(root.label() + partial.path));
+      if (pathByClass == null && object.of(partial.from).has(Shape.OBJECT)) {
+        pathByClass = "." + heap.type(partial.from).name() + partial.path;
       }
-      if (roots.stream().anyMatch(root -> root.id() == way.from && root.label().isEmpty())) {
+      if (roots.stream().anyMatch(root -> root.id() == partial.from && root.isMain())) {
         continue;
       }
-      for (int holder : heap.holders(way.from)) {
+      for (int holder : heap.holders(partial.from)) {
         if (seen.size() < MAX_HOLDERS && seen.add(holder)) {
-          labels(object.of(holder), way.from)
-              .forEach(label -> open.add(new Way(holder, label + way.path)));
+          labels(object.of(holder), partial.from)
+              .forEach(label -> pending.add(new PartialPath(holder, label + partial.path)));
         }
       }
     }
-    if (paths.isEmpty() && ofTask != null) {
-      return List.of(ofTask);
+    if (paths.isEmpty() && pathByClass != null) {
+      return List.of(pathByClass);
     }
     List<String> shown =
-        paths.stream()
-            .filter(
-                path ->
-                    roots.stream()
-                        .noneMatch(
-                            root ->
-                                isHeld(root, roots, heap)
-                                    && HeapValue.contains(root.label(), path)))
-            .toList();
+        paths.stream().filter(path -> !startsAtHeldRoot(path, roots, heap)).toList();
     return shown.isEmpty() ? paths : shown;
   }
 
-  /** True for a root that is also a field of another root, and is shown there. */
+  private static boolean startsAtHeldRoot(String path, List<Turn.Root> roots, Heap heap) {
+    return roots.stream()
+        .anyMatch(root -> isHeld(root, roots, heap) && HeapValue.contains(root.label(), path));
+  }
+
+  /** True for a root that is also a field of the main root, and so is shown as that field. */
   static boolean isHeld(Turn.Root root, List<Turn.Root> roots, Heap heap) {
-    return !root.label().isEmpty()
+    return !root.isMain()
         && roots.stream()
-            .anyMatch(
-                other -> other.label().isEmpty() && heap.holders(root.id()).contains(other.id()));
+            .anyMatch(other -> other.isMain() && heap.holders(root.id()).contains(other.id()));
   }
 
   private static List<String> labels(HeapValue holder, int id) {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import paxoslab.diagnose.Hints;
 import paxoslab.trace.TraceEvent;
 
-/** Looking changes nothing, and whatever can't be shown gets a notice. */
+/** Recording doesn't affect the student's code, and a notice explains anything omitted. */
 @Tag("slow")
 class DebuggerSafetyTest {
   private static final DebuggedRun COUNTER = DebuggedRun.of("counter", "Z01");
@@ -52,7 +52,7 @@ class DebuggerSafetyTest {
 
   @Tag("ci")
   @Test
-  void serverThatIsScriptedFromTheStartIsNotDatedToAnEvent() throws DebugException {
+  void noticeForAServerScriptedFromTheStartNamesNoEvent() throws DebugException {
     Recording scripted = DebuggedRun.of("multipaxos", "H19").debugger().record(2);
 
     assertThat(scripted.notices()).singleElement().matches(one -> !one.text().contains("event"));
@@ -77,7 +77,7 @@ class DebuggerSafetyTest {
   }
 
   @Test
-  void readingKeepsTheOrderOfAMapThatRemembersAccesses() throws DebugException {
+  void readingDoesNotReorderAnAccessOrderedMap() throws DebugException {
     DebuggedRun run =
         DebuggedRun.of(
             "counter",
@@ -119,7 +119,7 @@ class DebuggerSafetyTest {
   }
 
   @Test
-  void codeThatBehavesDifferentlyShowsOnlyTheEventsBeforeThat() throws DebugException {
+  void divergingCodeShowsOnlyTheEventsBeforeTheDivergence() throws DebugException {
     Recording server = COUNTER.thenEdited(ADDITION, "sum = args.by();").debugger().record(0);
     List<Integer> replies = COUNTER.events(TraceEvent.Reply.class, 0);
 
@@ -130,7 +130,7 @@ class DebuggerSafetyTest {
   }
 
   @Test
-  void withoutHintsTheFailingStepIsNotChosenButEveryStepIsThere() throws DebugException {
+  void withoutHintsNoFailingStepIsSelectedButAllStepsAreAvailable() throws DebugException {
     DebuggedRun run = DebuggedRun.of("counter", "Z01", ADDITION, "sum += 1 / sum;");
     Debugger withheld = run.debugger(false, Hints.NONE);
 

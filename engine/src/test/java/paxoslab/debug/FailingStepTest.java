@@ -47,7 +47,7 @@ class FailingStepTest {
   }
 
   @Test
-  void anAnswerFromRestoredStateShowsTheAnswerAndTheRestart() throws DebugException {
+  void aWrongReplyFromRestoredStateShowsTheReplyAndTheRestart() throws DebugException {
     DebuggedRun run =
         DebuggedRun.of(
             "multipaxos",
@@ -67,7 +67,7 @@ class FailingStepTest {
   }
 
   @Test
-  void aLineThatReadsNoFieldOffersThoseThatItsMethodReadBefore() throws DebugException {
+  void aLineThatReadsNoFieldListsTheFieldsItsMethodReadEarlier() throws DebugException {
     DebuggedRun run =
         DebuggedRun.of("counter", "Z01", "sum += args.by();", "int copy = sum;\ncopy = 1 / copy;");
 

@@ -79,7 +79,7 @@ class LineValuesTest {
   }
 
   @Test
-  void aFieldIsToldApartFromALocalVariableOfItsName() {
+  void aFieldIsDistinguishedFromALocalVariableOfTheSameName() {
     assertThat(notesOf("this.one")).startsWith("this.one = 2", "one = 1");
   }
 
@@ -111,7 +111,7 @@ class LineValuesTest {
   }
 
   @Test
-  void aNewRecordIsShownToItsLastField() {
+  void aNewRecordIsShownWithAllItsFields() {
     assertThat(notesOf("put(7")).last().asString().endsWith("77])");
   }
 }

@@ -47,7 +47,7 @@ class RecordingTest {
   }
 
   @Test
-  void fieldsAreThoseAfterAnyEventInAnyOrder() throws DebugException {
+  void fieldsCanBeQueriedForEventsInAnyOrder() throws DebugException {
     Recording server = COUNTER.debugger().record(0);
     List<Integer> arrivals = COUNTER.events(TraceEvent.Deliver.class, 0);
 
@@ -61,7 +61,7 @@ class RecordingTest {
   }
 
   @Test
-  void aDurationThatIsOnceInThePastIsNoDeadline() throws DebugException {
+  void aDurationEverSetToThePastIsNotTreatedAsATimeout() throws DebugException {
     DebuggedRun run =
         DebuggedRun.of(
             "counter",
@@ -102,7 +102,7 @@ class RecordingTest {
   }
 
   @Test
-  void aWaitingTaskHasItsLineUntilItContinues() throws DebugException {
+  void aWaitingTaskIsListedWithItsLineUntilItResumes() throws DebugException {
     Recording client = COUNTER.debugger().record(1);
 
     List<Wait> waits = client.waits(COUNTER.events(TraceEvent.Send.class, 1).get(0));
@@ -113,7 +113,7 @@ class RecordingTest {
   }
 
   @Test
-  void aChangeThroughAViewOrAnArrayHasItsLine() throws DebugException {
+  void aChangeThroughAViewOrAnArrayIsAttributedToItsLine() throws DebugException {
     DebuggedRun run =
         DebuggedRun.of(
             "counter",
@@ -135,7 +135,7 @@ class RecordingTest {
 
   @Test
   @Tag("ci")
-  void aLocalVariableChangesAtTheLineThatChangesIt() throws DebugException {
+  void aLocalVariablesChangeIsShownAtTheLineThatMadeIt() throws DebugException {
     String code =
         """
         int pause = 10;
