@@ -18,73 +18,78 @@ import paxoslab.visualizer.branch.NoWhatIfException;
  * the UI thread.
  */
 public final class BackgroundRunner {
-  private final Consumer<String> progress;
-  private final Consumer<String> say;
+  private final Consumer<String> showProgress;
+  private final Consumer<String> showError;
   private final Executor background;
-  private final Queue<Runnable> waiting = new ArrayDeque<>();
+  private final Queue<Runnable> queuedActions = new ArrayDeque<>();
 
   /** Completes once the current job's result or failure has been shown. */
   public CompletableFuture<Void> work = CompletableFuture.completedFuture(null);
 
-  public BackgroundRunner(String thread, Consumer<String> progress, Consumer<String> say) {
-    this.progress = progress;
-    this.say = say;
-    this.background = new Background(thread);
+  public BackgroundRunner(
+      String threadName, Consumer<String> showProgress, Consumer<String> showError) {
+    this.showProgress = showProgress;
+    this.showError = showError;
+    this.background = new Background(threadName);
   }
 
   /** Runs an action as soon as no job is running, so that no key press is lost. */
   public void whenIdle(Runnable action) {
-    waiting.add(action);
-    if (waiting.size() == 1) {
+    queuedActions.add(action);
+    if (queuedActions.size() == 1) {
       runQueued();
     }
   }
 
   private void runQueued() {
-    while (work.isDone() && !waiting.isEmpty()) {
-      waiting.remove().run();
+    while (work.isDone() && !queuedActions.isEmpty()) {
+      queuedActions.remove().run();
     }
-    if (!waiting.isEmpty()) {
+    if (!queuedActions.isEmpty()) {
       work.thenRunAsync(this::runQueued, Platform::runLater);
     }
   }
 
   /** Discards the current job's result and all queued actions. */
   public void forget() {
-    waiting.clear();
+    queuedActions.clear();
     work.cancel(false);
     work = CompletableFuture.completedFuture(null);
   }
 
-  /**
-   * Runs a job after the current one.
-   *
-   * @param saying the progress text; nothing is shown if it is empty
-   * @param then receives the job's result
-   */
-  public <T> void submit(String saying, Callable<T> job, Consumer<T> then) {
+  /** Like {@link #submit(Callable, Consumer)}, but shows a progress text when the job starts. */
+  public <T> void submit(String progressText, Callable<T> job, Consumer<T> onResult) {
     if (!work.isDone()) {
-      whenIdle(() -> submit(saying, job, then));
+      whenIdle(() -> submit(progressText, job, onResult));
       return;
     }
-    if (!saying.isEmpty()) {
-      progress.accept(saying);
+    showProgress.accept(progressText);
+    submit(job, onResult);
+  }
+
+  /**
+   * Runs a job after the current one, and passes its result to {@code onResult} on the UI thread.
+   */
+  public <T> void submit(Callable<T> job, Consumer<T> onResult) {
+    if (!work.isDone()) {
+      whenIdle(() -> submit(job, onResult));
+      return;
     }
     FutureTask<T> task = new FutureTask<>(job);
     work =
         CompletableFuture.runAsync(task, background)
-            .thenRunAsync(() -> handOver(task, then), Platform::runLater);
+            .thenRunAsync(() -> deliverResult(task, onResult), Platform::runLater);
   }
 
-  private <T> void handOver(Future<T> finished, Consumer<T> then) {
+  private <T> void deliverResult(Future<T> finished, Consumer<T> onResult) {
     try {
-      then.accept(finished.get());
+      onResult.accept(finished.get());
     } catch (ExecutionException | InterruptedException | RuntimeException | Error e) {
-      say.accept(reason(e));
+      showError.accept(describeFailure(e));
     }
   }
 
-  private static String reason(Throwable failure) {
+  private static String describeFailure(Throwable failure) {
     Throwable cause = failure instanceof ExecutionException ? failure.getCause() : failure;
     return cause instanceof NoWhatIfException || cause instanceof SolutionException
         ? String.valueOf(cause.getMessage())

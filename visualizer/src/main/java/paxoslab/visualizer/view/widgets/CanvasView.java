@@ -22,13 +22,13 @@ public class CanvasView extends StackPane {
     canvas.setManaged(false);
     canvas.widthProperty().bind(widthProperty());
     canvas.heightProperty().bind(heightProperty());
-    layoutBoundsProperty().addListener((o, was, is) -> repaint());
+    layoutBoundsProperty().addListener((property, oldValue, newValue) -> repaint());
     getChildren().add(canvas);
     getStyleClass().add("picture");
     setAccessibleRole(AccessibleRole.IMAGE_VIEW);
     setAccessibleText(accessibleName);
-    // The theme may have changed meanwhile.
-    sceneProperty().addListener((o, was, is) -> repaint());
+    // The theme may have changed while this view was not in a scene.
+    sceneProperty().addListener((property, oldValue, newValue) -> repaint());
   }
 
   public void paint(Function<DrawingOptions, Drawing> newPainter) {

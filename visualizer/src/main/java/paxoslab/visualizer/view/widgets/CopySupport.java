@@ -31,31 +31,35 @@ public final class CopySupport {
     root.addEventFilter(MouseEvent.MOUSE_PRESSED, e -> menu.hide());
     root.setOnContextMenuRequested(
         e -> {
-          Node at = (Node) e.getTarget();
-          menu.getItems().setAll(items(at, root));
+          Node clicked = (Node) e.getTarget();
+          menu.getItems().setAll(menuItems(clicked, root));
           menu.show(root, e.getScreenX(), e.getScreenY());
         });
   }
 
-  private static List<MenuItem> items(Node at, Parent root) {
+  private static List<MenuItem> menuItems(Node clicked, Parent root) {
     List<MenuItem> items = new ArrayList<>();
-    ListView<?> list = around(at, ListView.class).orElse(null);
+    ListView<?> list = enclosing(clicked, ListView.class).orElse(null);
     if (list != null) {
-      items.add(item("Copy", list, list.getSelectionModel().getSelectedIndices().stream()));
-      items.add(item("Copy all rows", list, IntStream.range(0, list.getItems().size()).boxed()));
+      items.add(copyRowsItem("Copy", list, list.getSelectionModel().getSelectedIndices().stream()));
+      items.add(
+          copyRowsItem("Copy all rows", list, IntStream.range(0, list.getItems().size()).boxed()));
     } else {
       Optional<Node> text =
-          around(at, TextFlow.class).<Node>map(flow -> flow).or(() -> around(at, Label.class));
-      text.ifPresent(one -> items.add(Styles.item("Copy", () -> copy(texts(one)))));
-      items.add(Styles.item("Copy all text", () -> copy(texts(root))));
+          enclosing(clicked, TextFlow.class)
+              .<Node>map(flow -> flow)
+              .or(() -> enclosing(clicked, Label.class));
+      text.ifPresent(node -> items.add(Styles.item("Copy", () -> copy(visibleTexts(node)))));
+      items.add(Styles.item("Copy all text", () -> copy(visibleTexts(root))));
     }
     return items;
   }
 
-  private static MenuItem item(String name, ListView<?> list, Stream<Integer> rows) {
-    List<Integer> wanted = rows.toList();
-    MenuItem item = Styles.item(name, () -> copy(wanted.stream().map(row -> row(list, row))));
-    item.setDisable(wanted.isEmpty());
+  private static MenuItem copyRowsItem(String name, ListView<?> list, Stream<Integer> rows) {
+    List<Integer> rowIndexes = rows.toList();
+    MenuItem item =
+        Styles.item(name, () -> copy(rowIndexes.stream().map(row -> rowText(list, row))));
+    item.setDisable(rowIndexes.isEmpty());
     return item;
   }
 
@@ -63,17 +67,17 @@ public final class CopySupport {
   public static void copySelectionOr(Node screen) {
     if (screen.getScene().getFocusOwner() instanceof ListView<?> list
         && !list.getSelectionModel().isEmpty()) {
-      copy(list.getSelectionModel().getSelectedIndices().stream().map(row -> row(list, row)));
+      copy(list.getSelectionModel().getSelectedIndices().stream().map(row -> rowText(list, row)));
     } else {
-      copy(texts(screen));
+      copy(visibleTexts(screen));
     }
   }
 
-  private static String row(ListView<?> list, int row) {
+  private static String rowText(ListView<?> list, int row) {
     return String.valueOf(list.getItems().get(row));
   }
 
-  private static <T> Optional<T> around(Node node, Class<T> kind) {
+  private static <T> Optional<T> enclosing(Node node, Class<T> kind) {
     return Stream.iterate(node, Objects::nonNull, Node::getParent)
         .filter(kind::isInstance)
         .map(kind::cast)
@@ -81,7 +85,7 @@ public final class CopySupport {
   }
 
   /** The visible texts in a node, except in buttons and lists. */
-  private static Stream<String> texts(Node node) {
+  private static Stream<String> visibleTexts(Node node) {
     if (!node.isVisible() || node instanceof ButtonBase || node instanceof ListView) {
       return Stream.empty();
     } else if (node instanceof Label label) {
@@ -90,7 +94,8 @@ public final class CopySupport {
     } else if (node instanceof Text text) {
       return Stream.of(text.getText());
     } else if (node instanceof Parent parent) {
-      Stream<String> parts = parent.getChildrenUnmodifiable().stream().flatMap(CopySupport::texts);
+      Stream<String> parts =
+          parent.getChildrenUnmodifiable().stream().flatMap(CopySupport::visibleTexts);
       return node instanceof TextFlow
           ? Stream.of(parts.collect(Collectors.joining()))
           : parts.filter(part -> !part.isBlank());

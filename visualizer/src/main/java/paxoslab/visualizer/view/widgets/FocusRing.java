@@ -42,12 +42,12 @@ public final class FocusRing extends Region {
     setViewOrder(-1);
     sceneProperty()
         .addListener(
-            (o, was, is) -> {
-              if (was != null) {
-                was.removePostLayoutPulseListener(follow);
+            (property, oldScene, newScene) -> {
+              if (oldScene != null) {
+                oldScene.removePostLayoutPulseListener(follow);
               }
-              if (is != null) {
-                is.addPostLayoutPulseListener(follow);
+              if (newScene != null) {
+                newScene.addPostLayoutPulseListener(follow);
               }
             });
   }

@@ -8,7 +8,7 @@ import javafx.scene.input.KeyEvent;
 public final class KeyEvents {
   private KeyEvents() {}
 
-  /** A control that has its own use for some of the window's keys. */
+  /** A control that handles some keys itself, which would otherwise be shortcuts of the window. */
   public interface Taker {
     boolean takes(KeyEvent key);
   }

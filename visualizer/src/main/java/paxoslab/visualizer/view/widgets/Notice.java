@@ -12,19 +12,23 @@ import javafx.util.Duration;
  * disappears by itself.
  */
 public final class Notice extends HBox {
-  private static final Duration SHORT = Duration.seconds(6);
-  private static final Duration EACH_LETTER = Duration.millis(60);
+  private static final Duration MIN_DURATION = Duration.seconds(6);
+  private static final Duration DURATION_PER_CHAR = Duration.millis(60);
 
   public final Label label = new Label();
-  private final PauseTransition time = new PauseTransition();
-  private boolean requested;
+  private final PauseTransition hideTimer = new PauseTransition();
+  private boolean requestedByUser;
 
   public Notice() {
-    getChildren().addAll(label, Styles.button(Icon.CLOSE, "", "Close this notice", () -> say("")));
+    getChildren().addAll(label, Styles.button(Icon.CLOSE, "", "Close this notice", this::clear));
     getStyleClass().addAll("bar", "notice");
     setMaxSize(USE_PREF_SIZE, USE_PREF_SIZE);
     StackPane.setAlignment(this, Pos.BOTTOM_RIGHT);
-    time.setOnFinished(e -> say(""));
+    hideTimer.setOnFinished(e -> clear());
+    clear();
+  }
+
+  public void clear() {
     say("");
   }
 
@@ -32,8 +36,8 @@ public final class Notice extends HBox {
   public void say(String text) {
     progress(text);
     if (!text.isEmpty()) {
-      time.setDuration(SHORT.add(EACH_LETTER.multiply(text.length())));
-      time.playFromStart();
+      hideTimer.setDuration(MIN_DURATION.add(DURATION_PER_CHAR.multiply(text.length())));
+      hideTimer.playFromStart();
     }
   }
 
@@ -41,17 +45,17 @@ public final class Notice extends HBox {
   public void progress(String text) {
     label.setText(text);
     setVisible(!text.isEmpty());
-    time.stop();
-    requested = false;
+    hideTimer.stop();
+    requestedByUser = false;
   }
 
   /** Shows a text that the user asked for, and therefore expects Esc to close. */
   public void explain(String text) {
     say(text);
-    requested = true;
+    requestedByUser = true;
   }
 
   public boolean explains() {
-    return requested;
+    return requestedByUser;
   }
 }

@@ -22,28 +22,40 @@ import javafx.scene.layout.VBox;
 import javafx.scene.text.Font;
 import javafx.scene.text.Text;
 import javafx.scene.text.TextFlow;
-import org.jspecify.annotations.Nullable;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.canvas.Typeface;
 
-/** The style sheet, its colours from the diagram theme, and factories for small controls. */
+/**
+ * Static helpers for building the visualizer's JavaFX controls: the style sheet and its colours,
+ * factories for labels, buttons and menu items, and shorthands for layout. A parameter named {@code
+ * styles} lists style classes of {@code lab.css}.
+ */
 public final class Styles {
+  /** The URL of the style sheet. */
   public static final String SHEET =
       Objects.requireNonNull(Styles.class.getResource("/paxoslab/visualizer/view/lab.css"))
           .toExternalForm();
 
-  private static final double ANY_SIZE = 14;
-  private static final Pattern STAYS = Pattern.compile("[ps]?\\d|\"\\w{1,6}\"|m?s\\b");
+  private static final double ARBITRARY_FONT_SIZE = 14;
 
-  /** Words that stay together must fit a narrow card, or the line would break inside one. */
-  private static final int LONGEST_PIECE = 12;
+  /**
+   * Matches a word that shouldn't start a line: a number, a node such as p2, a short quoted value,
+   * or a unit of time.
+   */
+  private static final Pattern NO_BREAK_BEFORE = Pattern.compile("[ps]?\\d|\"\\w{1,6}\"|m?s\\b");
+
+  /**
+   * The maximum length of words joined by non-breaking spaces. A longer group wouldn't fit a narrow
+   * box, and would break inside a word.
+   */
+  private static final int MAX_JOINED_CHARS = 12;
 
   // Registers the bundled fonts, so that drawings and style sheets can find them by name.
   static {
     for (Typeface face : Typeface.values()) {
       try (InputStream in = face.open()) {
-        Font.loadFont(in, ANY_SIZE);
+        Font.loadFont(in, ARBITRARY_FONT_SIZE);
       } catch (IOException e) {
         throw new IllegalStateException("the lab's face " + face.family() + " can't be read", e);
       }
@@ -56,26 +68,26 @@ public final class Styles {
     return Font.font(Typeface.of(font).family(), font.size());
   }
 
-  /** The colours by the names that the style sheet uses. */
+  /** Returns inline CSS that defines the style sheet's named colours for a theme. */
   public static String of(Theme theme) {
-    return colour("-ground", theme.ground())
-        + colour("-side", theme.panel())
-        + colour("-line", theme.border())
-        + colour("-now", theme.now())
-        + colour("-ink", theme.text())
-        + colour("-second", theme.second())
-        + colour("-third", theme.muted())
-        + colour("-broken", theme.violation())
-        + colour("-kept", theme.decided())
-        + colour("-promised", theme.prepare())
-        + colour("-accepted", theme.accept())
-        + colour("-warns", theme.words(theme.accept()))
-        + colour("-values", theme.words(theme.prepare()))
-        + colour("-failing", theme.faint(theme.violation(), 0.2))
-        + colour("-good", theme.words(theme.decided()));
+    return cssColour("-ground", theme.ground())
+        + cssColour("-side", theme.panel())
+        + cssColour("-line", theme.border())
+        + cssColour("-now", theme.now())
+        + cssColour("-ink", theme.text())
+        + cssColour("-second", theme.second())
+        + cssColour("-third", theme.muted())
+        + cssColour("-broken", theme.violation())
+        + cssColour("-kept", theme.decided())
+        + cssColour("-promised", theme.prepare())
+        + cssColour("-accepted", theme.accept())
+        + cssColour("-warns", theme.words(theme.accept()))
+        + cssColour("-values", theme.words(theme.prepare()))
+        + cssColour("-failing", theme.faint(theme.violation(), 0.2))
+        + cssColour("-good", theme.words(theme.decided()));
   }
 
-  private static String colour(String name, int argb) {
+  private static String cssColour(String name, int argb) {
     return "%s: #%06x; ".formatted(name, argb & 0xffffff);
   }
 
@@ -87,7 +99,7 @@ public final class Styles {
 
   /** Adds or removes a style class. */
   public static void toggle(Node node, String style, boolean on) {
-    // Any change of the classes makes the toolkit style the node and all its children again.
+    // Avoid needless changes, because each makes JavaFX restyle the node and all its children.
     if (!on) {
       node.getStyleClass().remove(style);
     } else if (!node.getStyleClass().contains(style)) {
@@ -115,22 +127,33 @@ public final class Styles {
   }
 
   /**
-   * A button with a tooltip and an accessible name.
+   * Creates a button with an icon.
    *
    * @param text empty for the icon alone
-   * @param name its description and shortcut key
+   * @param description the tooltip and accessible name, including the shortcut key
    */
   public static Button button(
-      @Nullable Icon icon, String text, String name, Runnable action, String... styles) {
-    Button button = styled(new Button(text, icon == null ? null : icon.node()), styles);
-    button.setAccessibleText(name);
-    tooltip(button, name);
+      Icon icon, String text, String description, Runnable action, String... styles) {
+    Button button = textButton(text, description, action, styles);
+    button.setGraphic(icon.node());
+    return button;
+  }
+
+  /** Like {@link #button}, but without an icon. */
+  public static Button textButton(
+      String text, String description, Runnable action, String... styles) {
+    Button button = styled(new Button(text), styles);
+    button.setAccessibleText(description);
+    tooltip(button, description);
     button.setOnAction(e -> action.run());
     button.setMinWidth(Button.USE_PREF_SIZE);
     return button;
   }
 
-  /** Gives a control a tooltip once the mouse enters it: each is a window, and slow to build. */
+  /**
+   * Gives a control a tooltip. It is created only when the mouse first enters, because tooltips are
+   * slow to build.
+   */
   public static void tooltip(Control control, String text) {
     control.setOnMouseEntered(
         e -> {
@@ -140,11 +163,14 @@ public final class Styles {
         });
   }
 
-  /** Makes a box act as a button. A real button's text wouldn't know how wide it may be. */
+  /**
+   * Makes a node act as a button. This is for boxes with wrapping text, which wouldn't adapt to the
+   * available width inside a real button.
+   */
   public static <T extends Node> T clickable(
-      T box, String name, Runnable action, String... styles) {
+      T box, String description, Runnable action, String... styles) {
     box.setAccessibleRole(AccessibleRole.BUTTON);
-    box.setAccessibleText(name);
+    box.setAccessibleText(description);
     box.setFocusTraversable(true);
     box.setOnMouseClicked(
         e -> {
@@ -172,31 +198,33 @@ public final class Styles {
     return text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
   }
 
-  /** A numbered evidence disc, as in the diagrams. */
-  public static StackPane disc(String sign) {
-    return styled(new StackPane(new Label(sign)), "disc");
+  /** A number in a circle, like those that mark the events of a violation in the diagram. */
+  public static StackPane disc(String number) {
+    return styled(new StackPane(new Label(number)), "disc");
   }
 
   /** A line of a numbered list. */
-  public static HBox step(String sign, String words) {
-    // A label would cut its last line off by rounding.
-    Text text = new Text(unbroken(words));
-    return styled(new HBox(disc(sign), new TextFlow(styled(text, "words"))), "step");
+  public static HBox step(String number, String caption) {
+    // Use a Text, because rounding errors can make a Label cut off its last line.
+    Text text = new Text(unbroken(caption));
+    return styled(new HBox(disc(number), new TextFlow(styled(text, "words"))), "step");
   }
 
   /** Joins each number, value or unit to the preceding word with a non-breaking space. */
-  public static String unbroken(String words) {
-    StringBuilder glued = new StringBuilder();
-    int piece = 0;
-    for (String word : words.split(" ", -1)) {
-      boolean stays = piece + word.length() < LONGEST_PIECE && STAYS.matcher(word).lookingAt();
-      glued.append(stays ? '\u00a0' : ' ').append(word);
-      piece = word.length() + (stays ? piece + 1 : 0);
+  public static String unbroken(String text) {
+    StringBuilder result = new StringBuilder();
+    int joinedLength = 0;
+    for (String word : text.split(" ", -1)) {
+      boolean joinsPrevious =
+          joinedLength + word.length() < MAX_JOINED_CHARS
+              && NO_BREAK_BEFORE.matcher(word).lookingAt();
+      result.append(joinsPrevious ? '\u00a0' : ' ').append(word);
+      joinedLength = word.length() + (joinsPrevious ? joinedLength + 1 : 0);
     }
-    return glued.substring(1);
+    return result.substring(1); // Drop the space before the first word.
   }
 
-  /** Pushes what follows in a row to its end. */
+  /** An empty, growing region, which pushes the nodes after it to the end of their row. */
   public static Region space() {
     return growing(new Region());
   }

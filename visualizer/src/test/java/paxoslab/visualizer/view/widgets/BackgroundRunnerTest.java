@@ -9,21 +9,21 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import paxoslab.visualizer.view.Toolkit;
 
-/** Work on another thread, and what the window is told of it. */
+/** Tests which results of background jobs reach the UI thread. */
 class BackgroundRunnerTest {
   private final BlockingQueue<String> told = new LinkedBlockingQueue<>();
   private final BackgroundRunner playing = new BackgroundRunner("test", told::add, told::add);
 
   @Test
-  void whatIsForgottenIsNotShownEvenIfItIsDone() throws Exception {
+  void discardedJobDeliversNoResultEvenIfItHasFinished() throws Exception {
     Toolkit.onScreen(
         () -> {
           CompletableFuture<Thread> player = new CompletableFuture<>();
-          playing.submit("", () -> player.complete(Thread.currentThread()), any -> told.add("old"));
+          playing.submit(() -> player.complete(Thread.currentThread()), any -> told.add("old"));
           // Its result now waits for the window's thread.
           player.get().join();
           playing.forget();
-          playing.submit("", () -> "new", told::add);
+          playing.submit(() -> "new", told::add);
         });
     assertThat(told.poll(60, TimeUnit.SECONDS)).isEqualTo("new");
   }

@@ -12,7 +12,7 @@ import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.view.Toolkit;
 
-/** A drawing in the window. */
+/** Tests when a canvas is repainted. */
 class CanvasViewTest {
   /** As on a slide, whose choices move down when a question appears above them. */
   @Test
@@ -48,7 +48,7 @@ class CanvasViewTest {
   }
 
   @Test
-  void isDrawnOnceHoweverOftenThatIsAskedFor() throws Exception {
+  void repeatedRepaintRequestsDrawOnce() throws Exception {
     Toolkit.onScreen(
         () -> {
           List<DrawingOptions> drawn = new ArrayList<>();
