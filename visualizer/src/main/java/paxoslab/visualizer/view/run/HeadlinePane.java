@@ -16,29 +16,33 @@ import paxoslab.visualizer.view.widgets.Styles;
 
 /** The text above every diagram: one sentence, an optional detail line, and boxes. */
 public final class HeadlinePane extends VBox {
-  /** The smallest font size for a class, on a 1920 by 1080 screen. Other sizes are multiples. */
-  private static final double LETTERS = 28;
+  /**
+   * The smallest font size of a slide, on a 1920 by 1080 screen. The style sheet derives the other
+   * sizes from it.
+   */
+  private static final double BASE_SLIDE_FONT_SIZE = 28;
 
-  /** A longer sentence gets a smaller font in class. */
-  private static final int LONG = 150;
+  /** On a slide, a longer sentence gets a smaller font. */
+  private static final int LONG_SENTENCE_CHARS = 150;
 
-  /** At a desk, a longer sentence would take a second line. */
-  private static final int WIDE = 85;
+  /** Outside a presentation, a longer sentence would take a second line in the usual font. */
+  private static final int WIDE_SENTENCE_CHARS = 85;
 
-  private final Text words = Styles.styled(new Text(), "words", "sentence");
-  private final Text condition = Styles.styled(new Text(), "words", "condition");
-  private final TextFlow sentence = new TextFlow(condition, words);
-  private final Node sign = Icon.WRONG.node();
+  private final Text firstSpan = Styles.styled(new Text(), "words", "sentence");
+  private final Text uncolouredPrefix = Styles.styled(new Text(), "words", "condition");
+  private final TextFlow sentence = new TextFlow(uncolouredPrefix, firstSpan);
+  private final Node warningIcon = Icon.WRONG.node();
   private final Label detail = Styles.text("", "rule", "second");
   public final Boxes boxes = new Boxes();
   private final VBox sentenceRow;
 
   /** The steps and the screen's size for which the sentence's height is reserved. */
-  private List<Object> reserved = List.of();
+  private List<Object> reservedHeightInputs = List.of();
 
   public HeadlinePane() {
     sentence.setMinHeight(USE_PREF_SIZE);
-    sentenceRow = new VBox(Styles.styled(new HBox(sign, Styles.growing(sentence)), "broken"));
+    sentenceRow =
+        new VBox(Styles.styled(new HBox(warningIcon, Styles.growing(sentence)), "broken"));
     // Keep the boxes next to the diagram, so that a shorter headline doesn't move them.
     getChildren().addAll(sentenceRow, detail, Styles.growing(boxes));
     setMinHeight(USE_PREF_SIZE);
@@ -47,84 +51,85 @@ public final class HeadlinePane extends VBox {
   }
 
   /**
-   * Scales the font for a class by the screen's fraction of 1920 by 1080; 0 selects the desk style.
+   * Styles the headline for a slide, given the screen's size as a fraction of 1920 by 1080. Zero
+   * selects the normal style, for use outside a presentation.
    */
-  public void forClass(double share) {
-    Styles.toggle(this, "slide", share > 0);
-    Styles.toggle(this, "proof", share == 0);
+  public void forClass(double screenScale) {
+    Styles.toggle(this, "slide", screenScale > 0);
+    Styles.toggle(this, "proof", screenScale == 0);
     setStyle(
-        share > 0 ? String.format(Locale.ROOT, "-fx-font-size: %.1fpx;", LETTERS * share) : "");
-    sign.setScaleX(Math.max(1, 2.2 * share));
-    sign.setScaleY(sign.getScaleX());
+        screenScale > 0
+            ? String.format(
+                Locale.ROOT, "-fx-font-size: %.1fpx;", BASE_SLIDE_FONT_SIZE * screenScale)
+            : "");
+    warningIcon.setScaleX(Math.max(1, 2.2 * screenScale));
+    warningIcon.setScaleY(warningIcon.getScaleX());
   }
 
-  /**
-   * Puts the detail line first, because it leads up to the question. A turning point is
-   * highlighted.
-   */
-  public void leadWithDetail(boolean turns, boolean chooses) {
+  /** Moves the detail line above the sentence, until the next text is shown. */
+  public void leadWithDetail() {
     detail.toBack();
-    Styles.toggle(this, chooses ? "good" : "turn", turns);
   }
 
   /**
-   * Colours only the part of the sentence after the prefix {@code first}, green for a good outcome.
+   * Moves the sentence to the top, and colours only its part after {@code prefix}. That part is
+   * green if {@code good} is true.
    */
-  public void stress(String first, boolean good) {
-    condition.setText(words.getText().substring(0, first.length()));
-    words.setText(words.getText().substring(first.length()));
+  public void stress(String prefix, boolean good) {
+    uncolouredPrefix.setText(firstSpan.getText().substring(0, prefix.length()));
+    firstSpan.setText(firstSpan.getText().substring(prefix.length()));
     Styles.toggle(sentence, "well", good);
     sentenceRow.toBack();
   }
 
   /** Shows a slide's sentence, in red for a violation, and a detail line. */
-  public void say(Slide slide, String more) {
+  public void say(Slide slide, String detailText) {
     showSpans(slide.spans());
-    int letters = slide.sentence().length();
-    String length = "short";
-    if (letters > LONG) {
-      length = "long";
-    } else if (letters > WIDE) {
-      length = "wide";
+    int chars = slide.sentence().length();
+    String lengthStyle = "short";
+    if (chars > LONG_SENTENCE_CHARS) {
+      lengthStyle = "long";
+    } else if (chars > WIDE_SENTENCE_CHARS) {
+      lengthStyle = "wide";
     }
     sentence
         .getStyleClass()
-        .setAll("headline", slide.violation() == null ? "calm" : "wrong", length);
-    Styles.shown(sign, slide.violation() != null);
-    condition.setText("");
+        .setAll("headline", slide.violation() == null ? "calm" : "wrong", lengthStyle);
+    Styles.shown(warningIcon, slide.violation() != null);
+    uncolouredPrefix.setText("");
     getStyleClass().removeAll("hides", "good", "turn");
     sentenceRow.toBack();
-    detail.setText(more);
-    Styles.shown(detail, !more.isEmpty());
+    detail.setText(detailText);
+    Styles.shown(detail, !detailText.isEmpty());
   }
 
   /**
-   * Gives all sentences of a replay the same height, so that nothing below moves. Call {@link #say}
-   * next.
+   * Reserves the height of the tallest sentence of the steps, so that nothing below moves between
+   * them. Lectures reserve nothing here. Measuring overwrites the text, so call {@link #say} next.
    */
   public void reserveSentence(Steps steps, Region screen) {
     List<Object> inputs = List.of(steps, screen.getWidth(), screen.getHeight());
-    if (inputs.equals(reserved) || getScene() == null || screen.getWidth() == 0) {
+    if (inputs.equals(reservedHeightInputs) || getScene() == null || screen.getWidth() == 0) {
       return;
     }
-    reserved = inputs;
-    double most = 0;
+    reservedHeightInputs = inputs;
+    double maxHeight = 0;
     for (Slide slide : steps.isLecture() ? List.<Slide>of() : steps.tallestTexts()) {
       say(slide, "");
       applyCss();
-      most =
+      maxHeight =
           Math.max(
-              most,
+              maxHeight,
               sentenceRow.prefHeight(screen.getWidth() - snappedLeftInset() - snappedRightInset()));
     }
-    sentenceRow.setMinHeight(steps.isLecture() ? USE_COMPUTED_SIZE : most);
+    sentenceRow.setMinHeight(steps.isLecture() ? USE_COMPUTED_SIZE : maxHeight);
   }
 
   private void showSpans(List<Slide.Span> spans) {
-    sentence.getChildren().setAll(condition, words);
-    words.setText("");
+    sentence.getChildren().setAll(uncolouredPrefix, firstSpan);
+    firstSpan.setText("");
     for (int i = 0; i < spans.size(); i++) {
-      Text part = words;
+      Text part = firstSpan;
       if (i > 0) {
         part = Styles.styled(new Text(), "words", "sentence");
         sentence.getChildren().add(part);

@@ -37,98 +37,110 @@ import paxoslab.visualizer.view.widgets.CanvasPainter;
 import paxoslab.visualizer.view.widgets.CanvasView;
 import paxoslab.visualizer.view.widgets.Styles;
 
-/** The space-time diagram control. A tooltip describes the event under the mouse. */
+/**
+ * The control that shows a run's space-time diagram, which has a horizontal lane for each node and
+ * an arrow for each message.
+ *
+ * <p>{@link Diagram} computes the layout, and a {@link Content} says which part of the run to draw.
+ * This class holds the state of the user's interaction: the zoom, the dragged offset, the
+ * highlighted events, and the message under the mouse. It also finds the event at a point, for
+ * clicks and tooltips. Events are identified by their index in the timeline.
+ */
 public final class LanesView extends CanvasView {
-  private static final String NAME = "Space-time diagram";
-
-  /** The height that a diagram needs at the smallest font, without legend and times. */
-  private static final double HIGH = 510;
-
-  private static final double STRIP = 230;
-  private static final double HALF = 260;
-  private static final double LANE = 64;
-
-  /** The heights that steps need at the smallest font: for a lane, and around the lanes. */
-  private static final double STEP_LANE = 48;
-
-  private static final double STEP_MARGINS = 100;
-
-  /** The maximum scale of a whole run, which is lower so that more events fit. */
-  private static final double DESK = 1.35;
-
-  /** The width that a desk's diagram and its table need at the smallest font. */
-  private static final double ROOM = 940;
-
-  /** From this width on, a manual run shows more steps before its font grows. */
-  public static final double HAND = 1150;
-
-  private static final double TABLE = 160;
+  private static final String ACCESSIBLE_NAME = "Space-time diagram";
 
   /** Within this distance of an event, the mouse selects it rather than one of its messages. */
-  private static final double DOT = 12;
+  private static final double EVENT_HIT_RADIUS = 12;
 
-  /** The opacity of the highlight on a message. */
-  private static final int GLOW = 0x50000000;
+  /** The ARGB alpha of the glow on the message under the mouse. */
+  private static final int HOVER_ALPHA = 0x50000000;
 
-  private static final double BUTTON = 32;
+  /** A legend that gets more height than this is scaled up. */
+  private static final double BASE_LEGEND_HEIGHT = 32;
 
   /** The scrolled pixels that double the zoom. One notch of a mouse wheel scrolls about 40. */
   private static final double SCROLL_TO_DOUBLE = 80;
 
-  private final Tooltip hint = new Tooltip();
+  private final Tooltip tooltip = new Tooltip();
   private Content content = Content.Run.PROOF;
-  private @Nullable BitSet lit;
-  private @Nullable Snippet code;
+
+  /** The events that are not dimmed; null if nothing is dimmed. */
+  private @Nullable BitSet highlightedEvents;
+
+  /**
+   * The student's lines that replace the diagram at the end of a failed run; null at other steps.
+   */
+  private @Nullable Snippet codeSnippet;
+
   private double zoom = 1;
   private DoubleConsumer zoomListener = newZoom -> {};
   private RunScreen run = RunScreen.NONE;
-  private IntSupplier present = () -> 0;
 
-  /** How far the user has dragged the diagram; it holds only for the event {@link #pannedAt}. */
+  /** Supplies the last event that the diagram shows as having happened. */
+  private IntSupplier currentIndex = () -> 0;
+
+  /**
+   * How many pixels the user has dragged the diagram. It is reset when the current event is no
+   * longer {@link #pannedAtIndex}.
+   */
   private double pan;
 
-  private int pannedAt;
-  private double grabbed;
+  private int pannedAtIndex;
+  private double lastDragX;
 
-  /** The message under the mouse. */
-  private @Nullable ArrowHit hovered;
+  private @Nullable ArrowHit hoveredArrow;
 
+  /**
+   * Turns the layout into the shapes to draw. The debugger uses this to add a variable's values.
+   */
   private BiFunction<DiagramLayout, DrawingOptions, List<Mark>> overlay =
       (layout, frame) -> layout.drawing().marks();
 
-  /** Unfolds the messages between a store's servers, which are otherwise hidden. */
-  private final ToggleButton paxos = new ToggleButton();
+  /**
+   * Toggles the messages between servers, which the diagram of a replicated store hides by default.
+   */
+  private final ToggleButton serverMessagesButton = new ToggleButton();
 
-  /** Draws the run with those messages; null while they are hidden. */
-  private @Nullable Diagram opened;
+  /**
+   * The diagram that includes the messages between servers; null unless their button is selected.
+   */
+  private @Nullable Diagram diagramWithServerMessages;
 
   public LanesView() {
-    super(NAME + "; no trace is open");
+    super(ACCESSIBLE_NAME + "; no trace is open");
     setFocusTraversable(true);
-    paxos.setId("messages");
+    serverMessagesButton.setId("messages");
 
-    Styles.tooltip(paxos, "The messages between the servers (A)");
-    paxos.setOnAction(e -> unfold());
-    Styles.shown(paxos, false);
-    getChildren().add(paxos);
-    setAlignment(paxos, Pos.BOTTOM_RIGHT);
-    setMargin(paxos, new Insets(0, 16, 4, 0));
-    hint.setShowDelay(Duration.millis(250));
-    hint.setShowDuration(Duration.seconds(20));
-    hint.setWrapText(true);
-    hint.setMaxWidth(520);
-    setOnMouseMoved(mouse -> point(mouse.getX(), mouse.getY()));
+    Styles.tooltip(serverMessagesButton, "The messages between the servers (A)");
+    serverMessagesButton.setOnAction(
+        e -> {
+          updateServerMessages();
+          repaint();
+        });
+    Styles.shown(serverMessagesButton, false);
+    getChildren().add(serverMessagesButton);
+    setAlignment(serverMessagesButton, Pos.BOTTOM_RIGHT);
+    setMargin(serverMessagesButton, new Insets(0, 16, 4, 0));
+    tooltip.setShowDelay(Duration.millis(250));
+    tooltip.setShowDuration(Duration.seconds(20));
+    tooltip.setWrapText(true);
+    tooltip.setMaxWidth(520);
+    installMouseHandlers();
+  }
+
+  private void installMouseHandlers() {
+    setOnMouseMoved(mouse -> onMouseMoved(mouse.getX(), mouse.getY()));
     setOnMouseExited(
         e -> {
-          hint(null);
-          highlight(null);
+          setTooltipText(null);
+          setHoveredArrow(null);
         });
-    setOnMousePressed(mouse -> grabbed = mouse.getX());
+    setOnMousePressed(mouse -> lastDragX = mouse.getX());
     setOnMouseDragged(
         mouse -> {
           setCursor(Cursor.CLOSED_HAND);
-          panBy(grabbed - mouse.getX());
-          grabbed = mouse.getX();
+          panBy(lastDragX - mouse.getX());
+          lastDragX = mouse.getX();
         });
     setOnMouseReleased(e -> setCursor(null));
     setOnScroll(this::scroll);
@@ -144,116 +156,99 @@ public final class LanesView extends CanvasView {
     }
   }
 
+  /** Switches to another run, and resets the zoom and the dragged offset. */
   public void show(RunScreen newRun) {
-    // A longer or shorter version of the same run has the same header.
+    // Keep the button's state for a longer or shorter version of the same run.
     if (!run.timeline().trace().header().equals(newRun.timeline().trace().header())) {
-      paxos.setSelected(false);
+      serverMessagesButton.setSelected(false);
     }
     run = newRun;
-    present = newRun::index;
+    currentIndex = newRun::index;
     content = Content.Run.PROOF;
     zoom = 1;
     pan = 0;
-    Optional<String> hidden = Protocol.of(newRun.timeline()).hiddenMessages();
-    Styles.shown(paxos, hidden.isPresent());
-    paxos.setText(hidden.orElse(""));
-    opened = paxos.isSelected() ? unfolded() : null;
+    Optional<String> hiddenMessagesLabel = Protocol.of(newRun.timeline()).hiddenMessages();
+    Styles.shown(serverMessagesButton, hiddenMessagesLabel.isPresent());
+    serverMessagesButton.setText(hiddenMessagesLabel.orElse(""));
+    updateServerMessages();
   }
 
-  private DiagramLayout laidOut() {
-    return diagram().layOut(frame(), present.getAsInt(), content(), lit);
+  private DiagramLayout currentLayout() {
+    return diagram().layOut(frame(), currentIndex.getAsInt(), content(), highlightedEvents);
   }
 
   private Drawing draw(DrawingOptions frame) {
-    if (code != null) {
-      return CodeDrawing.of(code, frame, CanvasPainter.measure());
+    if (codeSnippet != null) {
+      return CodeDrawing.of(codeSnippet, frame, CanvasPainter.measure());
     }
-    DiagramLayout layout = laidOut();
-    Drawing lanes = layout.drawing();
+    DiagramLayout layout = currentLayout();
+    Drawing drawing = layout.drawing();
     List<Mark> marks = new ArrayList<>(overlay.apply(layout, frame));
-    if (hovered != null) {
-      int glow = (frame.theme().text() & 0xffffff) | GLOW;
-      marks.add(new Mark.Path(hovered.points(), 7 * frame.scale(), 0, glow));
+    if (hoveredArrow != null) {
+      int glow = (frame.theme().text() & 0xffffff) | HOVER_ALPHA;
+      marks.add(new Mark.Path(hoveredArrow.points(), 7 * frame.scale(), 0, glow));
     }
-    return new Drawing(lanes.width(), lanes.height(), lanes.ground(), marks);
+    return new Drawing(drawing.width(), drawing.height(), drawing.ground(), marks);
   }
 
-  /** Installs a function that turns the layout into the marks to draw. */
   public void overlay(BiFunction<DiagramLayout, DrawingOptions, List<Mark>> marks) {
     overlay = marks;
   }
 
   /** Shows or hides the messages between the servers, in a run that hides them at first. */
   public void toggleHiddenMessages() {
-    if (paxos.isVisible()) {
-      paxos.fire();
+    if (serverMessagesButton.isVisible()) {
+      serverMessagesButton.fire();
     }
   }
 
-  /** Shows or hides the messages between a store's servers, according to the toggle button. */
-  private void unfold() {
-    opened = paxos.isSelected() ? unfolded() : null;
-    repaint();
-  }
-
-  private Diagram unfolded() {
-    return new Diagram(run.timeline().unfolded(), CanvasPainter.measure());
+  private void updateServerMessages() {
+    diagramWithServerMessages =
+        serverMessagesButton.isSelected()
+            ? new Diagram(run.timeline().unfolded(), CanvasPainter.measure())
+            : null;
   }
 
   /** The current diagram, with or without the messages between a store's servers. */
   public Diagram diagram() {
-    return opened == null ? run.diagram() : opened;
+    return diagramWithServerMessages == null ? run.diagram() : diagramWithServerMessages;
   }
 
-  /** Draws a what-if or a manual run, up to an event. */
-  public void strip(RunScreen strip, int last, Content newContent) {
-    run = strip;
-    present = () -> last;
+  /**
+   * Draws a run up to the given event, regardless of its playhead. The what-if screen uses this
+   * instead of steps.
+   */
+  public void strip(RunScreen newRun, int lastIndex, Content newContent) {
+    run = newRun;
+    currentIndex = () -> lastIndex;
     content = newContent;
     paint(this::draw);
-    setAccessibleText(NAME + ". " + strip.captions().at(last));
+    setAccessibleText(ACCESSIBLE_NAME + ". " + newRun.captions().at(lastIndex));
   }
 
   /** The diagram's legend, scaled to fit a row of buttons. */
   public Drawing legend(DrawingOptions frame) {
-    return run.diagram().drawLegend(frame.scaled(Math.max(1, frame.height() / BUTTON)), content);
+    return run.diagram()
+        .drawLegend(frame.scaled(Math.max(1, frame.height() / BASE_LEGEND_HEIGHT)), content);
   }
 
-  /** The drawing options. Text is larger if there is room. */
+  /** Returns the current size, theme, scale, zoom and dragged offset. */
   @Override
   public DrawingOptions frame() {
-    boolean whole = content.equals(Content.Run.WHOLE);
-    double most = whole ? DESK : DrawingOptions.PRESENT;
-    boolean two = content instanceof Content.WhatIf whatIf && whatIf.layout().isOneOfTwoClusters();
-    double lanes = two ? HALF : Math.max(STRIP, LANE * run.timeline().peerLanes().size());
-    double needs = HIGH;
-    if (isWhatIf()) {
-      needs = lanes;
-    } else if (!whole) {
-      // Idle clients are hidden, which usually leaves two and the object that they use.
-      int rows = run.timeline().peerLanes().size() + (run.timeline().hasClients() ? 3 : 0);
-      needs = STEP_MARGINS + STEP_LANE * rows;
-    }
-    double room = ROOM;
-    if (two) {
-      room = ROOM - TABLE;
-    } else if (content instanceof Content.WhatIf whatIf && whatIf.layout().isManual()) {
-      room = HAND;
-    }
-    double scale = Math.max(1, Math.min(most, Math.min(getHeight() / needs, getWidth() / room)));
+    double scale = DiagramScale.toFit(content, run.timeline(), getWidth(), getHeight());
     return new DrawingOptions(
         getWidth(),
         getHeight(),
         super.frame().theme(),
         scale,
         zoom,
-        pannedAt == present.getAsInt() ? pan : 0);
+        pannedAtIndex == currentIndex.getAsInt() ? pan : 0);
   }
 
-  /** Doubles the step width, or halves it if negative. Zero resets it to a legible width. */
-  public void zoom(int by) {
+  /** Doubles the horizontal zoom for 1, and halves it for -1. Zero resets it. */
+  public void zoom(int doublings) {
     pan = 0;
-    zoomBy(by == 0 ? 1 / zoom : Math.pow(2, by));
+    zoomBy(doublings == 0 ? 1 / zoom : Math.pow(2, doublings));
   }
 
   private void zoomBy(double factor) {
@@ -273,120 +268,129 @@ public final class LanesView extends CanvasView {
     repaint();
   }
 
-  /** What is drawn. A page of steps can't be zoomed or unfolded, but the run can. */
+  /** Returns the part of the run that is drawn. */
   public Content content() {
-    boolean paged = !(content instanceof Content.Run) && !isWhatIf();
-    return paged && (zoom != 1 || opened != null) ? Content.Run.WHOLE : content;
+    // The excerpt that a step shows has a fixed layout, so zooming or adding the servers' messages
+    // switches to the whole run.
+    boolean hasFixedLayout = !(content instanceof Content.Run) && !isWhatIf();
+    boolean isAdjusted = zoom != 1 || diagramWithServerMessages != null;
+    return hasFixedLayout && isAdjusted ? Content.Run.WHOLE : content;
   }
 
   private boolean isWhatIf() {
     return content instanceof Content.WhatIf;
   }
 
-  /** The events that are not dimmed; null if none is. */
   public @Nullable BitSet lit() {
-    return lit;
+    return highlightedEvents;
   }
 
   public void light(@Nullable BitSet events) {
-    lit = events;
+    highlightedEvents = events;
     repaint();
   }
 
   /**
-   * Shows the current step.
+   * Shows the cursor's current step, which is the group of events that one key press reveals.
    *
-   * @param all true to draw the whole run around it
+   * @param wholeRun true to draw the whole run, instead of the excerpt that belongs to the step
    */
-  public void show(StepCursor cursor, boolean all) {
+  public void show(StepCursor cursor, boolean wholeRun) {
     Step step = cursor.current();
-    boolean inProof =
+    // If the user clicks an event in the diagram that proves a violation, keep that diagram.
+    boolean staysInProof =
         content.equals(Content.Run.PROOF) && !cursor.isOnStep() && isInProof(step.index());
-    present = step::shown;
-    code = step.code();
+    currentIndex = step::shown;
+    codeSnippet = step.code();
 
-    if (all) {
+    if (wholeRun) {
       content = Content.Run.WHOLE;
-    } else if (!inProof) {
+    } else if (!staysInProof) {
       content = step.diagram();
     }
     paint(this::draw);
   }
 
-  /** A click on an event of the proof must not replace its diagram. */
+  /** True if a violation is detected at the event, or the event is one of those that prove it. */
   private boolean isInProof(int index) {
     Timeline timeline = run.timeline();
     return Evidence.about(timeline, index)
         .filter(
-            found ->
-                timeline.indexOf(found.at()) == index
-                    || Selection.of(timeline).proof(found).get(index))
+            violation ->
+                timeline.indexOf(violation.at()) == index
+                    || Selection.of(timeline).proof(violation).get(index))
         .isPresent();
   }
 
   /** The event at a point; for a message, its arrival or loss. */
   public OptionalInt eventAt(double x, double y) {
-    if (code != null) {
+    if (codeSnippet != null) {
       return OptionalInt.empty();
     }
     return arrowAt(x, y)
         .map(arrow -> OptionalInt.of(arrow.index()))
-        .orElseGet(() -> laidOut().eventAt(x, y));
+        .orElseGet(() -> currentLayout().eventAt(x, y));
   }
 
-  /** The message at a point, unless an event is so near that the user means that. */
+  /**
+   * Returns the message at a point. A nearby event takes precedence, and makes the result empty.
+   */
   private Optional<ArrowHit> arrowAt(double x, double y) {
-    DiagramLayout layout = laidOut();
-    boolean onEvent =
-        layout.eventAt(x, y).stream()
-            .anyMatch(
-                event ->
-                    Math.hypot(
-                            layout.x(event) - x, layout.y(run.timeline().lane(event)).orElse(y) - y)
-                        <= DOT * frame().scale());
-    return onEvent ? Optional.empty() : layout.arrowAt(x, y);
+    DiagramLayout layout = currentLayout();
+    OptionalInt event = layout.eventAt(x, y);
+    if (event.isPresent()) {
+      double eventX = layout.x(event.getAsInt());
+      double eventY = layout.y(run.timeline().lane(event.getAsInt())).orElse(y);
+      if (Math.hypot(eventX - x, eventY - y) <= EVENT_HIT_RADIUS * frame().scale()) {
+        return Optional.empty();
+      }
+    }
+    return layout.arrowAt(x, y);
   }
 
-  private void point(double x, double y) {
-    String words = words(x, y);
-    hint(words);
-    setCursor(words == null || isWhatIf() ? null : Cursor.HAND);
-    highlight(arrowAt(x, y).orElse(null));
+  private void onMouseMoved(double x, double y) {
+    String text = words(x, y);
+    setTooltipText(text);
+    setCursor(text == null || isWhatIf() ? null : Cursor.HAND);
+    setHoveredArrow(arrowAt(x, y).orElse(null));
   }
 
-  private void highlight(@Nullable ArrowHit arrow) {
-    if (!Objects.equals(arrow, hovered)) {
-      hovered = arrow;
-      super.repaint();
+  private void setHoveredArrow(@Nullable ArrowHit arrow) {
+    if (!Objects.equals(arrow, hoveredArrow)) {
+      hoveredArrow = arrow;
+      super.repaint(); // The override would clear the hovered arrow again.
     }
   }
 
   /** Moves the view towards later events, as far as the run reaches. */
   private void panBy(double pixels) {
-    pan = laidOut().pan() + pixels;
-    pannedAt = present.getAsInt();
+    pan = currentLayout().pan() + pixels;
+    pannedAtIndex = currentIndex.getAsInt();
     repaint();
   }
 
-  /** Goes to an event; in a dragged diagram it stays under the mouse. */
+  /**
+   * Moves the playhead to an event through {@code goTo}. If the diagram was dragged, pans it so
+   * that the event stays under the mouse.
+   */
   public void holding(int index, IntConsumer goTo) {
-    boolean dragged = laidOut().pan() != 0;
-    double before = laidOut().x(index);
+    boolean dragged = currentLayout().pan() != 0;
+    double oldX = currentLayout().x(index);
     goTo.accept(index);
     if (dragged) {
-      panBy(laidOut().x(index) - before);
+      panBy(currentLayout().x(index) - oldX);
     }
   }
 
   /** Shows a tooltip beside the mouse; null hides it. */
-  private void hint(@Nullable String words) {
-    if (words == null) {
-      Tooltip.uninstall(this, hint);
-      hint.hide();
-      hint.setText("");
-    } else if (!words.equals(hint.getText())) {
-      hint.setText(words);
-      Tooltip.install(this, hint);
+  private void setTooltipText(@Nullable String text) {
+    if (text == null) {
+      Tooltip.uninstall(this, tooltip);
+      tooltip.hide();
+      tooltip.setText("");
+    } else if (!text.equals(tooltip.getText())) {
+      tooltip.setText(text);
+      Tooltip.install(this, tooltip);
     }
   }
 
@@ -401,11 +405,11 @@ public final class LanesView extends CanvasView {
 
   @Override
   public void repaint() {
-    hovered = null;
-    pan = pannedAt == present.getAsInt() ? pan : 0;
+    hoveredArrow = null;
+    pan = pannedAtIndex == currentIndex.getAsInt() ? pan : 0;
     super.repaint();
     if (run != RunScreen.NONE) {
-      setAccessibleText(NAME + ". " + run.caption());
+      setAccessibleText(ACCESSIBLE_NAME + ". " + run.caption());
     }
   }
 }

@@ -1,6 +1,9 @@
 package paxoslab.visualizer.view.run;
 
-/** What the player's bar shows and controls: the diagram, the ring or a what-if. */
+/**
+ * The playback state and commands behind the player bar. The diagram, the cluster view and the
+ * what-if screen each have an implementation.
+ */
 public interface Playback {
   boolean playing();
 
@@ -9,8 +12,8 @@ public interface Playback {
   /** Does what the right or the left arrow key does. */
   void stepOnce(boolean forwards);
 
-  /** Pauses at a share of the slider, from 0 to 1. */
-  void seek(double share);
+  /** Pauses at a position on the slider, from 0 to 1. */
+  void seek(double fraction);
 
   Track track();
 }

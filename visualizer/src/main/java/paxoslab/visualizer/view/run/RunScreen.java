@@ -30,21 +30,25 @@ public record RunScreen(
 
   public static RunScreen of(Timeline timeline) {
     // Find the code first, because that loads the run's lab, whose labels the rest uses.
-    return of(timeline, RunSources.find(timeline.trace().header()), true);
+    return of(timeline, RunSources.find(timeline.trace().header()));
   }
 
   /**
-   * The next run of a what-if or manual run. It reuses the sources, because rereading would slow
-   * each step.
+   * Opens the next run of a what-if or manual run. If it has the same header, it reuses this run's
+   * sources, because rereading them would slow each step.
    */
   public RunScreen branch(Timeline next) {
-    boolean same = next.trace().header().equals(timeline.trace().header());
-    return same ? of(next, code, true) : of(next);
+    boolean sameHeader = next.trace().header().equals(timeline.trace().header());
+    return sameHeader ? of(next, code) : of(next);
   }
 
-  private static RunScreen of(Timeline timeline, RunSources code, boolean namesLine) {
+  private static RunScreen of(Timeline timeline, RunSources code) {
+    return of(timeline, code, /* showsBlamedLine= */ true);
+  }
+
+  private static RunScreen of(Timeline timeline, RunSources code, boolean showsBlamedLine) {
     Diagram diagram = new Diagram(timeline, CanvasPainter.measure());
-    return new RunScreen(timeline, new Playhead(timeline), diagram, code, namesLine);
+    return new RunScreen(timeline, new Playhead(timeline), diagram, code, showsBlamedLine);
   }
 
   /**
@@ -53,7 +57,7 @@ public record RunScreen(
    */
   public RunScreen under(Hints hints) {
     return hints == Hints.NONE && namesLine
-        ? of(CourseHints.withoutLines(timeline), code, false)
+        ? of(CourseHints.withoutLines(timeline), code, /* showsBlamedLine= */ false)
         : this;
   }
 

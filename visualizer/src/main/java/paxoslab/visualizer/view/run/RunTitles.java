@@ -11,8 +11,8 @@ public final class RunTitles {
 
   /** A run's title with its test's id; without a title, its scenario. */
   public static String withId(Header header) {
-    boolean named = header.scenario().matches("[A-Z]\\d+") || header.title().isBlank();
-    return named ? (header.scenario() + " " + header.title()).strip() : header.title();
+    boolean showsScenario = header.scenario().matches("[A-Z]\\d+") || header.title().isBlank();
+    return showsScenario ? (header.scenario() + " " + header.title()).strip() : header.title();
   }
 
   /** A run's title without the id. */

@@ -21,33 +21,43 @@ import paxoslab.visualizer.steps.StepCursor;
 import paxoslab.visualizer.steps.Steps;
 
 /**
- * The player's slider. Positions are shares of its length, from 0 to 1.
+ * The content of the player bar's slider, which it can also draw. Positions are fractions of the
+ * slider's length, from 0 to 1.
  *
  * @param label says where the playhead is, such as {@code step 3 of 9}
  */
 public record Track(double position, String label, List<Sign> signs) {
   private static final double INSET = 12;
-  private static final double DISC = 9;
+  private static final double SYMBOL_RADIUS = 9;
 
-  /** The ticks of more steps would merge. */
+  /** A run with more steps gets no ticks, because they would merge. */
   private static final int MAX_TICKS = 60;
 
-  /** A symbol on the slider; only evidence has a number. */
+  /**
+   * A symbol on the slider. {@code number} is the label of an evidence symbol, and 0 for other
+   * kinds.
+   */
   public record Sign(double position, Kind kind, int number) {}
 
   public enum Kind {
+    /** A step, or a fault in a live run. */
     TICK,
+    /** A lecturer's note. */
     NOTE,
+    /** An event at which a violation is detected. */
     VIOLATION,
+    /** A numbered event in the proof of a violation. */
     EVIDENCE,
+    /** Evidence that is part of the bug, and is therefore red. */
     WRONG_EVIDENCE
   }
 
   /** The slider at a cursor, with flags for the notes at some event indexes. */
-  public static Track of(StepCursor cursor, Timeline run, Set<Integer> notes) {
+  public static Track of(StepCursor cursor, Timeline run, Set<Integer> notedEvents) {
     Track track = of(cursor.steps(), cursor.number(), run);
     List<Sign> signs = new ArrayList<>(track.signs);
-    notes.forEach(index -> signs.add(new Sign(shareOfEvent(index, cursor.steps()), Kind.NOTE, 0)));
+    notedEvents.forEach(
+        index -> signs.add(new Sign(positionOfEvent(index, cursor.steps()), Kind.NOTE, 0)));
     if (run.size() == 0) {
       return track;
     }
@@ -64,37 +74,39 @@ public record Track(double position, String label, List<Sign> signs) {
     List<Sign> signs = new ArrayList<>();
     if (steps.size() <= MAX_TICKS) {
       IntStream.range(0, steps.size())
-          .forEach(step -> signs.add(new Sign(share(step, steps), Kind.TICK, 0)));
+          .forEach(step -> signs.add(new Sign(positionOfStep(step, steps), Kind.TICK, 0)));
     }
     run.findingIndexes()
-        .forEach(index -> signs.add(new Sign(shareOfEvent(index, steps), Kind.VIOLATION, 0)));
+        .forEach(index -> signs.add(new Sign(positionOfEvent(index, steps), Kind.VIOLATION, 0)));
     Finding violation =
         run.size() == 0 || steps.isLecture() ? null : Findings.main(run.trace()).orElse(null);
     if (violation != null) {
-      Predicate<Integer> wrong = ProofPoint.wrong(violation, run);
+      Predicate<Integer> isPartOfBug = ProofPoint.wrong(violation, run);
       Evidence.of(violation, run)
           .steps()
           .forEach(
               (number, index) -> {
-                Kind kind = wrong.test(index) ? Kind.WRONG_EVIDENCE : Kind.EVIDENCE;
-                signs.add(new Sign(share(steps.following(index), steps), kind, number));
+                Kind kind = isPartOfBug.test(index) ? Kind.WRONG_EVIDENCE : Kind.EVIDENCE;
+                signs.add(new Sign(positionOfStep(steps.following(index), steps), kind, number));
               });
     }
     return new Track(
-        share(current, steps), "step %d of %d".formatted(current + 1, steps.size()), signs);
+        positionOfStep(current, steps),
+        "step %d of %d".formatted(current + 1, steps.size()),
+        signs);
   }
 
-  private static double shareOfEvent(int index, Steps steps) {
-    return share(steps.landing(index).orElseGet(() -> steps.following(index)), steps);
+  private static double positionOfEvent(int index, Steps steps) {
+    return positionOfStep(steps.landing(index).orElseGet(() -> steps.following(index)), steps);
   }
 
-  private static double share(int step, Steps steps) {
+  private static double positionOfStep(int step, Steps steps) {
     return Math.min(1, step / Math.max(1.0, steps.size() - 1));
   }
 
   /** The number of the step that is nearest to a position. */
-  public static int stepAt(double share, Steps steps) {
-    return (int) Math.round(share * (steps.size() - 1));
+  public static int stepAt(double fraction, Steps steps) {
+    return (int) Math.round(fraction * (steps.size() - 1));
   }
 
   /** The position at a pixel of a slider. */
@@ -124,16 +136,16 @@ public record Track(double position, String label, List<Sign> signs) {
               new Mark.Area(
                   List.of(at.plus(0, -14), at.plus(9, -10), at.plus(0, -6)), theme.text()));
         }
-        case VIOLATION -> sketch.triangle(at, DISC);
-        case EVIDENCE -> sketch.disc(at, String.valueOf(sign.number), DISC, theme.text());
+        case VIOLATION -> sketch.triangle(at, SYMBOL_RADIUS);
+        case EVIDENCE -> sketch.disc(at, String.valueOf(sign.number), SYMBOL_RADIUS, theme.text());
         case WRONG_EVIDENCE ->
-            sketch.disc(at, String.valueOf(sign.number), DISC, theme.violation());
+            sketch.disc(at, String.valueOf(sign.number), SYMBOL_RADIUS, theme.violation());
       }
     }
     return sketch.finish();
   }
 
-  private static Point point(double share, DrawingOptions frame) {
-    return new Point(INSET + share * (frame.width() - 2 * INSET), frame.height() / 2);
+  private static Point point(double fraction, DrawingOptions frame) {
+    return new Point(INSET + fraction * (frame.width() - 2 * INSET), frame.height() / 2);
   }
 }

@@ -9,7 +9,7 @@ import paxoslab.visualizer.view.Toolkit;
 /** The sentence above a run. */
 class HeadlinePaneTest {
   @Test
-  void warnsOfNothingBeforeThereIsARun() throws Exception {
+  void warningIconIsHiddenBeforeARunIsOpened() throws Exception {
     Toolkit.onScreen(
         () -> {
           HeadlinePane empty = new HeadlinePane();

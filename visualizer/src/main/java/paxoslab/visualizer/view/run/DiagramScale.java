@@ -1,0 +1,78 @@
+package paxoslab.visualizer.view.run;
+
+import paxoslab.visualizer.drawing.canvas.DrawingOptions;
+import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.playback.Timeline;
+
+/**
+ * Chooses how much to enlarge a space-time diagram's text and symbols so that it fills the
+ * available space. All sizes here are the pixels that a diagram needs at scale 1, which has the
+ * smallest font.
+ */
+public final class DiagramScale {
+  /** The width of a diagram, including the table of server state beside it. */
+  private static final double DEFAULT_WIDTH = 940;
+
+  private static final double STATE_TABLE_WIDTH = 160;
+
+  /**
+   * A run in which the user delivers each message is wider, so that it shows more steps before its
+   * font grows.
+   */
+  public static final double MANUAL_RUN_WIDTH = 1150;
+
+  private static final double WHOLE_RUN_HEIGHT = 510;
+
+  /** The height of each diagram when two clusters are shown one above the other. */
+  private static final double COMPARED_CLUSTER_HEIGHT = 260;
+
+  private static final double MIN_WHAT_IF_HEIGHT = 230;
+  private static final double WHAT_IF_LANE_HEIGHT = 64;
+  private static final double STEP_LANE_HEIGHT = 48;
+  private static final double STEP_MARGINS = 100;
+
+  /**
+   * Idle clients are hidden, which usually leaves rows for two clients and the object that they
+   * use.
+   */
+  private static final int CLIENT_ROWS = 3;
+
+  /** A whole run is enlarged less than an excerpt, so that more events fit. */
+  private static final double MAX_WHOLE_RUN_SCALE = 1.35;
+
+  private DiagramScale() {}
+
+  /** Returns the largest allowed scale at which the content fits, but at least 1. */
+  static double toFit(Content content, Timeline run, double width, double height) {
+    double maxScale =
+        content.equals(Content.Run.WHOLE) ? MAX_WHOLE_RUN_SCALE : DrawingOptions.PRESENT;
+    double fittingScale =
+        Math.min(height / neededHeight(content, run), width / neededWidth(content));
+    return Math.max(1, Math.min(maxScale, fittingScale));
+  }
+
+  private static double neededHeight(Content content, Timeline run) {
+    if (content.equals(Content.Run.WHOLE)) {
+      return WHOLE_RUN_HEIGHT;
+    }
+    int servers = run.peerLanes().size();
+    if (content instanceof Content.WhatIf whatIf) {
+      return whatIf.layout().isOneOfTwoClusters()
+          ? COMPARED_CLUSTER_HEIGHT
+          : Math.max(MIN_WHAT_IF_HEIGHT, WHAT_IF_LANE_HEIGHT * servers);
+    }
+    int rows = servers + (run.hasClients() ? CLIENT_ROWS : 0);
+    return STEP_MARGINS + STEP_LANE_HEIGHT * rows;
+  }
+
+  private static double neededWidth(Content content) {
+    if (content instanceof Content.WhatIf whatIf) {
+      if (whatIf.layout().isOneOfTwoClusters()) {
+        return DEFAULT_WIDTH - STATE_TABLE_WIDTH;
+      } else if (whatIf.layout().isManual()) {
+        return MANUAL_RUN_WIDTH;
+      }
+    }
+    return DEFAULT_WIDTH;
+  }
+}

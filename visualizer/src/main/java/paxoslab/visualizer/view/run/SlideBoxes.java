@@ -1,0 +1,153 @@
+package paxoslab.visualizer.view.run;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntConsumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import javafx.scene.Node;
+import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Region;
+import paxoslab.trace.Finding;
+import paxoslab.visualizer.playback.narration.ProofPoint;
+import paxoslab.visualizer.playback.narration.Slide;
+import paxoslab.visualizer.playback.source.Blame;
+import paxoslab.visualizer.view.widgets.Styles;
+
+/**
+ * Creates the {@linkplain Boxes boxes} below a slide's sentence. A question, and the slide that
+ * answers it, have a box for each choice. A statement has a numbered box for each event that it
+ * refers to, such as the events that prove a violation. The box of the event that caused the
+ * violation also names the blamed line of the student's code.
+ *
+ * @param goToEvent receives the index of an event whose box is clicked
+ * @param chooseAnswer receives the number of a choice whose box is clicked
+ */
+public record SlideBoxes(
+    Slide slide,
+    RunScreen run,
+    SourceDetail sourceDetail,
+    IntConsumer goToEvent,
+    IntConsumer chooseAnswer) {
+  /** A longer location and code don't fit on one row. */
+  private static final int MAX_SOURCE_ROW_CHARS = 50;
+
+  /** The number of rows that a caption may wrap to. */
+  private static final int CAPTION_ROWS = 3;
+
+  /** A source line widens its box at most as much as a caption of this length. */
+  private static final int MAX_EQUIVALENT_CHARS = 200;
+
+  private static final double EMPTY_BOX_WIDTH_EM = 6.5;
+  private static final double CHAR_WIDTH_EM = 0.75;
+  private static final int MIN_ROW_WIDTH_EM = 60;
+
+  /** How much a box shows of the blamed source line. */
+  public enum SourceDetail {
+    LOCATION,
+    LOCATION_AND_CODE
+  }
+
+  public List<Node> build() {
+    if (slide.kind() != Slide.Kind.STATEMENT) {
+      return slide.boxes().stream().map(this::choiceBox).toList();
+    }
+    Finding violation = slide.violation();
+    Predicate<Integer> isPartOfBug =
+        violation == null ? index -> false : ProofPoint.wrong(violation, run.timeline());
+    ProofPoint cause =
+        violation == null ? null : ProofPoint.cause(slide.boxes(), violation, run.timeline());
+    List<Node> boxes = new ArrayList<>();
+    for (ProofPoint point : slide.boxes()) {
+      HBox box = eventBox(point, isPartOfBug.test(point.index()) ? "wrong" : "kept");
+      if (point == cause && violation != null && run.namesLine()) {
+        box.getStyleClass().add("cause");
+        Blame.of(violation, run.timeline(), run.code())
+            .ifPresent(line -> addBlamedLine(box, point.caption(), line));
+      }
+      boxes.add(box);
+    }
+    return boxes;
+  }
+
+  private Node choiceBox(ProofPoint choice) {
+    int number = choice.number();
+    String badge = String.valueOf(number);
+    String style = "other";
+    if (slide.kind() == Slide.Kind.QUESTION) {
+      style = "open";
+    } else if (slide.right() == number) {
+      style = "right";
+      badge = "✓";
+    }
+    HBox box = Boxes.choice(badge, choice.caption(), () -> chooseAnswer.accept(number), style);
+    String whyWrong = slide.why(choice);
+    if (!whyWrong.isEmpty()) {
+      Boxes.textPane(box).getChildren().add(Styles.text(whyWrong, "why"));
+      box.getStyleClass().add("explained");
+      box.setAccessibleText(box.getAccessibleText() + ". Wrong: " + whyWrong);
+    }
+    return box;
+  }
+
+  private HBox eventBox(ProofPoint point, String style) {
+    Region badge = point.number() > 0 ? Styles.disc("" + point.number()) : new Region();
+    String text = Styles.unbroken(point.caption());
+    HBox box = Styles.styled(Boxes.createBox(badge, text), "mark");
+    Styles.clickable(box, point.caption(), () -> goToEvent.accept(point.index()), style);
+    box.setUserData(point);
+    setWidth(box, point.caption().length(), longestWordLength(text));
+    return box;
+  }
+
+  /** Adds the blamed source line below a box's caption, and widens the box to fit it. */
+  private void addBlamedLine(HBox box, String caption, Blame line) {
+    List<String> rows = sourceRows(line);
+    List<Label> labels = rows.stream().map(row -> Styles.text(row, "source")).toList();
+    Boxes.textPane(box).getChildren().addAll(labels);
+    Label tag = Styles.label(line.tag(), "tag");
+    tag.setMinWidth(Region.USE_PREF_SIZE);
+    labels.get(0).setGraphic(tag);
+    Styles.toggle(box, "long", rows.size() > 1);
+
+    // Code shouldn't wrap, so it needs as much width as a caption that is several times as long.
+    int tagLength = line.tag().length();
+    int widestRow = Math.max(tagLength + rows.get(0).length(), rows.get(rows.size() - 1).length());
+    int equivalentChars = Math.min(MAX_EQUIVALENT_CHARS, CAPTION_ROWS * widestRow);
+    int longestWord =
+        Math.max(
+            tagLength + longestWordLength(line.place()),
+            longestWordLength(Styles.unbroken(caption)));
+    setWidth(box, Math.max(caption.length(), equivalentChars), longestWord);
+  }
+
+  private List<String> sourceRows(Blame line) {
+    String code = sourceDetail == SourceDetail.LOCATION_AND_CODE ? line.text() : "";
+    String singleRow = (line.place() + "  " + code).strip();
+    if (singleRow.length() <= MAX_SOURCE_ROW_CHARS || code.isEmpty()) {
+      return List.of(singleRow);
+    }
+    // Long code takes room from the captions, so show it only if it is proved to be the cause.
+    return line.isCause() ? List.of(line.place(), code) : List.of(line.place());
+  }
+
+  private static int longestWordLength(String text) {
+    return Stream.of(text.split(" ")).mapToInt(String::length).max().orElse(0);
+  }
+
+  /**
+   * Sizes a box by the length of its text. The minimum width avoids breaking a word, as long as the
+   * whole row still fits.
+   */
+  private void setWidth(HBox box, int textChars, int longestWordChars) {
+    int boxesInRow = Math.min(Boxes.MAX_BOXES_PER_ROW, slide.boxes().size());
+    int wordWidth = (int) Math.ceil(EMPTY_BOX_WIDTH_EM + CHAR_WIDTH_EM * longestWordChars);
+    int minForWord = Math.min(wordWidth, MIN_ROW_WIDTH_EM / boxesInRow);
+    // From 12 to 17 em, growing with the text, but at most 54 em for the whole row.
+    int minForText = Math.min(12 + Math.min(textChars, 60) / 12, 54 / boxesInRow);
+    int minWidth = Math.max(minForWord, minForText);
+    int preferredWidth = 6 + textChars / 4;
+    box.setStyle("-fx-min-width: " + minWidth + "em; -fx-pref-width: " + preferredWidth + "em;");
+  }
+}
