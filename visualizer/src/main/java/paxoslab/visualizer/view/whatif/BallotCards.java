@@ -20,62 +20,69 @@ import paxoslab.visualizer.view.widgets.Icon;
 import paxoslab.visualizer.view.widgets.Styles;
 
 /**
- * The cards below a manual run, one per proposer: the votes for its last ballot, or else an offer
- * to start one. Alternating between two cards makes their proposers duel.
+ * Creates the cards below a manual run, in which the user delivers each Paxos message. A peer's
+ * card shows the votes for its latest ballot, or else offers to propose a value. A click on a
+ * ballot selects its next message, so alternating between two cards makes their proposers duel.
  *
  * @param asked the message that the user is being asked about; null for none
  */
-record BallotCards(Branches branches, Branch shown, @Nullable InFlight asked) {
+record BallotCards(Branches controller, Branch shown, @Nullable InFlight asked) {
+  /** More offers to propose wouldn't fit in a row. */
+  private static final int MAX_PROPOSAL_OFFERS = 3;
+
   /** The cards, with shortcut digits from {@code firstKey} on. */
   List<Node> all(int firstKey) {
     List<Node> cards = new ArrayList<>();
-    List<Integer> idle = WhatIfToolbar.living(shown).limit(3).toList(); // No more fit.
+    List<Integer> possibleProposers =
+        WhatIfToolbar.living(shown).limit(MAX_PROPOSAL_OFFERS).toList();
     for (int peer : shown.timeline().peerLanes()) {
       String key = "" + (firstKey + cards.size());
       Ballot ballot = Ballot.last(shown.timeline(), peer).orElse(null);
       if (ballot != null) {
         cards.add(card(ballot, key));
-      } else if (isFree() && idle.contains(peer)) {
+      } else if (userMayChoose() && possibleProposers.contains(peer)) {
         String value = WhatIfToolbar.nextValue(shown);
-        String words = "Let %s propose \"%s\"".formatted(shown.timeline().laneName(peer), value);
-        Runnable starts = () -> branches.advance(LiveStep.start(peer, 0, value));
-        cards.add(Boxes.withIcon(branches.prompt.offer(key, words, starts), Icon.ADD));
+        String text = "Let %s propose \"%s\"".formatted(shown.timeline().laneName(peer), value);
+        Runnable propose = () -> controller.advance(LiveStep.start(peer, 0, value));
+        cards.add(Boxes.withIcon(controller.prompt.offer(key, text, propose), Icon.ADD));
       }
     }
-    cards.sort(Comparator.comparing(HBox.class::isInstance)); // Keep rival ballots side by side.
+    // Put the offers, which are HBoxes, last, so that rival ballots are side by side.
+    cards.sort(Comparator.comparing(HBox.class::isInstance));
     return cards;
   }
 
-  /** False after a violation, and while the class follows prepared steps. */
-  private boolean isFree() {
+  /** False if no question is open, and the run has failed or is following a prepared schedule. */
+  private boolean userMayChoose() {
     return asked != null
-        || (shown.trace().failure().isEmpty() && branches.now().upcoming().isEmpty());
+        || (shown.trace().failure().isEmpty() && controller.now().upcoming().isEmpty());
   }
 
   private Node card(Ballot ballot, String key) {
-    String fate = "";
+    String status = "";
     if (ballot.isChosen()) {
-      fate = "chosen";
+      status = "chosen";
     } else if (ballot.isOutbid()) {
-      fate = "outbid";
+      status = "outbid";
     }
     HBox title =
-        new HBox(Styles.text(ballot.description(), "name"), Styles.label(fate, "fate", fate));
+        new HBox(Styles.text(ballot.description(), "name"), Styles.label(status, "fate", status));
     Node promised = votes(ballot, Phase.PREPARE, "promises heard");
     VBox card = new VBox(title, new FlowPane(promised, votes(ballot, Phase.ACCEPT, "accepted")));
-    Predicate<InFlight> own = one -> ballot.has(shown.timeline().indexOf(one.message()));
-    Stream<InFlight> all = branches.prompt.moment.waiting().stream();
-    List<InFlight> waiting = all.filter(own.and(one -> !one.isIrrelevantReply())).toList();
+    Predicate<InFlight> isOfBallot =
+        message -> ballot.has(shown.timeline().indexOf(message.message()));
+    Stream<InFlight> inFlight = controller.prompt.moment.waiting().stream();
+    List<InFlight> waiting =
+        inFlight.filter(isOfBallot.and(message -> !message.isIrrelevantReply())).toList();
     InFlight next = waiting.stream().max(Comparator.comparing(InFlight::isUrgent)).orElse(null);
-    if (asked != null && own.test(asked)) {
+    if (asked != null && isOfBallot.test(asked)) {
       card.getStyleClass().add("here");
-    } else if (next != null && isFree() && !(ballot.isChosen() && asked == null)) {
-      Runnable turns = () -> branches.prompt.about(next);
-      branches.prompt.offered.put(key, turns);
-      String words =
-          "Let " + shown.timeline().laneName(ballot.proposer()) + " continue: key " + key;
-      title.getChildren().addAll(Styles.space(), Styles.label(words, "key"));
-      Styles.clickable(card, ballot.description(), turns, "waits");
+    } else if (next != null && userMayChoose() && !(ballot.isChosen() && asked == null)) {
+      Runnable selectMessage = () -> controller.prompt.about(next);
+      controller.prompt.offered.put(key, selectMessage);
+      String text = "Let " + shown.timeline().laneName(ballot.proposer()) + " continue: key " + key;
+      title.getChildren().addAll(Styles.space(), Styles.label(text, "key"));
+      Styles.clickable(card, ballot.description(), selectMessage, "waits");
     }
     Styles.toggle(card, "won", ballot.isChosen() && shown.trace().findings().isEmpty());
     return Styles.growing(Styles.styled(card, "ballot"));
@@ -88,8 +95,8 @@ record BallotCards(Branches branches, Branch shown, @Nullable InFlight asked) {
             new HBox(Styles.label(heading)), phase == Phase.PREPARE ? "promises" : "accepted");
     Styles.toggle(row, "many", shown.timeline().peerLanes().size() > 7);
     for (int peer : shown.timeline().peerLanes()) {
-      String other = ballot.isRejectedBy(peer, phase) ? "no" : "silent";
-      String vote = ballot.voters(phase).contains(peer) ? "yes" : other;
+      String styleWithoutVote = ballot.isRejectedBy(peer, phase) ? "no" : "silent";
+      String vote = ballot.voters(phase).contains(peer) ? "yes" : styleWithoutVote;
       row.getChildren().add(Styles.label(shown.timeline().laneName(peer), "vote", vote));
     }
     return row;

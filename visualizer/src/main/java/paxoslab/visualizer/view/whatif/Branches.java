@@ -3,7 +3,6 @@ package paxoslab.visualizer.view.whatif;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,15 +11,11 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import javafx.scene.Node;
-import javafx.scene.control.MenuItem;
-import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.input.KeyEvent;
 import org.jspecify.annotations.Nullable;
-import paxoslab.cli.common.FileErrors;
 import paxoslab.config.ProjectRoot;
 import paxoslab.explore.LiveRun;
 import paxoslab.explore.LiveStep;
-import paxoslab.report.Shell;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
@@ -38,15 +33,25 @@ import paxoslab.visualizer.steps.Steps;
 import paxoslab.visualizer.view.run.Playback;
 import paxoslab.visualizer.view.widgets.BackgroundRunner;
 import paxoslab.visualizer.view.widgets.KeyEvents;
-import paxoslab.visualizer.view.widgets.SaveDialog;
-import paxoslab.visualizer.view.widgets.Styles;
+import paxoslab.visualizer.view.widgets.MoveDirection;
 
 /**
- * Controls the modes in which the user chooses how a run continues: what-if on a recorded run, and
- * manual runs of new peers.
+ * Controls the what-if screen, on which the user decides how a run continues. It has three modes:
+ *
+ * <ul>
+ *   <li>In a <i>what-if</i>, the user changes the fate of a message in a recorded run, for example
+ *       by dropping it, and sees how the run then ends.
+ *   <li>In a <i>manual run</i>, the user starts new Paxos peers and decides about every message.
+ *   <li>A manual run with {@link TwoClusters} gives the same messages to correct peers and to peers
+ *       that ignore a rule. It has a prepared schedule that leads the latter to a violation.
+ * </ul>
+ *
+ * <p>Each decision is simulated in the background, and adds a {@link Branch} to a tree of runs
+ * whose root has number 0. Undoing it shows the parent again. A {@link WhatIfSession} holds the
+ * tree and the shown branch, and {@link MessageFatePrompt} asks for the next decision.
  */
 public final class Branches {
-  /** The default solution for manual runs. */
+  /** The default solution for manual runs, which is the student's own code. */
   public static final String USUAL = "skeleton";
 
   private final Opener opener;
@@ -54,19 +59,17 @@ public final class Branches {
   final WhatIfToolbar tools = new WhatIfToolbar(this);
   final CompareView view = new CompareView(tools);
   final MessageFatePrompt prompt = new MessageFatePrompt(this, view);
+  final BranchSaver saver = new BranchSaver(this);
   final BackgroundRunner runner;
 
   /** The open run's session; null until the user starts a what-if. */
   private @Nullable WhatIfSession session;
 
   /** The last manual session, which is kept while the user looks at something else. */
-  private @Nullable WhatIfSession manualSession;
+  private @Nullable WhatIfSession lastManualSession;
 
-  /** The index at which the user left the recorded run, and will return to it. */
-  private int left;
-
-  /** The manual run that was saved last. */
-  private @Nullable Branch saved;
+  /** The event index at which the user left the recorded run, and will return to it. */
+  private int returnIndex;
 
   /** Finds solutions, and prepares their runs for branching. */
   @FunctionalInterface
@@ -91,14 +94,14 @@ public final class Branches {
     return view;
   }
 
-  /** Doubles the step width, or halves it if negative. Zero resets it. */
-  public void zoom(int by) {
-    view.zoom(by);
+  /** Zooms the diagram in for 1 and out for -1. Zero resets the zoom. */
+  public void zoom(int doublings) {
+    view.zoom(doublings);
   }
 
-  /** Redraws the screen, whose size is a share of 1920 by 1080. */
-  public void redraw(double share) {
-    view.headline.forClass(share);
+  /** Scales the headline, given the screen's size as a fraction of 1920 by 1080. */
+  public void redraw(double screenScale) {
+    view.headline.forClass(screenScale);
   }
 
   /** True while a what-if or a manual run is on screen. */
@@ -110,7 +113,7 @@ public final class Branches {
     return session != null && session.isManual();
   }
 
-  /** True once the shown run differs from the recording. */
+  /** True if the shown run results from the user's decisions, rather than being the recording. */
   public boolean hasChosen() {
     return session != null && (session.isManual() || session.shown().number() > 0);
   }
@@ -122,7 +125,10 @@ public final class Branches {
 
   // ---- starting, leaving and resuming ----
 
-  /** The available solutions by display name, the most useful first. */
+  /**
+   * Maps the display name of each available solution to its id. The reference, if present, comes
+   * first.
+   */
   public static Map<String, String> solutions() {
     Map<String, String> solutions = new LinkedHashMap<>();
     if (Files.isDirectory(ProjectRoot.ofProcess().resolve(SolutionFinder.REFERENCE_SOURCES))) {
@@ -138,19 +144,24 @@ public final class Branches {
     runner.forget();
   }
 
-  /** Starts a what-if at the current event, or leaves it. */
+  /**
+   * Enters the what-if screen at the current event, or leaves it. Leaving a what-if restores the
+   * recorded run.
+   */
   public void toggle() {
-    if (session != null && isOn() && !session.isManual()) {
-      WhatIfSession original = session.showing(session.tree().original());
-      switchTo(original, left);
-      window.back();
-    } else if (isOn()) {
+    if (isOn()) {
+      if (!isByHand()) {
+        loadIntoWindow(now().showing(now().tree().original()), returnIndex);
+      }
       window.back();
     } else if (session != null) {
-      left = window.run().index();
-      show(session, session.shown(), session.isManual() ? left : lastChoice(session));
+      returnIndex = window.run().index();
+      show(
+          session,
+          session.shown(),
+          session.isManual() ? returnIndex : choicePointNearPlayhead(session));
     } else if (window.watches() && runner.work.isDone()) {
-      open();
+      openRecordedRun();
     }
   }
 
@@ -161,25 +172,30 @@ public final class Branches {
     }
   }
 
-  /** The player of a what-if, given the recorded run's steps and player. */
-  public Playback playback(Steps recorded, Playback diagram) {
-    return new WhatIfPlayback(this, recorded, diagram);
+  /** Creates the playback controls of a what-if from those of the recorded run. */
+  public Playback playback(Steps recordedSteps, Playback recordedPlayback) {
+    return new WhatIfPlayback(this, recordedSteps, recordedPlayback);
   }
 
-  /** Takes all choices back, and asks about a message near an event of the recorded run. */
+  /** Undoes all decisions, and asks about a message near an event of the recorded run. */
   void askNear(int index) {
     WhatIfSession original = now().showing(now().tree().original());
-    show(original, original.shown(), original.lastChoice(index, false));
+    int choicePoint =
+        new QuestionPicker(original).choicePointNear(index, /* atLectureStop= */ false);
+    show(original, original.shown(), choicePoint);
   }
 
-  private void open() {
+  private void openRecordedRun() {
     Timeline run = window.recorded().timeline();
-    left = window.run().index();
-    runner.submit("What if: replaying the run …", () -> treeOf(run), tree -> ready(tree, null));
+    returnIndex = window.run().index();
+    runner.submit("What if: replaying the run …", () -> createTree(run), this::startSession);
   }
 
-  /** The run's code allows any choice, and without it there may be recorded ones. */
-  private WhatIf treeOf(Timeline run) throws NoWhatIfException, IOException {
+  /**
+   * Prepares a run for branching. If its code can't be run, falls back on branches that were
+   * recorded in advance.
+   */
+  private WhatIf createTree(Timeline run) throws NoWhatIfException, IOException {
     try {
       return opener.open(run.trace());
     } catch (NoWhatIfException e) {
@@ -187,45 +203,57 @@ public final class Branches {
     }
   }
 
+  private void startSession(WhatIf tree) {
+    startSession(tree, /* clusters= */ null);
+  }
+
   /**
    * Shows a new session. A manual run continues from its end, and a recorded one near the playhead.
    */
-  private void ready(WhatIf tree, @Nullable TwoClusters two) {
-    Branch first = tree.original();
-    List<NamedMessage> named =
-        first.isManual() ? List.of() : NamedMessage.in(window.recorded().timeline(), first);
-    WhatIfSession begun = new WhatIfSession(tree, two, first, named);
-    show(begun, first, first.isManual() ? first.lastStep() : lastChoice(begun));
-    window.say("");
+  private void startSession(WhatIf tree, @Nullable TwoClusters clusters) {
+    Branch original = tree.original();
+    List<NamedMessage> suggestedMessages =
+        original.isManual() ? List.of() : NamedMessage.in(window.recorded().timeline(), original);
+    WhatIfSession newSession = new WhatIfSession(tree, clusters, original, suggestedMessages);
+    show(
+        newSession,
+        original,
+        original.isManual() ? original.lastStep() : choicePointNearPlayhead(newSession));
+    window.clearNotice();
   }
 
-  private int lastChoice(WhatIfSession in) {
-    return in.lastChoice(window.run().index(), window.isAtStop());
+  private int choicePointNearPlayhead(WhatIfSession target) {
+    return new QuestionPicker(target).choicePointNear(window.run().index(), window.isAtStop());
   }
 
   public void begin(String solution, int peers) {
-    String wait = "Creating " + peers + " peers of " + solution + " …";
-    runner.submit(wait, () -> opener.begin(solution, peers), live -> ready(live, null));
+    String progressText = "Creating " + peers + " peers of " + solution + " …";
+    runner.submit(progressText, () -> opener.begin(solution, peers), this::startSession);
   }
 
-  /** Creates two clusters that get the same schedule: one lacks a rule, the other keeps it. */
+  /** Starts a manual run of two clusters, one of which ignores the rule with the given id. */
   public void without(String rule) {
     Path root = ProjectRoot.ofProcess();
     runner.submit(
         "Creating two clusters, one without " + rule + " …",
         () -> new TwoClusters(DisabledRule.find(rule, root), root),
-        two -> ready(two.live(), two));
+        clusters -> startSession(clusters.live(), clusters));
   }
 
-  /** Resumes a manual run; false if none has been started. */
-  public boolean resume(boolean atStart) {
+  /**
+   * Resumes the open trace if it is a saved manual run, or else the last manual session. Returns
+   * false if there is neither.
+   *
+   * @param onStartPage true if the start page covers the open trace, which is then ignored
+   */
+  public boolean resume(boolean onStartPage) {
     Header recorded = window.recorded().timeline().trace().header();
-    if (!atStart && recorded.scenario().equals(LiveRun.SCENARIO)) {
+    if (!onStartPage && recorded.scenario().equals(LiveRun.SCENARIO)) {
       if (!isOn()) {
         toggle();
       }
-    } else if (manualSession != null) {
-      show(manualSession, manualSession.shown(), manualSession.shown().lastStep());
+    } else if (lastManualSession != null) {
+      show(lastManualSession, lastManualSession.shown(), lastManualSession.shown().lastStep());
     } else {
       return false;
     }
@@ -234,27 +262,28 @@ public final class Branches {
 
   /** Saves the last manual run; false if it has no unsaved steps. */
   public boolean keep(Path file) throws IOException {
-    if (manualSession == null
-        || manualSession.shown().number() == 0
-        || manualSession.shown() == saved) {
+    if (lastManualSession == null || !saver.hasUnsavedChoices(lastManualSession.shown())) {
       return false;
     }
-    TraceWriter.write(file, manualSession.shown().trace());
+    TraceWriter.write(file, lastManualSession.shown().trace());
     return true;
   }
 
-  private void show(WhatIfSession of, Branch run, int at) {
-    WhatIfSession now = of.showing(run);
-    manualSession = now.isManual() ? now : manualSession;
-    switchTo(now, at);
-    view.show(window.run(), now.above(window.recorded().timeline()));
+  /** Makes a session current, and shows one of its branches at an event index. */
+  private void show(WhatIfSession target, Branch branch, int index) {
+    WhatIfSession current = target.showing(branch);
+    if (current.isManual()) {
+      lastManualSession = current;
+    }
+    loadIntoWindow(current, index);
+    view.show(window.run(), current.above(window.recorded().timeline()));
     window.put(view);
   }
 
-  /** Opens a session's run on the same screen, because JavaFX would restyle all of a new one. */
-  private void switchTo(WhatIfSession next, int at) {
-    session = null; // Suppress prompts during the switch.
-    window.show(next.shown(), at, next.isManual());
+  /** Makes a session's branch the window's open run, without switching screens. */
+  private void loadIntoWindow(WhatIfSession next, int index) {
+    session = null; // Ignore the window's update requests while it loads the run.
+    window.show(next.shown(), index, next.isManual());
     session = next;
   }
 
@@ -267,63 +296,88 @@ public final class Branches {
 
   /** Queues a key's action after the running job; false if the key has none here. */
   public boolean press(KeyEvent key) {
-    // A user who knows the question may answer before it is shown.
-    Runnable early = KeyEvents.digit(key) > 0 && !runner.work.isDone() ? () -> press(key) : null;
-    Runnable action = isOn() ? prompt.press(key) : early;
+    Runnable action = null;
+    if (isOn()) {
+      action = prompt.press(key);
+    } else if (KeyEvents.digit(key) > 0 && !runner.work.isDone()) {
+      // The user has answered while the what-if is still loading, so retry the key afterwards.
+      action = () -> press(key);
+    }
     if (action != null) {
       runner.whenIdle(action);
     }
     return action != null;
   }
 
-  // ---- steps ----
+  // ---- making and undoing decisions ----
 
-  /** Continues the shown run with a move, in the background. */
+  /**
+   * Computes the next branch in the background, and shows its end. {@code move} returns empty if
+   * nothing can happen.
+   */
   private void advance(Function<WhatIfSession, Optional<Branch>> move) {
-    WhatIfSession from = now();
-    Runnable idle =
+    WhatIfSession current = now();
+    Runnable reportIdle =
         () -> window.say("Nothing is due: no timer runs, and nobody waits for a reply.");
-    Consumer<Branch> showNext = next -> show(from, next, next.lastStep());
-    runner.submit("", () -> move.apply(from), run -> run.ifPresentOrElse(showNext, idle));
+    Consumer<Branch> showNext = next -> show(current, next, next.lastStep());
+    runner.submit(() -> move.apply(current), next -> next.ifPresentOrElse(showNext, reportIdle));
   }
 
   void advance(Change change) {
-    advance(from -> Optional.of(from.tree().branchFrom(from.shown(), change)));
+    advance(current -> Optional.of(current.tree().branchFrom(current.shown(), change)));
   }
 
   /** Replaces the last choice with another. */
   void instead(Change change) {
-    advance(from -> from.shown().parent().map(before -> from.tree().branchFrom(before, change)));
+    advance(
+        current ->
+            current.shown().parent().map(parent -> current.tree().branchFrom(parent, change)));
   }
 
   void advance(LiveStep step) {
-    advance(from -> Optional.of(from.tree().branchFrom(from.shown(), step)));
+    advance(current -> Optional.of(current.tree().branchFrom(current.shown(), step)));
   }
 
   void passToNextTimeout() {
-    advance(from -> from.tree().passToNext(from.shown()));
+    advance(current -> current.tree().passToNext(current.shown()));
   }
 
-  /** Executes the next prepared step, or undoes the last one; false if none is prepared. */
-  public boolean walk(boolean forwards) {
-    TwoClusters two = session == null ? null : session.two();
-    if (isOn() && !isByHand()) {
-      // A presenter's remote leads back to the lecture, or to the question.
-      runner.whenIdle(forwards ? this::toggle : this::undo);
-      return true;
-    } else if (two == null || !isOn()) {
+  /**
+   * Handles Page Down or Page Up, and returns false if they have no special meaning now. In a
+   * what-if, they leave it or undo the last decision. With two clusters, they follow the prepared
+   * schedule.
+   */
+  public boolean walk(MoveDirection direction) {
+    if (!isOn()) {
       return false;
     }
-    runner.whenIdle(() -> walk(two, forwards));
+    if (!isByHand()) {
+      runner.whenIdle(direction.isForwards() ? this::toggle : this::undo);
+      return true;
+    }
+    TwoClusters clusters = now().two();
+    if (clusters == null) {
+      return false;
+    }
+    runner.whenIdle(
+        direction.isForwards() ? () -> nextPreparedStep(clusters) : this::previousPreparedStep);
     return true;
   }
 
-  private void walk(TwoClusters two, boolean forwards) {
-    boolean ends = now().upcoming().isEmpty() || now().shown().trace().failure().isPresent();
-    if (forwards ? ends : prompt.compares) {
-      prompt.compare(forwards);
-    } else if (forwards) {
-      advance(from -> two.next(from.shown()));
+  /**
+   * Executes the next prepared step. After the last one, shows the correct cluster for comparison.
+   */
+  private void nextPreparedStep(TwoClusters clusters) {
+    if (now().upcoming().isEmpty() || now().shown().trace().failure().isPresent()) {
+      prompt.showBaseline();
+    } else {
+      advance(current -> clusters.next(current.shown()));
+    }
+  }
+
+  private void previousPreparedStep() {
+    if (prompt.compares) {
+      prompt.hideBaseline();
     } else {
       undo();
     }
@@ -333,54 +387,21 @@ public final class Branches {
     show(now(), now().tree().original(), 0);
   }
 
+  /**
+   * Undoes the last decision. If there is none, goes back to an event at which the user can make
+   * one.
+   */
   void undo() {
-    Runnable asksAgain = () -> window.goTo(isByHand() ? 0 : lastChoice(now()));
-    now().shown().parent().ifPresentOrElse(before -> show(now(), before, now().back()), asksAgain);
-  }
-
-  /** The menu of further commands, and of the runs so far. */
-  List<MenuItem> offered() {
-    WhatIfSession now = now();
-    boolean simulated = now.shown().number() > 0 && !now.shown().isPrerecorded();
-    List<MenuItem> items = new ArrayList<>();
-    if (now.isManual()) {
-      items.add(Styles.item("Start any value or instance (S)", tools::ask));
-      items.add(Styles.item("Let time pass (J)", this::passToNextTimeout));
-      items.addAll(tools.network(now.shown(), prompt.asked()));
-    } else if (simulated && !prompt.compares) {
-      items.add(Styles.item("Keep this choice, and make another (Tab)", prompt::further));
-    }
-    if (simulated) {
-      items.add(Styles.item("Save this run (Ctrl+S)", this::save));
-    }
-    items.add(new SeparatorMenuItem());
-    for (Branch run : now.tree().tree()) {
-      String line = "  ".repeat(run.depth()) + run.title();
-      items.add(Styles.plainItem(line, () -> show(now, run, run.lastStep())));
-    }
-    return items;
-  }
-
-  void save() {
-    Branch run = now().shown();
-    if (run.number() > 0 && !run.isPrerecorded()) {
-      Header header = run.trace().header();
-      String name = header.scenario() + "-" + header.seed() + "-" + run.number();
-      SaveDialog.ask(view, "Save this run", name + ".jsonl").ifPresent(this::save);
+    Optional<Branch> parent = now().shown().parent();
+    if (parent.isPresent()) {
+      show(now(), parent.get(), now().back());
+    } else {
+      window.goTo(isByHand() ? 0 : choicePointNearPlayhead(now()));
     }
   }
 
-  void save(Path file) {
-    if (!file.toString().matches(".*\\.jsonl(\\.gz)?")) {
-      window.say("can't save " + file + ": use a name that ends in .jsonl or .jsonl.gz");
-      return;
-    }
-    try {
-      TraceWriter.write(file, now().shown().trace());
-      saved = now().shown();
-      window.say("saved " + file + "; " + Shell.ofProcess().launcher() + " replay reruns it");
-    } catch (IOException e) {
-      window.say("can't save " + file + ": " + FileErrors.inWords(e));
-    }
+  /** Shows the end of any branch of a session. */
+  void showBranch(WhatIfSession target, Branch branch) {
+    show(target, branch, branch.lastStep());
   }
 }

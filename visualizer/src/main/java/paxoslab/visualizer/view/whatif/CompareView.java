@@ -23,49 +23,64 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.FirstDifference;
 import paxoslab.visualizer.playback.narration.Slide;
 import paxoslab.visualizer.view.run.Boxes;
+import paxoslab.visualizer.view.run.DiagramScale;
 import paxoslab.visualizer.view.run.HeadlinePane;
 import paxoslab.visualizer.view.run.LanesView;
 import paxoslab.visualizer.view.run.RunScreen;
 import paxoslab.visualizer.view.widgets.Styles;
 
-/** The screen for a what-if or manual run, or for two clusters, one above the other. */
+/**
+ * Lays out the what-if screen, on which the user decides what happens to messages. It has a
+ * headline with the options, a diagram, a row of boxes and a toolbar. {@link QuestionScreen} and
+ * {@link OutcomeScreen} supply the content.
+ *
+ * <p>The open run may have a <i>baseline</i> to be compared with: the run without the user's last
+ * choice or, if its peers ignore a rule of Paxos, a correct cluster that gets the same messages.
+ * Normally only the lower of two diagrams is visible. When two clusters are compared, the baseline
+ * appears in the upper one, and each diagram has a summary on its left.
+ */
 final class CompareView extends BorderPane {
-  /**
-   * The font size beside the diagrams: its minimum, and its maximum increase per pixel of width.
-   */
-  private static final int SMALLEST = 11;
+  private static final int MIN_SUMMARY_FONT_SIZE = 11;
 
-  private static final double LARGER = 1 / 120.0;
+  /** How much the summaries' font may grow for each pixel of the screen's width. */
+  private static final double MAX_FONT_GROWTH_PER_PIXEL = 1 / 120.0;
 
-  /** The summaries take this fraction of the width. */
-  private static final double WORDS = 0.3;
+  private static final double SUMMARY_WIDTH_FRACTION = 0.3;
+  private static final int NO_MARKED_MESSAGE = -1;
 
   final HeadlinePane headline = new HeadlinePane();
-  private final RunSummaryView above = new RunSummaryView();
-  private final RunSummaryView below = new RunSummaryView();
-  private final VBox summaries = new VBox(above, below);
+  private final RunSummaryView upperSummary = new RunSummaryView();
+  private final RunSummaryView lowerSummary = new RunSummaryView();
+  private final VBox summaries = new VBox(upperSummary, lowerSummary);
   final LanesView upper = new LanesView();
   final LanesView lower = new LanesView();
+
+  /** The row below the diagram, with captions of numbered events or the cards of ballots. */
   final Boxes steps = Styles.styled(new Boxes(), "steps");
-  private final VBox runs = new VBox(upper, lower, steps);
+
+  private final VBox diagrams = new VBox(upper, lower, steps);
 
   /** True if the headline reports a violation. */
   private boolean showsViolation;
 
   Texts texts = new Texts("", "");
 
-  /** The run that is open, and the one above it; null unless the two differ. */
   private RunScreen run = RunScreen.NONE;
 
-  private @Nullable RunScreen other;
+  /** Null unless there is a baseline that differs from the open run. */
+  private @Nullable RunScreen baselineRun;
 
-  /** The index of the first event at which they differ. */
-  private int divergence;
+  /** The index of the first event at which the open run and its baseline differ. */
+  private int divergenceIndex;
 
   /** The headline, and a summary of each run. The upper run is hidden if it has no summary. */
   record Texts(String heading, String detail, RunSummary upper, RunSummary lower) {
     Texts(String heading, String detail) {
       this(heading, detail, RunSummary.NONE, RunSummary.NONE);
+    }
+
+    boolean hasSummaries() {
+      return !lower.equals(RunSummary.NONE);
     }
   }
 
@@ -74,18 +89,18 @@ final class CompareView extends BorderPane {
     getStyleClass().add("compare");
     setTop(headline);
     setLeft(summaries);
-    setCenter(runs);
+    setCenter(diagrams);
     setBottom(tools);
     steps.styleProperty().bind(headline.styleProperty());
-    summaries.prefWidthProperty().bind(widthProperty().multiply(WORDS));
-    for (Region half : List.of(above, below, upper, lower)) {
+    summaries.prefWidthProperty().bind(widthProperty().multiply(SUMMARY_WIDTH_FRACTION));
+    for (Region half : List.of(upperSummary, lowerSummary, upper, lower)) {
       half.setMinSize(0, 0);
       half.setPrefHeight(0);
       VBox.setVgrow(half, Priority.ALWAYS);
     }
     lower.whenZoomed(upper::zoomTo);
     upper.whenZoomed(lower::zoomTo);
-    runs.layoutBoundsProperty().addListener((o, was, is) -> fit());
+    diagrams.layoutBoundsProperty().addListener((property, oldValue, newValue) -> fitSummaryFont());
   }
 
   @Override
@@ -94,106 +109,125 @@ final class CompareView extends BorderPane {
   }
 
   /** Gives the summaries the largest font that fits. */
-  private void fit() {
+  private void fitSummaryFont() {
     if (!summaries.isVisible()) {
       return;
     }
-    double high = runs.getHeight() / (above.isVisible() ? 2 : 1);
-    double wide = WORDS * getWidth();
-    int size = SMALLEST + (int) (getWidth() * LARGER);
-    do {
+    double availableHeight = diagrams.getHeight() / (upperSummary.isVisible() ? 2 : 1);
+    double availableWidth = SUMMARY_WIDTH_FRACTION * getWidth();
+    int maxSize = MIN_SUMMARY_FONT_SIZE + (int) (getWidth() * MAX_FONT_GROWTH_PER_PIXEL);
+    for (int size = maxSize; size >= MIN_SUMMARY_FONT_SIZE; size--) {
       summaries.setStyle("-fx-font-size: " + size + "px;");
       summaries.applyCss();
-    } while (--size >= SMALLEST && Math.max(above.heightFor(wide), below.heightFor(wide)) > high);
+      double neededHeight =
+          Math.max(upperSummary.heightFor(availableWidth), lowerSummary.heightFor(availableWidth));
+      if (neededHeight <= availableHeight) {
+        break;
+      }
+    }
   }
 
-  /** The run above the open one, or the open run itself if they are the same. */
+  /** Returns the baseline, or the open run if there is no different one. */
   RunScreen compared() {
-    return other == null ? run : other;
+    return baselineRun == null ? run : baselineRun;
   }
 
-  /** Shows the run that is open, and above it the run to compare it with, if that differs. */
-  void show(RunScreen open, @Nullable RunScreen compared) {
+  /** Sets the runs that the drawing methods use. */
+  void show(RunScreen open, @Nullable RunScreen baseline) {
     run = open;
     FirstDifference difference =
-        FirstDifference.of((compared == null ? open : compared).timeline(), open.timeline());
-    divergence = difference.index();
-    other = difference.same() ? null : compared;
+        FirstDifference.of((baseline == null ? open : baseline).timeline(), open.timeline());
+    divergenceIndex = difference.index();
+    baselineRun = difference.same() ? null : baseline;
   }
 
   /** Shows the headline and summaries, with boxes for the choices or the proof steps. */
-  void showTexts(Texts words, @Nullable Finding broken, List<Node> boxes) {
-    texts = words;
-    this.showsViolation = broken != null;
+  void showTexts(Texts newTexts, @Nullable Finding violation, List<Node> boxes) {
+    texts = newTexts;
+    this.showsViolation = violation != null;
     headline.say(
-        new Slide(words.heading(), Slide.Kind.STATEMENT, broken, List.of(), 0), words.detail());
+        new Slide(newTexts.heading(), Slide.Kind.STATEMENT, violation, List.of(), 0),
+        newTexts.detail());
     headline.boxes.show(boxes);
     steps.show(List.of());
     Styles.toggle(this, "result", false);
-    above.show(words.upper());
-    below.show(words.lower());
-    Styles.shown(summaries, !words.lower().equals(RunSummary.NONE));
-    Styles.shown(above, other != null && !words.upper().equals(RunSummary.NONE));
-    Styles.toggle(runs, "two", summaries.isVisible());
-    Styles.shown(upper, above.isVisible());
-    fit();
+    upperSummary.show(newTexts.upper());
+    lowerSummary.show(newTexts.lower());
+    Styles.shown(summaries, newTexts.hasSummaries());
+    Styles.shown(upperSummary, baselineRun != null && !newTexts.upper().equals(RunSummary.NONE));
+    Styles.toggle(diagrams, "two", summaries.isVisible());
+    Styles.shown(upper, upperSummary.isVisible());
+    fitSummaryFont();
   }
 
   /**
    * Draws the open run alone, up to the playhead.
    *
-   * @param message the send index of the message whose fate is or was chosen
+   * @param sendIndex the send index of the message whose fate is or was chosen
    */
-  void draw(int message, WhatIfLayout.Choice choice) {
-    int steps = getScene().getWidth() < LanesView.HAND ? 12 : 14;
+  void draw(int sendIndex, WhatIfLayout.Choice choice) {
+    int maxSteps = getScene().getWidth() < DiagramScale.MANUAL_RUN_WIDTH ? 12 : 14;
     WhatIfDiagram diagram =
-        WhatIfDiagram.upTo(run.timeline(), run.index(), message, choice, steps, showsViolation);
+        WhatIfDiagram.upTo(
+            run.timeline(), run.index(), sendIndex, choice, maxSteps, showsViolation);
     lower.strip(run, diagram.last(), diagram.content());
   }
 
   /** Draws two clusters that get the same messages, each with its captioned steps. */
   void drawClusters(WhatIfLayout.Choice choice) {
-    Axis own = axis(run.timeline(), texts.lower(), texts.upper(), choice);
-    Axis its = axis(compared().timeline(), texts.upper(), texts.lower(), choice);
-    double length = Math.max(own.length(), its.length());
-    drawCluster(lower, run, texts.lower(), own.until(length), choice);
-    drawCluster(upper, compared(), texts.upper(), its.until(length), choice);
+    Axis lowerAxis = axis(run.timeline(), texts.lower(), texts.upper(), choice);
+    Axis upperAxis = axis(compared().timeline(), texts.upper(), texts.lower(), choice);
+    double length = Math.max(lowerAxis.length(), upperAxis.length());
+    drawCluster(lower, run, texts.lower(), lowerAxis.until(length), choice);
+    drawCluster(upper, compared(), texts.upper(), upperAxis.until(length), choice);
   }
 
   private void drawCluster(
-      LanesView in, RunScreen of, RunSummary summary, Axis axis, WhatIfLayout.Choice choice) {
-    WhatIfLayout.Steps steps = new WhatIfLayout.Steps(summary.wrong(), Map.of(), Map.of());
+      LanesView diagramView,
+      RunScreen clusterRun,
+      RunSummary summary,
+      Axis axis,
+      WhatIfLayout.Choice choice) {
+    WhatIfLayout.Steps captionedSteps = new WhatIfLayout.Steps(summary.wrong(), Map.of(), Map.of());
 
-    in.strip(
-        of,
-        of.timeline().size() - 1,
+    diagramView.strip(
+        clusterRun,
+        clusterRun.timeline().size() - 1,
         new Content.WhatIf(
-            WhatIfDiagram.manualRunEvents(of.timeline()),
+            WhatIfDiagram.manualRunEvents(clusterRun.timeline()),
             summary.events(),
             new WhatIfLayout(
-                axis, 0, -1, choice, WhatIfDiagram.fork(run.timeline(), divergence), steps)));
+                axis,
+                0,
+                NO_MARKED_MESSAGE,
+                choice,
+                WhatIfDiagram.fork(run.timeline(), divergenceIndex),
+                captionedSteps)));
   }
 
   /** Draws the run that a what-if choice leads to, or the run without it, with its steps. */
-  void drawOutcome(Change change, WhatIfOutcome outcome, boolean before) {
+  void drawOutcome(Change change, WhatIfOutcome outcome, boolean withoutChoice) {
     WhatIfDiagram diagram =
-        WhatIfDiagram.outcome(compared().timeline(), run.timeline(), change, outcome, before);
-    lower.strip(before ? compared() : run, diagram.last(), diagram.content());
-    steps.show(Boxes.of(outcome.summary(before)));
+        WhatIfDiagram.outcome(
+            compared().timeline(), run.timeline(), change, outcome, withoutChoice);
+    lower.strip(withoutChoice ? compared() : run, diagram.last(), diagram.content());
+    steps.show(Boxes.forSummary(outcome.summary(withoutChoice)));
     Styles.toggle(this, "result", true);
   }
 
   /**
-   * A cluster's axis, with room for its own numbers and, before the divergence, for the other's.
+   * Computes a cluster's horizontal axis, with room for its numbered events. Before the divergence,
+   * it also leaves room for those of the other cluster, so that both diagrams line up.
    */
-  private Axis axis(Timeline of, RunSummary summary, RunSummary other, WhatIfLayout.Choice choice) {
+  private Axis axis(
+      Timeline timeline, RunSummary summary, RunSummary otherSummary, WhatIfLayout.Choice choice) {
     Set<Integer> marked = new HashSet<>(summary.events());
-    other.events().stream().filter(index -> index < divergence).forEach(marked::add);
-    return new Columns(of, WhatIfDiagram.manualRunEvents(of), marked, choice).axis();
+    otherSummary.events().stream().filter(index -> index < divergenceIndex).forEach(marked::add);
+    return new Columns(timeline, WhatIfDiagram.manualRunEvents(timeline), marked, choice).axis();
   }
 
-  /** Zooms both runs, so that they keep the same columns. */
-  void zoom(int by) {
-    lower.zoom(by);
+  /** Zooms the lower diagram. A listener applies the same zoom to the upper one. */
+  void zoom(int doublings) {
+    lower.zoom(doublings);
   }
 }

@@ -15,44 +15,61 @@ import paxoslab.visualizer.view.whatif.CompareView.Texts;
 import paxoslab.visualizer.view.widgets.Styles;
 
 /**
- * The screen after a what-if's choice. It shows one run at a time, at lecture size. The options
- * stay above it. Each one that was tried shows its outcome, and a click opens its run.
+ * Fills the what-if screen after the user has chosen a message's fate, such as being lost. It draws
+ * either the resulting run or the run without that choice. All fates remain above the diagram as
+ * options. Those already tried say how their run ended, and a click on one shows its run.
  *
- * @param tried by parent run, the outcome of each option tried
+ * @param triedOutcomes by parent run, the outcome of each option tried
  */
 record OutcomeScreen(
-    MessageFatePrompt prompt, Branches branches, Map<Branch, Map<Change, WhatIfOutcome>> tried) {
+    MessageFatePrompt prompt,
+    Branches controller,
+    Map<Branch, Map<Change, WhatIfOutcome>> triedOutcomes) {
   /** Shows the run that a what-if choice leads to, or the one before that choice. */
-  void show(Branch shown, Change change, boolean before) {
-    CompareView view = branches.view;
-    Branch asked = shown.parent().orElseThrow();
-    Map<Change, WhatIfOutcome> known = tried.computeIfAbsent(asked, any -> new HashMap<>());
-    var code = branches.window.recorded().quotable();
-    WhatIfOutcome outcome = WhatIfOutcome.of(shown, view.compared().timeline(), code);
-    if (!before) {
-      known.put(change, outcome);
+  void show(Branch branch, Change change, boolean withoutChoice) {
+    CompareView view = controller.view;
+    Branch parent = branch.parent().orElseThrow();
+    Map<Change, WhatIfOutcome> outcomesByFate =
+        triedOutcomes.computeIfAbsent(parent, any -> new HashMap<>());
+    var code = controller.window.recorded().quotable();
+    WhatIfOutcome outcome = WhatIfOutcome.of(branch, view.compared().timeline(), code);
+    if (!withoutChoice) {
+      outcomesByFate.put(change, outcome);
     }
     List<Node> boxes = new ArrayList<>();
-    for (Change end : asked.message(change).fates()) {
-      boolean old = end.isUnchanged();
-      boolean here = old || end.kind() == change.kind();
-      Runnable leads = here ? () -> prompt.compare(old) : () -> branches.instead(end);
-      HBox box = prompt.answer(asked, end, leads);
-      WhatIfOutcome its = old ? outcome : known.get(end);
-      boxes.add(its == null ? box : Boxes.tried(box, its, old, here && old == before));
+    for (Change fate : parent.message(change).fates()) {
+      boolean isOriginalFate = fate.isUnchanged();
+      Runnable action = () -> controller.instead(fate);
+      boolean isDrawn = false;
+      if (isOriginalFate) {
+        action = prompt::showBaseline;
+        isDrawn = withoutChoice;
+      } else if (fate.kind() == change.kind()) {
+        action = prompt::hideBaseline;
+        isDrawn = !withoutChoice;
+      }
+      HBox box = prompt.answer(parent, fate, action);
+      WhatIfOutcome fateOutcome = isOriginalFate ? outcome : outcomesByFate.get(fate);
+      if (fateOutcome != null) {
+        Boxes.addVerdict(
+            box, fateOutcome.summary(isOriginalFate), fateOutcome.shortVerdict(isOriginalFate));
+        Styles.toggle(box, "shown", isDrawn);
+      }
+      boxes.add(box);
     }
     Texts texts;
     RunScreen run;
-    if (before) {
+    if (withoutChoice) {
       texts = new Texts(outcome.without(), "The other choices show what else can happen.");
       run = view.compared();
     } else {
       texts = new Texts(outcome.heading(), outcome.detail());
-      run = branches.window.run();
+      run = controller.window.run();
     }
     view.showTexts(texts, run.timeline().trace().failure().orElse(null), boxes);
-    view.headline.stress(before ? "" : change.condition(), outcome.summary(before).outcome() >= 0);
-    Styles.toggle(view.headline, "hides", outcome.summary(before).isHidden());
-    view.drawOutcome(change, outcome, before);
+    boolean endsWell = outcome.summary(withoutChoice).outcome() >= 0;
+    view.headline.stress(withoutChoice ? "" : change.condition(), endsWell);
+    Styles.toggle(view.headline, "hides", outcome.summary(withoutChoice).isHidden());
+    view.drawOutcome(change, outcome, withoutChoice);
   }
 }

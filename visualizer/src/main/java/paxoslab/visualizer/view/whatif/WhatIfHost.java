@@ -12,13 +12,16 @@ public interface WhatIfHost {
   /** The run that was opened, of which the one on the screen may be a branch. */
   RunScreen recorded();
 
-  /** True unless the start page is shown, or no run is open. */
+  /** True if a run is open, and neither the start page nor the cluster view covers it. */
   boolean watches();
 
   /** True if a lecture stops at the current event. */
   boolean isAtStop();
 
-  /** Opens a branch at the event with an index; the screen stays the same. */
+  /**
+   * Makes a branch the open run, at an event index, without switching screens. {@code byHand} is
+   * true for a manual run.
+   */
   void show(Branch branch, int index, boolean byHand);
 
   void goTo(int index);
@@ -28,7 +31,10 @@ public interface WhatIfHost {
 
   void put(Node screen);
 
-  /** Returns to the desk, or to the slides. */
+  /**
+   * Returns to the run's main screen: the slides while presenting, and otherwise the default
+   * screen.
+   */
   void back();
 
   boolean presents();
@@ -36,7 +42,12 @@ public interface WhatIfHost {
   /** Returns the focus to the screen. */
   void focus();
 
+  /** Shows a notice that disappears by itself. */
   void say(String text);
+
+  default void clearNotice() {
+    say("");
+  }
 
   /** Shows a text until the next one replaces it. */
   void progress(String text);

@@ -4,43 +4,51 @@ import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.steps.Steps;
 import paxoslab.visualizer.view.run.Playback;
 import paxoslab.visualizer.view.run.Track;
+import paxoslab.visualizer.view.widgets.MoveDirection;
 
-/** The player's bar in a what-if. Its slider is at the recorded step where the user chooses. */
-record WhatIfPlayback(Branches branches, Steps steps, Playback diagram) implements Playback {
+/**
+ * Implements the player bar during a what-if. The slider shows the steps of the recorded run, and
+ * rests where the user's first choice departs from it.
+ */
+record WhatIfPlayback(Branches controller, Steps recordedSteps, Playback recordedPlayback)
+    implements Playback {
   @Override
   public boolean playing() {
     return false;
   }
 
-  /** A question can't be played, so this plays the recorded run. */
+  /** Leaves the what-if, which has nothing to play, and plays the recorded run. */
   @Override
   public void playOrPause() {
-    branches.runner.whenIdle(
+    controller.runner.whenIdle(
         () -> {
-          branches.leave();
-          diagram.playOrPause();
+          controller.leave();
+          recordedPlayback.playOrPause();
         });
   }
 
   @Override
   public void stepOnce(boolean forwards) {
-    branches.runner.whenIdle(() -> branches.prompt.move(forwards ? 1 : -1));
+    controller.runner.whenIdle(() -> controller.prompt.move(MoveDirection.forwardsIf(forwards)));
   }
 
   @Override
-  public void seek(double share) {
-    branches.runner.whenIdle(() -> branches.askNear(steps.index(Track.stepAt(share, steps))));
+  public void seek(double fraction) {
+    controller.runner.whenIdle(
+        () -> controller.askNear(recordedSteps.index(Track.stepAt(fraction, recordedSteps))));
   }
 
   @Override
   public Track track() {
-    int index = branches.window.run().index();
-    for (Branch run = branches.now().shown(); run.parent().isPresent(); run = run.parent().get()) {
-      index = Math.min(index, branches.now().showing(run).back());
+    int index = controller.window.run().index();
+    for (Branch run = controller.now().shown();
+        run.parent().isPresent();
+        run = run.parent().get()) {
+      index = Math.min(index, controller.now().showing(run).back());
     }
     return Track.of(
-        steps,
-        Math.min(steps.size() - 1, steps.following(index)),
-        branches.window.recorded().timeline());
+        recordedSteps,
+        Math.min(recordedSteps.size() - 1, recordedSteps.following(index)),
+        controller.window.recorded().timeline());
   }
 }

@@ -2,7 +2,6 @@ package paxoslab.visualizer.view.whatif;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.application.Platform;
@@ -13,6 +12,7 @@ import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
+import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import javafx.scene.layout.HBox;
@@ -32,66 +32,83 @@ import paxoslab.visualizer.view.widgets.KeyEvents;
 import paxoslab.visualizer.view.widgets.Styles;
 
 /**
- * The toolbar below a what-if or manual run, with all commands except a message's fates. A row for
- * the application's calls opens on request.
+ * The toolbar at the bottom of the what-if screen, on which the user decides what happens to
+ * messages. It has buttons to leave and to undo, menus, and the diagram's legend.
+ *
+ * <p>In a manual run, the user also acts as the application of each Paxos peer. For that, a form
+ * above the buttons opens on request, and calls a peer's {@code start(instance, value)} or {@code
+ * done(instance)}.
  */
 final class WhatIfToolbar extends VBox {
-  private static final String VALUES = "xyzuvwabc";
+  /** The one-letter values that are suggested for successive proposals. */
+  private static final String SUGGESTED_VALUES = "xyzuvwabc";
 
-  private final Branches branches;
-  private final Button back;
-  private final Button undo;
-  private final MenuButton another = Styles.styled(new MenuButton(), "framed");
-  private final MenuButton rules = Styles.styled(new MenuButton("Another rule…"), "framed");
+  private final Branches controller;
+  private final Button backButton;
+  private final Button undoButton;
+  private final MenuButton messagesMenu = Styles.styled(new MenuButton(), "framed");
+  private final MenuButton rulesMenu = Styles.styled(new MenuButton("Another rule…"), "framed");
 
   final CanvasView legend = Styles.growing(new CanvasView("Legend"));
 
-  private final ChoiceBox<String> peer = new ChoiceBox<>();
-  private final ChoiceBox<String> call = new ChoiceBox<>();
-  private final TextField instance = new TextField("0");
-  private final TextField value = new TextField();
-  private final HBox row;
+  private final ChoiceBox<String> peerChoice = new ChoiceBox<>();
+  private final ChoiceBox<String> methodChoice = new ChoiceBox<>();
+  private final TextField instanceField = new TextField("0");
+  private final TextField valueField = new TextField();
+  private final HBox callForm;
 
-  /** The run for which the row of calls was opened. */
-  private @Nullable Branch opened;
+  /** The branch for which the call form was opened. Showing another branch closes the form. */
+  private @Nullable Branch callFormBranch;
 
-  WhatIfToolbar(Branches branches) {
-    this.branches = branches;
-    back = button("Back to the run", "Esc", branches::toggle);
-    undo = button("Undo", "Ctrl+Z", branches::undo);
-    fillWhenOpened(another, this::inFlightItems);
-    fillWhenOpened(rules, this::otherRules);
-    MenuButton more = Styles.styled(new MenuButton("More"), "framed");
-    more.setId("more-by-hand");
-    fillWhenOpened(more, branches::offered);
-
-    peer.setAccessibleText("Peer");
-    peer.setStyle("-fx-pref-width: 5em;");
-    call.getItems().setAll("start", "done");
-    call.setAccessibleText("What its application calls");
-    call.setValue("start");
-    call.setOnAction(e -> value.setDisable(!call.getValue().equals("start")));
-    instance.setAccessibleText("Instance");
-    instance.setPrefColumnCount(3);
-    instance.setOnAction(e -> step());
-    value.setAccessibleText("Value");
-    value.setId("value");
-    value.setPrefColumnCount(8);
-    value.setOnAction(e -> step());
-    row = new HBox(peer, call, new Label("instance"), instance, new Label("value"), value);
-    row.getChildren().add(button("Do it", "Enter", this::step));
-    KeyEvents.on(row, KeyCode.ESCAPE, this::close);
-    Styles.shown(row, false);
-    HBox tools = new HBox(back, undo, another, rules, more, legend);
-    getChildren().addAll(row, tools);
+  WhatIfToolbar(Branches controller) {
+    this.controller = controller;
+    backButton = button("Back to the run", "Esc", controller::toggle);
+    undoButton = button("Undo", "Ctrl+Z", controller::undo);
+    fillWhenOpened(messagesMenu, this::inFlightItems);
+    fillWhenOpened(rulesMenu, this::ruleItems);
+    MenuButton moreMenu = Styles.styled(new MenuButton("More"), "framed");
+    moreMenu.setId("more-by-hand");
+    fillWhenOpened(moreMenu, this::moreItems);
+    callForm = createCallForm();
+    getChildren()
+        .addAll(
+            callForm, new HBox(backButton, undoButton, messagesMenu, rulesMenu, moreMenu, legend));
     getStyleClass().addAll("tools", "above");
+  }
+
+  private HBox createCallForm() {
+    peerChoice.setAccessibleText("Peer");
+    peerChoice.setStyle("-fx-pref-width: 5em;");
+    methodChoice.getItems().setAll("start", "done");
+    methodChoice.setAccessibleText("What its application calls");
+    methodChoice.setValue("start");
+    methodChoice.setOnAction(e -> valueField.setDisable(!methodChoice.getValue().equals("start")));
+    instanceField.setAccessibleText("Instance");
+    instanceField.setPrefColumnCount(3);
+    instanceField.setOnAction(e -> submitCall());
+    valueField.setAccessibleText("Value");
+    valueField.setId("value");
+    valueField.setPrefColumnCount(8);
+    valueField.setOnAction(e -> submitCall());
+    HBox form =
+        new HBox(
+            peerChoice,
+            methodChoice,
+            new Label("instance"),
+            instanceField,
+            new Label("value"),
+            valueField);
+    form.getChildren().add(button("Do it", "Enter", this::submitCall));
+    KeyEvents.on(form, KeyCode.ESCAPE, this::closeCallForm);
+    Styles.shown(form, false);
+    return form;
   }
 
   private static void fillWhenOpened(MenuButton button, Supplier<List<MenuItem>> items) {
     button.setPopupSide(Side.TOP);
     button.setOnShowing(e -> button.getItems().setAll(items.get()));
     button.getItems().add(new MenuItem());
-    // JavaFX places a menu before it knows its height, and so over its button.
+    // JavaFX places the menu before it knows its height, so it would cover its button.
     button.setOnShown(
         e -> {
           ContextMenu menu = button.getItems().get(0).getParentPopup();
@@ -99,15 +116,18 @@ final class WhatIfToolbar extends VBox {
         });
   }
 
-  private List<MenuItem> otherRules() {
+  /**
+   * Returns an item for each rule of Paxos, which starts a new run whose peers ignore that rule.
+   */
+  private List<MenuItem> ruleItems() {
     return DisabledRule.all(ProjectRoot.ofProcess()).stream()
-        .map(one -> Rules.find(one.rule()).orElseThrow())
-        .map(rule -> Styles.item(rule.title(), () -> branches.without(rule.id())))
+        .map(disabled -> Rules.find(disabled.rule()).orElseThrow())
+        .map(rule -> Styles.item(rule.title(), () -> controller.without(rule.id())))
         .toList();
   }
 
   private static Button button(String text, String key, Runnable action) {
-    Button button = Styles.button(null, text, text + " (" + key + ")", action, "framed");
+    Button button = Styles.textButton(text, text + " (" + key + ")", action, "framed");
     button.setFocusTraversable(false);
     return button;
   }
@@ -115,88 +135,125 @@ final class WhatIfToolbar extends VBox {
   /**
    * Shows the commands that are available at a moment.
    *
-   * @param asked the message that the user is being asked about; null for none
+   * @param askedMessage the message that the user is being asked about; null for none
    */
-  void show(Branch run, Moment moment, @Nullable InFlight asked) {
-    boolean prepared = asked == null && !branches.now().upcoming().isEmpty();
-    boolean continues = run.isManual() && run.trace().failure().isEmpty();
-    // At a desk, the top bar leads back.
-    Styles.shown(back, !run.isManual() && branches.window.presents());
-    Styles.shown(rules, run.isManual() && branches.now().two() != null && !continues);
-    undo.setText(run.isManual() ? "Undo" : "Choose again");
-    Styles.shown(undo, run.parent().isPresent() || (asked == null && !run.isManual()));
-    boolean more =
-        moment.waiting().stream().anyMatch(m -> !m.equals(asked) && !m.isIrrelevantReply());
-    Styles.shown(another, more);
-    Styles.shown(row, row.isVisible() && continues && run == opened);
-    another.setText(prepared ? "Choose yourself…" : "Other messages…");
+  void show(Branch run, Moment moment, @Nullable InFlight askedMessage) {
+    boolean offersPreparedStep = askedMessage == null && controller.now().upcoming().isPresent();
+    boolean isOngoingManualRun = run.isManual() && run.trace().failure().isEmpty();
+    // Outside a presentation, the window's top bar already has a button that leads back.
+    Styles.shown(backButton, !run.isManual() && controller.window.presents());
+    Styles.shown(
+        rulesMenu, run.isManual() && controller.now().two() != null && !isOngoingManualRun);
+    undoButton.setText(run.isManual() ? "Undo" : "Choose again");
+    Styles.shown(undoButton, run.parent().isPresent() || (askedMessage == null && !run.isManual()));
+    boolean hasOtherMessages =
+        moment.waiting().stream()
+            .anyMatch(message -> !message.equals(askedMessage) && !message.isIrrelevantReply());
+    Styles.shown(messagesMenu, hasOtherMessages);
+    Styles.shown(callForm, callForm.isVisible() && isOngoingManualRun && run == callFormBranch);
+    messagesMenu.setText(offersPreparedStep ? "Choose yourself…" : "Other messages…");
   }
 
   /** A menu of the in-flight messages. Each item opens the prompt for its message. */
   List<MenuItem> inFlightItems() {
     List<MenuItem> items = new ArrayList<>();
-    for (InFlight one : branches.prompt.moment.waiting()) {
-      String text = one.spoken() + (one.due() > 0 ? ", which is late" : "");
-      items.add(Styles.plainItem(text, () -> branches.prompt.about(one)));
+    for (InFlight message : controller.prompt.moment.waiting()) {
+      String text = message.spoken() + (message.due() > 0 ? ", which is late" : "");
+      items.add(Styles.plainItem(text, () -> controller.prompt.about(message)));
     }
-    if (branches.isByHand()) {
-      items.add(Styles.item("Deliver all of this ballot (Enter)", branches.prompt::deliverAll));
+    if (controller.isByHand()) {
+      items.add(Styles.item("Deliver all of this ballot (Enter)", controller.prompt::deliverAll));
     }
     return items;
   }
 
+  /** Returns the items of the "More" menu: further commands, and the tree of the runs so far. */
+  List<MenuItem> moreItems() {
+    WhatIfSession session = controller.now();
+    List<MenuItem> items = new ArrayList<>();
+    if (session.isManual()) {
+      items.add(Styles.item("Start any value or instance (S)", this::ask));
+      items.add(Styles.item("Let time pass (J)", controller::passToNextTimeout));
+      items.addAll(faultItems(session.shown()));
+    } else if (session.showsSimulatedBranch() && !controller.prompt.compares) {
+      items.add(
+          Styles.item("Keep this choice, and make another (Tab)", controller.prompt::further));
+    }
+    if (session.showsSimulatedBranch()) {
+      items.add(Styles.item("Save this run (Ctrl+S)", controller.saver::askAndSave));
+    }
+    items.add(new SeparatorMenuItem());
+    for (Branch branch : session.tree().tree()) {
+      String indentedTitle = "  ".repeat(branch.depth()) + branch.title();
+      items.add(Styles.plainItem(indentedTitle, () -> controller.showBranch(session, branch)));
+    }
+    return items;
+  }
+
+  /** Returns the indexes of the peers that haven't been killed. */
   static Stream<Integer> living(Branch run) {
     Timeline timeline = run.timeline();
     return timeline.peerLanes().stream().filter(lane -> timeline.killedAt(lane) == timeline.size());
   }
 
+  /** Suggests a value for the next proposal, by counting the calls of {@code start} so far. */
   static String nextValue(Branch run) {
-    long started = run.trace().choices().stream().filter(c -> c.key().contains("/start/")).count();
-    return String.valueOf(VALUES.charAt((int) (started % VALUES.length())));
+    long proposals =
+        run.trace().choices().stream().filter(choice -> choice.key().contains("/start/")).count();
+    return String.valueOf(SUGGESTED_VALUES.charAt((int) (proposals % SUGGESTED_VALUES.length())));
   }
 
-  /** Opens the row in which the user enters a peer's call of start or done. */
+  /** Opens the form in which the user calls a peer's {@code start} or {@code done}. */
   void ask() {
-    Branch run = branches.now().shown();
-    opened = run;
-    peer.getItems().setAll(living(run).map(run.timeline()::laneName).toList());
-    peer.getSelectionModel().selectFirst();
-    value.setText(nextValue(run));
-    Styles.shown(row, peer.getValue() != null);
-    // Defer, so that the key that opened the row isn't typed into the field.
-    Platform.runLater(value::requestFocus);
+    Branch run = controller.now().shown();
+    callFormBranch = run;
+    peerChoice.getItems().setAll(living(run).map(run.timeline()::laneName).toList());
+    peerChoice.getSelectionModel().selectFirst();
+    valueField.setText(nextValue(run));
+    Styles.shown(callForm, peerChoice.getValue() != null);
+    // Defer, so that the key that opened the form isn't typed into the field.
+    Platform.runLater(valueField::requestFocus);
   }
 
-  private void close() {
-    Styles.shown(row, false);
-    branches.window.focus();
+  private void closeCallForm() {
+    Styles.shown(callForm, false);
+    controller.window.focus();
   }
 
-  private void step() {
-    String number = instance.getText().strip();
-    if (!number.matches("\\d{1,9}")) {
-      branches.window.say(
-          "The instance is a whole number from 0 to 999999999, not \"" + number + "\".");
+  private void submitCall() {
+    String instanceText = instanceField.getText().strip();
+    if (!instanceText.matches("\\d{1,9}")) {
+      controller.window.say(
+          "The instance is a whole number from 0 to 999999999, not \"" + instanceText + "\".");
       return;
     }
-    int lane = branches.window.run().timeline().laneNames().indexOf(peer.getValue());
-    int seq = Integer.parseInt(number);
-    boolean done = call.getValue().equals("done");
-    close();
-    branches.advance(done ? LiveStep.done(lane, seq) : LiveStep.start(lane, seq, value.getText()));
+    int lane = controller.window.run().timeline().laneNames().indexOf(peerChoice.getValue());
+    int instance = Integer.parseInt(instanceText);
+    boolean callsDone = methodChoice.getValue().equals("done");
+    closeCallForm();
+    controller.advance(
+        callsDone
+            ? LiveStep.done(lane, instance)
+            : LiveStep.start(lane, instance, valueField.getText()));
   }
 
-  /** The menu items for a manual run's faults: cuts, heals and kills. */
-  List<MenuItem> network(Branch run, Optional<InFlight> asked) {
+  /**
+   * Returns the items that cut the selected message's link, isolate a peer, heal the network, or
+   * kill a peer.
+   */
+  private List<MenuItem> faultItems(Branch run) {
     List<LiveStep> steps = new ArrayList<>();
-    asked.ifPresent(message -> steps.add(LiveStep.cut(message.from(), message.to())));
+    controller
+        .prompt
+        .asked()
+        .ifPresent(message -> steps.add(LiveStep.cut(message.from(), message.to())));
     living(run).map(LiveStep::cutOff).forEach(steps::add);
     if (!Cut.after(run.timeline().size() - 1, run.timeline()).isEmpty()) {
       steps.add(LiveStep.heal());
     }
     living(run).map(LiveStep::kill).forEach(steps::add);
     return steps.stream()
-        .map(step -> Styles.item(step.text(), () -> branches.advance(step)))
+        .map(step -> Styles.item(step.text(), () -> controller.advance(step)))
         .toList();
   }
 }

@@ -14,9 +14,9 @@ import paxoslab.visualizer.view.run.LanesView;
 import paxoslab.visualizer.view.run.RunScreen;
 import paxoslab.visualizer.view.widgets.CanvasView;
 
-/** Shows the window's tests the parts of the what-if screen. */
+/** Gives tests in other packages access to the parts of the what-if screen. */
 public record WhatIfProbe(Branches branches) {
-  /** Waits until the run that is being played is shown. */
+  /** Waits until the run that is being simulated is shown. */
   public void await() throws Exception {
     branches.runner.work.get(60, TimeUnit.SECONDS);
   }
@@ -73,7 +73,7 @@ public record WhatIfProbe(Branches branches) {
   }
 
   public List<MenuItem> offered() {
-    return branches.offered();
+    return branches.tools.moreItems();
   }
 
   public List<MenuItem> underWay() {
@@ -85,6 +85,6 @@ public record WhatIfProbe(Branches branches) {
   }
 
   public void save(Path file) {
-    branches.save(file);
+    branches.saver.save(file);
   }
 }

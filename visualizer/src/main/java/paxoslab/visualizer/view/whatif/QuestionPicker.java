@@ -1,0 +1,238 @@
+package paxoslab.visualizer.view.whatif;
+
+import static paxoslab.visualizer.view.widgets.MoveDirection.BACKWARDS;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.branch.Branch;
+import paxoslab.visualizer.branch.InFlight;
+import paxoslab.visualizer.branch.NamedMessage;
+import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.narration.Milestone;
+import paxoslab.visualizer.playback.selection.Selection;
+import paxoslab.visualizer.playback.source.EventLines;
+import paxoslab.visualizer.playback.state.ServerTable;
+import paxoslab.visualizer.view.widgets.MoveDirection;
+
+/**
+ * The heuristics that decide which message a what-if asks the user about. Many messages are
+ * acknowledgements whose loss changes nothing, so this class looks for one whose fate (delivery,
+ * loss or delay) is instructive.
+ *
+ * <p>A <i>choice point</i> is the index of an event that ends a node's step and leaves messages in
+ * flight. {@link #choicePointNear} and {@link #adjacentChoicePoint} pick such a point, and {@link
+ * #bestMessage} picks one of its messages. Messages that the lecturer's notes suggest take
+ * precedence. In a prerecorded what-if, which works without the run's code, they are the only
+ * candidates.
+ */
+final class QuestionPicker {
+  /**
+   * In a lecture, a message this much older than the nearest choice point is no longer relevant to
+   * the slide.
+   */
+  private static final long MAX_MESSAGE_AGE_MICROS = 100_000;
+
+  /** Limits each search, because listing a step's messages is slow in a long run. */
+  private static final int MAX_SEARCHED_STEPS = 60;
+
+  private final WhatIfSession session;
+  private final Branch branch;
+  private final Timeline run;
+
+  QuestionPicker(WhatIfSession session) {
+    this.session = session;
+    this.branch = session.shown();
+    this.run = branch.timeline();
+  }
+
+  // ---- picking a message ----
+
+  /**
+   * Returns the message that a note suggests, else the one that the session's prepared schedule
+   * handles next, else the most instructive one.
+   */
+  InFlight bestMessage(List<InFlight> inFlight) {
+    for (NamedMessage suggestion : session.named()) {
+      if (inFlight.contains(suggestion.message())) {
+        return suggestion.message();
+      }
+    }
+    Optional<InFlight> prepared =
+        session
+            .upcoming()
+            .flatMap(step -> inFlight.stream().filter(message -> message.has(step)).findFirst());
+    return prepared.orElseGet(
+        () ->
+            Collections.max(
+                inFlight, branch.isManual() ? manualRunPreference() : recordedRunPreference()));
+  }
+
+  /**
+   * Orders the messages of a Paxos run in which the user delivers each one. The greatest is
+   * preferred.
+   */
+  private Comparator<InFlight> manualRunPreference() {
+    int afterLastCall = run.where(TraceEvent.Call.class::isInstance).length();
+    int lastHandled = branch.change() == null ? -1 : run.indexOf(branch.change().message());
+    return Comparator.comparing(InFlight::isUrgent)
+        // Stay with the ballot of the user's last choice, or else with the latest proposal.
+        .thenComparing(
+            message -> lastHandled >= 0 && message.ballot() == run.matter().ballot(lastHandled))
+        .thenComparing(message -> sendIndex(message) >= afterLastCall)
+        // Finish the oldest round first: its requests, and then promises that report a value.
+        .thenComparing(message -> -run.column(run.matter().sentAt(sendIndex(message))))
+        .thenComparing(message -> run.event(sendIndex(message)) instanceof TraceEvent.Send)
+        .thenComparing(message -> run.bringsValue(sendIndex(message)))
+        // Prefer neighbouring peers, so that the arrows of replies don't cross in the diagram.
+        .thenComparing(message -> -Math.abs(message.from() - message.to()));
+  }
+
+  /**
+   * Prefers a message that matters, then the next to arrive, then one that the run's outcome
+   * depends on, and then the newest.
+   */
+  private Comparator<InFlight> recordedRunPreference() {
+    return Comparator.comparing(this::matters)
+        .thenComparing(InFlight::comesNext)
+        .thenComparing(branch::needs)
+        .thenComparingInt(message -> run.column(sendIndex(message)));
+  }
+
+  private int sendIndex(InFlight message) {
+    return run.indexOf(message.message());
+  }
+
+  /**
+   * True for a delivered message that is more than an acknowledgement. Outside Paxos, it must also
+   * have an effect.
+   */
+  private boolean matters(InFlight message) {
+    int sendIndex = sendIndex(message);
+    return !message.isIrrelevantReply()
+        && run.arrows()
+            .leaving(sendIndex)
+            .filter(Arrow::isHeard)
+            .anyMatch(delivery -> hasEffect(delivery, sendIndex) || run.isPaxos());
+  }
+
+  private boolean hasEffect(Arrow delivery, int sendIndex) {
+    boolean changesReceiver =
+        delivery.kind() == Arrow.Kind.REQUEST
+            && (isDrawn(delivery.end())
+                || !ServerTable.of(run).actionLabel(delivery.end()).isEmpty());
+    return changesReceiver || (!delivery.rejected() && isDrawn(sendIndex));
+  }
+
+  /**
+   * True if the diagram of the whole run, which omits events without an effect, includes the event.
+   */
+  private boolean isDrawn(int index) {
+    return Selection.of(run).all().get(index);
+  }
+
+  /**
+   * True for a message between servers that keep logs, which teaches more than a reply to a client.
+   */
+  private boolean isBetweenLogServers(InFlight message) {
+    return !ServerTable.of(run).log().isEmpty()
+        && !run.isClient(message.from())
+        && !run.isClient(message.to());
+  }
+
+  // ---- picking a choice point ----
+
+  /**
+   * Searches backwards from an event for the choice point at which to start a what-if. Returns
+   * {@code index} if there is none.
+   *
+   * @param atLectureStop true if a lecture's slide is shown at that event
+   */
+  int choicePointNear(int index, boolean atLectureStop) {
+    boolean noteSuggestsMessage =
+        atLectureStop
+            && session.named().stream().anyMatch(suggestion -> suggestion.note() == index);
+    if (branch.isPrerecorded() || noteSuggestsMessage) {
+      return NamedMessage.offeredAt(index, session.named()).moment();
+    }
+    int tooLateIndex = pointOfNoReturn(atLectureStop);
+    // If a request has just arrived, go back to where it was still in flight.
+    int wantedIndex = isArrivalFromOtherNode(index) ? index - 1 : index;
+    int start = Math.max(0, Math.min(wantedIndex, tooLateIndex - 1));
+    int nearest =
+        findChoicePoint(start, BACKWARDS, message -> atLectureStop && isBetweenLogServers(message))
+            .or(() -> findChoicePoint(start, BACKWARDS, message -> true))
+            .or(() -> choicePoints(start, BACKWARDS).findFirst())
+            .orElse(index);
+
+    // At a violation or on a slide, the user hasn't navigated to any particular message. So prefer
+    // one that the run's outcome depends on, even if it isn't the nearest.
+    boolean atViolation = index >= tooLateIndex;
+    long oldestMicros = run.time(Math.min(nearest, start)) - MAX_MESSAGE_AGE_MICROS;
+    Predicate<InFlight> isEligible =
+        message -> atViolation || (atLectureStop && run.time(sendIndex(message)) > oldestMicros);
+    return findChoicePoint(start, BACKWARDS, isEligible.and(branch::needs)).orElse(nearest);
+  }
+
+  private boolean isArrivalFromOtherNode(int index) {
+    return index < run.size()
+        && run.event(index) instanceof TraceEvent.Deliver arrival
+        && arrival.from() != arrival.to();
+  }
+
+  /**
+   * Returns the index from which no choice can prevent the run's violation, or the run's size if it
+   * has none.
+   */
+  private int pointOfNoReturn(boolean atLectureStop) {
+    int decisiveIndex = run.trace().failure().map(run::indexOf).orElse(run.size());
+    if (Milestone.choosesTwice(run)) {
+      // The harm is done when a second value is chosen, although the peers report it only later.
+      decisiveIndex = Milestone.decisions(run, 0).get(1).index();
+    }
+    int causeIndex = run.trace().failure().map(new EventLines(run)::of).orElse(-1);
+    boolean isCausedByRequest =
+        causeIndex >= 0 && run.event(causeIndex) instanceof TraceEvent.Deliver;
+    if (isCausedByRequest && !atLectureStop && !run.isPaxos()) {
+      decisiveIndex = causeIndex;
+    }
+    return decisiveIndex < run.size() ? run.firstOfStep(decisiveIndex) : decisiveIndex;
+  }
+
+  /**
+   * Returns the next or previous choice point that asks about a message other than the current one.
+   */
+  Optional<Integer> adjacentChoicePoint(int start, MoveDirection direction, int currentMessageId) {
+    if (branch.isPrerecorded()) {
+      Stream<Integer> points = session.named().stream().map(NamedMessage::moment);
+      return direction.isForwards()
+          ? points.filter(point -> point > start).min(Comparator.naturalOrder())
+          : points.filter(point -> point < start).max(Comparator.naturalOrder());
+    }
+    Predicate<InFlight> isAnother = message -> message.message() != currentMessageId;
+    return findChoicePoint(start, direction, isAnother.and(this::isBetweenLogServers))
+        .or(() -> findChoicePoint(start, direction, isAnother));
+  }
+
+  /** Returns the nearest choice point whose best message meets the condition and matters. */
+  private Optional<Integer> findChoicePoint(
+      int start, MoveDirection direction, Predicate<InFlight> condition) {
+    Predicate<InFlight> isSuitable = condition.and(this::matters);
+    return choicePoints(start, direction)
+        .filter(point -> isSuitable.test(bestMessage(branch.at(point).waiting())))
+        .findFirst();
+  }
+
+  private Stream<Integer> choicePoints(int start, MoveDirection direction) {
+    return Stream.iterate(start, i -> i >= 0 && i < run.size(), i -> i + direction.sign())
+        .map(run::lastOfStep)
+        .distinct()
+        .limit(MAX_SEARCHED_STEPS)
+        .filter(i -> !branch.at(i).waiting().isEmpty());
+  }
+}
