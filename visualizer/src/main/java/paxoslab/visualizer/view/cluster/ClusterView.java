@@ -32,80 +32,100 @@ import paxoslab.visualizer.view.widgets.KeyEvents;
 import paxoslab.visualizer.view.widgets.Styles;
 
 /**
- * The screen of the cluster view: the ring of one {@link ClusterPlayer}, with its caption and
- * commands.
+ * The screen that draws a run's servers as a ring, with messages moving between them, below a
+ * caption. A click on a server or message opens a <i>card</i> that lists its fields.
+ *
+ * <p>The run is either recorded, or <i>live</i>. A live run has a session and a {@link CommandBar},
+ * with which the user sends requests and injects faults. A {@link ClusterPlayer} holds the run and
+ * the current moment. While it plays, a timer advances it in every frame, and the window then calls
+ * {@link #update} to redraw this view.
  */
 public final class ClusterView extends BorderPane {
-  /** After a stall, the run continues where it was instead of jumping ahead. */
-  private static final double LONGEST_FRAME_SECONDS = 0.2;
+  /**
+   * Limits how far one frame advances, so that the run doesn't jump ahead after the UI has stalled.
+   */
+  private static final double MAX_FRAME_SECONDS = 0.2;
 
-  private static final String AT_VIOLATION =
+  private static final String VIOLATION_HINT =
       "Press D for the code and its variables, K for %s, or ← to go back.";
 
-  private static final String AT_STUB =
+  /** Shown when a live run stops at a method that the student hasn't implemented. */
+  private static final String STUB_HINT =
       "The servers run your code. Until it is written, a recorded run shows what it should do.";
 
   private final ClusterPlayer player;
   private final ClusterCommands commands;
   private final OpenCards cards;
-  private final FieldReader fields;
+  private final FieldReader fieldReader;
   private final RingPointer pointer;
   private final ClusterWindow window;
   private final TextMeasure measure = CanvasPainter.measure();
   private final CanvasView ring = new CanvasView("The servers and their messages");
   private final HeadlinePane headline = new HeadlinePane();
-  private final KeyButtons keys = new KeyButtons(this::requestFocus);
-  private final Label caveat = Styles.text("", "caveat");
+  private final KeyButtons buttonFactory = new KeyButtons(this::requestFocus);
+  private final Label caveatLabel = Styles.text("", "caveat");
+
+  /** Null for a recorded run. */
   private final @Nullable CommandBar commandBar;
 
-  private final AnimationTimer frames =
+  private final AnimationTimer frameTimer =
       new AnimationTimer() {
-        private long last;
+        private long lastFrameNanos;
 
         @Override
         public void start() {
-          last = 0;
+          lastFrameNanos = 0;
           super.start();
         }
 
         @Override
         public void handle(long nanos) {
-          double seconds = last == 0 ? 0 : (nanos - last) / 1e9;
-          last = nanos;
-          player.tick(Math.min(seconds, LONGEST_FRAME_SECONDS) * window.speed());
+          double seconds = lastFrameNanos == 0 ? 0 : (nanos - lastFrameNanos) / 1e9;
+          lastFrameNanos = nanos;
+          player.tick(Math.min(seconds, MAX_FRAME_SECONDS) * window.speed());
         }
       };
 
   private boolean animating;
-  private boolean inspects;
 
-  /** What the headline shows, which needs no new layout in every frame. */
+  /** True once the servers' fields may be read, which requires executing the run's code. */
+  private boolean readsFields;
+
+  /**
+   * The values that the headline was last built from, so that it isn't laid out again in every
+   * frame.
+   */
   private List<Object> headlineInputs = List.of();
 
-  /** The moment of the open question from whose slide this view was started; else null. */
-  private @Nullable Moment question;
+  /**
+   * If this view was opened from a lecture's unanswered question, the moment of that question; else
+   * null.
+   */
+  private @Nullable Moment openQuestionMoment;
 
   public ClusterView(ClusterPlayer player, ClusterWindow window) {
     this.player = player;
     this.window = window;
     this.commands = new ClusterCommands(player);
     this.cards = new OpenCards(player, commands);
-    this.fields = new FieldReader(player, run -> window.debugger(run, player));
+    this.fieldReader = new FieldReader(player, run -> window.debugger(run, player));
     this.pointer = new RingPointer(player, commands, cards, this::update);
     this.commandBar =
-        player.session().isEmpty() ? null : new CommandBar(player, commands, cards, keys, window);
+        player.session().isEmpty()
+            ? null
+            : new CommandBar(player, commands, cards, buttonFactory, window);
     getStyleClass().add("cluster");
-    setTop(new VBox(caveat, headline));
-    caveat.setMaxWidth(Double.MAX_VALUE);
-    caveat("");
+    setTop(new VBox(caveatLabel, headline));
+    caveatLabel.setMaxWidth(Double.MAX_VALUE);
+    Styles.shown(caveatLabel, false);
     setCenter(ring);
     setBottom(commandBar);
     ring.setFocusTraversable(true);
     pointer.listenTo(ring);
     ring.paint(this::draw);
-    widthProperty().addListener((o, was, is) -> Platform.runLater(this::update));
+    widthProperty().addListener((property, oldValue, newValue) -> Platform.runLater(this::update));
     // Pause when another screen replaces this one.
-    parentProperty().addListener((o, was, is) -> player.pause());
+    parentProperty().addListener((property, oldValue, newValue) -> player.pause());
     update();
   }
 
@@ -113,14 +133,17 @@ public final class ClusterView extends BorderPane {
     return player;
   }
 
-  /** Says above the ring, and for good, how this run differs from the slide that it continues. */
+  /**
+   * Shows a permanent banner that says how this run differs from the lecture's slide that it
+   * continues. An empty text hides it.
+   */
   public void caveat(String text) {
-    caveat.setText(text);
-    Styles.shown(caveat, !text.isEmpty());
+    caveatLabel.setText(text);
+    Styles.shown(caveatLabel, !text.isEmpty());
   }
 
   public String caveat() {
-    return caveat.getText();
+    return caveatLabel.getText();
   }
 
   public void openCard(int lane) {
@@ -128,9 +151,12 @@ public final class ClusterView extends BorderPane {
     update();
   }
 
-  /** Hides the headlines while the playhead stays where it is. */
+  /**
+   * Hides the descriptions of events at the current moment, because they could give away the answer
+   * to a lecture's question.
+   */
   public void keepQuestionOpen() {
-    question = player.now();
+    openQuestionMoment = player.now();
     update();
   }
 
@@ -138,14 +164,17 @@ public final class ClusterView extends BorderPane {
     return new RingPlayback(player);
   }
 
-  /** Shows the player's present state. */
+  /**
+   * Redraws the view for the player's current state, and starts or stops the frame timer to match
+   * it.
+   */
   public void update() {
     if (animating != player.isPlaying()) {
       animating = player.isPlaying();
       if (animating) {
-        frames.start();
+        frameTimer.start();
       } else {
-        frames.stop();
+        frameTimer.stop();
       }
     }
     showCaption();
@@ -156,26 +185,27 @@ public final class ClusterView extends BorderPane {
   }
 
   private void showCaption() {
+    // A step that shows source code instead of the ring has its own caption.
     Slide caption =
         player
             .currentStep()
             .filter(step -> step.code() != null)
             .map(Step::text)
-            .orElseGet(() -> drawing(ring.frame()).caption(player.run().violation()));
-    String advice = advice();
-    List<Object> inputs = List.of(caption, advice, getWidth());
+            .orElseGet(() -> createDrawing(ring.frame()).caption(player.run().violation()));
+    String hint = hint();
+    List<Object> inputs = List.of(caption, hint, getWidth());
     if (!inputs.equals(headlineInputs)) {
       headlineInputs = inputs;
       player.cursor().ifPresent(cursor -> headline.reserveSentence(cursor.steps(), this));
-      headline.say(caption, advice);
+      headline.say(caption, hint);
     }
   }
 
-  private ClusterDrawing drawing(DrawingOptions frame) {
+  private ClusterDrawing createDrawing(DrawingOptions frame) {
     ClusterDrawing drawing =
         new ClusterDrawing(player.run().timeline(), player.now(), frame, measure);
     player.currentStep().ifPresent(drawing::describe);
-    if (player.now().equals(question)) {
+    if (player.now().equals(openQuestionMoment)) {
       drawing.keepQuestionOpen();
     }
     return drawing;
@@ -187,11 +217,11 @@ public final class ClusterView extends BorderPane {
       pointer.targets = null;
       return CodeDrawing.of(code, frame, measure);
     }
-    ClusterDrawing drawing = drawing(frame);
-    // A recorded run may name anybody's code, which runs only once the user asks for a card.
-    inspects |= player.session().isPresent() || !cards.isEmpty();
-    if (inspects) {
-      drawing.inspect(fields.fields(), cards.cards(), pointer.line());
+    ClusterDrawing drawing = createDrawing(frame);
+    // A recorded run may refer to untrusted code, so don't execute it until the user opens a card.
+    readsFields |= player.session().isPresent() || !cards.isEmpty();
+    if (readsFields) {
+      drawing.inspect(fieldReader.fields(), cards.cards(), pointer.line());
     }
     Drawing drawn = drawing.drawWithoutCaption(overlay());
     pointer.targets = drawing.targets();
@@ -199,39 +229,49 @@ public final class ClusterView extends BorderPane {
   }
 
   private ClusterDrawing.Overlay overlay() {
-    int message = commands.message().map(flight -> flight.arrow().start()).orElse(-1);
+    int selectedSendIndex = commands.message().map(flight -> flight.arrow().start()).orElse(-1);
     return new ClusterDrawing.Overlay(
-        player.takesCommands() ? commands.server() : -1, message, player.run().violation());
+        selectedServer(), selectedSendIndex, player.run().violation());
+  }
+
+  /**
+   * Returns the index of the server that commands apply to, or -1 while no command can be given.
+   */
+  private int selectedServer() {
+    return player.takesCommands() ? commands.server() : -1;
   }
 
   /** Suggests what to do next. */
-  private String advice() {
+  private String hint() {
     if (player.takesCommands()) {
       return new ClusterAdvice(player, commands).line();
     } else if (player.isAtStub()) {
-      return AT_STUB;
+      return STUB_HINT;
     } else if (player.isAtViolation()) {
-      return AT_VIOLATION.formatted(window.returnsToSlide() ? "the slide" : "the diagram");
+      return VIOLATION_HINT.formatted(window.returnsToSlide() ? "the slide" : "the diagram");
     }
     return "Click a server or a message to see its fields.";
   }
 
-  /** Leaves for the diagram, at the same event. */
+  /**
+   * Switches to the space-time diagram at the same event, or back to the slide that this view came
+   * from.
+   */
   public void showDiagram() {
     player.pause();
-    player.whenComputed(() -> window.showDiagram(player.now().index(), false));
+    player.whenComputed(() -> window.showDiagram(player.now().index()));
   }
 
-  /** Leaves for the debugger. */
+  /** Switches to the debugger. */
   public void showCode() {
     player.pause();
-    player.whenComputed(() -> window.showDiagram(debugged(), true));
+    player.whenComputed(() -> window.showDebugger(eventToDebug()));
   }
 
-  /** The selected server's latest event, or the present one if none is selected. */
-  private int debugged() {
+  /** Returns the index of the selected server's latest event, or else that of the current event. */
+  private int eventToDebug() {
     int now = player.now().index();
-    int lane = player.takesCommands() ? commands.server() : -1;
+    int lane = selectedServer();
     Timeline run = player.run().timeline();
     for (int index = now; index >= 0 && lane >= 0; index--) {
       if (run.lane(index) == lane) {
@@ -246,7 +286,7 @@ public final class ClusterView extends BorderPane {
     if (commandBar != null && commandBar.press(key)) {
       update();
       return true;
-    } else if (pressOnCards(key)) {
+    } else if (handleCardKey(key)) {
       update();
       return true;
     } else if (KeyEvents.hasControl(key) || key.isAltDown()) {
@@ -254,10 +294,8 @@ public final class ClusterView extends BorderPane {
     }
     switch (key.getCode()) {
       case SPACE -> playback().playOrPause();
-      case LEFT -> step(false, key.isShiftDown());
-      case RIGHT -> step(true, key.isShiftDown());
-      case PAGE_UP -> player.turnPage(false);
-      case PAGE_DOWN -> player.turnPage(true);
+      case LEFT, RIGHT -> handleArrowKey(key);
+      case PAGE_UP, PAGE_DOWN -> player.turnPage(key.getCode() == KeyCode.PAGE_DOWN);
       case HOME -> playback().seek(0);
       case END -> playback().seek(1);
       case PLUS, ADD, EQUALS, CLOSE_BRACKET -> window.changeSpeed(1);
@@ -275,8 +313,10 @@ public final class ClusterView extends BorderPane {
     return true;
   }
 
-  private void step(boolean forwards, boolean byEvent) {
-    if (byEvent) {
+  /** Moves by one step or, with Shift, by one event. */
+  private void handleArrowKey(KeyEvent key) {
+    boolean forwards = key.getCode() == KeyCode.RIGHT;
+    if (key.isShiftDown()) {
       player.pause();
       player.whenComputed(() -> player.goToEvent(player.now().index() + (forwards ? 1 : -1)));
     } else {
@@ -284,7 +324,10 @@ public final class ClusterView extends BorderPane {
     }
   }
 
-  private boolean pressOnCards(KeyEvent key) {
+  /**
+   * Handles Enter, which opens a server's card or keeps it open, and Esc, which closes all cards.
+   */
+  private boolean handleCardKey(KeyEvent key) {
     if (key.getCode() == KeyCode.ENTER && key.getTarget() == ring) {
       cards.openOrKeep(player.takesCommands() ? commands.server() : commands.firstRunning());
       return true;

@@ -7,10 +7,16 @@ import paxoslab.visualizer.cluster.live.ClusterPlayer;
 
 /** The services that a {@link ClusterView} needs from its window. */
 public interface ClusterWindow {
-  /** Shows an event in the space-time diagram, with the debugger or without. */
-  void showDiagram(int index, boolean debugger);
+  /**
+   * Shows an event in the space-time diagram, or returns to the slide if {@link #returnsToSlide} is
+   * true.
+   */
+  void showDiagram(int eventIndex);
 
-  /** True if the cluster was started from a lecture's slide, which then replaces the diagram. */
+  /** Shows an event in the space-time diagram, with the debugger open. */
+  void showDebugger(int eventIndex);
+
+  /** True if the cluster was started from a lecture's slide, so that leaving it returns there. */
   boolean returnsToSlide();
 
   /** Opens the debugger for a player's run. It is called in the background. */
@@ -34,13 +40,14 @@ public interface ClusterWindow {
   /** True if the lab of a live run has a recorded lecture. */
   boolean hasLecture(ClusterPlayer player);
 
-  /** Opens the first of them. */
+  /** Opens the first lecture of the live run's lab. */
   void showLecture();
 
-  /** The speed that the player's bar shows. */
+  /** The playback speed, where 1 is normal. */
   double speed();
 
-  void changeSpeed(int by);
+  /** Selects the next faster speed for 1, and the next slower one for -1. */
+  void changeSpeed(int notches);
 
   boolean showsKeys();
 

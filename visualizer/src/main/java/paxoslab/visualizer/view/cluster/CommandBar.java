@@ -18,160 +18,184 @@ import paxoslab.visualizer.view.widgets.KeyEvents;
 import paxoslab.visualizer.view.widgets.Styles;
 
 /**
- * The buttons and keys for the commands of a live run, or the input field while a request is typed.
+ * The buttons and keys with which the user controls a live run: sending requests, crashing servers,
+ * partitioning the network, and dropping or delaying messages. {@link ClusterCommands} executes
+ * each command on the selected server or message, and reports why if it is impossible.
+ *
+ * <p>The bar stacks three rows and shows the one that applies: the command buttons, a form for
+ * typing a request, or the options for a run that has stopped at a stub, which is a method that the
+ * student hasn't implemented yet.
  */
 final class CommandBar extends StackPane {
-  /** In a narrower bar, in pixels, the buttons have no room for their keys. */
-  private static final double NARROW = 1180;
+  /** In a narrower bar, the buttons have no room to show their shortcut keys. */
+  private static final double MIN_WIDTH_FOR_KEY_LABELS = 1180;
 
   private final ClusterPlayer player;
   private final ClusterCommands commands;
   private final OpenCards cards;
-  private final KeyButtons keys;
+  private final KeyButtons buttonFactory;
   private final ClusterWindow window;
-  private final Button request;
-  private final Button other;
-  private final Button crash;
-  private final Button isolate;
-  private final Button timeOut;
-  private final Button partition;
-  private final Button heal;
-  private final Button pick;
-  private final Button drop;
-  private final Button delay;
-  private final Button undo;
-  private final HBox buttons;
-  private final TextField typed = new TextField();
-  private final HBox form;
-  private final HBox forStub;
+  private final Button requestButton;
+  private final Button customRequestButton;
+  private final Button crashButton;
+  private final Button isolateButton;
+  private final Button timeOutButton;
+  private final Button partitionButton;
+  private final Button healButton;
+  private final Button messageButton;
+  private final Button dropButton;
+  private final Button delayButton;
+  private final Button undoButton;
+  private final HBox commandRow;
+  private final TextField requestField = new TextField();
+  private final HBox requestForm;
+  private final HBox stubRow;
 
   CommandBar(
       ClusterPlayer player,
       ClusterCommands commands,
       OpenCards cards,
-      KeyButtons keys,
+      KeyButtons buttonFactory,
       ClusterWindow window) {
     this.player = player;
     this.commands = commands;
     this.cards = cards;
-    this.keys = keys;
+    this.buttonFactory = buttonFactory;
     this.window = window;
-    request = keys.button("Request", "R", "Send the next request", this::request);
-    other = keys.button("Other…", "E", "Type a request", this::openForm);
-    crash = keys.button("Crash", "C", "Crash or restart the selected server", this::crash);
-    isolate =
-        keys.button("Isolate", "I", "Cut it off from the other servers, or heal", this::isolate);
-    timeOut = keys.button("Time out", "J", "Fire the selected server's timer now", this::timeOut);
-    partition =
-        keys.button(
+    requestButton =
+        buttonFactory.button("Request", "R", "Send the next request", this::sendDefaultRequest);
+    customRequestButton = buttonFactory.button("Other…", "E", "Type a request", this::openForm);
+    crashButton =
+        buttonFactory.button(
+            "Crash", "C", "Crash or restart the selected server", this::crashOrRestart);
+    isolateButton =
+        buttonFactory.button(
+            "Isolate", "I", "Cut it off from the other servers, or heal", this::isolateOrReconnect);
+    timeOutButton =
+        buttonFactory.button(
+            "Time out", "J", "Fire the selected server's timer now", this::timeOut);
+    partitionButton =
+        buttonFactory.button(
             "Partition",
             "Y",
             "Cut off a minority; or drag a line across the ring",
             this::partition);
-    heal = keys.button("Heal", "H", "Restore all links", this::heal);
-    pick = keys.button("Message", "M", "Select a message", this::pick);
-    drop = keys.button("Drop", "X", "Lose the selected message", () -> interfere(true));
-    delay = keys.button("Delay", "L", "Make it a second late", () -> interfere(false));
-    undo = keys.button("Undo", "Z", "Take the last command back", player::undo);
-    Button save = keys.button("Save", "S", "Save the run as a trace", window.runs()::save);
-    buttons =
+    healButton = buttonFactory.button("Heal", "H", "Restore all links", this::heal);
+    messageButton =
+        buttonFactory.button("Message", "M", "Select a message", this::selectNextMessage);
+    dropButton = buttonFactory.button("Drop", "X", "Lose the selected message", this::dropMessage);
+    delayButton = buttonFactory.button("Delay", "L", "Make it a second late", this::delayMessage);
+    undoButton = buttonFactory.button("Undo", "Z", "Take the last command back", player::undo);
+    Button saveButton =
+        buttonFactory.button("Save", "S", "Save the run as a trace", window.runs()::save);
+    commandRow =
         new HBox(
-            request,
-            other,
+            requestButton,
+            customRequestButton,
             Styles.space(),
-            crash,
-            timeOut,
-            isolate,
+            crashButton,
+            timeOutButton,
+            isolateButton,
             Styles.space(),
-            partition,
-            heal,
+            partitionButton,
+            healButton,
             Styles.space(),
-            pick,
-            drop,
-            delay,
+            messageButton,
+            dropButton,
+            delayButton,
             Styles.space(),
-            undo,
-            save);
-    form = form();
-    forStub = new HBox();
-    if (window.hasLecture(player)) {
-      forStub
-          .getChildren()
-          .add(
-              keys.button(
-                  "Watch a recorded run",
-                  "Enter",
-                  "Open this lab's first lecture",
-                  window::showLecture));
-    }
-    forStub
-        .getChildren()
-        .add(keys.button("Run my code again", "Ctrl+R", "Compile it anew", window.runs()::rerun));
-    List.of(buttons, form, forStub).forEach(row -> Styles.styled(row, "bar", "cluster-bar"));
-    getChildren().addAll(buttons, form, forStub);
+            undoButton,
+            saveButton);
+    requestForm = createRequestForm();
+    stubRow = createStubRow();
+    List.of(commandRow, requestForm, stubRow)
+        .forEach(row -> Styles.styled(row, "bar", "cluster-bar"));
+    getChildren().addAll(commandRow, requestForm, stubRow);
     getStyleClass().add("above");
-    widthProperty().addListener((o, was, is) -> Styles.toggle(this, "narrow", getWidth() < NARROW));
-    showForm(false);
+    widthProperty()
+        .addListener(
+            (property, oldValue, newValue) ->
+                Styles.toggle(this, "narrow", getWidth() < MIN_WIDTH_FOR_KEY_LABELS));
+    closeForm();
+  }
+
+  private HBox createStubRow() {
+    HBox row = new HBox();
+    if (window.hasLecture(player)) {
+      Button watch =
+          buttonFactory.button(
+              "Watch a recorded run",
+              "Enter",
+              "Open this lab's first lecture",
+              window::showLecture);
+      row.getChildren().add(watch);
+    }
+    Button rerun =
+        buttonFactory.button(
+            "Run my code again", "Ctrl+R", "Compile it anew", window.runs()::rerun);
+    row.getChildren().add(rerun);
+    return row;
   }
 
   private LiveSession session() {
     return player.session().orElseThrow();
   }
 
-  private HBox form() {
-    typed.setAccessibleText("The request");
-    typed.setOnAction(e -> send());
-    KeyEvents.on(typed, KeyCode.ESCAPE, () -> showForm(false));
+  private HBox createRequestForm() {
+    requestField.setAccessibleText("The request");
+    requestField.setOnAction(e -> sendTypedRequest());
+    KeyEvents.on(requestField, KeyCode.ESCAPE, this::closeForm);
     Label usage =
         Styles.label(
             session().cluster().calls().map(ClientCalls::usage).orElse("any value"), "quiet");
     return new HBox(
-        typed,
-        keys.button("Send", "Enter", "Send this request", this::send),
-        keys.button("Cancel", "Esc", "Send nothing", () -> showForm(false)),
+        requestField,
+        buttonFactory.button("Send", "Enter", "Send this request", this::sendTypedRequest),
+        buttonFactory.button("Cancel", "Esc", "Send nothing", this::closeForm),
         usage);
   }
 
-  private void showForm(boolean shown) {
-    form.setVisible(shown);
-    buttons.setVisible(!shown);
-    if (shown) {
-      typed.requestFocus();
-    } else {
-      keys.focusRing().run();
-    }
+  private void closeForm() {
+    requestForm.setVisible(false);
+    commandRow.setVisible(true);
+    buttonFactory.focusRing().run();
   }
 
   private void openForm() {
     if (player.takesCommands()) {
       player.pause();
-      typed.setText(session().usualRequest(player.micros()));
-      // The character of the key that opened the form is still to come, and must not be typed.
-      Platform.runLater(() -> showForm(true));
+      requestField.setText(session().usualRequest(player.micros()));
+      // Defer, so that the key that opened the form isn't typed into the field.
+      Platform.runLater(
+          () -> {
+            requestForm.setVisible(true);
+            commandRow.setVisible(false);
+            requestField.requestFocus();
+          });
     }
   }
 
-  private void send() {
+  private void sendTypedRequest() {
     commands.give(
         () -> {
-          String problem = commands.request(typed.getText());
+          String problem = commands.request(requestField.getText());
           if (problem.isEmpty()) {
-            showForm(false);
+            closeForm();
             player.play();
           }
           return problem;
         });
   }
 
-  private void request() {
+  private void sendDefaultRequest() {
     commands.give(() -> commands.request(session().usualRequest(player.micros())));
   }
 
-  private void crash() {
+  private void crashOrRestart() {
     commands.give(commands::crashOrRestart);
   }
 
-  private void isolate() {
+  private void isolateOrReconnect() {
     commands.give(commands::isolateOrHeal);
   }
 
@@ -187,16 +211,22 @@ final class CommandBar extends StackPane {
     commands.give(commands::heal);
   }
 
-  private void pick() {
+  private void selectNextMessage() {
     commands.give(commands::selectNextMessage);
   }
 
-  private void interfere(boolean drops) {
-    commands.give(() -> commands.interfere(drops));
+  private void dropMessage() {
+    commands.give(() -> commands.interfere(true));
   }
 
-  /** An open card follows the selection. */
-  private void select(Runnable selection) {
+  private void delayMessage() {
+    commands.give(() -> commands.interfere(false));
+  }
+
+  /**
+   * Selects another server. If a card with a server's fields is open, opens that of the new server.
+   */
+  private void changeSelection(Runnable selection) {
     player.whenComputed(
         () -> {
           selection.run();
@@ -206,28 +236,35 @@ final class CommandBar extends StackPane {
         });
   }
 
+  /**
+   * Labels the buttons for the selected server, and disables those whose command is impossible now.
+   */
   void update() {
-    boolean over = !player.takesCommands();
+    boolean disableAll = !player.takesCommands();
     int server = commands.server();
     String name = commands.name();
-    boolean restarts = commands.isDown(server) && session().cluster().mayRestart(server);
-    request.setText(commands.proposes() ? "Propose at " + name : "Request");
-    crash.setText((restarts ? "Restart " : "Crash ") + name);
-    isolate.setText((commands.network().isolates(server) ? "Reconnect " : "Isolate ") + name);
-    timeOut.setText("Time out " + name);
-    timeOut.setDisable(over || !commands.timeOutObstacle(server).isEmpty());
-    heal.setDisable(over || commands.network().isWhole());
-    List.of(request, other, isolate, partition, pick).forEach(button -> button.setDisable(over));
-    crash.setDisable(over || !commands.crashObstacle(server).isEmpty());
-    boolean unselected = over || commands.message().isEmpty();
-    drop.setDisable(unselected);
-    delay.setDisable(unselected);
-    undo.setDisable(!player.canUndo());
-    forStub.setVisible(player.isAtStub());
-    buttons.setVisible(!player.isAtStub() && !form.isVisible());
+    boolean canRestart = commands.isDown(server) && session().cluster().mayRestart(server);
+    requestButton.setText(commands.proposes() ? "Propose at " + name : "Request");
+    crashButton.setText((canRestart ? "Restart " : "Crash ") + name);
+    isolateButton.setText((commands.network().isolates(server) ? "Reconnect " : "Isolate ") + name);
+    timeOutButton.setText("Time out " + name);
+    timeOutButton.setDisable(disableAll || !commands.timeOutObstacle(server).isEmpty());
+    healButton.setDisable(disableAll || commands.network().isWhole());
+    List.of(requestButton, customRequestButton, isolateButton, partitionButton, messageButton)
+        .forEach(button -> button.setDisable(disableAll));
+    crashButton.setDisable(disableAll || !commands.crashObstacle(server).isEmpty());
+    boolean noMessageSelected = disableAll || commands.message().isEmpty();
+    dropButton.setDisable(noMessageSelected);
+    delayButton.setDisable(noMessageSelected);
+    undoButton.setDisable(!player.canUndo());
+    stubRow.setVisible(player.isAtStub());
+    commandRow.setVisible(!player.isAtStub() && !requestForm.isVisible());
   }
 
-  /** Runs a key's command; false if it has none. Ctrl+Z and Ctrl+S work too. */
+  /**
+   * Runs a key's command, and returns false if it has none. Z (undo) and S (save) work with or
+   * without Ctrl.
+   */
   boolean press(KeyEvent key) {
     KeyCode code = key.getCode();
     if (KeyEvents.hasControl(key) && code == KeyCode.R) {
@@ -241,28 +278,28 @@ final class CommandBar extends StackPane {
     }
     String character = key.getText().isEmpty() ? code.getName() : key.getText();
     if (character.matches("\\d")) {
-      select(() -> commands.selectServer(Integer.parseInt(character)));
+      changeSelection(() -> commands.selectServer(Integer.parseInt(character)));
       return true;
     }
     switch (code) {
-      case UP -> select(() -> commands.selectNextServer(-1));
-      case DOWN -> select(() -> commands.selectNextServer(1));
+      case UP -> changeSelection(() -> commands.selectNextServer(-1));
+      case DOWN -> changeSelection(() -> commands.selectNextServer(1));
       case R -> {
         if (key.isShiftDown()) {
           commands.give(() -> commands.requestAt(commands.server()));
         } else {
-          request();
+          sendDefaultRequest();
         }
       }
       case E -> openForm();
-      case C -> crash();
-      case I -> isolate();
+      case C -> crashOrRestart();
+      case I -> isolateOrReconnect();
       case J -> timeOut();
       case Y -> partition();
       case H -> heal();
-      case M -> pick();
-      case X, DELETE -> interfere(true);
-      case L -> interfere(false);
+      case M -> selectNextMessage();
+      case X, DELETE -> dropMessage();
+      case L -> delayMessage();
       case Z -> player.undo();
       case S -> window.runs().save();
       default -> {

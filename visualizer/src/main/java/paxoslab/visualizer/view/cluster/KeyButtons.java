@@ -6,12 +6,11 @@ import paxoslab.visualizer.view.widgets.Styles;
 /**
  * Creates buttons that show their shortcut.
  *
- * @param focusRing returns the focus to the ring
+ * @param focusRing returns the keyboard focus to the cluster view's canvas
  */
 record KeyButtons(Runnable focusRing) {
   Button button(String text, String key, String purpose, Runnable action) {
-    Button button =
-        Styles.button(null, text, purpose + " (" + key + ")", action, "framed", "keyed");
+    Button button = Styles.textButton(text, purpose + " (" + key + ")", action, "framed", "keyed");
     button.setGraphic(Styles.label(key, "quiet", "key"));
     // After a click, Enter must not repeat the command. A user who tabbed here keeps the focus.
     button.setOnMouseClicked(e -> focusRing.run());

@@ -12,8 +12,9 @@ import paxoslab.visualizer.view.run.Playback;
 import paxoslab.visualizer.view.run.Track;
 
 /**
- * The player's bar on the ring. A live run has no list of steps, so its slider is linear in screen
- * time, with a tick at each fault.
+ * Implements the player bar for the cluster view. For a recorded run, the slider shows its steps. A
+ * live run has no list of steps, so its slider spans the animation time watched so far, with a tick
+ * at each fault.
  */
 record RingPlayback(ClusterPlayer player) implements Playback {
   @Override
@@ -36,15 +37,16 @@ record RingPlayback(ClusterPlayer player) implements Playback {
   }
 
   @Override
-  public void seek(double share) {
+  public void seek(double fraction) {
     player.pause();
     StepCursor cursor = player.cursor().orElse(null);
     if (cursor != null) {
-      player.goToStep(Track.stepAt(share, cursor.steps()));
-    } else if (share >= 1) {
+      player.goToStep(Track.stepAt(fraction, cursor.steps()));
+    } else if (fraction >= 1) {
       player.goTo(player.seen());
     } else {
-      player.goTo(player.run().motion().atSecond(share * seconds(player.seen())).micros());
+      player.goTo(
+          player.run().motion().atSecond(fraction * animationSeconds(player.seen())).micros());
     }
   }
 
@@ -60,18 +62,21 @@ record RingPlayback(ClusterPlayer player) implements Playback {
   private Track liveTrack(Timeline run) {
     List<Track.Sign> faults =
         ClusterHeadlines.of(run).stream()
-            .filter(item -> item.fault() && run.time(item.index()) <= player.seen())
-            .map(item -> new Track.Sign(share(run.time(item.index())), Track.Kind.TICK, 0))
+            .filter(headline -> headline.fault() && run.time(headline.index()) <= player.seen())
+            .map(
+                headline ->
+                    new Track.Sign(sliderPosition(run.time(headline.index())), Track.Kind.TICK, 0))
             .toList();
     double now = player.now().micros();
-    return new Track(share(now), String.format(Locale.ROOT, "live · %,.1f ms", now / 1e3), faults);
+    return new Track(
+        sliderPosition(now), String.format(Locale.ROOT, "live · %,.1f ms", now / 1e3), faults);
   }
 
-  private double share(double micros) {
-    return seconds(micros) / Math.max(1e-9, seconds(player.seen()));
+  private double sliderPosition(double micros) {
+    return animationSeconds(micros) / Math.max(1e-9, animationSeconds(player.seen()));
   }
 
-  private double seconds(double micros) {
+  private double animationSeconds(double micros) {
     Motion motion = player.run().motion();
     return motion.secondsAt(motion.atTime(micros));
   }

@@ -15,29 +15,35 @@ import paxoslab.visualizer.cluster.live.ClusterPlayer;
 import paxoslab.visualizer.cluster.live.OpenCards;
 import paxoslab.visualizer.drawing.canvas.Point;
 
-/** Handles the mouse on the ring: clicks on what is drawn, and a drag that draws a partition. */
+/**
+ * Handles the mouse in the cluster view. A click selects a server or message, or cuts or restores a
+ * network link. Dragging a line across the ring of servers partitions them.
+ */
 final class RingPointer {
   /** A shorter drag, in pixels, is a click. */
-  private static final double SHORTEST_LINE = 40;
+  private static final double MIN_DRAG_DISTANCE = 40;
 
   private final ClusterPlayer player;
   private final ClusterCommands commands;
   private final OpenCards cards;
-  private final Runnable changed;
+  private final Runnable onChanged;
 
-  /** The targets of the frame on the screen. */
+  /** The clickable areas of the last drawn frame; null while no ring is drawn. */
   @Nullable ClusterTargets targets;
 
-  /** Where the button was pressed, if nothing but a link is there. */
-  private @Nullable Point start;
+  /**
+   * Where the mouse button was pressed, if that can begin a drag or a click on a network link; else
+   * null.
+   */
+  private @Nullable Point dragStart;
 
   private @Nullable Stroke line;
 
-  RingPointer(ClusterPlayer player, ClusterCommands commands, OpenCards cards, Runnable changed) {
+  RingPointer(ClusterPlayer player, ClusterCommands commands, OpenCards cards, Runnable onChanged) {
     this.player = player;
     this.commands = commands;
     this.cards = cards;
-    this.changed = changed;
+    this.onChanged = onChanged;
   }
 
   void listenTo(Node ring) {
@@ -51,7 +57,8 @@ final class RingPointer {
     ring.setOnScroll(this::scroll);
     ring.setOnMouseMoved(
         mouse -> {
-          boolean isTarget = click(point(mouse)).or(() -> link(point(mouse))).isPresent();
+          boolean isTarget =
+              clickActionAt(point(mouse)).or(() -> linkActionAt(point(mouse))).isPresent();
           ring.setCursor(isTarget ? Cursor.HAND : Cursor.DEFAULT);
         });
   }
@@ -65,23 +72,23 @@ final class RingPointer {
     return new Point(mouse.getX(), mouse.getY());
   }
 
-  /** A click acts when the button is pressed, because a message moves on. */
+  /** Acts on the press rather than the release, by when a message may have moved away. */
   private void press(MouseEvent mouse) {
     if (mouse.getButton() == MouseButton.PRIMARY) {
-      Optional<Runnable> action = click(point(mouse));
+      Optional<Runnable> action = clickActionAt(point(mouse));
       boolean onRing = targets != null && targets.isOnRing(point(mouse));
-      start = action.isEmpty() && onRing && player.takesCommands() ? point(mouse) : null;
+      dragStart = action.isEmpty() && onRing && player.takesCommands() ? point(mouse) : null;
       commands.deselectMessage();
       action.ifPresent(Runnable::run);
-      changed.run();
+      onChanged.run();
     }
   }
 
   private void drag(MouseEvent mouse) {
-    if (start != null) {
-      boolean isLine = start.distance(point(mouse)) >= SHORTEST_LINE;
-      line = isLine ? new Stroke(start, point(mouse)) : null;
-      changed.run();
+    if (dragStart != null) {
+      boolean isLine = dragStart.distance(point(mouse)) >= MIN_DRAG_DISTANCE;
+      line = isLine ? new Stroke(dragStart, point(mouse)) : null;
+      onChanged.run();
     }
   }
 
@@ -89,12 +96,12 @@ final class RingPointer {
     if (line != null && targets != null) {
       List<Integer> side = targets.leftOf(line);
       commands.give(() -> commands.partition(side));
-    } else if (start != null) {
-      link(start).ifPresent(Runnable::run);
+    } else if (dragStart != null) {
+      linkActionAt(dragStart).ifPresent(Runnable::run);
     }
-    start = null;
+    dragStart = null;
     line = null;
-    changed.run();
+    onChanged.run();
   }
 
   private void scroll(ScrollEvent wheel) {
@@ -102,23 +109,23 @@ final class RingPointer {
       targets
           .scrollerAt(new Point(wheel.getX(), wheel.getY()))
           .ifPresent(card -> card.accept(-wheel.getDeltaY()));
-      changed.run();
+      onChanged.run();
     }
   }
 
-  private Optional<Runnable> click(Point point) {
+  private Optional<Runnable> clickActionAt(Point point) {
     ClusterTargets drawn = targets;
     if (drawn == null) {
       return Optional.empty();
     }
     return drawn
         .buttonAt(point)
-        .or(() -> drawn.headlineAt(point).map(item -> () -> rewindTo(item.index())))
+        .or(() -> drawn.headlineAt(point).map(headline -> () -> rewindTo(headline.index())))
         .or(() -> drawn.nodeAt(point).map(lane -> () -> select(lane)))
         .or(() -> drawn.messageAt(point).map(flight -> () -> commands.selectMessage(flight)));
   }
 
-  private Optional<Runnable> link(Point point) {
+  private Optional<Runnable> linkActionAt(Point point) {
     if (targets == null || !player.takesCommands()) {
       return Optional.empty();
     }
