@@ -1,9 +1,11 @@
 package paxoslab.visualizer.view.start;
 
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
+import javafx.scene.control.ChoiceBox;
 import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
@@ -11,24 +13,27 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import paxoslab.visualizer.view.widgets.Styles;
 
-/** A grid of cards. The fewer there are, the more room each gets. */
+/**
+ * A grid of the start page's cards, with helpers for building its pages. The fewer cards there are,
+ * the more room each gets.
+ */
 final class Cards extends GridPane {
   /** Up to this many cards get a row each. */
   static final int FEW = 2;
 
-  /** A narrower page has room for two cards in a row, and not for three. */
-  private static final double NARROW = 800;
+  private static final double MIN_WIDTH_FOR_THREE_COLUMNS = 800;
 
   Cards(List<? extends Node> cards) {
     getStyleClass().add("cards");
     getChildren().setAll(cards);
-    arrange(NARROW);
-    widthProperty().addListener((o, was, is) -> arrange(getWidth()));
+    arrange(MIN_WIDTH_FOR_THREE_COLUMNS);
+    widthProperty().addListener((property, oldValue, newValue) -> arrange(getWidth()));
   }
 
   /** A section of the start page, with a title, a description and content. */
-  static VBox page(String title, String words, Node... content) {
-    VBox page = new VBox(new VBox(Styles.label(title, "title"), Styles.text(words, "second")));
+  static VBox page(String title, String description, Node... content) {
+    VBox page =
+        new VBox(new VBox(Styles.label(title, "title"), Styles.text(description, "second")));
     page.getChildren().addAll(content);
     return Styles.styled(page, "page");
   }
@@ -41,18 +46,27 @@ final class Cards extends GridPane {
     page.getChildren().add(0, top);
   }
 
-  /** Four cards make a square. */
+  /** Creates a drop-down list whose first option is selected. */
+  static <T> ChoiceBox<T> choiceBox(String accessibleName, Collection<T> options) {
+    ChoiceBox<T> choice = new ChoiceBox<>();
+    choice.getItems().setAll(options);
+    choice.getSelectionModel().select(0);
+    choice.setAccessibleText(accessibleName);
+    return choice;
+  }
+
+  /** Places the cards in up to three columns. Exactly four cards form a square. */
   private void arrange(double width) {
     int count = getChildren().size();
     int columns = 3;
     if (count <= FEW) {
       columns = 1;
-    } else if (count == 4 || width < NARROW) {
+    } else if (count == 4 || width < MIN_WIDTH_FOR_THREE_COLUMNS) {
       columns = 2;
     }
-    ColumnConstraints share = new ColumnConstraints();
-    share.setPercentWidth(100.0 / columns);
-    getColumnConstraints().setAll(Collections.nCopies(columns, share));
+    ColumnConstraints column = new ColumnConstraints();
+    column.setPercentWidth(100.0 / columns);
+    getColumnConstraints().setAll(Collections.nCopies(columns, column));
     for (int i = 0; i < count; i++) {
       setConstraints(getChildren().get(i), i % columns, i / columns);
     }

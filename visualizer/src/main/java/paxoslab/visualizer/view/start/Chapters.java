@@ -15,10 +15,13 @@ import paxoslab.config.ProjectRoot;
 import paxoslab.course.CourseException;
 import paxoslab.visualizer.playback.file.TraceFile;
 
-/** Lists a course's gallery runs by lab, in lecture order. */
+/**
+ * Lists the gallery, which is the collection of recorded runs that serve as a course's lectures.
+ * The runs are grouped by lab, in teaching order.
+ */
 public final class Chapters {
-  private static final String OWN = "Your course";
-  private static final String PAXOS = "Paxos";
+  private static final String COURSE_RUNS_TITLE = "Your course";
+  private static final String PAXOS_TITLE = "Paxos";
 
   private Chapters() {}
 
@@ -29,32 +32,37 @@ public final class Chapters {
    */
   static Map<String, List<Path>> in(Path gallery) {
     Path root = ProjectRoot.ofProcess();
-    Map<String, List<Path>> chapters = new LinkedHashMap<>();
-    chapters.put(OWN, own(gallery.resolve("yours")));
-    labs(root).forEach(lab -> chapters.put(lab.title(), lab.runs(root)));
-    chapters.values().removeIf(List::isEmpty);
-    return chapters;
+    Map<String, List<Path>> runsByLab = new LinkedHashMap<>();
+    runsByLab.put(COURSE_RUNS_TITLE, tracesIn(gallery.resolve("yours")));
+    labs(root).forEach(lab -> runsByLab.put(lab.title(), lab.runs(root)));
+    runsByLab.values().removeIf(List::isEmpty);
+    return runsByLab;
   }
 
   /**
    * The title of the user's current lab: the lab of the lecture opened last, else the lab of their
    * first failed test, else the course's own runs, else Paxos, else the first lab.
    */
-  static String current(
+  static Optional<String> current(
       Map<String, List<Path>> labs, List<Path> recent, List<FailedTest> failures) {
-    Optional<String> failed = failures.stream().findFirst().map(one -> lab(one.trace()));
-    List<Path> last = recent.stream().limit(1).toList();
-    Predicate<List<Path>> opened = runs -> runs.stream().anyMatch(r -> last.contains(normal(r)));
-    Stream<String> visited =
-        Stream.of(opened, runs -> failed.equals(Optional.of(lab(runs.get(0)))))
-            .flatMap(wanted -> labs.keySet().stream().filter(lab -> wanted.test(labs.get(lab))));
-    Stream<String> usual = Stream.of(OWN, PAXOS).filter(labs::containsKey);
-    return Stream.concat(Stream.concat(visited, usual), labs.keySet().stream())
-        .findFirst()
-        .orElse("");
+    Optional<String> failedLab = failures.stream().findFirst().map(test -> labOf(test.trace()));
+    Predicate<List<Path>> hasLastOpenedRun =
+        runs ->
+            !recent.isEmpty()
+                && runs.stream().map(Chapters::normal).anyMatch(recent.get(0)::equals);
+    Predicate<List<Path>> isFailedLab = runs -> failedLab.equals(Optional.of(labOf(runs.get(0))));
+    return firstTitle(labs, hasLastOpenedRun)
+        .or(() -> firstTitle(labs, isFailedLab))
+        .or(() -> Stream.of(COURSE_RUNS_TITLE, PAXOS_TITLE).filter(labs::containsKey).findFirst())
+        .or(() -> labs.keySet().stream().findFirst());
   }
 
-  private static String lab(Path trace) {
+  private static Optional<String> firstTitle(
+      Map<String, List<Path>> labs, Predicate<List<Path>> condition) {
+    return labs.keySet().stream().filter(title -> condition.test(labs.get(title))).findFirst();
+  }
+
+  private static String labOf(Path trace) {
     try {
       return TraceFile.header(trace).lab();
     } catch (IOException e) {
@@ -76,10 +84,10 @@ public final class Chapters {
   }
 
   public static boolean holds(Path run, Path gallery) {
-    return all(gallery).contains(normal(run));
+    return allRuns(gallery).contains(normal(run));
   }
 
-  private static List<Path> all(Path gallery) {
+  private static List<Path> allRuns(Path gallery) {
     return in(gallery).values().stream().flatMap(List::stream).map(Chapters::normal).toList();
   }
 
@@ -93,17 +101,20 @@ public final class Chapters {
    * gallery.
    */
   public static Optional<Path> after(Path run, Path gallery) {
-    return all(gallery).stream().dropWhile(one -> !one.equals(normal(run))).skip(1).findFirst();
+    return allRuns(gallery).stream()
+        .dropWhile(candidate -> !candidate.equals(normal(run)))
+        .skip(1)
+        .findFirst();
   }
 
   /** The run that precedes one in the lecture; empty for the first, and for any other run. */
   public static Optional<Path> before(Path run, Path gallery) {
-    List<Path> all = all(gallery);
-    int place = all.indexOf(normal(run));
-    return place > 0 ? Optional.of(all.get(place - 1)) : Optional.empty();
+    List<Path> runs = allRuns(gallery);
+    int index = runs.indexOf(normal(run));
+    return index > 0 ? Optional.of(runs.get(index - 1)) : Optional.empty();
   }
 
-  private static List<Path> own(Path folder) {
+  private static List<Path> tracesIn(Path folder) {
     try (Stream<Path> files = Files.list(folder)) {
       return files.filter(file -> file.toString().endsWith(".jsonl")).sorted().toList();
     } catch (IOException e) {

@@ -15,6 +15,7 @@ import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.LabContents;
 import paxoslab.config.ProjectRoot;
 import paxoslab.solution.SolutionException;
@@ -34,25 +35,30 @@ record ClusterPage(Consumer<LiveSession.Setup> start, Executor background) {
   Node build() {
     Path root = ProjectRoot.ofProcess();
     Map<String, String> solutions = Branches.solutions();
-    ChoiceBox<String> code = StartView.choice("Whose code", solutions.keySet());
+    ChoiceBox<String> solutionChoice = Cards.choiceBox("Whose code", solutions.keySet());
     List<Node> cards = new ArrayList<>();
-    List<Runnable> loadings = new ArrayList<>();
+    List<Runnable> loadTasks = new ArrayList<>();
     for (LabContents lab : Chapters.labs(root)) {
-      Label about = Styles.text(" ", "second");
-      VBox card = new VBox(Styles.text(lab.title(), "name"), about);
-      Runnable begin =
-          () ->
-              start.accept(
-                  new LiveSession.Setup(lab.name(), null, solutions.get(code.getValue()), null));
+      Label status = Styles.text(" ", "second");
+      VBox card = new VBox(Styles.text(lab.title(), "name"), status);
+      Runnable begin = () -> startCluster(lab, solutions.get(solutionChoice.getValue()));
       cards.add(Styles.clickable(card, "Start a cluster of " + lab.title(), begin, "card"));
-      loadings.add(() -> describe(lab.name(), root, card, about));
+      loadTasks.add(() -> loadStatus(lab.name(), root, card, status));
     }
-    background.execute(() -> loadings.forEach(Runnable::run));
-    String words =
+    background.execute(() -> loadTasks.forEach(Runnable::run));
+    String description =
         "Watch real servers exchange messages. You read their state, send requests, crash them,"
             + " and partition the network. The run stops if an invariant is violated.";
-    HBox row = Styles.styled(new HBox(new Label("The servers run"), code), "how");
-    return Cards.page("Run a live cluster", words, row, new Cards(cards));
+    HBox row = Styles.styled(new HBox(new Label("The servers run"), solutionChoice), "how");
+    return Cards.page("Run a live cluster", description, row, new Cards(cards));
+  }
+
+  /**
+   * Starts a lab with its default number of servers and base lab. A null solution selects the
+   * default one too.
+   */
+  private void startCluster(LabContents lab, @Nullable String solution) {
+    start.accept(new LiveSession.Setup(lab.name(), null, solution, null));
   }
 
   /** The button that starts the lab with this title; none if its lectures have only one server. */
@@ -63,11 +69,10 @@ record ClusterPage(Consumer<LiveSession.Setup> start, Executor background) {
         .findFirst()
         .map(
             lab ->
-                Styles.button(
-                    null,
+                Styles.textButton(
                     "Run a live cluster ▸",
                     "Start servers of this lab, and inject faults",
-                    () -> start.accept(new LiveSession.Setup(lab.name(), null, null, null)),
+                    () -> startCluster(lab, /* solution= */ null),
                     "primary"));
   }
 
@@ -79,22 +84,23 @@ record ClusterPage(Consumer<LiveSession.Setup> start, Executor background) {
     }
   }
 
-  private static void describe(String lab, Path root, Node card, Label about) {
+  /** Loads a lab off the UI thread, and then shows on its card how many servers it has. */
+  private static void loadStatus(String lab, Path root, Node card, Label status) {
     try {
       Assignment assignment = Assignment.of(lab, root);
       if (LiveCluster.replicates(assignment)) {
-        String size = "Start " + LiveCluster.of(assignment, null).servers() + " servers ▸";
-        Platform.runLater(() -> about.setText(size));
+        String invitation = "Start " + LiveCluster.of(assignment, null).servers() + " servers ▸";
+        Platform.runLater(() -> status.setText(invitation));
       } else {
-        Platform.runLater(() -> disable(card, about, "It has only one server."));
+        Platform.runLater(() -> disable(card, status, "It has only one server."));
       }
     } catch (SolutionException e) {
-      Platform.runLater(() -> about.setText("This lab can't be loaded; start it to see why."));
+      Platform.runLater(() -> status.setText("This lab can't be loaded; start it to see why."));
     }
   }
 
-  private static void disable(Node card, Label about, String reason) {
-    about.setText(reason);
+  private static void disable(Node card, Label status, String reason) {
+    status.setText(reason);
     card.setDisable(true);
   }
 }

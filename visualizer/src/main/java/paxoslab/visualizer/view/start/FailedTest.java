@@ -11,14 +11,14 @@ import paxoslab.visualizer.playback.file.TraceFile;
 /** A test that failed when it last ran, with the trace that shows it. */
 record FailedTest(Header header, Path trace) {
   /** The first failures in the tests' output folder, beginning with those of the latest report. */
-  static List<FailedTest> in(Path output, int most) {
+  static List<FailedTest> in(Path output, int limit) {
     List<FailedTest> failures = new ArrayList<>();
     try {
-      for (Path trace : FailedTests.in(output).traces().stream().limit(most).toList()) {
+      for (Path trace : FailedTests.in(output).traces().stream().limit(limit).toList()) {
         failures.add(new FailedTest(TraceFile.header(trace), trace));
       }
     } catch (IOException e) {
-      // A damaged file must not close the way to the lectures; the next test run replaces it.
+      // A damaged file must not keep the start page from opening. The next test run replaces it.
     }
     return failures;
   }

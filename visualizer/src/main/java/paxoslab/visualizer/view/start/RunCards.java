@@ -34,51 +34,56 @@ import paxoslab.visualizer.view.widgets.Styles;
  */
 record RunCards(Consumer<Path> open, Executor background) {
   /** A thumbnail's height, as a fraction of its card's width. */
-  private static final double HIGH = 0.265;
+  private static final double THUMBNAIL_HEIGHT_RATIO = 0.265;
+
+  private enum CardKind {
+    LECTURE,
+    FAILED_TEST
+  }
 
   /** The cards for a lab's lectures. Each shows its opening sentence, which needs no context. */
-  List<Node> of(List<Path> runs) {
+  List<Node> lectureCards(List<Path> runs) {
     List<Node> cards = new ArrayList<>();
-    List<Runnable> readings = new ArrayList<>();
+    List<Runnable> loadTasks = new ArrayList<>();
     for (Path trace : runs) {
       String title = Styles.capital(RunTitles.of(trace));
-      CanvasView picture = new CanvasView("A diagram of " + title);
+      CanvasView thumbnail = new CanvasView("A diagram of " + title);
       Label summary = Styles.text("Drawing the run …", "second");
-      VBox words = new VBox(Styles.text(title, "name"), summary);
-      Pane card = runs.size() > Cards.FEW ? tile(picture, words) : banner(picture, words);
+      VBox textPane = new VBox(Styles.text(title, "name"), summary);
+      Pane card = runs.size() > Cards.FEW ? tile(thumbnail, textPane) : banner(thumbnail, textPane);
       cards.add(Styles.clickable(card, "Open " + title, () -> open.accept(trace), "card"));
-      readings.add(() -> read(trace, picture, summary, true));
+      loadTasks.add(() -> load(trace, thumbnail, summary, CardKind.LECTURE));
     }
-    background.execute(() -> readings.forEach(Runnable::run));
+    background.execute(() -> loadTasks.forEach(Runnable::run));
     return cards;
   }
 
   /** A tile. Thumbnails in a row have the same height, whatever the text below them needs. */
-  private static Pane tile(CanvasView picture, VBox words) {
-    VBox card = new VBox(picture, words);
-    picture.prefHeightProperty().bind(card.widthProperty().multiply(HIGH));
+  private static Pane tile(CanvasView thumbnail, VBox textPane) {
+    VBox card = new VBox(thumbnail, textPane);
+    thumbnail.prefHeightProperty().bind(card.widthProperty().multiply(THUMBNAIL_HEIGHT_RATIO));
     return card;
   }
 
   /** A full-width card, whose diagram has room for its labels. */
-  private static Pane banner(CanvasView picture, VBox words) {
-    HBox card = Styles.styled(new HBox(words, Styles.growing(picture)), "banner");
-    words.getChildren().add(Styles.label("Open ▸", "primary"));
-    words.minWidthProperty().bind(card.widthProperty().multiply(HIGH));
-    picture.prefHeightProperty().bind(words.minWidthProperty());
+  private static Pane banner(CanvasView thumbnail, VBox textPane) {
+    HBox card = Styles.styled(new HBox(textPane, Styles.growing(thumbnail)), "banner");
+    textPane.getChildren().add(Styles.label("Open ▸", "primary"));
+    textPane.minWidthProperty().bind(card.widthProperty().multiply(THUMBNAIL_HEIGHT_RATIO));
+    thumbnail.prefHeightProperty().bind(textPane.minWidthProperty());
     return card;
   }
 
-  Node of(FailedTest failure) {
-    CanvasView picture = new CanvasView("A diagram of " + RunTitles.withId(failure.header()));
+  Node failureCard(FailedTest failure) {
+    CanvasView thumbnail = new CanvasView("A diagram of " + RunTitles.withId(failure.header()));
     Label verdict = Styles.text("Reading the run …", "verdict");
     String test = "In the test \"" + failure.header().title() + '"';
-    VBox words = new VBox(verdict, Styles.text(test, "second"));
-    words.setMaxHeight(Region.USE_PREF_SIZE);
-    Label go = Styles.label("See why ▸", "primary");
-    go.setMinWidth(Region.USE_PREF_SIZE);
-    HBox card = Styles.growing(new HBox(picture, Styles.growing(words), go));
-    background.execute(() -> read(failure.trace(), picture, verdict, false));
+    VBox textPane = new VBox(verdict, Styles.text(test, "second"));
+    textPane.setMaxHeight(Region.USE_PREF_SIZE);
+    Label openLabel = Styles.label("See why ▸", "primary");
+    openLabel.setMinWidth(Region.USE_PREF_SIZE);
+    HBox card = Styles.growing(new HBox(thumbnail, Styles.growing(textPane), openLabel));
+    background.execute(() -> load(failure.trace(), thumbnail, verdict, CardKind.FAILED_TEST));
     String name = "See what went wrong in " + RunTitles.withId(failure.header());
     return Styles.clickable(card, name, () -> open.accept(failure.trace()), "card", "mistake");
   }
@@ -86,20 +91,23 @@ record RunCards(Consumer<Path> open, Executor background) {
   /**
    * Draws a run's thumbnail, and sets a label to its lecture's first sentence, or else its verdict.
    */
-  private static void read(Path trace, CanvasView picture, Label label, boolean lecture) {
+  private static void load(Path trace, CanvasView thumbnail, Label label, CardKind kind) {
+    boolean isLecture = kind == CardKind.LECTURE;
     try {
       Trace recorded = TraceFile.open(trace).trace();
-      Timeline run = new Timeline(recorded, lecture ? Notes.of(trace, recorded) : null);
+      Timeline run = new Timeline(recorded, isLecture ? Notes.of(trace, recorded) : null);
       Diagram diagram = RunScreen.of(run).diagram();
       Selection.of(run); // This is slow, so compute it off the UI thread.
       List<Slide> slides = Slide.all(LectureStops.of(run), run);
-      String words = slides.isEmpty() ? Evidence.of(run).verdict() : slides.get(0).sentence();
-      String faulty = run.trace().failure().isPresent() ? "Buggy code. " : "";
+      String summary = slides.isEmpty() ? Evidence.of(run).verdict() : slides.get(0).sentence();
+      String bugPrefix = run.trace().failure().isPresent() ? "Buggy code. " : "";
       Platform.runLater(
           () -> {
-            picture.paint(diagram::drawSmall);
-            if (lecture || !words.isEmpty()) {
-              label.setText(lecture && !words.isEmpty() ? faulty + words : words);
+            thumbnail.paint(diagram::drawSmall);
+            if (!summary.isEmpty()) {
+              label.setText(isLecture ? bugPrefix + summary : summary);
+            } else if (isLecture) {
+              label.setText("");
             }
           });
     } catch (IOException e) {

@@ -1,7 +1,9 @@
 package paxoslab.visualizer.view.start;
 
+import static paxoslab.visualizer.view.widgets.MoveDirection.BACKWARDS;
+import static paxoslab.visualizer.view.widgets.MoveDirection.FORWARDS;
+
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -10,11 +12,8 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
-import javafx.scene.control.ChoiceBox;
-import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.Toggle;
 import javafx.scene.control.ToggleButton;
@@ -24,44 +23,56 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
 import paxoslab.config.ProjectRoot;
-import paxoslab.explore.LiveRun;
-import paxoslab.rules.RuleEntry;
-import paxoslab.rules.Rules;
 import paxoslab.visualizer.branch.DisabledRule;
 import paxoslab.visualizer.cluster.live.LiveSession;
 import paxoslab.visualizer.view.run.RunTitles;
 import paxoslab.visualizer.view.whatif.Branches;
 import paxoslab.visualizer.view.widgets.Icon;
+import paxoslab.visualizer.view.widgets.MoveDirection;
 import paxoslab.visualizer.view.widgets.Styles;
 
 /**
- * The start page. The last test run's failures and the recent runs come first, then the live
- * cluster and the course's labs in order, beside the selected lab's runs.
+ * The start screen, on which the user picks something to open. A menu on the left selects a page on
+ * the right. The first menu entries start interactive runs. The others are the course's labs, whose
+ * pages have a card for each recorded lecture.
+ *
+ * <p>A further pane lists the user's own runs: failed tests and recently opened traces. It is at
+ * the top if a test has failed, and otherwise at the bottom.
+ *
+ * <p>A presenter's remote control can operate the screen: Page Up and Page Down move between cards,
+ * and F5 opens one.
  */
 public final class StartView extends BorderPane {
   private static final int MAX_FAILURES = 2;
   private static final int MAX_RECENT = 3;
 
   /** The window's width in em, so that the font grows with a large window. */
-  private static final int LETTERS = 85;
+  private static final int WIDTH_EM = 85;
 
-  private final RunCards cards;
+  private static final int MIN_FONT_SIZE = 14;
+  private static final int MAX_FONT_SIZE = 20;
+
+  private final RunCards runCards;
   private final ClusterPage clusterPage;
   private final VBox menu = Styles.styled(new VBox(), "labs");
-  private final ToggleGroup entries = new ToggleGroup();
+  private final ToggleGroup menuEntries = new ToggleGroup();
   private final ScrollPane page = new ScrollPane(new VBox());
-  private final HBox own = Styles.styled(new HBox(), "own", "below");
+  private final HBox userRunsPane = Styles.styled(new HBox(), "own", "below");
   private final VBox recentRuns = new VBox(2, Styles.label("Continue", "heading"));
-  private final ToggleButton clusters;
+  private final ToggleButton clusterEntry;
+
+  /** True once Page Up or Page Down has been used to move between cards. */
   private boolean remoteHasChosen;
 
   /**
-   * Creates the page.
+   * Creates the screen.
    *
+   * @param gallery the folder with the recorded lectures
    * @param output the folder with the traces of failed tests
    * @param recent the runs opened last, the latest first
-   * @param cluster starts a live cluster
+   * @param startCluster starts a live cluster
    * @param background draws the thumbnails, which takes longer than showing the titles
    */
   public StartView(
@@ -69,66 +80,72 @@ public final class StartView extends BorderPane {
       Path output,
       List<Path> recent,
       Consumer<Path> open,
-      Branches live,
-      Consumer<LiveSession.Setup> cluster,
+      Branches manualRuns,
+      Consumer<LiveSession.Setup> startCluster,
       Executor background) {
-    cards = new RunCards(open, background);
-    clusterPage = new ClusterPage(cluster, background);
+    runCards = new RunCards(open, background);
+    clusterPage = new ClusterPage(startCluster, background);
     List<FailedTest> failures = FailedTest.in(output, MAX_FAILURES);
     addFailures(failures);
-    List<Path> failed = failures.stream().map(FailedTest::trace).map(Chapters::normal).toList();
-    Predicate<Path> elsewhere = run -> Chapters.holds(run, gallery) || failed.contains(run);
-    recent(recent.stream().filter(elsewhere.negate()).limit(MAX_RECENT).toList());
+    List<Path> failedTraces =
+        failures.stream().map(FailedTest::trace).map(Chapters::normal).toList();
+    Predicate<Path> isListedElsewhere =
+        run -> Chapters.holds(run, gallery) || failedTraces.contains(run);
+    addRecentRuns(recent.stream().filter(isListedElsewhere.negate()).limit(MAX_RECENT).toList());
     if (!failures.isEmpty()) {
-      setTop(own);
-    } else if (!own.getChildren().isEmpty()) {
-      putBelow();
+      setTop(userRunsPane);
+    } else if (!userRunsPane.getChildren().isEmpty()) {
+      putUserRunsAtBottom();
     }
 
     menu.getChildren().add(Styles.label("Try it yourself", "group"));
-    clusters = entry(Icon.CLUSTER.node(), "Run a live cluster", clusterPage::build);
+    clusterEntry = addMenuEntry(Icon.CLUSTER.node(), "Run a live cluster", clusterPage::build);
     if (Chapters.teachPaxos()) {
-      addManualEntries(live);
+      addManualEntries(manualRuns);
     }
     Map<String, List<Path>> labs = Chapters.in(gallery);
-    labs(labs, Chapters.current(labs, recent, failures));
+    addLabEntries(labs, Chapters.current(labs, recent, failures).orElse(null));
     ScrollPane side = new ScrollPane(menu);
     side.setFitToHeight(true);
     setLeft(side);
     setCenter(page);
 
     getStyleClass().add("start");
-    styleProperty().bind(widthProperty().map(StartView::letters));
+    styleProperty().bind(widthProperty().map(StartView::fontStyle));
   }
 
-  private static String letters(Number width) {
-    return "-fx-font-size: " + Math.max(14, Math.min(20, width.intValue() / LETTERS)) + "px;";
+  private static String fontStyle(Number width) {
+    int size = Math.max(MIN_FONT_SIZE, Math.min(MAX_FONT_SIZE, width.intValue() / WIDTH_EM));
+    return "-fx-font-size: " + size + "px;";
   }
 
-  /** At the top, the list of recent runs would move the menu from one visit to the next. */
-  private void putBelow() {
-    own.getStyleClass().setAll("own", "above");
-    setBottom(own);
+  /**
+   * Recent runs go at the bottom, because at the top their changing number would shift the menu
+   * between visits.
+   */
+  private void putUserRunsAtBottom() {
+    userRunsPane.getStyleClass().setAll("own", "above");
+    setBottom(userRunsPane);
   }
 
-  /** Offers a live cluster that is still open, before the saved runs. */
+  /** Adds a button above the recent runs that returns to a live cluster which is still open. */
   public void offerOpenCluster(String title, Runnable show) {
     Button back = Styles.button(Icon.CLUSTER, title + " (still open)", "Return to it", show, "row");
     recentRuns.getChildren().add(1, back);
     if (recentRuns.getParent() == null) {
-      own.getChildren().add(recentRuns);
+      userRunsPane.getChildren().add(recentRuns);
     }
     if (getTop() == null) {
-      putBelow();
+      putUserRunsAtBottom();
     }
   }
 
   /** Turns to the page that starts a live cluster. */
   public void showClusters() {
-    clusters.setSelected(true);
+    clusterEntry.setSelected(true);
   }
 
-  /** Focuses the card that most users will want first. */
+  /** Focuses the first failed test, or else the first card of the page. */
   @Override
   public void requestFocus() {
     Node failure = lookup(".mistake");
@@ -137,27 +154,32 @@ public final class StartView extends BorderPane {
   }
 
   /**
-   * Lets a presenter's remote choose and open a card; false for other keys.
+   * Handles the keys of a presenter's remote control, and returns false for other keys.
    *
-   * @param coversRun true if F5 should return to an open run, unless the remote has chosen a card
+   * @param coversRun true if a run is open behind this screen. F5 is then left to the caller, which
+   *     presents that run, unless the remote has chosen a card
    */
   public boolean press(KeyEvent key, boolean coversRun) {
     if (key.getCode() == KeyCode.PAGE_DOWN || key.getCode() == KeyCode.PAGE_UP) {
       remoteHasChosen = true;
-      moveFocus(key.getCode() == KeyCode.PAGE_DOWN ? 1 : -1);
+      moveFocus(key.getCode() == KeyCode.PAGE_DOWN ? FORWARDS : BACKWARDS);
       return true;
     } else if (key.getCode() == KeyCode.F5 && (remoteHasChosen || !coversRun)) {
-      List<Node> all = pageCards();
-      Node focused = getScene().getFocusOwner();
-      boolean isCard = focused != null && focused.getStyleClass().contains("card");
-      if (isCard || !all.isEmpty()) {
-        KeyEvent enter =
-            new KeyEvent(KeyEvent.KEY_PRESSED, "", "", KeyCode.ENTER, false, false, false, false);
-        (isCard ? focused : all.get(0)).fireEvent(enter);
-      }
+      openFocusedOrFirstCard();
       return true;
     }
     return false;
+  }
+
+  private void openFocusedOrFirstCard() {
+    List<Node> cards = pageCards();
+    Node focused = getScene().getFocusOwner();
+    boolean isCardFocused = focused != null && focused.getStyleClass().contains("card");
+    if (isCardFocused || !cards.isEmpty()) {
+      KeyEvent plainEnter =
+          new KeyEvent(KeyEvent.KEY_PRESSED, "", "", KeyCode.ENTER, false, false, false, false);
+      (isCardFocused ? focused : cards.get(0)).fireEvent(plainEnter);
+    }
   }
 
   private List<Node> pageCards() {
@@ -168,162 +190,124 @@ public final class StartView extends BorderPane {
     return List.of();
   }
 
-  /** Moves to the next or previous card, and past the last one to the next page of the menu. */
-  private void moveFocus(int direction) {
-    List<Node> all = pageCards();
-    int place = all.indexOf(getScene().getFocusOwner());
-    int next = place < 0 ? 0 : place + direction;
-    if (next < 0 || next >= all.size()) {
-      List<Toggle> pages = entries.getToggles();
-      int other =
-          Math.floorMod(pages.indexOf(entries.getSelectedToggle()) + direction, pages.size());
-      choose((ToggleButton) pages.get(other));
-      all = pageCards();
-      next = direction > 0 ? 0 : all.size() - 1;
+  /**
+   * Focuses the next or previous card. Past either end of the page, continues on the adjacent page
+   * of the menu.
+   */
+  private void moveFocus(MoveDirection direction) {
+    List<Node> cards = pageCards();
+    int focusedIndex = cards.indexOf(getScene().getFocusOwner());
+    int nextIndex = focusedIndex < 0 ? 0 : focusedIndex + direction.sign();
+    if (nextIndex < 0 || nextIndex >= cards.size()) {
+      List<Toggle> pages = menuEntries.getToggles();
+      int adjacentPage =
+          Math.floorMod(
+              pages.indexOf(menuEntries.getSelectedToggle()) + direction.sign(), pages.size());
+      selectEntry((ToggleButton) pages.get(adjacentPage));
+      cards = pageCards();
+      nextIndex = direction.isForwards() ? 0 : cards.size() - 1;
     }
-    if (!all.isEmpty()) {
-      all.get(next).requestFocus();
-      page.setVvalue((double) next / Math.max(1, all.size() - 1));
+    if (!cards.isEmpty()) {
+      cards.get(nextIndex).requestFocus();
+      page.setVvalue((double) nextIndex / Math.max(1, cards.size() - 1));
     }
   }
 
   // ---- the user's own runs ----
 
-  private void addFailures(List<FailedTest> all) {
-    if (all.isEmpty()) {
+  private void addFailures(List<FailedTest> failures) {
+    if (failures.isEmpty()) {
       return;
     }
     HBox row = Styles.styled(new HBox(), "mistakes");
-    all.stream().map(cards::of).forEach(row.getChildren()::add);
+    failures.stream().map(runCards::failureCard).forEach(row.getChildren()::add);
 
-    VBox found = new VBox(6, Styles.label("Your latest failed runs", "heading"), row);
-    own.getChildren().add(Styles.growing(found));
+    VBox section = new VBox(6, Styles.label("Your latest failed runs", "heading"), row);
+    userRunsPane.getChildren().add(Styles.growing(section));
   }
 
   /** Lists the recent runs by title, adding the file name where two titles are equal. */
-  private void recent(List<Path> latest) {
-    List<String> titles = latest.stream().map(RunTitles::of).toList();
-    for (Path trace : latest) {
-      String title = titles.get(latest.indexOf(trace));
-      String file = Collections.frequency(titles, title) > 1 ? trace.getFileName() + "  " : "";
-      Runnable open = () -> cards.open().accept(trace);
+  private void addRecentRuns(List<Path> traces) {
+    List<String> titles = traces.stream().map(RunTitles::of).toList();
+    for (Path trace : traces) {
+      String title = titles.get(traces.indexOf(trace));
+      String filePrefix =
+          Collections.frequency(titles, title) > 1 ? trace.getFileName() + "  " : "";
+      Runnable open = () -> runCards.open().accept(trace);
       recentRuns
           .getChildren()
-          .add(Styles.button(Icon.PLAY, file + title, "Open " + trace, open, "row"));
+          .add(Styles.button(Icon.PLAY, filePrefix + title, "Open " + trace, open, "row"));
     }
-    if (!latest.isEmpty()) {
-      own.getChildren().add(recentRuns);
+    if (!traces.isEmpty()) {
+      userRunsPane.getChildren().add(recentRuns);
     }
   }
 
-  // ---- the course ----
+  // ---- the menu ----
 
-  private void labs(Map<String, List<Path>> labs, String current) {
+  /** Adds a numbered entry for each lab, given the lectures by lab title. */
+  private void addLabEntries(Map<String, List<Path>> labs, @Nullable String selectedTitle) {
     if (labs.isEmpty()) {
       page.setContent(Cards.page("No runs yet", "Open a trace with Ctrl+O, or drop one here."));
       return;
     }
     menu.getChildren().add(Styles.label("The labs of the course", "group"));
-    int above = entries.getToggles().size();
+    int entriesAbove = menuEntries.getToggles().size();
     labs.forEach(
         (title, runs) -> {
-          String number = String.valueOf(entries.getToggles().size() - above + 1);
-          ToggleButton entry = entry(Styles.label(number, "number"), title, () -> lab(title, runs));
-          entry.setSelected(title.equals(current));
+          String number = String.valueOf(menuEntries.getToggles().size() - entriesAbove + 1);
+          ToggleButton entry =
+              addMenuEntry(Styles.label(number, "number"), title, () -> labPage(title, runs));
+          entry.setSelected(title.equals(selectedTitle));
         });
   }
 
-  private Node lab(String title, List<Path> runs) {
+  private Node labPage(String title, List<Path> runs) {
     String count = runs.size() == 1 ? "A short lecture" : runs.size() + " short lectures";
-    String words = count + ". Click one, or choose with Page Down and start with F5.";
-    VBox page = Cards.page(title, words, new Cards(cards.of(runs)));
-    clusterPage.button(title, runs).ifPresent(live -> Cards.putBesideTitle(page, live));
-    return page;
+    String description = count + ". Click one, or choose with Page Down and start with F5.";
+    VBox labPage = Cards.page(title, description, new Cards(runCards.lectureCards(runs)));
+    clusterPage.button(title, runs).ifPresent(button -> Cards.putBesideTitle(labPage, button));
+    return labPage;
   }
 
-  private void addManualEntries(Branches live) {
-    entry(Icon.PLAY.node(), "Play by hand", () -> newPeers(live));
+  private void addManualEntries(Branches manualRuns) {
+    addMenuEntry(Icon.PLAY.node(), "Play by hand", () -> ManualRunPages.newRunPage(manualRuns));
     List<DisabledRule> rules = DisabledRule.all(ProjectRoot.ofProcess());
     if (!rules.isEmpty()) {
-      entry(Icon.BRANCH.node(), "Switch off a rule", () -> without(rules, live));
+      addMenuEntry(
+          Icon.BRANCH.node(),
+          "Switch off a rule",
+          () -> ManualRunPages.disableRulePage(rules, manualRuns));
     }
   }
 
   /** Adds a menu entry, whose page is built when it is selected. */
-  private ToggleButton entry(Node sign, String title, Supplier<Node> content) {
-    ToggleButton entry = new ToggleButton(title, sign);
+  private ToggleButton addMenuEntry(Node icon, String title, Supplier<Node> content) {
+    ToggleButton entry = new ToggleButton(title, icon);
     entry.setMnemonicParsing(false);
-    entry.setToggleGroup(entries);
+    entry.setToggleGroup(menuEntries);
     entry.setMinHeight(USE_PREF_SIZE);
-    entry.setOnAction(e -> choose(entry));
-    entry.selectedProperty().addListener((o, was, is) -> turn(is, content));
+    entry.setOnAction(e -> selectEntry(entry));
+    entry
+        .selectedProperty()
+        .addListener(
+            (property, wasSelected, isSelected) -> {
+              if (isSelected) {
+                page.setContent(content.get());
+                page.setVvalue(0);
+              }
+            });
     menu.getChildren().add(entry);
     return entry;
   }
 
   /**
-   * Keeps the entry selected on a second click, and moves the focus so that Enter and Page Down
-   * work on its page.
+   * Selects an entry, even if a second click has just toggled it off. Moves the focus to its page,
+   * so that Enter and Page Down work there.
    */
-  private void choose(ToggleButton entry) {
+  private void selectEntry(ToggleButton entry) {
     entry.setSelected(true);
     page.applyCss();
     Objects.requireNonNullElse(page.getContent().lookup(".card"), entry).requestFocus();
-  }
-
-  private void turn(boolean selected, Supplier<Node> content) {
-    if (selected) {
-      page.setContent(content.get());
-      page.setVvalue(0);
-    }
-  }
-
-  // ---- runs that begin without a trace ----
-
-  /** The page that starts a manual run of new peers. */
-  private static Node newPeers(Branches live) {
-    ChoiceBox<Integer> peers =
-        choice("How many peers", IntStream.rangeClosed(1, LiveRun.MOST_PEERS).boxed().toList());
-    peers.setValue(3);
-    Map<String, String> solutions = Branches.solutions();
-    ChoiceBox<String> solution = choice("Whose peers", solutions.keySet());
-    solution.setId("live-solution");
-    Supplier<String> whose = () -> solutions.getOrDefault(solution.getValue(), Branches.USUAL);
-    Runnable begin = () -> live.begin(whose.get(), peers.getValue());
-    String does = "Start with new peers, and deliver each message yourself";
-    Button start = Styles.button(null, "Start ▸", does, begin, "primary");
-    start.setId("start-live");
-    HBox row =
-        new HBox(new Label("Play with"), peers, new Label("peers that run"), solution, start);
-    String words =
-        "You are the network between real peers, and decide whether each message arrives, is lost"
-            + " or is late. Try to get two different values chosen: with correct peers, nobody can.";
-    return Cards.page("Play Paxos by hand", words, Styles.styled(row, "how"));
-  }
-
-  static <T> ChoiceBox<T> choice(String name, Collection<T> offered) {
-    ChoiceBox<T> choice = new ChoiceBox<>();
-    choice.getItems().setAll(offered);
-    choice.getSelectionModel().select(0);
-    choice.setAccessibleText(name);
-    return choice;
-  }
-
-  /** The page that starts two clusters, one of which lacks a rule. */
-  private static Node without(List<DisabledRule> rules, Branches live) {
-    return Cards.page(
-        "Switch off a rule",
-        "Two clusters get the same messages, but one lacks the rule that you choose here."
-            + " Page Down shows how that cluster chooses two values, and then compares both.",
-        new Cards(rules.stream().map(rule -> card(rule, live)).toList()));
-  }
-
-  private static Node card(DisabledRule without, Branches live) {
-    RuleEntry rule = Rules.find(without.rule()).orElseThrow();
-    VBox words =
-        new VBox(Styles.text(rule.title(), "name"), Styles.text(rule.sentence(), "second"));
-    VBox card = new VBox(Styles.growing(words), Styles.label("Switch it off ▸", "strong"));
-    return Styles.clickable(
-        card, "Switch off: " + rule.title(), () -> live.without(rule.id()), "card", "rule-card");
   }
 }
