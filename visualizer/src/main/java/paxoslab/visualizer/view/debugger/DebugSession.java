@@ -18,14 +18,17 @@ import paxoslab.debug.Debugger;
 import paxoslab.debug.FailingStep;
 
 /**
- * Runs one run's debugger off the UI thread. The pane requests what it wants to show, and repeats
- * the request when a job ends, so the debugger doesn't replay and record nodes that the user has
- * already stepped past. Call all methods on the UI thread.
+ * Runs the debugger's slow work for one run off the UI thread, and caches the results. Call all
+ * methods on the UI thread.
+ *
+ * <p>A getter returns empty if its result isn't ready, and starts computing it unless another such
+ * job is running. Requests are not queued. Instead, the pane asks again whenever a job ends, so no
+ * time is spent on nodes that the user has already stepped past.
  */
 final class DebugSession {
   private final Callable<Debugger> opener;
   private final Executor background;
-  private final Runnable changed;
+  private final Runnable onChanged;
 
   /**
    * The recordings by node. They are kept while memory allows, because stepping goes back and forth
@@ -34,19 +37,19 @@ final class DebugSession {
   private final Map<Integer, SoftReference<NodeRecording>> recordings = new HashMap<>();
 
   private @Nullable Debugger debugger;
-  private @Nullable FailingStep failing;
+  private @Nullable FailingStep failingStep;
   private boolean hasSearched;
   private @Nullable String problem;
   private boolean busy;
 
-  /** {@code changed} runs whenever there is more to show. */
-  DebugSession(Callable<Debugger> opener, Executor background, Runnable changed) {
+  /** {@code onChanged} runs whenever there is more to show. */
+  DebugSession(Callable<Debugger> opener, Executor background, Runnable onChanged) {
     this.opener = opener;
     this.background = background;
-    this.changed = changed;
+    this.onChanged = onChanged;
   }
 
-  /** Why nothing more can be recorded, with the remedy. */
+  /** The error that has stopped the debugger, as a message for the user. */
   Optional<String> problem() {
     return Optional.ofNullable(problem);
   }
@@ -54,7 +57,7 @@ final class DebugSession {
   /** The debugger; starts opening it if necessary. Empty until it has read the sources. */
   Optional<Debugger> debugger() {
     if (debugger == null) {
-      unlessBusy(opener, opened -> debugger = opened);
+      startUnlessBusy(opener, opened -> debugger = opened);
     }
     return Optional.ofNullable(debugger);
   }
@@ -67,66 +70,67 @@ final class DebugSession {
     if (!hasSearched) {
       debugger()
           .ifPresent(
-              open ->
-                  unlessBusy(
-                      open::failingStep,
+              openDebugger ->
+                  startUnlessBusy(
+                      openDebugger::failingStep,
                       found -> {
-                        failing = found.orElse(null);
+                        failingStep = found.orElse(null);
                         hasSearched = true;
                       }));
     }
-    return Optional.ofNullable(failing);
+    return Optional.ofNullable(failingStep);
   }
 
   /** A node's recording; starts making it if necessary. Empty until it is ready. */
   Optional<NodeRecording> recording(int node) {
-    Optional<NodeRecording> kept = Optional.ofNullable(recordings.get(node)).map(Reference::get);
-    if (kept.isEmpty()) {
+    Optional<NodeRecording> cached = Optional.ofNullable(recordings.get(node)).map(Reference::get);
+    if (cached.isEmpty()) {
       debugger()
           .ifPresent(
-              open ->
-                  unlessBusy(
-                      () -> NodeRecording.of(open.record(node)),
-                      made -> recordings.put(node, new SoftReference<>(made))));
+              openDebugger ->
+                  startUnlessBusy(
+                      () -> NodeRecording.of(openDebugger.record(node)),
+                      recording -> recordings.put(node, new SoftReference<>(recording))));
     }
-    return kept;
+    return cached;
   }
 
-  private <T> void unlessBusy(Callable<T> job, Consumer<T> then) {
+  private <T> void startUnlessBusy(Callable<T> job, Consumer<T> onResult) {
     if (!busy && problem == null) {
       busy = true;
       run(
           job,
           result -> {
             busy = false;
-            then.accept(result);
+            onResult.accept(result);
           });
     }
   }
 
   /** Runs a job in the background, and hands its result to the UI thread. */
-  <T> void run(Callable<T> job, Consumer<T> then) {
+  <T> void run(Callable<T> job, Consumer<T> onResult) {
     FutureTask<T> task = new FutureTask<>(job);
     background.execute(
         () -> {
           task.run();
-          Platform.runLater(() -> finish(task, then));
+          Platform.runLater(() -> finish(task, onResult));
         });
   }
 
-  private <T> void finish(Future<T> done, Consumer<T> then) {
+  private <T> void finish(Future<T> done, Consumer<T> onResult) {
     try {
       T result = done.get();
-      then.accept(result);
-      changed.run();
+      onResult.accept(result);
+      onChanged.run();
+      // Keep a softly referenced recording alive until the pane has fetched it.
       Reference.reachabilityFence(result);
     } catch (ExecutionException | InterruptedException e) {
-      problem = reason(e.getCause());
-      changed.run();
+      problem = describeFailure(e.getCause());
+      onChanged.run();
     }
   }
 
-  private static String reason(@Nullable Throwable failure) {
+  private static String describeFailure(@Nullable Throwable failure) {
     if (failure instanceof DebugException known) {
       return known.notice().text();
     }

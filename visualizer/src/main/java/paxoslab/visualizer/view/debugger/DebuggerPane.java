@@ -9,7 +9,6 @@ import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javafx.application.Platform;
-import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.SplitPane;
@@ -22,6 +21,7 @@ import paxoslab.debug.Applied;
 import paxoslab.debug.DebugException;
 import paxoslab.debug.Debugger;
 import paxoslab.debug.Position;
+import paxoslab.debug.Recording;
 import paxoslab.debug.Step;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
@@ -30,16 +30,22 @@ import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.view.run.LanesView;
 import paxoslab.visualizer.view.run.RunScreen;
 import paxoslab.visualizer.view.widgets.CanvasPainter;
-import paxoslab.visualizer.view.widgets.Icon;
+import paxoslab.visualizer.view.widgets.MoveDirection;
 import paxoslab.visualizer.view.widgets.Styles;
 import paxoslab.wire.Place;
 
 /**
- * Shows the selected event's node from inside: the lines that it ran, and its variables. It records
- * nothing until {@link #moved} is called.
+ * The debugger, which shows what one node did at the playhead, the run's current event. Its left
+ * side has tabs for the source lines that ran, the waiting tasks and the printed output. Its right
+ * side lists the node's variables.
+ *
+ * <p>A <i>step</i> is the code that a node runs for one message, timer or call. The lines and
+ * variables of all steps come from a <i>recording</i>, which {@link DebugSession} makes in the
+ * background by replaying the node. {@link #moved} shows whatever is available, and runs again when
+ * more arrives. Nothing is recorded before its first call.
  */
 public final class DebuggerPane extends SplitPane {
-  /** Finds a run's code. */
+  /** Finds a run's code, and opens a debugger on it. */
   @FunctionalInterface
   public interface Opener {
     Debugger open(Trace trace) throws DebugException;
@@ -48,189 +54,190 @@ public final class DebuggerPane extends SplitPane {
   private final Opener opener;
   private final Executor background;
   private final IntConsumer goToIndex;
-  private final LanesView lanes;
+  private final LanesView diagram;
 
-  private final LineList lines = new LineList(this::goTo);
-  private final TaskList tasks = new TaskList(this::showLines);
-  private final OutputList output = new OutputList(this::goTo);
-  private final VariableList variables = new VariableList(this::showLines, this::follow);
+  private final LineList lineList = new LineList(this::goTo);
+  private final TaskList taskList = new TaskList(this::showLines);
+  private final OutputList outputList = new OutputList(this::goTo);
+  private final VariableList variableList =
+      new VariableList(this::showLines, this::watchVariable, this::stopWatching);
   private final Tabs tabs = new Tabs(this::moved);
-  private final ToggleButton linesTab = tabs.add("Lines", lines);
-  private final ToggleButton tasksTab = tabs.add("Waiting tasks", tasks);
-  private final ToggleButton outputTab = tabs.add("Output", output);
-  private final MenuButton files = new MenuButton();
-  private final MenuButton nodes = Styles.styled(new MenuButton(), "strong");
-  private final Label about = Styles.label("", "quiet");
-  private final Label hint = Styles.label("", "quiet");
-  private final Label notices = Styles.text("", "notices");
-  private final Button failing =
-      link("Failing step", "Go to the step that the report names", this::toFailingStep);
-  private final Button restore =
-      link("Restore", "Go to where this node restarted or restored its state", this::toRestore);
-  private final Button applied =
-      link("Where applied", "Go to where a server applied this operation", this::toApplied);
-  private final Button sender = link("Sender", "Go to where this message was sent", this::toSender);
-  private final Button previous =
-      Styles.button(Icon.BACK, "", "This node's previous step", () -> toStep(false));
-  private final Button next =
-      Styles.button(Icon.NEXT, "", "This node's next step", () -> toStep(true));
-  private final BorderPane left = new BorderPane();
+  private final ToggleButton linesTab = tabs.add("Lines", lineList);
+  private final ToggleButton tasksTab = tabs.add("Waiting tasks", taskList);
+  private final ToggleButton outputTab = tabs.add("Output", outputList);
+  private final MenuButton fileMenu = new MenuButton();
+  private final MenuButton nodeMenu = Styles.styled(new MenuButton(), "strong");
+  private final Label stepLabel = Styles.label("", "quiet");
+  private final Label watchLabel = Styles.label("", "quiet");
+  private final Label statusLabel = Styles.text("", "notices");
+  private final StepLinks links = new StepLinks(this);
+  private final BorderPane leftPane = new BorderPane();
 
   private RunScreen run = RunScreen.NONE;
   private DebugSession session;
-  private Position at = new Position(0, -1, null);
-
-  /** The playhead's index for which the user chose {@link #at}; else that follows the playhead. */
-  private int chosenAt = -1;
-
-  /** The file that the user reads in full; null while the step's excerpts are shown. */
-  private @Nullable String file;
-
-  private @Nullable Watch watch;
-
-  /** Holding these keeps the session from dropping them. */
-  private List<NodeRecording> inView = List.of();
-
-  /** The response to the user's last request, shown until the playhead moves. */
-  private String reply = "";
 
   /**
-   * A pane without a run.
+   * The node and event that are shown. They follow the playhead, unless the user has picked them in
+   * this pane.
+   */
+  private Position position = new Position(0, /* event= */ -1, /* line= */ null);
+
+  /** The position that the user picked stays while the playhead is at this index; -1 for none. */
+  private int pinnedIndex = -1;
+
+  /** The file that the user reads in full; null while the step's excerpts are shown. */
+  private @Nullable String openFile;
+
+  /** The variable whose history is listed here and drawn in the diagram; null for none. */
+  private @Nullable Watch watch;
+
+  /**
+   * The recordings on screen. The session holds only soft references, so this also keeps them in
+   * memory.
+   */
+  private List<NodeRecording> shownRecordings = List.of();
+
+  /**
+   * The progress or result of the "Where applied" link, shown until the playhead moves; null for
+   * none.
+   */
+  private @Nullable String linkFeedback;
+
+  /**
+   * Creates a pane without a run.
    *
    * @param goToIndex moves the playhead
-   * @param lanes gets the values of the variable that the user follows
+   * @param diagram the diagram on which the watched variable's values are drawn
    */
-  public DebuggerPane(Opener opener, Executor background, IntConsumer goToIndex, LanesView lanes) {
+  public DebuggerPane(
+      Opener opener, Executor background, IntConsumer goToIndex, LanesView diagram) {
     this.opener = opener;
     this.background = background;
     this.goToIndex = goToIndex;
-    this.lanes = lanes;
+    this.diagram = diagram;
     this.session = newSession();
     TextMeasure measure = CanvasPainter.measure();
-    lanes.overlay(
+    diagram.overlay(
         (layout, frame) ->
             watch == null || getScene() == null
                 ? layout.drawing().marks()
                 : watch.marks(run.timeline(), layout, frame, measure));
-    files.setAccessibleText("Files of this solution");
-    files.setOnShowing(e -> fillFiles());
-    nodes.setAccessibleText("The node whose lines and variables are shown");
-    Stream.of(files, nodes).forEach(menu -> menu.setMinWidth(USE_PREF_SIZE));
-    HBox head =
-        new HBox(
-            linesTab,
-            tasksTab,
-            outputTab,
-            files,
-            about,
-            Styles.space(),
-            failing,
-            restore,
-            applied,
-            sender,
-            previous,
-            next);
-    left.setTop(Styles.styled(head, "debugger-head"));
-    left.setBottom(notices);
-    notices.setTooltip(new Tooltip());
-    BorderPane right = new BorderPane(variables);
-    right.setTop(Styles.styled(new HBox(nodes, hint), "debugger-head"));
-    Stream.of(left, right, this).forEach(pane -> pane.setMinSize(0, 0));
-    getItems().addAll(left, right);
+    layOutControls();
+  }
+
+  private void layOutControls() {
+    fileMenu.setAccessibleText("Files of this solution");
+    fileMenu.setOnShowing(e -> fillFileMenu());
+    nodeMenu.setAccessibleText("The node whose lines and variables are shown");
+    Stream.of(fileMenu, nodeMenu).forEach(menu -> menu.setMinWidth(USE_PREF_SIZE));
+    HBox header = new HBox(linesTab, tasksTab, outputTab, fileMenu, stepLabel, Styles.space());
+    header.getChildren().addAll(links.buttons());
+    leftPane.setTop(Styles.styled(header, "debugger-head"));
+    leftPane.setBottom(statusLabel);
+    statusLabel.setTooltip(new Tooltip());
+    BorderPane rightPane = new BorderPane(variableList);
+    rightPane.setTop(Styles.styled(new HBox(nodeMenu, watchLabel), "debugger-head"));
+    Stream.of(leftPane, rightPane, this).forEach(pane -> pane.setMinSize(0, 0));
+    getItems().addAll(leftPane, rightPane);
     setDividerPosition(0, 0.66);
-    // A split pane gives both sides the same number of pixels, which starves the narrower one.
+    // Keep the proportions. By default, resizing takes equally many pixels from each side.
     widthProperty()
         .addListener(
-            (o, was, is) -> {
-              double share = getDividerPositions()[0];
-              Platform.runLater(() -> setDividerPosition(0, share));
+            (property, oldValue, newValue) -> {
+              double dividerPosition = getDividerPositions()[0];
+              Platform.runLater(() -> setDividerPosition(0, dividerPosition));
             });
     getStyleClass().add("debugger");
   }
 
-  private static Button link(String text, String name, Runnable action) {
-    return Styles.button(null, text, name, action, "link");
-  }
-
   private DebugSession newSession() {
-    RunScreen own = run;
+    RunScreen sessionRun = run;
     return new DebugSession(
-        () -> opener.open(own.timeline().trace()),
+        () -> opener.open(sessionRun.timeline().trace()),
         background,
         () -> {
-          if (run == own && getScene() != null) {
+          if (run == sessionRun && getScene() != null) {
             moved();
           }
         });
   }
 
+  /** Switches to another run, and forgets everything about the previous one. */
   public void show(RunScreen newRun) {
     run = newRun;
     session = newSession();
     Optional<Finding> failure = run.timeline().trace().failure();
-    at = new Position(Math.max(0, failure.map(Finding::peer).orElse(0)), -1, null);
-    chosenAt = -1;
-    file = null;
+    position =
+        new Position(
+            Math.max(0, failure.map(Finding::peer).orElse(0)), /* event= */ -1, /* line= */ null);
+    pinnedIndex = -1;
+    openFile = null;
     watch = null;
-    inView = List.of();
-    reply = "";
-    output.show(run.timeline());
-    outputTab.setText(output.count() == 0 ? "Output" : "Output (" + output.count() + ")");
-    tabs.keep(false);
-    nodes.getItems().clear();
+    shownRecordings = List.of();
+    linkFeedback = null;
+    outputList.show(run.timeline());
+    outputTab.setText(outputList.count() == 0 ? "Output" : "Output (" + outputList.count() + ")");
+    tabs.followSuggestions();
+    nodeMenu.getItems().clear();
     for (int node = 0; node < run.timeline().laneNames().size(); node++) {
-      int chosen = node;
-      nodes
-          .getItems()
-          .add(
-              Styles.plainItem(
-                  run.timeline().laneName(node),
-                  () -> goTo(new Position(chosen, at.event(), null))));
+      int nodeIndex = node;
+      Runnable showNode = () -> goTo(new Position(nodeIndex, position.event(), /* line= */ null));
+      nodeMenu.getItems().add(Styles.plainItem(run.timeline().laneName(node), showNode));
     }
   }
 
   /** True if the run printed anything, which the pane can show without its code. */
   public boolean hasOutput() {
-    return output.count() > 0;
+    return outputList.count() > 0;
   }
 
   // ---- showing ----
 
-  /** Shows the playhead's event, as far as it is recorded; the rest follows by itself. */
+  /**
+   * Updates the pane for the playhead's event, and requests the recordings that are still missing.
+   */
   public void moved() {
     if (run.timeline().size() == 0) {
       return;
     }
     TraceEvent event = run.timeline().event(run.index());
-    tabs.suggest(related().isStalledAt(event) ? tasksTab : linesTab);
-    if (chosenAt != run.index()) {
-      chosenAt = -1;
-      reply = event.id() == at.event() ? reply : "";
-      at =
-          related()
-              .failingAt(event)
-              .orElse(new Position(event.peer() >= 0 ? event.peer() : at.node(), event.id(), null));
+    tabs.suggest(relatedSteps().isStalledAt(event) ? tasksTab : linesTab);
+    if (pinnedIndex != run.index()) {
+      followPlayhead(event);
     }
-    NodeRecording node = session.recording(at.node()).orElse(null);
-    inView = tasksTab.isSelected() ? allNodes() : Stream.ofNullable(node).toList();
+    NodeRecording node = session.recording(position.node()).orElse(null);
+    shownRecordings =
+        tasksTab.isSelected() ? recordingsOfAllNodes() : Stream.ofNullable(node).toList();
     Step step =
         node == null
             ? null
-            : node.stepWithLines(at.event()).filter(own -> !own.lines().isEmpty()).orElse(null);
-    left.setCenter(tabs.selected());
+            : node.stepWithLines(position.event())
+                .filter(found -> !found.lines().isEmpty())
+                .orElse(null);
+    leftPane.setCenter(tabs.selected());
     if (tasksTab.isSelected()) {
-      tasks.show(run.timeline(), at.event(), inView, sources());
+      taskList.show(run.timeline(), position.event(), shownRecordings, sources());
     } else if (outputTab.isSelected()) {
-      output.moveTo(at.event());
+      outputList.moveTo(position.event());
     } else {
       showStep(node, step);
     }
-    variables.show(at, node, watch, related().fieldsRead(at, step));
-    showHeads(event, step);
-    showNotices(node, step);
+    variableList.show(position, node, watch, relatedSteps().fieldsRead(position, step));
+    updateHeaders(event, step);
+    updateStatus(node, step);
   }
 
-  private List<NodeRecording> allNodes() {
+  private void followPlayhead(TraceEvent event) {
+    pinnedIndex = -1;
+    if (event.id() != position.event()) {
+      linkFeedback = null;
+    }
+    int node = event.peer() >= 0 ? event.peer() : position.node();
+    position =
+        relatedSteps().failingAt(event).orElse(new Position(node, event.id(), /* line= */ null));
+  }
+
+  private List<NodeRecording> recordingsOfAllNodes() {
     return IntStream.range(0, run.timeline().laneNames().size())
         .mapToObj(session::recording)
         .flatMap(Optional::stream)
@@ -242,57 +249,60 @@ public final class DebuggerPane extends SplitPane {
   }
 
   private void showStep(@Nullable NodeRecording node, @Nullable Step step) {
-    Place blamed =
-        related().isFailing(at, step)
+    Place blamedLine =
+        relatedSteps().isFailing(position, step)
             ? session.debugger().flatMap(Debugger::failingLine).orElse(null)
             : null;
-    Position shown = at;
-    String whole = file;
-    if (step == null && (node != null || session.problem().isPresent()) && at.line() == null) {
-      // Without a recording, the trace still knows the line that sent or printed something.
-      Place own =
-          run.code().changed()
-              ? null
-              : Place.of(run.timeline().event(run.index()).at()).orElse(null);
-      shown = new Position(at.node(), at.event(), own);
-      Place known = own != null ? own : blamed;
-      whole = whole == null && known != null ? known.file() : whole;
+    Position shownPosition = position;
+    String shownFile = openFile;
+    boolean isDoneLoading = node != null || session.problem().isPresent();
+    if (step == null && isDoneLoading && position.line() == null) {
+      // No lines were recorded, so show the whole file of the event's line, or of the blamed line.
+      Place eventLine = sourceLineInTrace();
+      shownPosition = new Position(position.node(), position.event(), eventLine);
+      Place knownLine = eventLine != null ? eventLine : blamedLine;
+      if (shownFile == null && knownLine != null) {
+        shownFile = knownLine.file();
+      }
     }
-    List<TraceEvent.Log> printed = output.in(step == null ? List.of(at.event()) : step.events());
-    lines.show(
+    List<TraceEvent.Log> printed =
+        outputList.in(step == null ? List.of(position.event()) : step.events());
+    Recording recording = node == null ? null : node.recording();
+    lineList.show(
         new LineList.Content(
-            shown,
-            sources(),
-            whole,
-            node == null ? null : node.recording(),
-            step,
-            blamed,
-            printed));
-    files.setText(Objects.requireNonNullElse(whole, "Files") + " ▾");
+            shownPosition, sources(), shownFile, recording, step, blamedLine, printed));
+    fileMenu.setText(Objects.requireNonNullElse(shownFile, "Files") + " ▾");
   }
 
-  private void showHeads(TraceEvent event, @Nullable Step step) {
-    String name = run.timeline().laneName(at.node());
+  /**
+   * Returns the line that the trace gives for the playhead's event; null if there is none, or the
+   * code has changed since.
+   */
+  private @Nullable Place sourceLineInTrace() {
+    return run.code().changed()
+        ? null
+        : Place.of(run.timeline().event(run.index()).at()).orElse(null);
+  }
+
+  private void updateHeaders(TraceEvent event, @Nullable Step step) {
+    String name = run.timeline().laneName(position.node());
     linesTab.setText("Lines that " + name + " ran");
-    about.setText(step == null || !linesTab.isSelected() ? "" : when(step, event));
-    nodes.setText(name + "'s variables ▾");
+    stepLabel.setText(step == null || !linesTab.isSelected() ? "" : describeStep(step, event));
+    nodeMenu.setText(name + "'s variables ▾");
     if (watch == null) {
-      hint.setText(variables.getItems().isEmpty() ? "" : "click one to follow it");
+      watchLabel.setText(variableList.getItems().isEmpty() ? "" : "click one to follow it");
     } else {
-      hint.setText("following " + watch.path() + " at " + run.timeline().laneName(watch.node()));
+      watchLabel.setText(
+          "following " + watch.path() + " at " + run.timeline().laneName(watch.node()));
     }
-    Styles.shown(files, linesTab.isSelected() && !sources().isEmpty());
-    Styles.shown(failing, related().failing().isPresent() && !related().isFailing(at, step));
-    Styles.shown(restore, related().restore().isPresent() && related().isFailing(at, step));
-    boolean client = event.peer() == at.node() && run.timeline().isClient(at.node());
-    Styles.shown(applied, client && session.problem().isEmpty());
-    Styles.shown(sender, !client && related().sender(at).isPresent());
-    previous.setDisable(related().adjacent(at, false).isEmpty());
-    next.setDisable(related().adjacent(at, true).isEmpty());
+    Styles.shown(fileMenu, linesTab.isSelected() && !sources().isEmpty());
+    links.update(relatedSteps(), position, step, event);
   }
 
-  private String when(Step step, TraceEvent playhead) {
+  /** Says when the shown step ran or, if it is the playhead's own step, what grey lines mean. */
+  private String describeStep(Step step, TraceEvent playhead) {
     if (step.event() == Step.TWIN_CHECK) {
+      // A pseudo step after the run, which compares a state machine with a restored copy.
       return "in the separate check";
     } else if (step.event() == playhead.id() || step.events().contains(playhead.id())) {
       return "grey: didn't run";
@@ -300,109 +310,124 @@ public final class DebuggerPane extends SplitPane {
     return "last at " + (step.event() < 0 ? "the start" : Row.eventName(step.event()));
   }
 
-  private void showNotices(@Nullable NodeRecording node, @Nullable Step step) {
-    boolean complete = !tasksTab.isSelected() || inView.size() == run.timeline().laneNames().size();
-    Status status = Status.of(session, run.timeline(), at, complete ? node : null, step);
-    String text = (reply + " " + status.text()).strip();
-    // Without lines, the reason takes their place.
-    boolean instead = linesTab.isSelected() && lines.getItems().isEmpty();
-    lines.setPlaceholder(instead ? Styles.text(text, "second", "instead") : null);
-    notices.setText(text);
-    notices.getTooltip().setText(text);
-    notices.setWrapText(!status.routine());
-    Styles.shown(notices, !text.isEmpty() && !instead);
+  private void updateStatus(@Nullable NodeRecording node, @Nullable Step step) {
+    boolean hasAllRecordings =
+        !tasksTab.isSelected() || shownRecordings.size() == run.timeline().laneNames().size();
+    Status status =
+        Status.of(session, run.timeline(), position, hasAllRecordings ? node : null, step);
+    String text =
+        linkFeedback == null ? status.text() : (linkFeedback + " " + status.text()).strip();
+    boolean replacesLines = linesTab.isSelected() && lineList.getItems().isEmpty();
+    lineList.setPlaceholder(replacesLines ? Styles.text(text, "second", "instead") : null);
+    statusLabel.setText(text);
+    statusLabel.getTooltip().setText(text);
+    statusLabel.setWrapText(!status.routine());
+    Styles.shown(statusLabel, !text.isEmpty() && !replacesLines);
   }
 
-  private void fillFiles() {
-    files.getItems().setAll(Styles.item("Only the lines of this step", () -> open(null)));
+  private void fillFileMenu() {
+    fileMenu
+        .getItems()
+        .setAll(Styles.item("Only the lines of this step", () -> showFile(/* name= */ null)));
     sources()
         .keySet()
-        .forEach(name -> files.getItems().add(Styles.plainItem(name, () -> open(name))));
+        .forEach(name -> fileMenu.getItems().add(Styles.plainItem(name, () -> showFile(name))));
   }
 
-  private void open(@Nullable String name) {
-    file = name;
+  private void showFile(@Nullable String name) {
+    openFile = name;
     moved();
   }
 
-  // ---- going somewhere ----
+  // ---- navigation ----
 
-  private void goTo(Position position) {
-    at = position;
-    tabs.keep(true);
-    reply = "";
-    file = file == null || position.line() == null ? file : position.line().file();
-    chosenAt = Math.max(0, run.timeline().indexAtOrBefore(position.event()));
-    goToIndex.accept(chosenAt);
+  /** Shows a position that the user has picked, and moves the playhead to its event. */
+  private void goTo(Position target) {
+    position = target;
+    tabs.keepSelection();
+    linkFeedback = null;
+    if (openFile != null && target.line() != null) {
+      openFile = target.line().file();
+    }
+    pinnedIndex = Math.max(0, run.timeline().indexAtOrBefore(target.event()));
+    goToIndex.accept(pinnedIndex);
   }
 
-  private void showLines(Position position) {
+  private void showLines(Position target) {
     linesTab.setSelected(true);
-    goTo(position);
+    goTo(target);
   }
 
-  private RelatedSteps related() {
+  private RelatedSteps relatedSteps() {
     return new RelatedSteps(run.timeline(), session);
   }
 
-  private void toFailingStep() {
-    related().failing().ifPresent(this::showLines);
+  void goToFailingStep() {
+    relatedSteps().failing().ifPresent(this::showLines);
   }
 
-  private void toRestore() {
-    related().restore().ifPresent(this::showLines);
+  void goToRestore() {
+    relatedSteps().restore().ifPresent(this::showLines);
   }
 
-  private void toSender() {
-    related().sender(at).ifPresent(this::showLines);
+  void goToSender() {
+    relatedSteps().sender(position).ifPresent(this::showLines);
   }
 
-  private void toStep(boolean forwards) {
-    related().adjacent(at, forwards).ifPresent(this::goTo);
+  void goToAdjacentStep(MoveDirection direction) {
+    relatedSteps().adjacent(position, direction).ifPresent(this::goTo);
   }
 
-  private void toApplied() {
-    Position from = at;
-    DebugSession asked = session;
-    reply = "Looking for the server that applied this operation …";
-    asked
-        .debugger()
-        .ifPresent(
-            debugger ->
-                asked.run(
-                    () -> debugger.applied(from.event()),
-                    found -> {
-                      if (session == asked && at.equals(from)) {
-                        showApplied(found.orElse(null));
-                      }
-                    }));
+  /**
+   * Searches for the step in which a server applied the shown client operation, and goes there
+   * unless the user has moved on.
+   */
+  void goToWhereApplied() {
+    Position origin = position;
+    DebugSession requestSession = session;
+    linkFeedback = "Looking for the server that applied this operation …";
+    Debugger debugger = session.debugger().orElse(null);
+    if (debugger != null) {
+      session.run(
+          () -> debugger.applied(origin.event()),
+          applied -> {
+            if (session == requestSession && position.equals(origin)) {
+              showApplied(applied.orElse(null));
+            }
+          });
+    }
     moved();
   }
 
-  private void showApplied(@Nullable Applied found) {
-    if (found == null) {
-      reply = "No server applied this operation.";
+  private void showApplied(@Nullable Applied applied) {
+    if (applied == null) {
+      linkFeedback = "No server applied this operation.";
       return;
     }
-    showLines(new Position(found.node(), found.event(), found.place()));
-    reply = found.exact() ? "" : "This step was matched by the operation's values.";
+    showLines(new Position(applied.node(), applied.event(), applied.place()));
+    linkFeedback = applied.exact() ? null : "This step was matched by the operation's values.";
   }
 
-  /** Follows a variable of the node in view; none if the path is empty. */
-  private void follow(String path) {
-    DebugSession asked = session;
-    Optional<NodeRecording> node = asked.recording(at.node());
-    if (path.isEmpty() || node.isEmpty()) {
-      watch = null;
-      lanes.repaint();
-      moved();
+  private void watchVariable(String path) {
+    DebugSession requestSession = session;
+    Optional<NodeRecording> node = session.recording(position.node());
+    if (node.isEmpty()) {
+      stopWatching();
       return;
     }
-    asked.run(
+    session.run(
         () -> Watch.of(node.get().recording(), path),
-        made -> {
-          watch = session == asked ? made : watch;
-          lanes.repaint();
+        newWatch -> {
+          if (session == requestSession) {
+            watch = newWatch;
+          }
+          diagram.repaint();
         });
+  }
+
+  private void stopWatching() {
+    watch = null;
+    diagram.repaint();
+    moved();
   }
 }

@@ -10,13 +10,18 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import paxoslab.wire.Place;
 
-/** Chooses the pieces of source code that show a step: its lines, and those that it skipped. */
+/**
+ * Chooses the ranges of source code that the debugger shows: the lines that ran, with a few lines
+ * of context.
+ */
 final class Excerpts {
-  /** Lines after one that ran: they show the branch that it didn't take. */
-  private static final int AFTER = 2;
+  /**
+   * The number of lines shown after one that ran, so that a branch that wasn't taken is visible.
+   */
+  private static final int CONTEXT_LINES_AFTER = 2;
 
-  /** A shorter gap between two excerpts is shown too. */
-  private static final int GAP = 6;
+  /** Excerpts that are at most this many lines apart can be merged. */
+  private static final int MAX_MERGED_GAP = 6;
 
   /** Consecutive lines of a file, including both ends. */
   record Excerpt(String file, int first, int last) {
@@ -36,11 +41,12 @@ final class Excerpts {
         byFile.computeIfAbsent(place.file(), any -> new TreeSet<>()).add(place.line());
       }
     }
-    List<Excerpt> all = new ArrayList<>();
+    List<Excerpt> excerpts = new ArrayList<>();
     byFile.forEach(
-        (file, lines) -> all.addAll(inFile(file, lines, sources.getOrDefault(file, List.of()))));
+        (file, lines) ->
+            excerpts.addAll(inFile(file, lines, sources.getOrDefault(file, List.of()))));
     return places.stream()
-        .flatMap(place -> all.stream().filter(one -> one.contains(place)))
+        .flatMap(place -> excerpts.stream().filter(excerpt -> excerpt.contains(place)))
         .distinct()
         .toList();
   }
@@ -49,15 +55,16 @@ final class Excerpts {
       String file, NavigableSet<Integer> lines, List<String> source) {
     List<Excerpt> excerpts = new ArrayList<>();
     for (int line : lines) {
+      // Line numbers start at 1, so source.get(n) is the line after line n.
       int first = line > 1 && isCode(source.get(line - 2)) ? line - 1 : line;
       int last = line;
       while (last < source.size()
           && isCode(source.get(last))
-          && (last < line + AFTER || continues(source.get(last - 1)))) {
+          && (last < line + CONTEXT_LINES_AFTER || continues(source.get(last - 1)))) {
         last++;
       }
       int previous = excerpts.size() - 1;
-      if (previous >= 0 && joins(excerpts.get(previous).last, first, source)) {
+      if (previous >= 0 && shouldMerge(excerpts.get(previous).last, first, source)) {
         first = excerpts.remove(previous).first;
       }
       excerpts.add(new Excerpt(file, first, last));
@@ -65,9 +72,12 @@ final class Excerpts {
     return excerpts;
   }
 
-  /** An empty line between two excerpts usually separates methods, which run in their own order. */
-  private static boolean joins(int last, int first, List<String> source) {
-    return first - last <= GAP
+  /**
+   * Nearby excerpts merge unless a blank line separates them. That usually marks another method,
+   * and methods should appear in the order in which they ran.
+   */
+  private static boolean shouldMerge(int last, int first, List<String> source) {
+    return first - last <= MAX_MERGED_GAP
         && IntStream.range(last, first - 1).noneMatch(i -> source.get(i).isBlank());
   }
 

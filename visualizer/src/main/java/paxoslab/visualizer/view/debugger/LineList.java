@@ -22,15 +22,26 @@ import paxoslab.visualizer.view.debugger.Excerpts.Excerpt;
 import paxoslab.visualizer.view.debugger.Row.Span;
 import paxoslab.wire.Place;
 
-/** The lines that a node ran in a step, with their values; a click lists a line's executions. */
+/**
+ * The debugger's source listing for one step, which is the code that a node ran for one message,
+ * timer or call. It shows excerpts around the lines that ran, or a whole file on request. Beside
+ * each line that ran are its local values and the fields that it changed, and below it is anything
+ * that it printed.
+ *
+ * <p>A click on a line expands it to list its executions throughout the run, like the hits of a
+ * breakpoint. A {@link Place} is a line of source code, and a {@link Line} is one execution of it.
+ */
 final class LineList extends RowList {
   /** The number of a line's executions shown on either side of the current one. */
-  private static final int NEAR = 3;
+  private static final int NEARBY_EXECUTIONS = 3;
 
   /** A longer value is shown only on the first line that has it. */
-  private static final int SHORT_VALUE = 40;
+  private static final int MAX_REPEATED_VALUE_CHARS = 40;
 
-  private static final double NOTES = 0.6;
+  private static final double VALUES_COLUMN_FRACTION = 0.6;
+
+  /** The indentation level of the rows below a source line. */
+  private static final int DETAIL_DEPTH = 3;
 
   /** The number of latest changes shown for a line that ran often. A click lists all. */
   private static final int MAX_CHANGES = 3;
@@ -38,8 +49,12 @@ final class LineList extends RowList {
   /**
    * The list's content.
    *
+   * @param at the node and event to show, and perhaps a line to point out
+   * @param sources the lines of each source file, by file name
    * @param file the file to show in full; null for excerpts of the step
-   * @param failing the line that the report names, if this is the failing step
+   * @param recording everything that the node executed in the run; null if that isn't available
+   * @param step the step to show; null if no lines were recorded
+   * @param failing the line that the failure report blames, if the failure is in this step
    * @param printed what the step printed
    */
   record Content(
@@ -51,54 +66,70 @@ final class LineList extends RowList {
       @Nullable Place failing,
       List<TraceEvent.Log> printed) {}
 
+  /** Whether a source line ran. */
+  private enum Coverage {
+    RAN_IN_STEP,
+    /** A task ran the line in an earlier step, and then waited until this one. */
+    RAN_EARLIER,
+    NOT_RUN
+  }
+
   private final Consumer<Position> goTo;
   private Content content =
       new Content(new Position(0, -1, null), Map.of(), null, null, null, null, List.of());
-  private Map<Place, List<Line>> ran = Map.of();
+  private Map<Place, List<Line>> executionsByLine = Map.of();
 
-  /** The line whose executions are listed. */
-  private @Nullable Place opened;
+  /** The line whose executions are listed; null for none. */
+  private @Nullable Place expandedLine;
 
-  private boolean allExecutions;
+  private boolean showsAllExecutions;
 
-  /** The latest long value under each name in the rows so far. */
-  private final Map<String, Local> above = new HashMap<>();
+  /** While the rows are built, the last long value shown for each local variable's name. */
+  private final Map<String, Local> lastLongValues = new HashMap<>();
 
   LineList(Consumer<Position> goTo) {
-    super("code", "Lines that ran", NOTES);
+    super("code", "Lines that ran", VALUES_COLUMN_FRACTION);
     this.goTo = goTo;
   }
 
-  void show(Content next) {
-    if (next.equals(content)) {
+  void show(Content newContent) {
+    if (newContent.equals(content)) {
       return;
     }
-    content = next;
-    ran = new LinkedHashMap<>();
-    if (next.step != null) {
-      Stream.concat(next.step.earlier().stream(), next.step.lines().stream())
-          .forEach(line -> ran.computeIfAbsent(line.place(), any -> new ArrayList<>()).add(line));
+    content = newContent;
+    executionsByLine = new LinkedHashMap<>();
+    if (newContent.step != null) {
+      Stream.concat(newContent.step.earlier().stream(), newContent.step.lines().stream())
+          .forEach(
+              line ->
+                  executionsByLine
+                      .computeIfAbsent(line.place(), any -> new ArrayList<>())
+                      .add(line));
     }
-    fill();
+    rebuildRows();
+    // Scroll to the most relevant line, which is found by its style class.
     first("pointed", "suspect")
         .ifPresentOrElse(
             this::centre, () -> first("ran", "failing", "line").ifPresent(this::raise));
   }
 
-  private void fill() {
+  private void rebuildRows() {
     List<Row> rows = new ArrayList<>();
     List<Excerpt> excerpts = excerpts();
-    above.clear();
+    lastLongValues.clear();
     for (TraceEvent.Log log : content.printed) {
-      if (Place.of(log.at())
-          .filter(at -> excerpts.stream().anyMatch(one -> one.contains(at)))
-          .isEmpty()) {
-        rows.add(printed(log));
+      // Output normally appears below its source line. If that line isn't shown, put it first.
+      boolean isLineShown =
+          Place.of(log.at())
+              .filter(place -> excerpts.stream().anyMatch(excerpt -> excerpt.contains(place)))
+              .isPresent();
+      if (!isLineShown) {
+        rows.add(outputRow(log));
       }
     }
     for (Excerpt excerpt : excerpts) {
       if (content.file == null) {
-        rows.add(heading(excerpt));
+        rows.add(headingRow(excerpt));
       }
       addLines(excerpt, rows);
     }
@@ -109,7 +140,7 @@ final class LineList extends RowList {
     if (content.file != null) {
       return List.of(new Excerpt(content.file, 1, source(content.file).size()));
     }
-    List<Place> places = new ArrayList<>(ran.keySet());
+    List<Place> places = new ArrayList<>(executionsByLine.keySet());
     Stream.of(content.failing, content.at.line()).filter(Objects::nonNull).forEach(places::add);
     return Excerpts.around(places, content.sources);
   }
@@ -118,46 +149,51 @@ final class LineList extends RowList {
     return content.sources.getOrDefault(file, List.of());
   }
 
-  private Row heading(Excerpt excerpt) {
+  private Row headingRow(Excerpt excerpt) {
     String method =
-        ran.entrySet().stream()
-            .filter(one -> excerpt.contains(one.getKey()))
-            .map(one -> " · " + one.getValue().get(0).method())
+        executionsByLine.entrySet().stream()
+            .filter(entry -> excerpt.contains(entry.getKey()))
+            .map(entry -> " · " + entry.getValue().get(0).method())
             .findFirst()
             .orElse("");
     return Row.of("excerpt", 0, "", List.of(new Span(excerpt.file() + method, "quiet")), List.of());
   }
 
-  private void addLines(Excerpt excerpt, List<Row> rows) {
+  /** Returns an excerpt's lines without their common indentation. */
+  private List<String> unindentedLines(Excerpt excerpt) {
     List<String> texts =
         source(excerpt.file()).subList(excerpt.first() - 1, excerpt.last()).stream()
             .map(text -> text.replace("\t", "    "))
             .toList();
-    int indent =
+    int commonIndent =
         texts.stream()
             .filter(text -> !text.isBlank())
             .mapToInt(text -> text.length() - text.stripLeading().length())
             .min()
             .orElse(0);
-    String unfinished = "";
+    return texts.stream().map(text -> text.isBlank() ? "" : text.substring(commonIndent)).toList();
+  }
+
+  private void addLines(Excerpt excerpt, List<Row> rows) {
+    List<String> texts = unindentedLines(excerpt);
+    // The continuation lines of a statement inherit the coverage of the line before.
+    Coverage inherited = Coverage.NOT_RUN;
     for (int i = 0; i < texts.size(); i++) {
       Place place = new Place(excerpt.file(), excerpt.first() + i);
-      List<Line> executions = ran.getOrDefault(place, List.of());
-      String state = unfinished;
+      List<Line> executions = executionsByLine.getOrDefault(place, List.of());
+      Coverage coverage = inherited;
       if (!executions.isEmpty()) {
-        state = isOfThisStep(executions) ? "ran" : "earlier";
+        coverage = isOfThisStep(executions) ? Coverage.RAN_IN_STEP : Coverage.RAN_EARLIER;
       }
-      String text = texts.get(i).isBlank() ? "" : texts.get(i).substring(indent);
-      unfinished = !state.isEmpty() && Excerpts.continues(text) ? state : "";
-      rows.add(line(place, text, state, executions));
+      String text = texts.get(i);
+      inherited =
+          coverage != Coverage.NOT_RUN && Excerpts.continues(text) ? coverage : Coverage.NOT_RUN;
+      rows.add(sourceRow(place, text, coverage, executions));
       content.printed.stream()
           .filter(log -> Place.of(log.at()).equals(Optional.of(place)))
-          .forEach(log -> rows.add(printed(log)));
-      if (place.equals(opened) && content.recording != null) {
-        rows.addAll(
-            content.recording.hasCode(place)
-                ? executions(content.recording.executions(place))
-                : List.of(Row.remark(3, "The compiler made no code for this line.")));
+          .forEach(log -> rows.add(outputRow(log)));
+      if (place.equals(expandedLine) && content.recording != null) {
+        rows.addAll(executionRows(place, content.recording));
       }
     }
   }
@@ -167,82 +203,118 @@ final class LineList extends RowList {
         && executions.get(executions.size() - 1).event() == content.step.event();
   }
 
-  private Row line(Place place, String text, String state, List<Line> executions) {
+  private Row sourceRow(Place place, String text, Coverage coverage, List<Line> executions) {
     List<Span> notes = new ArrayList<>();
-    if (place.equals(content.failing) && state.isEmpty()) {
+    if (place.equals(content.failing) && coverage == Coverage.NOT_RUN) {
       notes.add(new Span("named by the report", "quiet"));
     }
-    List<Change> changes = executions.stream().flatMap(line -> line.changes().stream()).toList();
     if (!executions.isEmpty()) {
-      for (Local local : executions.get(executions.size() - 1).locals()) {
-        boolean isRepeated =
-            local.text().length() > SHORT_VALUE && local.equals(above.put(local.name(), local));
-        if (!isRepeated || local.isOutcome()) {
-          notes.add(value(local));
-        }
+      addLocalValues(executions.get(executions.size() - 1), notes);
+    }
+    List<Change> changes = executions.stream().flatMap(line -> line.changes().stream()).toList();
+    int hiddenChanges = Math.max(0, changes.size() - MAX_CHANGES);
+    if (hiddenChanges > 0) {
+      notes.add(new Span(hiddenChanges + " earlier changes", "quiet"));
+    }
+    notes.addAll(changeSpans(changes.subList(hiddenChanges, changes.size())));
+    String style = styleClasses(place, coverage, changes);
+    Row row = Row.of(style, 0, "" + place.line(), List.of(new Span(text, "code")), notes);
+    return content.recording == null ? row : row.doing(() -> toggleExecutions(place));
+  }
+
+  /**
+   * Adds an execution's local values, except long ones already shown above. A result or exception
+   * is always added.
+   */
+  private void addLocalValues(Line execution, List<Span> notes) {
+    for (Local local : execution.locals()) {
+      boolean isRepeated = false;
+      if (local.text().length() > MAX_REPEATED_VALUE_CHARS) {
+        Local previous = lastLongValues.put(local.name(), local);
+        isRepeated = local.equals(previous);
+      }
+      if (!isRepeated || local.isOutcome()) {
+        notes.add(valueSpan(local));
       }
     }
-    int hidden = Math.max(0, changes.size() - MAX_CHANGES);
-    if (hidden > 0) {
-      notes.add(new Span(hidden + " earlier changes", "quiet"));
-    }
-    notes.addAll(changes(changes.subList(hidden, changes.size())));
-    String style =
-        "line "
-            + (state.isEmpty() && content.step != null ? "skipped" : state)
-            + (changes.isEmpty() || !state.equals("ran") ? "" : " changes")
-            + (place.equals(content.failing) ? " failing" : "")
-            + (place.equals(content.failing) && !state.isEmpty() ? " suspect" : "")
-            + (place.equals(content.at.line()) ? " pointed" : "")
-            + (place.equals(opened) || content.step == null || !state.isEmpty() ? " wraps" : "");
-    Row row = Row.of(style, 0, "" + place.line(), List.of(new Span(text, "code")), notes);
-    if (content.recording == null) {
-      return row;
-    }
-    return row.doing(() -> open(place.equals(opened) ? null : place, false));
   }
 
-  private void open(@Nullable Place place, boolean all) {
-    opened = place;
-    allExecutions = all;
-    fill();
-  }
-
-  /** Like the hits of a breakpoint, throughout the run. */
-  private List<Row> executions(List<Line> lines) {
-    if (lines.isEmpty()) {
-      return List.of(Row.remark(3, "This node never runs this line."));
-    }
-    int now = content.step == null ? content.at.event() : content.step.event();
-    int here = (int) lines.stream().filter(line -> line.event() < now).count();
-    Function<Line, Row> row =
-        line -> {
-          List<Span> values = new ArrayList<>();
-          line.locals().forEach(local -> values.add(value(local)));
-          values.addAll(changes(line.changes()));
-          String when = line.event() == now ? " here" : "";
-          return Row.of("detail wraps" + when, 3, Row.eventName(line.event()), values, List.of())
-              .doing(
-                  () -> goTo.accept(new Position(content.at.node(), line.event(), line.place())));
+  private String styleClasses(Place place, Coverage coverage, List<Change> changes) {
+    String coverageStyle =
+        switch (coverage) {
+          case RAN_IN_STEP -> changes.isEmpty() ? "ran" : "ran changes";
+          case RAN_EARLIER -> "earlier";
+          case NOT_RUN -> content.step == null ? "" : "skipped";
         };
-    return Row.around(
-        lines,
-        here - NEAR,
-        here + NEAR + 1,
-        3,
-        row,
-        allExecutions ? null : () -> open(opened, true));
+    boolean hasRun = coverage != Coverage.NOT_RUN;
+    boolean isBlamed = place.equals(content.failing);
+    boolean wraps = hasRun || content.step == null || place.equals(expandedLine);
+    return "line "
+        + coverageStyle
+        + (isBlamed ? " failing" : "")
+        + (isBlamed && hasRun ? " suspect" : "")
+        + (place.equals(content.at.line()) ? " pointed" : "")
+        + (wraps ? " wraps" : "");
   }
 
-  private static List<Span> changes(List<Change> changes) {
+  // ---- the executions of an expanded line ----
+
+  private void toggleExecutions(Place place) {
+    expandedLine = place.equals(expandedLine) ? null : place;
+    showsAllExecutions = false;
+    rebuildRows();
+  }
+
+  private void showAllExecutions() {
+    showsAllExecutions = true;
+    rebuildRows();
+  }
+
+  /**
+   * Lists a line's executions around the current step, or all of them if the user has asked for
+   * that.
+   */
+  private List<Row> executionRows(Place place, Recording recording) {
+    if (!recording.hasCode(place)) {
+      return List.of(Row.remark(DETAIL_DEPTH, "The compiler made no code for this line."));
+    }
+    List<Line> executions = recording.executions(place);
+    if (executions.isEmpty()) {
+      return List.of(Row.remark(DETAIL_DEPTH, "This node never runs this line."));
+    }
+    int currentEvent = content.step == null ? content.at.event() : content.step.event();
+    Function<Line, Row> toRow = execution -> executionRow(execution, currentEvent);
+    if (showsAllExecutions) {
+      return executions.stream().map(toRow).toList();
+    }
+    int earlierCount =
+        (int) executions.stream().filter(line -> line.event() < currentEvent).count();
+    int start = earlierCount - NEARBY_EXECUTIONS;
+    int end = earlierCount + NEARBY_EXECUTIONS + 1;
+    return Row.around(executions, start, end, DETAIL_DEPTH, toRow, this::showAllExecutions);
+  }
+
+  private Row executionRow(Line execution, int currentEvent) {
+    List<Span> values = new ArrayList<>();
+    execution.locals().forEach(local -> values.add(valueSpan(local)));
+    values.addAll(changeSpans(execution.changes()));
+    String style = "detail wraps" + (execution.event() == currentEvent ? " here" : "");
+    return Row.of(style, DETAIL_DEPTH, Row.eventName(execution.event()), values, List.of())
+        .doing(
+            () ->
+                goTo.accept(new Position(content.at.node(), execution.event(), execution.place())));
+  }
+
+  private static List<Span> changeSpans(List<Change> changes) {
     return changes.stream().map(change -> new Span(change.text(), "changed")).toList();
   }
 
-  private static Span value(Local local) {
+  private static Span valueSpan(Local local) {
     return new Span(local.describe(), "local");
   }
 
-  private static Row printed(TraceEvent.Log log) {
-    return Row.of("detail wraps", 3, "prints", List.of(new Span(log.text(), "code")), List.of());
+  private static Row outputRow(TraceEvent.Log log) {
+    return Row.of(
+        "detail wraps", DETAIL_DEPTH, "prints", List.of(new Span(log.text(), "code")), List.of());
   }
 }

@@ -10,31 +10,38 @@ import paxoslab.debug.Step;
 import paxoslab.debug.Variable;
 
 /**
- * A node's recording, with the summaries that would take too long to compute at every step.
+ * The debugger's recording of one node, with two indexes that are computed once because every
+ * update of the pane needs them. A recording consists of steps. A step is the code that the node
+ * ran for one message, timer or call, and is identified by the id of the event that triggered it.
  *
- * @param steps the events at which its steps with lines begin
- * @param changing the top-level variables that change after the start
+ * @param steps the ids of the steps that ran at least one line of the student's code
+ * @param changing the paths of the node's top-level fields that change after construction, other
+ *     than by a restart
  */
 record NodeRecording(Recording recording, NavigableSet<Integer> steps, Set<String> changing) {
   static NodeRecording of(Recording recording) {
-    Set<String> changing = new HashSet<>();
-    int last =
+    Set<String> changingFields = new HashSet<>();
+    // Skip TWIN_CHECK, a pseudo step after the run that shows a copy of the state machine.
+    int lastStepEvent =
         recording.steps().stream().filter(step -> step != Step.TWIN_CHECK).reduce(-1, Math::max);
-    for (Variable field : recording.fields(last)) {
+    for (Variable field : recording.fields(lastStepEvent)) {
       if (recording.history(field.path()).stream()
           .anyMatch(change -> change.event() >= 0 && !change.restart())) {
-        changing.add(field.path());
+        changingFields.add(field.path());
       }
     }
-    return new NodeRecording(recording, new TreeSet<>(recording.steps()), changing);
+    return new NodeRecording(recording, new TreeSet<>(recording.steps()), changingFields);
   }
 
-  /** The step of an event; if it ran no line, the last one before it that did. */
+  /**
+   * Returns the step that contains an event. If that step ran none of the student's lines, returns
+   * the latest earlier step that did, if any.
+   */
   Optional<Step> stepWithLines(int event) {
-    Optional<Step> own = recording.step(event);
-    Integer earlier = steps.floor(event);
-    return own.isPresent() && own.get().lines().isEmpty() && earlier != null
-        ? recording.step(earlier)
-        : own;
+    Optional<Step> step = recording.step(event);
+    Integer earlierStepEvent = steps.floor(event);
+    return step.isPresent() && step.get().lines().isEmpty() && earlierStepEvent != null
+        ? recording.step(earlierStepEvent)
+        : step;
   }
 }

@@ -21,10 +21,11 @@ final class OutputList extends RowList {
   private List<TraceEvent.Log> logs = List.of();
 
   OutputList(Consumer<Position> goTo) {
-    super("output", "Output", 1);
+    super("output", "Output", RIGHT_ALIGNED);
     this.goTo = goTo;
     // Long lines wrap, so the rows' heights are known only once the list has its width.
-    widthProperty().addListener((o, was, is) -> Platform.runLater(this::revealSelected));
+    widthProperty()
+        .addListener((property, oldValue, newValue) -> Platform.runLater(this::revealSelected));
   }
 
   void show(Timeline run) {
@@ -54,13 +55,13 @@ final class OutputList extends RowList {
     return logs.size();
   }
 
-  /** The lines that a step printed. */
+  /** Returns the printed lines among the events with the given ids. */
   List<TraceEvent.Log> in(Collection<Integer> events) {
     Set<Integer> ids = new HashSet<>(events);
     return logs.stream().filter(log -> ids.contains(log.id())).toList();
   }
 
-  /** Selects the last line that was printed by an event. */
+  /** Selects the last line that was printed at or before the event with the given id. */
   void moveTo(int event) {
     int last = (int) logs.stream().filter(log -> log.id() <= event).count() - 1;
     getSelectionModel().clearAndSelect(last);

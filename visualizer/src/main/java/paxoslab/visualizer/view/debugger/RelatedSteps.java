@@ -11,27 +11,35 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.VirtualTime;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.view.widgets.MoveDirection;
 import paxoslab.wire.Place;
 
-/** Finds the positions that the pane's links lead to. */
+/**
+ * Finds the steps that the debugger's links lead to. A step is the code that a node ran for one
+ * message, timer or call. A result may be empty while the session is still computing it.
+ */
 record RelatedSteps(Timeline run, DebugSession session) {
-  /** The step that the report names; empty if the run passed, or the course's hints withhold it. */
+  /**
+   * The step that the failure report blames; empty if the run passed, or the course's {@code hints}
+   * setting hides it.
+   */
   Optional<Position> failing() {
     return session.failing().map(FailingStep::at);
   }
 
-  /** Where the failing node may have lost state. */
+  /** The failing node's last restart or restore, where it may have lost state. */
   Optional<Position> restore() {
     return session.failing().map(FailingStep::restore);
   }
 
   /**
-   * The failing step, if it explains an event better than that event's own step: at a violation
-   * that another node noticed, and at the end of a stalled run, whose last event is arbitrary.
+   * Returns the failing node's position if the debugger should show it at this event. That is so at
+   * the failing step's own event, at a violation that was detected elsewhere, and at the end of a
+   * stalled run, whose last event is arbitrary.
    */
   Optional<Position> failingAt(TraceEvent event) {
     if (isStalled() && event.id() == run.event(run.size() - 1).id()) {
-      return failing().map(step -> new Position(step.node(), event.id(), null));
+      return failing().map(step -> new Position(step.node(), event.id(), /* line= */ null));
     }
     boolean isViolation =
         run.trace().failure().filter(failure -> failure.at() == event.id()).isPresent();
@@ -44,10 +52,10 @@ record RelatedSteps(Timeline run, DebugSession session) {
   }
 
   /** The fields that the failing line read, if this is its step. */
-  List<String> fieldsRead(Position at, @Nullable Step step) {
+  List<String> fieldsRead(Position position, @Nullable Step step) {
     return session
         .failing()
-        .filter(any -> isFailing(at, step))
+        .filter(any -> isFailing(position, step))
         .map(FailingStep::fields)
         .orElse(List.of());
   }
@@ -61,47 +69,51 @@ record RelatedSteps(Timeline run, DebugSession session) {
     return run.trace()
         .failure()
         .filter(
-            one ->
-                one.kind() == Finding.Kind.PROGRESS
-                    || one.facts().waited() > 0
-                    || one.severity() == Severity.BOUND)
+            failure ->
+                failure.kind() == Finding.Kind.PROGRESS
+                    || failure.facts().waited() > 0
+                    || failure.severity() == Severity.BOUND)
         .isPresent();
   }
 
-  boolean isFailing(Position at, @Nullable Step step) {
+  boolean isFailing(Position position, @Nullable Step step) {
     return failing()
-        .filter(own -> own.node() == at.node())
+        .filter(failing -> failing.node() == position.node())
         .filter(
-            own ->
-                own.event() == at.event() || (step != null && step.events().contains(own.event())))
+            failing ->
+                failing.event() == position.event()
+                    || (step != null && step.events().contains(failing.event())))
         .isPresent();
   }
 
   /** The send of the message that began the step; empty if the test scripted it. */
-  Optional<Position> sender(Position at) {
-    int woke =
+  Optional<Position> sender(Position position) {
+    int triggerEvent =
         session
-            .recording(at.node())
-            .flatMap(node -> node.recording().step(at.event()))
-            .filter(step -> step.events().contains(at.event()))
+            .recording(position.node())
+            .flatMap(node -> node.recording().step(position.event()))
+            .filter(step -> step.events().contains(position.event()))
             .map(Step::event)
-            .orElse(at.event());
+            .orElse(position.event());
     return run.run()
-        .event(woke)
+        .event(triggerEvent)
         .flatMap(event -> run.run().event(event.send()))
         .filter(sent -> !TraceEvent.PLAYED.equals(sent.at()))
         .map(sent -> new Position(sent.peer(), sent.id(), Place.of(sent.at()).orElse(null)));
   }
 
   /** The same node's next or previous step that ran a line. */
-  Optional<Position> adjacent(Position at, boolean forwards) {
+  Optional<Position> adjacent(Position position, MoveDirection direction) {
     return session
-        .recording(at.node())
+        .recording(position.node())
         .map(
             node -> {
-              int here = node.stepWithLines(at.event()).map(Step::event).orElse(at.event());
-              return forwards ? node.steps().higher(here) : node.steps().lower(here);
+              int currentStepEvent =
+                  node.stepWithLines(position.event()).map(Step::event).orElse(position.event());
+              return direction.isForwards()
+                  ? node.steps().higher(currentStepEvent)
+                  : node.steps().lower(currentStepEvent);
             })
-        .map(event -> new Position(at.node(), event, null));
+        .map(event -> new Position(position.node(), event, /* line= */ null));
   }
 }

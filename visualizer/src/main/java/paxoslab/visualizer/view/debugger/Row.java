@@ -9,10 +9,13 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.debug.Step;
 
 /**
- * A row of one of the debugger's lists. Its string is what gets copied.
+ * A row of one of the debugger's lists. Copying the row puts its {@code toString()} on the
+ * clipboard.
  *
  * @param style classes of the style sheet, separated by spaces
+ * @param depth the indentation level
  * @param head the left column, such as a line number or a variable's name
+ * @param body the main text, such as source code or a value
  * @param notes the right column
  * @param action what a click or Enter does
  * @param toggle what a click on the head's arrow does; null if the row has no children
@@ -45,32 +48,26 @@ record Row(
   }
 
   /**
-   * The rows of a part of a history, with rows that stand for the rest.
-   *
-   * @param first the first index, and {@code end} the one after the last; both may be out of range
-   * @param showAll null to show all items
+   * Returns rows for the items from index {@code first} up to but excluding {@code end}; both are
+   * clamped to the list. The items omitted on either side are replaced by a row that counts them,
+   * and that runs {@code showAll} when clicked.
    */
   static <T> List<Row> around(
-      List<T> items,
-      int first,
-      int end,
-      int depth,
-      Function<T, Row> row,
-      @Nullable Runnable showAll) {
-    int from = showAll == null ? 0 : Math.max(0, first);
-    int to = showAll == null ? items.size() : Math.min(items.size(), end);
+      List<T> items, int first, int end, int depth, Function<T, Row> toRow, Runnable showAll) {
+    int from = Math.max(0, first);
+    int to = Math.min(items.size(), end);
     List<Row> rows = new ArrayList<>();
     if (from > 0) {
       rows.add(remark(depth, from + " earlier; click to show all").doing(showAll));
     }
-    items.subList(from, to).forEach(item -> rows.add(row.apply(item)));
+    items.subList(from, to).forEach(item -> rows.add(toRow.apply(item)));
     if (to < items.size()) {
       rows.add(remark(depth, items.size() - to + " later; click to show all").doing(showAll));
     }
     return rows;
   }
 
-  Row doing(@Nullable Runnable onClick) {
+  Row doing(Runnable onClick) {
     return new Row(style, depth, head, body, notes, onClick, toggle);
   }
 

@@ -4,8 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.Function;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import javafx.geometry.Insets;
 import javafx.scene.Cursor;
 import javafx.scene.control.Label;
@@ -24,40 +22,53 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.visualizer.view.widgets.KeyEvents;
 import paxoslab.visualizer.view.widgets.Styles;
 
-/** Shows rows. One that is cut off shows its full text under the mouse. */
+/**
+ * The base class of the debugger's lists. A subclass describes its content as {@link Row}s. This
+ * class draws them, runs their actions on clicks and keys, and scrolls to them. A tree is a flat
+ * list of indented rows, which the subclass rebuilds when a row is expanded. A row whose text is
+ * cut off shows all of it in a tooltip.
+ */
 class RowList extends ListView<Row> implements KeyEvents.Taker {
-  private static final double INDENT = 14;
-  private static final double SCROLL_BAR = 12;
+  /** The value of {@link #notesColumn} that aligns the notes with the right edge. */
+  static final double RIGHT_ALIGNED = 1;
 
-  /** Pixels that stay visible above the row that the list scrolls to; rows may be much taller. */
-  private static final double ABOVE = 42;
+  private static final double INDENT_PER_LEVEL = 14;
+  private static final double SCROLL_BAR_WIDTH = 12;
 
-  /** The share of the width at which the notes begin if they have room; 1 aligns them right. */
+  /** The pixels that stay visible above a row that the list scrolls to. */
+  private static final double TOP_MARGIN = 42;
+
+  /**
+   * The fraction of the width at which a row's notes (its right column) begin, if they fit there.
+   */
   private final double notesColumn;
 
-  RowList(String id, String name, double notesColumn) {
+  RowList(String id, String accessibleName, double notesColumn) {
     this.notesColumn = notesColumn;
     setId(id);
-    setAccessibleText(name);
+    setAccessibleText(accessibleName);
     getStyleClass().add("rows");
     getSelectionModel().setSelectionMode(SelectionMode.MULTIPLE);
     setCellFactory(view -> new RowCell());
-    widthProperty().addListener((o, was, is) -> refresh());
-    addEventFilter(KeyEvent.KEY_PRESSED, this::activate);
+    widthProperty().addListener((property, oldValue, newValue) -> refresh());
+    addEventFilter(KeyEvent.KEY_PRESSED, this::onKey);
   }
 
-  /** In a tree, Right and Left open and close a row. */
+  /**
+   * Claims Right and Left if any row can be expanded. Otherwise the window uses them to step
+   * through the run.
+   */
   @Override
   public boolean takes(KeyEvent key) {
     boolean sideways = key.getCode() == KeyCode.RIGHT || key.getCode() == KeyCode.LEFT;
     return sideways && getItems().stream().anyMatch(row -> row.toggle() != null);
   }
 
-  /** Enter does what a click on a row does, and Shift+Enter what one on its arrow does. */
-  private void activate(KeyEvent key) {
+  /** Enter runs the focused row's action. Shift+Enter, Right and Left expand or collapse it. */
+  private void onKey(KeyEvent key) {
     int index = getFocusModel().getFocusedIndex();
     Row row = getFocusModel().getFocusedItem();
-    Runnable action = row == null ? null : action(row, key);
+    Runnable action = row == null ? null : actionForKey(row, key);
     if (takes(key)) {
       key.consume();
     }
@@ -68,7 +79,7 @@ class RowList extends ListView<Row> implements KeyEvents.Taker {
     }
   }
 
-  private static @Nullable Runnable action(Row row, KeyEvent key) {
+  private static @Nullable Runnable actionForKey(Row row, KeyEvent key) {
     return switch (key.getCode()) {
       case ENTER -> key.isShiftDown() ? row.toggle() : row.action();
       case RIGHT -> row.is("open") ? null : row.toggle();
@@ -78,40 +89,43 @@ class RowList extends ListView<Row> implements KeyEvents.Taker {
   }
 
   /**
-   * Replaces the rows, and keeps the scroll position. A clicked row stays selected, for copying.
+   * Replaces the rows, and keeps the scroll position. The selected row stays selected if its text
+   * is unchanged, so that the user can copy it.
    */
   final void show(List<Row> rows) {
     int index = getSelectionModel().getSelectedIndex();
-    String selected = String.valueOf(getSelectionModel().getSelectedItem());
+    String selectedText = String.valueOf(getSelectionModel().getSelectedItem());
     getSelectionModel().clearSelection();
     getItems().setAll(rows);
-    if (index >= 0 && index < rows.size() && rows.get(index).toString().equals(selected)) {
+    if (index >= 0 && index < rows.size() && rows.get(index).toString().equals(selectedText)) {
       getSelectionModel().select(index);
     }
   }
 
-  /** The first row with the first of these styles that any row has. */
+  /** Tries the style classes in order, and returns the index of the first row that has one. */
   final OptionalInt first(String... styles) {
-    return Stream.of(styles)
-        .flatMapToInt(
-            style ->
-                IntStream.range(0, getItems().size())
-                    .filter(i -> getItems().get(i).is(style))
-                    .limit(1))
-        .findFirst();
+    for (String style : styles) {
+      for (int i = 0; i < getItems().size(); i++) {
+        if (getItems().get(i).is(style)) {
+          return OptionalInt.of(i);
+        }
+      }
+    }
+    return OptionalInt.empty();
   }
 
   /** Scrolls a row to near the top. */
   final void raise(int row) {
-    scrollBelow(row, ABOVE);
+    scrollToOffset(row, TOP_MARGIN);
   }
 
   /** Scrolls a row to the middle, so that the rows that led to it are visible. */
   final void centre(int row) {
-    scrollBelow(row, Math.max(ABOVE, getHeight() / 2));
+    scrollToOffset(row, Math.max(TOP_MARGIN, getHeight() / 2));
   }
 
-  private void scrollBelow(int row, double pixels) {
+  /** Scrolls so that a row begins the given number of pixels below the top edge. */
+  private void scrollToOffset(int row, double pixels) {
     // The list only estimates the heights of rows that it hasn't shown, so it takes two attempts.
     for (int attempt = 0; attempt < 2; attempt++) {
       scrollTo(row);
@@ -123,7 +137,7 @@ class RowList extends ListView<Row> implements KeyEvents.Taker {
     }
   }
 
-  /** Like {@link #raise}, but only if the row is hidden. */
+  /** Like {@link #raise}, but only if the row is out of sight or at an edge. */
   final void reveal(int row) {
     boolean visible =
         lookup(".virtual-flow") instanceof VirtualFlow<?> flow
@@ -136,33 +150,33 @@ class RowList extends ListView<Row> implements KeyEvents.Taker {
     }
   }
 
+  /** Draws a row: an arrow if it can be expanded, its head, and then its body and notes. */
   private final class RowCell extends ListCell<Row> {
     private final Label arrow = Styles.label("", "arrow-sign");
     private final Label head = Styles.label("", "head");
     private final SpanFlow spans = Styles.growing(new SpanFlow(notesColumn));
     private final HBox box = new HBox(arrow, head, spans);
-    private final List<String> plain = List.copyOf(getStyleClass());
+    private final List<String> baseStyles = List.copyOf(getStyleClass());
 
     RowCell() {
-
       setPrefWidth(0);
-      setOnMouseClicked(e -> click(e, Row::action));
-      arrow.setOnMouseClicked(e -> click(e, Row::toggle));
-      setOnMouseEntered(e -> setTooltip(spans.isCutOff() ? fullText() : null));
+      setOnMouseClicked(e -> onClick(e, Row::action));
+      arrow.setOnMouseClicked(e -> onClick(e, Row::toggle));
+      setOnMouseEntered(e -> setTooltip(spans.isCutOff() ? fullTextTooltip() : null));
     }
 
-    private Tooltip fullText() {
-      Tooltip full = new Tooltip();
-      full.textProperty().bind(accessibleTextProperty());
-      full.setWrapText(true);
-      full.setMaxWidth(720);
-      full.setShowDuration(Duration.INDEFINITE);
-      return full;
+    private Tooltip fullTextTooltip() {
+      Tooltip tooltip = new Tooltip();
+      tooltip.textProperty().bind(accessibleTextProperty());
+      tooltip.setWrapText(true);
+      tooltip.setMaxWidth(720);
+      tooltip.setShowDuration(Duration.INDEFINITE);
+      return tooltip;
     }
 
     /** A click with Shift or Ctrl only selects. */
-    private void click(MouseEvent mouse, Function<Row, @Nullable Runnable> what) {
-      Runnable action = getItem() == null ? null : what.apply(getItem());
+    private void onClick(MouseEvent mouse, Function<Row, @Nullable Runnable> actionOfRow) {
+      Runnable action = getItem() == null ? null : actionOfRow.apply(getItem());
       if (action != null
           && mouse.getButton() == MouseButton.PRIMARY
           && !mouse.isShiftDown()
@@ -176,28 +190,31 @@ class RowList extends ListView<Row> implements KeyEvents.Taker {
     @Override
     protected void updateItem(@Nullable Row row, boolean empty) {
       super.updateItem(row, empty);
-      List<String> styles = new ArrayList<>(plain);
       if (empty || row == null) {
-        if (!styles.equals(getStyleClass())) {
-          getStyleClass().setAll(styles);
-        }
+        setStyleClasses(baseStyles);
         setGraphic(null);
         return;
       }
+      List<String> styles = new ArrayList<>(baseStyles);
       styles.addAll(List.of(row.style().split(" ")));
-      if (!styles.equals(getStyleClass())) {
-        getStyleClass().setAll(styles);
-      }
+      setStyleClasses(styles);
       setCursor(row.action() == null ? null : Cursor.HAND);
-      String sign = row.is("open") ? "▾" : "▸";
-      arrow.setText(row.toggle() == null ? "" : sign);
+      String arrowSymbol = row.is("open") ? "▾" : "▸";
+      arrow.setText(row.toggle() == null ? "" : arrowSymbol);
       head.setText(row.head());
       Styles.shown(head, !row.head().isEmpty());
       spans.show(row);
-      box.setPadding(new Insets(0, 4, 0, INDENT * row.depth()));
-      box.setPrefWidth(Math.max(0, RowList.this.getWidth() - SCROLL_BAR));
+      box.setPadding(new Insets(0, 4, 0, INDENT_PER_LEVEL * row.depth()));
+      box.setPrefWidth(Math.max(0, RowList.this.getWidth() - SCROLL_BAR_WIDTH));
       setAccessibleText(row.toString());
       setGraphic(box);
+    }
+
+    /** Skips an unchanged list, because setting it would make JavaFX restyle the cell. */
+    private void setStyleClasses(List<String> styles) {
+      if (!styles.equals(getStyleClass())) {
+        getStyleClass().setAll(styles);
+      }
     }
 
     @Override

@@ -8,35 +8,38 @@ import javafx.scene.layout.Region;
 import paxoslab.visualizer.view.debugger.Row.Span;
 import paxoslab.visualizer.view.widgets.Styles;
 
-/** Lays out a row's body and notes like words: what doesn't fit moves to the next line. */
+/**
+ * Lays out the pieces of text in a {@link Row}'s body and notes from left to right. A piece that
+ * doesn't fit moves to the next line.
+ */
 final class SpanFlow extends Region {
   private static final double GAP = 14;
 
-  /** The share of the width at which the notes begin if they have room. */
-  private final double column;
+  /** The fraction of the width at which the notes begin, if they fit there. */
+  private final double notesColumn;
 
-  private int bodySpans;
-  private int spans;
+  private int bodySpanCount;
+  private int spanCount;
 
-  SpanFlow(double column) {
-    this.column = column;
+  SpanFlow(double notesColumn) {
+    this.notesColumn = notesColumn;
     setMinWidth(0);
     setPrefWidth(0);
   }
 
   /** Reuses the labels, because styling new ones would make each step slow. */
   void show(Row row) {
-    bodySpans = row.body().size();
-    spans = bodySpans + row.notes().size();
+    bodySpanCount = row.body().size();
+    spanCount = bodySpanCount + row.notes().size();
     List<Node> labels = getChildren();
-    while (labels.size() < spans) {
+    while (labels.size() < spanCount) {
       labels.add(new Label());
     }
     for (int i = 0; i < labels.size(); i++) {
       Label label = label(i);
-      Styles.shown(label, i < spans);
-      if (i < spans) {
-        Span span = i < bodySpans ? row.body().get(i) : row.notes().get(i - bodySpans);
+      Styles.shown(label, i < spanCount);
+      if (i < spanCount) {
+        Span span = i < bodySpanCount ? row.body().get(i) : row.notes().get(i - bodySpanCount);
         label.setText(span.text());
         label.setWrapText(row.is("wraps"));
         if (!label.getStyleClass().contains(span.style())) {
@@ -48,7 +51,7 @@ final class SpanFlow extends Region {
   }
 
   boolean isCutOff() {
-    for (int i = 0; i < spans; i++) {
+    for (int i = 0; i < spanCount; i++) {
       if (!label(i).isWrapText() && label(i).prefWidth(-1) > label(i).getWidth() + 1) {
         return true;
       }
@@ -67,40 +70,40 @@ final class SpanFlow extends Region {
 
   @Override
   protected double computePrefHeight(double width) {
-    return flow(width < 0 ? Double.MAX_VALUE : width, false);
+    return flow(width < 0 ? Double.MAX_VALUE : width, /* moveLabels= */ false);
   }
 
   @Override
   protected void layoutChildren() {
-    flow(getWidth(), true);
+    flow(getWidth(), /* moveLabels= */ true);
   }
 
-  /** Returns the height; moves the labels only if {@code place} is true. */
-  private double flow(double width, boolean place) {
-    double notes = -GAP;
-    for (int i = bodySpans; i < spans; i++) {
-      notes += GAP + Math.ceil(label(i).prefWidth(-1));
+  /** Returns the height; moves the labels only if {@code moveLabels} is true. */
+  private double flow(double width, boolean moveLabels) {
+    double notesWidth = -GAP;
+    for (int i = bodySpanCount; i < spanCount; i++) {
+      notesWidth += GAP + Math.ceil(label(i).prefWidth(-1));
     }
-    double notesBegin = Math.max(GAP, Math.floor(Math.min(column * width, width - notes)));
+    double notesLeft = Math.max(GAP, Math.floor(Math.min(notesColumn * width, width - notesWidth)));
     double x = 0;
     double y = 0;
     double bottom = 0;
-    for (int i = 0; i < spans; i++) {
+    for (int i = 0; i < spanCount; i++) {
       Label label = label(i);
-      double wanted = Math.ceil(label.prefWidth(-1));
-      double margin = i < bodySpans ? 0 : notesBegin;
+      double preferredWidth = Math.ceil(label.prefWidth(-1));
+      double margin = i < bodySpanCount ? 0 : notesLeft;
       // The notes stay together, beside the body or below it.
-      if (x > 0 && x + (i == bodySpans ? notes : wanted) > width) {
+      if (x > 0 && x + (i == bodySpanCount ? notesWidth : preferredWidth) > width) {
         x = 0;
         y = bottom;
       }
       x = Math.max(x, margin);
-      double room = Math.max(1, Math.min(wanted, width - x));
-      double height = Math.ceil(label.prefHeight(room));
-      if (place) {
-        label.resizeRelocate(x, y, room, height);
+      double labelWidth = Math.max(1, Math.min(preferredWidth, width - x));
+      double height = Math.ceil(label.prefHeight(labelWidth));
+      if (moveLabels) {
+        label.resizeRelocate(x, y, labelWidth, height);
       }
-      x += room + GAP;
+      x += labelWidth + GAP;
       bottom = Math.max(bottom, y + height);
     }
     return bottom;

@@ -12,19 +12,23 @@ import paxoslab.debug.Step;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
- * Explains what the debugger can't show at a position, and why.
+ * The debugger's status line, which reports progress, errors and the limits of a recording. Its
+ * text is empty if there is nothing to report.
  *
  * @param routine true if nothing is wrong, so that one line is enough for the text
  */
 record Status(String text, boolean routine) {
-  private static final Set<Notice.Kind> ROUTINE =
+  private static final Set<Notice.Kind> ROUTINE_NOTICES =
       Set.of(Notice.Kind.SANDBOX, Notice.Kind.REFERENCE);
 
-  /** The node is null while a recording that the pane needs is missing. */
+  /**
+   * Computes the status at a position. {@code node} is null while a recording that the pane needs
+   * is missing.
+   */
   static Status of(
       DebugSession session,
       Timeline run,
-      Position at,
+      Position position,
       @Nullable NodeRecording node,
       @Nullable Step step) {
     List<Notice> notices = new ArrayList<>();
@@ -32,8 +36,8 @@ record Status(String text, boolean routine) {
     String state = "Replaying the run to record its variables …";
     if (node != null) {
       notices.addAll(node.recording().notices());
-      boolean idle = step == null && node.recording().covers(at.event());
-      state = idle ? "None of your code has run at " + run.laneName(at.node()) + " yet." : "";
+      boolean idle = step == null && node.recording().covers(position.event());
+      state = idle ? "None of your code has run at " + run.laneName(position.node()) + " yet." : "";
     }
     if (step != null) {
       notices.addAll(step.notices());
@@ -45,6 +49,6 @@ record Status(String text, boolean routine) {
     return new Status(
         text.strip(),
         session.problem().isEmpty()
-            && notices.stream().map(Notice::kind).allMatch(ROUTINE::contains));
+            && notices.stream().map(Notice::kind).allMatch(ROUTINE_NOTICES::contains));
   }
 }

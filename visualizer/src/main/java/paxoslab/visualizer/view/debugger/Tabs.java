@@ -4,14 +4,17 @@ import javafx.scene.control.ToggleButton;
 import javafx.scene.control.ToggleGroup;
 import javafx.scene.layout.Region;
 
-/** Selects one of the pane's lists: the suggested one, until the user has chosen. */
+/**
+ * The tabs that select one of the debugger's lists. They follow the pane's suggestions until the
+ * user makes a choice.
+ */
 final class Tabs {
   private final ToggleGroup group = new ToggleGroup();
-  private final Runnable changed;
-  private boolean chosen;
+  private final Runnable onChanged;
+  private boolean ignoresSuggestions;
 
-  Tabs(Runnable changed) {
-    this.changed = changed;
+  Tabs(Runnable onChanged) {
+    this.onChanged = onChanged;
   }
 
   ToggleButton add(String name, RowList list) {
@@ -22,21 +25,24 @@ final class Tabs {
     tab.setOnAction(
         e -> {
           tab.setSelected(true);
-          chosen = true;
-          changed.run();
+          ignoresSuggestions = true;
+          onChanged.run();
         });
     return tab;
   }
 
   void suggest(ToggleButton tab) {
-    if (!chosen) {
+    if (!ignoresSuggestions) {
       tab.setSelected(true);
     }
   }
 
-  /** True keeps the selected tab; false follows suggestions again. */
-  void keep(boolean keeps) {
-    chosen = keeps;
+  void keepSelection() {
+    ignoresSuggestions = true;
+  }
+
+  void followSuggestions() {
+    ignoresSuggestions = false;
   }
 
   RowList selected() {

@@ -14,59 +14,56 @@ import paxoslab.wire.Place;
 
 /** Lists where the tasks of every node are waiting at an event. */
 final class TaskList extends RowList {
+  private static final int FRAME_DEPTH = 3;
+
   private final Consumer<Position> goTo;
 
   TaskList(Consumer<Position> goTo) {
-    super("tasks", "Waiting tasks", 1);
+    super("tasks", "Waiting tasks", RIGHT_ALIGNED);
     this.goTo = goTo;
   }
 
-  /** Shows the nodes that have been recorded so far. */
+  /** Lists each waiting task of the given nodes, with its stack. Nodes without one come last. */
   void show(Timeline run, int event, List<NodeRecording> nodes, Map<String, List<String>> sources) {
     List<Row> rows = new ArrayList<>();
-    List<Row> idle = new ArrayList<>();
+    List<Row> idleRows = new ArrayList<>();
     for (NodeRecording node : nodes) {
       Recording recording = node.recording();
       String name = run.laneName(recording.node());
       List<Wait> waits = recording.waits(event);
       if (waits.isEmpty()) {
-        String why =
+        String reason =
             recording.covers(event)
                 ? "None of your tasks waits here."
                 : recording.notices().stream().map(Notice::text).findFirst().orElse("");
-        idle.add(Row.of("task wraps", 0, name, List.of(new Span(why, "quiet")), List.of()));
+        idleRows.add(Row.of("task wraps", 0, name, List.of(new Span(reason, "quiet")), List.of()));
       }
       for (Wait wait : waits) {
-        Span what = new Span(wait.task() + " " + wait.text(), "strong");
-        String since = wait.since() < 0 ? "the start" : Row.eventName(wait.since());
-        rows.add(
-            Row.of("task", 0, name, List.of(what), List.of(new Span("since " + since, "quiet")))
-                .doing(
-                    () ->
-                        goTo.accept(
-                            new Position(
-                                recording.node(),
-                                wait.since(),
-                                wait.stack().stream().findFirst().orElse(null)))));
-        for (Place place : wait.stack()) {
-          String code =
-              sources.getOrDefault(place.file(), List.of()).stream()
-                  .skip(place.line() - 1L)
-                  .findFirst()
-                  .orElse("")
-                  .strip();
+        rows.add(taskRow(recording.node(), name, wait));
+        for (Place frame : wait.stack()) {
           rows.add(
-              Row.of(
-                      "frame",
-                      3,
-                      "",
-                      List.of(new Span(code, "code")),
-                      List.of(new Span(place.toString(), "quiet")))
-                  .doing(() -> goTo.accept(new Position(recording.node(), wait.since(), place))));
+              frameRow(frame, sources)
+                  .doing(() -> goTo.accept(new Position(recording.node(), wait.since(), frame))));
         }
       }
     }
-    rows.addAll(idle);
+    rows.addAll(idleRows);
     show(rows);
+  }
+
+  private Row taskRow(int node, String nodeName, Wait wait) {
+    Span description = new Span(wait.task() + " " + wait.text(), "strong");
+    String since = wait.since() < 0 ? "the start" : Row.eventName(wait.since());
+    Place topFrame = wait.stack().stream().findFirst().orElse(null);
+    return Row.of(
+            "task", 0, nodeName, List.of(description), List.of(new Span("since " + since, "quiet")))
+        .doing(() -> goTo.accept(new Position(node, wait.since(), topFrame)));
+  }
+
+  private static Row frameRow(Place frame, Map<String, List<String>> sources) {
+    List<String> lines = sources.getOrDefault(frame.file(), List.of());
+    String code = lines.stream().skip(frame.line() - 1L).findFirst().orElse("").strip();
+    Span location = new Span(frame.toString(), "quiet");
+    return Row.of("frame", FRAME_DEPTH, "", List.of(new Span(code, "code")), List.of(location));
   }
 }

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import paxoslab.debug.Change;
 import paxoslab.debug.Notice;
@@ -17,101 +18,128 @@ import paxoslab.debug.Variable;
 import paxoslab.visualizer.view.debugger.Row.Span;
 import paxoslab.wire.Place;
 
-/** A node's variables as a tree, with the history of the one that the user follows. */
+/**
+ * The debugger's tree of a node's variables after one step, which is the code that the node ran for
+ * one message, timer or call. A variable is identified by its path from the node's top-level
+ * fields.
+ *
+ * <p>Variables that the step changed are highlighted, and so are those that a failing line read.
+ * They are visible even if their parent is collapsed. A click on a variable starts <i>watching</i>
+ * it, which lists its changes throughout the run below its row.
+ */
 final class VariableList extends RowList {
-  /** A changed collection with at most this many elements shows which of them changed. */
-  private static final int INLINE = 7;
+  /** The maximum number of children that a collapsed variable shows, within its row or below it. */
+  private static final int MAX_PREVIEWED_CHILDREN = 7;
 
   /**
    * Maximum characters for showing a variable's elements in one row. Longer text would be cut off,
    * so the changed elements then get their own rows.
    */
-  private static final int INLINE_LETTERS = 32;
+  private static final int MAX_INLINE_CHARS = 32;
 
-  /** The number of changes that a history shows on either side of the current step's. */
-  private static final int NEAR = 2;
+  /** The number of changes that a history shows before and after those of the current step. */
+  private static final int NEARBY_CHANGES = 2;
 
-  private static final int MAX_PER_STEP = 20;
+  private static final int MAX_CHANGES_PER_STEP = 20;
 
   private final Consumer<Position> goTo;
-  private final Consumer<String> follow;
-  private final Set<String> expanded = new HashSet<>();
-  private Position at = new Position(0, -1, null);
+  private final Consumer<String> startWatching;
+  private final Runnable stopWatching;
+  private final Set<String> expandedPaths = new HashSet<>();
+  private Position position = new Position(0, /* event= */ -1, /* line= */ null);
   private List<Variable> fields = List.of();
-  private List<String> read = List.of();
-  private int stepEvent;
-  private @Nullable Watch watch;
-  private boolean allChanges;
+  private List<String> readPaths = List.of();
 
-  /** {@code follow} gets the path of a variable that is clicked. */
-  VariableList(Consumer<Position> goTo, Consumer<String> follow) {
-    super("variables", "Variables", 1);
+  /** The id of the event that triggered the shown step. */
+  private int stepEvent;
+
+  private @Nullable Watch watch;
+  private boolean showsWholeHistory;
+
+  /**
+   * Creates an empty list. {@code startWatching} receives the path of a variable that is clicked.
+   */
+  VariableList(Consumer<Position> goTo, Consumer<String> startWatching, Runnable stopWatching) {
+    super("variables", "Variables", RIGHT_ALIGNED);
     this.goTo = goTo;
-    this.follow = follow;
+    this.startWatching = startWatching;
+    this.stopWatching = stopWatching;
   }
 
-  /** {@code fieldsRead} are the paths to show even if the step didn't change them. */
+  /**
+   * Shows a node's variables at a position.
+   *
+   * @param node null while the node hasn't been recorded
+   * @param fieldsRead the paths to highlight even if the step didn't change them
+   */
   void show(
-      Position next,
+      Position newPosition,
       @Nullable NodeRecording node,
-      @Nullable Watch followed,
+      @Nullable Watch newWatch,
       List<String> fieldsRead) {
-    boolean moved = !next.equals(at) || fields.isEmpty();
-    boolean same = Objects.equals(followed, watch);
-    allChanges &= same;
-    at = next;
-    read = fieldsRead;
-    watch = followed;
+    boolean hasMoved = !newPosition.equals(position) || fields.isEmpty();
+    boolean isSameWatch = Objects.equals(newWatch, watch);
+    showsWholeHistory &= isSameWatch;
+    position = newPosition;
+    readPaths = fieldsRead;
+    watch = newWatch;
     fields = List.of();
-    stepEvent = at.event();
+    stepEvent = position.event();
     if (node != null) {
       // Constants come last. The order is the same at every step, so that nothing jumps.
       fields =
-          node.recording().fields(at.event()).stream()
+          node.recording().fields(position.event()).stream()
               .sorted(Comparator.comparing(field -> !node.changing().contains(field.path())))
               .toList();
-      stepEvent = node.recording().step(at.event()).map(Step::event).orElse(at.event());
+      stepEvent = node.recording().step(position.event()).map(Step::event).orElse(position.event());
     }
-    fill();
-    if (watch != null && (!same || (moved && !allChanges))) {
+    rebuildRows();
+    // Scroll to the most relevant row, which is found by its style class.
+    if (watch != null && (!isSameWatch || (hasMoved && !showsWholeHistory))) {
       first("here", "latest", "followed").ifPresent(this::raise);
-    } else if (moved) {
+    } else if (hasMoved) {
       first("here", "followed", "read", "changes").ifPresent(this::reveal);
     }
   }
 
-  private void fill() {
+  private void rebuildRows() {
     List<Row> rows = new ArrayList<>();
-    fields.forEach(field -> add(field, 0, rows));
+    fields.forEach(field -> addRows(field, 0, rows));
     if (watch != null && rows.stream().noneMatch(row -> row.is("followed"))) {
-      // Its node or its row isn't shown, but its history should stay at hand.
-      rows.addAll(0, history(watch, 1));
+      // The watched variable is hidden or belongs to another node, so show its history at the top.
+      rows.addAll(0, historyRows(watch, 1));
       Span hint = new Span("click to stop following it", "quiet");
       rows.add(
           0,
           Row.of("variable followed", 0, watch.path(), List.of(hint), List.of())
-              .doing(() -> follow.accept("")));
+              .doing(stopWatching));
     }
     show(rows);
   }
 
-  private void add(Variable variable, int depth, List<Row> rows) {
+  /**
+   * Adds the rows of a variable: its own, its history if it is watched, and those of its visible
+   * children.
+   */
+  private void addRows(Variable variable, int depth, List<Row> rows) {
     String path = variable.path();
-    Watch own =
-        watch != null && watch.node() == at.node() && watch.path().equals(path) ? watch : null;
+    Watch ownWatch =
+        watch != null && watch.node() == position.node() && watch.path().equals(path)
+            ? watch
+            : null;
     List<Variable> children = variable.children();
     Optional<Notice> notice = variable.notice();
-    boolean open = expanded.contains(path);
+    boolean isExpanded = expandedPaths.contains(path);
     boolean changed = variable.changed();
-    boolean isRead = read.contains(path);
-    List<Variable> listed = children;
-    if (!open) {
-      listed = own == null ? notable(variable, children) : List.of();
+    boolean isRead = readPaths.contains(path);
+    List<Variable> listedChildren = children;
+    if (!isExpanded) {
+      listedChildren = ownWatch == null ? notableChildren(variable, children) : List.of();
     }
     String style =
         "variable"
-            + (own == null ? "" : " followed")
-            + (open ? " open" : "")
+            + (ownWatch == null ? "" : " followed")
+            + (isExpanded ? " open" : "")
             + (changed ? " changes" : "")
             + (isRead ? " read" : "")
             + (changed || isRead ? " wraps" : "");
@@ -121,110 +149,133 @@ final class VariableList extends RowList {
             style,
             depth,
             variable.name(),
-            listed.isEmpty() ? value(variable, changed, children) : List.of(),
+            listedChildren.isEmpty() ? valueSpans(variable, changed, children) : List.of(),
             List.of(),
-            () -> follow.accept(own == null ? path : ""),
+            ownWatch == null ? () -> startWatching.accept(path) : stopWatching,
             toggle));
-    if (own != null) {
-      rows.addAll(history(own, depth + 1));
+    if (ownWatch != null) {
+      rows.addAll(historyRows(ownWatch, depth + 1));
     }
-    if (open || children.isEmpty()) {
-      notice.ifPresent(one -> rows.add(Row.remark(depth + 1, one.text())));
+    if (isExpanded || children.isEmpty()) {
+      notice.ifPresent(remark -> rows.add(Row.remark(depth + 1, remark.text())));
     }
-    listed.forEach(child -> add(child, depth + 1, rows));
+    listedChildren.forEach(child -> addRows(child, depth + 1, rows));
   }
 
-  /** A change or a read deep inside an object would be invisible in its one-line value. */
-  private List<Variable> notable(Variable variable, List<Variable> children) {
+  /**
+   * Returns the children to list below a collapsed variable: those with a change or a read that its
+   * one-line value would hide.
+   */
+  private List<Variable> notableChildren(Variable variable, List<Variable> children) {
     if (stepEvent == Step.TWIN_CHECK && fields.contains(variable)) {
-      // What the restore left unchanged matters most.
+      // This pseudo step shows a copy of the state machine after a failed restore. List all
+      // children, because the unchanged ones are those that the restore may have forgotten.
       return children;
     }
     boolean leadsToRead =
-        read.stream().anyMatch(path -> variable.contains(path) && !path.equals(variable.path()));
-    if (!leadsToRead && (!variable.changed() || isInline(children))) {
+        readPaths.stream()
+            .anyMatch(path -> variable.contains(path) && !path.equals(variable.path()));
+    if (!leadsToRead && (!variable.changed() || fitsInline(children))) {
       return List.of();
     }
     return children.stream()
-        .filter(child -> child.changed() || read.stream().anyMatch(child::contains))
-        .limit(INLINE)
+        .filter(child -> child.changed() || readPaths.stream().anyMatch(child::contains))
+        .limit(MAX_PREVIEWED_CHILDREN)
         .toList();
   }
 
-  private static boolean isInline(List<Variable> children) {
-    return children.size() <= INLINE
+  /**
+   * True if some child has changed, and all children fit in their parent's row as name=value pairs.
+   */
+  private static boolean fitsInline(List<Variable> children) {
+    return children.size() <= MAX_PREVIEWED_CHILDREN
         && children.stream().anyMatch(Variable::changed)
-        && children.stream().mapToInt(child -> item(child).length() + 1).sum() <= INLINE_LETTERS;
+        && children.stream().mapToInt(child -> inlineText(child).length() + 1).sum()
+            <= MAX_INLINE_CHARS;
   }
 
-  private static String item(Variable child) {
+  private static String inlineText(Variable child) {
     return child.name().replaceAll("^\\[|]$", "") + "=" + child.text();
   }
 
-  private List<Span> value(Variable variable, boolean changed, List<Variable> children) {
-    if (changed && isInline(children)) {
+  private List<Span> valueSpans(Variable variable, boolean changed, List<Variable> children) {
+    if (changed && fitsInline(children)) {
       return children.stream()
-          .map(child -> new Span(item(child), child.changed() ? "changed" : "code"))
+          .map(child -> new Span(inlineText(child), child.changed() ? "changed" : "code"))
           .toList();
     }
-    String unchanged = read.contains(variable.path()) ? "local" : "code";
-    return List.of(new Span(variable.text(), changed ? "changed" : unchanged));
+    String unchangedStyle = readPaths.contains(variable.path()) ? "local" : "code";
+    return List.of(new Span(variable.text(), changed ? "changed" : unchangedStyle));
   }
 
   private void toggle(String path) {
-    if (!expanded.remove(path)) {
-      expanded.add(path);
+    if (!expandedPaths.remove(path)) {
+      expandedPaths.add(path);
     }
-    fill();
+    rebuildRows();
   }
 
-  private List<Row> history(Watch of, int depth) {
-    if (of.changes().isEmpty()) {
+  /**
+   * Lists the watched variable's changes around the current step, or all of them if the user has
+   * asked for that.
+   */
+  private List<Row> historyRows(Watch watched, int depth) {
+    List<Change> changes = watched.changes();
+    if (changes.isEmpty()) {
       return List.of(Row.remark(depth, "It never changes."));
     }
-    int now = of.node() == at.node() ? stepEvent : at.event();
-    int past = (int) of.changes().stream().filter(change -> change.event() <= now).count();
-    int before = (int) of.changes().stream().filter(change -> change.event() < now).count();
-    Runnable showAll =
-        () -> {
-          allChanges = true;
-          fill();
-        };
+    int currentEvent = watched.node() == position.node() ? stepEvent : position.event();
+    // The current step's changes have the indexes from stepStart up to, but excluding, stepEnd.
+    int stepStart = (int) changes.stream().filter(change -> change.event() < currentEvent).count();
+    int stepEnd = (int) changes.stream().filter(change -> change.event() <= currentEvent).count();
+    Change latest = stepEnd > 0 ? changes.get(stepEnd - 1) : null;
+    Function<Change, Row> toRow =
+        change -> changeRow(watched, change, currentEvent, change.equals(latest), depth);
+    if (showsWholeHistory) {
+      return changes.stream().map(toRow).toList();
+    }
+    int start = Math.max(stepStart, stepEnd - MAX_CHANGES_PER_STEP) - NEARBY_CHANGES;
     return Row.around(
-        of.changes(),
-        Math.max(before, past - MAX_PER_STEP) - NEAR,
-        past + NEAR,
-        depth,
-        change ->
-            row(of, change, now, past > 0 && change.equals(of.changes().get(past - 1)), depth),
-        allChanges ? null : showAll);
+        changes, start, stepEnd + NEARBY_CHANGES, depth, toRow, this::showWholeHistory);
   }
 
-  private Row row(Watch of, Change change, int now, boolean isLatest, int depth) {
-    String text = change.textWithin(of.path());
-    String when = "";
-    if (change.event() == now) {
-      when = " here";
-    } else if (change.event() > now) {
-      when = " future";
-    }
-    Span what = new Span(text, change.event() == now ? "changed" : "plain");
+  private void showWholeHistory() {
+    showsWholeHistory = true;
+    rebuildRows();
+  }
+
+  private Row changeRow(
+      Watch watched, Change change, int currentEvent, boolean isLatest, int depth) {
+    boolean isInCurrentStep = change.event() == currentEvent;
+    String style =
+        "detail wraps"
+            + (isInCurrentStep ? " here" : "")
+            + (change.event() > currentEvent ? " future" : "")
+            + (isLatest ? " latest" : "");
+    Span description =
+        new Span(change.textWithin(watched.path()), isInCurrentStep ? "changed" : "plain");
+    Span origin = new Span(describeOrigin(change), "quiet");
     return Row.of(
-            "detail wraps" + when + (isLatest ? " latest" : ""),
-            depth,
-            Row.eventName(change.event()),
-            List.of(what),
-            List.of(new Span(where(change), "quiet")))
-        .doing(() -> goTo.accept(new Position(of.node(), change.event(), change.place())));
+            style, depth, Row.eventName(change.event()), List.of(description), List.of(origin))
+        .doing(() -> goTo.accept(new Position(watched.node(), change.event(), change.place())));
   }
 
-  private static String where(Change change) {
-    Place place = change.place();
-    Place caller = change.caller();
-    if (change.restart() || place == null) {
-      return change.restart() ? "after a restart" : "";
+  /**
+   * Says where a change was made, such as "line 40 from 12" for line 40 of a method that line 12
+   * called.
+   */
+  private static String describeOrigin(Change change) {
+    if (change.restart()) {
+      return "after a restart";
     }
-    boolean sameFile = caller != null && caller.file().equals(place.file());
-    return "line " + place.line() + (caller != null && sameFile ? " from " + caller.line() : "");
+    Place place = change.place();
+    if (place == null) {
+      return "";
+    }
+    Place caller = change.caller();
+    if (caller != null && caller.file().equals(place.file())) {
+      return "line " + place.line() + " from " + caller.line();
+    }
+    return "line " + place.line();
   }
 }

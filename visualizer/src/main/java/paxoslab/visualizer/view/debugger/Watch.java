@@ -20,59 +20,64 @@ import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.playback.Timeline;
 
-/** The variable that the user follows, with its history throughout the run. */
+/**
+ * A variable that the user watches in the debugger, with its history throughout the run. It can
+ * write its values along its node's lane in the space-time diagram, each starting at the event that
+ * set it.
+ */
 record Watch(int node, String path, List<Change> changes, List<Sample> values) {
-  private static final double LETTERS = 13;
+  private static final double FONT_SIZE = 13;
 
   /** Values keep this distance from the middle of the lane if there is room above it. */
-  private static final double ABOVE = 14;
+  private static final double GAP_ABOVE_LANE = 14;
 
-  private static final double LARGEST_DOT = 6;
+  private static final double MAX_EVENT_DOT_RADIUS = 6;
 
   static Watch of(Recording recording, String path) {
     return new Watch(recording.node(), path, recording.history(path), recording.values(path));
   }
 
-  /** The diagram with the values on the node's lane; without them if that lane has no room. */
+  /** Returns the diagram's shapes, plus the values on the node's lane if there is room for them. */
   List<Mark> marks(Timeline run, DiagramLayout layout, DrawingOptions frame, TextMeasure measure) {
     double scale = frame.scale();
-    double height = (LETTERS + 3) * scale;
+    double height = (FONT_SIZE + 3) * scale;
     List<Mark> marks = new ArrayList<>(layout.drawing().marks());
-    OptionalDouble lane = layout.y(node);
-    if (lane.isEmpty() || layout.laneHeight() < height) {
+    OptionalDouble laneY = layout.y(node);
+    if (laneY.isEmpty() || layout.laneHeight() < height) {
       return marks;
     }
     // Half of the space between two lanes belongs to each.
-    boolean fitsAbove = layout.laneHeight() / 2 >= ABOVE * scale + height;
-    double top = lane.getAsDouble() - (fitsAbove ? ABOVE * scale + height : height / 2);
-    Mark.Font font = new Mark.Font(LETTERS * scale, false);
+    boolean fitsAbove = layout.laneHeight() / 2 >= GAP_ABOVE_LANE * scale + height;
+    double top = laneY.getAsDouble() - (fitsAbove ? GAP_ABOVE_LANE * scale + height : height / 2);
+    Mark.Font font = new Mark.Font(FONT_SIZE * scale, false);
     Theme theme = frame.theme();
     List<Mark.Disc> badges = badges(marks, top, height, scale);
-    NavigableMap<Double, Sample> placed = placed(run, layout);
-    for (Map.Entry<Double, Sample> entry : placed.entrySet()) {
+    NavigableMap<Double, Sample> valuesByX = valuesByX(run, layout);
+    for (Map.Entry<Double, Sample> entry : valuesByX.entrySet()) {
       // On the lane itself, a value begins after its event's symbol.
-      double left = entry.getKey() + (fitsAbove ? 0 : LARGEST_DOT * scale);
-      double right = Objects.requireNonNullElse(placed.higherKey(left), frame.width());
+      double left = entry.getKey() + (fitsAbove ? 0 : MAX_EVENT_DOT_RADIUS * scale);
+      double right = Objects.requireNonNullElse(valuesByX.higherKey(left), frame.width());
+      // Narrow the space up to the next value, so that the text covers no event's number.
       for (Mark.Disc badge : badges) {
-        double begins = badge.centre().x() - badge.radius();
-        if (begins <= left + font.size()) {
+        double badgeLeft = badge.centre().x() - badge.radius();
+        if (badgeLeft <= left + font.size()) {
           left = Math.max(left, badge.centre().x() + badge.radius());
         } else {
-          right = Math.min(right, begins);
+          right = Math.min(right, badgeLeft);
         }
       }
       double padding = 3 * scale;
       double room = right - left - 2 * padding;
       String text =
-          texts(entry.getValue(), entry.getKey().equals(placed.firstKey())).stream()
-              .filter(one -> measure.width(one, font) <= room)
+          candidateTexts(entry.getValue(), entry.getKey().equals(valuesByX.firstKey())).stream()
+              .filter(candidate -> measure.width(candidate, font) <= room)
               .findFirst()
               .orElse("");
       if (!text.isEmpty()) {
         var box =
             new Mark.Box(
                 left, top, measure.width(text, font) + 2 * padding, height, 0, theme.ground());
-        marks.removeIf(mark -> mark instanceof Mark.Words words && covers(box, words, measure));
+        marks.removeIf(mark -> mark instanceof Mark.Words label && covers(box, label, measure));
         marks.add(box);
         Point start = new Point(left + padding, top + height - 4 * scale);
         marks.add(new Mark.Words(start, text, font, theme.words(theme.accept())));
@@ -91,46 +96,56 @@ record Watch(int node, String path, List<Change> changes, List<Sample> values) {
     return marks.stream()
         .filter(Mark.Disc.class::isInstance)
         .map(Mark.Disc.class::cast)
-        .filter(disc -> disc.radius() > LARGEST_DOT * scale)
+        .filter(disc -> disc.radius() > MAX_EVENT_DOT_RADIUS * scale)
         .filter(disc -> Math.abs(disc.centre().y() - top - height / 2) < disc.radius() + height / 2)
         .sorted(Comparator.comparingDouble(disc -> disc.centre().x()))
         .toList();
   }
 
-  /** The values by their x. Of several in one place, the last is the one that stays. */
-  private NavigableMap<Double, Sample> placed(Timeline run, DiagramLayout layout) {
-    NavigableMap<Double, Sample> placed = new TreeMap<>();
+  /**
+   * Returns the values by their x coordinate. Of several values at the same x, only the last is
+   * kept.
+   */
+  private NavigableMap<Double, Sample> valuesByX(Timeline run, DiagramLayout layout) {
+    NavigableMap<Double, Sample> valuesByX = new TreeMap<>();
     for (Sample value : values) {
       double x =
           value.event() < 0
               ? layout.left()
               : Math.floor(layout.x(run.indexAtOrBefore(value.event())));
       if (x <= layout.right()) {
-        placed.put(Math.max(layout.left(), x), value);
+        valuesByX.put(Math.max(layout.left(), x), value);
       }
     }
-    return placed;
+    return valuesByX;
   }
 
-  private static boolean covers(Mark.Box box, Mark.Words words, TextMeasure measure) {
-    Point left = words.left();
+  private static boolean covers(Mark.Box box, Mark.Words label, TextMeasure measure) {
+    Point left = label.left();
     return left.y() > box.y()
-        && left.y() - words.font().size() / 2 < box.y() + box.height()
+        && left.y() - label.font().size() / 2 < box.y() + box.height()
         && left.x() < box.x() + box.width()
-        && left.x() + measure.width(words.text(), words.font()) > box.x();
+        && left.x() + measure.width(label.text(), label.font()) > box.x();
   }
 
-  /** The ways to write a value, the best first. None of them ends in the middle of a value. */
-  private List<String> texts(Sample value, boolean isFirst) {
-    String whole = Objects.requireNonNullElse(value.text(), "(none)");
-    List<Change> own = changes.stream().filter(change -> change.event() == value.event()).toList();
-    if (isFirst || own.isEmpty() || own.stream().anyMatch(this::replacesAll)) {
-      return List.of(whole);
+  /**
+   * Returns the ways to label a value, the best first. The caller uses the first that fits, so no
+   * value is cut off.
+   */
+  private List<String> candidateTexts(Sample value, boolean isFirst) {
+    String wholeValue = Objects.requireNonNullElse(value.text(), "(none)");
+    List<Change> stepChanges =
+        changes.stream().filter(change -> change.event() == value.event()).toList();
+    if (isFirst || stepChanges.isEmpty() || stepChanges.stream().anyMatch(this::replacesAll)) {
+      return List.of(wholeValue);
     }
-    // The parts that a step changed say more than the first few of a collection.
-    String all =
-        own.stream().map(change -> change.textWithin(path)).collect(Collectors.joining(", "));
-    return List.of(all, own.get(0).firstDifference().textWithin(path) + ", …", whole);
+    // For a collection, the elements that changed are more informative than its first few.
+    String allChanges =
+        stepChanges.stream()
+            .map(change -> change.textWithin(path))
+            .collect(Collectors.joining(", "));
+    return List.of(
+        allChanges, stepChanges.get(0).firstDifference().textWithin(path) + ", …", wholeValue);
   }
 
   private boolean replacesAll(Change change) {

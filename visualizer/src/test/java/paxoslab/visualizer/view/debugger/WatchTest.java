@@ -26,7 +26,7 @@ class WatchTest {
 
   @ParameterizedTest
   @ValueSource(ints = {130, 200, 720})
-  void valuesStayOnTheirOwnLaneAndAreWholeOrLeftOut(int height) {
+  void watchedValuesStayOnTheirLaneAndAreNeverTruncated(int height) {
     DrawingOptions frame = new DrawingOptions(1280, height, Theme.DARK, 1);
     DiagramLayout layout =
         new Diagram(run, MEASURE).layOut(frame, run.size() - 1, Content.Run.PROOF);
