@@ -3,6 +3,7 @@ package paxoslab.visualizer.view;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.IntConsumer;
 import javafx.application.Platform;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
@@ -30,25 +31,43 @@ import paxoslab.visualizer.view.run.RunScreen;
 import paxoslab.visualizer.view.widgets.Background;
 import paxoslab.visualizer.view.widgets.BackgroundRunner;
 
-/** Connects the cluster view to the window, and switches between it and the diagram. */
+/**
+ * Connects the cluster view to the main window, and switches between it and the space-time diagram.
+ *
+ * <p>The {@link ClusterView} draws the servers in a ring, with messages moving between them. It
+ * shows either a <i>recorded</i> run, which the user only watches, or a <i>live</i> run, in which
+ * the user sends requests and injects faults. The player of a live run has a {@link LiveSession};
+ * that of a recorded run has none.
+ *
+ * <p>A switch between the two views keeps the current event. To show a live run as a diagram, this
+ * class opens a snapshot of it in the window, and remembers that snapshot so that switching back
+ * continues the same live run.
+ */
 final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
-
   private final LabPane window;
   final LiveRuns runs;
   final SlideClusters slides;
   private final Path root = ProjectRoot.ofProcess();
+
+  /** Simulates and prepares runs off the UI thread. */
   final BackgroundRunner work;
 
-  /** The solution that the user named for saved runs. */
+  /**
+   * The solution named on the command line, which saved runs are replayed with; null if none was
+   * named.
+   */
   @Nullable String solution;
 
-  /** The view that was shown last. */
+  /** The cluster view that was shown last; null before the first one. */
   private @Nullable ClusterView view;
 
-  /** The live run as the diagram shows it. */
+  /** The snapshot of the live run that was last opened as a diagram; null if there is none. */
   private @Nullable RunScreen liveDiagram;
 
-  /** The event at which that diagram opened. If it is still there, the live run stays put. */
+  /**
+   * The event index at which {@link #liveDiagram} was opened, used to detect that the user has
+   * moved since.
+   */
   private int diagramOpenedAt;
 
   ClusterScreen(LabPane window, Settings settings) {
@@ -66,7 +85,7 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
     return view().player();
   }
 
-  /** The view that was shown last. */
+  /** Returns the cluster view that was shown last, which must exist. */
   ClusterView view() {
     if (view == null) {
       throw new IllegalStateException("no cluster has been shown");
@@ -74,6 +93,10 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
     return view;
   }
 
+  /**
+   * Handles a key of the cluster view, or S (save) in a live run's diagram. Returns false for other
+   * keys.
+   */
   boolean press(KeyEvent key) {
     if (key.getCode() == KeyCode.S
         && window.watches()
@@ -92,12 +115,12 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
     }
   }
 
-  void show(ClusterView next) {
-    view = next;
+  void show(ClusterView newView) {
+    view = newView;
     window.player.pause();
-    window.say("");
-    window.put(next);
-    next.update();
+    window.notice.clear();
+    window.put(newView);
+    newView.update();
   }
 
   @Override
@@ -110,17 +133,17 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
   }
 
   /**
-   * Continues the live cluster whose diagram is open; false if the diagram shows another kind of
-   * run.
+   * If the run in the window's diagram came from a live cluster, makes it live again in the cluster
+   * view. Returns false, and does nothing, for any other run.
    */
   boolean continueOpenRun() {
-    Trace open = window.run().timeline().trace();
-    if (!window.watches() || !LiveCluster.isId(open.header().scenario())) {
+    Trace openTrace = window.run().timeline().trace();
+    if (!window.watches() || !LiveCluster.isId(openTrace.header().scenario())) {
       return false;
     } else if (showsLiveDiagram()) {
       showOpenRun();
     } else {
-      runs.resume(open, Double.POSITIVE_INFINITY);
+      runs.resumeAtEnd(openTrace);
     }
     return true;
   }
@@ -129,7 +152,7 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
     return liveDiagram != null && window.run().playhead() == liveDiagram.playhead();
   }
 
-  private Optional<Path> lecture(ClusterPlayer player) {
+  private Optional<Path> firstLectureOfLab(ClusterPlayer player) {
     String lab = player.session().orElseThrow().cluster().assignment().name();
     return LabContents.all(root).stream()
         .filter(contents -> contents.name().equals(lab))
@@ -139,21 +162,26 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
 
   @Override
   public boolean hasLecture(ClusterPlayer player) {
-    return lecture(player).isPresent();
+    return firstLectureOfLab(player).isPresent();
   }
 
   @Override
   public void showLecture() {
-    lecture(player()).ifPresent(window::open);
+    firstLectureOfLab(player()).ifPresent(window::open);
   }
 
-  // ---- between the two views ----
+  // ---- switching between the cluster view and the diagram ----
 
+  /**
+   * Shows the window's open run as a recording in the cluster view, at the event with the given
+   * index.
+   */
   void showRecorded(PreparedRun run, int index) {
     ClusterPlayer player = new ClusterPlayer(run, null, root, this);
     StepCursor cursor = window.player.cursor();
     if (cursor.steps().isLecture()) {
-      // The lecture keeps its place, and its questions need the slides.
+      // Use a separate cursor over all steps, because the cluster view can't show a lecture's
+      // questions and the lecture should keep its position.
       cursor =
           new StepCursor(Steps.all(run.timeline(), RunSources.NONE), new Playhead(run.timeline()));
       cursor.goToEvent(index);
@@ -167,24 +195,24 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
     return slides.isOriginOpen();
   }
 
-  /** Shows the run of the diagram as a cluster, at the same event. */
+  /** Switches from the diagram to the cluster view of the same run, at the same event. */
   void showOpenRun() {
     slides.forget();
-    ClusterView live = runs.live;
-    RunScreen open = window.run();
-    int index = open.index();
-    if (live != null && showsLiveDiagram()) {
+    ClusterView liveView = runs.live;
+    RunScreen openRun = window.run();
+    int index = openRun.index();
+    if (liveView != null && showsLiveDiagram()) {
       if (index != diagramOpenedAt) {
-        live.player().goToEvent(index);
+        liveView.player().goToEvent(index);
       }
-      show(live);
+      show(liveView);
       return;
     }
     work.submit(
         "Preparing the cluster view …",
-        () -> PreparedRun.of(open.timeline().trace(), root),
+        () -> PreparedRun.of(openRun.timeline().trace(), root),
         run -> {
-          if (window.run() == open) {
+          if (window.run() == openRun) {
             showRecorded(run, index);
           }
         });
@@ -192,45 +220,60 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
 
   @Override
   public Debugger debugger(Trace run, ClusterPlayer player) throws DebugException {
-    LiveSession live = player.session().orElse(null);
-    if (live == null) {
+    LiveSession session = player.session().orElse(null);
+    if (session == null) {
       return GalleryRuns.debugger(run, solution, root);
     }
-    LectureCode lecture = live.lecture();
+    LectureCode lectureCode = session.lecture();
     // The code of a live run is trusted, because it is already running in this process.
-    return lecture == null
+    return lectureCode == null
         ? Debuggers.open(run, run.header().solution(), root)
-        : lecture.debugger(live.cluster(), run);
+        : lectureCode.debugger(session.cluster(), run);
   }
 
   @Override
-  public void showDiagram(int event, boolean debugger) {
-    ClusterPlayer player = player();
-    int index = Math.max(0, event);
-    LiveSession session = player.session().orElse(null);
-    if (returnsToSlide() && !debugger) {
-      say("");
+  public void showDiagram(int eventIndex) {
+    if (returnsToSlide()) {
+      window.notice.clear();
       window.back();
-      return;
-    } else if (session == null) {
-      window.showDiagram(index, debugger);
+    } else {
+      leaveClusterView(eventIndex, index -> window.showDiagram(index, /* debugger= */ false));
+    }
+  }
+
+  @Override
+  public void showDebugger(int eventIndex) {
+    leaveClusterView(eventIndex, index -> window.showDiagram(index, /* debugger= */ true));
+  }
+
+  /**
+   * Makes sure that the cluster's run is open in the window, and then passes the event's index to
+   * {@code showEvent}.
+   */
+  private void leaveClusterView(int eventIndex, IntConsumer showEvent) {
+    ClusterPlayer player = player();
+    int index = Math.max(0, eventIndex);
+    LiveSession session = player.session().orElse(null);
+    if (session == null) {
+      showEvent.accept(index); // A recorded run is already open.
       return;
     }
-    // The player's trace includes the future, which the diagram would reveal.
-    long seen = (long) player.seen();
+    // A live run is simulated a few seconds ahead of the playhead. Simulate it again only as far
+    // as the user has watched, so that the diagram doesn't reveal the future.
+    long watchedMicros = (long) player.seen();
     work.submit(
         "Preparing the diagram …",
-        () -> RunScreen.of(new Timeline(session.run(seen))),
+        () -> RunScreen.of(new Timeline(session.run(watchedMicros))),
         run -> {
           window.show(run);
           liveDiagram = window.run();
           diagramOpenedAt = index;
-          window.showDiagram(index, debugger);
+          showEvent.accept(index);
           say("K returns to the live cluster, and S saves it.");
         });
   }
 
-  // ---- the window's services ----
+  // ---- services for the cluster view and its player ----
 
   @Override
   public Executor background() {
@@ -263,8 +306,8 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
   }
 
   @Override
-  public void changeSpeed(int by) {
-    window.bar.changeSpeed(by);
+  public void changeSpeed(int notches) {
+    window.bar.changeSpeed(notches);
   }
 
   @Override

@@ -11,33 +11,33 @@ import paxoslab.visualizer.view.run.LanesView;
 import paxoslab.visualizer.view.run.RunScreen;
 import paxoslab.visualizer.view.start.StartView;
 import paxoslab.visualizer.view.widgets.KeyEvents;
+import paxoslab.visualizer.view.widgets.MoveDirection;
 
-/** Handles keys, buttons and clicks in the diagram. */
+/**
+ * Routes the main window's key presses to the right screen, and implements the commands that keys,
+ * buttons and clicks share.
+ */
 record Controls(LabPane window, RunFiles files) {
-  /** These keys type nothing, so they also work while a text field has the focus. */
-  private static final Set<KeyCode> REMOTE =
+  /**
+   * The keys of a presenter's remote control. They type nothing, so they also work while a text
+   * field has the focus.
+   */
+  private static final Set<KeyCode> REMOTE_CONTROL_KEYS =
       Set.of(KeyCode.PAGE_DOWN, KeyCode.PAGE_UP, KeyCode.F5, KeyCode.F11);
 
   void onKey(KeyEvent key) {
     if (window.screens.isBlank() && !key.getCode().isModifierKey()) {
       // As in slide shows, the key that brings the screen back does nothing else.
-      window.screens.blank(false);
+      window.screens.unblank();
       key.consume();
       return;
     }
-    boolean remote = REMOTE.contains(key.getCode());
-    // A focused box handles Enter itself.
-    boolean presses = key.getCode() == KeyCode.ENTER && key.getTarget() instanceof HBox;
-    boolean inTree =
-        window.focusRing.isOn()
-            && key.getTarget() instanceof KeyEvents.Taker list
-            && list.takes(key);
-    if (presses || inTree || (!remote && key.getTarget() instanceof TextInputControl)) {
+    if (belongsToFocusedControl(key)) {
       return;
     }
     if (window.screen() instanceof StartView start && start.press(key, window.canLeaveStart())) {
       key.consume();
-    } else if (blanks(key)
+    } else if (handleBlankKey(key)
         || window.cluster.press(key)
         || window.branches.press(key)
         || Keys.press(key, window)) {
@@ -45,17 +45,34 @@ record Controls(LabPane window, RunFiles files) {
     }
   }
 
-  /** Blanks the screen if the key is a remote's blank button; Shift+B keeps B's other meanings. */
-  private boolean blanks(KeyEvent key) {
-    boolean dot = key.getCode() == KeyCode.PERIOD || ".".equals(key.getText());
-    boolean b = key.getCode() == KeyCode.B && !key.isShiftDown();
-    if (window.screens.wantsAll() && !KeyEvents.hasControl(key) && (dot || b)) {
-      window.screens.blank(true);
+  private boolean belongsToFocusedControl(KeyEvent key) {
+    boolean pressesClickableBox = key.getCode() == KeyCode.ENTER && key.getTarget() instanceof HBox;
+    boolean navigatesList =
+        window.focusRing.isOn()
+            && key.getTarget() instanceof KeyEvents.Taker list
+            && list.takes(key);
+    boolean editsText =
+        key.getTarget() instanceof TextInputControl && !REMOTE_CONTROL_KEYS.contains(key.getCode());
+    return pressesClickableBox || navigatesList || editsText;
+  }
+
+  /**
+   * Blanks a presentation on "." or B, the keys of a remote's blank button. Returns true if the
+   * screen is now blank.
+   */
+  private boolean handleBlankKey(KeyEvent key) {
+    boolean isPeriod = key.getCode() == KeyCode.PERIOD || ".".equals(key.getText());
+    boolean isPlainB = key.getCode() == KeyCode.B && !key.isShiftDown();
+    if (window.screens.wantsAll() && !KeyEvents.hasControl(key) && (isPeriod || isPlainB)) {
+      window.screens.blank();
     }
     return window.screens.isBlank();
   }
 
-  /** Starts presenting; unlike P, it never stops. The ring only toggles full screen. */
+  /**
+   * Starts presenting the open run, unless it is already presented. In the cluster view, toggles
+   * full screen instead.
+   */
   void present() {
     if (window.cluster.isShown()) {
       window.toggleFullScreen();
@@ -65,7 +82,7 @@ record Controls(LabPane window, RunFiles files) {
     if (window.watches() && !window.screens.wantsAll()) {
       window.screens.togglePresent();
       if (window.player.isAtStorysEnd()) {
-        window.player.toEnd(false);
+        window.player.goToStart();
       }
     }
   }
@@ -88,36 +105,47 @@ record Controls(LabPane window, RunFiles files) {
 
   // ---- navigation ----
 
-  /** An arrow key's move. In a what-if, that is by one event. */
-  void step(int by) {
+  /**
+   * Handles the left or right arrow key: moves by one event in a what-if, and otherwise by one
+   * step.
+   */
+  void step(MoveDirection direction) {
     if (window.screens.showsWhatIf()) {
-      window.player.step(by > 0);
+      window.player.step(direction);
     } else {
-      walk(by > 0);
+      walk(direction);
     }
   }
 
-  /** Goes to the next or the previous step, and from the last one to the course's next lecture. */
-  void walk(boolean forwards) {
-    SlideView slide = window.screens.slide;
-    // As in slide shows, a key during an animation only ends it.
-    if (window.branches.walk(forwards) || (forwards && slide.finish())) {
+  /**
+   * Goes to the next or previous step. Past either end of a lecture, opens the adjacent lecture.
+   */
+  void walk(MoveDirection direction) {
+    if (window.branches.walk(direction)) {
       return;
     }
-    int before = slide.shown();
-    if (!window.player.step(forwards)) {
-      window.lecture.turn(forwards);
-    } else if (forwards) {
-      slide.playFrom(before);
+    SlideView slide = window.screens.slide;
+    // As in slide shows, a key during an animation only ends it.
+    if (direction.isForwards() && slide.finish()) {
+      return;
+    }
+    int previousIndex = slide.shown();
+    if (!window.player.step(direction)) {
+      window.lecture.turn(direction);
+    } else if (direction.isForwards()) {
+      slide.playFrom(previousIndex);
     }
   }
 
-  /** Jumps from an event of a client's operation to its instance, or back. */
+  /**
+   * Jumps from an event of a client's operation to the Paxos instance that holds the operation, or
+   * back.
+   */
   void jump() {
     RunScreen run = window.run();
-    int other = Operations.of(run.timeline()).counterpart(run.index());
-    if (other >= 0) {
-      window.player.goTo(other);
+    int counterpartIndex = Operations.of(run.timeline()).counterpart(run.index());
+    if (counterpartIndex >= 0) {
+      window.player.goTo(counterpartIndex);
     }
   }
 
@@ -152,11 +180,13 @@ record Controls(LabPane window, RunFiles files) {
     }
   }
 
-  /** Resumes a manual run, or shows how to start one. */
+  /**
+   * Resumes a live cluster or a manual run. If there is neither, shows the start page, which can
+   * begin one.
+   */
   void playByHand() {
-    if (!window.cluster.continueOpenRun()
-        && !window.branches.resume(window.starts())
-        && !window.starts()) {
+    boolean resumed = window.cluster.continueOpenRun() || window.branches.resume(window.starts());
+    if (!resumed && !window.starts()) {
       window.toggleStart();
     }
   }

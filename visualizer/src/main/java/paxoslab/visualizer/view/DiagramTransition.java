@@ -27,20 +27,20 @@ import paxoslab.visualizer.view.widgets.CanvasPainter;
  * finished diagram.
  */
 final class DiagramTransition implements Transition {
-  private static final double BEAT = 1.0;
+  private static final double BEAT_SECONDS = 1.0;
 
-  /** In seconds. A beat without messages is shorter, because there is nothing to read. */
-  private static final double QUIET_BEAT = 0.4;
+  /** A beat without messages is shorter, because there is nothing to read. */
+  private static final double EMPTY_BEAT_SECONDS = 0.4;
 
-  /** In seconds. A longer animation is sped up, so that the class doesn't wait. */
-  private static final double LONGEST = 16;
+  /** A longer animation is sped up, so that the class doesn't wait. */
+  private static final double MAX_SECONDS = 16;
 
   /** The fraction of a beat in which messages move. They then rest at their ends. */
-  private static final double MOVING = 0.8;
+  private static final double MOVING_FRACTION = 0.8;
 
   private final Timeline run;
-  private final BiFunction<DrawingOptions, Integer, DiagramLayout> slides;
-  private final int to;
+  private final BiFunction<DrawingOptions, Integer, DiagramLayout> slideLayout;
+  private final int toIndex;
   private final List<Beat> beats = new ArrayList<>();
   private final Memo<List<Object>, DiagramLayout> layouts = new Memo<>();
 
@@ -50,123 +50,135 @@ final class DiagramTransition implements Transition {
   /**
    * Plans the animation between two events.
    *
-   * @param kept the indexes of the events that the lecture draws
-   * @param slides lays out the slide at an event
+   * @param drawnEvents the indexes of the events that the lecture draws
+   * @param slideLayout lays out the slide at an event
    */
   DiagramTransition(
       Timeline run,
-      int from,
-      int to,
-      BitSet kept,
+      int fromIndex,
+      int toIndex,
+      BitSet drawnEvents,
       DrawingOptions frame,
-      BiFunction<DrawingOptions, Integer, DiagramLayout> slides) {
+      BiFunction<DrawingOptions, Integer, DiagramLayout> slideLayout) {
     this.run = run;
-    this.slides = slides;
-    this.to = to;
-    List<Arrow> waiting = new ArrayList<>();
-    for (Route route : layout(frame, to).routes()) {
+    this.slideLayout = slideLayout;
+    this.toIndex = toIndex;
+    List<Arrow> unscheduled = new ArrayList<>();
+    for (Route route : layout(frame, toIndex).routes()) {
       Arrow arrow = route.arrow();
-      boolean ends = arrow.end() > from && arrow.end() <= to;
-      if (!arrow.loopback() && (arrow.start() > from || ends)) {
-        waiting.add(arrow);
+      boolean endsInRange = arrow.end() > fromIndex && arrow.end() <= toIndex;
+      if (!arrow.loopback() && (arrow.start() > fromIndex || endsInRange)) {
+        unscheduled.add(arrow);
       }
     }
-    waiting.sort(Comparator.comparingInt(this::end));
-    int shown = from;
-    while (!waiting.isEmpty()) {
-      Arrow first = waiting.get(0);
-      List<Arrow> together = waiting.stream().filter(other -> travelsWith(other, first)).toList();
-      waiting.removeAll(together);
+    unscheduled.sort(Comparator.comparingInt(this::endIndex));
+    int backgroundIndex = fromIndex;
+    while (!unscheduled.isEmpty()) {
+      Arrow first = unscheduled.get(0);
+      List<Arrow> together =
+          unscheduled.stream().filter(other -> travelsWith(other, first)).toList();
+      unscheduled.removeAll(together);
       for (Arrow arrow : together) {
-        shown = Math.max(shown, Math.min(run.firstOfStep(arrow.start()), arrow.start() - 1));
+        backgroundIndex =
+            Math.max(backgroundIndex, Math.min(run.firstOfStep(arrow.start()), arrow.start() - 1));
       }
-      beats.add(new Beat(shown, together));
+      beats.add(new Beat(backgroundIndex, together));
     }
     if (beats.isEmpty()) {
-      kept.stream()
+      // No message moves, so reveal the events step by step instead.
+      drawnEvents.stream()
           .map(run::lastOfStep)
-          .filter(i -> i > from && i < to)
+          .filter(i -> i > fromIndex && i < toIndex)
           .distinct()
           .forEach(i -> beats.add(new Beat(i, List.of())));
     }
   }
 
-  private int end(Arrow arrow) {
-    return arrow.end() < 0 ? to : Math.min(arrow.end(), to);
+  /**
+   * The index at which a message arrives or is lost, or the target slide's index if it is still in
+   * flight there.
+   */
+  private int endIndex(Arrow arrow) {
+    return arrow.end() < 0 ? toIndex : Math.min(arrow.end(), toIndex);
   }
 
   /** True if a message is in flight together with the first, and doesn't arrive much later. */
   private boolean travelsWith(Arrow other, Arrow first) {
-    long arrival = run.time(end(first));
+    long arrival = run.time(endIndex(first));
     long tolerance = Math.max(Milestone.SIMULTANEOUS_MICROS, arrival - run.time(first.start()));
-    boolean left = other.start() < end(first) || other.start() <= run.lastOfStep(first.start());
-    return left && run.time(end(other)) - arrival <= tolerance;
+    boolean isAlreadySent =
+        other.start() < endIndex(first) || other.start() <= run.lastOfStep(first.start());
+    return isAlreadySent && run.time(endIndex(other)) - arrival <= tolerance;
   }
 
   private DiagramLayout layout(DrawingOptions frame, int index) {
-    return layouts.get(List.of(frame, index), () -> slides.apply(frame, index));
+    return layouts.get(List.of(frame, index), () -> slideLayout.apply(frame, index));
   }
 
   @Override
   public double seconds() {
     return Math.min(
-        LONGEST,
-        beats.stream().mapToDouble(beat -> beat.arrows.isEmpty() ? QUIET_BEAT : BEAT).sum());
+        MAX_SECONDS,
+        beats.stream()
+            .mapToDouble(beat -> beat.arrows.isEmpty() ? EMPTY_BEAT_SECONDS : BEAT_SECONDS)
+            .sum());
   }
 
   @Override
   public Drawing draw(DrawingOptions frame, double second) {
-    double place = second / seconds() * beats.size();
-    int now = Math.min((int) place, beats.size() - 1);
+    double elapsedBeats = second / seconds() * beats.size();
+    int currentBeat = Math.min((int) elapsedBeats, beats.size() - 1);
     Sketch sketch = new Sketch(frame, CanvasPainter.measure());
-    sketch.marks().addAll(layout(frame, beats.get(now).index).drawing().marks());
+    sketch.marks().addAll(layout(frame, beats.get(currentBeat).index).drawing().marks());
     Palette palette = new Palette(run, frame.theme());
     List<Route> moving = new ArrayList<>();
-    for (Route route : layout(frame, to).routes()) {
+    for (Route route : layout(frame, toIndex).routes()) {
       Arrow arrow = route.arrow();
-      if (beats.get(now).arrows.contains(arrow)) {
+      if (beats.get(currentBeat).arrows.contains(arrow)) {
         moving.add(route);
-      } else if (end(arrow) > beats.get(now).index && hasMoved(arrow, now)) {
+      } else if (endIndex(arrow) > beats.get(currentBeat).index && hasMoved(arrow, currentBeat)) {
         // The underlying diagram doesn't include its arrival yet.
         sketch.add(new Mark.Path(route.points(), sketch.px(2), 0, palette.arrow(arrow)));
       }
     }
-    double share = Math.min(1, (place - now) / MOVING);
+    double progress = Math.min(1, (elapsedBeats - currentBeat) / MOVING_FRACTION);
     for (Route route : moving) {
-      int ink = palette.arrow(route.arrow());
-      sketch.add(new Mark.Path(route.until(share), sketch.px(3), 0, ink));
-      boolean lost = share == 1 && route.arrow().isLost() && route.arrow().end() <= to;
+      int colour = palette.arrow(route.arrow());
+      sketch.add(new Mark.Path(route.until(progress), sketch.px(3), 0, colour));
+      boolean lost = progress == 1 && route.arrow().isLost() && route.arrow().end() <= toIndex;
       sketch.add(
           lost
-              ? new Mark.Cross(route.along(1), sketch.px(6), sketch.px(3), ink)
-              : new Mark.Disc(route.along(share), sketch.px(6), ink));
+              ? new Mark.Cross(route.along(1), sketch.px(6), sketch.px(3), colour)
+              : new Mark.Disc(route.along(progress), sketch.px(6), colour));
     }
-    List<Box> taken = new ArrayList<>();
-    moving.forEach(route -> label(sketch, route, share, palette.arrow(route.arrow()), taken));
+    List<Box> placedLabels = new ArrayList<>();
+    moving.forEach(
+        route -> drawLabel(sketch, route, progress, palette.arrow(route.arrow()), placedLabels));
     return sketch.finish();
   }
 
-  private boolean hasMoved(Arrow arrow, int now) {
-    return beats.subList(0, now).stream().anyMatch(beat -> beat.arrows.contains(arrow));
+  private boolean hasMoved(Arrow arrow, int currentBeat) {
+    return beats.subList(0, currentBeat).stream().anyMatch(beat -> beat.arrows.contains(arrow));
   }
 
   /** Writes a label beside the head of its message, below any that are there already. */
-  private void label(Sketch sketch, Route route, double share, int ink, List<Box> taken) {
+  private void drawLabel(
+      Sketch sketch, Route route, double progress, int colour, List<Box> placedLabels) {
     Mark.Font font = sketch.font(15, true);
     String text = Protocol.of(run).label(route.arrow()).text();
     double width = sketch.width(text, font) + sketch.px(14);
     double height = sketch.px(24);
-    Point head = route.along(share);
+    Point head = route.along(progress);
     double left = head.x() + sketch.px(12);
     if (left + width > sketch.frame().width()) {
       left = head.x() - sketch.px(12) - width;
     }
     Box box = new Box(left, head.y() - height / 2, width, height);
-    while (taken.stream().anyMatch(box::overlaps)) {
+    while (placedLabels.stream().anyMatch(box::overlaps)) {
       box = new Box(left, box.y() + sketch.px(2), width, height);
     }
-    taken.add(box);
-    sketch.box(box.grown(sketch.px(1.5)), 5, ink);
+    placedLabels.add(box);
+    sketch.box(box.grown(sketch.px(1.5)), 5, colour);
     sketch.box(box, 4, sketch.theme().ground());
     sketch.centred(
         new Point(left + width / 2, box.y() + height / 2), text, font, sketch.theme().text());

@@ -1,5 +1,8 @@
 package paxoslab.visualizer.view;
 
+import static paxoslab.visualizer.view.widgets.MoveDirection.BACKWARDS;
+import static paxoslab.visualizer.view.widgets.MoveDirection.FORWARDS;
+
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -32,100 +35,121 @@ import paxoslab.visualizer.steps.StepCursor;
 import paxoslab.visualizer.steps.Steps;
 import paxoslab.visualizer.view.run.RunScreen;
 import paxoslab.visualizer.view.widgets.BackgroundRunner;
+import paxoslab.visualizer.view.widgets.MoveDirection;
 import paxoslab.visualizer.view.widgets.Styles;
 
-/** Lists the steps of a run or, below a search field with saved filters, its events. */
+/**
+ * The list below the diagram. It normally shows the steps of the run, where a step is the group of
+ * events that one key press reveals. While the search bar is open, it shows single events instead:
+ * those that match the query, or all of them if the query is empty.
+ *
+ * <p>The selection and the playhead (the current event) follow each other: selecting a row moves
+ * the playhead, and moving the playhead selects its row.
+ */
 final class EventList extends BorderPane {
-  private static final double EDGE = 8;
+  private static final double VERTICAL_PADDING = 8;
 
-  /** A higher screen has larger letters, and room for another row. */
-  private static final double HIGH = 800;
+  /** From this screen height on, the list has taller rows and one more of them. */
+  private static final double TALL_SCREEN_HEIGHT = 800;
 
-  /** The further rows that a search gets, including the input line. */
-  private static final int SEARCH_ROWS = 4;
+  /** The number of rows by which the pane grows during a search, including the search bar. */
+  private static final int EXTRA_SEARCH_ROWS = 4;
 
   /** From this many events on, a search runs in the background so that typing stays responsive. */
-  private static final int LONG = 50_000;
+  private static final int MIN_EVENTS_FOR_BACKGROUND = 50_000;
 
-  private static final List<String> USUAL =
+  private static final List<String> BUILT_IN_FILTERS =
       List.of("finding", "dropped", "kind:reject", "kind:timeout", "kind:choose");
 
-  private final TextField field = new TextField();
+  private final TextField searchField = new TextField();
+
+  /** Shows the number of matches, or why the query is invalid. */
   final Label outcome = new Label();
-  private final MenuButton filters = new MenuButton("Filters");
-  private final HBox bar = new HBox(Styles.growing(field), outcome, filters);
+
+  private final MenuButton filterMenu = new MenuButton("Filters");
+  private final HBox searchBar = new HBox(Styles.growing(searchField), outcome, filterMenu);
   private final ListView<Entry> list = new ListView<>();
-  private final IntConsumer goTo;
+  private final IntConsumer goToEvent;
   private RunScreen run = RunScreen.NONE;
 
-  /** The steps in the list; null while it has events. */
-  private @Nullable Steps listed;
+  /** The steps in the list; null while it lists events. */
+  private @Nullable Steps listedSteps;
 
-  /** The indexes of the events in the list; null for all. */
-  private @Nullable List<Integer> matches;
+  /**
+   * The indexes of the events that a search lists, in ascending order; null if it lists all events.
+   */
+  private @Nullable List<Integer> listedEvents;
 
-  private boolean following;
+  /**
+   * True while this class selects a row itself, so that the selection doesn't move the playhead.
+   */
+  private boolean isFollowingPlayhead;
 
-  /** The row of the playhead. */
-  private int current;
+  private int playheadRow;
 
-  /** The result of the current query; null while it is running, or if it is empty. */
-  private @Nullable EventQuery found;
+  /** The result of the current query; null if the query is empty, invalid or still running. */
+  private @Nullable EventQuery searchResult;
 
-  /** Searches long runs. */
-  private final BackgroundRunner background =
+  private final BackgroundRunner searchRunner =
       new BackgroundRunner("search", outcome::setText, outcome::setText);
 
-  /** The pending jump from Enter during a search: 1 for the next match, -1 for the previous. */
-  private int pendingJump;
+  /**
+   * The direction of a jump to a match, if the user pressed Enter before the result was known; else
+   * null.
+   */
+  private @Nullable MoveDirection pendingJump;
 
   /**
    * Creates an empty list.
    *
-   * @param closed runs when a search ends
+   * @param goToEvent moves the playhead to an event index
+   * @param settings stores the user's saved filters
    */
-  EventList(IntConsumer goTo, Runnable closed, Settings settings) {
-    this.goTo = goTo;
-    bar.getStyleClass().addAll("bar", "search-bar");
-    field.setId("search");
-    field.setPromptText("peer:p2 kind:promise n>=20 dropped, or words");
-    field.setAccessibleText("Search events");
+  EventList(IntConsumer goToEvent, Runnable onSearchClosed, Settings settings) {
+    this.goToEvent = goToEvent;
+    searchBar.getStyleClass().addAll("bar", "search-bar");
+    searchField.setId("search");
+    searchField.setPromptText("peer:p2 kind:promise n>=20 dropped, or words");
+    searchField.setAccessibleText("Search events");
     outcome.setMinWidth(USE_PREF_SIZE);
-    filters.setAccessibleText("Saved filters");
-    filters.setMinWidth(USE_PREF_SIZE);
-    filters.setOnShowing(e -> fillFilters(settings));
-    field.textProperty().addListener((o, was, is) -> query());
-    field.addEventFilter(KeyEvent.KEY_PRESSED, key -> onKey(key, closed));
+    filterMenu.setAccessibleText("Saved filters");
+    filterMenu.setMinWidth(USE_PREF_SIZE);
+    filterMenu.setOnShowing(e -> fillFilterMenu(settings));
+    searchField.textProperty().addListener((property, oldValue, newValue) -> runQuery());
+    searchField.addEventFilter(KeyEvent.KEY_PRESSED, key -> onSearchKey(key, onSearchClosed));
 
     fitTo(0);
     list.setCellFactory(view -> new EventCell());
-    list.getSelectionModel().selectedItemProperty().addListener((o, was, is) -> selected(is));
-    list.heightProperty().addListener((o, was, is) -> Platform.runLater(this::scrollToCurrent));
+    list.getSelectionModel()
+        .selectedItemProperty()
+        .addListener((property, oldValue, newValue) -> onRowSelected(newValue));
+    list.heightProperty()
+        .addListener((property, oldValue, newValue) -> Platform.runLater(this::scrollToPlayhead));
     setCenter(list);
     getStyleClass().add("events");
   }
 
   /** Chooses the number and the height of the rows for a screen's height. */
   void fitTo(double screenHeight) {
-    int rows = (screenHeight < HIGH ? 4 : 5) + (searches() ? SEARCH_ROWS : 0);
+    int rows = (screenHeight < TALL_SCREEN_HEIGHT ? 4 : 5) + (searches() ? EXTRA_SEARCH_ROWS : 0);
     // Without a fixed size, scrolling measures all rows above.
-    list.setFixedCellSize(screenHeight < HIGH ? 24 : 30);
-    setPrefHeight(rows * list.getFixedCellSize() + EDGE);
+    list.setFixedCellSize(screenHeight < TALL_SCREEN_HEIGHT ? 24 : 30);
+    setPrefHeight(rows * list.getFixedCellSize() + VERTICAL_PADDING);
   }
 
   void show(RunScreen newRun) {
     run = newRun;
-    filter(null);
-    query();
+    listAllEvents();
+    runQuery();
   }
 
   // ---- the search ----
 
   void search() {
-    setTop(bar);
-    filter(found);
+    setTop(searchBar);
+    listEvents(searchResult == null ? null : searchResult.matches());
     // Defer, so that the key that opened the search isn't typed into the field.
-    Platform.runLater(field::requestFocus);
+    Platform.runLater(searchField::requestFocus);
   }
 
   /** True while the search is open. */
@@ -133,93 +157,106 @@ final class EventList extends BorderPane {
     return getTop() != null;
   }
 
-  private void fillFilters(Settings settings) {
-    List<String> all = new ArrayList<>(USUAL);
-    all.addAll(settings.filters());
-    filters.getItems().clear();
-    all.forEach(text -> filters.getItems().add(Styles.plainItem(text, () -> field.setText(text))));
+  private void fillFilterMenu(Settings settings) {
+    List<String> queries = new ArrayList<>(BUILT_IN_FILTERS);
+    queries.addAll(settings.filters());
+    filterMenu.getItems().clear();
+    queries.forEach(
+        text -> filterMenu.getItems().add(Styles.plainItem(text, () -> searchField.setText(text))));
     MenuItem save =
-        Styles.item("Save this filter", () -> settings.addFilter(field.getText().strip()));
-    save.setDisable(field.getText().isBlank());
-    MenuItem clear = Styles.item("Show all events", field::clear);
-    filters.getItems().addAll(new SeparatorMenuItem(), clear, save);
+        Styles.item("Save this filter", () -> settings.addFilter(searchField.getText().strip()));
+    save.setDisable(searchField.getText().isBlank());
+    MenuItem clear = Styles.item("Show all events", searchField::clear);
+    filterMenu.getItems().addAll(new SeparatorMenuItem(), clear, save);
   }
 
-  private void onKey(KeyEvent key, Runnable closed) {
+  private void onSearchKey(KeyEvent key, Runnable onSearchClosed) {
     if (key.getCode() == KeyCode.ENTER) {
-      pendingJump = key.isShiftDown() ? -1 : 1;
+      pendingJump = key.isShiftDown() ? BACKWARDS : FORWARDS;
       performPendingJump();
       key.consume();
     } else if (key.getCode() == KeyCode.ESCAPE) {
-      field.clear();
+      searchField.clear();
       setTop(null);
-      closed.run();
+      onSearchClosed.run();
       key.consume();
     }
   }
 
-  /** Performs the pending jump once the result is known. */
+  /**
+   * Jumps to the next or previous match, if the user has asked for that and the result is known.
+   */
   private void performPendingJump() {
-    if (found != null && pendingJump != 0) {
-      int to = pendingJump > 0 ? found.next(run.index()) : found.previous(run.index());
-      pendingJump = 0;
-      if (to >= 0) {
-        goTo.accept(to);
+    if (searchResult != null && pendingJump != null) {
+      int matchIndex =
+          pendingJump.isForwards()
+              ? searchResult.next(run.index())
+              : searchResult.previous(run.index());
+      pendingJump = null;
+      if (matchIndex >= 0) {
+        goToEvent.accept(matchIndex);
       }
     }
   }
 
   /** Runs the query, in the background for a long run. */
-  private void query() {
-    background.forget();
-    found = null;
-    pendingJump = 0;
-    if (field.getText().isBlank()) {
+  private void runQuery() {
+    searchRunner.forget();
+    searchResult = null;
+    pendingJump = null;
+    if (searchField.getText().isBlank()) {
       outcome.setText("");
-      filter(null);
+      listAllEvents();
       return;
     }
     Timeline timeline = run.timeline();
-    String text = field.getText();
-    if (timeline.size() < LONG) {
-      search(text, timeline).run();
+    String text = searchField.getText();
+    if (timeline.size() < MIN_EVENTS_FOR_BACKGROUND) {
+      evaluate(text, timeline).run();
     } else {
-      background.submit("…", () -> search(text, timeline), Runnable::run);
+      searchRunner.submit("…", () -> evaluate(text, timeline), Runnable::run);
     }
   }
 
-  /** Searches, and returns the action that shows the result. */
-  private Runnable search(String text, Timeline timeline) {
+  /**
+   * Evaluates a query on any thread, and returns an action that shows the result or error on the UI
+   * thread.
+   */
+  private Runnable evaluate(String text, Timeline timeline) {
     try {
       EventQuery query = EventQuery.parse(text, timeline);
-      return () -> found(query);
+      return () -> showResult(query);
     } catch (IllegalArgumentException e) {
       return () -> outcome.setText(e.getMessage());
     }
   }
 
-  private void found(EventQuery query) {
-    found = query;
+  private void showResult(EventQuery query) {
+    searchResult = query;
     int events = query.matches().size();
     outcome.setText(String.format(Locale.ROOT, "%,d event%s", events, events == 1 ? "" : "s"));
-    filter(query);
+    listEvents(query.matches());
     performPendingJump();
   }
 
   // ---- the list ----
 
-  private void selected(@Nullable Entry entry) {
-    if (!following && entry != null) {
-      entry.open.run();
+  private void onRowSelected(@Nullable Entry entry) {
+    if (!isFollowingPlayhead && entry != null) {
+      entry.onSelect.run();
     }
   }
 
-  private void filter(@Nullable EventQuery query) {
-    List<Integer> indexes = query == null ? null : query.matches();
+  private void listAllEvents() {
+    listEvents(/* indexes= */ null);
+  }
+
+  /** Lists the events with the given indexes, or all events if that is null. */
+  private void listEvents(@Nullable List<Integer> indexes) {
     Timeline timeline = run.timeline();
-    matches = indexes;
-    listed = null;
-    fill(
+    listedEvents = indexes;
+    listedSteps = null;
+    setRows(
         "Events",
         indexes == null ? timeline.size() : indexes.size(),
         row -> {
@@ -227,22 +264,25 @@ final class EventList extends BorderPane {
           return new Entry(
               timeline.event(index).id(),
               () -> new Captions(timeline).at(index),
-              () -> goTo.accept(index));
+              () -> goToEvent.accept(index));
         });
     followEvent();
   }
 
-  /** Makes rows only when the list asks for them, because a run may have 200,000. */
-  private void fill(String name, int size, IntFunction<Entry> rows) {
-    Map<Integer, Entry> made = new HashMap<>();
+  /**
+   * Replaces the rows. Each is created only when the list asks for it, because a run may have
+   * 200,000 events.
+   */
+  private void setRows(String accessibleName, int size, IntFunction<Entry> rowFactory) {
+    Map<Integer, Entry> createdRows = new HashMap<>();
     list.getSelectionModel().clearSelection();
-    list.setAccessibleText(name);
+    list.setAccessibleText(accessibleName);
     list.setItems(
         FXCollections.observableList(
             new AbstractList<>() {
               @Override
               public Entry get(int row) {
-                return made.computeIfAbsent(row, rows::apply);
+                return createdRows.computeIfAbsent(row, rowFactory::apply);
               }
 
               @Override
@@ -252,16 +292,19 @@ final class EventList extends BorderPane {
             }));
   }
 
-  /** Selects the current step, or during a search the current event. */
+  /**
+   * Lists the cursor's steps and selects the current one. During a search, selects the current
+   * event instead.
+   */
   void follow(StepCursor cursor, IntConsumer goToStep) {
     if (searches()) {
       followEvent();
       return;
     }
     Steps steps = cursor.steps();
-    if (steps != listed) {
-      listed = steps;
-      fill(
+    if (steps != listedSteps) {
+      listedSteps = steps;
+      setRows(
           "Steps",
           steps.size(),
           row ->
@@ -276,34 +319,42 @@ final class EventList extends BorderPane {
 
   /** Selects the current event or, if it isn't listed, the last one before it. */
   private void followEvent() {
-    int place = matches == null ? run.index() : Collections.binarySearch(matches, run.index());
-    select(place >= 0 ? place : Math.max(0, -place - 2));
+    int row =
+        listedEvents == null ? run.index() : Collections.binarySearch(listedEvents, run.index());
+    if (row < 0) {
+      int insertionPoint = -row - 1;
+      row = Math.max(0, insertionPoint - 1);
+    }
+    select(row);
   }
 
   private void select(int row) {
-    following = true;
+    isFollowingPlayhead = true;
     list.getSelectionModel().select(row);
-    following = false;
-    current = row;
-    Platform.runLater(this::scrollToCurrent);
+    isFollowingPlayhead = false;
+    playheadRow = row;
+    Platform.runLater(this::scrollToPlayhead);
   }
 
   /** Scrolls only if the row is out of sight, so that a clicked row stays under the mouse. */
-  private void scrollToCurrent() {
+  private void scrollToPlayhead() {
     if (list.lookup(".virtual-flow") instanceof VirtualFlow<?> flow) {
-      double visible = list.getHeight() / list.getFixedCellSize();
-      double hidden = list.getItems().size() - visible;
-      if (hidden > 0) {
-        double top =
-            Math.max(
-                current + 1 - visible, Math.min(current, Math.rint(flow.getPosition() * hidden)));
-        flow.setPosition(Math.min(1, top / hidden));
+      double visibleRows = list.getHeight() / list.getFixedCellSize();
+      double hiddenRows = list.getItems().size() - visibleRows;
+      if (hiddenRows > 0) {
+        double oldTopRow = Math.rint(flow.getPosition() * hiddenRows);
+        double newTopRow =
+            Math.max(playheadRow + 1 - visibleRows, Math.min(playheadRow, oldTopRow));
+        flow.setPosition(Math.min(1, newTopRow / hiddenRows));
       }
     }
   }
 
-  /** A step or an event; its string is what gets copied. */
-  private record Entry(int id, Supplier<String> caption, Runnable open) {
+  /**
+   * A row, identified by its step number or event id. Copying the row puts its {@code toString()}
+   * on the clipboard.
+   */
+  private record Entry(int id, Supplier<String> caption, Runnable onSelect) {
     @Override
     public String toString() {
       return id + "  " + caption.get();

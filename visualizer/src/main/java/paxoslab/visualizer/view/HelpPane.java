@@ -13,16 +13,16 @@ import paxoslab.visualizer.view.widgets.Styles;
 final class HelpPane extends StackPane {
   private static final double MAX_FONT_SIZE = 15;
 
-  /** The number of lines in a column, including headings, and the line height in em. */
-  private static final double LINES = 22;
+  /** The number of lines in a column, including headings. */
+  private static final double LINES_PER_COLUMN = 22;
 
-  private static final double LINE = 1.75;
+  private static final double LINE_HEIGHT_EM = 1.75;
 
   /** The width of both columns, in em. */
-  private static final double WIDTH = 74;
+  private static final double WIDTH_EM = 74;
 
   /** The shortcuts in named groups. At least three spaces separate a key from its description. */
-  private static final String KEYS =
+  private static final String DIAGRAM_KEYS =
       """
       Move
       Space             play or pause
@@ -105,7 +105,7 @@ final class HelpPane extends StackPane {
       ?  F1  Esc        open this list; close it
       """;
 
-  private String keys = KEYS;
+  private String keys = DIAGRAM_KEYS;
 
   private final HBox columns = Styles.styled(new HBox(), "over", "keys");
 
@@ -114,22 +114,25 @@ final class HelpPane extends StackPane {
     // Even while hidden, its size would push the player bar out of a small window.
     setMinSize(0, 0);
     setOnMouseClicked(e -> setVisible(false));
-    // Hidden labels would be styled with every new window and theme.
-    visibleProperty().addListener((o, was, is) -> fill());
+    // Build the labels on demand, because JavaFX would restyle even hidden ones for each theme.
+    visibleProperty().addListener((property, oldValue, newValue) -> buildColumns());
     // All keys must be visible, even in a small window.
-    layoutBoundsProperty().addListener((o, was, is) -> fit());
+    layoutBoundsProperty().addListener((property, oldValue, newValue) -> fitFontSize());
   }
 
-  /** Chooses the list that it shows next: the cluster view's, or the diagram's. */
+  /**
+   * Chooses which shortcuts to list the next time the pane opens: the cluster view's or the
+   * diagram's.
+   */
   void forCluster(boolean cluster) {
-    String wanted = cluster ? CLUSTER_KEYS : KEYS;
+    String wanted = cluster ? CLUSTER_KEYS : DIAGRAM_KEYS;
     if (!wanted.equals(keys)) {
       keys = wanted;
       getChildren().clear();
     }
   }
 
-  private void fill() {
+  private void buildColumns() {
     if (!getChildren().isEmpty()) {
       return;
     }
@@ -141,7 +144,7 @@ final class HelpPane extends StackPane {
     }
     columns.getChildren().setAll(left, right);
     columns.setMaxSize(USE_PREF_SIZE, USE_PREF_SIZE);
-    fit();
+    fitFontSize();
     getChildren().add(columns);
   }
 
@@ -157,9 +160,10 @@ final class HelpPane extends StackPane {
     return group;
   }
 
-  private void fit() {
-    double fits = Math.min((getHeight() - 60) / LINES / LINE, getWidth() / WIDTH);
-    double size = Math.max(9, Math.min(MAX_FONT_SIZE, fits));
+  private void fitFontSize() {
+    double largestThatFits =
+        Math.min((getHeight() - 60) / LINES_PER_COLUMN / LINE_HEIGHT_EM, getWidth() / WIDTH_EM);
+    double size = Math.max(9, Math.min(MAX_FONT_SIZE, largestThatFits));
     columns.setStyle(String.format(Locale.ROOT, "-fx-font-size: %.1fpx;", size));
   }
 }

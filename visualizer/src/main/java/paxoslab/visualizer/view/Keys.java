@@ -1,5 +1,8 @@
 package paxoslab.visualizer.view;
 
+import static paxoslab.visualizer.view.widgets.MoveDirection.BACKWARDS;
+import static paxoslab.visualizer.view.widgets.MoveDirection.FORWARDS;
+
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Control;
 import javafx.scene.input.KeyCode;
@@ -7,23 +10,27 @@ import javafx.scene.input.KeyEvent;
 import org.jspecify.annotations.Nullable;
 import paxoslab.visualizer.view.widgets.CopySupport;
 import paxoslab.visualizer.view.widgets.KeyEvents;
+import paxoslab.visualizer.view.widgets.MoveDirection;
 
-/** The visualizer's keyboard shortcuts. */
+/**
+ * Maps the visualizer's keyboard shortcuts to actions. Each lookup method returns null for a key
+ * that has no action.
+ */
 final class Keys {
 
   private Keys() {}
 
   /** Runs a key's action; false if it has none. */
   static boolean press(KeyEvent key, LabPane window) {
-    Runnable plain = window.watches() ? typed(key, window) : anywhere(key, window);
-    Runnable action = KeyEvents.hasControl(key) ? withControl(key, window) : plain;
+    Runnable plainAction = window.watches() ? actionInRun(key, window) : globalAction(key, window);
+    Runnable action = KeyEvents.hasControl(key) ? controlAction(key, window) : plainAction;
     if (action != null) {
       action.run();
     }
     return action != null;
   }
 
-  private static @Nullable Runnable withControl(KeyEvent key, LabPane window) {
+  private static @Nullable Runnable controlAction(KeyEvent key, LabPane window) {
     return switch (key.getCode()) {
       case O -> window.controls::chooseFile;
       case E -> window.controls.files()::export;
@@ -33,9 +40,9 @@ final class Keys {
     };
   }
 
-  /** The keys that need no run. */
-  private static @Nullable Runnable anywhere(KeyEvent key, LabPane window) {
-    if (types(key, "?", KeyCode.SLASH, true)) {
+  /** Looks up the keys that also work while no run is shown. */
+  private static @Nullable Runnable globalAction(KeyEvent key, LabPane window) {
+    if (types(key, "?", KeyCode.SLASH, /* shift= */ true)) {
       return window.screens::toggleHelp;
     }
     return switch (key.getCode()) {
@@ -52,21 +59,25 @@ final class Keys {
     };
   }
 
-  private static @Nullable Runnable typed(KeyEvent key, LabPane window) {
-    if (types(key, "/", KeyCode.SLASH, false)) {
+  /**
+   * Looks up a key while a run is shown: first by the character that it types, and then by its key
+   * code.
+   */
+  private static @Nullable Runnable actionInRun(KeyEvent key, LabPane window) {
+    if (types(key, "/", KeyCode.SLASH, /* shift= */ false)) {
       return window.screens::search;
-    } else if (types(key, "[", KeyCode.OPEN_BRACKET, false)) {
+    } else if (types(key, "[", KeyCode.OPEN_BRACKET, /* shift= */ false)) {
       return () -> window.bar.changeSpeed(-1);
-    } else if (types(key, "]", KeyCode.CLOSE_BRACKET, false)) {
+    } else if (types(key, "]", KeyCode.CLOSE_BRACKET, /* shift= */ false)) {
       return () -> window.bar.changeSpeed(1);
     }
     int digit = KeyEvents.digit(key);
-    return digit > 0 ? () -> window.screens.slide.choose(digit) : inRun(key, window);
+    return digit > 0 ? () -> window.screens.slide.choose(digit) : keyCodeActionInRun(key, window);
   }
 
-  private static @Nullable Runnable inRun(KeyEvent key, LabPane window) {
+  private static @Nullable Runnable keyCodeActionInRun(KeyEvent key, LabPane window) {
     boolean shift = key.isShiftDown();
-    int direction = key.getCode() == KeyCode.RIGHT ? 1 : -1;
+    MoveDirection direction = key.getCode() == KeyCode.RIGHT ? FORWARDS : BACKWARDS;
     Controls controls = window.controls;
     Screens screens = window.screens;
     PlaybackController player = window.player;
@@ -74,27 +85,27 @@ final class Keys {
     return switch (key.getCode()) {
       case RIGHT, LEFT -> {
         if (key.isAltDown()) {
-          yield () -> player.move(run -> run.stepOnLane(direction));
+          yield () -> player.move(playhead -> playhead.stepOnLane(direction.sign()));
         }
         yield shift
-            ? () -> player.goTo(player.index() + direction)
+            ? () -> player.goTo(player.index() + direction.sign())
             : () -> controls.step(direction);
       }
       case DOWN, UP ->
           key.getTarget() instanceof Control || player.cursor().steps().instances().isEmpty()
               ? null
-              : () -> player.stepByInstance(key.getCode() == KeyCode.DOWN);
-      case HOME -> () -> player.toEnd(false);
-      case END -> () -> player.toEnd(true);
-      case PAGE_DOWN -> () -> controls.walk(true);
-      case PAGE_UP -> () -> controls.walk(false);
+              : () -> player.stepByInstance(key.getCode() == KeyCode.DOWN ? FORWARDS : BACKWARDS);
+      case HOME -> player::goToStart;
+      case END -> player::goToEnd;
+      case PAGE_DOWN -> () -> controls.walk(FORWARDS);
+      case PAGE_UP -> () -> controls.walk(BACKWARDS);
       case PLUS, ADD, EQUALS -> () -> screens.zoom(1);
       case MINUS, SUBTRACT -> () -> screens.zoom(-1);
       case DIGIT0, NUMPAD0 -> () -> screens.zoom(0);
       // Space plays wherever the focus is; a button that has it is pressed with Enter.
       case SPACE -> window.playback()::playOrPause;
-      case V -> () -> player.move(run -> run.toFinding(!shift));
-      case N -> () -> window.lecture.nextNote(!shift);
+      case V -> () -> player.move(playhead -> playhead.toFinding(!shift));
+      case N -> () -> window.lecture.nextNote(shift ? BACKWARDS : FORWARDS);
       case F -> screens.spotlight::toggleCauses;
 
       case D -> controls::toggleCode;
@@ -106,7 +117,7 @@ final class Keys {
       case M -> window.notes::write;
       case P, PERIOD -> screens::togglePresent;
       case Q -> screens::toggleQuiz;
-      default -> anywhere(key, window);
+      default -> globalAction(key, window);
     };
   }
 

@@ -1,5 +1,8 @@
 package paxoslab.visualizer.view;
 
+import static paxoslab.visualizer.view.widgets.MoveDirection.BACKWARDS;
+import static paxoslab.visualizer.view.widgets.MoveDirection.FORWARDS;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -13,11 +16,16 @@ import paxoslab.visualizer.playback.file.Note;
 import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.steps.Step;
 import paxoslab.visualizer.view.start.Chapters;
+import paxoslab.visualizer.view.widgets.MoveDirection;
 import paxoslab.visualizer.view.widgets.Notice;
 
 /**
- * Manages the notes of the open run, which has none without a file. Notes with a text or a question
- * are the lecture's stops, and a question waits for an answer.
+ * Loads, saves and navigates the lecturer's notes on the open run. Notes are stored beside the
+ * trace file, so an unsaved run has none.
+ *
+ * <p>A note with a text or a question is a <i>stop</i>, where a presentation pauses; a note with
+ * neither is a bookmark. A run with stops is a lecture. This class also moves between adjacent
+ * lectures of the gallery, the course's collection of recorded runs.
  */
 final class Lecture {
   private static final int MAX_ERROR_LINES = 3;
@@ -26,21 +34,21 @@ final class Lecture {
   private final PlaybackController player;
   private final Notice notice;
   private final Path gallery;
-  private final Consumer<Path> opener;
+  private final Consumer<Path> openTrace;
   private @Nullable Path file;
   private @Nullable Notes notes;
-  private String whyNone = NO_FILE;
-  private @Nullable Turn turn;
+  private String missingNotesReason = NO_FILE;
+  private @Nullable LectureSwitch pendingSwitch;
   LectureStops stops = LectureStops.NONE;
 
-  /** A move to an adjacent run, which is being opened. */
-  private record Turn(Path to, boolean forwards) {}
+  /** A move to an adjacent lecture, which is remembered until that lecture's file has been read. */
+  private record LectureSwitch(Path target, MoveDirection direction) {}
 
-  Lecture(PlaybackController player, Notice notice, Path gallery, Consumer<Path> opener) {
+  Lecture(PlaybackController player, Notice notice, Path gallery, Consumer<Path> openTrace) {
     this.player = player;
     this.notice = notice;
     this.gallery = gallery;
-    this.opener = opener;
+    this.openTrace = openTrace;
   }
 
   // ---- notes ----
@@ -60,31 +68,34 @@ final class Lecture {
           .ifPresent(notice::say);
     } catch (IOException e) {
       // Showing all errors of a long file would cover the run.
-      whyNone =
+      missingNotesReason =
           String.valueOf(e.getMessage())
               .lines()
               .limit(MAX_ERROR_LINES)
               .collect(Collectors.joining("\n"));
-      notice.say(whyNone);
+      notice.say(missingNotesReason);
     }
   }
 
   void close() {
     file = null;
     notes = null;
-    whyNone = NO_FILE;
+    missingNotesReason = NO_FILE;
     stops = LectureStops.NONE;
   }
 
   /** The notes to edit. If none can be saved, reports why and returns null. */
   @Nullable Notes forWriting() {
     if (notes == null) {
-      notice.say(whyNone);
+      notice.say(missingNotesReason);
     }
     return notes;
   }
 
-  /** Saves or removes a note, and reports any failure. */
+  /**
+   * Saves the note on the event with the given id, or removes it if {@code note} is null. Reports
+   * any failure.
+   */
   void put(int event, @Nullable Note note) {
     if (notes == null) {
       return;
@@ -102,15 +113,17 @@ final class Lecture {
     }
   }
 
-  /** The note on the present event, or null. */
+  /** The note on the current event, or null. */
   @Nullable Note note() {
     return stops.noted().get(player.index());
   }
 
   /** Goes to the next event with a note, or to the one before. */
-  void nextNote(boolean forwards) {
+  void nextNote(MoveDirection direction) {
     Integer next =
-        forwards ? stops.noted().higherKey(player.index()) : stops.noted().lowerKey(player.index());
+        direction.isForwards()
+            ? stops.noted().higherKey(player.index())
+            : stops.noted().lowerKey(player.index());
     if (next != null) {
       player.goTo(next);
     }
@@ -123,28 +136,32 @@ final class Lecture {
   }
 
   /** Opens the next or the previous run of the course, if this run is part of one. */
-  void turn(boolean forwards) {
-    Optional<Path> run = forwards ? next() : previous();
+  void turn(MoveDirection direction) {
+    Optional<Path> run = direction.isForwards() ? next() : previous();
     run.ifPresent(
         path -> {
-          turn = new Turn(path, forwards);
-          opener.accept(path);
+          pendingSwitch = new LectureSwitch(path, direction);
+          openTrace.accept(path);
         });
   }
 
   /**
-   * Goes to the first step of a lecture or a presented run that was just opened, or to the last if
-   * the lecturer came back to it.
+   * Positions the playhead in a run that was just opened. If the lecturer paged backwards into the
+   * run, it starts at its last step. Otherwise a lecture or a presented run starts at its first
+   * step.
    *
    * @return true if the lecturer came from an adjacent run
    */
-  boolean begin(boolean presents) {
-    Turn by = turn != null && turn.to.equals(file) ? turn : null;
-    turn = null;
-    if (by != null || presents || !isEmpty()) {
-      player.toEnd(by != null && !by.forwards);
+  boolean begin(boolean isPresenting) {
+    MoveDirection arrival =
+        pendingSwitch != null && pendingSwitch.target.equals(file) ? pendingSwitch.direction : null;
+    pendingSwitch = null;
+    if (arrival == BACKWARDS) {
+      player.goToEnd();
+    } else if (arrival == FORWARDS || isPresenting || !isEmpty()) {
+      player.goToStart();
     }
-    return by != null;
+    return arrival != null;
   }
 
   Optional<Path> previous() {
@@ -156,16 +173,16 @@ final class Lecture {
     return file == null ? Optional.empty() : Chapters.after(file, gallery);
   }
 
-  /** True where no stop and no answer follows. */
+  /** True if the run is a lecture and its last step is shown. */
   boolean ends() {
     return !isEmpty() && player.isAtEnd();
   }
 
-  /** Reveals the answer, if the open question has such a choice. */
+  /** Reveals the answer, if a question is open and has a choice with this number. */
   void choose(int number) {
     Step step = player.cursor().current();
     if (step.asks() && number <= step.text().boxes().size()) {
-      player.step(true);
+      player.step(FORWARDS);
     }
   }
 }

@@ -23,7 +23,11 @@ import paxoslab.visualizer.view.cluster.ClusterView;
 import paxoslab.visualizer.view.cluster.ClusterWindow;
 import paxoslab.visualizer.view.start.StartView;
 
-/** Starts, saves and resumes the window's live clusters. */
+/**
+ * Starts, saves and resumes the window's live runs. In a live run, the user gives commands
+ * (requests, crashes and partitions) to a simulated cluster. The simulation is deterministic, so a
+ * saved run is resumed by executing its commands again.
+ */
 final class LiveRuns implements ClusterWindow.Runs {
   private final ClusterScreen screen;
   private final Settings settings;
@@ -33,8 +37,9 @@ final class LiveRuns implements ClusterWindow.Runs {
   @Nullable ClusterView live;
 
   /** The commands of the live run when it was last saved or resumed. */
-  private Map<String, Long> saved = Map.of();
+  private Map<String, Long> savedCommands = Map.of();
 
+  /** A live session, with the part of its run that has been simulated so far. */
   record Started(LiveSession session, PreparedRun run) {}
 
   LiveRuns(ClusterScreen screen, Settings settings) {
@@ -47,27 +52,27 @@ final class LiveRuns implements ClusterWindow.Runs {
     screen.slides.forget();
     screen.work.submit(
         "Starting the servers of lab " + setup.lab() + " …",
-        () -> started(LiveSession.start(setup, root), 0),
+        () -> simulate(LiveSession.start(setup, root), 0),
         started -> showLive(started).play());
   }
 
   /** Lets the start screen return to the last live run. */
   void offerOn(StartView start) {
-    ClusterView open = live;
-    if (open != null) {
-      String title = open.player().run().timeline().trace().header().title();
-      start.offerOpenCluster(title, () -> screen.show(open));
+    ClusterView openView = live;
+    if (openView != null) {
+      String title = openView.player().run().timeline().trace().header().title();
+      start.offerOpenCluster(title, () -> screen.show(openView));
     }
   }
 
-  private Started started(LiveSession session, long until) {
-    return new Started(session, PreparedRun.of(session.run(until), root));
+  private Started simulate(LiveSession session, long untilMicros) {
+    return new Started(session, PreparedRun.of(session.run(untilMicros), root));
   }
 
   ClusterPlayer showLive(Started started) {
     keepUnsaved();
     ClusterPlayer player = new ClusterPlayer(started.run(), started.session(), root, screen);
-    saved = started.session().choices();
+    savedCommands = started.session().choices();
     screen.forgetLiveDiagram();
     live = new ClusterView(player, screen);
     screen.show(live);
@@ -87,45 +92,63 @@ final class LiveRuns implements ClusterWindow.Runs {
     }
   }
 
-  /** Continues a saved run with the current code, at a virtual time or else at its end. */
+  void resumeAtEnd(Trace trace) {
+    resume(trace, Double.POSITIVE_INFINITY);
+  }
+
+  /**
+   * Continues a saved run with the current code, at the given virtual time or at its end, whichever
+   * is earlier.
+   */
   void resume(Trace trace, double micros) {
-    long end = Math.max(LiveScript.end(trace.choiceValues()), lastTime(trace));
+    long endMicros = Math.max(LiveScript.end(trace.choiceValues()), lastTime(trace));
     screen.work.submit(
         "Running the saved commands again …",
-        () -> started(session(trace, screen.solution), end),
+        () -> simulate(restoreSession(trace, screen.solution), endMicros),
         started -> {
-          showLive(started).goTo(Math.min(micros, end));
-          Trace again = started.run().timeline().trace();
-          if (!started.session().solution().sha256().equals(trace.header().solutionSha256())) {
-            screen.say("The code has changed since this run was saved. It gets the same commands.");
-          } else if (ReplayText.difference(trace, again)
-                  .filter(d -> d.rightId() != TraceEvent.NONE)
-                  .isPresent()
-              && OtherVersion.explains(trace, again)) {
-            screen.say("The same commands now give another run. " + OtherVersion.CAUSE);
-          }
+          showLive(started).goTo(Math.min(micros, endMicros));
+          warnIfReplayDiffers(trace, started);
         });
+  }
+
+  private void warnIfReplayDiffers(Trace original, Started resumed) {
+    if (!resumed.session().solution().sha256().equals(original.header().solutionSha256())) {
+      screen.say("The code has changed since this run was saved. It gets the same commands.");
+      return;
+    }
+    Trace replayed = resumed.run().timeline().trace();
+    boolean diverges =
+        ReplayText.difference(original, replayed)
+            .filter(difference -> difference.rightId() != TraceEvent.NONE)
+            .isPresent();
+    if (diverges && OtherVersion.explains(original, replayed)) {
+      screen.say("The same commands now give another run. " + OtherVersion.CAUSE);
+    }
   }
 
   @Override
   public void rerun() {
-    LiveSession old = screen.player().session().orElseThrow();
+    LiveSession oldSession = screen.player().session().orElseThrow();
     Trace trace = screen.player().run().timeline().trace();
     long micros = screen.player().micros();
     String caveat = screen.view().caveat();
     screen.work.submit(
         "Compiling the code again …",
-        () -> started(session(trace, trace.header().solution()).with(old.choices()), micros),
+        () ->
+            simulate(
+                restoreSession(trace, trace.header().solution()).with(oldSession.choices()),
+                micros),
         started -> {
-          Map<String, Long> before = saved;
-          saved = old.choices(); // The new run keeps these commands, so nothing needs saving yet.
+          Map<String, Long> previouslySaved = savedCommands;
+          // Keep showLive from auto-saving the old run, because the new one has the same commands.
+          savedCommands = oldSession.choices();
           showLive(started).goTo(micros);
-          saved = before;
+          savedCommands = previouslySaved;
           screen.view().caveat(caveat);
         });
   }
 
-  private LiveSession session(Trace run, @Nullable String solution) {
+  private LiveSession restoreSession(Trace run, @Nullable String solution) {
     return GalleryRuns.code(run.header(), root)
         .map(code -> LiveSession.resumeLecture(run, code, root))
         .orElseGet(() -> LiveSession.resume(run, solution, root));
@@ -139,26 +162,26 @@ final class LiveRuns implements ClusterWindow.Runs {
   public void save() {
     ClusterPlayer player = screen.player();
     LiveSession session = player.session().orElseThrow();
-    long seen = (long) player.seen();
-    screen.work.submit("Saving …", () -> write(session, seen), screen::say);
-    saved = session.choices();
+    long watchedMicros = (long) player.seen();
+    screen.work.submit("Saving …", () -> write(session, watchedMicros), screen::say);
+    savedCommands = session.choices();
   }
 
   /** Writes a run to a new file, and returns the notice for the user. */
-  private String write(LiveSession session, long until) {
+  private String write(LiveSession session, long untilMicros) {
     String id = session.cluster().test().id();
     Path file = settings.file(id + "-1.jsonl");
     for (int number = 2; Files.exists(file); number++) {
       file = settings.file(id + "-" + number + ".jsonl");
     }
     try {
-      TraceWriter.write(file, session.run(until));
+      TraceWriter.write(file, session.run(untilMicros));
       settings.addRecent(file);
-      Path shown =
+      Path displayPath =
           file.toAbsolutePath().startsWith(root) ? root.relativize(file.toAbsolutePath()) : file;
       Shell shell = Shell.ofProcess();
       return "Saved. To continue later: %s view --live %s"
-          .formatted(shell.launcher(), shell.path(shown));
+          .formatted(shell.launcher(), shell.path(displayPath));
     } catch (IOException e) {
       return "can't save " + file + ": " + FileErrors.inWords(e);
     }
@@ -167,11 +190,11 @@ final class LiveRuns implements ClusterWindow.Runs {
   /** Saves the last live run if it has unsaved commands; the start screen then offers it. */
   void keepUnsaved() {
     LiveSession session = live == null ? null : live.player().session().orElse(null);
-    if (live != null && session != null && !session.choices().equals(saved)) {
-      long seen = (long) live.player().seen();
-      saved = session.choices();
+    if (live != null && session != null && !session.choices().equals(savedCommands)) {
+      long watchedMicros = (long) live.player().seen();
+      savedCommands = session.choices();
       // Not a daemon, so that it outlives a window that is closing.
-      Thread writer = new Thread(() -> write(session, seen), "cluster writer");
+      Thread writer = new Thread(() -> write(session, watchedMicros), "cluster writer");
       writer.setDaemon(false);
       writer.start();
     }

@@ -17,34 +17,37 @@ import paxoslab.visualizer.view.widgets.Styles;
 final class NoteBar extends HBox {
   private final PlaybackController player;
   private final Lecture lecture;
-  private final Runnable closed;
-  private final Label about = new Label();
-  private final TextField field = field("note", "what to say here, or nothing for a bookmark");
-  private final TextField ask = field("ask", "a question");
-  private final TextField answer = field("answer", "its answer");
-  private int event;
-  private Note before = new Note("");
+  private final Runnable onClosed;
+  private final Label eventLabel = new Label();
+  private final TextField textField =
+      createField("note", "what to say here, or nothing for a bookmark");
+  private final TextField questionField = createField("ask", "a question");
+  private final TextField answerField = createField("answer", "its answer");
+  private int eventId;
+  private Note originalNote = new Note("");
 
-  NoteBar(PlaybackController player, Lecture lecture, Runnable closed) {
+  NoteBar(PlaybackController player, Lecture lecture, Runnable onClosed) {
     this.player = player;
     this.lecture = lecture;
-    this.closed = closed;
+    this.onClosed = onClosed;
     getStyleClass().addAll("bar", "note-bar");
-    KeyEvents.on(this, KeyCode.ESCAPE, this::leave);
-    about.setMinWidth(USE_PREF_SIZE);
-    Button keep = Styles.button(null, "Keep", "Keep the note (Enter)", () -> keep(written()));
+    KeyEvents.on(this, KeyCode.ESCAPE, this::close);
+    eventLabel.setMinWidth(USE_PREF_SIZE);
+    Button keep =
+        Styles.textButton("Keep", "Keep the note (Enter)", () -> saveAndClose(editedNote()));
     Button remove =
-        Styles.button(null, "Remove", "Remove the note and the bookmark", () -> keep(null));
-    getChildren().addAll(about, field, ask, answer, keep, remove);
+        Styles.textButton(
+            "Remove", "Remove the note and the bookmark", () -> saveAndClose(/* note= */ null));
+    getChildren().addAll(eventLabel, textField, questionField, answerField, keep, remove);
     Styles.shown(this, false);
   }
 
-  private TextField field(String id, String prompt) {
+  private TextField createField(String id, String prompt) {
     TextField field = new TextField();
     field.setId(id);
     field.setPromptText(prompt);
     field.setAccessibleText("Note on the present event: " + prompt);
-    KeyEvents.on(field, KeyCode.ENTER, () -> keep(written()));
+    KeyEvents.on(field, KeyCode.ENTER, () -> saveAndClose(editedNote()));
     return Styles.growing(field);
   }
 
@@ -56,34 +59,37 @@ final class NoteBar extends HBox {
       return;
     }
     player.pause();
-    event = run.timeline().event(run.index()).id();
-    Note note = notes.own(event);
-    before = note == null ? new Note("") : note;
-    about.setText("Note on event " + event);
-    field.setText(before.text());
-    ask.setText(before.ask());
-    answer.setText(before.answer());
+    eventId = run.timeline().event(run.index()).id();
+    Note note = notes.own(eventId);
+    originalNote = note == null ? new Note("") : note;
+    eventLabel.setText("Note on event " + eventId);
+    textField.setText(originalNote.text());
+    questionField.setText(originalNote.ask());
+    answerField.setText(originalNote.answer());
     Styles.shown(this, true);
     // Defer, so that the key that opened the editor isn't typed into the field.
-    Platform.runLater(field::requestFocus);
+    Platform.runLater(textField::requestFocus);
   }
 
   /**
    * The note as edited. Its answer choices and the events that it points to can be edited only in
    * the file.
    */
-  private Note written() {
-    return before.edited(field.getText().strip(), ask.getText().strip(), answer.getText().strip());
+  private Note editedNote() {
+    return originalNote.edited(
+        textField.getText().strip(),
+        questionField.getText().strip(),
+        answerField.getText().strip());
   }
 
-  private void leave() {
+  private void close() {
     Styles.shown(this, false);
-    closed.run();
+    onClosed.run();
   }
 
   /** Saves a note and closes the editor. Null removes the note. */
-  private void keep(@Nullable Note note) {
-    lecture.put(event, note);
-    leave();
+  private void saveAndClose(@Nullable Note note) {
+    lecture.put(eventId, note);
+    close();
   }
 }

@@ -24,14 +24,14 @@ import paxoslab.visualizer.view.run.RunScreen;
  */
 final class Opener {
   /** A larger file takes so long that the UI would seem to hang. */
-  private static final long LONG_BYTES = 200_000;
+  private static final long MIN_LONG_FILE_BYTES = 200_000;
 
   private final Target window;
   private final Executor background;
   private final Executor foreground;
 
-  /** The file being read. The reading thread polls this to detect cancellation. */
-  private volatile @Nullable Reading wanted;
+  /** The request being read, or null. The reading thread polls this to detect cancellation. */
+  private volatile @Nullable OpenRequest currentRequest;
 
   /** The UI that shows the opened run. */
   interface Target {
@@ -39,9 +39,10 @@ final class Opener {
     void show(RunScreen run);
 
     /**
-     * Reports the file of the run just shown. {@code anywhere} is true if no event was requested.
+     * Reports the file of the run just shown. {@code atDefaultEvent} is true if no event was
+     * requested.
      */
-    void opened(Path path, boolean anywhere);
+    void opened(Path path, boolean atDefaultEvent);
 
     void say(String text);
 
@@ -49,7 +50,10 @@ final class Opener {
     void progress(String text);
   }
 
-  /** Long files are read in the background. */
+  /**
+   * Creates an opener that reads long files on {@code background}, and returns to the UI thread
+   * through {@code foreground}.
+   */
   Opener(Target window, Executor background, Executor foreground) {
     this.window = window;
     this.background = background;
@@ -59,64 +63,64 @@ final class Opener {
   /**
    * Opens a file. If it can't be read, reports why and keeps the current run.
    *
-   * @param at the id of the event to start at; {@link TraceEvent#NONE} for the first stop of its
-   *     lecture, or else for its violation
+   * @param startEventId the id of the event to start at; {@link TraceEvent#NONE} for the first stop
+   *     of its lecture, or else for its violation
    */
-  void open(Path path, int at) {
+  void open(Path path, int startEventId) {
     stop();
     // A missing file isn't checked here, because reading it gives a better error.
-    Reading started = new Reading(path, path.toFile().length(), at);
-    wanted = started;
-    if (started.isLong()) {
-      window.progress(started.progress(0, 0));
-      background.execute(() -> read(started));
+    OpenRequest request = new OpenRequest(path, path.toFile().length(), startEventId);
+    currentRequest = request;
+    if (request.isLong()) {
+      window.progress(request.progress(0, 0));
+      background.execute(() -> read(request));
     } else {
-      read(started);
+      read(request);
     }
   }
 
   /** Cancels reading a long file; false if none was being read. */
   boolean stop() {
-    Reading stopped = wanted;
-    wanted = null;
+    OpenRequest stopped = currentRequest;
+    currentRequest = null;
     if (stopped != null) {
       window.say("Stopped reading " + stopped.path + "; shown is what was open before.");
     }
     return stopped != null;
   }
 
-  private record Reading(Path path, long bytes, int at) {
+  private record OpenRequest(Path path, long bytes, int startEventId) {
     boolean isLong() {
-      return bytes >= LONG_BYTES;
+      return bytes >= MIN_LONG_FILE_BYTES;
     }
 
-    String progress(int events, long done) {
-      long percent = 100 * done / Math.max(1, bytes);
-      String far =
+    String progress(int events, long bytesRead) {
+      long percent = 100 * bytesRead / Math.max(1, bytes);
+      String soFar =
           events == 0 ? "" : String.format(Locale.ROOT, ": %,d events, %d %%", events, percent);
-      return "Reading " + path + far + ". Esc stops.";
+      return "Reading " + path + soFar + ". Esc stops.";
     }
   }
 
-  private void read(Reading reading) {
-    Path path = reading.path;
+  private void read(OpenRequest request) {
+    Path path = request.path;
     try {
       TraceFile file =
-          TraceFile.open(path, (events, done) -> reportProgress(reading, events, done));
-      RunScreen screen = RunScreen.of(new Timeline(file.trace(), notes(path, file.trace())));
-      // Finding the steps of a long run is too slow for the UI thread.
+          TraceFile.open(path, (events, bytesRead) -> reportProgress(request, events, bytesRead));
+      RunScreen screen = RunScreen.of(new Timeline(file.trace(), readNotes(path, file.trace())));
+      // Fill the cache of steps here, because for a long run that is too slow for the UI thread.
       Steps.of(screen.timeline(), LectureStops.of(screen.timeline()), screen.quotable());
-      later(reading, () -> whole(reading, file, screen));
+      onUiThreadUnlessCancelled(request, () -> showRun(request, file, screen));
     } catch (CancellationException e) {
       // stop() has already reported this.
     } catch (IOException e) {
-      String why = e.getMessage() == null ? "can't read " + path : e.getMessage();
-      later(reading, () -> failed(why));
+      String reason = e.getMessage() == null ? "can't read " + path : e.getMessage();
+      onUiThreadUnlessCancelled(request, () -> reportFailure(reason));
     } catch (OutOfMemoryError e) {
-      String why = path + " doesn't fit into memory; LAB_JAVA_ARGS=-Xmx8g gives more";
-      later(reading, () -> failed(why));
+      String reason = path + " doesn't fit into memory; LAB_JAVA_ARGS=-Xmx8g gives more";
+      onUiThreadUnlessCancelled(request, () -> reportFailure(reason));
     } catch (RuntimeException | Error e) {
-      later(reading, () -> failed("reading " + path + " failed: " + e));
+      onUiThreadUnlessCancelled(request, () -> reportFailure("reading " + path + " failed: " + e));
       throw e;
     }
   }
@@ -125,7 +129,7 @@ final class Opener {
    * The notes on a run, or null if they can't be read. The lecture reports the error when it opens
    * them.
    */
-  private static @Nullable Notes notes(Path trace, Trace run) {
+  private static @Nullable Notes readNotes(Path trace, Trace run) {
     try {
       return Notes.of(trace.toAbsolutePath(), run);
     } catch (IOException e) {
@@ -133,40 +137,43 @@ final class Opener {
     }
   }
 
-  private void later(Reading reading, Runnable work) {
-    Executor thread = reading.isLong() ? foreground : Runnable::run;
+  private void onUiThreadUnlessCancelled(OpenRequest request, Runnable work) {
+    Executor thread = request.isLong() ? foreground : Runnable::run;
     thread.execute(
         () -> {
-          if (wanted == reading) {
+          if (currentRequest == request) {
             work.run();
           }
         });
   }
 
-  private boolean reportProgress(Reading reading, int events, long done) {
-    later(reading, () -> window.progress(reading.progress(events, done)));
-    return wanted == reading;
+  /** Shows the progress, and returns false if reading should stop. */
+  private boolean reportProgress(OpenRequest request, int events, long bytesRead) {
+    onUiThreadUnlessCancelled(request, () -> window.progress(request.progress(events, bytesRead)));
+    return currentRequest == request;
   }
 
-  private void whole(Reading reading, TraceFile file, RunScreen screen) {
-    wanted = null;
-    int at = reading.at;
-    boolean anywhere = at == TraceEvent.NONE;
+  private void showRun(OpenRequest request, TraceFile file, RunScreen screen) {
+    currentRequest = null;
+    int startEventId = request.startEventId;
+    boolean atDefaultEvent = startEventId == TraceEvent.NONE;
     Timeline run = screen.timeline();
-    int broken = Findings.main(run.trace()).map(run::indexOf).orElse(0);
-    screen.playhead().seek(anywhere ? broken : run.indexAtOrBefore(at));
+    int violationIndex = Findings.main(run.trace()).map(run::indexOf).orElse(0);
+    screen.playhead().seek(atDefaultEvent ? violationIndex : run.indexAtOrBefore(startEventId));
     window.show(screen);
     List<String> problems = new ArrayList<>(file.problems());
-    int shown = screen.playhead().event().map(TraceEvent::id).orElse(at);
-    if (!anywhere && shown != at) {
-      problems.add("there is no event %d in %s; shown is %d".formatted(at, reading.path, shown));
+    int shownEventId = screen.playhead().event().map(TraceEvent::id).orElse(startEventId);
+    if (!atDefaultEvent && shownEventId != startEventId) {
+      problems.add(
+          "there is no event %d in %s; shown is %d"
+              .formatted(startEventId, request.path, shownEventId));
     }
     window.say(String.join("\n", problems));
-    window.opened(reading.path, anywhere);
+    window.opened(request.path, atDefaultEvent);
   }
 
-  private void failed(String why) {
-    wanted = null;
-    window.say(why);
+  private void reportFailure(String reason) {
+    currentRequest = null;
+    window.say(reason);
   }
 }

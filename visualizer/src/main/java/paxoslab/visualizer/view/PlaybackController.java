@@ -1,5 +1,7 @@
 package paxoslab.visualizer.view;
 
+import static paxoslab.visualizer.view.widgets.MoveDirection.FORWARDS;
+
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -16,35 +18,53 @@ import paxoslab.visualizer.steps.Steps;
 import paxoslab.visualizer.view.run.Playback;
 import paxoslab.visualizer.view.run.RunScreen;
 import paxoslab.visualizer.view.run.Track;
+import paxoslab.visualizer.view.widgets.MoveDirection;
 
-/** Moves through the steps of the open run, and plays them. */
+/**
+ * Holds the open run and the user's position in it, and moves that position on request or, while
+ * playing, on a timer.
+ *
+ * <p>The position has two levels. The run's {@link Playhead} points at one event of the trace. The
+ * {@link StepCursor} points at a <i>step</i>, the group of events that one key press reveals, and
+ * keeps itself in sync with the playhead. By default, the steps cover only the main parts of a run:
+ * a lecture's notes, the events that lead to a violation, or a digest of a passing run.
+ *
+ * <p>Every move ends with a callback that redraws the window.
+ */
 final class PlaybackController implements Playback {
-  private static final Duration STEP = Duration.seconds(1.6);
+  private static final Duration STEP_DURATION = Duration.seconds(1.6);
 
-  private final Timeline clock;
-  private final Runnable moved;
-  private final BooleanSupplier byEvents;
+  private final Timeline timer;
+  private final Runnable onMoved;
+  private final BooleanSupplier movesByEvents;
   private RunScreen run = RunScreen.NONE;
+
+  /** The lecturer's notes that the steps are built from, if the run has any. */
   private LectureStops stops = LectureStops.NONE;
+
   private boolean showsAll;
 
   /** The indexes of the events that have notes, including those written just now. */
   Supplier<Set<Integer>> noted = Set::of;
 
-  /** Made on first use, because a what-if opens many runs and never needs their steps. */
+  /**
+   * Created on first use, because a what-if opens a new run for each choice and never needs its
+   * steps.
+   */
   private @Nullable StepCursor cursor;
 
   /**
    * Creates a controller without a run.
    *
-   * @param moved redraws the window
-   * @param byEvents true while the screen is about single events, as a quiz or a what-if is
+   * @param onMoved redraws the window
+   * @param movesByEvents returns true while the user moves by single events instead of steps, as in
+   *     a quiz or a what-if
    */
-  PlaybackController(Runnable moved, BooleanSupplier byEvents) {
-    this.moved = moved;
-    this.byEvents = byEvents;
-    clock = new Timeline(new KeyFrame(STEP, e -> tick()));
-    clock.setCycleCount(Animation.INDEFINITE);
+  PlaybackController(Runnable onMoved, BooleanSupplier movesByEvents) {
+    this.onMoved = onMoved;
+    this.movesByEvents = movesByEvents;
+    timer = new Timeline(new KeyFrame(STEP_DURATION, e -> tick()));
+    timer.setCycleCount(Animation.INDEFINITE);
   }
 
   RunScreen run() {
@@ -77,7 +97,7 @@ final class PlaybackController implements Playback {
     cursor = null;
   }
 
-  /** Takes the steps from these notes, if there are any. */
+  /** Builds the steps from these notes from now on. */
   void follow(LectureStops notes) {
     if (!notes.equals(stops)) {
       stops = notes;
@@ -85,78 +105,82 @@ final class PlaybackController implements Playback {
     }
   }
 
-  /** True while the steps are those of the whole run instead of its story or lecture. */
+  /** True while the steps cover the whole run instead of only its main parts. */
   boolean showsAll() {
     return showsAll;
   }
 
+  /** Switches between all steps and the main ones. */
   void toggleAll() {
-    Steps before = cursor().steps();
+    Steps previous = cursor().steps();
     showsAll = !showsAll;
-    if (steps() != before) {
+    if (steps() != previous) {
       cursor = null;
     }
-    moved.run();
+    onMoved.run();
   }
 
   void pause() {
-    clock.pause();
+    timer.pause();
   }
 
   @Override
   public boolean playing() {
-    return clock.getStatus() == Animation.Status.RUNNING;
+    return timer.getStatus() == Animation.Status.RUNNING;
   }
 
   boolean isAtEnd() {
-    return byEvents.getAsBoolean() ? run.playhead().atEnd() : cursor().isAtEnd();
+    return movesByEvents.getAsBoolean() ? run.playhead().atEnd() : cursor().isAtEnd();
   }
 
-  /** True where a failure opens, so that Play and a presentation have to go back to its start. */
+  /**
+   * True on a step that reports a violation, outside a lecture. A failed run opens there, so
+   * playing or presenting it must first rewind.
+   */
   boolean isAtStorysEnd() {
-    return !byEvents.getAsBoolean()
+    return !movesByEvents.getAsBoolean()
         && !cursor().steps().isLecture()
         && cursor().current().text().violation() != null;
   }
 
   /** Advances by one step, and stops at a question and at the end. */
   void tick() {
-    advance(true);
+    advance(FORWARDS);
     if (isAtEnd() || cursor().current().asks()) {
-      clock.stop();
+      timer.stop();
     }
-    moved.run();
+    onMoved.run();
   }
 
   @Override
   public void playOrPause() {
     if (playing()) {
-      clock.pause();
+      timer.pause();
     } else {
       if (isAtEnd() || isAtStorysEnd()) {
-        toEnd(false);
+        goToStart();
       }
-      clock.play();
+      timer.play();
     }
-    moved.run();
+    onMoved.run();
   }
 
-  /** Pauses at the next or the previous step; false if there is none. */
-  boolean step(boolean forwards) {
+  /** Pauses, and moves to the next or previous step. Returns false if there is none. */
+  boolean step(MoveDirection direction) {
     pause();
-    boolean exists = advance(forwards);
-    moved.run();
-    return exists;
+    boolean hasMoved = advance(direction);
+    onMoved.run();
+    return hasMoved;
   }
 
   @Override
   public void stepOnce(boolean forwards) {
-    step(forwards);
+    step(MoveDirection.forwardsIf(forwards));
   }
 
   @Override
-  public void seek(double share) {
-    goToStep(Track.stepAt(share, cursor().steps()));
+  public void seek(double fraction) {
+    goToStep(Track.stepAt(fraction, cursor().steps()));
   }
 
   @Override
@@ -164,30 +188,38 @@ final class PlaybackController implements Playback {
     return Track.of(cursor(), run.timeline(), noted.get());
   }
 
-  private boolean advance(boolean forwards) {
-    if (!byEvents.getAsBoolean()) {
-      return cursor().move(forwards);
+  private boolean advance(MoveDirection direction) {
+    if (!movesByEvents.getAsBoolean()) {
+      return cursor().move(direction.isForwards());
     }
-    int before = index();
-    run.playhead().seek(before + (forwards ? 1 : -1));
-    return index() != before;
+    int previous = index();
+    run.playhead().seek(previous + direction.sign());
+    return index() != previous;
   }
 
-  /** Pauses at the last or the first step. */
-  void toEnd(boolean last) {
-    if (byEvents.getAsBoolean()) {
-      goTo(last ? Integer.MAX_VALUE : 0);
+  void goToStart() {
+    if (movesByEvents.getAsBoolean()) {
+      goTo(0);
     } else {
-      goToStep(last ? cursor().steps().size() - 1 : 0);
+      goToStep(0);
+    }
+  }
+
+  void goToEnd() {
+    if (movesByEvents.getAsBoolean()) {
+      goTo(Integer.MAX_VALUE);
+    } else {
+      goToStep(cursor().steps().size() - 1);
     }
   }
 
   void goToStep(int number) {
-    move(any -> cursor().goTo(number));
+    move(playhead -> cursor().goTo(number));
   }
 
-  void stepByInstance(boolean forwards) {
-    move(any -> cursor().moveByInstance(forwards));
+  /** Goes to the first step of the next or previous Paxos instance. */
+  void stepByInstance(MoveDirection direction) {
+    move(playhead -> cursor().moveByInstance(direction.isForwards()));
   }
 
   /** Pauses at an event index, clamped to the run. */
@@ -196,13 +228,13 @@ final class PlaybackController implements Playback {
   }
 
   /** Pauses, and applies a move to the playhead. */
-  void move(Consumer<Playhead> how) {
-    clock.pause();
-    how.accept(run.playhead());
-    moved.run();
+  void move(Consumer<Playhead> movement) {
+    timer.pause();
+    movement.accept(run.playhead());
+    onMoved.run();
   }
 
-  void speed(double times) {
-    clock.setRate(times);
+  void speed(double factor) {
+    timer.setRate(factor);
   }
 }

@@ -2,7 +2,6 @@ package paxoslab.visualizer.view;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import javafx.animation.PauseTransition;
 import javafx.application.Platform;
@@ -19,10 +18,11 @@ import paxoslab.visualizer.view.widgets.Icon;
 import paxoslab.visualizer.view.widgets.Styles;
 
 /**
- * Announces that the tests have run again, or that the code was edited. It never reloads unasked.
+ * A bar that appears when the open run is out of date, because the tests have run again or the code
+ * was edited. It offers to reload the run, but never does so by itself.
  */
 final class ReloadBar extends HBox {
-  private static final Duration PERIOD = Duration.seconds(2);
+  private static final Duration POLL_INTERVAL = Duration.seconds(2);
 
   /** The change on disk since the run was opened. */
   enum FileChange {
@@ -39,15 +39,18 @@ final class ReloadBar extends HBox {
     }
   }
 
+  /** A file's modification time and size, which are compared to detect a change. */
+  private record FileStamp(long lastModified, long length) {}
+
   /** The files of a run as they were when it was opened. */
-  private record Opened(
-      Path trace, Header header, RunSources code, List<Long> traceStamp, List<Long> resultsStamp) {
-    FileChange news() {
+  private record WatchedFiles(
+      Path trace, Header header, RunSources code, FileStamp traceStamp, FileStamp resultsStamp) {
+    FileChange detectChange() {
       if (!Files.exists(trace)) {
         return FileChange.DELETED;
       } else if (!stamp(trace).equals(traceStamp)) {
         return FileChange.REWRITTEN;
-      } else if (!stamp(results(trace)).equals(resultsStamp)) {
+      } else if (!stamp(resultsFile(trace)).equals(resultsStamp)) {
         return FileChange.TESTED;
       }
       boolean edited =
@@ -57,92 +60,97 @@ final class ReloadBar extends HBox {
   }
 
   private final Label label = Styles.label("");
-  private final Button reload;
-  private final Button results;
-  private @Nullable Opened opened;
-  private FileChange news = FileChange.NONE;
-  private FileChange dismissed = FileChange.NONE;
+  private final Button reloadButton;
+  private final Button resultsButton;
+  private @Nullable WatchedFiles watched;
+  private FileChange latestChange = FileChange.NONE;
+  private FileChange dismissedChange = FileChange.NONE;
   private boolean allowed;
 
   ReloadBar(Runnable onReload, Runnable onResults) {
-    reload =
-        Styles.button(
-            null, "Reload", "Read the run and its code again (Ctrl+R)", onReload, "framed");
-    results =
-        Styles.button(null, "Show results", "The latest test results (G)", onResults, "framed");
+    reloadButton =
+        Styles.textButton("Reload", "Read the run and its code again (Ctrl+R)", onReload, "framed");
+    resultsButton =
+        Styles.textButton("Show results", "The latest test results (G)", onResults, "framed");
     Button close = Styles.button(Icon.CLOSE, "", "Close this notice", this::dismiss);
-    getChildren().addAll(label, reload, results, Styles.space(), close);
+    getChildren().addAll(label, reloadButton, resultsButton, Styles.space(), close);
     getStyleClass().addAll("bar", "below", "news");
     show(FileChange.NONE);
   }
 
-  private static Path results(Path trace) {
+  private static Path resultsFile(Path trace) {
     return trace.resolveSibling("results.json");
   }
 
-  private static List<Long> stamp(Path file) {
-    return List.of(file.toFile().lastModified(), file.toFile().length());
+  private static FileStamp stamp(Path file) {
+    return new FileStamp(file.toFile().lastModified(), file.toFile().length());
   }
 
   void watch(Path trace, RunScreen run) {
     stop();
-    opened =
-        new Opened(
+    watched =
+        new WatchedFiles(
             trace,
             run.timeline().trace().header(),
             run.code(),
             stamp(trace),
-            stamp(results(trace)));
+            stamp(resultsFile(trace)));
   }
 
   void stop() {
-    opened = null;
-    dismissed = FileChange.NONE;
+    watched = null;
+    dismissedChange = FileChange.NONE;
     show(FileChange.NONE);
   }
 
-  /** Hides the bar while presenting, and where no run is shown. */
+  /** Sets whether the bar may appear. It may not while presenting, or while no run is shown. */
   void allow(boolean isAllowed) {
     allowed = isAllowed;
-    show(news);
+    show(latestChange);
   }
 
   boolean isRewritten() {
-    return opened != null && !stamp(opened.trace).equals(opened.traceStamp);
+    return watched != null && !stamp(watched.trace).equals(watched.traceStamp);
   }
 
   FileChange news() {
-    return news;
+    return latestChange;
   }
 
-  /** Keeps checking. Polling also works where file events don't, as on network drives. */
+  /**
+   * Starts checking periodically. Polling also works where file events don't, as on network drives.
+   */
   void poll() {
-    PauseTransition pause = new PauseTransition(PERIOD);
+    PauseTransition pause = new PauseTransition(POLL_INTERVAL);
     pause.setOnFinished(
         e -> check().whenCompleteAsync((done, failure) -> pause.play(), Platform::runLater));
     pause.play();
   }
 
-  /** Reads the files on another thread. */
+  /**
+   * Checks the files once on another thread, and shows the result unless another run was opened
+   * meanwhile.
+   */
   CompletableFuture<Void> check() {
-    Opened checked = opened;
+    WatchedFiles checked = watched;
     if (checked == null || !allowed) {
       return CompletableFuture.completedFuture(null);
     }
-    return CompletableFuture.supplyAsync(checked::news, new Background("file check"))
-        .thenAcceptAsync(found -> show(checked.equals(opened) ? found : news), Platform::runLater);
+    return CompletableFuture.supplyAsync(checked::detectChange, new Background("file check"))
+        .thenAcceptAsync(
+            change -> show(checked.equals(watched) ? change : latestChange), Platform::runLater);
   }
 
   private void dismiss() {
-    dismissed = news;
-    show(news);
+    dismissedChange = latestChange;
+    show(latestChange);
   }
 
-  private void show(FileChange found) {
-    news = found;
-    label.setText(found.text);
-    Styles.shown(reload, found == FileChange.REWRITTEN || found == FileChange.EDITED);
-    Styles.shown(results, found != FileChange.EDITED);
-    Styles.shown(this, allowed && found != FileChange.NONE && found != dismissed);
+  private void show(FileChange change) {
+    latestChange = change;
+    label.setText(change.text);
+    Styles.shown(reloadButton, change == FileChange.REWRITTEN || change == FileChange.EDITED);
+    Styles.shown(resultsButton, change != FileChange.EDITED);
+    Styles.shown(this, allowed && change != FileChange.NONE && change != dismissedChange);
   }
 }

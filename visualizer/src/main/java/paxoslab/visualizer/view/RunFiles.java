@@ -27,17 +27,17 @@ import paxoslab.visualizer.view.widgets.SaveDialog;
 /** Handles the file dialogs for opening runs, and exports runs as images, pages and traces. */
 record RunFiles(LabPane window, Settings settings, Path gallery) {
   /** These formats take seconds, so they are written in the background. */
-  private static final Set<ExportKind> SLOW = Set.of(ExportKind.GIF, ExportKind.HTML);
+  private static final Set<ExportKind> SLOW_FORMATS = Set.of(ExportKind.GIF, ExportKind.HTML);
 
   /**
    * The dialog's initial folder: the open or last trace's folder, or else the tests' output folder.
    */
   Path folder() {
-    Path last = window.file;
-    if (last == null) {
-      last = settings.recent().stream().findFirst().orElse(settings.file("run.jsonl"));
+    Path lastTrace = window.file;
+    if (lastTrace == null) {
+      lastTrace = settings.recent().stream().findFirst().orElse(settings.file("run.jsonl"));
     }
-    Path folder = last.toAbsolutePath().getParent();
+    Path folder = lastTrace.toAbsolutePath().getParent();
     return folder != null && Files.isDirectory(folder) ? folder : gallery.toAbsolutePath();
   }
 
@@ -74,62 +74,65 @@ record RunFiles(LabPane window, Settings settings, Path gallery) {
   void export() {
     if (window.watches()) {
       String title = "Write the run as " + ExportKind.suffixes();
-      SaveDialog.ask(window, title, "run.png").ifPresent(file -> export(file, false));
+      SaveDialog.ask(window, title, "run.png")
+          .ifPresent(file -> export(file, /* violationPage= */ false));
     }
   }
 
   void exportViolationPage() {
     SaveDialog.ask(window, "Save the explanation", "bug.html")
-        .ifPresent(file -> export(file, true));
+        .ifPresent(file -> export(file, /* violationPage= */ true));
   }
 
   /**
    * Exports the run in the format of the file's extension. An image shows the current event.
    *
-   * @param story true for the page that explains the violation step by step
+   * @param violationPage true for the page that explains the violation step by step
    */
-  void export(Path file, boolean story) {
+  void export(Path file, boolean violationPage) {
     RunScreen run = window.run();
     ExportKind kind = ExportKind.of(file.toString()).orElse(null);
-    if (kind == null || (story && kind != ExportKind.HTML)) {
-      String ends = story ? ".html" : ExportKind.suffixes();
-      window.say("can't write " + file + ": use a name that ends in " + ends);
+    if (kind == null || (violationPage && kind != ExportKind.HTML)) {
+      String allowedSuffixes = violationPage ? ".html" : ExportKind.suffixes();
+      window.say("can't write " + file + ": use a name that ends in " + allowedSuffixes);
       return;
     }
-    int at = run.playhead().event().map(TraceEvent::id).orElse(TraceEvent.NONE);
-    SnapshotOptions usual = SnapshotOptions.DEFAULT;
+    int eventId = run.playhead().event().map(TraceEvent::id).orElse(TraceEvent.NONE);
+    SnapshotOptions defaults = SnapshotOptions.DEFAULT;
     SnapshotOptions options =
-        new SnapshotOptions(at, usual.width(), usual.height(), window.theme());
-    IntConsumer percent =
-        done ->
-            Platform.runLater(() -> window.progress("Writing %s: %d %% …".formatted(file, done)));
-    Supplier<String> writing =
+        new SnapshotOptions(eventId, defaults.width(), defaults.height(), window.theme());
+    IntConsumer showProgress =
+        percent ->
+            Platform.runLater(
+                () -> window.progress("Writing %s: %d %% …".formatted(file, percent)));
+    Supplier<String> writeAndDescribe =
         () -> {
           try {
             // A timeline isn't thread-safe.
-            Timeline own = new Timeline(run.timeline().trace(), run.timeline().notes());
-            if (story) {
-              WholeFile.write(file, ViolationPage.text(own, run.quotable()));
+            Timeline timelineCopy = new Timeline(run.timeline().trace(), run.timeline().notes());
+            if (violationPage) {
+              WholeFile.write(file, ViolationPage.text(timelineCopy, run.quotable()));
               return "wrote " + file;
             }
             Optional<String> leftOut =
-                new RunExporter(own, options).write(run.quotable(), kind, file, percent);
-            return "wrote " + file + leftOut.map(words -> "; " + words).orElse("");
+                new RunExporter(timelineCopy, options)
+                    .write(run.quotable(), kind, file, showProgress);
+            return "wrote " + file + leftOut.map(omission -> "; " + omission).orElse("");
           } catch (IOException e) {
             return "can't write " + file + ": " + FileErrors.inWords(e);
           } catch (IllegalArgumentException e) {
             return "can't write " + file + ": " + e.getMessage();
           }
         };
-    if (SLOW.contains(kind)) {
+    if (SLOW_FORMATS.contains(kind)) {
       window.progress("Writing " + file + " …");
-      new Background("export").execute(() -> later(writing.get()));
+      new Background("export").execute(() -> reportOnUiThread(writeAndDescribe.get()));
     } else {
-      window.say(writing.get());
+      window.say(writeAndDescribe.get());
     }
   }
 
-  private void later(String line) {
+  private void reportOnUiThread(String line) {
     Platform.runLater(() -> window.say(line));
   }
 }

@@ -14,28 +14,42 @@ import paxoslab.visualizer.view.whatif.Branches;
 import paxoslab.visualizer.view.widgets.Notice;
 import paxoslab.visualizer.view.widgets.Styles;
 
-/** Switches between the screens: desk, slides, what-if and start page. */
+/**
+ * The centre of the window, which shows one screen at a time. The screen is the first child of this
+ * pane. The other children are overlays: a presentation's mouse controls, the list of shortcuts,
+ * and a black cover that blanks the projector.
+ *
+ * <p>The open run has two main screens: {@link SlideView} in presentation mode, and {@link
+ * DeskView} otherwise. Callers can {@linkplain #put show} another screen in their place, and
+ * {@linkplain #back return} later. Those others are the start page, the cluster view, and the
+ * what-if screen, where the user changes what happens to a message.
+ */
 final class Screens extends StackPane {
   final DeskView desk;
   final SlideView slide;
 
   final HelpPane help = new HelpPane();
-  private final Region blank = Styles.styled(new Region(), "blank");
-  private final SlideControls controls;
+  private final Region blackCover = Styles.styled(new Region(), "blank");
+  private final SlideControls slideControls;
   private final PlaybackController player;
   private final Notice notice;
   private final Branches branches;
-  private final Runnable switched;
+  private final Runnable onSwitched;
   final Spotlight spotlight;
-  private boolean presents;
 
-  /** True if opening a lecture switched to the slides, whatever was shown before. */
-  private boolean lectures;
+  /**
+   * True if the main screen is the slides. It stays true while another screen temporarily replaces
+   * them.
+   */
+  private boolean presentationMode;
+
+  /** True if opening a lecture turned presentation mode on, rather than the user. */
+  private boolean presentationStartedByLecture;
 
   /**
    * Creates the screens, with the desk in front.
    *
-   * @param switched runs after each switch of screen
+   * @param onSwitched runs after each switch of screen
    */
   Screens(
       PlaybackController player,
@@ -44,34 +58,37 @@ final class Screens extends StackPane {
       Settings settings,
       DebuggerPane.Opener debuggers,
       Branches branches,
-      SlideControls controls,
-      Runnable switched) {
+      SlideControls slideControls,
+      Runnable onSwitched) {
     this.player = player;
     this.notice = notice;
     this.branches = branches;
-    this.controls = controls;
-    this.switched = switched;
+    this.slideControls = slideControls;
+    this.onSwitched = onSwitched;
     this.slide = new SlideView(player, lecture);
     this.desk = new DeskView(player, lecture, notice, settings, debuggers);
     this.spotlight = new Spotlight(player, desk.lanes, slide);
-    getChildren().setAll(desk, controls, help, blank);
-    blank.setVisible(false);
-    blank.setOnMouseClicked(e -> blank(false));
+    getChildren().setAll(desk, slideControls, help, blackCover);
+    blackCover.setVisible(false);
+    blackCover.setOnMouseClicked(e -> unblank());
     addEventFilter(
         MouseEvent.MOUSE_MOVED,
         e -> {
           if (wantsAll()) {
-            controls.reveal();
+            slideControls.reveal();
           }
         });
   }
 
   /** Called when another file is opened. Leaves presentation mode if a lecture had started it. */
   void opened() {
-    presents &= !lectures;
-    lectures = false;
+    if (presentationStartedByLecture) {
+      presentationMode = false;
+    }
+    presentationStartedByLecture = false;
   }
 
+  /** Loads a run into both main screens, without switching screens. */
   void show(RunScreen run) {
     desk.show(run);
     slide.show(run);
@@ -84,89 +101,99 @@ final class Screens extends StackPane {
     return getChildren().get(0);
   }
 
-  /** Shows a screen. */
+  /** Replaces the current screen. */
   void put(Node screen) {
-    blank.setVisible(isBlank() && presents);
-    controls.setVisible(false);
-    // JavaFX would match every node of the same screen against the style sheets again.
+    blackCover.setVisible(isBlank() && presentationMode);
+    slideControls.setVisible(false);
+    // Setting the same screen again would make JavaFX restyle all of its nodes.
     if (shown() != screen) {
       getChildren().set(0, screen);
     }
-    switched.run();
+    onSwitched.run();
   }
 
   /** Returns to the slides when presenting, and otherwise to the desk. */
   void back() {
-    put(presents ? slide : desk);
+    put(presentationMode ? slide : desk);
   }
 
   /** True if {@link #back} leads to the slides. */
   boolean presents() {
-    return presents;
+    return presentationMode;
   }
 
   boolean showsWhatIf() {
     return shown() == branches.screen();
   }
 
-  /** Switches between slides and desk. A what-if stays, and only changes its size. */
+  /**
+   * Toggles presentation mode. The what-if screen stays if it is shown; any other gives way to the
+   * new main screen.
+   */
   void togglePresent() {
-    presents = !presents;
-    lectures = false;
-    slide.quiz(false);
+    presentationMode = !presentationMode;
+    presentationStartedByLecture = false;
+    slide.endQuiz();
     if (showsWhatIf()) {
       put(shown());
     } else {
-      put(presents ? slide : desk);
+      back();
     }
   }
 
-  /** True while a presentation uses the whole window, without controls. */
+  /** True while slides or a what-if are being presented, so that the window hides its toolbars. */
   boolean wantsAll() {
-    return presents && (showsWhatIf() || shown() == slide);
+    return presentationMode && (showsWhatIf() || shown() == slide);
   }
 
-  /** The next event with a quiz question, wrapping around; empty if there is none. */
+  /** The index of the next event with a quiz question, wrapping around; empty if there is none. */
   OptionalInt question() {
     return new Quiz(player.run().timeline()).next(player.index());
   }
 
-  /** Starts a quiz at the next question, hiding what follows, or ends the quiz. */
+  /**
+   * Starts or ends a quiz, in which the class guesses the next event. Starting one turns
+   * presentation mode on.
+   */
   void toggleQuiz() {
-    boolean asks = !(presents && slide.question() != null);
-    OptionalInt next = question();
-    if (asks && next.isEmpty()) {
+    if (presentationMode && slide.question() != null) {
+      slide.endQuiz();
+      return;
+    }
+    OptionalInt questionIndex = question();
+    if (questionIndex.isEmpty()) {
       notice.say("There is nothing to guess in this run.");
       return;
-    } else if (asks) {
-      player.goTo(next.getAsInt());
-      presents = true;
-      lectures = false;
-      back();
     }
-    slide.quiz(asks);
+    player.goTo(questionIndex.getAsInt());
+    presentationMode = true;
+    presentationStartedByLecture = false;
+    back();
+    slide.startQuiz();
   }
 
   /** Shows a newly opened lecture as slides. */
   void lecture() {
-    if (!presents) {
+    if (!presentationMode) {
       togglePresent();
-      lectures = true;
-      controls.reveal();
+      presentationStartedByLecture = true;
+      slideControls.reveal();
     }
   }
 
-  /** Covers the screen with black, or uncovers it. */
-  void blank(boolean on) {
-    blank.setVisible(on);
-    if (on) {
-      player.pause();
-      notice.say("");
-    }
+  /** Covers the screen with black, and pauses the run. */
+  void blank() {
+    blackCover.setVisible(true);
+    player.pause();
+    notice.clear();
+  }
+
+  void unblank() {
+    blackCover.setVisible(false);
   }
 
   boolean isBlank() {
-    return blank.isVisible();
+    return blackCover.isVisible();
   }
 
   void toggleHelp() {
@@ -177,7 +204,8 @@ final class Screens extends StackPane {
   /** Gives the focus to the current screen. */
   @Override
   public void requestFocus() {
-    // Nodes in a split or scroll pane join the scene only now, and can't get the focus before.
+    // The content of a split or scroll pane joins the scene only when CSS is applied, and can't
+    // take the focus before that.
     if (!showsWhatIf() && shown() != slide) {
       applyCss();
     }
@@ -194,31 +222,32 @@ final class Screens extends StackPane {
   }
 
   void search() {
-    if (!presents && !showsWhatIf()) {
+    if (!presentationMode && !showsWhatIf()) {
       desk.search();
     }
   }
 
-  /** Zooms out if negative and in if positive. Zero resets to a legible step width. */
-  void zoom(int by) {
+  /** Zooms the diagram in for 1 and out for -1. Zero resets the zoom. */
+  void zoom(int doublings) {
     if (showsWhatIf()) {
-      branches.zoom(by);
+      branches.zoom(doublings);
     } else {
-      desk.lanes.zoom(by);
+      desk.lanes.zoom(doublings);
     }
   }
 
-  void offerWhatIf(boolean works) {
-    slide.offerWhatIf(works);
-    controls.offerWhatIf(works);
+  void offerWhatIf(boolean available) {
+    slide.offerWhatIf(available);
+    slideControls.offerWhatIf(available);
   }
 
+  /** Updates the current screen after the playhead has moved. */
   void moved() {
     if (showsWhatIf()) {
       branches.redraw(SlideView.share(this));
-    } else if (presents) {
-      if (!controls.isHover()) {
-        controls.setVisible(false); // Uncover the slide when a key is used.
+    } else if (presentationMode) {
+      if (!slideControls.isHover()) {
+        slideControls.setVisible(false); // Uncover the slide when a key is used.
       }
       slide.repaint();
     } else {

@@ -11,14 +11,20 @@ import paxoslab.visualizer.cluster.live.Reenactment;
 import paxoslab.visualizer.gallery.GalleryRuns;
 import paxoslab.visualizer.view.run.RunScreen;
 
-/** Continues a lecture's slide in the cluster view. */
+/**
+ * Turns a lecture's slide into a live cluster: it simulates the lecture's run up to that slide, so
+ * that the lecturer can give commands from there.
+ */
 final class SlideClusters {
 
   private final LabPane window;
   private final ClusterScreen screen;
   private final Path root = ProjectRoot.ofProcess();
 
-  /** The lecture from whose slide the last cluster was started, if it was; K returns there. */
+  /**
+   * The lecture that the last cluster was started from, and that the K key returns to; null if
+   * there is none.
+   */
   private @Nullable RunScreen origin;
 
   SlideClusters(LabPane window, ClusterScreen screen) {
@@ -43,23 +49,23 @@ final class SlideClusters {
     }
   }
 
-  /** Turns the slide into a live cluster, with a node's card open. */
+  /** Turns the slide into a live cluster, and opens the card that lists a node's fields. */
   void showCard(int lane) {
     continueSlide(() -> screen.view().openCard(lane));
   }
 
-  private void continueSlide(Runnable then) {
+  private void continueSlide(Runnable afterShown) {
     RunScreen lecture = window.run();
     window.screens.slide.finish();
     int index = window.screens.slide.shown();
     screen.work.submit(
         "Starting the servers …",
         () -> reenact(lecture, index),
-        show -> {
+        showCluster -> {
           if (window.run() == lecture && window.screen() == window.screens.slide) {
             origin = lecture;
-            show.run();
-            then.run();
+            showCluster.run();
+            afterShown.run();
             if (window.player.cursor().current().asks()) {
               screen.view().keepQuestionOpen();
             }
@@ -67,18 +73,22 @@ final class SlideClusters {
         });
   }
 
-  /** Runs in the background, and returns what shows the live cluster, or else the recording. */
+  /**
+   * Simulates the lecture off the UI thread. Returns an action that shows the live cluster, or the
+   * recording if the code can't be run.
+   */
   private Runnable reenact(RunScreen lecture, int index) {
     Trace trace = lecture.timeline().trace();
     try {
       LectureCode code = GalleryRuns.code(trace.header(), root).orElse(null);
-      Reenactment again = Reenactment.of(lecture.timeline(), index, code, screen.solution, root);
+      Reenactment reenactment =
+          Reenactment.of(lecture.timeline(), index, code, screen.solution, root);
       return () -> {
         screen
             .runs
-            .showLive(new LiveRuns.Started(again.session(), again.run()))
-            .goToEvent(again.index());
-        screen.view().caveat(again.caveat());
+            .showLive(new LiveRuns.Started(reenactment.session(), reenactment.run()))
+            .goToEvent(reenactment.index());
+        screen.view().caveat(reenactment.caveat());
       };
     } catch (SolutionException e) {
       PreparedRun recorded = PreparedRun.of(trace, root);

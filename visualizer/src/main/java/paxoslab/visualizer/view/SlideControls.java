@@ -1,6 +1,9 @@
 package paxoslab.visualizer.view;
 
-import java.util.function.IntConsumer;
+import static paxoslab.visualizer.view.widgets.MoveDirection.BACKWARDS;
+import static paxoslab.visualizer.view.widgets.MoveDirection.FORWARDS;
+
+import java.util.function.Consumer;
 import javafx.animation.PauseTransition;
 import javafx.geometry.Insets;
 import javafx.geometry.Pos;
@@ -9,42 +12,48 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 import javafx.util.Duration;
 import paxoslab.visualizer.view.widgets.Icon;
+import paxoslab.visualizer.view.widgets.MoveDirection;
 import paxoslab.visualizer.view.widgets.Styles;
 
 /** The mouse controls of the slide screen, which appear while the mouse moves. */
 final class SlideControls extends HBox {
-  private final PauseTransition time = new PauseTransition(Duration.seconds(3));
+  private final PauseTransition hideTimer = new PauseTransition(Duration.seconds(3));
   private final Button whatIf;
 
   SlideControls(
-      PlaybackController player, IntConsumer step, Runnable ask, Runnable gallery, Runnable leave) {
+      PlaybackController player,
+      Consumer<MoveDirection> step,
+      Runnable toggleWhatIf,
+      Runnable gallery,
+      Runnable leave) {
     getStyleClass().addAll("bar", "notice", "slide-controls");
     setMaxSize(USE_PREF_SIZE, USE_PREF_SIZE);
     // On the left, the controls would hide the start of a lecture.
     StackPane.setAlignment(this, Pos.BOTTOM_RIGHT);
     StackPane.setMargin(this, new Insets(24));
     whatIf =
-        Styles.button(Icon.BRANCH, "What if…", "What if a message were lost or late? (W)", ask);
+        Styles.button(
+            Icon.BRANCH, "What if…", "What if a message were lost or late? (W)", toggleWhatIf);
 
     getChildren()
         .addAll(
-            Styles.button(Icon.BACK, "", "Back (Left)", () -> step.accept(-1)),
+            Styles.button(Icon.BACK, "", "Back (Left)", () -> step.accept(BACKWARDS)),
             Styles.button(Icon.PLAY, "", "Play or pause (Space)", player::playOrPause),
-            Styles.button(Icon.NEXT, "", "Forward (Right)", () -> step.accept(1)),
+            Styles.button(Icon.NEXT, "", "Forward (Right)", () -> step.accept(FORWARDS)),
             whatIf,
             Styles.button(Icon.HOME, "Gallery", "The gallery (G)", gallery),
             Styles.button(Icon.CLOSE, "Leave", "Leave presentation mode (Esc)", leave));
     getChildren().forEach(button -> button.setFocusTraversable(false));
-    time.setOnFinished(e -> setVisible(false));
+    hideTimer.setOnFinished(e -> setVisible(false));
     setVisible(false);
   }
 
-  void offerWhatIf(boolean works) {
-    Styles.shown(whatIf, works);
+  void offerWhatIf(boolean available) {
+    Styles.shown(whatIf, available);
   }
 
   void reveal() {
     setVisible(true);
-    time.playFromStart();
+    hideTimer.playFromStart();
   }
 }

@@ -17,20 +17,26 @@ import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.view.widgets.CanvasPainter;
 import paxoslab.visualizer.view.widgets.CanvasView;
 
-/** Handles the mouse on a slide's ring, where a click on a message or node shows its fields. */
+/**
+ * Handles the mouse on a slide that draws the servers as a ring. A click on a message or node opens
+ * a card that lists its fields.
+ */
 final class SlidePointer {
   /** A click within this many pixels of a message selects it. */
-  private static final double REACH = 8;
+  private static final double CLICK_TOLERANCE = 8;
 
   private final CanvasView canvas;
   private final Supplier<Optional<RingSlide>> ring;
   private final TextMeasure measure = CanvasPainter.measure();
   private @Nullable MessageTarget selected;
 
-  /** Receives the lane of a node that was clicked. */
+  /** Receives the index of a node that was clicked. */
   IntConsumer onNode = lane -> {};
 
-  /** Listens to a canvas, whose ring is empty while it shows a diagram or an animation. */
+  /**
+   * Listens to a canvas. {@code ring} returns empty while the canvas shows a space-time diagram or
+   * an animation.
+   */
   SlidePointer(CanvasView canvas, Supplier<Optional<RingSlide>> ring) {
     this.canvas = canvas;
     this.ring = ring;
@@ -54,7 +60,7 @@ final class SlidePointer {
   }
 
   private Optional<MessageTarget> messageAt(MouseEvent mouse) {
-    Box spot = Box.around(new Point(mouse.getX(), mouse.getY()), REACH, REACH);
+    Box spot = Box.around(new Point(mouse.getX(), mouse.getY()), CLICK_TOLERANCE, CLICK_TOLERANCE);
     return ring.get().stream()
         .flatMap(slide -> slide.messages(canvas.frame(), measure).stream())
         .filter(message -> message.box().overlaps(spot))
@@ -66,18 +72,18 @@ final class SlidePointer {
     return ring.get().flatMap(slide -> slide.nodeAt(point, canvas.frame(), measure));
   }
 
-  /** Adds the card of the selected message to the slide's picture. */
-  Drawing withCard(Drawing picture) {
+  /** Adds the card of the selected message to the slide's drawing. */
+  Drawing withCard(Drawing drawing) {
     return selected == null
-        ? picture
-        : MessageCard.over(picture, selected, 0, canvas.frame().theme(), measure);
+        ? drawing
+        : MessageCard.over(drawing, selected, 0, canvas.frame().theme(), measure);
   }
 
-  /** Closes that card; false if there is none. */
+  /** Closes the selected message's card. Returns false if none was open. */
   boolean closeCard() {
-    boolean open = selected != null;
+    boolean wasOpen = selected != null;
     selected = null;
     canvas.repaint();
-    return open;
+    return wasOpen;
   }
 }

@@ -11,16 +11,16 @@ import paxoslab.visualizer.view.run.RunScreen;
  * SlideView}.
  */
 record Spotlight(PlaybackController player, LanesView lanes, SlideView slide) {
-  private void on(@Nullable BitSet events) {
+  private void highlight(@Nullable BitSet events) {
     lanes.light(events);
     slide.light(events);
   }
 
   void off() {
-    on(null);
+    highlight(null);
   }
 
-  /** The events that are not dimmed; null if none is. */
+  /** The indexes of the highlighted events; null if nothing is dimmed. */
   @Nullable BitSet lit() {
     return lanes.lit();
   }
@@ -28,7 +28,10 @@ record Spotlight(PlaybackController player, LanesView lanes, SlideView slide) {
   /** Toggles dimming everything except the current event's causal past and future. */
   void toggleCauses() {
     RunScreen run = player.run();
-    boolean off = lit() != null || run.timeline().size() == 0;
-    on(off ? null : new HappenedBefore(run.timeline()).around(run.index()));
+    if (lit() != null || run.timeline().size() == 0) {
+      off();
+    } else {
+      highlight(new HappenedBefore(run.timeline()).around(run.index()));
+    }
   }
 }

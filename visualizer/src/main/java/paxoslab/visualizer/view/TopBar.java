@@ -18,17 +18,17 @@ import paxoslab.visualizer.view.widgets.Styles;
 
 /** The top bar of all screens, with the run's title, its views and its commands. */
 final class TopBar extends HBox {
-  private static final double NARROW = 1100;
+  private static final double MIN_WIDTH_FOR_LABELS = 1100;
 
   private final Label title = Styles.label("", "strong");
-  private final Label about = Styles.label("", "quiet");
+  private final Label subtitle = Styles.label("", "quiet");
   private final LabPane window;
-  private final Button resume;
-  private final Button diagram;
-  private final Button code;
-  private final Button whatIf;
-  private final Button cluster;
-  private final Button present;
+  private final Button resumeButton;
+  private final Button diagramButton;
+  private final Button codeButton;
+  private final Button whatIfButton;
+  private final Button clusterButton;
+  private final Button presentButton;
   private final String course;
 
   /** Creates the bar, which shows the course's name while no run is open. */
@@ -37,50 +37,54 @@ final class TopBar extends HBox {
     this.course = course;
     Controls controls = window.controls;
     Screens screens = window.screens;
-    Button open = Styles.button(Icon.OPEN, "Open", "Open a trace (Ctrl+O)", controls::chooseFile);
-    String forClass = "Present to a class (F5)";
-    present = Styles.button(Icon.PRESENT, "Present", forClass, controls::present);
-    String another = "What if another message came next? (W)";
-    whatIf = Styles.button(Icon.BRANCH, "What if…", another, controls::toggleWhatIf);
-    String ring = "The servers and their messages at this moment (K)";
-    cluster = Styles.button(Icon.CLUSTER, "Cluster", ring, this::showCluster);
-    diagram =
+    Button openButton =
+        Styles.button(Icon.OPEN, "Open", "Open a trace (Ctrl+O)", controls::chooseFile);
+    String presentTooltip = "Present to a class (F5)";
+    presentButton = Styles.button(Icon.PRESENT, "Present", presentTooltip, controls::present);
+    String whatIfTooltip = "What if another message came next? (W)";
+    whatIfButton = Styles.button(Icon.BRANCH, "What if…", whatIfTooltip, controls::toggleWhatIf);
+    String clusterTooltip = "The servers and their messages at this moment (K)";
+    clusterButton = Styles.button(Icon.CLUSTER, "Cluster", clusterTooltip, this::showCluster);
+    diagramButton =
         Styles.button(
             Icon.DIAGRAM,
             "Diagram",
             "The space-time diagram (K from the cluster, Esc from a what-if)",
             controls::showDiagram);
-    code =
+    codeButton =
         Styles.button(
             Icon.CODE,
             "Code",
             "Show or hide the lines that ran, and the variables (D)",
             controls::toggleCode);
-    resume =
-        Styles.button(
-            null, "Take control", "Continue this run (O)", window.cluster.runs::resume, "framed");
-    screens.desk.debugging.addListener((o, was, is) -> update());
-    String gallery = "The gallery, and the runs opened last (G)";
-    Button home = Styles.button(Icon.HOME, "", gallery, window::toggleStart);
+    resumeButton =
+        Styles.textButton(
+            "Take control", "Continue this run (O)", window.cluster.runs::resume, "framed");
+    screens.desk.debugging.addListener((property, oldValue, newValue) -> update());
+    String galleryTooltip = "The gallery, and the runs opened last (G)";
+    Button home = Styles.button(Icon.HOME, "", galleryTooltip, window::toggleStart);
     Button theme = Styles.button(Icon.THEME, "", "Dark or light (T)", window::otherTheme);
-    MenuButton more = more(window, controls, screens);
+    MenuButton more = createMoreMenu(window, controls, screens);
     getChildren()
         .addAll(
             home,
             title,
-            about,
+            subtitle,
             Styles.space(),
-            resume,
-            diagram,
-            cluster,
-            whatIf,
-            code,
-            present,
-            open,
+            resumeButton,
+            diagramButton,
+            clusterButton,
+            whatIfButton,
+            codeButton,
+            presentButton,
+            openButton,
             theme,
             more);
     getStyleClass().addAll("below", "bar", "top-bar");
-    widthProperty().addListener((o, was, is) -> fit(is.doubleValue() >= NARROW, open));
+    widthProperty()
+        .addListener(
+            (property, oldValue, newValue) ->
+                adaptToWidth(newValue.doubleValue() >= MIN_WIDTH_FOR_LABELS, openButton));
   }
 
   private void showCluster() {
@@ -91,79 +95,90 @@ final class TopBar extends HBox {
   }
 
   /** Shows only icons if the window is too narrow for labels. */
-  private void fit(boolean wide, Button open) {
+  private void adaptToWidth(boolean wide, Button openButton) {
     ContentDisplay display = wide ? ContentDisplay.LEFT : ContentDisplay.GRAPHIC_ONLY;
-    List.of(open, diagram, cluster, whatIf, code, present)
+    List.of(openButton, diagramButton, clusterButton, whatIfButton, codeButton, presentButton)
         .forEach(button -> button.setContentDisplay(display));
-    Styles.shown(about, wide);
+    Styles.shown(subtitle, wide);
   }
 
   /** A menu with the commands of the keyboard shortcuts. */
-  private MenuButton more(LabPane window, Controls controls, Screens screens) {
+  private MenuButton createMoreMenu(LabPane window, Controls controls, Screens screens) {
     MenuButton menu = new MenuButton("", Icon.MORE.node());
     menu.setAccessibleText("More");
     Styles.tooltip(menu, "More");
-    MenuItem story =
+    MenuItem exportViolation =
         Styles.item("Export the violation as a page", controls.files()::exportViolationPage);
     MenuItem quiz = Styles.item("Quiz (Q)", screens::toggleQuiz);
-    List<MenuItem> ofRun =
+    List<MenuItem> itemsNeedingRun =
         List.of(
             Styles.item("Note on this event (M)", window.notes::write),
             new SeparatorMenuItem(),
-            Styles.item("Next violation (V)", () -> window.player.move(at -> at.toFinding(true))),
+            Styles.item(
+                "Next violation (V)",
+                () -> window.player.move(playhead -> playhead.toFinding(true))),
             Styles.item("The violated rule (R)", screens.desk::showRule),
             Styles.item("More or fewer events (E)", window.player::toggleAll),
             Styles.item("Search the events (/)", screens::search),
             new SeparatorMenuItem(),
             quiz,
             Styles.item("Export as an image or page (Ctrl+E)", controls.files()::export),
-            story);
+            exportViolation);
     menu.setOnShowing(
         e -> {
-          ofRun.forEach(item -> item.setDisable(!window.watches()));
-          story.setDisable(story.isDisable() || window.run().timeline().findingIndexes().isEmpty());
+          itemsNeedingRun.forEach(item -> item.setDisable(!window.watches()));
+          exportViolation.setDisable(
+              exportViolation.isDisable() || window.run().timeline().findingIndexes().isEmpty());
           quiz.setDisable(quiz.isDisable() || screens.question().isEmpty());
         });
     menu.getItems().add(Styles.item("Gallery and latest runs (G)", window::toggleStart));
     if (Chapters.teachPaxos()) {
       menu.getItems().add(Styles.item("Play by hand (L)", controls::playByHand));
     }
-    menu.getItems().addAll(ofRun);
+    menu.getItems().addAll(itemsNeedingRun);
     menu.getItems().add(Styles.item("Full screen (F11)", window::toggleFullScreen));
     menu.getItems().add(Styles.item("Keys (?)", screens::toggleHelp));
     return menu;
   }
 
-  /** Shows the run's title and marks its view, or shows the course's name on the start page. */
+  /**
+   * Shows the run's title, or the course's name if no run is shown. Shows the buttons that apply,
+   * and highlights that of the current view.
+   */
   void update() {
-    ClusterPlayer ring = window.cluster.isShown() ? window.cluster.player() : null;
-    boolean hasRun = ring != null || window.watches();
-    boolean live = ring != null && ring.session().isPresent();
+    ClusterPlayer clusterPlayer = window.cluster.isShown() ? window.cluster.player() : null;
+    boolean hasRun = clusterPlayer != null || window.watches();
+    boolean isLive = clusterPlayer != null && clusterPlayer.session().isPresent();
     Header header =
-        (ring == null ? window.run().timeline() : ring.run().timeline()).trace().header();
+        (clusterPlayer == null ? window.run().timeline() : clusterPlayer.run().timeline())
+            .trace()
+            .header();
     String origin =
-        live && header.solution() != null
+        isLive && header.solution() != null
             ? header.solution().replace("skeleton", "your code")
             : "seed " + header.seed();
     title.setText(hasRun ? RunTitles.withId(header) : course);
-    about.setText(hasRun ? origin + ", " + nodes(header) : "");
+    subtitle.setText(hasRun ? origin + ", " + describeNodes(header) : "");
 
-    List.of(diagram, cluster, present).forEach(button -> Styles.shown(button, hasRun));
-    Styles.shown(resume, ring != null && window.cluster.runs.canResume(ring));
-    Styles.shown(code, live || (hasRun && window.screens.desk.hasCode()));
-    boolean byHand = header.scenario().equals(LiveRun.SCENARIO);
-    Styles.shown(whatIf, hasRun && !live && (byHand || window.offersWhatIf));
-    whatIf.setText(byHand ? "By hand" : "What if…");
-    diagram.setText(ring != null && window.cluster.returnsToSlide() ? "Slide" : "Diagram");
+    List.of(diagramButton, clusterButton, presentButton)
+        .forEach(button -> Styles.shown(button, hasRun));
+    Styles.shown(
+        resumeButton, clusterPlayer != null && window.cluster.runs.canResume(clusterPlayer));
+    Styles.shown(codeButton, isLive || (hasRun && window.screens.desk.hasCode()));
+    boolean isManualRun = header.scenario().equals(LiveRun.SCENARIO);
+    Styles.shown(whatIfButton, hasRun && !isLive && (isManualRun || window.offersWhatIf));
+    whatIfButton.setText(isManualRun ? "By hand" : "What if…");
+    diagramButton.setText(
+        clusterPlayer != null && window.cluster.returnsToSlide() ? "Slide" : "Diagram");
 
     boolean atDesk = window.screen() == window.screens.desk;
-    Styles.toggle(diagram, "now", atDesk);
-    Styles.toggle(cluster, "now", ring != null);
-    Styles.toggle(whatIf, "now", window.screens.showsWhatIf());
-    Styles.toggle(code, "now", atDesk && window.screens.desk.debugging.get());
+    Styles.toggle(diagramButton, "now", atDesk);
+    Styles.toggle(clusterButton, "now", clusterPlayer != null);
+    Styles.toggle(whatIfButton, "now", window.screens.showsWhatIf());
+    Styles.toggle(codeButton, "now", atDesk && window.screens.desk.debugging.get());
   }
 
-  private static String nodes(Header header) {
+  private static String describeNodes(Header header) {
     int clients = header.nodes().size() - header.peers();
     String servers = header.peers() + (header.peers() == 1 ? " server, " : " servers, ");
     String withClients = servers + clients + (clients == 1 ? " client" : " clients");

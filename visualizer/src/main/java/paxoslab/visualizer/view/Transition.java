@@ -12,7 +12,7 @@ sealed interface Transition permits DiagramTransition, Transition.OfCluster {
 
   Drawing draw(DrawingOptions frame, double second);
 
-  /** Plays the ring from an earlier event to a slide. */
+  /** Animates the ring of servers from the event with index {@code from} up to a slide. */
   record OfCluster(RingSlide slide, int from, TextMeasure measure) implements Transition {
     @Override
     public double seconds() {

@@ -28,7 +28,7 @@ import paxoslab.visualizer.gallery.GalleryRuns;
 import paxoslab.visualizer.sample.Samples;
 import paxoslab.visualizer.view.whatif.Branches;
 
-/** What-if in the window: W, an end that didn't come true, both runs, and back. */
+/** Tests entering a what-if, choosing a message's fate, viewing the outcome and leaving. */
 @Tag("slow")
 class BranchesTest {
   private static final Solution REFERENCE = Runs.reference();
@@ -42,7 +42,7 @@ class BranchesTest {
     return made.join();
   }
 
-  /** Presses a key, and waits until what that plays has been played. */
+  /** Presses a key, and waits for the simulation that it starts. */
   static void press(LabPane pane, KeyCode key) throws Exception {
     Toolkit.onScreen(() -> Toolkit.press(pane.getCenter(), key));
     whatIf(pane).await();
@@ -60,7 +60,7 @@ class BranchesTest {
   }
 
   @Test
-  void theQuestionFollowsThePresentEvent() throws Exception {
+  void questionFollowsThePlayhead() throws Exception {
     LabPane pane = opened(1);
     assertThat(whatIf(pane).heading()).isEqualTo("What happens to prepare 3 from p0 to p1?");
     Toolkit.onScreen(() -> pane.player.goTo(17));
@@ -72,7 +72,7 @@ class BranchesTest {
   }
 
   @Test
-  void thePlayerStaysAtTheChoiceAndItsSliderAsksAgain() throws Exception {
+  void sliderStaysAtTheChoiceAndSeekingUndoesIt() throws Exception {
     LabPane pane = opened(17);
     double chosenAt = pane.playback().track().position();
     press(pane, KeyCode.DIGIT2);
@@ -90,7 +90,7 @@ class BranchesTest {
   }
 
   @Test
-  void anArrowKeyLeadsToAnotherMessageAtOnce() throws Exception {
+  void oneArrowKeyPressSelectsAnotherMessage() throws Exception {
     LabPane pane = opened(17);
     String asked = whatIf(pane).heading();
     press(pane, KeyCode.RIGHT);
@@ -102,9 +102,9 @@ class BranchesTest {
     assertThat(pane.notice.label.getText()).isEqualTo("There is no earlier message.");
   }
 
-  /** The gallery's third run has notes, which say what broke and number its proof. */
+  /** The gallery's third run has notes, which explain its violation and number the evidence. */
   @Test
-  void afterWhatIfARunStillHasItsNotesAndOneCanAskAgain() throws Exception {
+  void leavingAWhatIfKeepsTheNotesAndAllowsAnother() throws Exception {
     LabPane pane = pane(trace -> GalleryRuns.whatIf(trace, null, ProjectRoot.ofProcess()));
     Path run = Toolkit.GALLERY.resolve("03-why-promises.jsonl");
     Toolkit.onScreen(() -> pane.opener.open(run, 62));
@@ -125,7 +125,7 @@ class BranchesTest {
   }
 
   @Test
-  void asSoonAsOneChoosesOtherwiseTheOutcomeIsTold() throws Exception {
+  void choosingADifferentFateShowsItsOutcome() throws Exception {
     LabPane pane = opened(17);
     press(pane, KeyCode.TAB);
     press(pane, KeyCode.DIGIT2);
@@ -140,7 +140,7 @@ class BranchesTest {
   }
 
   @Test
-  void onAResultADigitChoosesAnotherEndAndARemoteLeadsBack() throws Exception {
+  void onAnOutcomeADigitReplacesTheFatePageUpUndoesAndPageDownLeaves() throws Exception {
     LabPane pane = opened(17);
     press(pane, KeyCode.TAB);
     press(pane, KeyCode.DIGIT2);
@@ -154,7 +154,7 @@ class BranchesTest {
   }
 
   @Test
-  void anAnswerThatComesBeforeItsQuestionIsNotLost() throws Exception {
+  void digitPressedWhileTheWhatIfLoadsIsAppliedAfterwards() throws Exception {
     LabPane pane = pane(trace -> GalleryRuns.whatIf(trace, null, ProjectRoot.ofProcess()));
     Toolkit.onScreen(
         () -> {
@@ -189,7 +189,7 @@ class BranchesTest {
   }
 
   @Test
-  void aRunOfAnotherLabThatNamesItsCodeGoesOnAsWell() throws Exception {
+  void runOfAnotherLabCanBranchIfItsTraceNamesTheSolution() throws Exception {
     Path root = ProjectRoot.ofProcess();
     Assignment counter = Assignment.of("counter", root);
     Trace recorded;
@@ -213,9 +213,9 @@ class BranchesTest {
   }
 
   @Test
-  void theEndThatCameTrueShowsTheRunAsItRanAndKeepsNoChoice() throws Exception {
+  void choosingTheRecordedFateShowsTheRecordedRunAndKeepsNoChoice() throws Exception {
     LabPane pane = opened(1);
-    // On to where the message that is asked about arrives next.
+    // Advance until the selected message is the next to arrive.
     while (whatIf(pane).shown().at(pane.index()).waiting().stream()
         .noneMatch(
             message ->
@@ -233,7 +233,7 @@ class BranchesTest {
   }
 
   @Test
-  void aBranchIsSavedAsATraceThatPlaysAgain() throws Exception {
+  void savedBranchCanBeReplayed() throws Exception {
     LabPane pane = opened(1);
     press(pane, KeyCode.DIGIT3);
     Path file = directory.resolve("branch.jsonl");
@@ -252,14 +252,14 @@ class BranchesTest {
   }
 
   @Test
-  void atTheEndOfARunItAsksAboutTheLastChoice() throws Exception {
+  void whatIfAtTheEndOfARunAsksAtTheLastChoicePoint() throws Exception {
     LabPane pane = opened(RUN.events().size() - 1);
     assertThat(whatIf(pane).heading()).startsWith("What happens to ");
     assertThat(pane.index()).isLessThan(RUN.events().size() - 1);
   }
 
   @Test
-  void aRunWhoseSolutionIsNotAtHandIsNotBranched() throws Exception {
+  void runWithoutItsSolutionCannotBranch() throws Exception {
     LabPane pane = pane(trace -> WhatIf.of(trace, null, directory));
     Toolkit.onScreen(() -> Toolkit.show(pane, Samples.brokenPromise()));
     press(pane, KeyCode.W);
@@ -268,7 +268,7 @@ class BranchesTest {
   }
 
   @Test
-  void theWindowStaysUsableAndAnotherTraceForgetsWhatIsPlayed() throws Exception {
+  void loadingAWhatIfDoesNotBlockAndOpeningAnotherTraceDiscardsIt() throws Exception {
     CountDownLatch go = new CountDownLatch(1);
     LabPane pane =
         pane(
@@ -323,7 +323,7 @@ class BranchesTest {
   }
 
   @Test
-  void whoeverHasFollowedARunToItsMistakeCanChooseAgain() throws Exception {
+  void undoAtTheRecordedViolationReturnsToAQuestion() throws Exception {
     LabPane pane = pane(trace -> GalleryRuns.whatIf(trace, null, ProjectRoot.ofProcess()));
     Toolkit.onScreen(() -> pane.opener.open(Toolkit.GALLERY.resolve("03-why-promises.jsonl"), 62));
     press(pane, KeyCode.W);

@@ -87,7 +87,7 @@ class ClusterScreenTest {
   }
 
   @Test
-  void aSlideWithoutItsCodeShowsTheRecordingAndKeepsSayingSo() throws Exception {
+  void slideWithoutItsCodeOpensTheRecordingWithAPermanentCaveat() throws Exception {
     for (String name : List.of("00c-split-vote.jsonl", "00c-split-vote.jsonl.notes.json")) {
       String text = Files.readString(Toolkit.GALLERY.resolve(name));
       Files.writeString(directory.resolve(name), text.replace("\"00c\"", "\"other\""));
@@ -129,7 +129,7 @@ class ClusterScreenTest {
   }
 
   @Test
-  void neitherControlNorCommandWithCCrashesAServer() throws Exception {
+  void copyShortcutDoesNotCrashAServer() throws Exception {
     open(Map.of("cluster", "true", "lab", "A", "solution", "reference"));
     Toolkit.await(pane, pane.cluster::isShown);
     press(KeyCode.SPACE, KeyCode.DIGIT2);

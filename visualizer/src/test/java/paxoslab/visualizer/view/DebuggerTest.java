@@ -196,7 +196,7 @@ class DebuggerTest {
   }
 
   @Test
-  void aClientsWrongResultOpensTheServerThatAnswered() throws Exception {
+  void clientsWrongResultOpensTheServerThatReplied() throws Exception {
     Trace store = Runs.of("K01", Runs.reference());
     TraceEvent result =
         store.events().stream()

@@ -100,7 +100,7 @@ class DeskTest {
   }
 
   @Test
-  void wordsThatStayTogetherFitANarrowCard() throws Exception {
+  void wordsJoinedByNonBreakingSpacesFitANarrowCard() throws Exception {
     Toolkit.onScreen(
         () ->
             assertThat(Styles.unbroken("p3 acknowledged \"latest\" at ballot 12").split(" "))

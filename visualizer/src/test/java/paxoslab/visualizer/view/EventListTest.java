@@ -40,7 +40,7 @@ class EventListTest {
   }
 
   @Test
-  void theWindowGoesOnMeanwhileAndEnterIsRemembered() throws Exception {
+  void enterDuringABackgroundSearchJumpsOnceItFinishes() throws Exception {
     EventList[] list = new EventList[1];
     Toolkit.onScreen(
         () -> {
@@ -71,7 +71,7 @@ class EventListTest {
   }
 
   @Test
-  void whatIsTypedReplacesTheLastSearch() throws Exception {
+  void reopeningTheSearchSelectsThePreviousQuery() throws Exception {
     TextField[] field = new TextField[1];
     Toolkit.inWindow(
         directory,
@@ -88,7 +88,7 @@ class EventListTest {
   }
 
   @Test
-  void onlyTheLastTextCounts() throws Exception {
+  void onlyTheLatestQuerysResultIsShown() throws Exception {
     EventList[] list = new EventList[1];
     Toolkit.onScreen(
         () -> {
@@ -105,7 +105,7 @@ class EventListTest {
   }
 
   @Test
-  void whatCannotBeUnderstoodIsSaid() throws Exception {
+  void invalidQueryIsReported() throws Exception {
     EventList[] list = new EventList[1];
     BlockingQueue<String> said = new LinkedBlockingQueue<>();
     Toolkit.onScreen(
@@ -113,7 +113,10 @@ class EventListTest {
           list[0] = list();
           type(list[0], "n>many");
           pressEnter(list[0]);
-          list[0].outcome.textProperty().addListener((o, was, is) -> said.add(is));
+          list[0]
+              .outcome
+              .textProperty()
+              .addListener((property, oldValue, newValue) -> said.add(newValue));
         });
     assertThat(said.poll(60, TimeUnit.SECONDS)).contains("write n, seq or t");
   }

@@ -29,7 +29,7 @@ import paxoslab.visualizer.sample.Samples;
 import paxoslab.visualizer.view.start.StartView;
 import paxoslab.visualizer.view.whatif.Branches;
 
-/** What somebody who never saw the window does first: keys, focus, a way out, and no surprise. */
+/** Tests what a new user meets first: the start page, keyboard focus and the layout. */
 @Tag("slow")
 class FirstMinuteTest {
   private static final int FINDING = 20;
@@ -48,7 +48,7 @@ class FirstMinuteTest {
   }
 
   @Test
-  void theStartPageBeginsAtALectureOfPaxosAndOffersTheReferenceFirst() throws Exception {
+  void startPageDefaultsToAPaxosLectureAndTheReferenceSolution() throws Exception {
     Toolkit.inWindow(
         directory,
         pane -> {
@@ -67,7 +67,7 @@ class FirstMinuteTest {
   }
 
   @Test
-  void onTheStartPageNoKeyLeadsToARunThatIsNotThere() throws Exception {
+  void keysDoNotLeaveTheStartPageWhileNoRunIsOpen() throws Exception {
     Toolkit.inWindow(
         directory,
         pane -> {
@@ -131,7 +131,7 @@ class FirstMinuteTest {
   }
 
   @Test
-  void oneTaskDrawsAllRunsOfTheFirstLab() throws Exception {
+  void oneBackgroundTaskDrawsAllThumbnailsOfTheFirstLab() throws Exception {
     List<Runnable> tasks = new ArrayList<>();
     Toolkit.inWindow(
         directory,
@@ -148,7 +148,7 @@ class FirstMinuteTest {
   }
 
   @Test
-  void afterAGradingTheStartPageBeginsAtTheMistake() throws Exception {
+  void afterGradingTheStartPageFocusesTheFailedTest() throws Exception {
     // A grading that stops at its first failure writes no results.json.
     Files.copy(directory.resolve("run.jsonl"), directory.resolve("A07-3.jsonl"));
     Files.writeString(directory.resolve("failed.txt"), "/A07\t2\tskeleton\n/A07\t3\tskeleton");
@@ -162,7 +162,7 @@ class FirstMinuteTest {
   }
 
   @Test
-  void runsOfOnesOwnAreNamedByTheirTitles() throws Exception {
+  void usersOwnRunsAreListedByTitle() throws Exception {
     Path lesson = Toolkit.GALLERY.resolve("05-duel.jsonl");
     Path same = Files.copy(trace, directory.resolve("again.jsonl"));
     for (Path opened : List.of(lesson, same, trace)) {
@@ -182,7 +182,7 @@ class FirstMinuteTest {
   }
 
   @Test
-  void spacePlaysWhateverHasTheFocusAndEnterPressesIt() throws Exception {
+  void spaceAlwaysPlaysAndEnterPressesTheFocusedButton() throws Exception {
     Toolkit.inWindow(
         directory,
         pane -> {
@@ -204,7 +204,7 @@ class FirstMinuteTest {
   }
 
   @Test
-  void spacePlaysAfterALessonWasOpened() throws Exception {
+  void spacePlaysAfterOpeningARunFromTheStartPage() throws Exception {
     Toolkit.inWindow(
         directory,
         pane -> {
@@ -219,7 +219,7 @@ class FirstMinuteTest {
   }
 
   @Test
-  void aMouseAndEscLeaveTheScreenForAClass() throws Exception {
+  void leaveButtonAndEscapeEndPresentationMode() throws Exception {
     Toolkit.inWindow(
         directory,
         pane -> {
@@ -266,7 +266,7 @@ class FirstMinuteTest {
   }
 
   @Test
-  void aNoticeMovesNothing() throws Exception {
+  void showingANoticeDoesNotShiftTheLayout() throws Exception {
     Toolkit.inWindow(
         directory,
         pane -> {
@@ -285,7 +285,7 @@ class FirstMinuteTest {
   }
 
   @Test
-  void dialogsBeginWhereTracesAre() throws Exception {
+  void fileDialogStartsInTheFolderWithTraces() throws Exception {
     Toolkit.inWindow(
         directory,
         pane -> {
@@ -298,7 +298,7 @@ class FirstMinuteTest {
   /** No control ends outside the window, and the code of the two marks has room. */
   @ParameterizedTest
   @CsvSource({"800, 600", "1280, 720", "1920, 1080"})
-  void nothingIsCutOff(double width, double height) throws Exception {
+  void allControlsFitInsideTheWindow(double width, double height) throws Exception {
     Toolkit.inWindow(
         directory,
         pane -> {

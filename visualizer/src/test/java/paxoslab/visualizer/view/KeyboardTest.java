@@ -14,13 +14,13 @@ import org.junit.jupiter.api.io.TempDir;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.sample.Samples;
 
-/** The desk can be used without a mouse. */
+/** The default screen can be used without a mouse. */
 @Tag("slow")
 class KeyboardTest {
   @TempDir Path directory;
 
   @Test
-  void everyButtonIsATabStopWithARing() throws Exception {
+  void tabReachesEveryButtonAndShowsTheFocusRing() throws Exception {
     Toolkit.inWindow(
         directory,
         pane -> {

@@ -2,6 +2,8 @@ package paxoslab.visualizer.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static paxoslab.visualizer.view.Toolkit.whatIf;
+import static paxoslab.visualizer.view.widgets.MoveDirection.BACKWARDS;
+import static paxoslab.visualizer.view.widgets.MoveDirection.FORWARDS;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,7 +53,7 @@ import paxoslab.visualizer.view.whatif.WhatIfProbe;
 import paxoslab.visualizer.view.widgets.CanvasPainter;
 import paxoslab.visualizer.view.widgets.CanvasView;
 
-/** A lecture is walked with one key, and its questions wait. */
+/** Tests stepping through a lecture's slides, and answering its questions. */
 @Tag("slow")
 class LectureTest {
   @TempDir Path directory;
@@ -95,7 +97,7 @@ class LectureTest {
   }
 
   @Test
-  void notesWithMistakesLeaveTheRunInSight() throws Exception {
+  void errorsInTheNotesDoNotCoverTheRun() throws Exception {
     Path trace = directory.resolve("noted.jsonl");
     TraceWriter.write(trace, Samples.brokenPromise());
     Files.writeString(
@@ -213,7 +215,7 @@ class LectureTest {
   }
 
   @Test
-  void theWayToAStopLabelsEveryMessageInBothViews() throws Exception {
+  void transitionToAStopLabelsEveryMessageInBothViews() throws Exception {
     Path onRing = Toolkit.GALLERY.resolve("02-adoption.jsonl");
     for (Path lecture : List.of(onDiagram("17-all-crash"), onRing)) {
       inWindow(
@@ -251,7 +253,7 @@ class LectureTest {
   }
 
   @Test
-  void aQuestionIsShownWhileTheMessagesMoveAndAChosenAnswerPlaysOn() throws Exception {
+  void questionIsShownDuringItsAnimationAndAnsweringStartsTheNext() throws Exception {
     inWindow(
         Toolkit.GALLERY.resolve("00a-one-server.jsonl"),
         pane -> {
@@ -284,7 +286,7 @@ class LectureTest {
   }
 
   @Test
-  void theWholeAlgorithmLeavesHalfOfTheWindowToThePicture() throws Exception {
+  void slideWithTheWholeAlgorithmLeavesHalfTheWindowForTheDiagram() throws Exception {
     inWindow(
         Toolkit.GALLERY.resolve("12b-whole-algorithm.jsonl"),
         pane -> {
@@ -303,12 +305,12 @@ class LectureTest {
   }
 
   @Test
-  void playStopsAtAQuestionUntilSomebodyGuesses() throws Exception {
+  void playbackStopsAtAQuestionUntilItIsAnswered() throws Exception {
     inWindow(
         Toolkit.GALLERY.resolve("05-duel.jsonl"),
         pane -> {
           Note question = toQuestion(pane);
-          pane.player.step(false);
+          pane.player.step(BACKWARDS);
           press(pane, KeyCode.SPACE, " ");
           pane.player.tick();
           assertThat(pane.lecture.note()).isEqualTo(question);
@@ -319,7 +321,7 @@ class LectureTest {
   }
 
   @Test
-  void aLectureOpensAsAClassSeesItAndTheNextRunAtADesk() throws Exception {
+  void lectureOpensAsSlidesAndTheNextRunInTheDeskView() throws Exception {
     Path trace = directory.resolve("mine.jsonl");
     TraceWriter.write(trace, Samples.healthy());
     inWindow(
@@ -348,12 +350,12 @@ class LectureTest {
         });
   }
 
-  /** The words of the picture's lanes, and where each stands. */
+  /** The labels in the diagram's lanes, with their positions. */
   private static Map<String, Point> words(LabPane pane) {
     DrawingOptions frame = new DrawingOptions(1280, 500, Theme.DARK, 1.5);
     Map<String, Point> words = new HashMap<>();
     for (Mark mark : pane.screens.slide.draw(frame).marks()) {
-      // On the left stands what the peers hold, which changes; "?" and numbers go with the stop.
+      // Skip the peers' state on the left, and "?" and numbers, which all change between stops.
       if (mark instanceof Mark.Words word && word.left().x() > 400 && word.text().length() > 2) {
         words.put(word.text() + Math.round(word.left().x()), word.left());
       }
@@ -363,7 +365,7 @@ class LectureTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"17-all-crash", "18-early-reply"})
-  void noWordMovesOrGoesFromOneStopToTheNext(String run) throws Exception {
+  void diagramLabelsNeitherMoveNorDisappearBetweenStops(String run) throws Exception {
     inWindow(
         onDiagram(run),
         pane -> {
@@ -380,11 +382,11 @@ class LectureTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"17-all-crash", "18-early-reply"})
-  void aClassReadsAtEachCutWhoIsCutOff(String run) throws Exception {
+  void slideLabelsEachPartitionWithTheIsolatedNode(String run) throws Exception {
     inWindow(
         onDiagram(run),
         pane -> {
-          pane.player.toEnd(true);
+          pane.player.goToEnd();
           assertThat(words(pane).keySet().stream().filter(word -> word.contains("is cut off")))
               .hasSameSizeAs(pane.run().timeline().cuts());
         });
@@ -407,7 +409,7 @@ class LectureTest {
   }
 
   @Test
-  void aClassSeesWithTheAnswerWhatASwapHadRead() throws Exception {
+  void valueReadByASwapAppearsOnlyWithTheAnswer() throws Exception {
     inWindow(
         ProjectRoot.ofProcess().resolve("labs/shards/gallery/half-a-swap.jsonl"),
         pane -> {
@@ -423,7 +425,7 @@ class LectureTest {
   }
 
   @Test
-  void aClassSeesTheWholeOfALongRunInWhichNothingStandsOut() throws Exception {
+  void slidesOfALongRunWithoutNotesCoverItsFirstAndLastOperations() throws Exception {
     Path trace = directory.resolve("mine.jsonl");
     Files.copy(Toolkit.GALLERY.resolve("15-minority.jsonl"), trace);
     inWindow(
@@ -431,7 +433,7 @@ class LectureTest {
         pane -> {
           press(pane, KeyCode.P, "p");
           List<String> seen = new ArrayList<>();
-          while (pane.player.step(true)) {
+          while (pane.player.step(FORWARDS)) {
             seen.addAll(words(pane).keySet());
           }
           assertThat(seen)
@@ -442,7 +444,7 @@ class LectureTest {
   }
 
   @Test
-  void whatIfIsPartOfALecture() throws Exception {
+  void whatIfWorksDuringALecture() throws Exception {
     CompletableFuture<LabPane> opened = new CompletableFuture<>();
     Toolkit.onScreen(
         () -> {
@@ -466,7 +468,7 @@ class LectureTest {
   }
 
   @Test
-  void aLecturerWritesAQuestionInTheWindow() throws Exception {
+  void noteEditorAddsAQuestionToTheRun() throws Exception {
     Path trace = directory.resolve("mine.jsonl");
     TraceWriter.write(trace, Samples.healthy());
     inWindow(
@@ -489,7 +491,7 @@ class LectureTest {
   }
 
   @Test
-  void withoutAnyCodeTheRecordedWhatIfsWorkAndForwardReturns() throws Exception {
+  void recordedWhatIfsWorkWithoutCodeAndPageDownReturnsToTheLecture() throws Exception {
     LabPane[] window = new LabPane[1];
     inWindow(Toolkit.GALLERY.resolve("00b-majority.jsonl"), pane -> window[0] = pane);
     LabPane pane = window[0];

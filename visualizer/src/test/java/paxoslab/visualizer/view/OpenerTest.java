@@ -51,7 +51,10 @@ class OpenerTest {
           pane = window;
           Toolkit.show(pane, LongSample.of(100));
           before = pane.run();
-          pane.notice.label.textProperty().addListener((o, was, is) -> said.add(is));
+          pane.notice
+              .label
+              .textProperty()
+              .addListener((property, oldValue, newValue) -> said.add(newValue));
           opener = new Opener(pane, background::add, foreground::add);
         });
   }
@@ -76,7 +79,7 @@ class OpenerTest {
   }
 
   @Test
-  void progressTellsEventsAndShare() throws Exception {
+  void progressShowsEventCountAndPercentage() throws Exception {
     open(trace, TraceEvent.NONE);
     run(background);
     run(foreground);
@@ -93,7 +96,7 @@ class OpenerTest {
   }
 
   @Test
-  void stoppedReadingLeavesWhatWasOpen() throws Exception {
+  void cancellingKeepsThePreviousRunOpen() throws Exception {
     open(trace, TraceEvent.NONE);
     run(background);
     Toolkit.onScreen(foreground.remove()::run);
@@ -117,7 +120,7 @@ class OpenerTest {
   }
 
   @Test
-  void anotherFileTakesTheFirstOnesPlace() throws Exception {
+  void openingASecondFileCancelsTheFirst() throws Exception {
     Path other = directory.resolve("other.jsonl");
     TraceWriter.write(other, LongSample.of(5_000));
     open(trace, TraceEvent.NONE);
@@ -129,7 +132,7 @@ class OpenerTest {
   }
 
   @Test
-  void shortFileIsShownAtOnce() throws Exception {
+  void shortFileIsShownImmediately() throws Exception {
     TraceWriter.write(trace, LongSample.of(200));
     open(trace, 12);
     assertThat(background).isEmpty();
@@ -139,7 +142,7 @@ class OpenerTest {
   }
 
   @Test
-  void anEventThatIsNotThereIsSaid() throws Exception {
+  void missingStartEventIsReported() throws Exception {
     open(trace, 99_999);
     run(background);
     run(foreground);
@@ -148,7 +151,7 @@ class OpenerTest {
   }
 
   @Test
-  void whatCannotBeReadIsSaidAndShowsNothing() throws Exception {
+  void unreadableFileIsReportedAndNotShown() throws Exception {
     Path broken = directory.resolve("broken.jsonl");
     Files.writeString(broken, "no trace\n");
     open(broken, TraceEvent.NONE);
@@ -159,7 +162,7 @@ class OpenerTest {
   }
 
   @Test
-  void brokenFurtherDownIsShownUpToThere() throws Exception {
+  void partlyCorruptFileIsShownUpToTheError() throws Exception {
     List<String> lines = new ArrayList<>(Files.readAllLines(trace));
     lines.add(5_000, "{");
     Files.write(trace, lines);

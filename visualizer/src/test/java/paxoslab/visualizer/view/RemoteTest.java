@@ -46,7 +46,7 @@ class RemoteTest {
   }
 
   @Test
-  void f5PresentsAndNeverStops() throws Exception {
+  void f5StartsPresentingButDoesNotToggleItOff() throws Exception {
     inLecture(
         pane -> {
           press(pane, KeyCode.ESCAPE);

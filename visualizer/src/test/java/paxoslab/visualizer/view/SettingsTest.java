@@ -11,12 +11,12 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The habits that the window keeps. */
+/** Tests the saved preferences and the list of recent runs. */
 class SettingsTest {
   @TempDir Path directory;
 
   @Test
-  void whatWasOpenedLastStandsFirstAndWhatIsGoneIsLeftOut() throws IOException {
+  void recentRunsListTheLatestFirstAndOmitDeletedFiles() throws IOException {
     Settings settings = new Settings(directory.resolve("x"));
     assertThat(settings.recent()).isEmpty();
     for (String name : List.of("a.jsonl", "b.jsonl", "c.jsonl", "a.jsonl")) {
@@ -28,7 +28,7 @@ class SettingsTest {
   }
 
   @Test
-  void aNameThatIsNoPathOnThisSystemHidesNoOther() throws IOException {
+  void invalidPathAmongRecentRunsDoesNotHideTheOthers() throws IOException {
     Settings settings = new Settings(directory);
     settings.addRecent(Files.writeString(directory.resolve("a.jsonl"), "x"));
     Files.writeString(settings.file("recent.txt"), "no\0path\n", StandardOpenOption.APPEND);
@@ -36,7 +36,7 @@ class SettingsTest {
   }
 
   @Test
-  void everyFilterIsKeptOnce() throws IOException {
+  void filterAddedTwiceIsSavedOnce() throws IOException {
     Settings settings = new Settings(directory);
     List<String> filters = IntStream.range(0, 20).mapToObj(n -> "n>" + n).toList();
     filters.forEach(settings::addFilter);

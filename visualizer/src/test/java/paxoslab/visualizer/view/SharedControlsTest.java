@@ -54,7 +54,7 @@ class SharedControlsTest {
   }
 
   @Test
-  void oneSliderCountsTheStepsOfTheDiagramAndTheRing() throws Exception {
+  void diagramAndClusterViewShareOneStepSlider() throws Exception {
     Toolkit.onScreen(this::dragOverAllSteps);
     Toolkit.onScreen(pane.cluster::showOpenRun);
     Toolkit.await(pane, pane.cluster::isShown);
@@ -63,7 +63,7 @@ class SharedControlsTest {
   }
 
   @Test
-  void theListLeadsToEachStepAlsoAfterASearch() throws Exception {
+  void selectingARowGoesToItsStepEvenAfterASearch() throws Exception {
     Toolkit.onScreen(
         () -> {
           pane.screens.search();
@@ -78,7 +78,7 @@ class SharedControlsTest {
   }
 
   @Test
-  void theDiagramKeepsItsPlaceAtADesk() throws Exception {
+  void deskViewDiagramDoesNotMoveBetweenSteps() throws Exception {
     Toolkit.onScreen(
         () -> {
           Set<Bounds> places = new HashSet<>();

@@ -59,18 +59,18 @@ class StartViewTest {
   }
 
   @Test
-  void withoutACourseAllLabsAreThereByTheirNames() throws Exception {
+  void withoutACourseAllLabsAreListedByName() throws Exception {
     assertThat(titles()).containsExactly("Run a live cluster", "Play by hand", "Paxos", "Raft");
   }
 
   @Test
-  void aRaftCourseSeesNoPaxosAndNoPeersToPlayByHand() throws Exception {
+  void raftCourseOffersNeitherPaxosNorManualRuns() throws Exception {
     Files.writeString(root.resolve("course.json"), "{\"labs\": \"raft\"}");
     assertThat(titles()).containsExactly("Run a live cluster", "Raft");
   }
 
   @Test
-  void aClickOnALabGivesTheKeyboardToItsFirstRun() throws Exception {
+  void clickingALabFocusesItsFirstRun() throws Exception {
     Toolkit.onScreen(
         () -> {
           LabPane pane = Toolkit.window(root, root.resolve("docs/gallery"), run -> null);
@@ -89,7 +89,7 @@ class StartViewTest {
   }
 
   @Test
-  void itOpensOnPaxosAlthoughAnotherLabComesFirst() throws Exception {
+  void paxosIsSelectedEvenIfAnotherLabIsListedFirst() throws Exception {
     Path counter = Files.createDirectories(root.resolve("labs/counter/gallery"));
     Files.createDirectories(root.resolve("labs/counter/api"));
     Files.writeString(root.resolve("labs/counter/handout.md"), "# Exactly once\n");
@@ -123,7 +123,7 @@ class StartViewTest {
   }
 
   @Test
-  void itBeginsAtTheLabOfTheLastLectureOrElseOfTheMistake() throws Exception {
+  void selectsTheLabOfTheLastLectureOrElseOfTheFailedTest() throws Exception {
     Files.copy(root.resolve("labs/raft/gallery/forgotten-vote.jsonl"), root.resolve("T20-1.jsonl"));
     Files.writeString(root.resolve("failed.txt"), "raft/T20\t1\tskeleton");
     Toolkit.onScreen(

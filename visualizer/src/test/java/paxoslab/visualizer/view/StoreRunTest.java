@@ -13,12 +13,12 @@ import paxoslab.visualizer.sample.Samples;
 import paxoslab.visualizer.sample.StoreSample;
 import paxoslab.visualizer.view.run.LanesView;
 
-/** The window shows a store's run as the clients saw it, and opens the servers' messages. */
+/** A store's run is shown as its clients saw it, and the servers' messages appear on request. */
 class StoreRunTest {
   @TempDir static Path shared;
 
   @Test
-  void aButtonOpensTheMessagesOfTheServers() throws Exception {
+  void messagesButtonRevealsTheMessagesBetweenServers() throws Exception {
     Toolkit.inWindow(
         shared,
         pane -> {
@@ -36,7 +36,7 @@ class StoreRunTest {
   }
 
   @Test
-  void theSameButtonOpensTheGroupsOfAShardedStore() throws Exception {
+  void messagesButtonExpandsTheGroupsOfAShardedStore() throws Exception {
     Path run = ProjectRoot.ofProcess().resolve("labs/shards/gallery/append-twice.jsonl");
     Trace trace = TraceFile.open(run).trace();
     Toolkit.inWindow(

@@ -31,7 +31,7 @@ import paxoslab.visualizer.view.whatif.Branches;
 import paxoslab.visualizer.view.whatif.WhatIfProbe;
 import paxoslab.visualizer.view.widgets.Styles;
 
-/** The toolkit, which starts once, whichever test comes first; and windows in it. */
+/** Starts JavaFX once for all tests, creates windows, and simulates input. */
 public final class Toolkit {
   static final Path GALLERY = ProjectRoot.ofProcess().resolve("docs/gallery");
 
@@ -42,12 +42,12 @@ public final class Toolkit {
 
   private Toolkit() {}
 
-  /** What happens on the window's thread. */
+  /** Test code that runs on the UI thread. */
   public interface Steps {
     void run() throws Exception;
   }
 
-  /** The same, in a window. */
+  /** Test code that runs on the UI thread with a new window. */
   interface WindowSteps {
     void with(LabPane pane) throws Exception;
   }
@@ -78,7 +78,7 @@ public final class Toolkit {
     done.get(60, TimeUnit.SECONDS);
   }
 
-  /** Content of 1280 × 720 pixels that keeps its files in a directory; for the window's thread. */
+  /** Creates a 1280 × 720 pane that keeps its files in a directory. Call it on the UI thread. */
   static LabPane window(Path directory, Path gallery, Branches.Opener opener) {
     return window(
         directory, gallery, opener, run -> Debuggers.open(run, null, ProjectRoot.ofProcess()));

@@ -35,7 +35,7 @@ import paxoslab.visualizer.view.run.LanesView;
 import paxoslab.visualizer.view.whatif.Branches;
 import paxoslab.visualizer.view.widgets.Styles;
 
-/** The pictures of a question and of its outcome, at the end of a lecture. */
+/** Tests the diagrams of a what-if's question and outcome, at the end of a lecture. */
 @Tag("slow")
 class WhatIfPictureTest {
   private static final List<KeyCode> SECOND_STOP = List.of(KeyCode.PAGE_DOWN, KeyCode.PAGE_DOWN);
@@ -76,7 +76,7 @@ class WhatIfPictureTest {
         () -> pane.run().diagram().drawLanes(lanes.frame(), pane.index(), lanes.content()));
   }
 
-  /** The words of the legend, or of the picture. */
+  /** The labels in the legend, or in the diagram. */
   private List<String> drawn(String lecture, boolean legend, KeyCode... keys) throws Exception {
     LabPane pane = after(lecture, keys);
     LanesView lanes = whatIf(pane).lower();
@@ -86,7 +86,7 @@ class WhatIfPictureTest {
   }
 
   @Test
-  void theLegendNamesTheSignsOfTheRunsOwnProtocol() throws Exception {
+  void legendExplainsTheSymbolsOfTheRunsProtocol() throws Exception {
     assertThat(drawn("labs/raft/gallery/figure-8b-early-commit", true, KeyCode.DIGIT2))
         .contains("time passes", "filled: committed")
         .doesNotContain("prepare");
@@ -96,7 +96,7 @@ class WhatIfPictureTest {
   }
 
   @Test
-  void aPromiseThatLeavesItsProposerFreeSaysThatItBringsNoValue() throws Exception {
+  void promiseWithoutAnAcceptedValueIsLabelledAsSuch() throws Exception {
     LabPane pane = after("docs/gallery/02-adoption", THIRD_STOP, KeyCode.DIGIT2);
     assertThat(lower(pane).marks(Mark.Words.class))
         .extracting(Mark.Words::text)
@@ -104,13 +104,13 @@ class WhatIfPictureTest {
   }
 
   @Test
-  void aCopyIsDrawnAlthoughTheRuleBreaksBeforeItArrives() throws Exception {
+  void duplicateIsDrawnEvenIfTheViolationPrecedesItsArrival() throws Exception {
     assertThat(drawn("labs/raft/gallery/forgotten-vote", false, KeyCode.DIGIT4))
         .contains("duplicate");
   }
 
   @Test
-  void aLostMessageAndALateOneSayWhatBecameOfThem() throws Exception {
+  void lostAndDelayedMessagesAreLabelledWithTheirFate() throws Exception {
     assertThat(drawn("labs/raft/gallery/03-next-leader", false, KeyCode.DIGIT2)).contains("lost");
     assertThat(drawn("labs/raft/gallery/01-election", false, KeyCode.DIGIT3))
         .containsAnyOf("late", "1 s late")
@@ -118,7 +118,7 @@ class WhatIfPictureTest {
   }
 
   @Test
-  void anotherLossBesideTheChoiceNamesItsReceiver() throws Exception {
+  void lossOtherThanTheChosenOneIsLabelledWithItsReceiver() throws Exception {
     assertThat(drawn("docs/gallery/02-adoption", false, KeyCode.DIGIT2))
         .contains("lost", "lost, to p2");
   }
@@ -148,7 +148,7 @@ class WhatIfPictureTest {
   }
 
   @Test
-  void theTableHasAProposersOwnAcceptanceWithItsRequest() throws Exception {
+  void stateTableShowsAProposersOwnAcceptanceOnceItSendsAccept() throws Exception {
     LabPane pane = after("docs/gallery/02-adoption", SECOND_STOP, KeyCode.DIGIT1);
     Timeline run = whatIf(pane).compared().timeline();
     BitSet kept = Objects.requireNonNull(whatIf(pane).lower().content().events());
@@ -157,7 +157,7 @@ class WhatIfPictureTest {
   }
 
   @Test
-  void theAnswersStayAndLeadToTheRunAsItWasRecordedAndBack() throws Exception {
+  void optionsOnAnOutcomeSwitchBetweenTheRecordedRunAndTheBranch() throws Exception {
     String lecture = "labs/raft/gallery/01-election";
     LabPane pane = after(lecture, KeyCode.DIGIT2, KeyCode.DIGIT1);
     assertThat(whatIf(pane).heading()).isEqualTo("As it ran, s1 leads term 1");
@@ -188,7 +188,7 @@ class WhatIfPictureTest {
   }
 
   @Test
-  void theFirstAnswerIsTheRunAsItRanAlsoWhereAMessageCanComeSooner() throws Exception {
+  void firstOptionIsTheRecordedFateEvenIfTheMessageCouldArriveSooner() throws Exception {
     String lecture = "labs/raft/gallery/04-split-vote";
     assertThat(answers(after(lecture, SECOND_STOP)))
         .startsWith("As it ran")
@@ -198,7 +198,7 @@ class WhatIfPictureTest {
   }
 
   @Test
-  void aQuestionThatWasAnsweredStaysSoAfterAWhatIf() throws Exception {
+  void answeredLectureQuestionStaysAnsweredAfterAWhatIf() throws Exception {
     LabPane pane = after("docs/gallery/02-adoption", KeyCode.ESCAPE);
     Toolkit.onScreen(() -> LectureTest.toQuestion(pane));
     for (KeyCode key : List.of(KeyCode.PAGE_DOWN, KeyCode.W, KeyCode.DIGIT2, KeyCode.PAGE_DOWN)) {
@@ -217,13 +217,13 @@ class WhatIfPictureTest {
   }
 
   @Test
-  void theAnswerAsItRanGivesAwayNoOtherOutcome() throws Exception {
+  void choosingTheRecordedFateRevealsNoOtherOutcome() throws Exception {
     assertThat(answers(after("docs/gallery/02-adoption", KeyCode.DIGIT1)))
         .endsWith("It is lost", "It is 1 s late", "It comes twice");
   }
 
   @Test
-  void theBallotThatARefusalCitesIsDrawn() throws Exception {
+  void ballotCitedByARejectionIsDrawn() throws Exception {
     assertThat(outcome("docs/gallery/05-duel", "accept 3 \"left\" from p0 to p1", KeyCode.DIGIT4))
         .contains("prepare 4");
   }
@@ -235,7 +235,7 @@ class WhatIfPictureTest {
         .contains("\"v1\" at 6", "prepare 6");
   }
 
-  /** The words in the picture after an answer to the last question about a message. */
+  /** The labels in the diagram after an answer to the last question about a message. */
   private List<String> outcome(String lecture, String message, KeyCode answer) throws Exception {
     LabPane pane = after(lecture);
     for (int i = 0; i < 20 && !whatIf(pane).heading().contains(message); i++) {
@@ -267,14 +267,14 @@ class WhatIfPictureTest {
   }
 
   @Test
-  void aServerThatHasStoppedIsOnlyNamedInTheLegend() throws Exception {
+  void crashedServerAppearsOnlyInTheLegend() throws Exception {
     String run = "labs/raft/gallery/03-next-leader";
     assertThat(drawn(run, false, KeyCode.DIGIT2)).contains("s1", "s2").doesNotContain("s0");
     assertThat(drawn(run, true, KeyCode.DIGIT2)).contains("not shown: s0 (crashed)");
   }
 
   @Test
-  void theTableOfTheQuestionStaysBesideItsOutcome() throws Exception {
+  void stateTableRemainsVisibleOnTheOutcome() throws Exception {
     assertThat(drawn("docs/gallery/02-adoption", false, KeyCode.DIGIT2))
         .contains("promised", "accepted");
   }
@@ -293,14 +293,14 @@ class WhatIfPictureTest {
   }
 
   @Test
-  void aPartitionNamesNoClientThatHasNoLane() throws Exception {
+  void partitionLabelOmitsHiddenClients() throws Exception {
     assertThat(drawn("labs/raft/gallery/figure-8b-early-commit", false))
         .contains("s0 is cut off")
         .noneMatch(words -> words.contains("c1"));
   }
 
   @Test
-  void theOutcomeHasItsColourInTheHeadlineAndInThePicture() throws Exception {
+  void outcomeIsColouredInBothHeadlineAndDiagram() throws Exception {
     LabPane pane = after("labs/raft/gallery/01-election", KeyCode.DIGIT2);
     HeadlinePane headline = whatIf(pane).headline();
     Function<String, String> text = style -> ((Text) headline.lookup(style)).getText();

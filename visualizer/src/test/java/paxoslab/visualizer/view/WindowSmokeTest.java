@@ -73,7 +73,7 @@ class WindowSmokeTest {
   }
 
   @Test
-  void pressedKeysStepAndJump() {
+  void navigationKeysMoveThePlayhead() {
     robot.type(KeyCode.RIGHT, KeyCode.RIGHT, KeyCode.LEFT);
     assertThat(onScreen(() -> pane.player.cursor().number())).isEqualTo(1);
     robot.type(KeyCode.V);
@@ -83,7 +83,7 @@ class WindowSmokeTest {
   }
 
   @Test
-  void draggingAlongTheStripScrubs() {
+  void draggingTheSliderMovesThePlayhead() {
     Node strip =
         robot
             .lookup(
@@ -98,7 +98,7 @@ class WindowSmokeTest {
   }
 
   @Test
-  void typedWordsSearch() {
+  void typingAQueryFindsItsEvent() {
     robot.type(KeyCode.SLASH);
     robot.write("dropped").type(KeyCode.ENTER);
     ListView<?> events = robot.lookup(".list-view").query();
@@ -110,7 +110,7 @@ class WindowSmokeTest {
   }
 
   @Test
-  void theScreenForAClassStepsByARemoteAndAsks() {
+  void inPresentationModePageDownStepsAndQStartsAQuiz() {
     robot.type(KeyCode.P);
     assertThat(onScreen(() -> pane.screens.wantsAll())).isTrue();
     robot.type(KeyCode.PAGE_DOWN, KeyCode.PAGE_DOWN);
@@ -122,7 +122,7 @@ class WindowSmokeTest {
   }
 
   @Test
-  void aBrokenFileIsToldAndTheRunStays() throws IOException {
+  void malformedFileIsReportedAndTheRunStaysOpen() throws IOException {
     Path broken = Files.writeString(directory.resolve("broken.jsonl"), "{]\n");
     robot.interact(() -> pane.open(broken));
     assertThat(onScreen(() -> pane.notice.label.getText())).contains("broken.jsonl", "line 1");

@@ -1,0 +1,148 @@
+package paxoslab.visualizer.view;
+
+import static paxoslab.visualizer.view.widgets.MoveDirection.FORWARDS;
+
+import java.util.BitSet;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Set;
+import javafx.scene.control.Hyperlink;
+import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Region;
+import org.jspecify.annotations.Nullable;
+import paxoslab.visualizer.playback.Phase;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.file.Note;
+import paxoslab.visualizer.playback.protocol.Protocol;
+import paxoslab.visualizer.steps.Step;
+import paxoslab.visualizer.steps.StepCursor;
+import paxoslab.visualizer.view.run.RunTitles;
+import paxoslab.visualizer.view.widgets.Styles;
+
+/**
+ * The top row of a {@link SlideView}. From left to right, it has the run's title, a colour legend
+ * of the Paxos phases, a link to the next lecture, hints for two keys, and the progress through the
+ * run.
+ */
+final class SlideHeader extends HBox {
+  /** The legend's label for each phase, which is also the style class of its colour swatch. */
+  private static final Map<Phase, String> PHASE_NAMES =
+      Map.of(Phase.PREPARE, "prepare", Phase.ACCEPT, "accept", Phase.DECIDE, "decided");
+
+  private final PlaybackController player;
+  private final Lecture lecture;
+  private final Label title = Styles.label("", "quiet");
+  private final HBox phaseLegend = Styles.styled(new HBox(), "phases");
+  private final Hyperlink nextLectureLink = new Hyperlink();
+  private final Label clusterHint = Styles.label("K: cluster", "quiet");
+  private final Label whatIfHint;
+
+  /** Shows the progress outside a lecture, such as "step 20 of 95". */
+  private final Label positionLabel = Styles.label("", "place");
+
+  /** Shows the progress in a lecture, with a dot for each event at which the lecture stops. */
+  private final HBox stopDots = Styles.styled(new HBox(), "stops");
+
+  SlideHeader(PlaybackController player, Lecture lecture, Label whatIfHint) {
+    this.player = player;
+    this.lecture = lecture;
+    this.whatIfHint = whatIfHint;
+    nextLectureLink.setOnAction(e -> lecture.turn(FORWARDS));
+    nextLectureLink.setFocusTraversable(false);
+    whatIfHint.setMinWidth(USE_PREF_SIZE);
+    clusterHint.setMinWidth(USE_PREF_SIZE);
+    positionLabel.setMinWidth(USE_PREF_SIZE);
+    getChildren()
+        .addAll(
+            title,
+            phaseLegend,
+            Styles.space(),
+            nextLectureLink,
+            clusterHint,
+            whatIfHint,
+            positionLabel,
+            stopDots);
+    getStyleClass().add("slide-head");
+  }
+
+  private boolean isLecture() {
+    return player.cursor().steps().isLecture();
+  }
+
+  /**
+   * Shows the run's title, and highlights it on the first slide of a lecture that follows another.
+   */
+  void showTitle(Timeline run) {
+    boolean startsNewRun =
+        isLecture() && player.cursor().number() == 0 && lecture.previous().isPresent();
+    title.setText((startsNewRun ? "A new run: " : "") + RunTitles.plain(run.trace().header()));
+    Styles.toggle(title, "announced", startsNewRun);
+  }
+
+  /** Highlights the hint for W if the current note suggests a what-if and no question is open. */
+  void updateWhatIfHint(Step step) {
+    Note note = lecture.note();
+    Styles.toggle(whatIfHint, "announced", note != null && note.whatIf() != null && !step.asks());
+  }
+
+  /**
+   * Lists the phases of the messages that a lecture's slide draws.
+   *
+   * @param drawnEvents the indexes of the events on the slide, or null for all events
+   */
+  void showPhaseLegend(Timeline run, @Nullable BitSet drawnEvents) {
+    Set<Phase> drawnPhases = EnumSet.noneOf(Phase.class);
+    if (isLecture()) {
+      run.arrows().stream()
+          .filter(arrow -> drawnEvents == null || drawnEvents.get(arrow.start()))
+          .map(Protocol.of(run)::phase)
+          .forEach(drawnPhases::add);
+    }
+    phaseLegend.getChildren().clear();
+    for (Phase phase : drawnPhases) {
+      String name = PHASE_NAMES.get(phase);
+      if (name != null) {
+        Label label = Styles.label(name, "quiet");
+        label.setGraphic(Styles.styled(new Region(), "swatch", name));
+        label.setMinWidth(USE_PREF_SIZE);
+        phaseLegend.getChildren().add(label);
+      }
+    }
+    boolean linkNeedsRoom = lecture.ends() && lecture.next().isPresent();
+    Styles.shown(phaseLegend, !linkNeedsRoom);
+    Styles.shown(clusterHint, !linkNeedsRoom);
+  }
+
+  /**
+   * Shows the progress through the run and, on a lecture's last slide, the link to the next
+   * lecture.
+   */
+  void showProgress(Timeline run, int eventIndex) {
+    StepCursor cursor = player.cursor();
+    String instanceKeys = cursor.steps().instance(cursor.number()) < 0 ? "" : "↑↓ ";
+    positionLabel.setText(
+        cursor.isOnStep()
+            ? instanceKeys + cursor.steps().place(cursor.number())
+            : "event " + run.event(eventIndex).id());
+    Styles.shown(positionLabel, !isLecture());
+
+    stopDots.getChildren().clear();
+    for (int stopIndex : lecture.stops.notes().keySet()) {
+      stopDots
+          .getChildren()
+          .add(Styles.styled(new Region(), "stop", dotStyle(stopIndex, eventIndex)));
+    }
+
+    String nextTitle = lecture.ends() ? lecture.next().map(RunTitles::of).orElse("") : "";
+    nextLectureLink.setText("Next: " + nextTitle + " ▸");
+    Styles.shown(nextLectureLink, !nextTitle.isEmpty());
+  }
+
+  private static String dotStyle(int stopIndex, int currentIndex) {
+    if (stopIndex == currentIndex) {
+      return "here";
+    }
+    return stopIndex < currentIndex ? "past" : "ahead";
+  }
+}
