@@ -15,18 +15,21 @@ import java.util.Set;
 import paxoslab.os.HeldFiles;
 
 /**
- * Manages the class data sharing archive that makes Java start faster. While there is none, the
- * launcher has Java list the classes that a grading loads. A separate process then creates the
- * archive, after the grading has ended.
+ * Manages the class data sharing archive that makes Java start faster. While there is no archive,
+ * the launcher script has the JVM write a list of the classes that {@code ./lab test} loads. After
+ * that command has ended, a separate process creates the archive from the list.
  */
 public final class ClassArchive {
   private static final String FILE = "classes.jsa";
 
-  /** The launcher's property that names the list of this process. */
-  private static final String LIST = "lab.classes";
+  /** The system property in which the launcher passes the path of this process's class list. */
+  private static final String CLASS_LIST_PROPERTY = "lab.classes";
 
-  /** Classes that are listed only if a grading compiled a peer and reached its report. */
-  private static final Set<String> WHOLE =
+  /**
+   * A class list is worth archiving only if it has these, which show that the command compiled a
+   * solution and reached its report.
+   */
+  private static final Set<String> REQUIRED_CLASSES =
       Set.of("com/sun/tools/javac/main/JavaCompiler", "paxoslab/report/Report");
 
   private ClassArchive() {}
@@ -36,10 +39,10 @@ public final class ClassArchive {
    * Java then shares no classes at all, and starts slowly. A later grading makes a new archive.
    *
    * @param output the output folder
-   * @param vm the value of {@code java.vm.info}
+   * @param vmInfo the value of {@code java.vm.info}
    */
-  public static void deleteUnfit(Path output, String vm) throws IOException {
-    if (!vm.contains("sharing") && Files.isWritable(output)) {
+  public static void deleteUnfit(Path output, String vmInfo) throws IOException {
+    if (!vmInfo.contains("sharing") && Files.isWritable(output)) {
       HeldFiles.delete(output.resolve(FILE));
     }
   }
@@ -52,16 +55,20 @@ public final class ClassArchive {
         : List.of();
   }
 
-  /** Starts the process that makes the archive once this one has ended, if Java lists classes. */
+  /**
+   * If this JVM is writing a class list, starts a process that makes the archive after this JVM
+   * exits.
+   */
   public static void makeAfterwards() {
-    String list = System.getProperty(LIST);
-    if (list == null) {
+    String classList = System.getProperty(CLASS_LIST_PROPERTY);
+    if (classList == null) {
       return;
     }
     String name = ClassArchive.class.getName();
     try {
       // Detach it from the user's terminal, or "./lab test | less" would wait for it.
-      new ProcessBuilder("nice", java(), "-cp", System.getProperty("java.class.path"), name, list)
+      new ProcessBuilder(
+              "nice", java(), "-cp", System.getProperty("java.class.path"), name, classList)
           .redirectOutput(Redirect.DISCARD)
           .redirectError(Redirect.DISCARD)
           .start();
@@ -83,37 +90,38 @@ public final class ClassArchive {
   }
 
   /** Makes the archive beside a list, unless there is one or another process is making it. */
-  static void make(Path list) throws IOException, InterruptedException {
-    Path folder = list.resolveSibling("");
+  static void make(Path classList) throws IOException, InterruptedException {
+    Path folder = classList.resolveSibling("");
     try (FileChannel file =
             FileChannel.open(
                 folder.resolve("classes.lock"),
                 StandardOpenOption.CREATE,
                 StandardOpenOption.WRITE);
         FileLock lock = file.tryLock()) {
-      if (lock != null && Files.notExists(folder.resolve(FILE)) && isWhole(list)) {
-        dump(list, folder.resolve(FILE));
+      if (lock != null && Files.notExists(folder.resolve(FILE)) && hasRequiredClasses(classList)) {
+        dump(classList, folder.resolve(FILE));
         deleteLists(folder);
       }
     } finally {
-      HeldFiles.delete(list);
+      HeldFiles.delete(classList);
     }
   }
 
-  private static boolean isWhole(Path list) throws IOException {
+  private static boolean hasRequiredClasses(Path classList) throws IOException {
     // Newer JDKs add a number to each name.
-    return Files.exists(list)
-        && new HashSet<>(List.of(Files.readString(list).split("\\s+"))).containsAll(WHOLE);
+    return Files.exists(classList)
+        && new HashSet<>(List.of(Files.readString(classList).split("\\s+")))
+            .containsAll(REQUIRED_CLASSES);
   }
 
-  private static void dump(Path list, Path archive) throws IOException, InterruptedException {
+  private static void dump(Path classList, Path archive) throws IOException, InterruptedException {
     Path unfinished = archive.resolveSibling(FILE + ".new");
     Process java =
         new ProcessBuilder(
                 java(),
                 "-XX:+UseSerialGC",
                 "-Xshare:dump",
-                "-XX:SharedClassListFile=" + list,
+                "-XX:SharedClassListFile=" + classList,
                 "-XX:SharedArchiveFile=" + unfinished,
                 "-cp",
                 System.getProperty("java.class.path"))
@@ -130,8 +138,8 @@ public final class ClassArchive {
   /** Deletes the class lists of other gradings, whether killed or still running. */
   private static void deleteLists(Path folder) throws IOException {
     try (DirectoryStream<Path> lists = Files.newDirectoryStream(folder, "classes.[0-9]*")) {
-      for (Path list : lists) {
-        HeldFiles.delete(list);
+      for (Path classList : lists) {
+        HeldFiles.delete(classList);
       }
     }
   }

@@ -14,16 +14,17 @@ import paxoslab.store.Assignment;
  * @param server the name of a server in that test
  */
 public record CourseExamples(String lab, String lesson, String server) {
-  private static final Pattern LESSON = Pattern.compile("(?i)\\b(?:[AB]\\d\\d|Z04)\\b");
+  private static final Pattern EXAMPLE_TEST_ID = Pattern.compile("(?i)\\b(?:[AB]\\d\\d|Z04)\\b");
 
-  public static CourseExamples of(Assignment first) {
-    List<LessonMethod> lessons = first.lessons();
-    LessonMethod last = lessons.get(lessons.size() - 1);
-    return new CourseExamples(first.name(), last.id(), last.cast().names().get(0));
+  public static CourseExamples of(Assignment firstLab) {
+    List<LessonMethod> tests = firstLab.lessons();
+    LessonMethod last = tests.get(tests.size() - 1);
+    return new CourseExamples(firstLab.name(), last.id(), last.cast().names().get(0));
   }
 
+  /** Returns the text with this course's test, server and lab in place of the default examples. */
   public String in(String text) {
-    return LESSON
+    return EXAMPLE_TEST_ID
         .matcher(text)
         .replaceAll(
             id ->

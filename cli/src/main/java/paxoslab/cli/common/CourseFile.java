@@ -29,14 +29,23 @@ import paxoslab.store.Assignment;
 import paxoslab.store.Part;
 
 /**
- * A course's settings, read from {@code course.json} next to the project's pom. Students have a
- * copy without its secrets.
+ * A course's settings, read from {@code course.json} next to the project's pom. Commands use it to
+ * find out which labs and tests the course includes. Students have a copy of the file without its
+ * secrets.
  *
- * @param rubric empty if there is no such file
- * @param own the tests of {@code lessons/src} that the rubric names, and so grades
- * @param labs the course's labs, in order: all parts of Paxos unless the file names labs
- * @param rubrics the rubric of each lab that the file names
- * @param weights the points that each lab counts in the course's total, where the file says so
+ * <p>A <i>lab</i> ({@link Assignment}) is either a part of the Paxos assignment (A, B or D) or a
+ * folder in {@code labs}. A <i>rubric</i> holds the course's grading settings: the tests that it
+ * leaves out, and the points, seeds and visibility of the others. A {@link LessonMethod} is a test.
+ * An <i>own test</i> is one that an instructor or student wrote in {@code lessons/src}; it is
+ * graded only if the file names it.
+ *
+ * @param rubric the rubric of the whole course, or of the lab that the file was read for; empty if
+ *     there is no course file
+ * @param own the own tests that the file names
+ * @param labs the course's labs, in order; all parts of Paxos unless the file lists labs
+ * @param rubrics the rubric of each lab that the file lists, by the lab's name
+ * @param weights the points that a lab counts in the course's total, by the lab's name, if the file
+ *     sets them
  */
 public record CourseFile(
     Optional<CourseRubric> rubric,
@@ -46,68 +55,87 @@ public record CourseFile(
     Map<String, Integer> weights) {
   public static final String NAME = "course.json";
 
-  private static final List<Assignment> PAXOS =
+  private static final List<Assignment> PAXOS_PARTS =
       Stream.of(Part.values()).map(Assignment::of).toList();
 
   /** The default settings, without a course file. */
   public static final CourseFile SUITE =
-      new CourseFile(Optional.empty(), List.of(), PAXOS, Map.of(), Map.of());
+      new CourseFile(Optional.empty(), List.of(), PAXOS_PARTS, Map.of(), Map.of());
 
+  /**
+   * Reads the course file of the project in {@code root}, or returns the defaults if it has none.
+   */
   public static CourseFile in(Path root) throws IOException {
     Path file = Labs.courseFile(root);
-    return Files.isRegularFile(file) ? read(file, root, null) : SUITE;
+    return Files.isRegularFile(file) ? read(file, root) : SUITE;
   }
 
-  /** Reads a course file with the rubric for {@code graded}, or for all labs if that is null. */
-  public static CourseFile read(Path file, Path root, @Nullable Assignment graded)
+  /** Reads a course file, with the rubric of the whole course. */
+  public static CourseFile read(Path file, Path root) throws IOException {
+    return read(file, root, /* gradedLab= */ null);
+  }
+
+  /**
+   * Reads a course file, with the rubric of {@code gradedLab}, or of the whole course if that is
+   * null.
+   */
+  public static CourseFile read(Path file, Path root, @Nullable Assignment gradedLab)
       throws IOException {
-    CourseLabs named = CourseLabs.in(file);
-    List<Assignment> labs = new ArrayList<>();
+    CourseLabs declared = CourseLabs.in(file);
+    List<Assignment> listedLabs = new ArrayList<>();
     Map<String, Integer> weights = new HashMap<>();
-    named
+    declared
         .weights()
         .forEach(
             (name, weight) -> {
               Assignment lab = Assignment.of(name, root, file);
-              labs.add(lab);
+              listedLabs.add(lab);
               weight.ifPresent(points -> weights.put(lab.name(), points));
             });
-    List<Assignment> all = labs.isEmpty() ? PAXOS : List.copyOf(labs);
-    List<LessonMethod> own = own(named.lessons(), all, root, file);
-    CourseFile lessons = new CourseFile(Optional.empty(), own, all, Map.of(), weights);
-    List<LessonMethod> known = lessons.all();
+    List<Assignment> labs = listedLabs.isEmpty() ? PAXOS_PARTS : List.copyOf(listedLabs);
+    List<LessonMethod> ownTests = loadOwnTests(declared.lessons(), labs, root, file);
+
+    // Reading a rubric requires the course's tests, which a course without rubrics can already
+    // list.
+    CourseFile withoutRubrics = new CourseFile(Optional.empty(), ownTests, labs, Map.of(), weights);
+    List<LessonMethod> knownTests = withoutRubrics.all();
     Map<String, CourseRubric> rubrics = new HashMap<>();
-    for (Assignment lab : labs) {
-      rubrics.put(lab.name(), CourseRubric.read(file, lab.name(), lessons.of(lab), known, root));
+    for (Assignment lab : listedLabs) {
+      rubrics.put(
+          lab.name(),
+          CourseRubric.read(file, lab.name(), withoutRubrics.of(lab), knownTests, root));
     }
     CourseRubric rubric;
-    if (graded == null) {
-      rubric = CourseRubric.read(file, known, known, root);
-    } else if (labs.contains(graded)) {
-      rubric = Objects.requireNonNull(rubrics.get(graded.name()));
+    if (gradedLab == null) {
+      rubric = CourseRubric.read(file, knownTests, knownTests, root);
+    } else if (listedLabs.contains(gradedLab)) {
+      rubric = Objects.requireNonNull(rubrics.get(gradedLab.name()));
     } else {
-      rubric = lessons.rubric(file, graded, root);
+      rubric = withoutRubrics.readRubricOfUnlistedLab(file, gradedLab, root);
     }
-    return new CourseFile(Optional.of(rubric), own, all, rubrics, weights);
+    return new CourseFile(Optional.of(rubric), ownTests, labs, rubrics, weights);
   }
 
-  /** The labs that the file names; empty if it uses the default. */
+  /** Returns the labs that the file lists explicitly; empty if the course defaults to Paxos. */
   public List<Assignment> named() {
     return rubrics.isEmpty() ? List.of() : labs;
   }
 
-  /** True if students hand in a lab by itself, and not only Paxos with its parts. */
+  /**
+   * Returns true if the course has several labs and not all are parts of Paxos, so that students
+   * submit them separately.
+   */
   public boolean hasOtherLabs() {
     return labs.size() > 1 && labs.stream().anyMatch(lab -> lab.part() == null);
   }
 
   /** This course, reduced to one of its labs. */
   public CourseFile only(Assignment lab) {
-    require(lab.name());
+    requireLab(lab.name());
     return new CourseFile(rubric, own, List.of(lab), rubrics, weights);
   }
 
-  private void require(String lab) {
+  private void requireLab(String lab) {
     List<String> names = labs.stream().map(Assignment::name).toList();
     if (names.stream().noneMatch(lab::equalsIgnoreCase)) {
       throw new UserError(
@@ -115,55 +143,64 @@ public record CourseFile(
     }
   }
 
-  private CourseRubric rubric(Path file, Assignment graded, Path root) throws IOException {
-    List<LessonMethod> suite = of(graded);
-    List<LessonMethod> known = Stream.concat(suite.stream(), all().stream()).toList();
-    return CourseRubric.read(file, graded.name(), suite, known, root);
+  private CourseRubric readRubricOfUnlistedLab(Path file, Assignment lab, Path root)
+      throws IOException {
+    List<LessonMethod> labTests = of(lab);
+    List<LessonMethod> knownTests = Stream.concat(labTests.stream(), all().stream()).toList();
+    return CourseRubric.read(file, lab.name(), labTests, knownTests, root);
   }
 
   /**
-   * Compiles {@code lessons/src} only if the file names one of its tests; most courses have none.
+   * Returns the own tests among {@code namedIds}, the test ids in the course file. Most courses
+   * have none, so this compiles {@code lessons/src} only if an id is declared there or isn't built
+   * in.
    */
-  private static List<LessonMethod> own(
-      Set<String> lessons, List<Assignment> labs, Path root, Path file) {
-    if (lessons.isEmpty()) {
+  private static List<LessonMethod> loadOwnTests(
+      Set<String> namedIds, List<Assignment> labs, Path root, Path file) {
+    if (namedIds.isEmpty()) {
       return List.of();
     }
-    Set<String> named = new HashSet<>(lessons);
-    Part.all().forEach(lesson -> named.remove(lesson.id()));
-    labs.forEach(lab -> lab.lessons().forEach(lesson -> named.remove(lesson.id())));
-    return named.isEmpty() && lessons.stream().noneMatch(id -> OwnLessons.declares(id, root))
-        ? List.of()
-        : OwnLessons.of(root, file).stream().filter(own -> lessons.contains(own.id())).toList();
+    Set<String> unknownIds = new HashSet<>(namedIds);
+    Part.all().forEach(test -> unknownIds.remove(test.id()));
+    labs.forEach(lab -> lab.lessons().forEach(test -> unknownIds.remove(test.id())));
+    if (unknownIds.isEmpty() && namedIds.stream().noneMatch(id -> OwnLessons.declares(id, root))) {
+      return List.of();
+    }
+    return OwnLessons.of(root, file).stream().filter(test -> namedIds.contains(test.id())).toList();
   }
 
   /**
-   * The lab that a user named, or the course's first. Students have only the course's labs and
-   * their prerequisites.
+   * Returns the lab that a user named, or the course's first lab if {@code lab} is null.
+   *
+   * @throws UserError if the course lists its labs, and a student names one that is neither listed
+   *     nor a prerequisite
    */
   public Assignment asked(@Nullable String lab, Path root) {
     if (lab == null) {
       return labs.get(0);
     }
+    // Only the staff's copy of the project has the reference solution's sources.
     boolean isStaff = SolutionFinder.hasDurable(root);
     if (!isStaff
         && !named().isEmpty()
         && LabPrerequisites.of(labs, root).handedOut().stream().noneMatch(lab::equalsIgnoreCase)) {
-      require(lab);
+      requireLab(lab);
     }
     return Assignment.of(lab, root);
   }
 
-  /** The latest of the {@link #named} labs that a solution has begun, or the course's first. */
+  /** Returns the last listed lab that a solution has begun, or else the course's first lab. */
   public Assignment latest(String solution, Path root) {
     List<Assignment> begun = named().size() > 1 ? begun(solution, root) : List.of();
     return begun.isEmpty() ? labs.get(0) : begun.get(begun.size() - 1);
   }
 
   /**
-   * The labs of which a solution has more than stubs, in the course's order.
+   * Returns the labs for which a solution has more than the unimplemented stubs, in the course's
+   * order.
    *
-   * @param solution {@code skeleton}, or a directory or archive
+   * @param solution {@code skeleton} for the student's code in this project, or a directory or
+   *     archive
    */
   public List<Assignment> begun(String solution, Path root) {
     Path sources =
@@ -171,30 +208,32 @@ public record CourseFile(
             ? root.resolve(SolutionFinder.SKELETON_SOURCES)
             : Path.of(solution);
     return labs.stream()
-        .filter(one -> new AttemptDetector(one.name(), one.lab()).isBegunIn(sources))
+        .filter(lab -> new AttemptDetector(lab.name(), lab.lab()).isBegunIn(sources))
         .toList();
   }
 
   /** A lab's tests, followed by the course's own tests of that lab. */
   public List<LessonMethod> of(Assignment lab) {
     return OwnLessons.after(
-        lab.lessons(), own.stream().filter(one -> labOf(one).equals(lab.name())).toList());
+        lab.lessons(), own.stream().filter(ownTest -> labOf(ownTest).equals(lab.name())).toList());
   }
 
   /** The tests of Paxos, whether or not the course teaches it, and of the course's labs. */
   public List<LessonMethod> all() {
-    return Stream.concat(PAXOS.stream(), labs.stream().filter(lab -> lab.part() == null))
+    return Stream.concat(PAXOS_PARTS.stream(), labs.stream().filter(lab -> lab.part() == null))
         .flatMap(lab -> of(lab).stream())
         .toList();
   }
 
-  /** True if a test is graded, unlike a user's own test that the rubric doesn't name. */
-  public boolean grades(LessonMethod lesson) {
-    return !lesson.isOwn() || own.stream().anyMatch(one -> one.id().equals(lesson.id()));
+  /** Returns true for a built-in test, and for an own test that the course file names. */
+  public boolean grades(LessonMethod test) {
+    return !test.isOwn() || own.stream().anyMatch(ownTest -> ownTest.id().equals(test.id()));
   }
 
   /**
-   * The user's own, ungraded tests of a lab; null stands for Paxos, whose parts are one solution.
+   * Returns a lab's own tests that the course doesn't grade.
+   *
+   * @param lab null for Paxos, including all its parts
    */
   public List<LessonMethod> ungraded(@Nullable InstalledLab lab, Path root) {
     List<LessonMethod> tests = new ArrayList<>();
@@ -212,55 +251,67 @@ public record CourseFile(
     return taught(of(lab));
   }
 
-  /** Those of these tests that the course includes, with the course's settings. */
-  public List<LessonMethod> taught(List<LessonMethod> lessons) {
-    return played(
-        lessons.stream()
-            .filter(one -> rubric(one).map(r -> !r.taught(List.of(one)).isEmpty()).orElse(true))
-            .toList());
+  /**
+   * Drops the tests that the course leaves out, and applies the course's settings to the others.
+   */
+  public List<LessonMethod> taught(List<LessonMethod> tests) {
+    return played(tests.stream().filter(this::includes).toList());
   }
 
-  /** The given tests with the course's points, seeds and bounds. */
-  public List<LessonMethod> played(List<LessonMethod> lessons) {
-    List<LessonMethod> graded = own.isEmpty() ? List.of() : all();
-    return lessons.stream()
-        .map(lesson -> withPointsIn(graded, lesson))
-        .map(lesson -> rubric(lesson).map(course -> course.forStudents(lesson)).orElse(lesson))
+  private boolean includes(LessonMethod test) {
+    Optional<CourseRubric> testRubric = rubricFor(test);
+    return testRubric.isEmpty() || !testRubric.get().taught(List.of(test)).isEmpty();
+  }
+
+  /** Returns the given tests with the course's points, seeds and bounds. */
+  public List<LessonMethod> played(List<LessonMethod> tests) {
+    // Only own tests can shift points between tests, so without them there is nothing to look up.
+    List<LessonMethod> courseTests = own.isEmpty() ? List.of() : all();
+    return tests.stream()
+        .map(test -> withPointsFrom(courseTests, test))
+        .map(test -> rubricFor(test).map(settings -> settings.forStudents(test)).orElse(test))
         .toList();
   }
 
-  /** A test that got points back from a replaced one has them even if it runs alone. */
-  private static LessonMethod withPointsIn(List<LessonMethod> graded, LessonMethod test) {
-    for (LessonMethod same : graded) {
-      if (!test.isOwn() && same.id().equals(test.id()) && labOf(same).equals(labOf(test))) {
-        return test.with(same.points(), test.seeds(), test.partial(), test.bounds());
+  /**
+   * Returns a built-in test with the points that it has in {@code courseTests}. These may differ
+   * from its default: if an own test replaces a built-in test by using its id, the replaced test's
+   * points go to the test that it was once split from.
+   */
+  private static LessonMethod withPointsFrom(List<LessonMethod> courseTests, LessonMethod test) {
+    for (LessonMethod candidate : courseTests) {
+      if (!test.isOwn()
+          && candidate.id().equals(test.id())
+          && labOf(candidate).equals(labOf(test))) {
+        return test.with(candidate.points(), test.seeds(), test.partial(), test.bounds());
       }
     }
     return test;
   }
 
-  /** The rubric for a test: its lab's, or else the whole course's. */
-  private Optional<CourseRubric> rubric(LessonMethod lesson) {
-    return Optional.ofNullable(rubrics.get(labOf(lesson))).or(() -> rubric);
+  /** Returns the rubric of the test's lab, or else that of the whole course. */
+  private Optional<CourseRubric> rubricFor(LessonMethod test) {
+    return Optional.ofNullable(rubrics.get(labOf(test))).or(() -> rubric);
   }
 
   /** The name of the lab or part that a test belongs to. */
-  public static String labOf(LessonMethod lesson) {
-    return lesson.lab() == null ? Part.of(lesson).name() : lesson.lab().name();
+  public static String labOf(LessonMethod test) {
+    return test.lab() == null ? Part.of(test).name() : test.lab().name();
   }
 
   /** True if students must never see a test. */
-  public boolean hides(LessonMethod lesson) {
-    return rubric(lesson)
-        .filter(its -> its.visibility(lesson.id(), SeedKind.VISIBLE) == Visibility.HIDDEN)
+  public boolean hides(LessonMethod test) {
+    return rubricFor(test)
+        .filter(
+            testRubric -> testRubric.visibility(test.id(), SeedKind.VISIBLE) == Visibility.HIDDEN)
         .isPresent();
   }
 
   /** The default hint level for a report on these tests. */
-  public Hints hints(List<LessonMethod> lessons) {
-    return lessons.stream()
+  public Hints hints(List<LessonMethod> tests) {
+    return tests.stream()
         .findFirst()
-        .flatMap(this::rubric)
+        .flatMap(this::rubricFor)
         .or(() -> rubric)
         .map(CourseRubric::hints)
         .orElseGet(GradedSuite::hints);

@@ -16,19 +16,20 @@ import java.util.regex.Pattern;
  * often only the file's name.
  */
 public final class FileErrors {
-  private static final Pattern FULL =
+  private static final Pattern DISK_FULL =
       Pattern.compile("No space left on device|not enough space on the disk|Disk quota exceeded");
 
   private FileErrors() {}
 
+  /** A {@link Runnable} that may throw {@link IOException}. */
   public interface Work {
     void run() throws IOException;
   }
 
   /** Runs I/O where no checked exception is allowed; the command line still reports a failure. */
-  public static void unchecked(Work work) {
+  public static void unchecked(Work action) {
     try {
-      work.run();
+      action.run();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -36,15 +37,15 @@ public final class FileErrors {
 
   public static String inWords(IOException e) {
     String message = e.getMessage() == null ? e.toString() : e.getMessage();
-    if (FULL.matcher(message).find()) {
+    if (DISK_FULL.matcher(message).find()) {
       return "the disk is full; free some space, then try again";
     }
-    if (!(e instanceof FileSystemException trouble) || trouble.getFile() == null) {
+    if (!(e instanceof FileSystemException fileError) || fileError.getFile() == null) {
       return message;
     }
-    Path file = Path.of(trouble.getFile());
+    Path file = Path.of(fileError.getFile());
     if (e instanceof AccessDeniedException) {
-      return denied(file);
+      return describeAccessDenied(file);
     } else if (e instanceof NoSuchFileException) {
       return file + ": no such file or directory";
     } else if (e instanceof FileAlreadyExistsException) {
@@ -52,26 +53,28 @@ public final class FileErrors {
     } else if (e instanceof NotDirectoryException) {
       return file + " is not a directory";
     } else if (message.contains("Read-only file system")) {
-      return "can't write to " + folder(file) + ": read-only file system; use your own folder";
+      return "can't write to "
+          + nearestExistingFolder(file)
+          + ": read-only file system; use your own folder";
     }
     return message;
   }
 
-  private static String denied(Path file) {
+  private static String describeAccessDenied(Path file) {
     if (Files.exists(file) && !Files.isReadable(file)) {
       return "can't read " + file + ": permission denied; change its permissions";
     }
     return "can't write to "
-        + folder(file)
+        + nearestExistingFolder(file)
         + ": permission denied; change its permissions, or use your own folder";
   }
 
   /** The nearest existing directory above the file, whose own name may be temporary. */
-  private static Path folder(Path file) {
+  private static Path nearestExistingFolder(Path file) {
     Path parent = file.toAbsolutePath().getParent();
     if (parent == null) {
       return file;
     }
-    return Files.exists(parent) ? parent : folder(parent);
+    return Files.exists(parent) ? parent : nearestExistingFolder(parent);
   }
 }

@@ -7,16 +7,17 @@ import java.util.function.Consumer;
 import paxoslab.lab.InstalledLab;
 
 /**
- * Adapts a lab's gallery to a course; {@link java.util.ServiceLoader} finds it, because it is in
- * another module.
+ * Adapts a lab's gallery, its recorded runs for lectures, to a course. The implementation is in the
+ * visualizer's module, so callers find it with {@link java.util.ServiceLoader}.
  */
 public interface GalleryRecorder {
   /**
-   * Re-records, on the lab's base, the runs that were recorded on another lab.
+   * Records a lab's runs again if the course builds the lab on a different consensus protocol (its
+   * base) than they were recorded on.
    *
-   * @param failed receives the reason why a run stays unchanged
+   * @param onFailure receives the reason why a run stays unchanged
    * @return the new traces, notes and diagrams by file name; the gallery itself doesn't change
    */
-  Map<String, byte[]> onBase(InstalledLab lab, Path root, Consumer<String> failed)
+  Map<String, byte[]> onBase(InstalledLab lab, Path root, Consumer<String> onFailure)
       throws IOException;
 }

@@ -12,14 +12,18 @@ import paxoslab.store.Assignment;
 import paxoslab.store.Part;
 
 /**
- * A course's choice of the consensus protocol (the base) on which one of its labs is graded. The
- * grader, the handout and the students' commands all use it.
+ * A course's choice of the base on which a lab is graded. The <i>base</i> is the consensus
+ * implementation that the lab's servers replicate with. The grader, the handout and the students'
+ * commands all use this choice.
  *
- * @param protocol such as {@code Paxos}
+ * @param base whether grading uses the student's implementation, the reference, or whichever scores
+ *     better
+ * @param protocol the protocol's title, such as {@code Paxos}
  * @param isHandedOut true if students have the reference
  * @param isTaught false if students don't implement the protocol themselves
  */
 public record GradedBase(Base base, String protocol, boolean isHandedOut, boolean isTaught) {
+  /** Returns true if the lab builds on a consensus protocol. */
   public static boolean isNeeded(Assignment lab) {
     return lab.lab() == null ? lab.part() == Part.B : lab.lab().kit().needsPeers();
   }
@@ -27,16 +31,16 @@ public record GradedBase(Base base, String protocol, boolean isHandedOut, boolea
   /**
    * The base of a lab; empty if it builds on none.
    *
-   * @param course the file of the rubric; null if there is none
+   * @param course the course file that the rubric came from; null if there is none
    */
   public static Optional<GradedBase> of(
       Assignment lab, CourseRubric rubric, @Nullable Path course) {
     if (!isNeeded(lab)) {
       return Optional.empty();
     }
-    InstalledLab its = lab.lab();
-    boolean isHandedOut = course != null && Labs.handsOutStaffs(its, course);
-    boolean isTaught = course == null || !Labs.runsOnStaffs(its, course);
+    InstalledLab installed = lab.lab();
+    boolean isHandedOut = course != null && Labs.handsOutStaffs(installed, course);
+    boolean isTaught = course == null || !Labs.runsOnStaffs(installed, course);
     Base base = rubric.base();
     if (!isTaught) {
       base = Base.REFERENCE;
@@ -44,22 +48,22 @@ public record GradedBase(Base base, String protocol, boolean isHandedOut, boolea
       // Students who have the reference may have tested on either.
       base = isHandedOut ? Base.BETTER : Base.OWN;
     }
-    String protocol = ConsensusProtocol.below(its).title();
+    String protocol = ConsensusProtocol.below(installed).title();
     return Optional.of(new GradedBase(base, protocol, isHandedOut, isTaught));
   }
 
   /** As {@link #of(Assignment, CourseRubric, Path)}, for the project's own course. */
   public static Optional<GradedBase> of(Assignment lab, CourseFile course, Path root) {
-    CourseRubric whole = course.rubric().orElse(CourseRubric.SUITE);
-    return of(lab, course.rubrics().getOrDefault(lab.name(), whole), Labs.courseFile(root));
+    CourseRubric courseRubric = course.rubric().orElse(CourseRubric.SUITE);
+    return of(lab, course.rubrics().getOrDefault(lab.name(), courseRubric), Labs.courseFile(root));
   }
 
-  /** True if students have two bases, and can run the reference. */
+  /** True if students can choose between their own implementation and the reference. */
   public boolean offersReference() {
     return isHandedOut && isTaught;
   }
 
-  /** The rule as a sentence about a lab. */
+  /** Returns a sentence that tells students on which base the lab is graded. */
   public String sentence(Assignment lab) {
     String name = (lab.part() == null ? "Lab " : "Part ") + lab.name();
     return "%s is %s.".formatted(name, base.inWords(protocol));

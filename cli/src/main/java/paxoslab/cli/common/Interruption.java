@@ -5,17 +5,17 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Runs an action if the process is asked to end, for example by Ctrl-C, before this object is
- * closed. The process then waits at most {@code patienceSeconds} for the close.
+ * closed. The process then waits at most {@code maxWaitSeconds} for the close.
  */
 public final class Interruption implements AutoCloseable {
   private final Thread hook;
   private final CountDownLatch closed = new CountDownLatch(1);
   private final Runnable stop;
-  private final int patienceSeconds;
+  private final int maxWaitSeconds;
 
-  public Interruption(Runnable stop, int patienceSeconds) {
+  public Interruption(Runnable stop, int maxWaitSeconds) {
     this.stop = stop;
-    this.patienceSeconds = patienceSeconds;
+    this.maxWaitSeconds = maxWaitSeconds;
     hook = new Thread(this::stopAndWait, "lab-interrupted");
     Runtime.getRuntime().addShutdownHook(hook);
   }
@@ -24,7 +24,7 @@ public final class Interruption implements AutoCloseable {
   private void stopAndWait() {
     stop.run();
     try {
-      if (!closed.await(patienceSeconds, TimeUnit.SECONDS)) {
+      if (!closed.await(maxWaitSeconds, TimeUnit.SECONDS)) {
         Runtime.getRuntime().halt(ExitStatus.INTERRUPTED);
       }
     } catch (InterruptedException e) {
@@ -38,7 +38,7 @@ public final class Interruption implements AutoCloseable {
     try {
       Runtime.getRuntime().removeShutdownHook(hook);
     } catch (IllegalStateException e) {
-      // The process is ending: the hook runs already, and waited only for this.
+      // The JVM is shutting down, so the hook is already running. The latch has just released it.
     }
   }
 }

@@ -41,6 +41,7 @@ public abstract class LabCommand implements Callable<Integer> {
     return surroundings().output();
   }
 
+  /** Resolves a path that the user typed against the user's working directory. */
   protected final Path file(Path named) {
     return surroundings().file(named);
   }

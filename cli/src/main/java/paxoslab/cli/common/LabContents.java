@@ -18,11 +18,11 @@ import paxoslab.lab.Labs;
  *
  * @param name the part's letter, or the lab's folder
  * @param title the name that students read
- * @param needs the names of labs that a course must have before this one; a lab in a folder
- *     declares them itself
- * @param handout its page for students
- * @param files the prefixes of its files' paths, with slashes. A {@code #} is followed by the
- *     prefix of a section heading on that page
+ * @param needs the names of the labs that this part of Paxos builds on; empty for other labs, which
+ *     declare their prerequisites in their own folder
+ * @param handout the path of its page for students
+ * @param files the prefixes of its files' paths, with slashes. An entry {@code page.md#Text} means
+ *     the sections of that page whose headings begin with {@code Text}
  * @param gallery the path prefixes of its recorded runs for lectures, in lecture order
  */
 public record LabContents(
@@ -32,11 +32,11 @@ public record LabContents(
     String handout,
     List<String> files,
     List<String> gallery) {
-  private static final String STUDENTS = "lab-skeleton/src/main/java/paxoslab/student/";
+  private static final String STUDENT_SOURCES = "lab-skeleton/src/main/java/paxoslab/student/";
 
-  private static final String TESTS = TestSources.FOLDER + "paxoslab/";
+  private static final String TEST_SOURCES = TestSources.FOLDER + "paxoslab/";
 
-  private static final String RUNS = "docs/gallery/";
+  private static final String PAXOS_GALLERY = "docs/gallery/";
 
   /**
    * The order in which the project's labs build on each other; labs that aren't listed come last.
@@ -56,10 +56,10 @@ public record LabContents(
           "design");
 
   /** Pages on file formats, each of which describes all labs together. */
-  private static final List<String> FORMATS =
+  private static final List<String> FORMAT_PAGES =
       List.of("docs/formats/history.md", "docs/formats/results.md", "docs/formats/trace.md");
 
-  private static final List<LabContents> PARTS =
+  private static final List<LabContents> PAXOS_PARTS =
       List.of(
           new LabContents(
               "A",
@@ -74,11 +74,11 @@ public record LabContents(
                   "docs/images/checks/",
                   "docs/student/writing-tests.md#Paxos peers",
                   "lessons/src/MyLessons.java",
-                  TESTS + "graded/",
-                  STUDENTS + "PaxosPeer.java",
-                  STUDENTS + "package-info.java"),
+                  TEST_SOURCES + "graded/",
+                  STUDENT_SOURCES + "PaxosPeer.java",
+                  STUDENT_SOURCES + "package-info.java"),
               // One value's safety, then progress, then many instances, then the summary.
-              numbered("00a 00b 00c 01 02 03 08 04 04b 10 05 06 07 11 09 12 12b")),
+              lecturePrefixes("00a 00b 00c 01 02 03 08 04 04b 10 05 06 07 11 09 12 12b")),
           new LabContents(
               "B",
               "A store on your Paxos",
@@ -86,14 +86,14 @@ public record LabContents(
               "docs/student/store.md",
               List.of(
                   "docs/student/rules.md#kv-",
-                  RUNS + "README.md#A store",
+                  PAXOS_GALLERY + "README.md#A store",
                   "docs/student/run-it.md",
                   "docs/student/store.md",
                   "docs/images/checks/kv-",
                   "docs/student/writing-tests.md#The store of part B",
-                  TESTS + "store/",
-                  STUDENTS + "Kv"),
-              numbered("13 14 15 16")),
+                  TEST_SOURCES + "store/",
+                  STUDENT_SOURCES + "Kv"),
+              lecturePrefixes("13 14 15 16")),
           new LabContents(
               "D",
               "Crash recovery",
@@ -102,20 +102,20 @@ public record LabContents(
               List.of(
                   "docs/student/rules.md#sync-budget",
                   "docs/student/crashes.md",
-                  TESTS + "restart/",
-                  RUNS + "README.md#Crash recovery"),
-              numbered("17 18")));
+                  TEST_SOURCES + "restart/",
+                  PAXOS_GALLERY + "README.md#Crash recovery"),
+              lecturePrefixes("17 18")));
 
   /** The path prefixes of the Paxos lectures whose file names begin with these numbers. */
-  private static List<String> numbered(String numbers) {
-    return Stream.of(numbers.split(" ")).map(number -> RUNS + number + "-").toList();
+  private static List<String> lecturePrefixes(String numbers) {
+    return Stream.of(numbers.split(" ")).map(number -> PAXOS_GALLERY + number + "-").toList();
   }
 
   /** All labs of a project: the parts of Paxos, and the folders of {@code labs}. */
   public static List<LabContents> all(Path root) {
     return Stream.concat(
-            PARTS.stream(), Labs.names(root).stream().map(name -> inFolder(name, root)))
-        .sorted(Comparator.comparing(LabContents::place))
+            PAXOS_PARTS.stream(), Labs.names(root).stream().map(name -> inFolder(name, root)))
+        .sorted(Comparator.comparing(LabContents::sortIndex))
         .toList();
   }
 
@@ -124,9 +124,9 @@ public record LabContents(
     return ORDER.contains(name);
   }
 
-  private int place() {
-    int place = ORDER.indexOf(name);
-    return place < 0 ? ORDER.size() : place;
+  private int sortIndex() {
+    int index = ORDER.indexOf(name);
+    return index < 0 ? ORDER.size() : index;
   }
 
   /** A lab other than Paxos keeps all its files in its folder. */
@@ -143,19 +143,20 @@ public record LabContents(
 
   /** The path prefixes of everything that a course without this lab omits. */
   public List<String> pathPrefixes() {
-    return Stream.of(files, gallery, FORMATS).flatMap(List::stream).toList();
+    return Stream.of(files, gallery, FORMAT_PAGES).flatMap(List::stream).toList();
   }
 
   /** The lab's recorded runs for lectures, in order. */
   public List<Path> runs(Path root) {
     List<Path> runs = new ArrayList<>();
-    for (String begin : gallery) {
-      int name = begin.lastIndexOf('/') + 1;
-      Path folder = root.resolve(begin.substring(0, name));
+    for (String prefix : gallery) {
+      int fileNameStart = prefix.lastIndexOf('/') + 1;
+      Path folder = root.resolve(prefix.substring(0, fileNameStart));
       if (Files.isDirectory(folder)) {
         try (Stream<Path> files = Files.list(folder)) {
           files
-              .filter(file -> file.getFileName().toString().startsWith(begin.substring(name)))
+              .filter(
+                  file -> file.getFileName().toString().startsWith(prefix.substring(fileNameStart)))
               .filter(file -> file.toString().endsWith(".jsonl"))
               .sorted()
               .forEach(runs::add);

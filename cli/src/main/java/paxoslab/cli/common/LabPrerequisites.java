@@ -13,10 +13,11 @@ import paxoslab.store.Assignment;
 import paxoslab.store.Part;
 
 /**
- * The labs that a course's labs build on, but that the course neither lists nor replaces by the
- * reference. Students get them too and can run their tests, which earn no points.
+ * Finds the labs that a course's labs build on, but that the course neither lists nor replaces by a
+ * reference solution. Students get those labs too and can run their tests, which earn no points.
  *
- * @param references the protocols whose reference the course hands out
+ * @param labs the labs that the course lists
+ * @param references the consensus protocols whose reference solution the course hands out
  */
 public record LabPrerequisites(
     List<Assignment> labs, List<ConsensusProtocol> references, Path root) {
@@ -25,33 +26,39 @@ public record LabPrerequisites(
     return new LabPrerequisites(labs, Labs.handedOut(root.resolve(CourseFile.NAME), root), root);
   }
 
-  /** The names of the unlisted labs, the lowest first. */
+  /**
+   * The names of the prerequisites that the course doesn't list, each after those that it builds
+   * on.
+   */
   List<String> missing() {
     return labs.stream().flatMap(lab -> missing(lab).stream()).distinct().toList();
   }
 
   /**
-   * The {@link #missing()} labs, plus part D if servers that may restart run on the students'
-   * Paxos.
+   * The names of the ungraded labs that students get: the {@link #missing()} ones, plus part D
+   * (crash recovery) if a lab needs it.
    */
   public List<String> handedOut() {
     Stream<String> restarts = onDisk().isEmpty() ? Stream.of() : Stream.of(Part.D.name());
     return Stream.concat(missing().stream(), restarts).distinct().toList();
   }
 
-  /** The labs whose servers may restart on the students' Paxos, in a course without part D. */
+  /**
+   * The labs that need part D although the course lacks it, because their servers may restart and
+   * run on the students' Paxos.
+   */
   public List<Assignment> onDisk() {
     if (references.contains(ConsensusProtocol.PAXOS)
-        || labs.stream().anyMatch(one -> one.part() == Part.D)) {
+        || labs.stream().anyMatch(lab -> lab.part() == Part.D)) {
       return List.of();
     }
     return labs.stream()
         .filter(
-            one -> one.lab() != null && one.lab().below() == null && !one.lab().durable().isEmpty())
+            lab -> lab.lab() != null && lab.lab().below() == null && !lab.lab().durable().isEmpty())
         .toList();
   }
 
-  /** One warning for the instructor for each lab that lacks another. */
+  /** Returns a warning to the instructor for each lab that has an unlisted prerequisite. */
   public List<String> warnings() {
     List<String> warnings = new ArrayList<>();
     for (Assignment lab : labs) {
@@ -62,7 +69,7 @@ public record LabPrerequisites(
                 ? ConsensusProtocol.PAXOS
                 : ConsensusProtocol.below(lab.lab());
         String baseLab = base.isPaxos() ? Part.A.name() : base.name();
-        String instead =
+        String alternative =
             missing.contains(baseLab)
                 ? ", or hand out the reference %s with \"%s\": \"reference\""
                     .formatted(base.title(), base.name())
@@ -70,7 +77,8 @@ public record LabPrerequisites(
         warnings.add(
             ("%s: %s builds on %s, which students must write without getting points for it;"
                     + " add %3$s to \"labs\"%4$s")
-                .formatted(CourseFile.NAME, lab.name(), String.join(" and ", missing), instead));
+                .formatted(
+                    CourseFile.NAME, lab.name(), String.join(" and ", missing), alternative));
       }
     }
     return warnings;
@@ -78,7 +86,7 @@ public record LabPrerequisites(
 
   private List<String> missing(Assignment lab) {
     Set<String> needed = new LinkedHashSet<>();
-    add(lab, needed);
+    addPrerequisites(lab, needed);
     if (references.contains(ConsensusProtocol.PAXOS)) {
       needed.removeIf(LabPrerequisites::isPart);
     }
@@ -86,24 +94,27 @@ public record LabPrerequisites(
     return List.copyOf(needed);
   }
 
+  /** True if the name is the letter of a part of the Paxos assignment. */
   public static boolean isPart(String name) {
     return Stream.of(Part.values()).anyMatch(part -> part.name().equals(name));
   }
 
-  /** Adds the labs that one needs, the lowest first. */
-  private void add(Assignment assignment, Set<String> needed) {
-    for (String name : direct(assignment)) {
-      add(Assignment.of(name, root), needed);
+  /**
+   * Adds the assignment's direct and indirect prerequisites to {@code needed}, in dependency order.
+   */
+  private void addPrerequisites(Assignment assignment, Set<String> needed) {
+    for (String name : directPrerequisites(assignment)) {
+      addPrerequisites(Assignment.of(name, root), needed);
       needed.add(name);
     }
   }
 
-  private List<String> direct(Assignment assignment) {
+  private List<String> directPrerequisites(Assignment assignment) {
     InstalledLab lab = assignment.lab();
     if (lab == null) {
       return LabContents.all(root).stream()
-          .filter(one -> one.name().equals(assignment.name()))
-          .flatMap(one -> one.needs().stream())
+          .filter(contents -> contents.name().equals(assignment.name()))
+          .flatMap(contents -> contents.needs().stream())
           .toList();
     }
     List<String> direct = new ArrayList<>();
@@ -111,6 +122,7 @@ public record LabPrerequisites(
     if (lab.kit().needsPeers() && !references.contains(base)) {
       direct.add(base.isPaxos() ? Part.A.name() : base.name());
     }
+    // A lab that continues an earlier one, its origin, extends the student's code of that lab.
     if (!lab.kit().origin().equals(lab.name())) {
       direct.add(lab.kit().origin());
     }

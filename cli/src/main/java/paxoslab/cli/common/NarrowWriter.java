@@ -12,40 +12,58 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Fits reports, which are written for 80 columns, to a narrower terminal. It first removes blank
- * columns from tables, and then wraps lines that are still too long with a hanging indent.
+ * A writer that fits reports, which are written for 80 columns, to a narrower terminal.
+ *
+ * <p>It buffers text until it is flushed, and then handles each <i>block</i> (the lines between two
+ * blank lines) as a possible table. If a block is too wide, it first removes padding that all its
+ * lines share, which keeps the table aligned. It then wraps the lines that are still too long, with
+ * a hanging indent.
+ *
+ * <p>Widths are counted in <i>cells</i>. A cell is one visible character together with its ANSI
+ * colour codes, which take no space.
  */
 final class NarrowWriter extends Writer {
   private static final String COLOUR = "(?:\033\\[[\\d;]*m)";
 
-  /** A column of a line, with the colours that begin there, or end after the last one. */
+  /**
+   * Matches one character and the colour codes before it. A line's last cell includes the codes
+   * after it.
+   */
   private static final Pattern CELL = Pattern.compile(COLOUR + "*[^\033](?:" + COLOUR + "+$)?");
 
   /** Commands are left for the terminal to wrap, because the user copies them. */
   private static final Pattern COMMAND = Pattern.compile(".*(?:\\./lab|mvn|jdb) .*");
 
-  /** A command of a help text, and what it does. */
+  /** Matches an example in a help text. Group 1 is the command, and group 2 its description. */
   private static final Pattern EXAMPLE =
       Pattern.compile("( {2}(?:\\./lab|mvn) .*?\\S) {2,}(\\S.*)");
 
+  /** Matches a gap between two table columns: two or more spaces with text on both sides. */
   private static final Pattern GAP = Pattern.compile("(?<=\\S) {2,}(?=\\S)");
 
-  /** The column after which a line of a report has no more room for a word. */
-  private static final int FULL = 77;
+  /** The number of spaces that remain when a gap is narrowed. */
+  private static final int MIN_GAP = 2;
 
-  /** The column at which the labels of a failure end, and its texts begin. */
-  private static final int LABELS = 18;
+  /**
+   * If one more word would have made a line this wide, the report is assumed to have wrapped it.
+   */
+  private static final int FULL_LINE_WIDTH = 77;
+
+  /**
+   * The position at which the text after a label, such as "What broke", begins in a failure report.
+   */
+  private static final int LABEL_COLUMN_END = 18;
 
   /** The indent of a description below its command. */
-  private static final int BELOW = 6;
+  private static final int DESCRIPTION_INDENT = 6;
 
   private final Writer out;
-  private final int columns;
+  private final int maxWidth;
   private final StringBuilder pending = new StringBuilder();
 
-  NarrowWriter(Writer out, int columns) {
+  NarrowWriter(Writer out, int maxWidth) {
     this.out = out;
-    this.columns = columns;
+    this.maxWidth = maxWidth;
   }
 
   @Override
@@ -55,9 +73,9 @@ final class NarrowWriter extends Writer {
 
   @Override
   public void flush() throws IOException {
-    // JSON is for programs, and to be copied.
-    boolean json = pending.indexOf("{") == 0;
-    out.write(json ? pending.toString() : fit(pending.toString(), columns));
+    // Wrapping would corrupt JSON.
+    boolean isJson = pending.indexOf("{") == 0;
+    out.write(isJson ? pending.toString() : fit(pending.toString(), maxWidth));
     pending.setLength(0);
     out.flush();
   }
@@ -68,60 +86,64 @@ final class NarrowWriter extends Writer {
     out.close();
   }
 
-  /** Fits a text into lines of at most {@code columns} characters, where that is possible. */
-  static String fit(String text, int columns) {
+  /** Fits a text into lines of at most {@code maxWidth} characters, where that is possible. */
+  static String fit(String text, int maxWidth) {
     List<String> fitted = new ArrayList<>();
-    List<String> table = new ArrayList<>();
+    List<String> block = new ArrayList<>();
     for (String line : text.split("\n", -1)) {
       if (line.isBlank()) {
-        fitted.addAll(fit(table, columns));
+        fitted.addAll(fitBlock(block, maxWidth));
         fitted.add(line);
-        table.clear();
+        block.clear();
       } else {
-        table.add(line);
+        block.add(line);
       }
     }
-    fitted.addAll(fit(table, columns));
+    fitted.addAll(fitBlock(block, maxWidth));
     return String.join("\n", fitted);
   }
 
-  /** A notice with a hanging indent. Its further lines, such as code, stay as they are. */
-  static String notice(String text, int columns) {
+  /**
+   * Wraps the first line of a notice with a hanging indent. Later lines may be code, so they stay
+   * as they are.
+   */
+  static String notice(String text, int maxWidth) {
     String[] lines = text.split("\n", 2);
-    lines[0] = String.join("\n", sentence(lines[0], 2, columns));
+    lines[0] = String.join("\n", wrapAtSpaces(lines[0], /* indent= */ 2, maxWidth));
     return String.join("\n", lines);
   }
 
-  private static List<String> fit(List<String> table, int columns) {
-    int widest = table.stream().mapToInt(NarrowWriter::width).max().orElse(0);
-    if (widest <= columns) {
-      return table;
+  private static List<String> fitBlock(List<String> block, int maxWidth) {
+    int widest = block.stream().mapToInt(NarrowWriter::width).max().orElse(0);
+    if (widest <= maxWidth) {
+      return block;
     }
-    if (table.stream().anyMatch(line -> EXAMPLE.matcher(line).matches())) {
-      return explained(table, columns);
+    if (block.stream().anyMatch(line -> EXAMPLE.matcher(line).matches())) {
+      return fitExamples(block, maxWidth);
     }
-    BitSet removed = spare(table, widest - columns);
+    BitSet padding = removablePadding(block, widest - maxWidth);
     List<String> fitted = new ArrayList<>();
-    String before = "";
-    boolean wrapped = false;
-    for (String whole : table) {
-      String line = without(whole, removed);
-      if (wrapped && continues(before, whole)) {
+    boolean previousWasWrapped = false;
+    for (int i = 0; i < block.size(); i++) {
+      String line = withoutColumns(block.get(i), padding);
+      // Refill a paragraph: append this line to the last piece of the previous one.
+      boolean joinsPrevious =
+          previousWasWrapped && continuesParagraph(block.get(i - 1), block.get(i));
+      if (joinsPrevious) {
         line = fitted.remove(fitted.size() - 1) + " " + line.strip();
       }
-      List<String> lines = wrap(line, columns);
-      wrapped = lines.size() > 1 || (wrapped && continues(before, whole));
-      fitted.addAll(lines);
-      before = whole;
+      List<String> pieces = fitLine(line, maxWidth);
+      fitted.addAll(pieces);
+      previousWasWrapped = pieces.size() > 1 || joinsPrevious;
     }
     return fitted;
   }
 
-  /** True if a line continues the sentence of the previous line, which was full. */
-  private static boolean continues(String before, String line) {
-    String word = line.strip().split(" ", 2)[0];
-    return width(before) + 1 + word.length() >= FULL
-        && indent(line) >= indent(before)
+  /** Returns true if {@code line} is prose whose first word didn't fit on the previous line. */
+  private static boolean continuesParagraph(String previous, String line) {
+    String firstWord = line.strip().split(" ", 2)[0];
+    return width(previous) + 1 + firstWord.length() >= FULL_LINE_WIDTH
+        && indent(line) >= indent(previous)
         && !GAP.matcher(line).find();
   }
 
@@ -138,88 +160,108 @@ final class NarrowWriter extends Writer {
     return cells(line).size();
   }
 
-  /** Columns that are blank in all lines, of which two remain between texts. */
-  private static BitSet spare(List<String> table, int wanted) {
-    BitSet used = new BitSet();
-    for (String line : table) {
+  /**
+   * Returns up to {@code maxCount} positions that are blank in every line, and whose removal leaves
+   * each gap at least {@link #MIN_GAP} wide.
+   */
+  private static BitSet removablePadding(List<String> block, int maxCount) {
+    BitSet occupied = new BitSet();
+    for (String line : block) {
       List<String> cells = cells(line);
-      IntStream.range(0, cells.size()).filter(i -> !isBlank(cells.get(i))).forEach(used::set);
+      IntStream.range(0, cells.size()).filter(i -> !isBlank(cells.get(i))).forEach(occupied::set);
     }
-    BitSet spare = new BitSet();
-    for (int at = used.nextSetBit(0); at >= 0 && spare.cardinality() < wanted; ) {
-      int blank = used.nextClearBit(at);
-      at = used.nextSetBit(blank);
-      for (int i = blank + 2; i < at && spare.cardinality() < wanted; i++) {
-        spare.set(i);
+    BitSet removable = new BitSet();
+    int textStart = occupied.nextSetBit(0);
+    while (textStart >= 0 && removable.cardinality() < maxCount) {
+      int gapStart = occupied.nextClearBit(textStart);
+      int gapEnd = occupied.nextSetBit(gapStart);
+      for (int i = gapStart + MIN_GAP; i < gapEnd && removable.cardinality() < maxCount; i++) {
+        removable.set(i);
       }
+      textStart = gapEnd;
     }
-    return spare;
+    return removable;
   }
 
   private static boolean isBlank(String cell) {
     return cell.contains(" ");
   }
 
-  private static String without(String line, BitSet removed) {
+  /** Removes the spaces at the given positions, but keeps their colour codes. */
+  private static String withoutColumns(String line, BitSet removed) {
     List<String> cells = cells(line);
     return IntStream.range(0, cells.size())
         .mapToObj(i -> removed.get(i) ? cells.get(i).replace(" ", "") : cells.get(i))
         .collect(Collectors.joining());
   }
 
-  private static List<String> wrap(String line, int columns) {
-    String close = line;
-    List<MatchResult> gaps = GAP.matcher(line).results().filter(gap -> gap.end() > LABELS).toList();
-    for (int i = gaps.size() - 1; i >= 0 && width(close) > columns; i--) {
-      int start = gaps.get(i).start();
-      int removed = Math.min(width(close) - columns, gaps.get(i).group().length() - 2);
-      close = close.substring(0, start) + close.substring(start + removed);
-    }
-    if (width(close) <= columns || COMMAND.matcher(line).matches()) {
-      return List.of(close);
+  /**
+   * Fits one line by the first method that works: narrowing its gaps, moving its last table columns
+   * to a new line, or wrapping it between words.
+   */
+  private static List<String> fitLine(String line, int maxWidth) {
+    // The gap after a label stays, so that the texts of a failure report remain aligned.
+    List<MatchResult> gaps =
+        GAP.matcher(line).results().filter(gap -> gap.end() > LABEL_COLUMN_END).toList();
+    String narrowed = narrowGaps(line, gaps, maxWidth);
+    if (width(narrowed) <= maxWidth || COMMAND.matcher(line).matches()) {
+      return List.of(narrowed);
     }
     for (MatchResult gap : gaps) {
       String tail = line.substring(gap.end());
-      if (gap.start() > columns / 2 && width(tail) < columns) {
-        // The last columns of a table go below the others.
-        List<String> lines = new ArrayList<>(sentence(line.substring(0, gap.start()), columns));
-        lines.add(" ".repeat(columns - width(tail)) + tail);
+      if (gap.start() > maxWidth / 2 && width(tail) < maxWidth) {
+        // Right-align the text after this gap on its own line.
+        List<String> lines =
+            new ArrayList<>(wrapAtSpaces(line.substring(0, gap.start()), maxWidth));
+        lines.add(" ".repeat(maxWidth - width(tail)) + tail);
         return lines;
       }
     }
-    return sentence(line, columns);
+    return wrapAtSpaces(line, maxWidth);
+  }
+
+  /** Narrows the gaps from right to left, until the line fits or all are at their minimum. */
+  private static String narrowGaps(String line, List<MatchResult> gaps, int maxWidth) {
+    String narrowed = line;
+    for (int i = gaps.size() - 1; i >= 0 && width(narrowed) > maxWidth; i--) {
+      MatchResult gap = gaps.get(i);
+      int removed = Math.min(width(narrowed) - maxWidth, gap.group().length() - MIN_GAP);
+      narrowed = narrowed.substring(0, gap.start()) + narrowed.substring(gap.start() + removed);
+    }
+    return narrowed;
   }
 
   /** Puts each command on its own line, with its description below it. */
-  private static List<String> explained(List<String> examples, int columns) {
+  private static List<String> fitExamples(List<String> examples, int maxWidth) {
     List<String> lines = new ArrayList<>();
     for (String example : examples) {
       Matcher parts = EXAMPLE.matcher(example);
       if (parts.matches()) {
         lines.add(parts.group(1));
-        lines.addAll(sentence(" ".repeat(BELOW) + parts.group(2), columns));
+        lines.addAll(wrapAtSpaces(" ".repeat(DESCRIPTION_INDENT) + parts.group(2), maxWidth));
       } else {
-        lines.addAll(wrap(example, columns));
+        lines.addAll(fitLine(example, maxWidth));
       }
     }
     return lines;
   }
 
-  private static List<String> sentence(String line, int columns) {
-    return sentence(line, indent(line.replaceAll(COLOUR, ""), columns), columns);
+  private static List<String> wrapAtSpaces(String line, int maxWidth) {
+    return wrapAtSpaces(line, hangingIndent(line.replaceAll(COLOUR, ""), maxWidth), maxWidth);
   }
 
-  private static List<String> sentence(String line, int indent, int columns) {
+  /** Wraps a line between words, and indents the continuation lines by {@code indent}. */
+  private static List<String> wrapAtSpaces(String line, int indent, int maxWidth) {
     List<String> lines = new ArrayList<>();
     List<String> rest = cells(line);
-    while (rest.size() > columns) {
-      int cut = columns;
+    while (rest.size() > maxWidth) {
+      int cut = maxWidth;
       while (cut > indent && !isBlank(rest.get(cut))) {
         cut--;
       }
       // A word that is wider than the terminal, such as a path, gets its own line.
       if (cut == indent) {
-        cut = columns;
+        cut = maxWidth;
         while (cut < rest.size() && !isBlank(rest.get(cut))) {
           cut++;
         }
@@ -228,18 +270,21 @@ final class NarrowWriter extends Writer {
         break;
       }
       lines.add(String.join("", rest.subList(0, cut)).stripTrailing());
-      String more = String.join("", rest.subList(cut, rest.size())).strip();
-      rest = cells(" ".repeat(indent) + more);
+      String remainder = String.join("", rest.subList(cut, rest.size())).strip();
+      rest = cells(" ".repeat(indent) + remainder);
     }
     lines.add(String.join("", rest));
     return lines;
   }
 
-  /** The beginning of the line's last column of text, in its first half. */
-  private static int indent(String line, int columns) {
+  /**
+   * Returns the indent for continuation lines: the start of the last table column in the left half
+   * of the terminal, or else the line's own indent.
+   */
+  private static int hangingIndent(String line, int maxWidth) {
     int indent = indent(line);
     Matcher gap = GAP.matcher(line);
-    while (gap.find() && gap.end() <= columns / 2) {
+    while (gap.find() && gap.end() <= maxWidth / 2) {
       indent = gap.end();
     }
     return indent;

@@ -5,7 +5,10 @@ public enum OptionSyntax {
   LAUNCHER,
   MAVEN;
 
-  /** The option that selects a lab. PowerShell would split Maven's at the dot without quotes. */
+  /**
+   * Returns the option that selects a lab. Maven's is quoted, because PowerShell would split it at
+   * the dot.
+   */
   public String lab(String name) {
     return this == MAVEN ? "\"-Dlab.part=" + name + '"' : "--lab " + name;
   }

@@ -11,7 +11,7 @@ public interface RootCommand {
   /** The class that starts the command line in another process. */
   String MAIN_CLASS = "paxoslab.cli.Main";
 
-  /** Follows the command {@code test}. */
+  /** Receives the progress and results of {@code ./lab test}. */
   interface ResultListener {
     default void begins(LessonMethod test) {}
 

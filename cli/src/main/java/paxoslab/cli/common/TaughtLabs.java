@@ -18,7 +18,8 @@ public final class TaughtLabs {
   private TaughtLabs() {}
 
   /**
-   * The labs that {@code course.json} names, in its order; all of the project if it names none.
+   * The labs that {@code course.json} names, in its order; all of the project's labs if it names
+   * none.
    *
    * @param root the project's directory
    * @throws CourseException if that file is not a valid rubric
@@ -37,7 +38,7 @@ public final class TaughtLabs {
     List<LabContents> taught = new ArrayList<>();
     for (String name : named) {
       all.stream()
-          .filter(lab -> lab.name().equals(name) || lab.name().equals(part(name)))
+          .filter(lab -> lab.name().equals(name) || lab.name().equals(asPartName(name)))
           .forEach(taught::add);
     }
     return taught;
@@ -52,7 +53,7 @@ public final class TaughtLabs {
     return Files.exists(root.resolve("reference-solution")) || names(root).contains(name);
   }
 
-  /** The names of the labs {@link #in} a project's course. */
+  /** The names of the labs that the project's course teaches. */
   static List<String> names(Path root) {
     try {
       return in(root).stream().map(LabContents::name).toList();
@@ -61,7 +62,7 @@ public final class TaughtLabs {
     }
   }
 
-  private static String part(String name) {
+  private static String asPartName(String name) {
     return name.toUpperCase(Locale.ROOT);
   }
 }

@@ -16,16 +16,16 @@ import paxoslab.report.Shell;
 /**
  * Adapts output to the user's terminal: commands to its shell, and symbols to its charset.
  *
- * @param launcher what they type for {@code ./lab}
+ * @param launcher the command that the user types in place of {@code ./lab}
  */
 public record Terminal(Shell shell, String launcher, Charset charset) {
-  private static final Pattern JSON = Pattern.compile("\\{|\\[\\s*[{\"]");
+  private static final Pattern JSON_START = Pattern.compile("\\{|\\[\\s*[{\"]");
 
   /**
-   * Used for every charset but UTF-8, even one that has the symbol: behind a pipe on Windows, Java
-   * and the terminal often assume different code pages.
+   * Replacements for symbols. They apply to every charset but UTF-8, even one that has the symbol,
+   * because Java and the terminal often assume different code pages behind a pipe on Windows.
    */
-  private static final Map<Character, String> ASCII =
+  private static final Map<Character, String> ASCII_REPLACEMENTS =
       Map.of(
           '→',
           "->",
@@ -80,32 +80,35 @@ public record Terminal(Shell shell, String launcher, Charset charset) {
     } catch (IllegalArgumentException e) {
       return StandardCharsets.US_ASCII; // Java lacks some code pages, but all of them have ASCII.
     }
-    // Java takes a missing locale for ASCII, although such terminals show UTF-8.
+    // Java reports ASCII if no locale is set, although such terminals show UTF-8.
     return !windows && declared.equals(StandardCharsets.US_ASCII)
         ? StandardCharsets.UTF_8
         : declared;
   }
 
-  /** The text as it should be printed. JSON is for programs, and keeps its meaning. */
+  /**
+   * Returns the text as it should be printed. In JSON, characters are only escaped, so that it
+   * parses to the same data.
+   */
   public String adapt(String text) {
-    boolean json = JSON.matcher(text).lookingAt();
-    String typed = json ? text : shell.translate(text, launcher);
+    boolean isJson = JSON_START.matcher(text).lookingAt();
+    String translated = isJson ? text : shell.translate(text, launcher);
     if (charset.equals(StandardCharsets.UTF_8)) {
-      return typed;
+      return translated;
     }
-    String aligned = json ? typed : PADDED_ARROW.matcher(typed).replaceAll("$1");
+    String aligned = isJson ? translated : PADDED_ARROW.matcher(translated).replaceAll("$1");
     return aligned
         .chars()
-        .mapToObj(c -> json ? escaped((char) c) : inAscii((char) c))
+        .mapToObj(c -> isJson ? escapeForJson((char) c) : toAscii((char) c))
         .collect(Collectors.joining());
   }
 
-  private static String escaped(char c) {
+  private static String escapeForJson(char c) {
     return c < 0x80 ? String.valueOf(c) : "\\u%04x".formatted((int) c);
   }
 
-  private static String inAscii(char c) {
-    return ASCII.getOrDefault(c, String.valueOf(c));
+  private static String toAscii(char c) {
+    return ASCII_REPLACEMENTS.getOrDefault(c, String.valueOf(c));
   }
 
   /** A writer that adapts what it has received whenever it is flushed. */

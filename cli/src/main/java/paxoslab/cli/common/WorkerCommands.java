@@ -14,8 +14,12 @@ import paxoslab.os.JvmArguments;
 import paxoslab.os.PathArguments;
 import paxoslab.trace.files.OutputFolder;
 
-/** Starts grading workers with the same Java, class path and options as the launcher uses. */
+/**
+ * Starts grading workers: processes that each grade one submission with {@code ./lab grade-one}.
+ * They use the same Java and class path as this process.
+ */
 public final class WorkerCommands implements WorkerLauncher {
+  /** Creates the launcher of workers; tests substitute their own. */
   public interface Maker {
     WorkerLauncher make(Surroundings surroundings, WorkerHeaps memory, List<String> options)
         throws IOException;
@@ -35,9 +39,10 @@ public final class WorkerCommands implements WorkerLauncher {
           "java.base/java.util.concurrent=ALL-UNNAMED");
 
   /**
-   * Runs a command on the first of some processors that no other worker has, or else unpinned. It
-   * claims a processor by locking its folder in sysfs, which any user can do. The command inherits
-   * the lock, so the kernel releases it when the command ends.
+   * A shell script that pins a command to the first listed processor that no other worker has
+   * claimed, or else runs it unpinned. It claims a processor by locking its folder in sysfs, which
+   * any user can do. The command inherits the lock, so the kernel releases it when the command
+   * ends.
    */
   static final String PIN =
       """
@@ -65,7 +70,7 @@ public final class WorkerCommands implements WorkerLauncher {
     this.surroundings = surroundings;
     this.memory = memory;
     this.options = List.copyOf(options);
-    this.processors = processors(surroundings);
+    this.processors = pinnableProcessors(surroundings);
   }
 
   @Override
@@ -76,13 +81,15 @@ public final class WorkerCommands implements WorkerLauncher {
     return builder.start();
   }
 
+  /** Returns a worker's command line. Workers in different slots try different processors first. */
   public List<String> command(Submission submission, Path out, int slot) {
     List<String> command = new ArrayList<>();
     if (!processors.isEmpty()) {
-      List<String> wanted = new ArrayList<>(processors.stream().map(String::valueOf).toList());
-      Collections.rotate(wanted, -slot);
+      List<String> preferredOrder =
+          new ArrayList<>(processors.stream().map(String::valueOf).toList());
+      Collections.rotate(preferredOrder, -slot);
       command.addAll(List.of("/bin/sh", "-c", PIN, "pin"));
-      command.addAll(List.of(PROCESSOR_FOLDERS, String.join(" ", wanted)));
+      command.addAll(List.of(PROCESSOR_FOLDERS, String.join(" ", preferredOrder)));
     }
     command.addAll(lab(surroundings, "-Xmx" + memory.workerMegabytes() + "m"));
     List<String> arguments = new ArrayList<>(List.of("grade-one", "--worker"));
@@ -94,12 +101,12 @@ public final class WorkerCommands implements WorkerLauncher {
   }
 
   /** The beginning of a command line that runs the program in the same way as this process. */
-  public static List<String> lab(Surroundings surroundings, String heap) {
+  public static List<String> lab(Surroundings surroundings, String jvmOption) {
     List<String> command = new ArrayList<>();
     command.add(ClassArchive.java());
     command.addAll(JVM);
     command.addAll(ClassArchive.options(surroundings.output()));
-    command.add(heap);
+    command.add(jvmOption);
     command.add("-Dlab.root=" + PathArguments.of(surroundings.root()));
     command.add("-D" + OutputFolder.PROPERTY + "=" + PathArguments.of(surroundings.output()));
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), RootCommand.MAIN_CLASS));
@@ -110,12 +117,13 @@ public final class WorkerCommands implements WorkerLauncher {
    * The processors to which workers are pinned; empty if that isn't possible. A run's threads take
    * turns, and waking another one on the same processor takes a tenth of the time.
    */
-  private static List<Integer> processors(Surroundings surroundings) throws IOException {
+  private static List<Integer> pinnableProcessors(Surroundings surroundings) throws IOException {
     if ("any".equals(surroundings.environment().get("LAB_CPU"))) {
       return List.of();
     }
     List<Integer> allowed = new ArrayList<>(Processors.allowed());
-    // Containers don't see each other's locks, so at least they don't all begin with processor 0.
+    // Containers don't see each other's locks. A random start keeps them from all choosing
+    // processor 0.
     Collections.rotate(allowed, ThreadLocalRandom.current().nextInt());
     return allowed;
   }

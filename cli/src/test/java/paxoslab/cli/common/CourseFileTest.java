@@ -54,7 +54,7 @@ class CourseFileTest {
   }
 
   @Test
-  void studentsPlayTheCoursesLessonsForItsPoints() throws IOException {
+  void studentsRunTheCoursesTestsWithTheCoursesPoints() throws IOException {
     CourseFile course = CourseFile.in(root);
     List<LessonMethod> taught = course.taught(Part.A.lessons());
 
@@ -65,7 +65,7 @@ class CourseFileTest {
   }
 
   @Test
-  void labsAreNamedInATextOrInAList() throws IOException {
+  void labsCanBeGivenAsAStringOrAnArray() throws IOException {
     for (String labs : List.of("\"B A\"", "[\"B\", \"A\"]")) {
       Files.writeString(root.resolve("course.json"), "{\"labs\": " + labs + "}");
 
@@ -84,7 +84,7 @@ class CourseFileTest {
   }
 
   @Test
-  void eachLabHasItsRulesAndTheCoursesWhereItSaysNothing() throws IOException {
+  void labInheritsTheCourseSettingsThatItDoesNotOverride() throws IOException {
     Files.writeString(
         root.resolve("course.json"),
         """
@@ -115,7 +115,7 @@ class CourseFileTest {
   }
 
   @Test
-  void mistakeInALabIsToldWithItsPlace() throws IOException {
+  void errorInALabEntryIsReportedWithItsPosition() throws IOException {
     Files.writeString(
         root.resolve("course.json"),
         """
@@ -131,7 +131,7 @@ class CourseFileTest {
   }
 
   @Test
-  void stagesHaveTheirLessonsAndDates() throws IOException {
+  void stagesHaveTheirTestsAndDates() throws IOException {
     Files.writeString(
         root.resolve("course.json"),
         """
@@ -153,7 +153,7 @@ class CourseFileTest {
   }
 
   @Test
-  void hiddenLessonsAreNamedNowhereInTheStudentsHandout() throws IOException {
+  void hiddenTestsAreNamedNowhereInTheStudentsHandout() throws IOException {
     Files.writeString(
         root.resolve("course.json"),
         """
@@ -168,7 +168,7 @@ class CourseFileTest {
   }
 
   @Test
-  void hiddenLessonStaysHiddenInALabThatLeavesOutOthers() throws IOException {
+  void hiddenTestStaysHiddenInALabThatLeavesOutOthers() throws IOException {
     Path file = root.resolve("course.json");
     Files.writeString(
         file,
@@ -184,7 +184,7 @@ class CourseFileTest {
   }
 
   @Test
-  void labWithoutSuchAFileIsAsItWas() throws IOException {
+  void withoutACourseFileTestsAndBundleAreUnchanged() throws IOException {
     Files.delete(root.resolve("course.json"));
 
     assertThat(CourseFile.in(root).taught(Part.A.lessons())).isEqualTo(Part.A.lessons());
@@ -192,7 +192,7 @@ class CourseFileTest {
   }
 
   @Test
-  void unknownLessonsAreToldWithTheirPlace() throws IOException {
+  void unknownTestIdIsReportedWithItsPosition() throws IOException {
     Files.writeString(root.resolve("course.json"), "{\n \"leaveOut\": \"Z9\"}");
 
     assertThatThrownBy(() -> CourseFile.in(root))
@@ -305,13 +305,13 @@ class CourseFileTest {
   }
 
   @Test
-  void labThatIsNotThereIsNamed() throws IOException {
+  void unknownLabIsNamedInTheError() throws IOException {
     Files.writeString(root.resolve("course.json"), "{\"labs\": \"look A\"}");
     assertThatThrownBy(() -> CourseFile.in(root)).hasMessage("no lab look; there are A, B, D");
   }
 
   @Test
-  void ownLessonsCountIfTheCourseNamesThem() throws IOException {
+  void ownTestsCountIfTheCourseNamesThem() throws IOException {
     ownLesson("CourseLessons", "X07", "");
     ownLesson("hidden/ExamLessons", "Y01", "package hidden;");
     Files.writeString(
@@ -330,7 +330,7 @@ class CourseFileTest {
   }
 
   @Test
-  void hiddenLessonWhoseSourceStudentsWouldGetIsRefused() throws IOException {
+  void hiddenTestWhoseSourceStudentsWouldGetIsRejected() throws IOException {
     ownLesson("CourseLessons", "X07", "");
     Files.writeString(
         root.resolve("course.json"),

@@ -22,7 +22,7 @@ import paxoslab.lab.NewLab;
 import paxoslab.runner.LessonMethod;
 import paxoslab.store.Assignment;
 
-/** Commands know the labs of a course, and what these stand on. */
+/** Checks how commands handle a course's labs and their prerequisites. */
 class CourseLabsTest {
   private static final Path PROJECT = ProjectRoot.ofProcess();
 
@@ -40,7 +40,7 @@ class CourseLabsTest {
   }
 
   @Test
-  void ownLessonsOfTwoLabsRunTogetherUnlessALabIsNamed() throws IOException {
+  void ownTestsOfTwoLabsRunTogetherUnlessALabIsNamed() throws IOException {
     writeLock();
     Assignment lock = Assignment.of("lock", root);
     Path paxos = root.resolve(ExampleLesson.FILE);
@@ -60,7 +60,7 @@ class CourseLabsTest {
   }
 
   @Test
-  void studentWhoNamesAnotherLabLearnsThoseOfTheCourse() throws IOException {
+  void labOutsideTheCourseIsRejectedWithAListOfTheCoursesLabs() throws IOException {
     writeLock();
     course("{\"labs\": \"lock\"}");
     Lab lab = new Lab(root);
@@ -109,7 +109,7 @@ class CourseLabsTest {
 
   @Tag("ci")
   @Test
-  void lessonsThatRestartServersOnPaxosNeedPartD() throws IOException {
+  void testsThatRestartServersOnPaxosNeedPartD() throws IOException {
     assertThat(shards("\"A\"", "W18")).singleElement().asString().contains("\"W17 W19\"");
     assertThat(shards("\"A\"", "W17 W18")).isEmpty();
     assertThat(shards("\"A\", \"D\"", "W18")).isEmpty();
@@ -118,6 +118,6 @@ class CourseLabsTest {
   private List<String> shards(String before, String leftOut) throws IOException {
     String json = "{\"labs\": [%s, {\"lab\": \"shards\", \"leaveOut\": \"%s\"}]}";
     Path file = course(json.formatted(before, "W0 W11 W12 W13 W14 W15 W16 " + leftOut));
-    return RestartRequirement.warnings(CourseFile.read(file, PROJECT, null), PROJECT);
+    return RestartRequirement.warnings(CourseFile.read(file, PROJECT), PROJECT);
   }
 }

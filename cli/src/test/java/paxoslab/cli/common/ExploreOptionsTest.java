@@ -60,7 +60,7 @@ class ExploreOptionsTest {
   }
 
   @Test
-  void anotherLabFollowsTheCourseAndWarnsOfTheOptionsForPaxos() throws IOException {
+  void searchOfAnotherLabUsesTheCoursesHintsAndWarnsAboutPaxosOptions() throws IOException {
     writeLock();
     Path server = root.resolve("labs/lock/reference/LockServer.java");
     Files.writeString(
@@ -99,7 +99,7 @@ class ExploreOptionsTest {
   }
 
   @Test
-  void mistakeInTheCourseFileDoesNotStopASearch() throws IOException {
+  void errorInTheCourseFileDoesNotStopASearch() throws IOException {
     course("{\"hints\": \"few\"}");
 
     explore(ExitStatus.PASSED, "--solution " + HandedIn.correct(root, "ada") + " --budget 1");

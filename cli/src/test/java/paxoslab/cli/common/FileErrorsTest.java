@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.report.QuietPeer;
 
-/** Each message has a reason and a remedy, where Java's own is a path. */
+/** Checks that error messages give a reason and a remedy where Java's message is only a path. */
 class FileErrorsTest {
   @TempDir private Path root;
   private String file;
@@ -25,7 +25,7 @@ class FileErrorsTest {
   }
 
   @Test
-  void reasonAndRemedyFollowTheFile() {
+  void messageNamesTheFileTheReasonAndTheRemedy() {
     assertThat(FileErrors.inWords(new AccessDeniedException(file)))
         .as("the folder, as the file isn't there")
         .isEqualTo(
@@ -41,14 +41,14 @@ class FileErrorsTest {
   }
 
   @Test
-  void fullDiskIsToldAsSuchWithAndWithoutAFile() {
+  void fullDiskIsRecognizedWithOrWithoutAFileName() {
     String full = "the disk is full; free some space, then try again";
     assertThat(FileErrors.inWords(new IOException("No space left on device"))).isEqualTo(full);
     assertThat(FileErrors.inWords(new FileSystemException(file, null, "No space left on device")))
         .isEqualTo(full);
   }
 
-  /** A file in the way stands in for a folder that nobody may write: root may write anywhere. */
+  /** Blocks the folder with a file, because permissions would not stop a test that runs as root. */
   @Test
   void reportIsPrintedThoughItsFilesCanNotBeWritten() throws IOException {
     Lab lab = new Lab(root);

@@ -111,7 +111,7 @@ record LabTree(Path root, Path tools, List<Process> started) implements AutoClos
     new ProcessBuilder("mkfifo", root.resolve("gate").toString()).start().waitFor();
   }
 
-  /** Blocks until Maven waits there. */
+  /** Blocks until the fake Maven waits at the gate. */
   void openGate() throws IOException {
     Files.writeString(root.resolve("gate"), "open\n");
   }
@@ -143,7 +143,7 @@ record LabTree(Path root, Path tools, List<Process> started) implements AutoClos
     }
   }
 
-  /** All that a process still prints. */
+  /** Reads the rest of a process's output. */
   static String rest(Process process) throws IOException {
     try (BufferedReader reader = process.inputReader()) {
       return String.join("\n", reader.lines().toList());

@@ -119,7 +119,7 @@ class LauncherTest {
   }
 
   @Test
-  void listOfAGradingThatCompiledNothingGivesNoArchive() throws Exception {
+  void classListWithoutTheCompilerProducesNoArchive() throws Exception {
     Path list = tree.root().resolve("classes.17");
     Files.writeString(list, "java/lang/Object id: 0\npaxoslab/report/Report id: 1\n");
     ClassArchive.make(list);
@@ -178,7 +178,7 @@ class LauncherTest {
     "Linux, x86_64, -XshowSettings:properties, os.arch = aarch64, linux-aarch64",
     "Linux, aarch64, -XshowSettings:properties, os.arch = amd64, linux"
   })
-  void toolkitFitsTheJdkAndNotTheShell(
+  void javaFxMatchesTheArchitectureOfTheJdkRatherThanTheShell(
       String system, String shell, String option, String reply, String jar) throws IOException {
     tree.source("lib/jars.txt", "lab-1 fx\n");
     tree.tool(
@@ -195,7 +195,7 @@ class LauncherTest {
 
   /** A null character is as illegal in a path here as a quote is on Windows. */
   @Test
-  void mavenIsFoundInAQuotedFolderAfterOneThatIsNoPath() {
+  void mavenIsFoundInAQuotedPathEntryAfterAnInvalidOne() {
     assertThat(build(Map.of("PATH", "a\0b:\"" + tree.tools() + "\""))).startsWith("0 building");
   }
 
@@ -331,10 +331,10 @@ class LauncherTest {
     assertThat(statusAndOutput(tree.start(List.of(moved + "/lab")))).startsWith(status + " ");
   }
 
-  /** The shell makes the folder, for this JVM may run in the plain locale too. */
+  /** The shell creates the folder, because this JVM may also run in the POSIX locale. */
   @Tag("ci")
   @Test
-  void plainLocaleIsNoObstacleToAFolderWithAnUmlaut() throws IOException {
+  void folderWithAnUmlautWorksInThePosixLocale() throws IOException {
     tree.buildFromSource();
     String script =
         "folder=$1/$(printf '\\303\\234bung') && mv \"$0\" \"$folder\" && LC_ALL=C \"$folder/lab\"";
@@ -344,7 +344,7 @@ class LauncherTest {
   }
 
   @Test
-  void failedBuildIsToldInOneSentenceAndDoneAgain() throws IOException {
+  void failedBuildIsReportedInOneSentenceAndRetriedNextTime() throws IOException {
     assertThat(build(Map.of())).isEqualTo("2 lab: no mvn found; install Maven, 3.8 or newer");
 
     tree.source("says", "[ERROR] x: No space left on device\n[ERROR] [Help 1]\n");

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** Reports on a terminal of fewer than 80 columns. */
 class NarrowWriterTest {
   @Test
-  void aTableLosesBlankColumnsAndStaysATable() {
+  void wideTableLosesPaddingAndStaysAligned() {
     assertThat(
             NarrowWriter.fit(
                 """
@@ -30,7 +30,7 @@ class NarrowWriterTest {
   }
 
   @Test
-  void aSentenceIsWrappedAnewBelowItself() {
+  void paragraphIsRewrappedWithAHangingIndent() {
     assertThat(
             NarrowWriter.fit(
                 """
@@ -49,7 +49,7 @@ class NarrowWriterTest {
   }
 
   @Test
-  void aLineThatIsLessIndentedBeginsSomethingNew() {
+  void lessIndentedLineIsNotJoinedToThePreviousOne() {
     String full = "    " + "word ".repeat(14) + "last";
     assertThat(NarrowWriter.fit(full + "\n  Next one", 40)).endsWith("last\n  Next one");
   }
@@ -63,7 +63,7 @@ class NarrowWriterTest {
   }
 
   @Test
-  void aRowGivesUpItsGapBeforeItIsWrapped() {
+  void gapsOfARowAreNarrowedBeforeItIsWrapped() {
     // The rule leaves the table no blank column.
     String rule = "-".repeat(38) + "\n";
     String title = "A01  A title of some length";
@@ -84,7 +84,7 @@ class NarrowWriterTest {
   }
 
   @Test
-  void ofANoticeOnlyTheFirstLineIsWrapped() {
+  void onlyTheFirstLineOfANoticeIsWrapped() {
     String code = "    int promised = Math.max(promised, ballot);";
 
     assertThat(NarrowWriter.notice("Note: this line never runs\n" + code, 15).lines())
@@ -92,7 +92,7 @@ class NarrowWriterTest {
   }
 
   @Test
-  void flushingReachesTheScreen() throws IOException {
+  void flushIsPassedToTheUnderlyingWriter() throws IOException {
     StringWriter screen = new StringWriter();
     Writer out = new NarrowWriter(new BufferedWriter(screen), 20);
 
@@ -103,7 +103,7 @@ class NarrowWriterTest {
   }
 
   @Test
-  void commandsOfAHelpTextAreExplainedBelow() {
+  void descriptionsOfHelpExamplesMoveBelowTheirCommands() {
     assertThat(
             NarrowWriter.fit(
                 """
@@ -123,7 +123,7 @@ class NarrowWriterTest {
   }
 
   @Test
-  void theLastColumnsOfALongRowStandBelow() {
+  void lastColumnsOfALongRowMoveToTheNextLine() {
     assertThat(NarrowWriter.fit("  FAIL  B04  Five proposers compete   bug 1    0 / 10\n", 40))
         .isEqualTo(
             "  FAIL  B04  Five proposers compete\n                           bug 1  0 / 10\n");
@@ -136,14 +136,14 @@ class NarrowWriterTest {
   }
 
   @Test
-  void coloursTakeNoRoom() {
+  void colourCodesDoNotCountTowardsTheWidth() {
     String line = "\033[31mFAIL\033[0m  one two\n";
     assertThat(NarrowWriter.fit(line, 13)).isEqualTo(line);
     assertThat(NarrowWriter.fit(line, 12)).isEqualTo("\033[31mFAIL\033[0m  one\n      two\n");
   }
 
   @Test
-  void whatIsPrintedComesOutWhole() {
+  void writerWrapsProseButNotJson() {
     StringWriter screen = new StringWriter();
     try (PrintWriter out = new PrintWriter(new NarrowWriter(screen, 20), true)) {
       out.println("a sentence of more than twenty columns");

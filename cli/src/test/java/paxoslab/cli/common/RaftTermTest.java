@@ -135,7 +135,7 @@ class RaftTermTest {
     return points("ada@x");
   }
 
-  /** What the last command printed from the list of losses on. */
+  /** Returns the last command's output, starting at its list of lowered grades. */
   private String losses() {
     return lab.out().contains(LOWERED) ? lab.out().substring(lab.out().indexOf(LOWERED)) : "";
   }
@@ -143,7 +143,7 @@ class RaftTermTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"// next: SnapshotArgs", "String next = \"Snapshot\";", "int logSnapshot;"})
-  void onlyCodeBeginsTheNextLab(String more) throws IOException {
+  void nextLabIsNotGradedUntilItHasCode(String more) throws IOException {
     assertThat(grade(handIn("one", "", raft(90) + more, ""))).isZero();
     assertThat(points()).isEqualTo("90,,");
   }
@@ -154,7 +154,7 @@ class RaftTermTest {
     "03-01, 04-02, 20, '90,20,', '90,72,'",
     "'', '', 0, '90,0,', '90,80,'"
   })
-  void draftDoesNotKeepOutTheLateSubmission(
+  void lateSubmissionCountsDespiteAnEarlierDraft(
       String first, String second, int draft, String before, String after) throws IOException {
     String one = handIn("one", first, raft(90) + snapshots(draft), "");
     grade(one, "--regrade", "ada-one");
@@ -182,7 +182,8 @@ class RaftTermTest {
 
   @ParameterizedTest
   @CsvSource({"10, '70,,60'", "95, '95,,60'"})
-  void earlyLaterLabRaisesAGradeButNeverLowersIt(int raft, String expected) throws IOException {
+  void earlySubmissionOfALaterLabCanRaiseButNotLowerAnEarlierGrade(int raft, String expected)
+      throws IOException {
     grade(handIn("one", "02-20", raft(70), ""));
     grade(handIn("two", "02-28", raft(raft), kv(60, 60)));
     assertThat(points()).isEqualTo(expected);
@@ -218,7 +219,7 @@ class RaftTermTest {
   }
 
   @Test
-  void memberWhoHandsInAloneLeavesThePartnersGrade() throws IOException {
+  void soloSubmissionDoesNotChangeThePartnersGrade() throws IOException {
     String pair = handIn("one", "", raft(80), "");
     roster(pair, "ada-one,Ada Lee,ada@x,%s,\nada-one,Bob Roe,bob@x,%1$s,".formatted(time("02-20")));
     grade(pair);
@@ -300,7 +301,7 @@ class RaftTermTest {
   }
 
   @Test
-  void mergeTakesTheLabOfItsParts() throws IOException {
+  void mergeInfersTheLabFromThePartialResults() throws IOException {
     String in = file(handIn("one", "03-03", raft(80), ""));
     lab.run(
         "grade",
@@ -351,7 +352,7 @@ class RaftTermTest {
   }
 
   @Test
-  void unreadableTimeOfANewVersionHoldsTheGrade() throws IOException {
+  void unreadableTimeOfANewVersionKeepsTheGradeOpen() throws IOException {
     List<String> seen = new ArrayList<>();
     for (String version :
         List.of("80 2024-02-20 10:00", "90 3 Ventose 232", "90 2024-03-04 10:00")) {

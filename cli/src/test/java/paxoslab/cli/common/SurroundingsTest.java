@@ -24,7 +24,7 @@ class SurroundingsTest {
   }
 
   @Test
-  void numbersAndLettersAreTheSameInEachLanguage() {
+  void numberFormatAndLetterCaseDoNotDependOnTheLocale() {
     Locale users = Locale.getDefault();
     try {
       Locale.setDefault(Locale.forLanguageTag("ar-EG-u-nu-arab"));

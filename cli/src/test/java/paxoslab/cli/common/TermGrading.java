@@ -35,9 +35,12 @@ import paxoslab.course.grading.WorkerHeaps;
 import paxoslab.course.grading.WorkerLauncher;
 import paxoslab.course.results.ResultFolder;
 
-/** Types a term's commands, with workers that read the points off the sources. */
+/**
+ * Runs a term's grading commands, with fake workers that read the points from the submitted
+ * sources.
+ */
 public final class TermGrading implements WorkerCommands.Maker {
-  /** The class of each lab in which the points stand. */
+  /** For each lab, the class whose source states the points. */
   private static final List<String> CLASSES =
       List.of(
           "PaxosPeer",

@@ -20,7 +20,7 @@ class TerminalTest {
   private static final Terminal WINDOWS = new Terminal(Shell.WINDOWS, ".\\lab", CP437);
 
   @Test
-  void windowsGetsItsCommandsAndSignsInAscii() {
+  void windowsOutputHasWindowsCommandsAndAsciiSymbols() {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     PrintWriter out = new PrintWriter(WINDOWS.writer(bytes));
 

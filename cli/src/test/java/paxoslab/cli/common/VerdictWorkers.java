@@ -18,7 +18,10 @@ import paxoslab.course.grading.WorkerHeaps;
 import paxoslab.course.grading.WorkerLauncher;
 import paxoslab.course.results.ResultFolder;
 
-/** Workers in this process that play nothing: they know the submissions of the tests. */
+/**
+ * Fake workers that run in this process. They recognize the tests' submissions instead of running
+ * them.
+ */
 public final class VerdictWorkers implements WorkerCommands.Maker {
   @Override
   public WorkerLauncher make(Surroundings surroundings, WorkerHeaps memory, List<String> options) {
