@@ -15,7 +15,10 @@ import paxoslab.report.LineWrap;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.store.Assignment;
 
-/** Names the student's work that a report doesn't cover, so that a green run can't hide it. */
+/**
+ * Reminds a student of the labs that they have begun but that this report didn't test, so that they
+ * don't assume that those pass too.
+ */
 final class BegunLabs {
   private static final String LABEL = "not run     ";
 
@@ -26,22 +29,26 @@ final class BegunLabs {
     List<String> names = new ArrayList<>();
     course.begun(TestCommand.STUDENTS, root).forEach(lab -> names.add(lab.name()));
     if (course.named().isEmpty()) {
-      names.addAll(unlisted(root));
+      names.addAll(begunLabsBesidesPaxos(root));
     }
     // Suggest the lab before this one, so that following the suggestions reaches every lab.
-    int earlier = Math.max(0, names.indexOf(tested.name())) - 1;
+    int suggestedIndex = Math.max(0, names.indexOf(tested.name())) - 1;
     names.remove(tested.name());
     if (names.isEmpty()) {
       return "";
     }
     String text =
         "%s, which you have also begun: ./lab test --lab %s"
-            .formatted(String.join(", ", names), names.get(Math.floorMod(earlier, names.size())));
+            .formatted(
+                String.join(", ", names), names.get(Math.floorMod(suggestedIndex, names.size())));
     return LABEL + LineWrap.at(LABEL.length(), text) + "\n";
   }
 
-  /** Loading a lab takes seconds, so only those with an edited file are asked. */
-  private static List<String> unlisted(Path root) throws IOException {
+  /**
+   * Searches all of the project's lab folders. Loading a lab takes seconds, so it skips labs
+   * without an edited file.
+   */
+  private static List<String> begunLabsBesidesPaxos(Path root) throws IOException {
     Path sources = root.resolve(SolutionFinder.SKELETON_SOURCES);
     List<String> begun = new ArrayList<>();
     for (String name : Labs.names(root)) {
@@ -58,7 +65,7 @@ final class BegunLabs {
       return false;
     }
     try (Stream<Path> files = Files.list(folder)) {
-      for (Path file : files.filter(one -> one.toString().endsWith(".java")).toList()) {
+      for (Path file : files.filter(path -> path.toString().endsWith(".java")).toList()) {
         // Any bytes can be read in this charset, and a stub is ASCII.
         if (Files.isRegularFile(file)
             && !StubCheck.isStub(Files.readString(file, StandardCharsets.ISO_8859_1))) {

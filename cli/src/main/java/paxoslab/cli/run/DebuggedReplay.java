@@ -23,6 +23,7 @@ import picocli.CommandLine.Model.CommandSpec;
  * A replay in another JVM, which waits for a debugger before it begins. Only programs on this
  * machine can attach.
  *
+ * @param peer the name of the only node to replay; empty to replay the whole run
  * @param stop the event at which to stop; null to suggest an ordinary breakpoint
  */
 public record DebuggedReplay(
@@ -32,11 +33,11 @@ public record DebuggedReplay(
    */
   static final String INSTRUCTED = "lab.debug.instructed";
 
-  /** Main's option, which additionally makes a replay wait for a debugger. */
+  /** The global option for stack traces, which also makes a replay wait for a debugger. */
   public static final String OPTION = "--debug";
 
   /** The port that editors try first. */
-  private static final int USUAL_PORT = 5005;
+  private static final int DEFAULT_PORT = 5005;
 
   static boolean isWanted(CommandSpec replay) {
     return Boolean.TRUE.equals(replay.findOption(OPTION).getValue());
@@ -44,7 +45,7 @@ public record DebuggedReplay(
 
   /** Runs the command in a new JVM that waits for a debugger; returns the exit status. */
   int run(List<String> arguments) throws IOException {
-    int port = port();
+    int port = findFreePort();
     List<String> command =
         WorkerCommands.lab(
             surroundings,
@@ -54,7 +55,7 @@ public record DebuggedReplay(
     arguments.forEach(argument -> command.add(JvmArguments.encode(argument)));
     surroundings.err().println(instructions(port));
     Process replay = new ProcessBuilder(command).inheritIO().start();
-    // It would wait forever for a debugger that nobody starts.
+    // Otherwise the child would outlive this process, and wait for a debugger forever.
     Runtime.getRuntime().addShutdownHook(new Thread(replay::destroy));
     try {
       return replay.waitFor();
@@ -64,32 +65,36 @@ public record DebuggedReplay(
     }
   }
 
-  private static int port() throws IOException {
-    InetAddress here = InetAddress.getLoopbackAddress();
-    try (ServerSocket usual = new ServerSocket(USUAL_PORT, 1, here)) {
-      return usual.getLocalPort();
+  private static int findFreePort() throws IOException {
+    InetAddress loopback = InetAddress.getLoopbackAddress();
+    try (ServerSocket preferred = new ServerSocket(DEFAULT_PORT, 1, loopback)) {
+      return preferred.getLocalPort();
     } catch (IOException taken) {
-      try (ServerSocket free = new ServerSocket(0, 1, here)) {
+      try (ServerSocket free = new ServerSocket(0, 1, loopback)) {
         return free.getLocalPort();
       }
     }
   }
 
+  /**
+   * Explains how to attach a debugger. Without {@link #stop}, it suggests a breakpoint on the
+   * failing line, or else where the solution starts.
+   */
   String instructions(int port) {
     Optional<Place> place = recorded.failure().map(Finding::line).flatMap(Place::of);
     String lab = recorded.header().lab();
     String solution = String.valueOf(recorded.header().solution());
-    String type;
+    String className;
     String breakpoint;
     if (place.isPresent()) {
-      type = place.get().file().replace(".java", "");
-      breakpoint = "at %s.%s:%s".formatted(packageOf(lab, solution), type, place.get().line());
+      className = place.get().file().replace(".java", "");
+      breakpoint = "at %s.%s:%s".formatted(packageOf(lab, solution), className, place.get().line());
     } else if (lab.isEmpty()) {
-      type = "PaxosPeer";
-      breakpoint = "in %s.%s.start".formatted(packageOf(lab, solution), type);
+      className = "PaxosPeer";
+      breakpoint = "in %s.%s.start".formatted(packageOf(lab, solution), className);
     } else {
-      type = firstServer(lab);
-      breakpoint = "in %s.%s.<init>".formatted(packageOf(lab, solution), type);
+      className = firstServer(lab);
+      breakpoint = "in %s.%s.<init>".formatted(packageOf(lab, solution), className);
     }
     String sources = solution.equals("skeleton") ? "-sourcepath lab-skeleton/src/main/java " : "";
     String attach =
@@ -106,7 +111,7 @@ public record DebuggedReplay(
         .formatted(
             peer.isEmpty() ? "The run" : peer,
             port,
-            stop == null ? "Set a breakpoint in " + type + ".java." : stop.instructions(),
+            stop == null ? "Set a breakpoint in " + className + ".java." : stop.instructions(),
             sources,
             attach,
             port,

@@ -28,35 +28,46 @@ import paxoslab.store.Assignment;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 
-/** Opens the debugger for a trace: finds its test and its code, and decides what may be shown. */
+/**
+ * Opens the {@link Debugger} for a trace. It finds the test and the solution that produced the
+ * trace, and decides whether the solution's code may be shown and whether it must run in the
+ * sandbox.
+ *
+ * <p>A trace may come from anybody. So code at a path that the trace names runs in the sandbox,
+ * unless the user named it too.
+ */
 public final class Debuggers {
   private static final String SKELETON = "skeleton";
   private static final String REFERENCE = "reference";
 
   /** The solutions that belong to the project. Any other name is a path. */
-  private static final List<String> OWN = List.of(SKELETON, REFERENCE, SolutionFinder.DURABLE);
+  private static final List<String> TRUSTED_SOLUTIONS =
+      List.of(SKELETON, REFERENCE, SolutionFinder.DURABLE);
 
   /**
-   * The user's options. For one that is null, the trace or the course decides.
+   * The user's options. Where an option is null, the trace or the course supplies its value.
    *
-   * @param below the solution on whose base the servers run; its code isn't shown
+   * @param base the solution whose consensus implementation the servers run on; its code isn't
+   *     shown
    * @param child true to run the code in the sandbox even if the user named it
    */
   record Options(
-      @Nullable String solution, @Nullable String below, boolean child, @Nullable Hints hints) {}
+      @Nullable String solution, @Nullable String base, boolean child, @Nullable Hints hints) {}
 
   private Debuggers() {}
 
   /**
-   * Reads the sources, but neither compiles nor replays.
+   * Opens a debugger. This reads the sources, but neither compiles nor replays yet.
    *
-   * @param solution as for {@code --solution}; null for the one that the trace names. A path that
-   *     only the trace names runs in the sandbox, because a file must not choose trusted code
+   * @param solution as for {@code --solution}; null for the one that the trace names
    * @param root the project's directory
    */
   public static Debugger open(Trace trace, @Nullable String solution, Path root)
       throws DebugException {
-    return open(trace, new Options(solution, null, false, null), root);
+    return open(
+        trace,
+        new Options(solution, /* base= */ null, /* child= */ false, /* hints= */ null),
+        root);
   }
 
   static Debugger open(Trace trace, Options options, Path root) throws DebugException {
@@ -69,80 +80,84 @@ public final class Debuggers {
       throw new DebugException(
           Kind.NO_CODE, "The trace doesn't name its code. Name it with --solution.");
     }
+    // A solution's name may also name its base: the consensus implementation that it runs on.
     SolutionName recorded = SolutionName.parse(String.valueOf(header.solution()));
-    SolutionName named = options.solution == null ? recorded : SolutionName.parse(options.solution);
-    String baseOfSolution = named.base() != null ? named.base() : recorded.base();
-    String below = options.below != null ? options.below : baseOfSolution;
-    boolean belowIsNamed =
-        options.below != null || (options.solution != null && named.base() != null);
+    SolutionName requested =
+        options.solution == null ? recorded : SolutionName.parse(options.solution);
+    String defaultBase = requested.base() != null ? requested.base() : recorded.base();
+    String base = options.base != null ? options.base : defaultBase;
+    boolean userNamedBase =
+        options.base != null || (options.solution != null && requested.base() != null);
     try {
       Assignment assignment = Assignment.of(header, root);
-      String own =
-          options.solution == null && isSkeleton(header, assignment, below == null, root)
+      String solutionName =
+          options.solution == null && isSkeleton(header, assignment, base == null, root)
               ? SKELETON
-              : named.servers();
-      boolean sandboxed =
-          options.child
-              || (options.solution == null && !OWN.contains(own))
-              || (below != null && !belowIsNamed && !OWN.contains(below));
-      Optional<LessonMethod> lesson = assignment.lesson(header.scenario(), root);
-      Sources sources = sources(assignment, own, below == null, root);
+              : requested.servers();
+      boolean untrustedSolution =
+          options.solution == null && !TRUSTED_SOLUTIONS.contains(solutionName);
+      boolean untrustedBase = base != null && !userNamedBase && !TRUSTED_SOLUTIONS.contains(base);
+      boolean sandboxed = options.child || untrustedSolution || untrustedBase;
+      Optional<LessonMethod> test = assignment.lesson(header.scenario(), root);
+      Sources sources = readSources(assignment, solutionName, base == null, root);
       Hints hints =
-          options.hints != null
-              ? options.hints
-              : CourseFile.in(root).hints(lesson.stream().toList());
+          options.hints != null ? options.hints : CourseFile.in(root).hints(test.stream().toList());
       Debuggee.Builder builder =
           compiler -> {
-            Solution top = compile(sources, compiler, root);
-            return below == null
-                ? top
-                : top.onPeersOf(Assignment.peers(below, assignment.lab(), root));
+            Solution servers = compile(sources, compiler, root);
+            return base == null
+                ? servers
+                : servers.onPeersOf(Assignment.peers(base, assignment.lab(), root));
           };
       String digest = header.solutionSha256();
-      boolean changed = digest != null && !SolutionFinder.wereIn(sources, digest, root);
+      boolean sourcesChanged = digest != null && !SolutionFinder.wereIn(sources, digest, root);
       return new Debugger(
           new Debuggee(
               trace,
               sources,
-              changed,
+              sourcesChanged,
               sandboxed,
               hints,
               builder,
-              scenario(trace, lesson, sandboxed)));
+              replayScenario(trace, test, sandboxed)));
     } catch (SolutionException | IOException | UserError e) {
       throw new DebugException(
           Kind.NOT_REPLAYABLE, "This run can't be replayed: " + e.getMessage());
     }
   }
 
-  /** A trace from the grader names the submission, which the student has as the skeleton. */
+  /**
+   * True if the trace was recorded with the student's current code, the "skeleton". This compares
+   * checksums, because a trace from the grader names a submitted file.
+   */
   private static boolean isSkeleton(
-      Header header, Assignment assignment, boolean withPeers, Path root) {
+      Header header, Assignment assignment, boolean includeBase, Path root) {
     String digest = header.solutionSha256();
     try {
       return digest != null
-          && SolutionFinder.wereIn(assignment.sources(SKELETON, withPeers, root), digest, root);
+          && SolutionFinder.wereIn(assignment.sources(SKELETON, includeBase, root), digest, root);
     } catch (SolutionException noSkeleton) {
       return false;
     }
   }
 
-  private static Sources sources(
-      Assignment assignment, String solution, boolean withPeers, Path root) throws DebugException {
+  private static Sources readSources(
+      Assignment assignment, String solution, boolean includeBase, Path root)
+      throws DebugException {
     boolean isReference = solution.equals(REFERENCE) || solution.equals(SolutionFinder.DURABLE);
-    DebugException closed =
+    DebugException privateCode =
         new DebugException(
             Kind.REFERENCE,
             "The reference solution's code is private, so its lines and variables are not shown.");
     try {
-      Sources sources = assignment.sources(solution, withPeers, root);
+      Sources sources = assignment.sources(solution, includeBase, root);
       if (sources.files().isEmpty()) {
-        throw closed;
+        throw privateCode;
       }
       return sources;
     } catch (SolutionException e) {
       throw isReference
-          ? closed
+          ? privateCode
           : new DebugException(
               Kind.NO_CODE,
               "The code of this run is missing (%s). Name it with --solution; skeleton is your own."
@@ -150,24 +165,31 @@ public final class Debuggers {
     }
   }
 
-  /** Sources without files stand for the reference jar, which needs no compiler. */
+  /**
+   * Compiles a solution and its base, in the sandbox if one is given. Sources without files stand
+   * for the reference jar, which needs no compiler.
+   */
   private static Solution compile(
       Sources sources, @Nullable Function<Sources, Solution> sandbox, Path root) {
     if (sandbox == null || sources.files().isEmpty()) {
       return SolutionFinder.compile(sources, root);
     }
-    Sources alone =
+    Sources withoutBase =
         new Sources(
             sources.name(), sources.packageName(), sources.files(), List.of(), sources.kit());
-    return sources.onPeers(sandbox.apply(alone), peers -> compile(peers, sandbox, root));
+    return sources.onPeers(sandbox.apply(withoutBase), peers -> compile(peers, sandbox, root));
   }
 
-  private static Debuggee.Scenario scenario(
-      Trace trace, Optional<LessonMethod> lesson, boolean sandboxed) throws DebugException {
+  /**
+   * Chooses how to repeat the run: as a test, as a schedule of {@code ./lab explore}, or as a run
+   * that a user drove by hand.
+   */
+  private static Debuggee.Scenario replayScenario(
+      Trace trace, Optional<LessonMethod> test, boolean sandboxed) throws DebugException {
     String id = trace.header().scenario();
-    if (lesson.isPresent()) {
+    if (test.isPresent()) {
       return (solution, pool, hosts, listener) ->
-          new LessonRunner(solution, pool, hosts).replay(lesson.get(), trace, listener);
+          new LessonRunner(solution, pool, hosts).replay(test.get(), trace, listener);
     } else if (!id.equals(Scope.SCENARIO) && !id.equals(LiveRun.SCENARIO)) {
       throw new DebugException(
           Kind.NOT_REPLAYABLE,

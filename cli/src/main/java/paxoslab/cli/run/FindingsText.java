@@ -21,13 +21,14 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Messages;
 
 /**
- * The verdict on a run that isn't a test, as text, JSON and exit status.
+ * Presents the verdict on a run that isn't a test, as text, JSON and exit status.
  *
- * @param cutShort true if the trace's file has lost its end
+ * @param findings the violations and warnings that the checks found
+ * @param cutShort true if the trace file ends before the run did
  */
 record FindingsText(Trace trace, List<Finding> findings, boolean cutShort) {
   int status() {
-    if (violatedRules() > 0) {
+    if (violatedRuleCount() > 0) {
       return ExitStatus.FAILED;
     }
     return isComplete() ? ExitStatus.PASSED : ExitStatus.UNDECIDED;
@@ -38,9 +39,9 @@ record FindingsText(Trace trace, List<Finding> findings, boolean cutShort) {
         && findings.stream().map(Finding::rule).noneMatch(LabRules.UNDECIDED.id()::equals);
   }
 
-  private long violatedRules() {
+  private long violatedRuleCount() {
     return findings.stream()
-        .filter(f -> f.severity() != Severity.ADVICE)
+        .filter(finding -> finding.severity() != Severity.ADVICE)
         .map(Finding::rule)
         .filter(rule -> !rule.equals(LabRules.UNDECIDED.id()))
         .distinct()
@@ -52,7 +53,7 @@ record FindingsText(Trace trace, List<Finding> findings, boolean cutShort) {
     TraceIndex index = new TraceIndex(trace);
     EventText eventText = new EventText(index);
     for (Finding finding : findings) {
-      out.append(finding(finding, palette)).append('\n');
+      out.append(describe(finding, palette)).append('\n');
       for (int id : finding.evidence()) {
         index
             .event(id)
@@ -62,41 +63,41 @@ record FindingsText(Trace trace, List<Finding> findings, boolean cutShort) {
     return out.append(findings.isEmpty() ? "" : "\n").append(summary()).append('\n').toString();
   }
 
-  private static String finding(Finding finding, Palette palette) {
+  private static String describe(Finding finding, Palette palette) {
     String severity = "%-6s".formatted(finding.severity().name().toLowerCase(Locale.ROOT));
-    String stressed =
+    String coloured =
         finding.severity() == Severity.ADVICE ? palette.faint(severity) : palette.bad(severity);
     String at = finding.at() == TraceEvent.NONE ? "" : ", at event " + finding.at();
     String where = finding.where() == null ? "" : "\n        " + finding.where();
     String rule = finding.ruleInWords().map(r -> "\n        " + r.sentence()).orElse("");
-    return stressed + "  " + finding.rule() + at + "\n        " + finding.text() + rule + where;
+    return coloured + "  " + finding.rule() + at + "\n        " + finding.text() + rule + where;
   }
 
   private String summary() {
-    long broken = violatedRules();
+    long violated = violatedRuleCount();
     String verdict;
-    if (broken == 0) {
+    if (violated == 0) {
       verdict =
           isComplete() ? "no rule is violated" : "no verdict, because only a part was checked";
-    } else if (broken == 1) {
+    } else if (violated == 1) {
       verdict = "a rule is violated";
     } else {
-      verdict = broken + " rules are violated";
+      verdict = violated + " rules are violated";
     }
     String events = String.format(Locale.ROOT, "%,d events", trace.events().size());
     String work =
         trace.header().lab().isEmpty()
-            ? Numbers.counted(instances(), "instance")
-            : Numbers.counted(operations(), "operation");
+            ? Numbers.counted(instanceCount(), "instance")
+            : Numbers.counted(operationCount(), "operation");
     return verdict + ": " + events + ", " + work;
   }
 
-  private int operations() {
+  private int operationCount() {
     return (int) trace.events().stream().filter(TraceEvent.Call.class::isInstance).count();
   }
 
   /** The number of instances that were started, or had messages sent for them. */
-  private int instances() {
+  private int instanceCount() {
     Set<Integer> seen = new HashSet<>();
     for (TraceEvent event : trace.events()) {
       if (event instanceof TraceEvent.Call call && call.op().equals("start")) {
@@ -110,13 +111,13 @@ record FindingsText(Trace trace, List<Finding> findings, boolean cutShort) {
   }
 
   String json(String file, List<String> warnings) {
-    JsonObject all = Json.document("paxoslab-check");
-    all.addProperty("trace", file);
-    all.addProperty("events", trace.events().size());
-    all.addProperty("instances", instances());
-    all.addProperty("complete", isComplete());
-    all.add("warnings", ResultsFile.GSON.toJsonTree(warnings));
-    all.add("findings", Json.array(findings, ResultsFile::finding));
-    return Json.text(all);
+    JsonObject document = Json.document("paxoslab-check");
+    document.addProperty("trace", file);
+    document.addProperty("events", trace.events().size());
+    document.addProperty("instances", instanceCount());
+    document.addProperty("complete", isComplete());
+    document.add("warnings", ResultsFile.GSON.toJsonTree(warnings));
+    document.add("findings", Json.array(findings, ResultsFile::finding));
+    return Json.text(document);
   }
 }

@@ -23,26 +23,30 @@ import paxoslab.trace.ValueEncoder;
 import paxoslab.trace.VirtualTime;
 import paxoslab.wire.Value;
 
-/** Formats the linearizability verdict on a history, as text or JSON. */
+/**
+ * Formats the linearizability verdict on a history of client operations, as text or JSON. For each
+ * failure it lists a few conflicting operations, marks the one whose result fits no order, and
+ * shows the operations that could be linearized before it.
+ */
 record HistoryText(History history, HistoryVerdict verdict) {
   private static final String INDENT = "        ";
-  private static final int SHOWN_BEFORE = 5;
+  private static final int MAX_PREFIX_SHOWN = 5;
 
   String words(Palette palette) {
     StringBuilder out = new StringBuilder();
     for (KeyVerdict key : verdict.keys()) {
       if (key instanceof NotLinearizable failure) {
-        out.append(palette.bad("not linearizable")).append(key(failure));
-        failure(out, failure);
+        out.append(palette.bad("not linearizable")).append(keyLabel(failure));
+        appendFailure(out, failure);
       } else if (key instanceof Unknown unknown) {
-        out.append(palette.bad("unknown")).append(key(unknown));
+        out.append(palette.bad("unknown")).append(keyLabel(unknown));
         out.append('\n').append(INDENT).append(unknown.reason()).append("\n\n");
       }
     }
     return out.append(summary()).append('\n').toString();
   }
 
-  private String key(KeyVerdict key) {
+  private String keyLabel(KeyVerdict key) {
     return hasKeys() ? "  key " + OperationText.value(key.key()) : "";
   }
 
@@ -51,47 +55,52 @@ record HistoryText(History history, HistoryVerdict verdict) {
     return history.model() == KeyValueStore.MODEL;
   }
 
-  private static void failure(StringBuilder out, NotLinearizable failure) {
-    List<Operation> few = failure.subHistory();
+  private static void appendFailure(StringBuilder out, NotLinearizable failure) {
+    List<Operation> conflicting = failure.subHistory();
     out.append('\n').append(INDENT).append(failure.text()).append('\n').append(INDENT);
-    if (few.size() > 1) {
-      out.append(few.size()).append(" operations can't be linearized, regardless of the others");
+    if (conflicting.size() > 1) {
+      out.append(conflicting.size())
+          .append(" operations can't be linearized, regardless of the others");
       out.append(failure.minimal() ? ":\n" : "; the set may not be minimal:\n").append(INDENT);
     }
-    int width = few.stream().mapToInt(one -> times(one).length()).max().orElse(0);
-    for (Operation one : few) {
-      boolean misfit = one.equals(failure.misfit());
-      String time = times(one) + " ".repeat(width - times(one).length());
-      out.append(misfit ? "* " : "  ").append(time).append("  ").append(done(one));
-      out.append(misfit ? "  fits nowhere\n" : "\n").append(INDENT);
+    int width =
+        conflicting.stream().mapToInt(operation -> interval(operation).length()).max().orElse(0);
+    for (Operation operation : conflicting) {
+      boolean hasWrongResult = operation.equals(failure.misfit());
+      String time = interval(operation) + " ".repeat(width - interval(operation).length());
+      out.append(hasWrongResult ? "* " : "  ")
+          .append(time)
+          .append("  ")
+          .append(describe(operation));
+      out.append(hasWrongResult ? "  fits nowhere\n" : "\n").append(INDENT);
     }
-    before(out, failure.prefix());
+    appendLinearizablePrefix(out, failure.prefix());
   }
 
-  private static void before(StringBuilder out, List<Operation> prefix) {
+  private static void appendLinearizablePrefix(StringBuilder out, List<Operation> prefix) {
     if (prefix.isEmpty()) {
       out.append("Nothing took effect before it.\n\n");
       return;
     }
-    int skipped = Math.max(0, prefix.size() - SHOWN_BEFORE);
+    int skipped = Math.max(0, prefix.size() - MAX_PREFIX_SHOWN);
     out.append(counted(prefix.size(), "operation"));
     out.append(" before it ").append(prefix.size() == 1 ? "fits:\n" : "fit, in this order");
     if (prefix.size() > 1) {
       out.append(skipped > 0 ? "; the last of them:\n" : ":\n");
     }
     for (Operation operation : prefix.subList(skipped, prefix.size())) {
-      out.append(INDENT).append("  ").append(done(operation)).append('\n');
+      out.append(INDENT).append("  ").append(describe(operation)).append('\n');
     }
     out.append('\n');
   }
 
-  private static String times(Operation operation) {
+  private static String interval(Operation operation) {
     return VirtualTime.exact(operation.invoked())
         + " – "
         + (operation.isPending() ? "no result" : VirtualTime.exact(operation.completed()));
   }
 
-  private static String done(Operation operation) {
+  private static String describe(Operation operation) {
     String result =
         operation.answer() == null ? "" : " = " + OperationText.value(operation.answer());
     return "c" + operation.client() + "  " + OperationText.call(operation) + result;
@@ -99,12 +108,12 @@ record HistoryText(History history, HistoryVerdict verdict) {
 
   private String summary() {
     String operations = counted(history.operations().size(), "operation");
-    String text = outcome() + operations + " of " + counted(clients(), "client");
+    String text = outcome() + operations + " of " + counted(clientCount(), "client");
     if (verdict.outcome() == HistoryVerdict.Outcome.LINEARIZABLE && hasKeys()) {
       text += " on " + counted(verdict.keys().size(), "key");
     }
-    if (pending() > 0) {
-      text += String.format(Locale.ROOT, ", %,d without a result", pending());
+    if (pendingCount() > 0) {
+      text += String.format(Locale.ROOT, ", %,d without a result", pendingCount());
     }
     return text;
   }
@@ -116,39 +125,41 @@ record HistoryText(History history, HistoryVerdict verdict) {
       case LINEARIZABLE -> "linearizable: ";
       case NOT_LINEARIZABLE ->
           "not linearizable: "
-              + of(verdict.failures().size(), keys)
+              + shareOfKeys(verdict.failures().size(), keys)
               + (unknown == 0 ? "" : ", and " + unknown + " not decided")
               + (hasKeys() ? "; " : "");
       case UNKNOWN ->
           "unknown, neither a pass nor a failure: "
-              + (hasKeys() ? of(unknown, keys) + " not decided; " : "");
+              + (hasKeys() ? shareOfKeys(unknown, keys) + " not decided; " : "");
     };
   }
 
-  private String of(int number, int keys) {
+  /** Returns text such as "2 of 5 keys", or no text if the history has no keys. */
+  private String shareOfKeys(int number, int keys) {
     return hasKeys() ? number + " of " + counted(keys, "key") : "";
   }
 
-  private long pending() {
+  private long pendingCount() {
     return history.operations().stream().filter(Operation::isPending).count();
   }
 
-  private long clients() {
+  private long clientCount() {
     return history.operations().stream().mapToInt(Operation::client).distinct().count();
   }
 
   /** The verdict in the format of {@code docs/formats/history.md}. */
   String json(String file) {
-    JsonObject all = Json.document("paxoslab-linearizability");
-    all.addProperty("history", file);
-    all.addProperty("verdict", verdict.outcome().name().toLowerCase(Locale.ROOT).replace('_', '-'));
-    all.addProperty("operations", history.operations().size());
-    all.addProperty("pending", pending());
-    all.addProperty("clients", clients());
-    all.addProperty("keys", verdict.keys().size());
-    all.add("failures", Json.array(verdict.failures(), this::json));
-    all.add("unknown", Json.array(verdict.unknowns(), HistoryText::json));
-    return Json.text(all);
+    JsonObject document = Json.document("paxoslab-linearizability");
+    document.addProperty("history", file);
+    document.addProperty(
+        "verdict", verdict.outcome().name().toLowerCase(Locale.ROOT).replace('_', '-'));
+    document.addProperty("operations", history.operations().size());
+    document.addProperty("pending", pendingCount());
+    document.addProperty("clients", clientCount());
+    document.addProperty("keys", verdict.keys().size());
+    document.add("failures", Json.array(verdict.failures(), this::json));
+    document.add("unknown", Json.array(verdict.unknowns(), HistoryText::json));
+    return Json.text(document);
   }
 
   private static JsonObject json(Unknown unknown) {

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import paxoslab.cli.common.FileErrors;
 import paxoslab.cli.common.Interruption;
@@ -23,77 +24,92 @@ import paxoslab.runner.LessonResult;
 import paxoslab.solution.Solution;
 
 /**
- * The one record of what a round of tests has run. The report, {@code ./lab why} and {@code
- * --failed} are derived from it. Until it is closed, Ctrl-C saves it.
+ * Collects the results of one round of {@code ./lab test}, and saves them for {@code ./lab why} and
+ * {@code --failed}. If the user presses Ctrl-C before this record is closed, it saves the results
+ * so far.
  */
 final class RoundRecord implements AutoCloseable {
-  private final List<WhyFile> files;
+  private final List<WhyFile> whyFiles;
   private final Solution solution;
-  private final List<String> selected;
+  private final List<String> selectedIds;
   private final Report report;
   private final FirstFailure firstFailure = new FirstFailure();
   private final Surroundings surroundings;
   private final List<LessonResult> results = new ArrayList<>();
-  private final Set<List<String>> bugs = new HashSet<>();
-  private final Map<String, WhyFile.Steps> steps = new LinkedHashMap<>();
-  private final Interruption ctrlC = new Interruption(this::interrupted, 0);
+
+  /**
+   * The keys of the distinct bugs so far. To save memory, a later failure with the same bug usually
+   * drops its trace.
+   */
+  private final Set<List<String>> seenBugs = new HashSet<>();
+
+  private final Map<String, WhyFile.Steps> hintsByTestId = new LinkedHashMap<>();
+  private final Interruption ctrlC = new Interruption(this::interrupted, /* maxWaitSeconds= */ 0);
   private boolean closed;
 
   /** The selected tests are in the order of the report. */
   RoundRecord(
-      List<WhyFile> files,
+      List<WhyFile> whyFiles,
       Solution solution,
       List<LessonMethod> selected,
       Report report,
       Surroundings surroundings) {
-    this.files = files;
+    this.whyFiles = whyFiles;
     this.solution = solution;
-    this.selected = selected.stream().map(LessonMethod::id).toList();
+    this.selectedIds = selected.stream().map(LessonMethod::id).toList();
     this.report = report;
     this.surroundings = surroundings;
   }
 
-  /** Adds a result, and returns its description if it is the first failure; otherwise "". */
-  synchronized String add(LessonResult result) {
-    results.add(Grader.withNewMistake(result, bugs));
+  /** Adds a result, and returns its description if it is the round's {@link FirstFailure}. */
+  synchronized Optional<String> add(LessonResult result) {
+    results.add(Grader.withNewMistake(result, seenBugs));
     if (!result.passed()) {
       // The events of its runs are available only now.
-      steps.put(result.lesson().id(), report.steps(result));
+      hintsByTestId.put(result.lesson().id(), report.steps(result));
     }
-    return firstFailure.of(result, report);
+    return Optional.of(firstFailure.of(result, report)).filter(text -> !text.isEmpty());
   }
 
   synchronized Grading grading() {
-    results.sort(Comparator.comparingInt(result -> selected.indexOf(result.lesson().id())));
+    results.sort(Comparator.comparingInt(result -> selectedIds.indexOf(result.lesson().id())));
     return new Grading(
         solution.name(),
         solution.sha256(),
         results,
-        selected.size() - results.size(),
+        selectedIds.size() - results.size(),
         firstFailure.numbered());
   }
 
-  /** Saves the results so far; {@code running} is true if more will follow. */
-  synchronized void save(boolean running) throws IOException {
+  /** Saves the results so far for {@code ./lab why}, with a note that more tests are running. */
+  synchronized void saveInterim() throws IOException {
+    writeWhyFiles(grading(), /* running= */ true);
+  }
+
+  /** Saves the results of a round that has ended, whether or not all tests ran. */
+  synchronized void saveFinal() throws IOException {
     Grading grading = grading();
-    for (WhyFile file : files) {
-      file.write(report, grading, steps, running);
-    }
-    if (!running) {
-      FailedTests.in(surroundings.output()).update(grading);
+    writeWhyFiles(grading, /* running= */ false);
+    FailedTests.in(surroundings.output()).update(grading);
+  }
+
+  private void writeWhyFiles(Grading grading, boolean running) throws IOException {
+    for (WhyFile file : whyFiles) {
+      file.write(report, grading, hintsByTestId, running);
     }
   }
 
+  /** Handles Ctrl-C. */
   synchronized void interrupted() {
-    if (closed || results.isEmpty() || files.isEmpty()) {
+    if (closed || results.isEmpty() || whyFiles.isEmpty()) {
       return;
     }
     PrintWriter err = surroundings.err();
     try {
-      save(false);
+      saveFinal();
       err.printf(
           "%ninterrupted after %d of %d tests; ./lab why reports on those%n",
-          results.size(), selected.size());
+          results.size(), selectedIds.size());
     } catch (IOException e) {
       err.println("no report of the tests so far: " + FileErrors.inWords(e));
     }

@@ -6,24 +6,19 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.Interruption;
 import paxoslab.cli.common.LabCommand;
 import paxoslab.cli.common.Numbers;
 import paxoslab.cli.common.Progress;
-import paxoslab.cli.common.Surroundings;
 import paxoslab.cli.common.UserError;
 import paxoslab.host.Effect;
 import paxoslab.net.Control;
@@ -45,6 +40,17 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+/**
+ * The command {@code ./lab run}, which runs a solution as real processes instead of in the
+ * simulator. It runs either the key-value store or only the Paxos peers below it.
+ *
+ * <p>The command starts one process for each server, and waits for Ctrl-C. It then merges the
+ * servers' recordings into one trace, checks the invariants on it, and prints the verdict.
+ *
+ * <p>Meanwhile, the user can inject faults from a second terminal with subcommands such as {@code
+ * kill} and {@code cut}. They find the active run by its folder, and reach it through {@link
+ * Control}.
+ */
 @Command(
     name = "run",
     subcommands = RunReplayCommand.class,
@@ -70,12 +76,11 @@ public final class RunCommand extends LabCommand {
    * How long to wait for the command to finish after Ctrl-C. It exceeds the time to merge the
    * longest run.
    */
-  private static final int PATIENCE_SECONDS = 300;
+  private static final int MAX_SHUTDOWN_SECONDS = 300;
 
-  private static final String SERVER = "KvServer.java";
-  private static final int KEPT_RUNS = 5;
+  private static final String STORE_SERVER_FILE = "KvServer.java";
   private static final int MAX_SERVERS = 9;
-  private static final int FIRST_PORT = 8_000;
+  private static final int DEFAULT_FIRST_PORT = 8_000;
   private static final int MAX_PORT = 65_536;
 
   @Option(
@@ -83,13 +88,13 @@ public final class RunCommand extends LabCommand {
       paramLabel = "N",
       converter = Numbers.Count.class,
       description = "How many servers; default: 3.")
-  private int count = 3;
+  private int serverCount = 3;
 
   @Option(
       names = "--solution",
       paramLabel = "WHICH",
       description = "skeleton[[, reference]], a directory or an archive; default: skeleton.")
-  private String which = "skeleton";
+  private String solutionName = "skeleton";
 
   @Option(
       names = "--port",
@@ -112,45 +117,57 @@ public final class RunCommand extends LabCommand {
 
   @Override
   public Integer call() throws IOException {
-    if (count > MAX_SERVERS) {
-      throw new UserError("--servers " + count + ": this lab runs up to " + MAX_SERVERS);
+    if (serverCount > MAX_SERVERS) {
+      throw new UserError("--servers " + serverCount + ": this lab runs up to " + MAX_SERVERS);
     }
-    int first = port == null ? FIRST_PORT : port;
-    if (first < 0 || first > MAX_PORT - count) {
-      throw new UserError("--port " + first + ": choose one from 1024 to " + (MAX_PORT - count));
+    int firstPort = port == null ? DEFAULT_FIRST_PORT : port;
+    if (firstPort < 0 || firstPort > MAX_PORT - serverCount) {
+      throw new UserError(
+          "--port " + firstPort + ": choose one from 1024 to " + (MAX_PORT - serverCount));
     }
     Part part = lab == null ? null : Assignment.of(lab, root()).part();
     if (lab != null && part == null) {
       throw new UserError("only Paxos and its store run as real processes yet, not lab " + lab);
     }
-    // These processes can be killed and started again, as the peers of part D.
-    Sources sources = Assignment.of(Part.D).sources(which, root());
-    boolean store = part == null ? !isStub(sources, SERVER, "put") : part == Part.B;
-    requireCode(sources, store);
+    // Servers can be restarted, so "reference" means the variant with crash recovery (part D).
+    Sources sources = Assignment.of(Part.D).sources(solutionName, root());
+    boolean withStore = part == null ? !isStub(sources, STORE_SERVER_FILE, "put") : part == Part.B;
+    requireImplemented(sources, withStore);
     if (maelstrom) {
       return serveMaelstrom(() -> compile(sources));
     }
-    Solution solution = compile(sources);
-    Path folder = fresh(output().resolve("run"));
-    CountDownLatch over = new CountDownLatch(1);
-    try (Interruption ctrlC = new Interruption(over::countDown, PATIENCE_SECONDS);
-        Launcher launcher = Launcher.start(folder, solution, store, count, first, err()::println)) {
+    return runUntilInterrupted(compile(sources), withStore, firstPort);
+  }
+
+  private int runUntilInterrupted(Solution solution, boolean withStore, int firstPort)
+      throws IOException {
+    Path folder = new ClusterRunFolders(output()).prepareNext();
+    CountDownLatch interrupted = new CountDownLatch(1);
+    try (Interruption ctrlC = new Interruption(interrupted::countDown, MAX_SHUTDOWN_SECONDS);
+        Launcher launcher =
+            Launcher.start(folder, solution, withStore, serverCount, firstPort, err()::println)) {
       try (Control control = Control.open(folder, launcher)) {
-        out().println(welcome(launcher, store));
-        over.await();
+        out().println(welcomeText(launcher, withStore));
+        interrupted.await();
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }
-      try (Progress progress = progress()) {
-        progress.now("checking the run");
-        Trace ran = launcher.end();
-        List<Finding> findings = Assignment.of(ran.header(), root()).judge(ran, true);
-        Trace trace = new Trace(ran.header(), ran.choices(), ran.events(), findings);
-        TraceWriter.write(RunFolder.trace(folder), trace);
-        progress.clear();
-        TraceReader.header(RunFolder.trace(folder)).omitted().notice().ifPresent(this::tell);
-        return report(trace, RunFolder.trace(folder));
-      }
+      return stopAndCheck(launcher, RunFolder.trace(folder));
+    }
+  }
+
+  /** Stops the servers, checks and saves their trace, and returns the exit status. */
+  private int stopAndCheck(Launcher launcher, Path traceFile) throws IOException {
+    try (Progress progress = progress()) {
+      progress.now("checking the run");
+      Trace recorded = launcher.end();
+      List<Finding> findings = Assignment.of(recorded.header(), root()).judge(recorded, true);
+      Trace checked = new Trace(recorded.header(), recorded.choices(), recorded.events(), findings);
+      TraceWriter.write(traceFile, checked);
+      progress.clear();
+      // Tell the user if the file holds only part of a long run.
+      TraceReader.header(traceFile).omitted().notice().ifPresent(this::tell);
+      return printVerdict(checked, traceFile);
     }
   }
 
@@ -162,6 +179,10 @@ public final class RunCommand extends LabCommand {
     return solution;
   }
 
+  /**
+   * Runs one server as a node of Jepsen's Maelstrom, over standard input and output. It returns
+   * only on failure.
+   */
   private int serveMaelstrom(Supplier<Solution> solution) throws IOException {
     Optional<Effect.Fault> fault =
         Maelstrom.serve(
@@ -169,7 +190,7 @@ public final class RunCommand extends LabCommand {
             new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)),
             out(),
             err(),
-            // Without shutdown hooks: a student's may never end.
+            // Exit without shutdown hooks, because a student's hook might never end.
             () -> Runtime.getRuntime().halt(ExitStatus.PASSED));
     tell(
         fault
@@ -185,13 +206,13 @@ public final class RunCommand extends LabCommand {
     return text.isEmpty() || text.contains("\"not implemented yet: " + method + "\"");
   }
 
-  private static void requireCode(Sources sources, boolean store) {
-    Map<String, String> needed = new LinkedHashMap<>(Map.of("PaxosPeer.java", "start"));
-    if (store) {
-      needed.put(SERVER, "put");
-      needed.put("KvStoreClient.java", "put");
+  private static void requireImplemented(Sources sources, boolean withStore) {
+    Map<String, String> methodByFile = new LinkedHashMap<>(Map.of("PaxosPeer.java", "start"));
+    if (withStore) {
+      methodByFile.put(STORE_SERVER_FILE, "put");
+      methodByFile.put("KvStoreClient.java", "put");
     }
-    needed.forEach(
+    methodByFile.forEach(
         (file, method) -> {
           if (isStub(sources, file, method)) {
             throw new UserError(
@@ -202,43 +223,14 @@ public final class RunCommand extends LabCommand {
         });
   }
 
-  /** Returns the folder for a new run, and deletes all but a few old ones. */
-  private static Path fresh(Path runs) throws IOException {
-    List<Path> before = runs(runs);
-    for (Path old : before.subList(0, Math.max(0, before.size() - KEPT_RUNS + 1))) {
-      if (!Control.isOpen(old)) {
-        RunFolder.deleteIfUntouched(old);
-      }
-    }
-    int last = before.isEmpty() ? 0 : number(before.get(before.size() - 1));
-    return runs.resolve(String.valueOf(last + 1));
-  }
-
-  /** The folders of all runs, the latest last. */
-  private static List<Path> runs(Path runs) throws IOException {
-    if (!Files.isDirectory(runs)) {
-      return List.of();
-    }
-    try (Stream<Path> folders = Files.list(runs)) {
-      return folders
-          .filter(folder -> String.valueOf(folder.getFileName()).matches("\\d{1,9}"))
-          .sorted(Comparator.comparingInt(RunCommand::number))
-          .toList();
-    }
-  }
-
-  private static int number(Path run) {
-    return Integer.parseInt(String.valueOf(run.getFileName()));
-  }
-
-  private String welcome(Launcher launcher, boolean store) {
+  private String welcomeText(Launcher launcher, boolean withStore) {
     StringBuilder text = new StringBuilder();
     List<String> names = launcher.names();
     for (int node = 0; node < names.size(); node++) {
       text.append("%s is up at localhost:%d\n".formatted(names.get(node), launcher.port(node)));
     }
     text.append(
-        store
+        withStore
             ? """
 
             In a second terminal:
@@ -260,7 +252,7 @@ public final class RunCommand extends LabCommand {
 
             POST starts instance 0, GET shows its status. ./lab run --help shows more.
             """);
-    if (!store && lab == null) {
+    if (!withStore && lab == null) {
       text.append("These are Paxos peers only, because KvServer is still the stub.\n");
     }
     return text.append("Ctrl-C ends the run, and checks it.")
@@ -271,60 +263,46 @@ public final class RunCommand extends LabCommand {
             names.get(names.size() - 1));
   }
 
-  private int report(Trace trace, Path file) {
+  private int printVerdict(Trace trace, Path traceFile) {
     FindingsText verdict = new FindingsText(trace, trace.findings(), false);
-    boolean broken = verdict.status() == ExitStatus.FAILED;
-    String forgetful = lostStateNote(trace);
+    Optional<TraceEvent> restartWithoutState =
+        trace.events().stream()
+            .filter(event -> event instanceof TraceEvent.Restart restart && !restart.memory())
+            .findFirst();
     // Lost state violates several rules; the broken promise is the most instructive.
-    int at =
-        trace.findings().stream()
-            .filter(f -> !forgetful.isEmpty() && f.rule().equals(Rules.PROMISE_HONEST.id()))
-            .findFirst()
-            .or(trace::failure)
-            .map(Finding::at)
-            .orElse(TraceEvent.NONE);
-    print(
-        "\n"
-            + verdict.words(palette())
-            + (broken ? forgetful : "")
-            + "\n  %s\n".formatted(again(which).watch(file, at)));
+    Optional<Finding> preferred =
+        restartWithoutState.isPresent() ? firstBrokenPromise(trace) : Optional.empty();
+    int eventToShow = preferred.or(trace::failure).map(Finding::at).orElse(TraceEvent.NONE);
+
+    String text = "\n" + verdict.words(palette());
+    if (verdict.status() == ExitStatus.FAILED && restartWithoutState.isPresent()) {
+      text += lostStateNote(trace, restartWithoutState.get());
+    }
+    print(text + "\n  %s\n".formatted(again(solutionName).watch(traceFile, eventToShow)));
     return verdict.status();
   }
 
-  static Path last(Surroundings surroundings) throws IOException {
-    List<Path> runs = runs(surroundings.output().resolve("run"));
-    if (runs.isEmpty()) {
-      throw new UserError("no run yet; ./lab run starts one");
-    }
-    Path last = runs.get(runs.size() - 1);
-    if (Control.isOpen(last)) {
-      throw new UserError("the last run is still active; end it with Ctrl-C first");
-    }
-    return last;
+  private static Optional<Finding> firstBrokenPromise(Trace trace) {
+    return trace.findings().stream()
+        .filter(finding -> finding.rule().equals(Rules.PROMISE_HONEST.id()))
+        .findFirst();
   }
 
-  /** A note on violations that a restart without state caused; empty if there was none. */
-  private static String lostStateNote(Trace trace) {
-    return trace.events().stream()
-        .filter(event -> event instanceof TraceEvent.Restart restart && !restart.memory())
-        .findFirst()
-        .map(
-            event ->
-                """
+  private static String lostStateNote(Trace trace, TraceEvent restart) {
+    return """
 
-                %s restarted without its state (event %d), and could not keep what it had
-                promised. Paxos assumes that no server does that (handout, section 14).
-                """
-                    .formatted(trace.header().nodes().get(event.peer()).name(), event.id()))
-        .orElse("");
+        %s restarted without its state (event %d), and could not keep what it had
+        promised. Paxos assumes that no server does that (handout, section 14).
+        """
+        .formatted(trace.header().nodes().get(restart.peer()).name(), restart.id());
   }
 
-  // ---- for a second terminal ----
+  // The following subcommands inject faults into a run that is active in another terminal.
 
   @Command(description = "Kill a server's process.")
   int kill(@Parameters(paramLabel = "SERVER", description = "Such as s2.") String server)
       throws IOException {
-    return ask("kill " + server);
+    return sendToActiveRun("kill " + server);
   }
 
   @Command(description = "Cut the links between groups of servers.")
@@ -334,7 +312,7 @@ public final class RunCommand extends LabCommand {
               description = "Such as \"s0 | s1 s2\"; or s0, which cuts it off from all others.")
           String groups)
       throws IOException {
-    return ask("cut " + groups);
+    return sendToActiveRun("cut " + groups);
   }
 
   @Command(description = "Make messages to and from a server take longer.")
@@ -346,12 +324,12 @@ public final class RunCommand extends LabCommand {
       throw new UserError("'" + time + "' is not a duration such as 200ms or 2s");
     }
     String millis = time.endsWith("ms") ? time.replace("ms", "") : time.replace("s", "000");
-    return ask("slow " + server + " " + millis);
+    return sendToActiveRun("slow " + server + " " + millis);
   }
 
   @Command(description = "End all cuts and delays.")
   int heal() throws IOException {
-    return ask("heal");
+    return sendToActiveRun("heal");
   }
 
   @Command(description = "Restart a server, with its state.")
@@ -360,16 +338,15 @@ public final class RunCommand extends LabCommand {
       @Option(names = "--without-memory", description = "Restart it with empty state.")
           boolean withoutMemory)
       throws IOException {
-    return ask("restart " + server + (withoutMemory ? " --without-memory" : ""));
+    return sendToActiveRun("restart " + server + (withoutMemory ? " --without-memory" : ""));
   }
 
-  private int ask(String command) throws IOException {
-    Map<Integer, Path> active = new TreeMap<>();
-    for (Path run : runs(output().resolve("run"))) {
-      if (Control.isOpen(run)) {
-        active.put(Control.firstPort(run), run);
-      }
-    }
+  /**
+   * Sends a command to the only active run, or to the one that {@code --port} selects, and prints
+   * the reply.
+   */
+  private int sendToActiveRun(String command) throws IOException {
+    Map<Integer, Path> active = new ClusterRunFolders(output()).activeByFirstPort();
     if (active.isEmpty()) {
       throw new UserError("no run is active; ./lab run starts one");
     }
@@ -380,16 +357,12 @@ public final class RunCommand extends LabCommand {
       chosen = active.values().iterator().next();
     }
     if (chosen == null) {
-      String first = active.keySet().stream().map(String::valueOf).collect(joining(", "));
+      String ports = active.keySet().stream().map(String::valueOf).collect(joining(", "));
+      String problem =
+          port == null ? active.size() + " runs are active" : "no run begins at port " + port;
       throw new UserError(
           "%s; their first servers have the ports %s: choose one, as in ./lab run --port %d %s …"
-              .formatted(
-                  port == null
-                      ? active.size() + " runs are active"
-                      : "no run begins at port " + port,
-                  first,
-                  active.keySet().iterator().next(),
-                  command.split(" ")[0]));
+              .formatted(problem, ports, active.keySet().iterator().next(), command.split(" ")[0]));
     }
     out().println(Control.ask(chosen, command));
     return ExitStatus.PASSED;

@@ -19,6 +19,10 @@ import paxoslab.trace.TraceReader;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
+/**
+ * The command {@code ./lab run replay}. It feeds one server the inputs that {@code ./lab run}
+ * recorded, and checks that the server behaves the same.
+ */
 @Command(name = "replay", description = "Replay one server of a run exactly, without the others.")
 final class RunReplayCommand extends LabCommand {
   @Parameters(index = "0", paramLabel = "SERVER", description = "Such as s1.")
@@ -33,8 +37,8 @@ final class RunReplayCommand extends LabCommand {
 
   @Override
   public Integer call() throws IOException {
-    Path named = run == null ? RunCommand.last(surroundings()) : file(run);
-    Path file = Files.isDirectory(named) ? RunFolder.trace(named) : named;
+    Path folderOrTrace = run == null ? new ClusterRunFolders(output()).latest() : file(run);
+    Path file = Files.isDirectory(folderOrTrace) ? RunFolder.trace(folderOrTrace) : folderOrTrace;
     Trace trace = TraceReader.read(file).trace();
     Path folder = file.toAbsolutePath().getParent();
     if (folder == null || !Files.exists(RunFolder.solution(folder))) {
@@ -52,21 +56,22 @@ final class RunReplayCommand extends LabCommand {
       throw new UserError("no server %s; there are %s".formatted(server, String.join(", ", names)));
     }
     if (DebuggedReplay.isWanted(spec)) {
-      List<Finding> its = trace.findings().stream().filter(f -> f.peer() == node).toList();
-      Trace own = new Trace(trace.header(), List.of(), List.of(), its);
-      return new DebuggedReplay(surroundings(), own, server, null)
+      List<Finding> serverFindings =
+          trace.findings().stream().filter(f -> f.peer() == node).toList();
+      Trace findingsOnly = new Trace(trace.header(), List.of(), List.of(), serverFindings);
+      return new DebuggedReplay(surroundings(), findingsOnly, server, /* stop= */ null)
           .run(List.of("run", "replay", server, file.toString()));
     }
-    Replay.Outcome again = Replay.of(folder, node);
-    if (again.turns() == 0) {
+    Replay.Outcome outcome = Replay.of(folder, node);
+    if (outcome.turns() == 0) {
       throw new UserError(
           folder + " holds no step of " + server + ", so there is nothing to replay");
     }
-    String done =
-        again.same()
+    String template =
+        outcome.same()
             ? "%s replayed with the code of that run: %,d steps, each with the same effects"
             : "%s behaved differently in step %,d, so its code isn't deterministic";
-    out().println(String.format(Locale.ROOT, done, server, again.turns()));
-    return again.same() ? ExitStatus.PASSED : ExitStatus.FAILED;
+    out().println(String.format(Locale.ROOT, template, server, outcome.turns()));
+    return outcome.same() ? ExitStatus.PASSED : ExitStatus.FAILED;
   }
 }

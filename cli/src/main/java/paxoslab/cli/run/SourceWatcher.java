@@ -25,67 +25,80 @@ import org.jspecify.annotations.Nullable;
 final class SourceWatcher {
   static final long POLL_MILLIS = 50;
 
-  /** The key differs once an editor has renamed another file to this name. */
-  private record Version(FileTime modified, long size, @Nullable Object key) {}
+  /**
+   * The attributes that reveal a save. The file key (the inode) changes if an editor saves by
+   * renaming a temporary file.
+   */
+  private record Version(FileTime modified, long size, @Nullable Object fileKey) {}
 
-  private final List<Path> places;
+  private final List<Path> watchedPaths;
+
+  /** The files as of the last {@link #settle}, or of the constructor. */
   private Map<Path, Version> seen;
-  private long nextPoll = System.nanoTime();
+
+  private long nextPollNanos = System.nanoTime();
   private boolean changed;
 
   /** Watches files, and the Java sources in directories. They need not exist. */
-  SourceWatcher(List<Path> places) {
-    this.places = places;
-    seen = versions();
+  SourceWatcher(List<Path> watchedPaths) {
+    this.watchedPaths = watchedPaths;
+    seen = readVersions();
   }
 
   /**
-   * Waits until an editor has finished saving; later changes count from then.
+   * Waits until two polls in a row find the same files, and makes them the baseline for {@link
+   * #hasChanged}.
    *
    * @return the files that were saved or deleted since the previous call
    */
   synchronized Set<Path> settle() throws InterruptedException {
-    Map<Path, Version> previous = seen;
-    Map<Path, Version> before;
-    seen = versions();
+    Map<Path, Version> atLastCall = seen;
+    Map<Path, Version> atLastPoll;
+    seen = readVersions();
     do {
-      before = seen;
+      atLastPoll = seen;
       Thread.sleep(POLL_MILLIS);
-      seen = versions();
-    } while (!seen.equals(before));
-    nextPoll = System.nanoTime();
+      seen = readVersions();
+    } while (!seen.equals(atLastPoll));
+    nextPollNanos = System.nanoTime();
     changed = false;
-    Set<Path> saved = new HashSet<>(previous.keySet());
+    Set<Path> saved = new HashSet<>(atLastCall.keySet());
     saved.addAll(seen.keySet());
-    saved.removeIf(file -> Objects.equals(previous.get(file), seen.get(file)));
+    saved.removeIf(file -> Objects.equals(atLastCall.get(file), seen.get(file)));
     return saved;
   }
 
-  /** Cheap enough to call before each run. The first call after {@link #settle} always polls. */
+  /**
+   * True if a file changed since {@link #settle}. It polls at most every {@link #POLL_MILLIS}, so
+   * it is cheap to call often.
+   */
   synchronized boolean hasChanged() {
-    if (!changed && System.nanoTime() - nextPoll >= 0) {
-      changed = !versions().equals(seen);
-      nextPoll = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS);
+    if (!changed && System.nanoTime() - nextPollNanos >= 0) {
+      changed = !readVersions().equals(seen);
+      nextPollNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS);
     }
     return changed;
   }
 
-  private Map<Path, Version> versions() {
+  private Map<Path, Version> readVersions() {
     Map<Path, Version> versions = new HashMap<>();
     SimpleFileVisitor<Path> visitor =
         new SimpleFileVisitor<>() {
           @Override
           public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
             boolean skipped = isHidden(folder) || folder.endsWith("target");
-            return skipped && !places.contains(folder)
+            return skipped && !watchedPaths.contains(folder)
                 ? FileVisitResult.SKIP_SUBTREE
                 : FileVisitResult.CONTINUE;
           }
 
           @Override
-          public FileVisitResult visitFile(Path file, BasicFileAttributes its) {
-            if (places.contains(file) || isSource(String.valueOf(file.getFileName()))) {
-              versions.put(file, new Version(its.lastModifiedTime(), its.size(), its.fileKey()));
+          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+            if (watchedPaths.contains(file) || isSource(String.valueOf(file.getFileName()))) {
+              versions.put(
+                  file,
+                  new Version(
+                      attributes.lastModifiedTime(), attributes.size(), attributes.fileKey()));
             }
             return FileVisitResult.CONTINUE;
           }
@@ -97,8 +110,8 @@ final class SourceWatcher {
           }
         };
     try {
-      for (Path place : places) {
-        Files.walkFileTree(place, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, visitor);
+      for (Path path : watchedPaths) {
+        Files.walkFileTree(path, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, visitor);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -106,7 +119,10 @@ final class SourceWatcher {
     return versions;
   }
 
-  /** Takes a path with slashes. Editors keep their locks and backups under hidden names. */
+  /**
+   * True if a slash-separated path names a Java file that isn't hidden, as editors' lock and backup
+   * files are.
+   */
   static boolean isSource(String path) {
     return path.endsWith(".java") && !path.startsWith(".", path.lastIndexOf('/') + 1);
   }

@@ -1,431 +1,355 @@
 package paxoslab.cli.run;
 
+import static paxoslab.cli.run.DebuggerLayout.MAX_LIST_ROWS;
+import static paxoslab.cli.run.DebuggerLayout.MAX_WIDTH;
+import static paxoslab.cli.run.DebuggerLayout.joinRows;
+import static paxoslab.cli.run.DebuggerLayout.wrap;
+
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import paxoslab.debug.Change;
+import paxoslab.cli.run.DebuggerLayout.Detail;
 import paxoslab.debug.Line;
 import paxoslab.debug.Local;
-import paxoslab.debug.Notice;
 import paxoslab.debug.Step;
-import paxoslab.debug.Variable;
-import paxoslab.debug.Wait;
 import paxoslab.report.Screen;
 import paxoslab.solution.SourceLine;
 import paxoslab.wire.Brief;
 import paxoslab.wire.Place;
 
 /**
- * Formats the debugger's lines, fields, changes and waits for 80 columns.
+ * Lists the lines of a student's code that ran in one step, for {@code ./lab vars} and {@code ./lab
+ * why --code}. A <i>step</i> is everything that one node executes for one message, timer or call.
+ * Each line is followed by its values (│) and by the fields that it changed (*):
  *
- * @param sources lines by file name
- * @param named the line that the report names, which gets a mark
- * @param all true to leave nothing out
+ * <pre>{@code
+ *   Acceptor.java
+ *     41  if (ballot <= promised) return false;
+ *           │ ballot = 5, promised = 3
+ * >   42  promised = ballot;
+ *           * promised 3 → 5
+ * }</pre>
+ *
+ * <p>A {@link Place} is a source line, and a {@link Line} is one execution of it. If the step
+ * resumes a task that was waiting, the listing begins with the lines that the task ran at earlier
+ * events.
+ *
+ * <p>An abbreviated listing is shortened in two stages. It first hides repeated executions that
+ * show nothing new. If it is still long, it keeps only its first rows and the rows around the
+ * <i>focus</i>, a source line that the caller chooses.
+ *
+ * @param sources the lines of each source file, by file name
+ * @param markedLine the line that the failure report blames, which gets a {@code >}; null if there
+ *     is none
+ * @param command the {@code ./lab vars} command for this run, which hints in the listing quote
  */
 record StepText(
-    Map<String, List<String>> sources, @Nullable Place named, boolean all, String command) {
-  private static final int WIDTH = 79;
-  private static final int MAX_LINES = 70;
+    Map<String, List<String>> sources, @Nullable Place markedLine, Detail detail, String command) {
+  /** A longer listing loses rows from its middle. */
+  private static final int MAX_ROWS = 70;
 
-  /** The lines after the focus only fill a listing up to this length. */
-  private static final int FILLED = 30;
+  /** Cutting off the rows after the focus never makes a listing shorter than this. */
+  private static final int MIN_ROWS = 30;
 
-  private static final int MAX_ROWS = 40;
-  private static final int MAX_ITEMS = 8;
-  private static final int MAX_ELEMENTS = 12;
-  private static final int MAX_LEVELS = 4;
-  private static final int MAX_INDENTS = 5;
+  /** How many rows a shortened listing keeps at its start, and after its focus. */
+  private static final int CONTEXT_ROWS = 5;
 
-  /**
-   * How many of a line's first executions are shown, besides its last and those with new values.
-   */
+  /** How many times a source line is shown before its executions may be hidden. */
   private static final int MAX_REPEATS = 3;
 
-  /** How many lines an overlong step keeps at its start, and after its focus. */
-  private static final int CONTEXT = 5;
+  /** Code is indented by one space for each level of calls, up to this many. */
+  private static final int MAX_CALL_INDENT = 5;
 
-  private static final int NAME = 20;
-  private static final String GAP = "     …\n";
+  /** Values share a line of output while their combined length is below this. */
+  private static final int MAX_VALUES_WIDTH = MAX_WIDTH - 20;
+
+  private static final String HIDDEN_MARKER = "     …\n";
 
   /**
-   * A line that is shown.
+   * An executed line that the listing shows.
    *
-   * @param next where its method continued; null if it didn't
-   * @param hidden the lines since the row before
+   * @param nextPlace the line that ran next, not counting the methods that this one called; null if
+   *     none did
+   * @param hiddenBefore the hidden executions between the previous row and this one
    */
-  private record Row(Line line, @Nullable Place next, List<Line> hidden) {}
+  private record Row(Line line, @Nullable Place nextPlace, List<Line> hiddenBefore) {}
 
   /**
-   * The lines of a step in the order of execution, each with its values and changes.
+   * Returns the listing of a step, in the order of execution.
    *
-   * @param focus the line that matters: the listing begins with its task, and what follows it is
-   *     abbreviated first. Null if the end of the step matters most
+   * @param focus the line whose last execution must stay visible; null to keep the end of the step
+   *     visible
    */
   String lines(Step step, @Nullable Place focus) {
+    List<Line> lines = relevantLines(step, focus);
+    List<Row> rows = hideRepeats(lines, local -> true);
+    if (isAbbreviated() && endIndex(rows, focus) > MAX_ROWS) {
+      // A long loop has new values in every iteration, so compare only results and exceptions.
+      rows = hideRepeats(lines, Local::isOutcome);
+    }
+
+    String preamble =
+        DebuggerLayout.notices(step.notices()) + changesWithoutLine(step) + hiddenCountNote(rows);
+    if (!isAbbreviated()) {
+      return preamble + formatRows(rows, step);
+    }
+    boolean focusIsMarked = focus != null && focus.equals(markedLine);
+    return preamble
+        + formatAroundFocus(rows, step, focus)
+        + (focusIsMarked ? recapOfMarkedLine(rows, step) : "");
+  }
+
+  private boolean isAbbreviated() {
+    return detail == Detail.ABBREVIATED;
+  }
+
+  /**
+   * Returns the lines to list. Of earlier events, an abbreviated listing keeps only the task that
+   * ran the focus.
+   */
+  private List<Line> relevantLines(Step step, @Nullable Place focus) {
     List<Line> lines = Stream.concat(step.earlier().stream(), step.lines().stream()).toList();
-    Line target =
-        lines.stream().filter(line -> line.place().equals(focus)).reduce((a, b) -> b).orElse(null);
-    if (target != null && !all) {
-      lines =
-          lines.stream()
-              .filter(line -> line.event() == step.event() || line.task() == target.task())
-              .toList();
+    int focusIndex = lines.stream().map(Line::place).toList().lastIndexOf(focus);
+    if (focusIndex < 0 || !isAbbreviated()) {
+      return lines;
     }
-    List<Row> rows = folded(lines, local -> true);
-    if (!all && end(rows, focus) > MAX_LINES) {
-      // A long loop has new values in every round, and would crowd out the lines around it.
-      rows = folded(lines, Local::isOutcome);
-    }
-    int repeats = rows.stream().mapToInt(row -> row.hidden.size()).sum();
-    String shown = all ? rows(rows, step) : abbreviated(rows, step, focus);
-    String hidden =
-        repeats == 0
-            ? ""
-            : "  (… hides further executions, %d in all; --all of ./lab vars shows them)\n"
-                .formatted(repeats);
-    List<Change> unplaced =
-        step.changes().stream().filter(change -> change.place() == null).toList();
-    String others =
-        unplaced.isEmpty()
-            ? ""
-            : "  Changed at an unknown line\n"
-                + ends(
-                    unplaced.stream()
-                        .map(change -> wrap("       * ", "           ", change.text()))
-                        .toList(),
-                    MAX_ROWS,
-                    "changes");
-    String again = all || focus == null || !focus.equals(named) ? "" : markedAgain(rows, step);
-    return notices(step.notices()) + others + hidden + shown + again;
+    int focusTask = lines.get(focusIndex).task();
+    return lines.stream()
+        .filter(line -> line.event() == step.event() || line.task() == focusTask)
+        .toList();
   }
 
-  /** Repeats the lines that led to the marked one, if later lines push them off the last screen. */
-  private String markedAgain(List<Row> rows, Step step) {
-    int marked = rows.stream().map(row -> row.line.place()).toList().lastIndexOf(named);
-    int end = end(rows, named);
-    if (marked < 0
-        || marked + 1 == end
-        || rows(rows.subList(Math.max(0, marked - 2), end), step).lines().count()
-            <= Screen.CODE_ROWS) {
-      return "";
-    }
-    return "\nAgain, up to the marked line\n"
-        + rows(rows.subList(Math.max(0, marked - Screen.CODE_ROWS), marked + 1), step);
-  }
-
-  /** The index after the last row to show. */
-  private static int end(List<Row> rows, @Nullable Place focus) {
-    int target = rows.stream().map(row -> row.line.place()).toList().lastIndexOf(focus);
-    int end = Math.max(FILLED, target + 1 + CONTEXT);
-    return target < 0 || end + 1 >= rows.size() ? rows.size() : end;
-  }
-
-  private String abbreviated(List<Row> rows, Step step, @Nullable Place focus) {
-    int end = end(rows, focus);
-    int skipped = end - MAX_LINES;
-    String upToEnd =
-        skipped <= 1
-            ? rows(rows.subList(0, end), step)
-            : rows(rows.subList(0, CONTEXT), step)
-                + moreLines(skipped)
-                + rows(rows.subList(CONTEXT + skipped, end), step);
-    return upToEnd + (end < rows.size() ? moreLines(rows.size() - end) : "");
-  }
-
-  private String moreLines(int count) {
-    return "  … %d more lines; add --all to %s\n".formatted(count, command);
-  }
-
-  /** Hides a line's further executions, unless one has new values among those that count. */
-  private List<Row> folded(List<Line> lines, Predicate<Local> counts) {
-    Map<Place, Integer> times = new HashMap<>();
-    Map<Place, Long> total =
+  /**
+   * Turns executions into rows. A source line gets rows for its first few executions and its last.
+   * An abbreviated listing hides those in between, unless they change a field or have new values.
+   *
+   * @param isCompared selects the values that can make an execution count as new
+   */
+  private List<Row> hideRepeats(List<Line> lines, Predicate<Local> isCompared) {
+    Map<Place, Integer> executionsSoFar = new HashMap<>();
+    Map<Place, Long> totalExecutions =
         lines.stream().collect(Collectors.groupingBy(Line::place, Collectors.counting()));
-    Set<List<?>> seen = new HashSet<>();
+    Set<List<?>> seenValues = new HashSet<>();
     List<Row> rows = new ArrayList<>();
     List<Line> hidden = new ArrayList<>();
     for (int i = 0; i < lines.size(); i++) {
       Line line = lines.get(i);
-      int time = times.merge(line.place(), 1, Integer::sum);
-      boolean changes = !line.changes().isEmpty();
-      boolean isNew =
-          seen.add(List.of(line.place(), line.locals().stream().filter(counts).toList()));
-      if (!changes && line.locals().isEmpty() && code(line.place()).matches("[\\s});]*")) {
-        continue;
-      } else if (!all
-          && time > MAX_REPEATS
-          && time < total.getOrDefault(line.place(), 0L)
-          && !changes
-          && !isNew) {
-        hidden.add(line);
+      int count = executionsSoFar.merge(line.place(), 1, Integer::sum);
+      boolean hasNewValues =
+          seenValues.add(List.of(line.place(), line.locals().stream().filter(isCompared).toList()));
+      if (isOnlyClosingBrackets(line)) {
         continue;
       }
-      var next =
-          lines.subList(i + 1, lines.size()).stream().filter(one -> one.depth() <= line.depth());
-      rows.add(new Row(line, next.findFirst().map(Line::place).orElse(null), hidden));
-      hidden = new ArrayList<>();
+      boolean isInBetween =
+          count > MAX_REPEATS && count < totalExecutions.getOrDefault(line.place(), 0L);
+      if (isAbbreviated() && isInBetween && line.changes().isEmpty() && !hasNewValues) {
+        hidden.add(line);
+      } else {
+        rows.add(new Row(line, nextPlaceSkippingCalls(lines, i), hidden));
+        hidden = new ArrayList<>();
+      }
     }
     return rows;
   }
 
-  /** Rows that rely on no earlier ones for their file and their values. */
-  private String rows(List<Row> rows, Step step) {
+  private boolean isOnlyClosingBrackets(Line line) {
+    return line.changes().isEmpty()
+        && line.locals().isEmpty()
+        && sourceAt(line.place()).matches("[\\s});]*");
+  }
+
+  private static @Nullable Place nextPlaceSkippingCalls(List<Line> lines, int index) {
+    int depth = lines.get(index).depth();
+    for (Line later : lines.subList(index + 1, lines.size())) {
+      if (later.depth() <= depth) {
+        return later.place();
+      }
+    }
+    return null;
+  }
+
+  /** Returns the index after the last row that an abbreviated listing shows. */
+  private static int endIndex(List<Row> rows, @Nullable Place focus) {
+    int focusIndex = lastIndexOf(rows, focus);
+    int end = Math.max(MIN_ROWS, focusIndex + 1 + CONTEXT_ROWS);
+    boolean cutSavesSpace = rows.size() - end > 1;
+    return focusIndex >= 0 && cutSavesSpace ? end : rows.size();
+  }
+
+  private static int lastIndexOf(List<Row> rows, @Nullable Place place) {
+    return rows.stream().map(row -> row.line.place()).toList().lastIndexOf(place);
+  }
+
+  private String changesWithoutLine(Step step) {
+    List<String> changes =
+        step.changes().stream()
+            .filter(change -> change.place() == null)
+            .map(change -> wrap("       * ", "           ", change.text()))
+            .toList();
+    return changes.isEmpty()
+        ? ""
+        : "  Changed at an unknown line\n" + joinRows(changes, detail, MAX_LIST_ROWS, "changes");
+  }
+
+  private static String hiddenCountNote(List<Row> rows) {
+    int count = rows.stream().mapToInt(row -> row.hiddenBefore.size()).sum();
+    return count == 0
+        ? ""
+        : "  (… hides further executions, %d in all; --all of ./lab vars shows them)\n"
+            .formatted(count);
+  }
+
+  /**
+   * Formats the rows until shortly after the focus. If there are too many, it omits some after the
+   * first few.
+   */
+  private String formatAroundFocus(List<Row> rows, Step step, @Nullable Place focus) {
+    int end = endIndex(rows, focus);
+    String trailer = end < rows.size() ? omissionNote(rows.size() - end) : "";
+    int excess = end - MAX_ROWS;
+    if (excess <= 1) {
+      return formatRows(rows.subList(0, end), step) + trailer;
+    }
+    return formatRows(rows.subList(0, CONTEXT_ROWS), step)
+        + omissionNote(excess)
+        + formatRows(rows.subList(CONTEXT_ROWS + excess, end), step)
+        + trailer;
+  }
+
+  private String omissionNote(int count) {
+    return "  … %d more lines; add --all to %s\n".formatted(count, command);
+  }
+
+  /**
+   * Repeats the rows that lead to the marked line, if later rows have scrolled them off the
+   * terminal.
+   */
+  private String recapOfMarkedLine(List<Row> rows, Step step) {
+    int markedIndex = lastIndexOf(rows, markedLine);
+    int end = endIndex(rows, markedLine);
+    if (markedIndex < 0 || markedIndex + 1 == end) {
+      return "";
+    }
+    // The marked row and the two before it should still be on the screen when the listing ends.
+    String tail = formatRows(rows.subList(Math.max(0, markedIndex - 2), end), step);
+    if (tail.lines().count() <= Screen.CODE_ROWS) {
+      return "";
+    }
+    return "\nAgain, up to the marked line\n"
+        + formatRows(
+            rows.subList(Math.max(0, markedIndex - Screen.CODE_ROWS), markedIndex + 1), step);
+  }
+
+  /**
+   * Formats rows as a self-contained passage, which begins with a heading and assumes that no
+   * values were shown before.
+   */
+  private String formatRows(List<Row> rows, Step step) {
     StringBuilder out = new StringBuilder();
-    Map<String, String> known = new HashMap<>();
-    Line before = null;
+    Map<String, String> shownValues = new HashMap<>();
+    Line previous = null;
     for (Row row : rows) {
-      // The first lines of an event are missing below its heading, not above it.
+      // If an event begins with hidden executions, their marker belongs below that event's heading.
       int event = row.line.event();
-      boolean begins = before == null || before.event() != event;
-      long below = begins ? row.hidden.stream().filter(one -> one.event() == event).count() : 0;
-      out.append(row.hidden.size() > below ? GAP : "")
-          .append(heading(before, row.line, step))
-          .append(below > 0 ? GAP : "")
-          .append(line(row, notes(row.line, known)));
-      row.line.locals().forEach(local -> known.put(local.name(), local.text()));
-      before = row.line;
+      boolean beginsEvent = previous == null || previous.event() != event;
+      long hiddenBelowHeading =
+          beginsEvent ? row.hiddenBefore.stream().filter(line -> line.event() == event).count() : 0;
+      long hiddenAboveHeading = row.hiddenBefore.size() - hiddenBelowHeading;
+      out.append(hiddenAboveHeading > 0 ? HIDDEN_MARKER : "")
+          .append(heading(previous, row.line, step))
+          .append(hiddenBelowHeading > 0 ? HIDDEN_MARKER : "")
+          .append(formatRow(row, annotations(row.line, shownValues)));
+      row.line.locals().forEach(local -> shownValues.put(local.name(), local.text()));
+      previous = row.line;
     }
     return out.toString();
   }
 
-  private static String heading(@Nullable Line before, Line line, Step step) {
-    // Hidden lines may include the heading that ended the earlier ones.
-    boolean newStep =
-        before == null
-            ? !step.earlier().isEmpty() || line.event() != step.event()
-            : before.event() != line.event();
+  /**
+   * Returns a heading if a line begins another file, another event or the simulator's queries of
+   * the peer; otherwise no text.
+   */
+  private static String heading(@Nullable Line previous, Line line, Step step) {
     String file = line.place().file();
-    if (line.asked() && (before == null || !before.asked())) {
+    boolean beginsSimulatorQuery = line.asked() && (previous == null || !previous.asked());
+    if (beginsSimulatorQuery) {
       return "  %s, when the simulator then calls status, min or max\n".formatted(file);
-    } else if (newStep) {
-      String when =
-          line.event() == step.event() ? "now, at %s" : "earlier, at %s, before the task waited";
-      String moment = line.event() < 0 ? "the start" : "event " + line.event();
-      return "  %s, %s\n".formatted(file, when.formatted(moment));
     }
-    return before == null || !before.place().file().equals(file) ? "  " + file + "\n" : "";
+    // A passage may begin after omitted rows, so it names its event whenever that could be in
+    // doubt.
+    boolean hasOtherEvents = !step.earlier().isEmpty() || line.event() != step.event();
+    boolean namesEvent = previous == null ? hasOtherEvents : previous.event() != line.event();
+    if (namesEvent) {
+      String template =
+          line.event() == step.event() ? "now, at %s" : "earlier, at %s, before the task waited";
+      String event = line.event() < 0 ? "the start" : "event " + line.event();
+      return "  %s, %s\n".formatted(file, template.formatted(event));
+    }
+    boolean beginsFile = previous == null || !previous.place().file().equals(file);
+    return beginsFile ? "  " + file + "\n" : "";
   }
 
-  private String line(Row row, List<String> notes) {
-    Line line = row.line;
-    Place place = line.place();
-    // The compiler counts a part of a condition that calls nothing as the line before.
-    String rest =
+  private String formatRow(Row row, List<String> annotations) {
+    Place place = row.line.place();
+    // In a condition that spans several lines, javac gives no line number to a continuation line
+    // without a call. So append the continuation lines, up to the one that was recorded next.
+    String continuation =
         SourceLine.restOfCondition(
             sources.getOrDefault(place.file(), List.of()),
             place.line(),
-            next -> !new Place(place.file(), next).equals(row.next));
-    String code = code(place) + Brief.oneLine(rest);
-    String indent = " ".repeat(Math.min(line.depth(), MAX_INDENTS));
+            lineNumber -> !new Place(place.file(), lineNumber).equals(row.nextPlace));
+    String code = sourceAt(place) + Brief.oneLine(continuation);
+    String indent = " ".repeat(Math.min(row.line.depth(), MAX_CALL_INDENT));
     String margin = " ".repeat(8) + indent;
-    String mark = place.equals(named) ? ">" : " ";
+    String mark = place.equals(markedLine) ? ">" : " ";
     return wrap("%s%5d  %s".formatted(mark, place.line(), indent), margin + "    ", code)
-        + notes.stream()
-            .map(note -> wrap(margin + "  ", margin + "      ", note))
+        + annotations.stream()
+            .map(annotation -> wrap(margin + "  ", margin + "      ", annotation))
             .collect(Collectors.joining());
   }
 
-  /** Short values share a row; a value that was just shown under its name is left out. */
-  private List<String> notes(Line line, Map<String, String> known) {
-    List<String> notes = new ArrayList<>();
+  /**
+   * Returns the lines of output that follow an executed line: its values, and then its changes of
+   * fields.
+   *
+   * @param shownValues the value last shown for each variable, which an abbreviated listing repeats
+   *     only on the marked line
+   */
+  List<String> annotations(Line line, Map<String, String> shownValues) {
+    boolean showsAllValues = !isAbbreviated() || line.place().equals(markedLine);
+    List<String> annotations = new ArrayList<>();
     for (Local local : line.locals()) {
-      if (all
-          || line.place().equals(named)
-          || local.isOutcome()
-          || !local.differences().isEmpty()
-          || !local.text().equals(known.get(local.name()))) {
-        String note = local.describe();
-        int last = notes.size() - 1;
-        if (last >= 0 && notes.get(last).length() + note.length() < WIDTH - NAME) {
-          notes.set(last, notes.get(last) + ", " + note);
+      boolean isAlreadyShown =
+          local.differences().isEmpty() && local.text().equals(shownValues.get(local.name()));
+      if (showsAllValues || local.isOutcome() || !isAlreadyShown) {
+        String value = local.describe();
+        int last = annotations.size() - 1;
+        if (last >= 0 && annotations.get(last).length() + value.length() < MAX_VALUES_WIDTH) {
+          annotations.set(last, annotations.get(last) + ", " + value);
         } else {
-          notes.add("│ " + note);
+          annotations.add("│ " + value);
         }
       }
     }
-    line.changes().forEach(change -> notes.add("* " + change.text()));
-    return notes;
+    line.changes().forEach(change -> annotations.add("* " + change.text()));
+    return annotations;
   }
 
-  String code(Place place) {
+  /**
+   * Returns the text of a source line without its indent. A line that doesn't exist counts as
+   * blank.
+   */
+  String sourceAt(Place place) {
     List<String> lines = sources.getOrDefault(place.file(), List.of());
     return place.line() < 1 || place.line() > lines.size()
         ? ""
         : Brief.oneLine(lines.get(place.line() - 1).strip());
-  }
-
-  /** Variables as a tree; one that fits on its line stays closed, unless it holds objects. */
-  String fields(List<Variable> fields) {
-    StringBuilder out = new StringBuilder();
-    fields.forEach(field -> field(out, field, 0));
-    return out.toString();
-  }
-
-  private void field(StringBuilder out, Variable variable, int level) {
-    String name =
-        "  %c %s%s".formatted(variable.changed() ? '*' : ' ', "  ".repeat(level), variable.name());
-    String head = ("%-" + (NAME + 4) + "s ").formatted(name);
-    int mostLevels = all ? 2 * MAX_LEVELS : MAX_LEVELS;
-    List<Variable> children = level < mostLevels ? variable.children() : List.of();
-    boolean opens =
-        !children.isEmpty()
-            && (variable.isMutableObject() || head.length() + variable.text().length() > WIDTH);
-    String margin = " ".repeat(6 + 2 * level);
-    boolean isCycle =
-        variable.notice().filter(notice -> notice.kind() == Notice.Kind.CYCLE).isPresent();
-    out.append(opens || isCycle ? name + "\n" : wrap(head, " ".repeat(NAME + 7), variable.text()));
-    variable.notice().ifPresent(notice -> out.append(wrap(margin, margin, notice.text())));
-    if (opens) {
-      boolean isCollection = children.get(0).name().startsWith("[");
-      int mostElements = level < 2 ? MAX_ELEMENTS : MAX_ELEMENTS / 2;
-      BitSet shown = chosen(children, all || !isCollection ? children.size() : mostElements);
-      int next = 0;
-      for (int i : shown.stream().toArray()) {
-        if (i - next > 1) {
-          out.append("%s… %d more; --all shows them\n".formatted(margin, i - next));
-        } else if (i > next) {
-          field(out, children.get(next), level + 1);
-        }
-        field(out, children.get(i), level + 1);
-        next = i + 1;
-      }
-    }
-  }
-
-  /** The first and last elements that there is room for, and as many changed ones. */
-  private static BitSet chosen(List<Variable> elements, int room) {
-    BitSet chosen = new BitSet();
-    int size = elements.size();
-    int first = Math.min(size, room / 3);
-    chosen.set(0, first);
-    chosen.set(Math.max(first, size - room + first), size);
-    IntStream.range(0, size)
-        .filter(i -> elements.get(i).changed())
-        .limit(room)
-        .forEach(chosen::set);
-    return chosen;
-  }
-
-  /** A row for each change, with its event and its line. */
-  String history(List<Change> changes) {
-    return ends(changes.stream().map(StepText::row).toList(), MAX_ROWS, "changes");
-  }
-
-  private static String row(Change change) {
-    String head = "%6s  ".formatted(event(change.event()));
-    String text = (change.restart() ? "after a restart: " : "") + change.text();
-    String where = placeAndCaller(change);
-    int gap = WIDTH - head.length() - text.length() - where.length();
-    if (gap >= 2) {
-      return (head + text + " ".repeat(gap) + where).stripTrailing() + "\n";
-    }
-    String wrapped = wrap(head, " ".repeat(12), text);
-    return where.isEmpty() ? wrapped : wrapped + ("%" + WIDTH + "s\n").formatted(where);
-  }
-
-  private static String placeAndCaller(Change change) {
-    Place place = change.place();
-    Place caller = change.caller();
-    if (place == null) {
-      return "";
-    } else if (caller == null || caller.equals(place)) {
-      return place.toString();
-    }
-    return place + " from " + (caller.file().equals(place.file()) ? caller.line() : caller);
-  }
-
-  /** A row for each execution of one line, with its values. */
-  String executions(List<Line> lines) {
-    List<String> rows = new ArrayList<>();
-    for (Line line : lines) {
-      String head = "%6s  ".formatted(event(line.event()));
-      StringBuilder row = new StringBuilder();
-      notes(line, Map.of())
-          .forEach(
-              note -> row.append(wrap(row.isEmpty() ? head : " ".repeat(8), " ".repeat(12), note)));
-      rows.add(row.isEmpty() ? head.stripTrailing() + "\n" : row.toString());
-    }
-    return ends(rows, MAX_ROWS, "executions");
-  }
-
-  /** The waiting tasks; those that wait at the same lines share an entry. */
-  String waits(List<Wait> waits) {
-    Map<List<?>, List<Wait>> alike =
-        waits.stream()
-            .collect(
-                Collectors.groupingBy(
-                    one -> List.of(one.kind(), one.stack()),
-                    LinkedHashMap::new,
-                    Collectors.toList()));
-    List<String> entries = new ArrayList<>();
-    for (List<Wait> group : alike.values()) {
-      Wait first = group.get(0);
-      String more = group.size() == 1 ? "" : " (and %d more like it)".formatted(group.size() - 1);
-      String since = first.since() < 0 ? "the start" : "event " + first.since();
-      String callers =
-          first.stack().stream()
-              .skip(1)
-              .limit(MAX_ITEMS)
-              .map(Place::toString)
-              .collect(Collectors.joining(", "));
-      entries.add(
-          wrap("  ", "    ", "%s: %s since %s%s".formatted(first.task(), first.text(), since, more))
-              + wrap(
-                  "    " + first.stack().get(0) + "  ", " ".repeat(8), code(first.stack().get(0)))
-              + (callers.isEmpty() ? "" : wrap("    called from ", " ".repeat(8), callers)));
-    }
-    return ends(entries, MAX_ITEMS, "places");
-  }
-
-  static String notices(List<Notice> notices) {
-    return notices.stream()
-        .map(notice -> wrap("Note: ", "      ", notice.text()))
-        .collect(Collectors.joining());
-  }
-
-  /** The beginning and the end of a long list. */
-  private String ends(List<String> rows, int most, String what) {
-    if (all || rows.size() <= most) {
-      return String.join("", rows);
-    }
-    int first = most / 4;
-    return String.join("", rows.subList(0, first))
-        + "  … %d more %s; --all shows them\n".formatted(rows.size() - most, what)
-        + String.join("", rows.subList(rows.size() - (most - first), rows.size()));
-  }
-
-  private static String event(int id) {
-    if (id == Step.TWIN_CHECK) {
-      return "check";
-    }
-    return id < 0 ? "start" : String.valueOf(id);
-  }
-
-  /** A text after a head, continued after a margin; ends with a line feed. */
-  static String wrap(String head, String margin, String text) {
-    StringBuilder out = new StringBuilder();
-    String start = head;
-    String rest = text;
-    while (start.length() + rest.length() > WIDTH) {
-      int room = Math.max(NAME, WIDTH - start.length());
-      int space = rest.lastIndexOf(' ', room);
-      int end = Math.min(rest.length(), space > 0 ? space : room);
-      out.append(start).append(rest, 0, end).append('\n');
-      rest = rest.substring(end).stripLeading();
-      start = margin;
-    }
-    return rest.isEmpty() && !out.isEmpty()
-        ? out.toString()
-        : out + (start + rest).stripTrailing() + "\n";
   }
 }

@@ -12,7 +12,8 @@ import paxoslab.store.Part;
  * What one round of {@code ./lab test} runs, once its options and the course have been resolved.
  *
  * @param labs all selected tests, in the order of the report
- * @param onlyFailed true to run only those that have failed, if there are any
+ * @param onlyFailed true to run only the tests that failed last time, if there are any
+ * @param child true to run the solution in a sandboxed child process
  * @param keepsReport true if {@code ./lab why} should still explain the previous round
  */
 record TestRequest(
@@ -27,7 +28,7 @@ record TestRequest(
     boolean keepsReport,
     Output output) {
 
-  /** Who reads the results. */
+  /** How the results are presented. */
   enum Output {
     REPORT,
     /** Like a report, but the first test's result is shown as soon as it is known. */
@@ -37,7 +38,18 @@ record TestRequest(
     JSON
   }
 
-  /** False if only the user's own tests run, which leave the last points as they are. */
+  boolean isWatched() {
+    return output == Output.WATCH;
+  }
+
+  boolean isJson() {
+    return output == Output.JSON;
+  }
+
+  /**
+   * False if all selected tests are from {@code lessons/src}. Such a round doesn't replace the
+   * saved results and points.
+   */
   boolean isGraded() {
     return !tests().stream().allMatch(LessonMethod::isOwn);
   }
@@ -49,21 +61,27 @@ record TestRequest(
   /**
    * The selected tests of one lab.
    *
-   * @param base the solution on whose consensus protocol the servers run; null for their own
-   * @param offersReference true if the user has the reference base besides their own
+   * @param base the solution whose consensus implementation the servers run on; null for that of
+   *     the tested solution
+   * @param offersReference true if the user also has the reference implementation of that consensus
+   *     protocol
    */
   record LabTests(List<LessonMethod> tests, @Nullable String base, boolean offersReference) {
     /**
-     * The assignment whose sources run; all parts of Paxos have one solution. A user's own test may
-     * crash peers, so the reference runs it with a disk.
+     * Returns the assignment whose sources to compile. For Paxos, the part only selects the variant
+     * of the reference solution. Tests of part D and a user's own tests may crash peers, so they
+     * need part D's, which uses a disk.
      */
     Assignment assignment() {
-      boolean crashes = tests.stream().anyMatch(one -> one.isOwn() || Part.of(one) == Part.D);
+      boolean crashes = tests.stream().anyMatch(test -> test.isOwn() || Part.of(test) == Part.D);
       return new Assignment(crashes ? Part.D : null, tests.get(0).lab());
     }
   }
 
-  /** True if the user asked for one of their own tests, whose run is then the result. */
+  /**
+   * True if the user selected a single test that they wrote themselves. Its run is shown even if it
+   * passes.
+   */
   static boolean isOneOwnTest(List<LessonMethod> tests) {
     return tests.size() == 1 && tests.get(0).isOwn();
   }

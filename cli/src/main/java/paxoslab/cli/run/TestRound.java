@@ -2,11 +2,11 @@ package paxoslab.cli.run;
 
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -15,7 +15,6 @@ import paxoslab.child.ChildHosts;
 import paxoslab.child.ChildLimits;
 import paxoslab.child.Jail;
 import paxoslab.cli.common.ExitStatus;
-import paxoslab.cli.common.FileErrors;
 import paxoslab.cli.common.Progress;
 import paxoslab.cli.common.RootCommand;
 import paxoslab.cli.common.Surroundings;
@@ -25,21 +24,16 @@ import paxoslab.host.CarrierPool;
 import paxoslab.host.Processors;
 import paxoslab.host.StuckThreads;
 import paxoslab.intake.LeftOut;
-import paxoslab.os.HeldFiles;
 import paxoslab.report.BaseComparison;
 import paxoslab.report.CodeLines;
 import paxoslab.report.FailedTests;
 import paxoslab.report.Grader;
 import paxoslab.report.Grading;
 import paxoslab.report.GradingListener;
-import paxoslab.report.LastPoints;
-import paxoslab.report.LastResults;
 import paxoslab.report.Palette;
 import paxoslab.report.Report;
 import paxoslab.report.ResultsFile;
 import paxoslab.report.RunAgain;
-import paxoslab.report.TraceFolder;
-import paxoslab.report.WhyFile;
 import paxoslab.rules.Rules;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
@@ -51,243 +45,249 @@ import paxoslab.runner.Shortener;
 import paxoslab.solution.Solution;
 import paxoslab.solution.Sources;
 
-/** Compiles a solution, runs tests on it, and writes the report and its files. */
+/**
+ * One round of {@code ./lab test}: it compiles a solution, runs the selected tests, and prints the
+ * report. The command normally has one round; with {@code --watch} it has one after each save.
+ *
+ * <p>The constructor compiles the solution for each selected lab, and orders the tests. {@link
+ * #run} then passes the tests to a {@link Grader}. A {@link Listener} records each result as it
+ * arrives, and shows the first failure while the other tests are still running. {@link RoundFiles}
+ * writes the files.
+ *
+ * <p>A {@link LessonMethod} is a test, and an <i>own test</i> is one that the user wrote. A lab's
+ * <i>base</i> is the consensus implementation that its servers run on, if they need one.
+ */
 final class TestRound {
-  private static final int MOST_LISTED = 10;
+  private static final int MAX_LISTED_FILES = 10;
 
-  /** Each stuck task takes 20 s to detect, and then slows down all later tests. */
-  private static final int MOST_STUCK = 3;
+  /**
+   * The round stops once this many threads are stuck inside the JDK. Each takes 20 s to detect, and
+   * then slows down all later tests.
+   */
+  private static final int MAX_STUCK_THREADS = 3;
 
-  private final RootCommand lab;
+  private final RootCommand rootCommand;
   private final Surroundings surroundings;
   private final TestRequest request;
+
+  /** Receives messages for the user that are not part of the report. */
   private final Consumer<String> notices;
-  private final TraceFolder traces;
-  private final List<WhyFile> why = new ArrayList<>();
-  private final LastResults last;
-  private final PeerOutput printed = new PeerOutput();
-  private final BaseComparison bases = new BaseComparison(this::passesOnReference);
+
+  private final RoundFiles files;
+
+  /** Supplies the report's section on the text that the solution printed. */
+  private final PeerOutput peerOutput = new PeerOutput();
+
+  /**
+   * Repeats failed tests on the reference base, to see whether the student's base may be the cause.
+   */
+  private final BaseComparison baseComparison = new BaseComparison(this::passesOnReference);
+
   private final List<TestedLab> labs = new ArrayList<>();
 
-  /** The first lab's solution, which names the round. */
+  /** The compiled solution of the first lab. The results are saved under its name and checksum. */
   private final Solution solution;
 
   private final Report report;
 
-  /** The tests to run, in the order in which to run them. */
-  private final List<LessonMethod> order;
+  /** The tests to run. Under {@code --watch}, those that failed last time come first. */
+  private final List<LessonMethod> testsToRun;
 
   private final RunOptions options;
 
-  /** The first file that could not be written. */
-  private @Nullable IOException unwritten;
+  /** The result whose run the report lists event by event; see {@link #shouldNarrate}. */
+  private @Nullable LessonResult narratedResult;
 
-  /** The user's own test, if it ran alone and only its run can explain the result. */
-  private @Nullable LessonResult narrated;
-
-  /** Compiles the solution. The previous report goes first, so that it can't outlive an error. */
-  TestRound(RootCommand lab, TestRequest request, Consumer<String> notices) throws IOException {
-    this.lab = lab;
-    this.surroundings = lab.surroundings();
+  TestRound(RootCommand rootCommand, TestRequest request, Consumer<String> notices)
+      throws IOException {
+    this.rootCommand = rootCommand;
+    this.surroundings = rootCommand.surroundings();
     this.request = request;
     this.notices = notices;
-    traces = new TraceFolder(TraceFolder.of(surroundings.root()));
-    last = new LastResults(surroundings.output().resolve("results.json"));
-    if (request.isGraded()) {
-      write(last::putAside);
-    }
-    if (!request.keepsReport()) {
-      why.add(WhyFile.in(surroundings.output()));
-    }
-    if (isWatched()) {
-      why.add(WatchLoop.report(surroundings));
-    }
-    why.forEach(file -> write(file::delete));
-    Map<String, String> quoted = new HashMap<>();
+    files = new RoundFiles(surroundings, request);
+    files.clearPreviousRound(); // First, so that a compile error leaves no stale report.
+    CodeLines sourceLines = compileLabs();
+    solution = labs.get(0).solution;
+    report =
+        new Report(
+            surroundings.palette(),
+            rerunCommandsWithBase(),
+            files.traces()::traceOf,
+            request.hints(),
+            sourceLines,
+            baseComparison::note);
+    Map<LessonMethod, List<Long>> failedSeeds =
+        request.onlyFailed() || request.isWatched()
+            ? FailedTests.in(surroundings.output()).among(request.tests(), solution.name())
+            : Map.of();
+    testsToRun = chooseTests(List.copyOf(failedSeeds.keySet()));
+    boolean repeatsSeeds = request.onlyFailed() && request.options().hasDefaultSeeds();
+    options = repeatsSeeds ? request.options().including(failedSeeds) : request.options();
+  }
+
+  /**
+   * Compiles the solution of each lab into {@link #labs}, and returns the source code that the
+   * report may quote.
+   */
+  private CodeLines compileLabs() {
+    Map<String, String> textByFileName = new HashMap<>();
     for (TestRequest.LabTests selected : request.labs()) {
+      boolean usesOwnBase = selected.base() == null;
       Sources sources =
-          selected
-              .assignment()
-              .sources(request.solution(), selected.base() == null, surroundings.root());
-      // Before it is compiled: a missing class may be in a file that doesn't count.
-      list(sources.leftOut(), isJson() ? surroundings.err() : surroundings.out());
+          selected.assignment().sources(request.solution(), usesOwnBase, surroundings.root());
+      // Print these before compiling, because an ignored file may explain a missing class.
+      printLeftOutFiles(sources.leftOut());
       labs.add(new TestedLab(request, selected, sources, surroundings.root(), notices));
-      // A line can't be quoted if two labs have different files of its name.
+      // If two labs have different files with the same name, the report quotes neither.
       sources
           .quoted()
           .forEach(
               (file, text) ->
-                  quoted.merge(file, text, (first, second) -> first.equals(second) ? first : ""));
+                  textByFileName.merge(
+                      file, text, (first, second) -> first.equals(second) ? first : ""));
     }
-    solution = labs.get(0).solution;
-    List<@Nullable String> chosenBases =
-        request.labs().stream().map(TestRequest.LabTests::base).distinct().toList();
-    String base = chosenBases.size() == 1 ? chosenBases.get(0) : null;
-    report =
-        new Report(
-            surroundings.palette(),
-            base == null ? again() : again().onPeersOf(base),
-            traces::traceOf,
-            request.hints(),
-            new CodeLines(quoted),
-            bases::note);
-    Map<LessonMethod, List<Long>> failures =
-        request.onlyFailed() || isWatched()
-            ? FailedTests.in(surroundings.output()).among(request.tests(), solution.name())
-            : Map.of();
-    order = order(List.copyOf(failures.keySet()));
-    boolean repeatsSeeds = request.onlyFailed() && request.options().hasDefaultSeeds();
-    options = repeatsSeeds ? request.options().including(failures) : request.options();
+    return new CodeLines(textByFileName);
   }
 
-  private List<LessonMethod> order(List<LessonMethod> failures) {
+  private List<LessonMethod> chooseTests(List<LessonMethod> failedLastTime) {
     if (!request.onlyFailed()) {
-      return Stream.concat(failures.stream(), request.tests().stream()).distinct().toList();
-    } else if (failures.isEmpty()) {
+      return Stream.concat(failedLastTime.stream(), request.tests().stream()).distinct().toList();
+    } else if (failedLastTime.isEmpty()) {
       notices.accept("none of these tests failed last time, so all of them run");
       return request.tests();
     }
-    return failures;
+    return failedLastTime;
   }
 
-  /** Success only if every test that was to run has passed. */
+  /** Returns the command's exit status. A round that stopped early counts as failed. */
   int status(Grading grading) {
-    return grading.passed() == order.size() ? ExitStatus.PASSED : ExitStatus.FAILED;
+    return grading.passed() == testsToRun.size() ? ExitStatus.PASSED : ExitStatus.FAILED;
   }
 
   /**
    * Runs the tests, and prints the report unless the round is cancelled.
    *
-   * @param cancelled is asked before each run, also by parallel jobs
+   * @param cancelled polled before each run, possibly from several threads
    * @return the results of the tests that ran
    */
   Grading run(BooleanSupplier cancelled) throws IOException {
-    why.forEach(file -> write(file::begin));
-    RoundRecord soFar = new RoundRecord(why, solution, request.tests(), report, surroundings);
+    RoundRecord results =
+        new RoundRecord(files.beginWhyFiles(), solution, request.tests(), report, surroundings);
     Progress progress = new Progress(surroundings);
-    Listener listener = new Listener(progress, soFar, cancelled);
-    try (soFar;
+    Listener listener = new Listener(progress, results, cancelled);
+    try (results;
         progress) {
-      grade(listener);
+      gradeAllLabs(listener);
     } finally {
-      write(() -> soFar.save(false));
+      files.tryWrite(results::saveFinal);
     }
-    Grading grading = soFar.grading();
+    Grading grading = results.grading();
     if (grading.isComplete() || !cancelled.getAsBoolean()) {
-      if (isWatched() && listener.hasShownFailure) {
+      if (request.isWatched() && listener.hasShownFailure) {
         WatchLoop.clearScreen(surroundings); // The report repeats that failure.
       }
-      print(grading.isComplete() ? complete(grading) : report.text(grading));
+      print(grading.isComplete() ? saveAndFormat(grading) : report.text(grading));
     }
-    if (listener.isHopeless && !grading.isComplete() && !isWatched()) {
+    if (listener.tooManyStuckThreads && !grading.isComplete() && !request.isWatched()) {
       notices.accept(
           "stopped early, because loops inside the JDK still use the processors; ./lab test --child runs all tests");
     }
-    if (unwritten != null) {
-      throw unwritten;
-    }
+    files.rethrowFirstError();
     return grading;
   }
 
-  /** Spends some seconds on random runs, where the lab has them. */
+  /**
+   * Searches random runs for a few seconds, for bugs that the tests missed, if the lab supports
+   * that.
+   */
   void searchFurther() throws IOException {
     LessonMethod test = request.tests().get(0);
     if (ExtraSearch.existFor(test)) {
-      ExtraSearch further =
+      ExtraSearch search =
           new ExtraSearch(
               solution,
               surroundings.palette(),
-              again(),
+              rerunCommands(),
               request.hints(),
-              traces,
+              files.traces(),
               surroundings.output());
       try (Progress progress = new Progress(surroundings)) {
-        print(further.play(test, report, ExtraSearch.forSomeSeconds(), progress));
+        print(search.play(test, report, ExtraSearch.forSomeSeconds(), progress));
       }
     }
   }
 
-  private void grade(Listener listener) {
+  private void gradeAllLabs(Listener listener) {
     Processors.pin(0);
-    // Forbidden code in any lab stops the round, as a compile error does.
-    List<TestedLab> forbidden =
-        order.stream()
-            .map(this::labOf)
-            .filter(tested -> !tested.solution.refusals().isEmpty())
-            .toList();
-    for (TestedLab tested : order.stream().map(this::labOf).distinct().toList()) {
-      if (forbidden.isEmpty() || forbidden.contains(tested)) {
-        grade(tested.solution, order.stream().filter(tested::has).toList(), listener);
-      }
+    List<TestedLab> labsToRun = testsToRun.stream().map(this::labOf).distinct().toList();
+    // If some labs use forbidden code, grade only those, so that the round just reports that error.
+    List<TestedLab> rejected =
+        labsToRun.stream().filter(lab -> !lab.solution.refusals().isEmpty()).toList();
+    for (TestedLab lab : rejected.isEmpty() ? labsToRun : rejected) {
+      gradeLab(lab, listener);
     }
   }
 
-  private void grade(Solution solution, List<LessonMethod> tests, Listener listener) {
+  private void gradeLab(TestedLab lab, Listener listener) {
+    List<LessonMethod> tests = testsToRun.stream().filter(lab::has).toList();
     if (request.child()) {
       Jail jail = Jail.best();
       notices.accept(jail.describe());
-      try (ChildHosts hosts = new ChildHosts(solution, jail, ChildLimits.DEFAULT)) {
-        new Grader(solution, options, hosts).grade(tests, listener);
+      try (ChildHosts hosts = new ChildHosts(lab.solution, jail, ChildLimits.DEFAULT)) {
+        new Grader(lab.solution, options, hosts).grade(tests, listener);
       }
     } else {
-      new Grader(solution, options).grade(tests, listener, request.jobs());
+      new Grader(lab.solution, options).grade(tests, listener, request.jobs());
     }
   }
 
-  /** Saves the points of a grading in which every selected test ran, and returns its report. */
-  private String complete(Grading grading) {
-    String json = new ResultsFile(surroundings.root(), traces::traceOf).json(grading);
-    StringBuilder fell = new StringBuilder();
-    if (request.isGraded()) {
-      write(() -> last.replace(json));
-      Path points = surroundings.output().resolve("points.json");
-      if (options.hasDefaultSeeds()
-          && request.labs().stream().allMatch(selected -> selected.base() == null)) {
-        write(() -> fell.append(new LastPoints(points).update(grading)));
-      } else {
-        write(() -> HeldFiles.delete(points)); // The next report can't be compared with this.
-      }
-    }
-    if (isJson()) {
+  /** Saves the results of a round in which every selected test ran, and returns its report. */
+  private String saveAndFormat(Grading grading) {
+    String json = new ResultsFile(surroundings.root(), files.traces()::traceOf).json(grading);
+    String lostPoints = request.isGraded() ? files.saveResults(grading, json, options) : "";
+    if (request.isJson()) {
       return json;
     }
-    String story = narrated == null ? "" : report.story(narrated);
+    String narration = narratedResult == null ? "" : report.story(narratedResult);
     if (!grading.allPassed()) {
-      return story + report.text(grading, fell + peerOutput().stripLeading());
+      return narration + report.text(grading, lostPoints + peerOutputSection().stripLeading());
     }
-    String text = report.text(grading);
+    String summary = report.text(grading);
     // Under --watch, only the end of a long output stays on the screen.
-    return (isWatched() ? story + text : text + story) + peerOutput();
+    return (request.isWatched() ? narration + summary : summary + narration) + peerOutputSection();
   }
 
-  private String peerOutput() {
+  private String peerOutputSection() {
     if (request.child()) {
-      return ""; // Such code must not run in this process.
+      return ""; // The section may need a rerun, and sandboxed code must not run in this process.
     }
     try (CarrierPool pool = new CarrierPool()) {
-      return printed.text(
-          () -> new LessonRunner(labOf(order.get(0)).solution, pool), report.again()::only);
+      return peerOutput.text(
+          () -> new LessonRunner(labOf(testsToRun.get(0)).solution, pool), report.again()::only);
     }
   }
 
   private TestedLab labOf(LessonMethod test) {
-    return labs.stream().filter(tested -> tested.has(test)).findFirst().orElseThrow();
+    return labs.stream().filter(lab -> lab.has(test)).findFirst().orElseThrow();
   }
 
   private boolean passesOnReference(LessonMethod test) {
     return labOf(test).passesOnReference(test, options);
   }
 
-  private RunAgain again() {
+  /** Returns the builder of the commands that a report suggests for repeating or viewing a run. */
+  private RunAgain rerunCommands() {
     return new RunAgain(surroundings.root(), surroundings.directory(), request.solution());
   }
 
-  private boolean isWatched() {
-    return request.output() == Output.WATCH;
-  }
-
-  private boolean isJson() {
-    return request.output() == Output.JSON;
+  /**
+   * As {@link #rerunCommands}, but the commands name the chosen base if all labs have the same one.
+   */
+  private RunAgain rerunCommandsWithBase() {
+    List<@Nullable String> bases =
+        request.labs().stream().map(TestRequest.LabTests::base).distinct().toList();
+    String sharedBase = bases.size() == 1 ? bases.get(0) : null;
+    return sharedBase == null ? rerunCommands() : rerunCommands().onPeersOf(sharedBase);
   }
 
   private void print(String text) {
@@ -295,123 +295,134 @@ final class TestRound {
     surroundings.out().flush();
   }
 
-  /** Writes a file of the report. If that fails the user still gets the report, then the reason. */
-  private void write(FileErrors.Work file) {
-    try {
-      file.run();
-    } catch (IOException e) {
-      unwritten = unwritten == null ? e : unwritten;
+  /** Lists the submitted files that the grader ignores or has a note on, with the reasons. */
+  private void printLeftOutFiles(List<LeftOut> leftOut) {
+    PrintWriter out = request.isJson() ? surroundings.err() : surroundings.out();
+    // Under --watch an editor is open, and its swap, lock and backup files are not worth listing.
+    List<LeftOut> listed =
+        leftOut.stream()
+            .filter(file -> !request.isWatched() || SourceWatcher.isSource(file.path()))
+            .toList();
+    listed.stream()
+        .limit(MAX_LISTED_FILES)
+        .forEach(file -> out.println((file.counts() ? "note      " : "left out  ") + file));
+    if (listed.size() > MAX_LISTED_FILES) {
+      out.println("left out  and " + (listed.size() - MAX_LISTED_FILES) + " more");
     }
   }
 
-  /** Lists files of a submission that don't count, or not as they are, with the reasons. */
-  private void list(List<LeftOut> all, PrintWriter to) {
-    // An open editor keeps its swap, lock and backup files beside the sources.
-    List<LeftOut> leftOut =
-        all.stream().filter(file -> !isWatched() || SourceWatcher.isSource(file.path())).toList();
-    leftOut.stream()
-        .limit(MOST_LISTED)
-        .forEach(file -> to.println((file.counts() ? "note      " : "left out  ") + file));
-    if (leftOut.size() > MOST_LISTED) {
-      to.println("left out  and " + (leftOut.size() - MOST_LISTED) + " more");
-    }
+  /**
+   * Returns true if an own test ran alone, and either passed or failed one of its assertions. There
+   * is then no violated invariant to explain, so the report shows the run itself.
+   */
+  private boolean shouldNarrate(LessonResult result) {
+    return TestRequest.isOneOwnTest(request.tests())
+        && (result.passed() || failedAssertion(result));
   }
 
-  /** True if the test's own expectation failed, so that only the run can show why. */
-  private static boolean isExpectation(LessonResult result) {
+  private static boolean failedAssertion(LessonResult result) {
     return result
         .firstFailure()
         .flatMap(SeedRun::failure)
-        .filter(finding -> finding.rule().equals(Rules.LESSON.id()))
+        .filter(violation -> violation.rule().equals(Rules.LESSON.id()))
         .isPresent();
   }
 
-  /** Saves and shows each result as it arrives. */
+  /** Saves and shows each result as it arrives, and tells the grader when to stop early. */
   private final class Listener implements GradingListener {
     private final Progress progress;
-    private final RoundRecord soFar;
+    private final RoundRecord results;
     private final BooleanSupplier cancelled;
-    private final int stuckBefore = StuckThreads.running();
-    private volatile boolean isHopeless;
-    private volatile boolean failed;
-    private int ended;
+    private final int stuckThreadsAtStart = StuckThreads.running();
+    private volatile boolean tooManyStuckThreads;
+    private volatile boolean anyTestFailed;
+    private int finishedTests;
     private boolean hasShownFailure;
 
-    Listener(Progress progress, RoundRecord soFar, BooleanSupplier cancelled) {
+    Listener(Progress progress, RoundRecord results, BooleanSupplier cancelled) {
       this.progress = progress;
-      this.soFar = soFar;
+      this.results = results;
       this.cancelled = cancelled;
     }
 
     @Override
-    public void begins(LessonMethod test, int index, int of) {
-      progress.begins(test, index, of);
-      lab.results().begins(test);
+    public void begins(LessonMethod test, int index, int total) {
+      progress.begins(test, index, total);
+      rootCommand.results().begins(test);
     }
 
     @Override
-    public void reaches(LessonMethod test, int index, int of) {
-      progress.begins(test, index, of);
+    public void reaches(LessonMethod test, int index, int total) {
+      progress.begins(test, index, total);
     }
 
+    /** Maven needs every result without delay, and {@code --watch} needs the first. */
     @Override
     public boolean isUrgent(LessonMethod test) {
-      return request.output() == Output.MAVEN || (isWatched() && test == order.get(0));
+      return request.output() == Output.MAVEN || (request.isWatched() && test == testsToRun.get(0));
     }
 
     @Override
     public boolean stops() {
-      return isHopeless || (failed && request.failFast()) || cancelled.getAsBoolean();
+      return tooManyStuckThreads
+          || (anyTestFailed && request.failFast())
+          || cancelled.getAsBoolean();
     }
 
+    /**
+     * Announces the first verdict under {@code --watch}, or the first failure, before the slow
+     * search for an explanation.
+     */
     @Override
     public void decided(LessonResult result) {
-      if (isWatched() && ended == 0 && solution.refusals().isEmpty()) {
+      String id = result.lesson().id();
+      if (request.isWatched() && finishedTests == 0 && solution.refusals().isEmpty()) {
         Palette palette = surroundings.palette();
-        String id = result.lesson().id();
         show(result.passed() ? palette.good(id + " passes.") : palette.bad(id + " fails."));
         show("\n\n");
-      } else if (!failed && !isJson()) {
+      } else if (!anyTestFailed && !request.isJson()) {
         result
             .firstFailure()
             .flatMap(SeedRun::failure)
             .filter(Shortener::isShrinkable)
-            .ifPresent(violation -> show(Progress.verdict(result.lesson().id(), violation)));
+            .ifPresent(violation -> show(Progress.verdict(id, violation)));
       }
     }
 
     @Override
     public void ended(LessonResult result) {
-      write(() -> traces.put(result, request.options().keepTraces()));
-      bases.add(result);
-      String firstFailure = soFar.add(result);
-      printed.add(result);
-      boolean isAlone = TestRequest.isOneOwnTest(request.tests());
-      narrated = isAlone && (result.passed() || isExpectation(result)) ? result : null;
-      failed |= !result.passed();
-      // JSON has no way to say that a test didn't run.
-      isHopeless =
-          !isJson()
-              && !result.passed()
-              && StuckThreads.running() - stuckBefore >= (isWatched() ? 1 : MOST_STUCK);
-      ended++;
-      if (!firstFailure.isEmpty() && ended < order.size() && !stops()) {
-        showEarly(firstFailure);
+      files.saveTraces(result);
+      baseComparison.add(result);
+      Optional<String> firstFailure = results.add(result);
+      peerOutput.add(result);
+      narratedResult = shouldNarrate(result) ? result : null;
+      anyTestFailed |= !result.passed();
+      // JSON has no way to say that a test didn't run, so such a round always continues.
+      tooManyStuckThreads = !request.isJson() && !result.passed() && reachedStuckThreadLimit();
+      finishedTests++;
+      if (firstFailure.isPresent() && finishedTests < testsToRun.size() && !stops()) {
+        showEarly(firstFailure.get());
       }
-      lab.results().ended(result, labOf(result.lesson()).solution, report);
+      rootCommand.results().ended(result, labOf(result.lesson()).solution, report);
     }
 
+    private boolean reachedStuckThreadLimit() {
+      int limit = request.isWatched() ? 1 : MAX_STUCK_THREADS;
+      return StuckThreads.running() - stuckThreadsAtStart >= limit;
+    }
+
+    /** Shows a failure, and saves it for {@code ./lab why}, while the remaining tests run. */
     private void showEarly(String failure) {
-      write(() -> soFar.save(true));
-      if (!isJson() && request.isGraded()) {
-        show(failure + (isWatched() ? WatchLoop.WHILE_RUNNING : "") + "\n");
+      files.tryWrite(results::saveInterim);
+      if (!request.isJson() && request.isGraded()) {
+        show(failure + (request.isWatched() ? WatchLoop.WHILE_RUNNING : "") + "\n");
         hasShownFailure = true;
       }
     }
 
     private void show(String text) {
       progress.clear();
-      lab.results().show(text, surroundings.err());
+      rootCommand.results().show(text, surroundings.err());
     }
   }
 }

@@ -20,14 +20,17 @@ import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.Sources;
 import paxoslab.store.Assignment;
 
-/** One lab's part in a round of tests: its compiled solution, on the chosen base. */
+/**
+ * One lab in a round of tests: its selected tests and its compiled solution. The solution runs on
+ * the chosen <i>base</i>, the consensus implementation below its servers.
+ */
 final class TestedLab {
   final TestRequest.LabTests selected;
   final Solution solution;
   private final TestRequest request;
   private final Path root;
 
-  /** The solution on the reference base, once a test has failed. */
+  /** The solution on the reference base; null until it is first needed. */
   private @Nullable Solution onReference;
 
   TestedLab(
@@ -39,10 +42,10 @@ final class TestedLab {
     this.request = request;
     this.selected = selected;
     this.root = root;
-    Solution own = SolutionFinder.compile(sources, root);
+    Solution compiled = SolutionFinder.compile(sources, root);
     String base = selected.base();
     InstalledLab lab = selected.tests().get(0).lab();
-    solution = base == null ? own : own.onPeersOf(Assignment.peers(base, lab, root));
+    solution = base == null ? compiled : compiled.onPeersOf(Assignment.peers(base, lab, root));
     if (base != null) {
       notices.accept(
           "the servers run on the %s from '%s'"
@@ -54,6 +57,10 @@ final class TestedLab {
     return LessonChoice.labOf(test).equals(LessonChoice.labOf(selected.tests().get(0)));
   }
 
+  /**
+   * Repeats a test on the reference base. Returns false if it fails, the user has no reference, or
+   * the round didn't use the solution's own base.
+   */
   boolean passesOnReference(LessonMethod test, RunOptions options) {
     if (!selected.offersReference() || selected.base() != null) {
       return false;

@@ -5,10 +5,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.LabCommand;
 import paxoslab.cli.common.UserError;
+import paxoslab.cli.run.DebuggerLayout.Detail;
 import paxoslab.debug.DebugException;
 import paxoslab.debug.Debugger;
 import paxoslab.debug.FailingStep;
@@ -29,6 +31,21 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+/**
+ * The command {@code ./lab vars}, a text debugger for recorded runs. It replays a trace while
+ * recording the lines and variables of one node, and prints one of three views:
+ *
+ * <ul>
+ *   <li>By default, one <i>step</i>: the code that the node ran for one message, timer or call, and
+ *       its fields afterwards. Without {@code --at}, this is the step in which the run's failure
+ *       appears.
+ *   <li>Given a field's name, every change of that field.
+ *   <li>Given {@code FILE:LINE}, every execution of that line.
+ * </ul>
+ *
+ * <p>This class chooses the view and the {@link Position}, which is a node at an event. {@link
+ * VarsReport} formats the sections.
+ */
 @Command(
     name = "vars",
     description = "Show your lines and variables at any event of a run.",
@@ -52,13 +69,13 @@ public final class VarsCommand extends LabCommand {
       arity = "0..1",
       paramLabel = "NAME",
       description = "FILE:LINE, or a field or a part of one, such as log[2].term.")
-  private @Nullable String name;
+  private @Nullable String fieldOrLine;
 
   @Option(
       names = "--at",
       paramLabel = "EVENT",
       description = "The event's number. Default: the failing step; with NAME, the end of the run.")
-  private @Nullable Integer at;
+  private @Nullable Integer chosenEvent;
 
   @Option(
       names = "--peer",
@@ -78,7 +95,7 @@ public final class VarsCommand extends LabCommand {
       paramLabel = "WHICH",
       description =
           "Run the servers on this solution's consensus protocol, without showing its code. Default: as recorded.")
-  private @Nullable String below;
+  private @Nullable String base;
 
   @Option(
       names = "--child",
@@ -86,7 +103,7 @@ public final class VarsCommand extends LabCommand {
   private boolean child;
 
   @Option(names = "--all", description = "Show every repetition, change and element.")
-  private boolean all;
+  private boolean showAll;
 
   @Option(
       names = "--hints",
@@ -96,109 +113,161 @@ public final class VarsCommand extends LabCommand {
 
   @Override
   public Integer call() throws IOException {
-    TraceReader.Result read = TraceReader.read(file(file));
-    read.warnings().forEach(warning -> tell("warning: " + warning));
-    Trace trace = read.trace();
+    TraceReader.Result parsed = TraceReader.read(file(file));
+    parsed.warnings().forEach(warning -> tell("warning: " + warning));
+    Trace trace = parsed.trace();
     if (trace.events().isEmpty()) {
       throw new UserError(file + " has no events, so there is no step to show");
     }
-    int last = trace.events().get(trace.events().size() - 1).id();
-    if (at != null && new RunIndex(trace.events()).event(at).isEmpty()) {
-      throw new UserError("%s has no event %d; its last one is %d".formatted(file, at, last));
+    int lastEvent = trace.events().get(trace.events().size() - 1).id();
+    if (chosenEvent != null && new RunIndex(trace.events()).event(chosenEvent).isEmpty()) {
+      throw new UserError(
+          "%s has no event %d; its last one is %d".formatted(file, chosenEvent, lastEvent));
     }
     try {
-      print(
-          text(
-              trace,
-              last,
-              Debuggers.open(trace, new Debuggers.Options(solution, below, child, hints), root())));
+      Debugger debugger =
+          Debuggers.open(trace, new Debuggers.Options(solution, base, child, hints), root());
+      print(inspect(trace, lastEvent, debugger));
     } catch (DebugException e) {
       throw new UserError(e.notice().text());
     }
     return ExitStatus.PASSED;
   }
 
-  private String text(Trace trace, int last, Debugger debugger) throws DebugException {
-    VarsReport report = new VarsReport(trace, debugger, all, command());
-    int named = peer == null ? TraceEvent.NONE : node(trace, peer);
-    boolean isChosen = at != null || (name != null && peer != null);
-    FailingStep failing = isChosen ? null : debugger.failingStep().orElse(null);
-    Position position = position(trace, report, failing, named, last);
+  /** Replays the run, and returns the view that the options select. */
+  private String inspect(Trace trace, int lastEvent, Debugger debugger) throws DebugException {
+    VarsReport report =
+        new VarsReport(
+            trace, debugger, showAll ? Detail.FULL : Detail.ABBREVIATED, commandPrefix());
+    OptionalInt chosenNode =
+        peer == null ? OptionalInt.empty() : OptionalInt.of(nodeIndex(trace, peer));
+    // Finding the failing step may take seconds, so skip it if the options determine the position.
+    boolean userChosePosition = chosenEvent != null || (fieldOrLine != null && peer != null);
+    FailingStep failing = userChosePosition ? null : debugger.failingStep().orElse(null);
+    Position position =
+        chosenEvent != null
+            ? positionAt(trace, chosenNode.orElse(report.nodeOf(chosenEvent)), chosenEvent)
+            : defaultPosition(failing, chosenNode, lastEvent);
+
     Recording recording = debugger.record(position.node());
-    if (name != null && at == null) {
-      // A history is useful as far as the recording goes.
-      int end =
+    if (fieldOrLine != null && chosenEvent == null) {
+      // A recording may end before the run does. List the changes or executions as far as it goes.
+      int lastRecorded =
           trace.events().stream()
               .mapToInt(TraceEvent::id)
               .filter(recording::covers)
               .max()
-              .orElse(last);
-      position = new Position(position.node(), end, null);
+              .orElse(lastEvent);
+      position = new Position(position.node(), lastRecorded, null);
     }
     if (!recording.covers(position.event())) {
       if (failing != null) {
         trace.failure().ifPresent(failure -> print(Screen.brief(failure, Hints.FULL)));
       }
+      // The first notice says why the recording ends early.
       throw new UserError(recording.notices().get(0).text());
     }
-    List<Notice> notices = new ArrayList<>(debugger.notices());
-    notices.removeIf(notice -> notice.kind() == Notice.Kind.HINTS && (at != null || name != null));
-    notices.addAll(recording.notices());
-    String head = StepText.notices(notices) + (notices.isEmpty() ? "" : "\n");
-    if (name != null) {
-      Optional<Place> line = Place.of(name);
-      if (line.isEmpty()) {
-        return head + report.history(position, name);
-      }
-      int until = at == null ? Step.TWIN_CHECK : at;
-      return head + report.executions(position.node(), until, line.get());
+    String notices = formatNotices(debugger, recording);
+    if (fieldOrLine != null) {
+      return notices + historyView(report.historyQueries(), position, fieldOrLine);
     }
-    String lines = "";
-    String histories = "";
-    String broke = "";
-    if (failing != null && failing.at().equals(position)) {
-      lines = report.lines(failing);
-      histories = report.historiesOf(failing, command());
-      broke = trace.failure().map(failure -> "\n" + Screen.brief(failure, Hints.FULL)).orElse("");
-    } else if (failing != null || at != null || trace.failure().isEmpty()) {
-      lines = report.lines(position);
-    }
-    boolean everyNode = failing != null && peer == null && report.madeNoProgress();
-    String state =
-        report.neighbours(position)
-            + histories
-            + report.fields(position)
-            + (everyNode ? report.waitsOfAllNodes() : report.waits(position));
-    return head + state.stripLeading() + (lines.isEmpty() ? "" : "\n") + lines + broke;
+    return notices + stepView(trace, report, position, failing);
   }
 
-  /** This command with the options that choose the code. */
-  private String command() {
+  private String formatNotices(Debugger debugger, Recording recording) {
+    List<Notice> notices = new ArrayList<>(debugger.notices());
+    if (chosenEvent != null || fieldOrLine != null) {
+      // The user didn't ask for the failing step, so don't say that the hint level hides it.
+      notices.removeIf(notice -> notice.kind() == Notice.Kind.HINTS);
+    }
+    notices.addAll(recording.notices());
+    return notices.isEmpty() ? "" : DebuggerLayout.notices(notices) + "\n";
+  }
+
+  private String historyView(HistoryQueries queries, Position until, String query)
+      throws DebugException {
+    Optional<Place> line = Place.of(query);
+    if (line.isEmpty()) {
+      return queries.fieldChanges(until, query);
+    }
+    // The snapshot check after the run has the highest event id, so the default includes
+    // everything.
+    int lastEvent = chosenEvent == null ? Step.TWIN_CHECK : chosenEvent;
+    return queries.lineExecutions(until.node(), lastEvent, line.get());
+  }
+
+  /**
+   * Returns the node's state and the lines that it ran. For the failing step, it adds a summary of
+   * the violation.
+   */
+  private String stepView(
+      Trace trace, VarsReport report, Position position, @Nullable FailingStep failing)
+      throws DebugException {
+    // The run failed, but there is no step to point to, for example because the hint level hides
+    // it.
+    boolean lacksFailingStep =
+        failing == null && chosenEvent == null && trace.failure().isPresent();
+    String lines = "";
+    String historyCommands = "";
+    String violation = "";
+    if (failing != null && failing.at().equals(position)) {
+      lines = report.failingLines(failing);
+      historyCommands = report.fieldHistoryCommands(failing);
+      violation =
+          trace.failure().map(failure -> "\n" + Screen.brief(failure, Hints.FULL)).orElse("");
+    } else if (!lacksFailingStep) {
+      lines = report.linesAt(position);
+    }
+    boolean showsAllWaits = failing != null && peer == null && report.madeNoProgress();
+    String state =
+        report.navigationOptions(position)
+            + historyCommands
+            + report.fields(position)
+            + (showsAllWaits ? report.waitsOfAllNodes() : report.waits(position));
+    return state.stripLeading() + (lines.isEmpty() ? "" : "\n") + lines + violation;
+  }
+
+  /**
+   * Returns the start of the follow-up commands that the output suggests, which select the same
+   * trace and code.
+   */
+  private String commandPrefix() {
     Shell shell = Shell.ofProcess();
     return "./lab vars "
         + shell.path(file)
         + (solution == null ? "" : " --solution " + shell.path(solution))
-        + (below == null ? "" : " --base " + shell.path(below))
+        + (base == null ? "" : " --base " + shell.path(base))
         + (child ? " --child" : "");
   }
 
-  /** The position that the options choose; the failing step supplies what they leave open. */
-  private Position position(
-      Trace trace, VarsReport report, @Nullable FailingStep failing, int named, int last) {
-    if (at != null) {
-      int node = named >= 0 ? named : report.nodeOf(at);
-      Optional<TraceEvent> own =
-          new RunIndex(trace.events()).event(at).filter(event -> event.peer() == node);
-      return new Position(node, at, own.flatMap(event -> Place.of(event.at())).orElse(null));
-    } else if (failing == null) {
-      return new Position(Math.max(0, named), last, null);
-    } else if (named < 0 || named == failing.at().node()) {
-      return failing.at();
-    }
-    return new Position(named, Math.min(last, failing.at().event()), null);
+  /**
+   * Returns a node's position at an event. It includes the event's source line if the event
+   * happened at that node.
+   */
+  private static Position positionAt(Trace trace, int node, int eventId) {
+    Optional<Place> line =
+        new RunIndex(trace.events())
+            .event(eventId)
+            .filter(event -> event.peer() == node)
+            .flatMap(event -> Place.of(event.at()));
+    return new Position(node, eventId, line.orElse(null));
   }
 
-  private static int node(Trace trace, String name) {
+  /**
+   * Returns the position to show without {@code --at}: at the failing step's event, or else at the
+   * end of the run.
+   */
+  private static Position defaultPosition(
+      @Nullable FailingStep failing, OptionalInt chosenNode, int lastEvent) {
+    if (failing == null) {
+      return new Position(chosenNode.orElse(0), lastEvent, null);
+    } else if (chosenNode.isEmpty() || chosenNode.getAsInt() == failing.at().node()) {
+      return failing.at();
+    }
+    return new Position(chosenNode.getAsInt(), Math.min(lastEvent, failing.at().event()), null);
+  }
+
+  private static int nodeIndex(Trace trace, String name) {
     List<String> names = trace.header().nodes().stream().map(Header.Node::name).toList();
     if (!names.contains(name)) {
       throw new UserError("no node " + name + "; this run has " + String.join(", ", names));

@@ -1,20 +1,15 @@
 package paxoslab.cli.run;
 
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import paxoslab.cli.common.UserError;
+import org.jspecify.annotations.Nullable;
+import paxoslab.cli.run.DebuggerLayout.Detail;
 import paxoslab.debug.Change;
 import paxoslab.debug.DebugException;
 import paxoslab.debug.Debugger;
 import paxoslab.debug.FailingStep;
-import paxoslab.debug.Line;
 import paxoslab.debug.Position;
 import paxoslab.debug.Recording;
 import paxoslab.debug.Step;
@@ -32,27 +27,49 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Place;
 
-/** Formats the sections that {@code ./lab vars} and {@code ./lab why} print about a run. */
+/**
+ * Composes the sections that {@code ./lab vars} and {@code ./lab why --code} print about one step
+ * of a run: the lines that ran, the node's fields, its waiting tasks, and commands for looking
+ * further. A section with nothing to show is an empty string, so that callers can concatenate
+ * sections.
+ *
+ * <p>A <i>step</i> is the code that one node runs for one message, timer or call. It is identified
+ * by the event that triggered it, and may cause more events. A {@link Position} is a node at an
+ * event. The data comes from the {@link Debugger}, which replays the trace to record a node's lines
+ * and variables.
+ *
+ * <p>Some tests check after the run that a second state machine, the <i>twin</i>, can be restored
+ * from a snapshot. That check appears as a step with the pseudo event {@link Step#TWIN_CHECK}.
+ */
 final class VarsReport {
-  private static final Set<String> WAITS_FOREVER =
+  private static final Set<String> ENDLESS_WAIT_RULES =
       Set.of(HostRules.STUCK.id(), HostRules.HANDLER_DEADLOCK.id(), HostRules.TASK_LEAK.id());
 
   private final Trace trace;
   private final Debugger debugger;
   private final TraceIndex index;
-  private final StepText text;
+  private final StepText stepText;
 
-  VarsReport(Trace trace, Debugger debugger, boolean all, String command) {
+  /** Creates a report whose suggested commands begin with {@code command}. */
+  VarsReport(Trace trace, Debugger debugger, Detail detail, String command) {
     this.trace = trace;
     this.debugger = debugger;
     this.index = new TraceIndex(trace);
-    this.text = new StepText(debugger.sources(), debugger.failingLine().orElse(null), all, command);
+    this.stepText =
+        new StepText(debugger.sources(), debugger.failingLine().orElse(null), detail, command);
   }
 
-  /** The node at which an event happens; for an event of the network, the one that failed. */
+  HistoryQueries historyQueries() {
+    return new HistoryQueries(debugger, index, stepText);
+  }
+
+  /**
+   * Returns the node at which an event happened. For an event without a node, it returns the node
+   * that failed, or else node 0.
+   */
   int nodeOf(int event) {
-    int own = index.event(event).map(TraceEvent::peer).orElse(TraceEvent.NONE);
-    return own >= 0 ? own : Math.max(0, trace.failure().map(Finding::peer).orElse(0));
+    int node = index.event(event).map(TraceEvent::peer).orElse(TraceEvent.NONE);
+    return node >= 0 ? node : Math.max(0, trace.failure().map(Finding::peer).orElse(0));
   }
 
   /** True if the run failed because something didn't happen in time. */
@@ -64,162 +81,202 @@ final class VarsReport {
                 failure.kind() == Finding.Kind.PROGRESS
                     || failure.facts().waited() > 0
                     || failure.severity() == Severity.BOUND
-                    || WAITS_FOREVER.contains(failure.rule()))
+                    || ENDLESS_WAIT_RULES.contains(failure.rule()))
         .isPresent();
   }
 
   /**
-   * The addition of {@code ./lab why --code}: the failing step's lines, and the waits if nothing
-   * progresses.
-   *
-   * @param file the trace as an argument of a command
+   * Returns the text that {@code --code} adds to {@code ./lab why}: the failing step's lines, and
+   * the waiting tasks if the run made no progress.
    */
-  String failingStep() throws DebugException {
+  String explainFailingStep() throws DebugException {
     Finding failure = trace.failure().orElse(null);
-    if (failure == null || isMeasured(failure) || namesNoStep(failure)) {
+    FailingStep step = failure == null ? null : stepThatShows(failure);
+    if (failure == null || step == null) {
       return "";
     }
-    FailingStep step = debugger.failingStep().orElse(null);
-    if (step == null) {
-      return "";
-    }
-    Position at = step.at();
-    if (failure.rule().equals(LabRules.SAVE_RESTORE.id()) && at.event() != Step.TWIN_CHECK) {
-      return "";
-    }
-    Recording recording = debugger.record(at.node());
-    if (!recording.covers(at.event())) {
+    Position position = step.at();
+    Recording recording = debugger.record(position.node());
+    if (!recording.covers(position.event())) {
       throw new DebugException(recording.notices().get(0));
     }
-    // A wait that ended before a deadline isn't stuck.
-    int waitsAfter =
-        failure.facts().waited() > 0 ? lastEvent() : Math.max(failure.at(), at.event());
-    String waits = madeNoProgress() ? waits(new Position(at.node(), waitsAfter, null)) : "";
+    // After a missed deadline, only the tasks that still wait at the end of the run are suspects.
+    boolean missedDeadline = failure.facts().waited() > 0;
+    int waitsEvent = missedDeadline ? lastEvent() : Math.max(failure.at(), position.event());
+    String waits = madeNoProgress() ? waits(new Position(position.node(), waitsEvent, null)) : "";
     if (step.arbitrary()) {
-      return waits;
+      return waits; // The step merely happens to be the last before the test gave up.
     }
-    return historiesOf(step, text.command())
+    return fieldHistoryCommands(step)
         + waits
         + "\nThe bug may be on another line. Here is the code that ran, with its variables.\n"
-        + StepText.notices(debugger.notices())
-        + lines(step);
-  }
-
-  /** Offers the history of each field that the failing line read, unless it never changes. */
-  String historiesOf(FailingStep step, String command) throws DebugException {
-    Recording recording = debugger.record(step.at().node());
-    StringBuilder out = new StringBuilder();
-    for (String field : step.fields()) {
-      // Each restart repeats the constructor's entry.
-      if (recording.history(field).stream().map(Change::text).distinct().count() > 1) {
-        out.append("  %s %s\n".formatted(command, Shell.ofProcess().path(field)));
-      }
-    }
-    return out.isEmpty()
-        ? ""
-        : "\nEvery change of a field that was read at or before %s\n%s"
-            .formatted(step.at().line(), out);
+        + DebuggerLayout.notices(debugger.notices())
+        + failingLines(step);
   }
 
   /**
-   * The lines of the failing step, and of the restart or restore that belongs to it. They end near
-   * the marked line.
+   * Returns the step in which a failure appears, or null if no single step would help to explain
+   * it.
    */
-  String lines(FailingStep step) throws DebugException {
-    Position restore = step.restore();
-    Position at = step.at();
-    boolean runsMarked =
-        debugger.record(at.node()).step(at.event()).stream()
-            .flatMap(own -> Stream.concat(own.earlier().stream(), own.lines().stream()))
-            .anyMatch(line -> line.place().equals(text.named()));
-    String failing = lines(runsMarked ? new Position(at.node(), at.event(), text.named()) : at);
-    if (restore == null) {
-      return failing;
+  private @Nullable FailingStep stepThatShows(Finding failure) throws DebugException {
+    if (isMeasuredBetweenSteps(failure) || hasNoLocation(failure)) {
+      return null;
     }
-    return runsMarked || restore.event() < at.event()
-        ? lines(restore) + "\n" + failing
-        : failing + "\n" + lines(restore);
+    // Only the twin check can show that a snapshot isn't restored correctly.
+    boolean needsTwinCheck = failure.rule().equals(LabRules.SAVE_RESTORE.id());
+    return debugger
+        .failingStep()
+        .filter(step -> !needsTwinCheck || step.at().event() == Step.TWIN_CHECK)
+        .orElse(null);
   }
 
-  /** True for checks that measure the servers between steps, so the last step is irrelevant. */
-  private static boolean isMeasured(Finding failure) {
-    return failure.kind() == Finding.Kind.EXPECTATION
-        ? failure.peer() == TraceEvent.NONE && failure.evidence().isEmpty()
-        : failure.law() == null
-            && !failure.rule().equals(LabRules.SAVE_RESTORE.id())
-            && (LabRules.isOptIn(failure.rule())
-                || failure.rule().equals(Rules.VALUES_RELEASED.id()));
+  /**
+   * True if the failed check inspects the servers between steps, for example their memory use, so
+   * the last step is irrelevant.
+   */
+  private static boolean isMeasuredBetweenSteps(Finding failure) {
+    if (failure.kind() == Finding.Kind.EXPECTATION) {
+      // A test's assertion counts unless it points to a node or to events.
+      return failure.peer() == TraceEvent.NONE && failure.evidence().isEmpty();
+    }
+    boolean isLabInvariant = failure.law() != null;
+    if (isLabInvariant || failure.rule().equals(LabRules.SAVE_RESTORE.id())) {
+      return false;
+    }
+    return LabRules.isOptIn(failure.rule()) || failure.rule().equals(Rules.VALUES_RELEASED.id());
   }
 
-  /** True if the violation's event is merely the latest one, which may belong to any peer. */
-  private boolean namesNoStep(Finding failure) {
+  /**
+   * True if a violation points to no node, events or source line, and waiting tasks wouldn't
+   * explain it either.
+   */
+  private boolean hasNoLocation(Finding failure) {
     return failure.peer() == TraceEvent.NONE
         && failure.evidence().isEmpty()
         && failure.line() == null
         && !madeNoProgress();
   }
 
-  /** The lines of the step at a position; if it has none, of the node's last step that has any. */
-  String lines(Position at) throws DebugException {
-    Recording recording = debugger.record(at.node());
-    Step own = recording.step(at.event()).orElse(null);
-    int latest =
-        recording.steps().stream()
-            .filter(step -> step <= at.event())
-            .reduce((a, b) -> b)
-            .orElse(at.event());
-    Step step = own != null && own.lines().isEmpty() ? recording.step(latest).orElse(own) : own;
-    String name = index.name(at.node());
-    if (step == null || (step.lines().isEmpty() && step.notices().isEmpty())) {
-      return "None of your code has run at %s by event %d.\n".formatted(name, at.event());
+  /**
+   * Suggests a command that shows the history of each field that the failing line read, unless the
+   * field never changes.
+   */
+  String fieldHistoryCommands(FailingStep step) throws DebugException {
+    Recording recording = debugger.record(step.at().node());
+    StringBuilder commands = new StringBuilder();
+    for (String field : step.fields()) {
+      // Count distinct changes, because each restart records a constant's initial value again.
+      if (recording.history(field).stream().map(Change::text).distinct().count() > 1) {
+        commands.append("  %s %s\n".formatted(stepText.command(), Shell.ofProcess().path(field)));
+      }
     }
-    String title =
-        step.events().contains(at.event()) || step.event() == at.event()
-            ? "Lines that %s ran"
-            : "Lines that %s last ran before event " + at.event();
-    return sentence(step.event())
-        + (step.events().contains(at.event()) && at.event() != step.event()
-            ? sentence(at.event())
-            : "")
-        + "\n"
-        + title.formatted(name)
-        + " (│ values, * changed fields)\n"
-        + text.lines(step, at.line());
+    return commands.isEmpty()
+        ? ""
+        : "\nEvery change of a field that was read at or before %s\n%s"
+            .formatted(step.at().line(), commands);
   }
 
-  private String sentence(int event) {
-    if (event == Step.TWIN_CHECK) {
+  /**
+   * Lists the lines of the failing step. If the node may have lost state in a restart or a snapshot
+   * restore, it lists that step too.
+   */
+  String failingLines(FailingStep failing) throws DebugException {
+    Position position = failing.at();
+    Place blamedLine = stepText.markedLine();
+    boolean ranBlamedLine =
+        debugger.record(position.node()).step(position.event()).stream()
+            .flatMap(step -> Stream.concat(step.earlier().stream(), step.lines().stream()))
+            .anyMatch(line -> line.place().equals(blamedLine));
+    String listing =
+        linesAt(
+            ranBlamedLine ? new Position(position.node(), position.event(), blamedLine) : position);
+    Position restore = failing.restore();
+    if (restore == null) {
+      return listing;
+    }
+    // End with the blamed line, so that it stays on the screen. Otherwise keep the order of events.
+    boolean restoreComesFirst = ranBlamedLine || restore.event() < position.event();
+    return restoreComesFirst
+        ? linesAt(restore) + "\n" + listing
+        : listing + "\n" + linesAt(restore);
+  }
+
+  /** Lists the lines that a node ran at an event, or that it last ran before the event. */
+  String linesAt(Position position) throws DebugException {
+    int event = position.event();
+    Step step = latestStepWithCode(debugger.record(position.node()), event);
+    String nodeName = index.name(position.node());
+    if (step == null || (step.lines().isEmpty() && step.notices().isEmpty())) {
+      return "None of your code has run at %s by event %d.\n".formatted(nodeName, event);
+    }
+    boolean triggeredStep = event == step.event();
+    boolean happenedDuringStep = !triggeredStep && step.events().contains(event);
+    String title =
+        triggeredStep || happenedDuringStep
+            ? "Lines that %s ran"
+            : "Lines that %s last ran before event " + event;
+    return describeEvent(step.event())
+        + (happenedDuringStep ? describeEvent(event) : "")
+        + "\n"
+        + title.formatted(nodeName)
+        + " (│ values, * changed fields)\n"
+        + stepText.lines(step, position.line());
+  }
+
+  /**
+   * Returns the node's step at an event. If that step ran none of the student's code, it prefers
+   * the last step that did.
+   */
+  private static @Nullable Step latestStepWithCode(Recording recording, int event) {
+    Step step = recording.step(event).orElse(null);
+    if (step == null || !step.lines().isEmpty()) {
+      return step;
+    }
+    int lastEventWithCode =
+        recording.steps().stream()
+            .filter(start -> start <= event)
+            .reduce((earlier, later) -> later)
+            .orElse(event);
+    return recording.step(lastEventWithCode).orElse(step);
+  }
+
+  private String describeEvent(int id) {
+    if (id == Step.TWIN_CHECK) {
       return "In the separate check, another state machine restores a snapshot\n";
     }
     return index
-        .event(event)
-        .map(
-            own ->
-                StepText.wrap(
-                    "Event %d: ".formatted(event), "  ", new EventText(index).sentence(own)))
+        .event(id)
+        .map(event -> new EventText(index).sentence(event))
+        .map(sentence -> DebuggerLayout.wrap("Event %d: ".formatted(id), "  ", sentence))
         .orElse("The start of the run\n");
   }
 
-  String fields(Position at) throws DebugException {
-    List<Variable> fields = debugger.record(at.node()).fields(at.event());
-    String whose =
-        at.event() == Step.TWIN_CHECK
+  /** Lists a node's fields after an event. */
+  String fields(Position position) throws DebugException {
+    List<Variable> fields = debugger.record(position.node()).fields(position.event());
+    String owner =
+        position.event() == Step.TWIN_CHECK
             ? "that state machine"
-            : index.name(at.node()) + " after event " + at.event();
+            : index.name(position.node()) + " after event " + position.event();
     return fields.isEmpty()
         ? ""
-        : "\nFields of %s (* changed in this step)\n%s".formatted(whose, text.fields(fields));
+        : "\nFields of %s (* changed in this step)\n%s"
+            .formatted(owner, new FieldTreeText(stepText.detail()).format(fields));
   }
 
-  String waits(Position at) throws DebugException {
-    List<Wait> waits = debugger.record(at.node()).waits(at.event());
-    return waits.isEmpty() || at.event() == Step.TWIN_CHECK
+  /** Lists a node's tasks that are waiting after an event. */
+  String waits(Position position) throws DebugException {
+    List<Wait> waits = debugger.record(position.node()).waits(position.event());
+    return waits.isEmpty() || position.event() == Step.TWIN_CHECK
         ? ""
         : "\nTasks of %s that wait after event %d\n%s"
-            .formatted(index.name(at.node()), at.event(), text.waits(waits));
+            .formatted(
+                index.name(position.node()),
+                position.event(),
+                new DebuggerLists(stepText).waits(waits));
   }
 
-  /** Where the tasks of every node wait at the end of the run. */
+  /** Lists the tasks of every node that are waiting at the end of the run. */
   String waitsOfAllNodes() throws DebugException {
     StringBuilder out = new StringBuilder();
     for (int node = 0; node < trace.header().nodes().size(); node++) {
@@ -232,131 +289,58 @@ final class VarsReport {
     return trace.events().get(trace.events().size() - 1).id();
   }
 
-  /** The options that lead from a position to related steps. */
-  String neighbours(Position at) throws DebugException {
-    Recording recording = debugger.record(at.node());
-    int event = recording.step(at.event()).map(Step::event).orElse(at.event());
-    List<String> rows = new ArrayList<>();
-    List<Integer> steps =
-        recording.steps().stream().filter(step -> step >= 0 && step <= lastEvent()).toList();
-    steps.stream()
-        .filter(step -> step < event)
-        .reduce((a, b) -> b)
-        .ifPresent(
-            step ->
-                rows.add(
-                    option(
-                        step,
-                        "the previous step of %s that ran your code"
-                            .formatted(index.name(at.node())))));
-    steps.stream()
-        .filter(step -> step > event)
-        .findFirst()
-        .ifPresent(step -> rows.add(option(step, "the next such step")));
-    index
-        .event(event)
-        .flatMap(own -> index.event(own.send()))
-        .filter(sent -> !TraceEvent.PLAYED.equals(sent.at()))
-        .ifPresent(
-            sent ->
-                rows.add(
-                    option(
-                        sent.id(),
-                        "where %s sent this message".formatted(index.name(sent.peer())))));
-    debugger
-        .applied(at.event())
-        .filter(applied -> nodeOf(at.event()) == at.node() && applied.event() != event)
-        .ifPresent(
-            applied ->
-                rows.add(
-                    option(
-                        applied.event(),
-                        "where %s applied this operation".formatted(index.name(applied.node())))));
-    rows.add("  %-14s%s\n".formatted("NAME", "every change of a field; --peer chooses the node"));
-    rows.add("  %-14s%s\n".formatted("FILE:LINE", "every execution of a line, with its values"));
-    return "\nAdd to the command\n" + String.join("", rows);
-  }
+  /** Lists the arguments that the user can add to the command to see related steps. */
+  String navigationOptions(Position position) throws DebugException {
+    Recording recording = debugger.record(position.node());
+    int trigger = recording.step(position.event()).map(Step::event).orElse(position.event());
+    List<Integer> stepEvents =
+        recording.steps().stream().filter(event -> event >= 0 && event <= lastEvent()).toList();
+    Optional<Integer> previous =
+        stepEvents.stream().filter(event -> event < trigger).reduce((earlier, later) -> later);
+    Optional<Integer> next = stepEvents.stream().filter(event -> event > trigger).findFirst();
+    // A message that the test scripted has no student's code behind it.
+    Optional<TraceEvent> send =
+        index
+            .event(trigger)
+            .flatMap(delivery -> index.event(delivery.send()))
+            .filter(event -> !TraceEvent.PLAYED.equals(event.at()));
+    // If the event belongs to a client's operation, this is where a server executed it.
+    var execution =
+        debugger
+            .applied(position.event())
+            .filter(
+                applied ->
+                    nodeOf(position.event()) == position.node() && applied.event() != trigger);
 
-  private static String option(int event, String what) {
-    return "  %-14s%s\n".formatted("--at " + event, what);
-  }
-
-  /** Every execution of a line up to an event. */
-  String executions(int node, int until, Place place) throws DebugException {
-    if (text.code(place).isEmpty()) {
-      throw new UserError(
-          "%s is not a line of code; the files are %s"
-              .formatted(place, String.join(", ", debugger.sources().keySet())));
+    StringBuilder out = new StringBuilder("\nAdd to the command\n");
+    if (previous.isPresent()) {
+      String node = index.name(position.node());
+      out.append(
+          optionRow(
+              "--at " + previous.get(),
+              "the previous step of %s that ran your code".formatted(node)));
     }
-    List<Line> lines =
-        debugger.record(node).executions(place).stream()
-            .filter(line -> line.event() <= until)
-            .toList();
-    String name = index.name(node);
-    String summary;
-    if (!lines.isEmpty()) {
-      summary = name + " ran this line at these events, and read or set these values";
-    } else if (debugger.record(node).hasCode(place)) {
-      summary = name + " never ran this line";
-    } else {
-      summary = "The compiler made no code for this line. Choose another one.";
+    if (next.isPresent()) {
+      out.append(optionRow("--at " + next.get(), "the next such step"));
     }
-    return StepText.wrap(place + "  ", "    ", text.code(place))
-        + "\n%s\n".formatted(summary)
-        + text.executions(lines);
+    if (send.isPresent()) {
+      String sender = index.name(send.get().peer());
+      out.append(
+          optionRow("--at " + send.get().id(), "where %s sent this message".formatted(sender)));
+    }
+    if (execution.isPresent()) {
+      String server = index.name(execution.get().node());
+      out.append(
+          optionRow(
+              "--at " + execution.get().event(),
+              "where %s applied this operation".formatted(server)));
+    }
+    out.append(optionRow("NAME", "every change of a field; --peer chooses the node"));
+    out.append(optionRow("FILE:LINE", "every execution of a line, with its values"));
+    return out.toString();
   }
 
-  /** The changes of a variable up to an event, and its value then. */
-  String history(Position until, String name) throws DebugException {
-    Recording recording = debugger.record(until.node());
-    Set<String> paths = pathsEndingIn(name, recording);
-    if (!recording.history(name).isEmpty()) {
-      paths.removeIf(path -> path.startsWith(name + ".") || path.startsWith(name + "["));
-      paths.add(name);
-    }
-    String node = index.name(until.node());
-    if (paths.isEmpty()) {
-      String known =
-          recording.fields(until.event()).stream()
-              .map(Variable::name)
-              .collect(Collectors.joining(", "));
-      throw new UserError(
-          "%s has no field %s; %s"
-              .formatted(
-                  node,
-                  name,
-                  known.isEmpty() ? "choose another node with --peer" : "its fields are " + known));
-    }
-    List<Change> changes =
-        paths.stream()
-            .flatMap(path -> recording.history(path).stream())
-            .filter(change -> change.event() <= until.event())
-            .sorted(Comparator.comparingInt(Change::event))
-            .toList();
-    List<Variable> now =
-        find(recording.fields(until.event()), paths.size() > 1 ? name : paths.iterator().next())
-            .toList();
-    return "Changes of %s at %s, by event\n%s".formatted(name, node, text.history(changes))
-        + (now.isEmpty() ? "" : "\nAfter event %d\n%s".formatted(until.event(), text.fields(now)));
-  }
-
-  /** Finds {@code promised} in {@code instances[3].acceptor.promised}. */
-  private static Set<String> pathsEndingIn(String name, Recording recording) {
-    Pattern ending = Pattern.compile(".*?\\." + Pattern.quote(name) + "(?=[.\\[]|$)");
-    return recording.changedPaths().stream()
-        .map(ending::matcher)
-        .filter(Matcher::lookingAt)
-        .map(Matcher::group)
-        .collect(Collectors.toCollection(LinkedHashSet::new));
-  }
-
-  private static Stream<Variable> find(List<Variable> variables, String path) {
-    return variables.stream()
-        .filter(variable -> path.startsWith(variable.path()))
-        .flatMap(
-            variable ->
-                variable.path().equals(path)
-                    ? Stream.of(variable)
-                    : find(variable.children(), path));
+  private static String optionRow(String option, String description) {
+    return "  %-14s%s\n".formatted(option, description);
   }
 }

@@ -11,6 +11,7 @@ import paxoslab.cli.common.FileErrors;
 import paxoslab.cli.common.LabCommand;
 import paxoslab.cli.common.LessonChoice;
 import paxoslab.cli.common.UserError;
+import paxoslab.cli.run.DebuggerLayout.Detail;
 import paxoslab.debug.DebugException;
 import paxoslab.diagnose.Hints;
 import paxoslab.report.ScoredBug;
@@ -31,6 +32,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+/**
+ * The command {@code ./lab why}, which prints the detailed explanations that the last {@code ./lab
+ * test} saved in a {@link WhyFile}. With {@code --code}, it also replays the failed run to list the
+ * lines that ran at the failure.
+ */
 @Command(
     name = "why",
     description = "Explain a problem that the last test run found.",
@@ -45,50 +51,54 @@ import picocli.CommandLine.Parameters;
       "Exit status: 0 success, 2 there is no such problem, or no report yet."
     })
 public final class WhyCommand extends LabCommand {
-  /** The most events in a run whose failing step is shown, which takes two replays. */
-  private static final int LONGEST_REPLAYED = 30_000;
+  /**
+   * The longest run that {@code --code} handles. Showing the code takes two replays, which is slow
+   * for long runs.
+   */
+  private static final int MAX_REPLAYED_EVENTS = 30_000;
 
   @Parameters(
       arity = "0..1",
       paramLabel = "PROBLEM",
       description = "Its number in the report, or the id or method name of a test that it fails.")
-  private String mistake = "";
+  private String problem = "";
 
   @Option(
       names = "--code",
       description = "Also list the lines that ran at the failure, with their variables.")
-  private boolean code;
+  private boolean showCode;
 
+  /** Set by {@code ./lab test --watch}, which keeps its report in a separate file. */
   @Option(names = "--report", hidden = true, description = "The report of one --watch.")
-  private @Nullable Path report;
+  private @Nullable Path reportFile;
 
   @Override
   public Integer call() throws IOException {
-    WhyFile file = report == null ? WhyFile.in(output()) : new WhyFile(report);
+    WhyFile file = reportFile == null ? WhyFile.in(output()) : new WhyFile(reportFile);
     WhyFile.Extent extent = file.extent().orElse(null);
-    String everything =
+    String fullReport =
         file.everything()
             .orElseThrow(
                 () ->
                     new UserError(
                         "there is no report; ./lab test writes one as soon as your code compiles"));
-    if (everything.isEmpty()) {
+    if (fullReport.isEmpty()) {
       throw new UserError(
           extent != null && extent.isRunning()
               ? "the tests are still running, and have reported no problem yet"
               : "the last grading was interrupted before it reported anything");
     }
-    Optional<String> notice = file.notice();
-    boolean failed = file.hasMistakes();
+    Optional<String> incompleteNotice = file.notice();
+    boolean hasProblems = file.hasMistakes();
     String text =
-        mistake.isEmpty()
-            ? everything
-            : file.next(mistake, code ? this::failingStep : this::offer)
-                .orElseThrow(() -> unknown(failed, extent));
+        problem.isEmpty()
+            ? fullReport
+            : file.next(problem, showCode ? this::describeFailingStep : this::suggestCodeOption)
+                .orElseThrow(() -> noSuchProblem(hasProblems, extent));
     String shown = palette().adapted(text);
     print(
-        notice
-            .map(reason -> reason + (mistake.isEmpty() ? "\n\n" : " ") + shown.stripLeading())
+        incompleteNotice
+            .map(reason -> reason + (problem.isEmpty() ? "\n\n" : " ") + shown.stripLeading())
             .orElse(shown));
     if (file.tested().filter(this::hasChanged).isPresent()) {
       print(palette().strong("Your code has changed since this run. Run the tests again.") + "\n");
@@ -96,84 +106,97 @@ public final class WhyCommand extends LabCommand {
     return ExitStatus.PASSED;
   }
 
-  private String offer(Path trace) {
-    return "  Your code       ./lab why %s --code\n".formatted(Shell.ofProcess().path(mistake));
+  private String suggestCodeOption(Path trace) {
+    return "  Your code       ./lab why %s --code\n".formatted(Shell.ofProcess().path(problem));
   }
 
-  /** The trace names the code, so a submission runs in the sandbox, as it may have in the test. */
-  private String failingStep(Path file) {
+  /**
+   * Replays a trace with the solution that it names, and lists the code that ran at the failure.
+   */
+  private String describeFailingStep(Path file) {
     try {
       Trace trace = upToTheViolation(TraceReader.read(file).trace());
-      if (trace.length() > LONGEST_REPLAYED) {
+      if (trace.length() > MAX_REPLAYED_EVENTS) {
         return "\nThe failing step is not shown, because the run takes long to replay.\n";
       }
-      Debuggers.Options asRecorded = new Debuggers.Options(null, null, false, Hints.FULL);
+      Debuggers.Options asRecorded =
+          new Debuggers.Options(
+              /* solution= */ null, /* base= */ null, /* child= */ false, Hints.FULL);
       String command = "./lab vars " + Shell.ofProcess().path(surroundings().named(file));
       String step =
-          new VarsReport(trace, Debuggers.open(trace, asRecorded, root()), false, command)
-              .failingStep();
+          new VarsReport(
+                  trace, Debuggers.open(trace, asRecorded, root()), Detail.ABBREVIATED, command)
+              .explainFailingStep();
       return step.isEmpty() ? "\nNo single step of your code shows this failure.\n" : step;
     } catch (DebugException e) {
-      return "\n" + StepText.wrap("The failing step is not shown. ", "", e.notice().text());
+      return "\n" + DebuggerLayout.wrap("The failing step is not shown. ", "", e.notice().text());
     } catch (IOException e) {
-      return "\n" + StepText.wrap("The failing step is not shown: ", "", FileErrors.inWords(e));
+      return "\n"
+          + DebuggerLayout.wrap("The failing step is not shown: ", "", FileErrors.inWords(e));
     }
   }
 
-  /** The beginning of a long run, if it has all of the violation; else the whole run. */
+  /**
+   * Cuts a long run down to {@link #MAX_REPLAYED_EVENTS}, provided that the violation and all its
+   * evidence lie within them.
+   */
   static Trace upToTheViolation(Trace run) {
-    boolean early =
+    boolean violationIsEarly =
         run.failure()
             .filter(failure -> failure.at() != TraceEvent.NONE)
             .map(failure -> failure.evidence().stream().reduce(failure.at(), Math::max))
-            .filter(last -> last < LONGEST_REPLAYED)
+            .filter(last -> last < MAX_REPLAYED_EVENTS)
             .isPresent();
-    return early && run.length() > LONGEST_REPLAYED
+    return violationIsEarly && run.length() > MAX_REPLAYED_EVENTS
         ? new Trace(
-            run.header(), run.choices(), run.events().subList(0, LONGEST_REPLAYED), run.findings())
+            run.header(),
+            run.choices(),
+            run.events().subList(0, MAX_REPLAYED_EVENTS),
+            run.findings())
         : run;
   }
 
-  /** True also if the sources are gone. */
+  /** True if the sources were edited or deleted since they were tested. */
   private boolean hasChanged(WhyFile.Tested tested) {
     SolutionName name = SolutionName.parse(tested.solution());
     try {
       Assignment lab = Assignment.of(tested.lab().isEmpty() ? Part.A.name() : tested.lab(), root());
-      Sources now = lab.sources(name.servers(), name.base() == null, root());
-      return !SolutionFinder.wereIn(now, tested.sha256(), root());
+      Sources currentSources = lab.sources(name.servers(), name.base() == null, root());
+      return !SolutionFinder.wereIn(currentSources, tested.sha256(), root());
     } catch (SolutionException gone) {
       return true;
     }
   }
 
-  private UserError unknown(boolean failed, WhyFile.@Nullable Extent extent) {
-    if (AnyOperations.isExplored(mistake.toLowerCase(Locale.ROOT))) {
+  /** Returns an error that says why the report has no entry for the requested problem. */
+  private UserError noSuchProblem(boolean hasProblems, WhyFile.@Nullable Extent extent) {
+    if (AnyOperations.isExplored(problem.toLowerCase(Locale.ROOT))) {
       return new UserError(
           "./lab explore made that run, and prints its whole report; ./lab view shows the run");
     }
     if (extent != null && extent.isRunning()) {
       return new UserError(
-          "the tests are still running, and have not reported " + mistake + " yet");
+          "the tests are still running, and have not reported " + problem + " yet");
     }
-    if (Character.isDigit(mistake.charAt(0))) {
+    if (Character.isDigit(problem.charAt(0))) {
       return new UserError(
           "there is no problem "
-              + mistake
+              + problem
               + "; "
-              + (failed ? "./lab why lists all" : passedTests(extent)));
+              + (hasProblems ? "./lab why lists all" : describePassedTests(extent)));
     }
-    List<LessonMethod> named = LessonChoice.of(root(), List.of(mistake)); // rejects an unknown id
-    if (named.size() > 1) {
+    List<LessonMethod> matches = LessonChoice.of(root(), List.of(problem)); // rejects an unknown id
+    if (matches.size() > 1) {
       return new UserError(
-          mistake + " stands for several tests; name one, such as " + named.get(0).id());
+          problem + " stands for several tests; name one, such as " + matches.get(0).id());
     }
-    boolean notRun = extent != null && !extent.ran().contains(named.get(0).id());
+    boolean notRun = extent != null && !extent.ran().contains(matches.get(0).id());
     return new UserError(
         "%s %s in the last grading; ./lab test --only %1$s runs it"
-            .formatted(mistake, notRun ? "didn't run" : "didn't fail"));
+            .formatted(problem, notRun ? "didn't run" : "didn't fail"));
   }
 
-  private static String passedTests(WhyFile.@Nullable Extent extent) {
+  private static String describePassedTests(WhyFile.@Nullable Extent extent) {
     return extent == null
         ? "the last grading found none"
         : "the last grading ran %s, which passed: %s"

@@ -50,7 +50,7 @@ class AbbreviatedTraceTest {
   }
 
   @Test
-  void beginningReplaysToTheSameViolation() throws IOException {
+  void truncatedTraceReplaysToTheSameViolation() throws IOException {
     Header.Omitted omitted =
         record(
             "if (max >= 0 && env.now().getSeconds() > 9) throw new IllegalStateException(); env.log(\"x\".repeat(500))");

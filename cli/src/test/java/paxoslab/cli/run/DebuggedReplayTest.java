@@ -30,7 +30,7 @@ import paxoslab.cli.common.Lab;
 import paxoslab.guard.Breakpoint;
 import paxoslab.host.GoodPeer;
 
-/** A debugger attaches to a replay as the lab tells it to. */
+/** Attaches a debugger to a replay by following the printed instructions. */
 @Tag("ci")
 class DebuggedReplayTest {
   private static final Pattern PORT = Pattern.compile("(\\w+) waits for a debugger at port (\\d+)");

@@ -42,7 +42,7 @@ class EditAndReplayTest {
   }
 
   @Test
-  void whySaysThatTheProvedLineIsFromOlderCode() throws IOException {
+  void whyWarnsIfTheCodeChangedSinceTheCauseWasFound() throws IOException {
     Files.writeString(peer, BROKEN);
     lab.run("why", "1");
     assertThat(lab.out())

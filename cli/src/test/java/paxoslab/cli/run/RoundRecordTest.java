@@ -30,7 +30,7 @@ import paxoslab.runner.LessonRunner;
 import paxoslab.runner.RunOptions;
 import paxoslab.solution.Solution;
 
-/** The user presses Ctrl-C while lessons are played, and then asks why. */
+/** The user presses Ctrl-C while tests are running, and then runs {@code ./lab why}. */
 class RoundRecordTest {
   @TempDir private Path root;
   private final StringWriter err = new StringWriter();
@@ -45,7 +45,7 @@ class RoundRecordTest {
     lab = new Lab(root);
   }
 
-  private RoundRecord unfinished() {
+  private RoundRecord newRecord() {
     Report report =
         new Report(new Palette(true), new RunAgain(root, root, "skeleton"), l -> Optional.empty());
     PrintWriter screen = new PrintWriter(err);
@@ -56,18 +56,18 @@ class RoundRecordTest {
     return new RoundRecord(List.of(file), peer, tests, report, surroundings);
   }
 
-  private LessonResult played() {
+  private LessonResult runFailingTest() {
     // It expects that nothing is decided.
-    LessonMethod unfinished = LessonMethod.in(List.of(Tiny.class)).get(1);
+    LessonMethod test = LessonMethod.in(List.of(Tiny.class)).get(1);
     try (CarrierPool pool = new CarrierPool()) {
-      return new LessonRunner(peer, pool).run(unfinished, new RunOptions(1, null, false));
+      return new LessonRunner(peer, pool).run(test, new RunOptions(1, null, false));
     }
   }
 
   @Test
-  void whyExplainsWhatWasPlayed() {
-    LessonResult failed = played();
-    try (RoundRecord report = unfinished()) {
+  void afterAnInterruptWhyExplainsTheTestsThatRan() {
+    LessonResult failed = runFailingTest();
+    try (RoundRecord report = newRecord()) {
       report.add(failed);
       report.interrupted();
     }
@@ -85,12 +85,12 @@ class RoundRecordTest {
 
   @Test
   void whyExplainsTheFirstFailureWhileTheOtherTestsRun() throws IOException {
-    try (RoundRecord report = unfinished()) {
+    try (RoundRecord report = newRecord()) {
       assertThat(lab.run("why", "1")).isEqualTo(ExitStatus.CANNOT_RUN);
       assertThat(lab.err()).contains("still running");
 
-      report.add(played());
-      report.save(true);
+      report.add(runFailingTest());
+      report.saveInterim();
 
       assertThat(lab.run("why", "1")).isZero();
       assertThat(lab.out()).contains("still running", "What broke");
@@ -99,9 +99,9 @@ class RoundRecordTest {
   }
 
   @Test
-  void whySaysThatNothingWasPlayed() throws IOException {
-    try (RoundRecord report = unfinished()) {
-      report.save(false);
+  void whyReportsAnInterruptBeforeTheFirstResult() throws IOException {
+    try (RoundRecord report = newRecord()) {
+      report.saveFinal();
       assertThat(report.grading().allPassed()).isFalse();
     }
     assertThat(lab.run("why")).isEqualTo(ExitStatus.CANNOT_RUN);
@@ -109,9 +109,9 @@ class RoundRecordTest {
   }
 
   @Test
-  void gradingThatEndedKeepsItsOwnReport() throws IOException {
-    RoundRecord report = unfinished();
-    report.add(played());
+  void interruptAfterCloseWritesNothing() throws IOException {
+    RoundRecord report = newRecord();
+    report.add(runFailingTest());
     report.close();
     report.interrupted();
     assertThat(file.everything()).hasValue("");

@@ -90,9 +90,9 @@ class RunCommandTest {
     throw new AssertionError("it ended before its servers were up");
   }
 
-  /** A student's two terminals. */
+  /** Uses two terminals as a student would: one for the run, and one for fault commands. */
   @Test
-  void runTakesFaultsAndTellsInTheEndWhatItSaw() throws Exception {
+  void runAcceptsFaultCommandsAndPrintsAVerdictAtTheEnd() throws Exception {
     Process run = start();
     try (BufferedReader out = run.inputReader()) {
       awaitUp(out);
@@ -139,7 +139,7 @@ class RunCommandTest {
 
   @Tag("ci")
   @Test
-  void ofSeveralRunsAFaultNamesOne() throws Exception {
+  void faultCommandMustSelectOneOfSeveralActiveRuns() throws Exception {
     Process first = start();
     try (BufferedReader out = first.inputReader()) {
       awaitUp(out);

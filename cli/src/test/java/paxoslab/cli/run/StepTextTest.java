@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import paxoslab.cli.run.DebuggerLayout.Detail;
 import paxoslab.debug.Line;
 import paxoslab.debug.Local;
 import paxoslab.debug.Step;
@@ -23,7 +24,7 @@ class StepTextTest {
     Step step = new Step(0, List.of(0), List.of(), List.of(first, last), List.of(), List.of());
 
     assertThat(
-            new StepText(Map.of("A.java", SOURCE), null, false, "./lab vars t.jsonl")
+            new StepText(Map.of("A.java", SOURCE), null, Detail.ABBREVIATED, "./lab vars t.jsonl")
                 .lines(step, null))
         .contains("ok = term() == 5 && before < commit || isFirst")
         .containsOnlyOnce("isNew");
@@ -39,7 +40,7 @@ class StepTextTest {
     Step step = new Step(0, List.of(0), List.of(), lines, List.of(), List.of());
 
     assertThat(
-            new StepText(Map.of("A.java", SOURCE), null, false, "./lab vars t.jsonl")
+            new StepText(Map.of("A.java", SOURCE), null, Detail.ABBREVIATED, "./lab vars t.jsonl")
                 .lines(step, null))
         .contains("isFirst || isNew();");
   }
@@ -59,7 +60,7 @@ class StepTextTest {
         new StepText(
             Map.of("A.java", Collections.nCopies(200, "go(term);")),
             null,
-            false,
+            Detail.ABBREVIATED,
             "./lab vars t.jsonl");
 
     assertThat(text.lines(step, null))
@@ -83,7 +84,10 @@ class StepTextTest {
             23, List.of(23), lines.subList(0, 10), lines.subList(10, 200), List.of(), List.of());
     StepText text =
         new StepText(
-            Map.of("A.java", Collections.nCopies(200, "go();")), null, false, "./lab vars t.jsonl");
+            Map.of("A.java", Collections.nCopies(200, "go();")),
+            null,
+            Detail.ABBREVIATED,
+            "./lab vars t.jsonl");
 
     assertThat(text.lines(step, null)).containsSubsequence("event 4", "130 more lines", "event 23");
   }
@@ -96,7 +100,7 @@ class StepTextTest {
     List<Line> lines = IntStream.rangeClosed(1, length).mapToObj(n -> plain(n, 0, 9)).toList();
     List<String> source = IntStream.rangeClosed(1, 300).mapToObj(n -> "go(" + n + ");").toList();
     Place place = new Place("A.java", focus);
-    return new StepText(Map.of("A.java", source), place, false, "./lab vars t.jsonl")
+    return new StepText(Map.of("A.java", source), place, Detail.ABBREVIATED, "./lab vars t.jsonl")
         .lines(new Step(9, List.of(9), earlier, lines, List.of(), List.of()), place);
   }
 
@@ -123,7 +127,7 @@ class StepTextTest {
 
   private static String listing(List<Line> earlier, List<Line> lines) {
     Step step = new Step(9, List.of(9), earlier, lines, List.of(), List.of());
-    return new StepText(Map.of("A.java", SOURCE), null, false, "./lab vars t.jsonl")
+    return new StepText(Map.of("A.java", SOURCE), null, Detail.ABBREVIATED, "./lab vars t.jsonl")
         .lines(step, null);
   }
 

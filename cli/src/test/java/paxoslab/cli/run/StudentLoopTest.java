@@ -84,7 +84,7 @@ class StudentLoopTest {
   }
 
   @Test
-  void failedRunsEachFailureUntilItPassesAndThenAllTests() throws IOException {
+  void failedOptionRepeatsEachFailureUntilItPassesAndThenRunsAllTests() throws IOException {
     write(SILENT, false);
     run("test --only A01");
     run("test --only A02");
@@ -99,7 +99,7 @@ class StudentLoopTest {
   }
 
   @Test
-  void failedRemembersASeedUntilTheSameSolutionPassesIt() throws IOException {
+  void failedOptionRemembersASeedUntilTheSameSolutionPassesIt() throws IOException {
     write(SILENT, false);
     run("test --only A01 --seed 77");
     write("{", false);
@@ -180,7 +180,7 @@ class StudentLoopTest {
   }
 
   @Test
-  void aCompileErrorHasItsCaretAndEndsTheOlderReport() throws IOException {
+  void compileErrorShowsItsCaretAndDeletesThePreviousReport() throws IOException {
     write(SILENT, false);
     run("test --only A01");
     write("{\n\tint n = value.size();", false);

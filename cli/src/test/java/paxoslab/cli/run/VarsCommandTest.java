@@ -186,7 +186,7 @@ class VarsCommandTest {
   }
 
   @Test
-  void whyShowsTheFailingStepAndLookingChangesNoResult() throws IOException {
+  void whyShowsTheFailingStepWithoutChangingTheResults() throws IOException {
     fail();
     Path results = root.resolve("target/lab/results.json");
     String before = Files.readString(results) + Files.readString(root.resolve(TRACE));
@@ -246,7 +246,7 @@ class VarsCommandTest {
 
   @Test
   @Tag("ci")
-  void anAnswerThatBecameOutdatedShowsTheStepThatOutdatedIt() throws IOException {
+  void staleResultShowsTheStepThatMadeItStale() throws IOException {
     writeWithEnv("env.call(\"p0\", new PrepareArgs(seq, 0));");
     assertThat(lab.run("test", "--only", "A04")).isEqualTo(1);
 
@@ -306,7 +306,7 @@ class VarsCommandTest {
   }
 
   @Test
-  void whyShowsTheStepLastOrNeverAsTheHintsSay() throws IOException {
+  void hintLevelDecidesWhetherWhyShowsTheStepLastOrNotAtAll() throws IOException {
     fail("--hints", "rule");
     lab.run("why", "1", "--code");
     assertThat(lab.out()).contains("What broke").doesNotContain("max -1 → 1");
@@ -351,7 +351,7 @@ class VarsCommandTest {
   }
 
   @Test
-  void theReferenceJarStaysClosed() throws IOException {
+  void codeOfTheReferenceJarIsNotShown() throws IOException {
     Path staff = ProjectRoot.ofProcess();
     Files.createDirectories(root.resolve("lib"));
     Files.write(

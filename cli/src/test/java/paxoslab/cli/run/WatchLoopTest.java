@@ -36,7 +36,7 @@ class WatchLoopTest {
   @TempDir private Path root;
   private final WatchingStudent student = new WatchingStudent();
 
-  /** Saves as editors do that write another file, and rename it. */
+  /** Saves as some editors do, by writing a temporary file and renaming it. */
   private void save(String start) throws IOException {
     Path folder = Files.createDirectories(root.resolve(SolutionFinder.SKELETON_SOURCES));
     Path temporary = root.resolve("saving");
@@ -186,7 +186,7 @@ class WatchLoopTest {
   }
 
   @Test
-  void hasHelpAndChangesItsFilter() throws IOException {
+  void typedCommandsShowHelpAndChangeTheSelection() throws IOException {
     save(START);
     student.types("?", "only A99", "only a02, A03", "QUIT");
 
@@ -199,7 +199,7 @@ class WatchLoopTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"{}", "{\"labs\": \"A B\"}"})
-  void followsTheStudentIntoPartB(String course) throws IOException {
+  void savingTheStoreSwitchesToPartB(String course) throws IOException {
     save("throw new Error();");
     saveInPlace("course.json", course);
     student.on(
@@ -220,7 +220,7 @@ class WatchLoopTest {
   }
 
   @Test
-  void runsASavedTestUntilItPassesAndSurvivesItsLoop() throws IOException {
+  void savedOwnTestRunsUntilItPassesEvenAfterAnEndlessLoop() throws IOException {
     save(START);
     student.on(IDLE, () -> saveOwnTest("while (cluster.size() > 0) {}"));
     student.types("1");

@@ -34,7 +34,8 @@ class WatchedFilesTest {
     "course.json, longer, 10, true",
     "lessons/src/.#MyLessons.java, longer, 10, false",
   })
-  void saveInPlace(String name, String text, int second, boolean cancels) throws IOException {
+  void onlyAChangeOfAWatchedFileCancelsTheRound(
+      String name, String text, int second, boolean cancels) throws IOException {
     Path file = root.resolve(name);
     save(file, "old", 0);
     WatchLoop.Rounds oneRound =

@@ -1,0 +1,83 @@
+package paxoslab.cli.run;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import paxoslab.cli.common.UserError;
+import paxoslab.net.Control;
+import paxoslab.net.RunFolder;
+
+/**
+ * Manages the numbered folders in {@code target/lab/run}. Each holds the files of one {@code ./lab
+ * run}.
+ *
+ * @param output the project's output folder, {@code target/lab}
+ */
+record ClusterRunFolders(Path output) {
+  /** How many recent runs are kept, including a new one. */
+  private static final int KEPT_RUNS = 5;
+
+  /**
+   * Returns the folder for a new run. It first deletes old runs, unless they are active or hold a
+   * user's files.
+   */
+  Path prepareNext() throws IOException {
+    List<Path> runs = oldestFirst();
+    for (Path old : runs.subList(0, Math.max(0, runs.size() - KEPT_RUNS + 1))) {
+      if (!Control.isOpen(old)) {
+        RunFolder.deleteIfUntouched(old);
+      }
+    }
+    int lastNumber = runs.isEmpty() ? 0 : number(runs.get(runs.size() - 1));
+    return parent().resolve(String.valueOf(lastNumber + 1));
+  }
+
+  /** Returns the folder of the latest run, which must have ended. */
+  Path latest() throws IOException {
+    List<Path> runs = oldestFirst();
+    if (runs.isEmpty()) {
+      throw new UserError("no run yet; ./lab run starts one");
+    }
+    Path latest = runs.get(runs.size() - 1);
+    if (Control.isOpen(latest)) {
+      throw new UserError("the last run is still active; end it with Ctrl-C first");
+    }
+    return latest;
+  }
+
+  /** Returns the folders of the active runs, keyed and sorted by the port of their first server. */
+  Map<Integer, Path> activeByFirstPort() throws IOException {
+    Map<Integer, Path> active = new TreeMap<>();
+    for (Path run : oldestFirst()) {
+      if (Control.isOpen(run)) {
+        active.put(Control.firstPort(run), run);
+      }
+    }
+    return active;
+  }
+
+  private List<Path> oldestFirst() throws IOException {
+    if (!Files.isDirectory(parent())) {
+      return List.of();
+    }
+    try (Stream<Path> folders = Files.list(parent())) {
+      return folders
+          .filter(folder -> String.valueOf(folder.getFileName()).matches("\\d{1,9}"))
+          .sorted(Comparator.comparingInt(ClusterRunFolders::number))
+          .toList();
+    }
+  }
+
+  private Path parent() {
+    return output.resolve("run");
+  }
+
+  private static int number(Path run) {
+    return Integer.parseInt(String.valueOf(run.getFileName()));
+  }
+}
