@@ -6,9 +6,9 @@ import paxoslab.cli.common.Numbers;
 import paxoslab.explore.Coverage;
 
 /**
- * The runs of a random search that found no violation.
+ * Counts the runs of a random search that found no violation, to say how reliable that verdict is.
  *
- * @param unchecked how many of them the simulator or the linearizability checker gave up on
+ * @param unchecked the number of runs that the simulator or the linearizability checker gave up on
  */
 record CheckedRuns(long runs, long unchecked) {
   static CheckedRuns of(Coverage coverage) {
@@ -29,7 +29,10 @@ record CheckedRuns(long runs, long unchecked) {
         Numbers.counted(runs, "run"));
   }
 
-  /** A shard whose share of the budget is empty passes, so that its result can be merged. */
+  /**
+   * Returns the exit status, which is "undecided" if no run could be checked. A search of zero runs
+   * passes, because a shard's share of the budget may be zero.
+   */
   int status() {
     return runs > 0 && unchecked == runs ? ExitStatus.UNDECIDED : ExitStatus.PASSED;
   }

@@ -7,8 +7,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.CourseFile;
@@ -22,17 +20,10 @@ import paxoslab.cli.common.Progress;
 import paxoslab.cli.common.TaughtLabs;
 import paxoslab.cli.common.UserError;
 import paxoslab.cli.explore.ExploreResult.ShardData;
-import paxoslab.cli.explore.ExploreText.FailingRun;
 import paxoslab.course.CourseException;
 import paxoslab.course.grading.Shard;
 import paxoslab.diagnose.Hints;
-import paxoslab.explore.Coverage;
-import paxoslab.explore.Exhaustive;
-import paxoslab.explore.RunResult;
-import paxoslab.explore.Schedules;
 import paxoslab.explore.Scope;
-import paxoslab.explore.Search;
-import paxoslab.explore.ShrinkResult;
 import paxoslab.graded.GradedSuite;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.Processors;
@@ -54,6 +45,15 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParseResult;
 
+/**
+ * The command {@code ./lab explore}, which searches for a run in which a solution violates an
+ * invariant. It has four modes: random schedules of Paxos (the default), all schedules of Paxos,
+ * random runs of another lab, and merging the results of <i>shards</i>, which are searches that
+ * split the seeds between them. The help text below describes the searches.
+ *
+ * <p>A search stops at its first violation, or when its budget is used up. The failing run is then
+ * shrunk to a shorter one, and saved as a trace.
+ */
 @Command(
     name = "explore",
     description = "Search random runs for one that violates a rule.",
@@ -86,11 +86,13 @@ import picocli.CommandLine.ParseResult;
       "3 no run could be checked to its end."
     })
 public final class ExploreCommand extends LabCommand {
-  private static final SearchBudget USUAL = new SearchBudget(5_000, SearchBudget.YEAR);
+  private static final SearchBudget DEFAULT_BUDGET = new SearchBudget(5_000, SearchBudget.YEAR);
 
-  /** Runs of a lab with many servers take long. */
-  private static final SearchBudget USUAL_OF_LAB = new SearchBudget(5_000, Duration.ofSeconds(90));
+  /** Adds a time limit, because the runs of a lab with many servers are slow. */
+  private static final SearchBudget DEFAULT_LAB_BUDGET =
+      new SearchBudget(5_000, Duration.ofSeconds(90));
 
+  /** The options that have no effect with {@code --merge}. */
   private static final String[] SEARCH_OPTIONS =
       "--solution --lab --peers --proposers --ballots --budget --seed --crashes --jobs".split(" ");
 
@@ -180,22 +182,26 @@ public final class ExploreCommand extends LabCommand {
       paramLabel = "FILE",
       description =
           "Combine the results that shards printed with --json, without running anything.")
-  private List<Path> merge = List.of();
+  private List<Path> filesToMerge = List.of();
 
   @Override
   public Integer call() throws IOException {
-    if (!merge.isEmpty()) {
-      return merged();
+    if (!filesToMerge.isEmpty()) {
+      return mergeShards();
     }
-    Assignment assignment = lab == null ? usual() : CourseFile.in(root()).asked(lab, root());
+    Assignment assignment = lab == null ? defaultLab() : CourseFile.in(root()).asked(lab, root());
     if (assignment.lab() != null) {
-      return ofLab(assignment, assignment.lab());
+      return searchLab(assignment, assignment.lab());
     } else if (assignment.part() != Part.A) {
       throw new UserError(
           "only part A of Paxos can be searched, with --crashes as in part D; leave out --lab "
               + Objects.requireNonNullElse(lab, assignment.name()));
     }
-    Shard part = shard == null ? Shard.WHOLE : Shard.parse(shard);
+    return searchPaxos(assignment);
+  }
+
+  private int searchPaxos(Assignment assignment) throws IOException {
+    Shard seedShard = shard == null ? Shard.WHOLE : Shard.parse(shard);
     if (exhaustive && shard != null) {
       throw new UserError("--shard splits seeds, but --exhaustive uses none; leave one out");
     }
@@ -206,31 +212,45 @@ public final class ExploreCommand extends LabCommand {
     if (json) {
       warnIfGiven("--json", "--hints");
     }
-    Solution found = Assignment.of(crashes ? Part.D : Part.A).solution(solution, root());
-    if (!found.refusals().isEmpty()) {
-      throw new UserError(found.refusals().get(0) + "; \"./lab test\" lists all");
+    // Part D is Paxos with crash recovery.
+    Solution compiled = Assignment.of(crashes ? Part.D : Part.A).solution(solution, root());
+    if (!compiled.refusals().isEmpty()) {
+      throw new UserError(compiled.refusals().get(0) + "; \"./lab test\" lists all");
     }
     try (CarrierPool pool = new CarrierPool()) {
-      ExploreText text = exhaustive ? all(found, pool, scope) : some(found, pool, scope, part);
+      PaxosExploration exploration = new PaxosExploration(surroundings(), compiled, pool, scope);
+      ExploreText text =
+          exhaustive
+              ? exploration.searchAllSchedules(budget)
+              : exploration.searchRandomSchedules(
+                  Objects.requireNonNullElse(budget, DEFAULT_BUDGET),
+                  seed,
+                  seedShard,
+                  jobs.countOrAll());
       print(
           json
-              ? Json.text(text.result(shardResult(text, part, found)))
-              : text.report(palette(), again(solution), hints(assignment)));
+              ? Json.text(text.result(shardData(text, seedShard, compiled)))
+              : text.report(palette(), again(solution), hintLevel(assignment)));
       return text.status();
     }
   }
 
-  /** Scripts may pass options that have no effect, so they are not an error. */
+  /**
+   * Warns about options that a mode ignores. They are not an error, because scripts may pass them.
+   */
   private void warnIfGiven(String mode, String... options) {
-    ParseResult line = spec.commandLine().getParseResult();
-    List<String> given = Stream.of(options).filter(line::hasMatchedOption).toList();
+    ParseResult parsed = spec.commandLine().getParseResult();
+    List<String> given = Stream.of(options).filter(parsed::hasMatchedOption).toList();
     if (!given.isEmpty()) {
       tell("warning: ignoring %s, which %s doesn't use".formatted(String.join(", ", given), mode));
     }
   }
 
-  /** The user's choice, or else the course's. A search needs nothing else of the course's file. */
-  private Hints hints(Assignment assignment) throws IOException {
+  /**
+   * Returns the user's hint level, or else the course's. An invalid course file causes only a
+   * warning.
+   */
+  private Hints hintLevel(Assignment assignment) throws IOException {
     try {
       return hints == null ? CourseFile.in(root()).hints(assignment.lessons()) : hints;
     } catch (CourseException | SolutionException e) {
@@ -242,31 +262,35 @@ public final class ExploreCommand extends LabCommand {
   /**
    * The default lab: Paxos or, in a course without it, the latest lab that the student has begun.
    */
-  private Assignment usual() throws IOException {
+  private Assignment defaultLab() throws IOException {
     return TaughtLabs.shows(Part.A, root())
         ? Assignment.of(Part.A)
         : CourseFile.in(root()).latest(solution, root());
   }
 
-  /** Runs one seed after another, and reports the first that violates a rule. */
-  private int ofLab(Assignment assignment, InstalledLab its) throws IOException {
+  /**
+   * Runs random operations and faults against a lab other than Paxos, and reports the first seed
+   * that violates a rule.
+   */
+  private int searchLab(Assignment assignment, InstalledLab installed) throws IOException {
     if (exhaustive || shard != null || json) {
       throw new UserError(
           "--exhaustive, --shard and --json are for Paxos; leave them out with --lab "
-              + its.name());
+              + installed.name());
     }
-    warnIfGiven("lab " + its.name(), "--peers", "--proposers", "--ballots");
-    Solution found = assignment.solution(solution, root());
-    int count = jobs.count();
+    warnIfGiven("lab " + installed.name(), "--peers", "--proposers", "--ballots");
+    Solution compiled = assignment.solution(solution, root());
+    int jobCount = jobs.count();
     Processors.pin(0);
     try (CarrierPool pool = new CarrierPool();
         Progress progress = progress()) {
-      LessonRunner runner = new LessonRunner(found, pool);
-      LessonMethod any = crashes ? withCrashes(its, runner) : AnyOperations.of(its);
-      SeedSearch search = new SeedSearch(runner, any);
-      SearchBudget most = budget == null ? USUAL_OF_LAB : budget;
+      LessonRunner runner = new LessonRunner(compiled, pool);
+      LessonMethod randomTest =
+          crashes ? randomTestWithCrashes(installed, runner) : AnyOperations.of(installed);
+      SeedSearch search = new SeedSearch(runner, randomTest);
+      SearchBudget limit = budget == null ? DEFAULT_LAB_BUDGET : budget;
       Optional<LessonResult> failure =
-          search.firstFailure(seed, most.runs(), most.hasTimeLeft(), count, progress);
+          search.firstFailure(seed, limit.runs(), limit.hasTimeLeft(), jobCount, progress);
       progress.clear();
       if (failure.isEmpty()) {
         print(
@@ -275,27 +299,33 @@ public final class ExploreCommand extends LabCommand {
                     search.checked().runs(), search.checked().caveat(), search.reached().text()));
         return search.checked().status();
       }
-      TraceFolder traces = new TraceFolder(TraceFolder.of(root()));
-      traces.put(failure.get(), false);
-      CodeLines code = new CodeLines(assignment.sources(solution, root()).quoted());
-      Hints hintLevel = hints(assignment);
-      Report report = new Report(palette(), again(solution), traces::traceOf, hintLevel, code);
-      print(report.text(new Grading(found.name(), found.sha256(), List.of(failure.get()))));
+      printLabFailure(assignment, compiled, failure.get());
       return ExitStatus.FAILED;
     }
   }
 
-  private static LessonMethod withCrashes(InstalledLab its, LessonRunner runner) {
-    Set<String> crashing = AnyOperations.crashing(its, runner);
-    if (crashing.isEmpty()) {
-      throw new UserError(
-          ("--crashes affects only servers that the tests restart, and the tests of lab %s restarted none; see \"./lab test --lab %1$s\", or leave --crashes out")
-              .formatted(its.name()));
-    }
-    return AnyOperations.withCrashes(its.crashing(crashing));
+  /** Saves the trace of a failed run, and reports it like a failed test. */
+  private void printLabFailure(Assignment assignment, Solution compiled, LessonResult failure)
+      throws IOException {
+    TraceFolder traces = new TraceFolder(TraceFolder.of(root()));
+    traces.put(failure, false);
+    CodeLines code = new CodeLines(assignment.sources(solution, root()).quoted());
+    Report report =
+        new Report(palette(), again(solution), traces::traceOf, hintLevel(assignment), code);
+    print(report.text(new Grading(compiled.name(), compiled.sha256(), List.of(failure))));
   }
 
-  private int merged() throws IOException {
+  private static LessonMethod randomTestWithCrashes(InstalledLab installed, LessonRunner runner) {
+    Set<String> restartedRoles = AnyOperations.crashing(installed, runner);
+    if (restartedRoles.isEmpty()) {
+      throw new UserError(
+          ("--crashes affects only servers that the tests restart, and the tests of lab %s restarted none; see \"./lab test --lab %1$s\", or leave --crashes out")
+              .formatted(installed.name()));
+    }
+    return AnyOperations.withCrashes(installed.crashing(restartedRoles));
+  }
+
+  private int mergeShards() throws IOException {
     if (shard != null || exhaustive) {
       throw new UserError("--merge runs nothing; leave --shard and --exhaustive out");
     }
@@ -303,89 +333,43 @@ public final class ExploreCommand extends LabCommand {
     if (json) {
       warnIfGiven("--json", "--hints");
     }
-    ExploreMerge all = ExploreMerge.of(merge.stream().map(this::file).toList());
-    print(json ? Json.text(all.result()) : all.report(palette(), hints(Assignment.of(Part.A))));
-    return all.result().found() == null ? all.checked().status() : ExitStatus.FAILED;
+    ExploreMerge merged = ExploreMerge.of(filesToMerge.stream().map(this::file).toList());
+    print(
+        json
+            ? Json.text(merged.result())
+            : merged.report(palette(), hintLevel(Assignment.of(Part.A))));
+    return merged.result().found() == null ? merged.checked().status() : ExitStatus.FAILED;
   }
 
-  private @Nullable ShardData shardResult(ExploreText text, Shard part, Solution found)
+  /** Returns the data that a later {@code --merge} needs, or null without {@code --shard}. */
+  private @Nullable ShardData shardData(ExploreText text, Shard seedShard, Solution compiled)
       throws IOException {
     return shard == null
         ? null
         : new ShardData(
-            part.index(),
-            part.of(),
+            seedShard.index(),
+            seedShard.of(),
             seed,
             LabVersion.build(),
             solution,
-            found.sha256(),
+            compiled.sha256(),
             ShardData.packed(text.coverage().acceptorStateHashes()));
   }
 
+  /** Returns the size of a Paxos search: its numbers of peers, proposers and ballots. */
   private Scope scope() {
     if (crashes && (exhaustive || shard != null)) {
       throw new UserError(
           "--crashes works only with unsharded random schedules; leave --exhaustive and --shard out");
     }
-    int usualProposers = exhaustive ? 2 : 3;
-    int usualBallots = exhaustive ? 1 : 0;
+    int defaultProposers = exhaustive ? 2 : 3;
+    int defaultBallots = exhaustive ? 1 : 0; // 0 means no limit.
     try {
-      int proposing = proposers == null ? Math.min(usualProposers, peers) : proposers;
-      int each = ballots == null ? usualBallots : ballots;
-      return new Scope(peers, proposing, each, crashes);
+      int proposerCount = proposers == null ? Math.min(defaultProposers, peers) : proposers;
+      int ballotLimit = ballots == null ? defaultBallots : ballots;
+      return new Scope(peers, proposerCount, ballotLimit, crashes);
     } catch (IllegalArgumentException e) {
       throw new UserError(String.valueOf(e.getMessage()));
     }
-  }
-
-  private ExploreText some(Solution found, CarrierPool pool, Scope scope, Shard part)
-      throws IOException {
-    Schedules schedules = new Schedules(found, pool, scope);
-    Search search = new Search(schedules, jobs.countOrAll());
-    Coverage coverage = search.coverage();
-    BooleanSupplier shouldContinue = (budget == null ? USUAL : budget).of(coverage::runs, part);
-    RunResult failing;
-    try (Progress progress = progress()) {
-      failing =
-          search
-              .run(
-                  seed + part.index() - 1,
-                  part.of(),
-                  shouldContinue,
-                  c -> progress.now(() -> ExploreText.progress(c)))
-              .orElse(null);
-    }
-    FailingRun broken = broken(failing, schedules::shortest);
-    return new ExploreText(scope, coverage, null, broken);
-  }
-
-  private ExploreText all(Solution found, CarrierPool pool, Scope scope) throws IOException {
-    Exhaustive search = new Exhaustive(found, pool, scope);
-    // Without a budget, the search runs to its end, however long that takes.
-    BooleanSupplier shouldContinue =
-        budget == null ? () -> true : budget.of(search::traces, Shard.WHOLE);
-    RunResult failing;
-    try (Progress progress = progress()) {
-      failing =
-          search
-              .run(
-                  shouldContinue, traces -> progress.now(() -> Numbers.counted(traces, "schedule")))
-              .orElse(null);
-    }
-    Schedules schedules = new Schedules(found, pool, scope);
-    FailingRun broken = broken(failing, schedules::shrink);
-    return new ExploreText(scope, new Coverage(), search, broken);
-  }
-
-  private @Nullable FailingRun broken(
-      @Nullable RunResult failing, Function<RunResult, ShrinkResult> shorten) throws IOException {
-    if (failing == null) {
-      return null;
-    }
-    try (Progress progress = progress()) {
-      progress.found(failing.failure().orElseThrow());
-    }
-    String name = exhaustive ? "all" : String.valueOf(failing.trace().header().seed());
-    return FailingRun.write(failing, shorten.apply(failing), output(), name);
   }
 }

@@ -26,17 +26,22 @@ import paxoslab.diagnose.Hints;
 import paxoslab.report.Palette;
 import paxoslab.report.Shell;
 
-/** Combines the shards of one search; {@code one} is any of them. */
-record ExploreMerge(ExploreResult result, ShardData one) {
+/**
+ * Combines the JSON results of the shards of one random search. Each shard ran every N-th seed.
+ *
+ * @param result the combined result
+ * @param anyShard supplies the settings that all shards have in common
+ */
+record ExploreMerge(ExploreResult result, ShardData anyShard) {
   /** A shard's result, and the file that it was read from. */
-  private record Part(Path file, ExploreResult result, ShardData shard) {
-    static Part read(Path file) throws IOException {
+  private record ShardFile(Path file, ExploreResult result, ShardData shard) {
+    static ShardFile read(Path file) throws IOException {
       ExploreResult result = ExploreResult.read(file);
-      return new Part(
+      return new ShardFile(
           file, result, requireNonNull(result.shard(), "was looked at when it was read"));
     }
 
-    boolean isOfSearchOf(Part other) {
+    boolean belongsToSameSearch(ShardFile other) {
       return result.scope().equals(other.result.scope())
           && shard.of() == other.shard.of()
           && shard.firstSeed() == other.shard.firstSeed()
@@ -54,33 +59,33 @@ record ExploreMerge(ExploreResult result, ShardData one) {
   }
 
   static ExploreMerge of(List<Path> files) throws IOException {
-    SortedMap<Integer, Part> parts = new TreeMap<>();
-    Part first = Part.read(files.get(0));
+    SortedMap<Integer, ShardFile> shardFiles = new TreeMap<>();
+    ShardFile first = ShardFile.read(files.get(0));
     for (Path file : files) {
-      Part part = Part.read(file);
-      if (!part.isOfSearchOf(first)) {
+      ShardFile shardFile = ShardFile.read(file);
+      if (!shardFile.belongsToSameSearch(first)) {
         throw new UserError(
             "%s and %s belong to different searches: scope, first seed, shards, solution or lab differ"
                 .formatted(files.get(0), file));
       }
-      Part other = parts.put(part.shard.index(), part);
-      if (other != null) {
+      ShardFile duplicate = shardFiles.put(shardFile.shard.index(), shardFile);
+      if (duplicate != null) {
         throw new UserError(
             "shard %d/%d is in both %s and %s"
-                .formatted(part.shard.index(), part.shard.of(), other.file, file));
+                .formatted(shardFile.shard.index(), shardFile.shard.of(), duplicate.file, file));
       }
     }
-    return new ExploreMerge(merged(parts), first.shard);
+    return new ExploreMerge(merge(shardFiles), first.shard);
   }
 
-  private static ExploreResult merged(SortedMap<Integer, Part> shards) {
-    Collection<Part> parts = shards.values();
-    List<ExploreResult> results = parts.stream().map(Part::result).toList();
-    Covered covered =
+  private static ExploreResult merge(SortedMap<Integer, ShardFile> shards) {
+    Collection<ShardFile> shardFiles = shards.values();
+    List<ExploreResult> results = shardFiles.stream().map(ShardFile::result).toList();
+    Covered coverage =
         new Covered(
             results.stream().mapToLong(ExploreMerge::abandoned).sum(),
             results.stream().mapToLong(result -> requireNonNull(result.events())).sum(),
-            (int) parts.stream().flatMapToLong(Part::states).distinct().count(),
+            (int) shardFiles.stream().flatMapToLong(ShardFile::states).distinct().count(),
             sum(results, ExploreResult::strategies),
             sum(results, ExploreResult::sometimes));
     List<FoundRun> findings =
@@ -88,24 +93,24 @@ record ExploreMerge(ExploreResult result, ShardData one) {
             .flatMap(result -> Stream.ofNullable(result.found()))
             .sorted(Comparator.comparingLong(FoundRun::seed))
             .toList();
-    int shardCount = parts.iterator().next().shard.of();
+    int shardCount = shardFiles.iterator().next().shard.of();
     List<String> missing =
         IntStream.rangeClosed(1, shardCount)
             .filter(index -> !shards.containsKey(index))
             .mapToObj(index -> index + "/" + shardCount)
             .toList();
     long runs = results.stream().mapToLong(ExploreResult::runs).sum();
-    return ExploreResult.ofShards(results.get(0).scope(), runs, covered, findings, missing);
+    return ExploreResult.ofShards(results.get(0).scope(), runs, coverage, findings, missing);
   }
 
   private static Map<String, Integer> sum(
       List<ExploreResult> results, Function<ExploreResult, @Nullable Map<String, Integer>> counts) {
-    Map<String, Integer> all = new LinkedHashMap<>();
+    Map<String, Integer> totals = new LinkedHashMap<>();
     for (ExploreResult result : results) {
       requireNonNull(counts.apply(result))
-          .forEach((what, runs) -> all.merge(what, runs, Integer::sum));
+          .forEach((name, runs) -> totals.merge(name, runs, Integer::sum));
     }
-    return all;
+    return totals;
   }
 
   private static long abandoned(ExploreResult result) {
@@ -126,7 +131,7 @@ record ExploreMerge(ExploreResult result, ShardData one) {
                 ExploreText.describe(result.scope()),
                 counted(result.runs(), "schedule"),
                 counted(requireNonNull(result.acceptorStates()), "state"),
-                counted(one.of() - missing.size(), "shard"),
+                counted(anyShard.of() - missing.size(), "shard"),
                 first == null
                     ? palette.good("no rule was violated")
                     : palette.bad("seed " + first.seed() + " is the first that violated a rule")));
@@ -139,23 +144,23 @@ record ExploreMerge(ExploreResult result, ShardData one) {
       out.append('\n');
       for (FoundRun run : requireNonNull(result.findings())) {
         String where = run.where() == null ? "" : "  " + run.where();
-        String found =
+        String description =
             hints == Hints.NONE
                 ? hints.permitted(run.rule(), run.text())
                 : run.rule() + ": " + run.text() + where;
-        out.append("  seed %-10d %s\n".formatted(run.seed(), found));
+        out.append("  seed %-10d %s\n".formatted(run.seed(), description));
       }
-      out.append("\n  Again           ").append(again(first)).append('\n');
+      out.append("\n  Again           ").append(reproduceCommand(first)).append('\n');
     }
     return out + ExploreText.tables(result);
   }
 
-  /** The command that finds it immediately, and reports it in full. */
-  private String again(FoundRun first) {
+  /** Returns the command that runs only the failing seed, and so prints its full report. */
+  private String reproduceCommand(FoundRun first) {
     String ballots = result.ballots() == 0 ? "" : " --ballots " + result.ballots();
     return "./lab explore --solution %s --peers %d --proposers %d%s --seed %d --budget 1"
         .formatted(
-            Shell.ofProcess().path(one.solution()),
+            Shell.ofProcess().path(anyShard.solution()),
             result.peers(),
             result.proposers(),
             ballots,

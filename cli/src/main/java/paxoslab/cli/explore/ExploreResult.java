@@ -17,19 +17,30 @@ import paxoslab.explore.Scope;
 import paxoslab.report.ResultsFile;
 
 /**
- * The output of {@code lab explore --json}. A field that doesn't apply is null, and left out.
+ * The result of a search for violations in Paxos, as {@code ./lab explore --json} prints it. The
+ * components' names are the JSON keys. A component that doesn't apply is null, and is omitted from
+ * the JSON.
  *
+ * <p>A search runs either random schedules or, if it is exhaustive, all of them. A random search
+ * can be split into <i>shards</i> that each run every N-th seed. {@link ExploreMerge} reads their
+ * results back and merges them.
+ *
+ * @param ballots the number of ballots that each proposer may use; 0 for no limit
  * @param runs the number of schedules run
- * @param complete for all schedules: true if every order was checked
- * @param gaps for all schedules: the reasons why the search isn't complete
- * @param abandoned the number of runs that reached the limit on events, if any did
- * @param acceptorStates the number of different states of all acceptors together
- * @param strategies the number of runs of each strategy
- * @param sometimes the number of runs that showed each {@link RequiredCoverage}
- * @param seed the seed of the first run that violated a rule; the next fields come from its {@link
- *     FoundRun}
- * @param findings for a merge: the violation of each shard, by seed
- * @param missing for a merge: the shards that are not in it
+ * @param complete for an exhaustive search: true if every schedule was checked
+ * @param gaps for an exhaustive search: the reasons why it isn't complete
+ * @param abandoned for a random search: the number of runs that reached the limit on events, if any
+ *     did
+ * @param events for a random search: the number of events in all runs
+ * @param acceptorStates for a random search: the number of distinct combined states of the
+ *     acceptors that it reached
+ * @param strategies for a random search: the number of runs that used each scheduling strategy
+ * @param sometimes for a random search: the number of runs that reached each coverage goal ({@link
+ *     RequiredCoverage})
+ * @param seed the seed of the first run that violated a rule. The components from here to {@code
+ *     trace} are those of its {@link FoundRun}
+ * @param findings for a merge: the violation that each shard found, sorted by seed
+ * @param missing for a merge: the shards that were not supplied, such as "2/8"
  * @param shard for a shard: the data that a merge needs
  */
 record ExploreResult(
@@ -54,7 +65,15 @@ record ExploreResult(
     @Nullable List<String> missing,
     @Nullable ShardData shard) {
 
-  /** A run that violated a rule, and the file with the shortest such run. */
+  /**
+   * A run that violated a rule.
+   *
+   * @param rule the rule's id
+   * @param text the description of the violation
+   * @param where its location in the solution's code, if known
+   * @param steps the number of message deliveries and application calls in the shrunk run
+   * @param trace the file of the shrunk run
+   */
   record FoundRun(
       long seed, String rule, String text, @Nullable String where, int steps, String trace) {}
 
@@ -62,9 +81,12 @@ record ExploreResult(
    * The data on a shard that is needed to combine it with the others.
    *
    * @param index the shard's number, from 1
-   * @param lab the lab's build
+   * @param of the total number of shards
+   * @param firstSeed the first seed of the whole search
+   * @param lab the build of this program that ran the shard
    * @param solution the solution's name as the user gave it
-   * @param states hashes of the acceptors' states, 64 bits each, in Base64
+   * @param states the 64-bit hashes of the acceptor states, in Base64. They let a merge count
+   *     distinct states
    */
   record ShardData(
       int index,
@@ -91,7 +113,7 @@ record ExploreResult(
     }
   }
 
-  /** The coverage of a random search. */
+  /** Groups the components of {@link ExploreResult} that only a random search has. */
   record Covered(
       long abandoned,
       long events,
@@ -100,45 +122,59 @@ record ExploreResult(
       Map<String, Integer> sometimes) {}
 
   /**
-   * The result of random schedules; {@code first} is the first run that violated a rule, if any.
+   * The result of random schedules; {@code violation} is the first run that violated a rule, if
+   * any.
    */
   static ExploreResult ofSome(
       Scope scope,
       long runs,
-      Covered covered,
-      @Nullable FoundRun first,
+      Covered coverage,
+      @Nullable FoundRun violation,
       @Nullable ShardData shard) {
-    return of(scope, runs, null, covered, first, null, null, shard);
+    return flatten(
+        scope,
+        runs,
+        /* gaps= */ null,
+        coverage,
+        violation,
+        /* findings= */ List.of(),
+        /* missing= */ List.of(),
+        shard);
   }
 
   /** The result of all schedules, or of those that the budget allowed. */
-  static ExploreResult ofAll(Scope scope, long runs, Set<Gap> gaps, @Nullable FoundRun first) {
-    return of(scope, runs, gaps, null, first, null, null, null);
+  static ExploreResult ofAll(Scope scope, long runs, Set<Gap> gaps, @Nullable FoundRun violation) {
+    return flatten(
+        scope,
+        runs,
+        gaps,
+        /* coverage= */ null,
+        violation,
+        /* findings= */ List.of(),
+        /* missing= */ List.of(),
+        /* shard= */ null);
   }
 
   /** The merged result of several shards; {@code missing} names those that weren't supplied. */
   static ExploreResult ofShards(
-      Scope scope, long runs, Covered covered, List<FoundRun> findings, List<String> missing) {
-    boolean found = !findings.isEmpty();
-    return of(
-        scope,
-        runs,
-        null,
-        covered,
-        found ? findings.get(0) : null,
-        found ? findings : null,
-        missing.isEmpty() ? null : missing,
-        null);
+      Scope scope, long runs, Covered coverage, List<FoundRun> findings, List<String> missing) {
+    FoundRun first = findings.isEmpty() ? null : findings.get(0);
+    return flatten(
+        scope, runs, /* gaps= */ null, coverage, first, findings, missing, /* shard= */ null);
   }
 
-  private static ExploreResult of(
+  /**
+   * Spreads each group of values over the flat JSON fields. An absent group makes all its fields
+   * null.
+   */
+  private static ExploreResult flatten(
       Scope scope,
       long runs,
       @Nullable Set<Gap> gaps,
-      @Nullable Covered covered,
-      @Nullable FoundRun first,
-      @Nullable List<FoundRun> findings,
-      @Nullable List<String> missing,
+      @Nullable Covered coverage,
+      @Nullable FoundRun violation,
+      List<FoundRun> findings,
+      List<String> missing,
       @Nullable ShardData shard) {
     return new ExploreResult(
         scope.peers(),
@@ -147,19 +183,19 @@ record ExploreResult(
         runs,
         gaps == null ? null : gaps.isEmpty(),
         gaps == null ? null : gaps.stream().map(Gap::name).toList(),
-        covered == null || covered.abandoned == 0 ? null : covered.abandoned,
-        covered == null ? null : covered.events,
-        covered == null ? null : covered.acceptorStates,
-        covered == null ? null : covered.strategies,
-        covered == null ? null : covered.sometimes,
-        first == null ? null : first.seed,
-        first == null ? null : first.rule,
-        first == null ? null : first.text,
-        first == null ? null : first.where,
-        first == null ? null : first.steps,
-        first == null ? null : first.trace,
-        findings,
-        missing,
+        coverage == null || coverage.abandoned == 0 ? null : coverage.abandoned,
+        coverage == null ? null : coverage.events,
+        coverage == null ? null : coverage.acceptorStates,
+        coverage == null ? null : coverage.strategies,
+        coverage == null ? null : coverage.sometimes,
+        violation == null ? null : violation.seed,
+        violation == null ? null : violation.rule,
+        violation == null ? null : violation.text,
+        violation == null ? null : violation.where,
+        violation == null ? null : violation.steps,
+        violation == null ? null : violation.trace,
+        findings.isEmpty() ? null : findings,
+        missing.isEmpty() ? null : missing,
         shard);
   }
 
@@ -177,21 +213,24 @@ record ExploreResult(
   /** Reads the output of a shard. */
   static ExploreResult read(Path file) throws IOException {
     try {
-      ExploreResult part = ResultsFile.GSON.fromJson(Files.readString(file), ExploreResult.class);
-      if (part != null
-          && part.shard != null
-          && part.strategies != null
-          && part.sometimes != null
-          && part.events != null
-          && part.shard.states != null) {
-        return part;
+      ExploreResult result = ResultsFile.GSON.fromJson(Files.readString(file), ExploreResult.class);
+      if (result == null || !result.hasFieldsForMerge()) {
+        throw notAShard(file);
       }
+      return result;
     } catch (NoSuchFileException e) {
       throw new UserError(file + ": no such file");
     } catch (JsonParseException e) {
       throw notAShard(file);
     }
-    throw notAShard(file);
+  }
+
+  private boolean hasFieldsForMerge() {
+    return shard != null
+        && shard.states != null
+        && strategies != null
+        && sometimes != null
+        && events != null;
   }
 
   private static UserError notAShard(Path file) {

@@ -33,18 +33,32 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceWriter;
 
 /**
- * Formats the result of a random search, or of an exhaustive one if {@code exhaustive} isn't null.
+ * Presents the outcome of a search for violations in Paxos, as text, as data for JSON, and as an
+ * exit status.
+ *
+ * <p>A search runs <i>schedules</i>, which are orders of message deliveries and faults, until one
+ * violates a rule. It either picks them at random or tries all of them. The text explains the
+ * failing run, if any, and then gives a summary such as:
+ *
+ * <pre>
+ * 3 peers, 3 proposers: 5,000 schedules, 812 states of the acceptors; no rule was violated
+ * </pre>
+ *
+ * @param scope the numbers of peers, proposers and ballots
+ * @param coverage the statistics of a random search; empty for an exhaustive one
+ * @param exhaustive the finished exhaustive search; null for a random one
+ * @param failure the run that ended the search; null if no rule was violated
  */
 record ExploreText(
-    Scope scope, Coverage coverage, @Nullable Exhaustive exhaustive, @Nullable FailingRun broken) {
-  /** A run that violated a rule. */
-  record FailingRun(RunResult failing, ShrinkResult shrunk, Path file) {
-    /** Writes the short run to {@code explore-NAME.jsonl}. */
-    static FailingRun write(RunResult failing, ShrinkResult shrunk, Path output, String name)
+    Scope scope, Coverage coverage, @Nullable Exhaustive exhaustive, @Nullable FailingRun failure) {
+  /** A run that violated a rule, its shrunk version, and the trace file of that version. */
+  record FailingRun(RunResult original, ShrinkResult shrunk, Path file) {
+    /** Writes the shrunk run to {@code explore-NAME.jsonl}. */
+    static FailingRun write(RunResult original, ShrinkResult shrunk, Path output, String name)
         throws IOException {
       Path file = output.resolve("explore-" + name + ".jsonl");
       TraceWriter.write(file, shrunk.trace());
-      return new FailingRun(failing, shrunk, file);
+      return new FailingRun(original, shrunk, file);
     }
 
     Finding finding() {
@@ -52,6 +66,16 @@ record ExploreText(
     }
   }
 
+  static ExploreText ofRandomSearch(Scope scope, Coverage coverage, @Nullable FailingRun failure) {
+    return new ExploreText(scope, coverage, /* exhaustive= */ null, failure);
+  }
+
+  static ExploreText ofExhaustiveSearch(
+      Scope scope, Exhaustive search, @Nullable FailingRun failure) {
+    return new ExploreText(scope, new Coverage(), search, failure);
+  }
+
+  /** Describes how far a random search has come. */
   static String progress(Coverage coverage) {
     return counted(coverage.runs(), "schedule")
         + ", "
@@ -59,48 +83,49 @@ record ExploreText(
         + " of the acceptors";
   }
 
-  String report(Palette palette, RunAgain again, Hints hints) {
+  String report(Palette palette, RunAgain rerunCommands, Hints hints) {
     StringBuilder out = new StringBuilder();
-    if (broken != null) {
-      String block = block(broken, again, hints);
-      int head = block.indexOf('\n');
-      out.append('\n').append(palette.bad(block.substring(0, head)));
-      out.append(block.substring(head)).append('\n');
-    }
-    out.append(describe(scope)).append(": ").append(covered()).append("; ");
-    if (broken == null) {
-      out.append(palette.good("no rule was violated"));
-    } else {
-      String rule = hints == Hints.NONE ? "a rule" : broken.finding().rule();
-      out.append(palette.bad("the last one violated " + rule));
-    }
-    out.append("\n");
-    if (broken == null) {
+    String summary = describe(scope) + ": " + describeExtent() + "; ";
+    if (failure == null) {
+      out.append(summary).append(palette.good("no rule was violated")).append('\n');
       out.append(caveats());
+    } else {
+      String explanation = block(failure, rerunCommands, hints);
+      int headlineEnd = explanation.indexOf('\n');
+      out.append('\n').append(palette.bad(explanation.substring(0, headlineEnd)));
+      out.append(explanation.substring(headlineEnd)).append('\n');
+      String rule = hints == Hints.NONE ? "a rule" : failure.finding().rule();
+      out.append(summary).append(palette.bad("the last one violated " + rule)).append('\n');
     }
-    return exhaustive == null ? out + tables(result(null)) : out.toString();
+    if (exhaustive == null) {
+      out.append(tables(result(/* shard= */ null)));
+    }
+    return out.toString();
   }
 
-  private String covered() {
+  private String describeExtent() {
     if (exhaustive == null) {
       return progress(coverage);
     }
     // The count of completed schedules excludes the failing run.
-    String count = counted(exhaustive.traces() + (broken == null ? 0 : 1), "schedule");
+    String count = counted(exhaustive.traces() + (failure == null ? 0 : 1), "schedule");
     return exhaustive.isComplete() ? "all orders, complete: " + count : count;
   }
 
   int status() {
-    if (broken != null) {
+    if (failure != null) {
       return ExitStatus.FAILED;
     } else if (exhaustive == null) {
       return CheckedRuns.of(coverage).status();
     }
     Set<Gap> gaps = exhaustive.gaps();
+    // A solution that decides nothing in any schedule is trivially safe, which must not count as a
+    // pass.
     boolean neverDecides = gaps.contains(Gap.NO_DECISION) && !gaps.contains(Gap.SCHEDULES_LEFT);
     return neverDecides ? ExitStatus.UNDECIDED : ExitStatus.PASSED;
   }
 
+  /** Returns a line for each reason why the search may have missed a violation. */
   private String caveats() {
     if (exhaustive == null) {
       return CheckedRuns.of(coverage).caveat();
@@ -122,95 +147,101 @@ record ExploreText(
 
   /** Tables of the number of runs that used each strategy, and that reached each coverage goal. */
   static String tables(ExploreResult result) {
-    Map<String, Integer> sometimes = new LinkedHashMap<>();
-    requireNonNull(result.sometimes()).forEach((what, runs) -> sometimes.put(words(what), runs));
-    sometimes.remove(RequiredCoverage.CAME_BACK.words(), 0);
+    Map<String, Integer> runsByGoal = new LinkedHashMap<>();
+    requireNonNull(result.sometimes())
+        .forEach((goal, runs) -> runsByGoal.put(describeGoal(goal), runs));
+    // Only a search with crashes can reach the goal of a restart, so omit its row if the count is
+    // 0.
+    runsByGoal.remove(RequiredCoverage.CAME_BACK.words(), 0);
     return "\n"
         + table("schedules", requireNonNull(result.strategies()))
-        + table("sometimes", sometimes);
+        + table("sometimes", runsByGoal);
   }
 
-  private static String words(String what) {
+  private static String describeGoal(String goal) {
     try {
-      return RequiredCoverage.valueOf(what).words();
+      return RequiredCoverage.valueOf(goal).words();
     } catch (IllegalArgumentException e) {
       throw new UserError(
-          what + " is unknown to this version; merge with the version that searched");
+          goal + " is unknown to this version; merge with the version that searched");
     }
   }
 
   private static String table(String label, Map<String, Integer> counts) {
     StringBuilder out = new StringBuilder();
     counts.forEach(
-        (what, n) ->
+        (name, runs) ->
             out.append(
                 String.format(
                     Locale.ROOT,
                     "  %-10s  %-40s %,8d %s\n",
                     out.isEmpty() ? label : "",
-                    what,
-                    n,
-                    n == 1 ? "run" : "runs")));
+                    name,
+                    runs,
+                    runs == 1 ? "run" : "runs")));
     return out.toString();
   }
 
-  /** Such as {@code 3 peers, 2 proposers}. */
+  /** Returns text such as {@code 3 peers, 2 proposers}. */
   static String describe(Scope scope) {
     String ballots =
         scope.ballots() == 0 ? "" : ", " + counted(scope.ballots(), "ballot") + " each";
     return counted(scope.peers(), "peer") + ", " + counted(scope.proposers(), "proposer") + ballots;
   }
 
-  /** Explains a run that violated a rule. */
-  String block(FailingRun run, RunAgain again, Hints hints) {
-    Trace whole = run.failing().trace();
-    Trace made = run.shrunk().trace();
+  /** Explains the shrunk version of a failing run, with the commands that view and debug it. */
+  String block(FailingRun run, RunAgain rerunCommands, Hints hints) {
+    Trace original = run.original().trace();
+    Trace shrunk = run.shrunk().trace();
     Finding finding = run.finding();
-    long number = exhaustive == null ? coverage.runs() : exhaustive.traces() + 1;
-    String which =
+    long runNumber = exhaustive == null ? coverage.runs() : exhaustive.traces() + 1;
+    String runLabel =
         exhaustive == null
-            ? "seed " + whole.header().seed()
-            : String.format(Locale.ROOT, "schedule %,d", number);
-    Heading heading = new Heading(Scope.SCENARIO, "A schedule of " + describe(scope), "", which);
+            ? "seed " + original.header().seed()
+            : String.format(Locale.ROOT, "schedule %,d", runNumber);
+    Heading heading = new Heading(Scope.SCENARIO, "A schedule of " + describe(scope), "", runLabel);
     String length =
         Explanation.length(
-            made, whole.length(), String.format(Locale.ROOT, "found in run %,d", number));
-    return Explanation.of(finding, made, heading)
+            shrunk, original.length(), String.format(Locale.ROOT, "found in run %,d", runNumber));
+    return Explanation.of(finding, shrunk, heading)
         .withRun(length)
         .withWholeStory()
-        .withWatch(again.watch(run.file(), finding.at()))
-        .withVariables(again.vars(run.file()))
-        .withDebug(again.replay(run.file()), "(exactly this run, every time)")
+        .withWatch(rerunCommands.watch(run.file(), finding.at()))
+        .withVariables(rerunCommands.vars(run.file()))
+        .withDebug(rerunCommands.replay(run.file()), "(exactly this run, every time)")
         .at(hints)
         .text();
   }
 
-  /** The result for a program; {@code shard} is null for a whole search. */
+  /**
+   * Returns the data that {@code --json} prints. {@code shard} is null unless the search was run
+   * with {@code --shard}.
+   */
   ExploreResult result(@Nullable ShardData shard) {
-    FoundRun first = broken == null ? null : found(broken);
+    FoundRun first = failure == null ? null : summarize(failure);
     if (exhaustive != null) {
       return ExploreResult.ofAll(scope, exhaustive.traces(), exhaustive.gaps(), first);
     }
-    Map<String, Integer> sometimes = new LinkedHashMap<>();
-    coverage.sometimes().forEach((what, runs) -> sometimes.put(what.name(), runs));
+    Map<String, Integer> runsByGoal = new LinkedHashMap<>();
+    coverage.sometimes().forEach((goal, runs) -> runsByGoal.put(goal.name(), runs));
     Covered covered =
         new Covered(
             coverage.abandoned(),
             coverage.events(),
             coverage.acceptorStates(),
             coverage.strategies(),
-            sometimes);
+            runsByGoal);
     return ExploreResult.ofSome(scope, coverage.runs(), covered, first, shard);
   }
 
-  private static FoundRun found(FailingRun broken) {
-    Finding finding = broken.finding();
+  private static FoundRun summarize(FailingRun failure) {
+    Finding finding = failure.finding();
     return new FoundRun(
-        broken.failing().trace().header().seed(),
+        failure.original().trace().header().seed(),
         finding.rule(),
         finding.text(),
         finding.where(),
-        broken.shrunk().steps(),
-        broken.file().toString());
+        failure.shrunk().steps(),
+        failure.file().toString());
   }
 }

@@ -40,68 +40,71 @@ public record ExtraSearch(
     Hints hints,
     TraceFolder traces,
     Path output) {
-  private static final Duration TIME = Duration.ofSeconds(10);
+  private static final Duration TIME_BUDGET = Duration.ofSeconds(10);
   private static final Scope PAXOS = new Scope(3, 3, 0, false);
-  private static final Scope DISKS = new Scope(3, 3, 0, true);
+  private static final Scope PAXOS_WITH_CRASHES = new Scope(3, 3, 0, true);
 
-  private static final String FOUND =
+  private static final String VIOLATION_NOTICE =
       "\nOne of the extra random runs violated a rule. That costs no points.\n\n";
 
   /** A condition that holds until the time budget, counted from now, is used up. */
   public static BooleanSupplier forSomeSeconds() {
-    long end = System.nanoTime() + TIME.toNanos();
+    long end = System.nanoTime() + TIME_BUDGET.toNanos();
     return () -> System.nanoTime() < end;
   }
 
   /** True if the test's lab has a random search; only the store of part B has none. */
-  public static boolean existFor(LessonMethod lesson) {
-    return lesson.lab() != null || Part.of(lesson) != Part.B;
+  public static boolean existFor(LessonMethod test) {
+    return test.lab() != null || Part.of(test) != Part.B;
   }
 
   /**
    * Searches until a run violates a rule, or the budget is used up.
    *
-   * @param lesson any test of the lab
+   * @param test any test of the lab
    * @param report explains the run that violated a rule
    * @param shouldContinue checked before each run
    * @return a paragraph for the end of the report
    */
   public String play(
-      LessonMethod lesson, Report report, BooleanSupplier shouldContinue, Progress progress)
+      LessonMethod test, Report report, BooleanSupplier shouldContinue, Progress progress)
       throws IOException {
     try (CarrierPool pool = new CarrierPool()) {
-      if (lesson.lab() == null) {
-        return paxos(Part.of(lesson) == Part.D ? DISKS : PAXOS, pool, shouldContinue, progress);
+      if (test.lab() == null) {
+        return searchPaxos(
+            Part.of(test) == Part.D ? PAXOS_WITH_CRASHES : PAXOS, pool, shouldContinue, progress);
       }
-      return lab(lesson.lab(), report, new LessonRunner(solution, pool), shouldContinue, progress);
+      return searchLab(
+          test.lab(), report, new LessonRunner(solution, pool), shouldContinue, progress);
     } finally {
       progress.clear();
     }
   }
 
-  private String lab(
+  private String searchLab(
       InstalledLab lab,
       Report report,
       LessonRunner runner,
       BooleanSupplier shouldContinue,
       Progress progress)
       throws IOException {
-    Set<String> crashing = AnyOperations.crashing(lab, runner);
-    LessonMethod any =
-        crashing.isEmpty()
+    Set<String> restartedRoles = AnyOperations.crashing(lab, runner);
+    LessonMethod randomTest =
+        restartedRoles.isEmpty()
             ? AnyOperations.of(lab)
-            : AnyOperations.withCrashes(lab.crashing(crashing));
-    SeedSearch search = new SeedSearch(runner, any);
+            : AnyOperations.withCrashes(lab.crashing(restartedRoles));
+    SeedSearch search = new SeedSearch(runner, randomTest);
     Optional<LessonResult> failure =
-        search.firstFailure(1, Integer.MAX_VALUE, shouldContinue, 1, progress);
+        search.firstFailure(
+            /* firstSeed= */ 1, Integer.MAX_VALUE, shouldContinue, /* jobs= */ 1, progress);
     if (failure.isEmpty()) {
-      return passed(search.checked());
+      return describePass(search.checked());
     }
     traces.put(failure.get(), false);
-    return found(report.failure(failure.get()), failure.get().told().orElseThrow());
+    return describeViolation(report.failure(failure.get()), failure.get().told().orElseThrow());
   }
 
-  private String paxos(
+  private String searchPaxos(
       Scope scope, CarrierPool pool, BooleanSupplier shouldContinue, Progress progress)
       throws IOException {
     Schedules schedules = new Schedules(solution, pool, scope);
@@ -111,23 +114,25 @@ public record ExtraSearch(
             .run(1, shouldContinue, coverage -> progress.now(() -> ExploreText.progress(coverage)))
             .orElse(null);
     if (failing == null) {
-      return passed(CheckedRuns.of(search.coverage()));
+      return describePass(CheckedRuns.of(search.coverage()));
     }
     progress.found(failing.failure().orElseThrow());
     String name = String.valueOf(failing.trace().header().seed());
     var shortest = schedules.shortest(failing);
-    FailingRun broken = FailingRun.write(failing, shortest, output, name);
-    return found(
-        new ExploreText(scope, search.coverage(), null, broken).block(broken, again, hints),
+    FailingRun failure = FailingRun.write(failing, shortest, output, name);
+    return describeViolation(
+        ExploreText.ofRandomSearch(scope, search.coverage(), failure).block(failure, again, hints),
         shortest.trace());
   }
 
-  private String found(String block, Trace run) {
+  private String describeViolation(String explanation, Trace run) {
     return Screen.ending(
-        FOUND + block.strip() + "\n", Screen.brief(run.failure().orElseThrow(), hints), "");
+        VIOLATION_NOTICE + explanation.strip() + "\n",
+        Screen.brief(run.failure().orElseThrow(), hints),
+        "");
   }
 
-  private String passed(CheckedRuns checked) {
+  private String describePass(CheckedRuns checked) {
     return palette.good("\n%,d extra random runs violated no rule.\n".formatted(checked.runs()))
         + checked.caveat();
   }

@@ -7,22 +7,27 @@ import paxoslab.course.grading.Shard;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** The limits on a search, which ends at the first that it reaches. */
+/**
+ * The limits on a search's number of runs and on its time. The search ends when it reaches either.
+ */
 record SearchBudget(int runs, Duration time) {
   /** Stands for no time limit, because it is longer than any search. */
   static final Duration YEAR = Duration.ofDays(365);
 
-  /** True until a search that begins now, and counts its runs, has reached a limit. */
-  BooleanSupplier of(LongSupplier runsSoFar, Shard part) {
+  /**
+   * Starts the clock, and returns a condition that holds until the time or the shard's share of the
+   * runs is used up.
+   */
+  BooleanSupplier of(LongSupplier runsSoFar, Shard shard) {
     BooleanSupplier hasTime = hasTimeLeft();
-    int most = part.share(runs);
-    return () -> runsSoFar.getAsLong() < most && hasTime.getAsBoolean();
+    int maxRuns = shard.share(runs);
+    return () -> runsSoFar.getAsLong() < maxRuns && hasTime.getAsBoolean();
   }
 
-  /** True until the time of a search that begins now is over. */
+  /** Starts the clock, and returns a condition that holds until the time is used up. */
   BooleanSupplier hasTimeLeft() {
-    long begin = System.nanoTime();
-    return () -> System.nanoTime() - begin < time.toNanos();
+    long startNanos = System.nanoTime();
+    return () -> System.nanoTime() - startNanos < time.toNanos();
   }
 
   /** Reads {@code 5000}, {@code 30s}, {@code 2m} or {@code 1h}. */

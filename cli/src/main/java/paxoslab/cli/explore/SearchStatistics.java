@@ -10,8 +10,8 @@ import paxoslab.trace.TraceEvent;
  * Counts the operations, crashes and restarts in a lab's search, to show the user what it tried.
  */
 final class SearchStatistics {
-  private final Map<String, Integer> operations = new TreeMap<>();
-  private int stopped;
+  private final Map<String, Integer> countsByOperation = new TreeMap<>();
+  private int crashes;
   private int restarts;
 
   /** False if {@link #see} ignores this kind of event. */
@@ -23,23 +23,23 @@ final class SearchStatistics {
 
   void see(TraceEvent event) {
     if (event instanceof TraceEvent.Call call && call.isStores()) {
-      operations.merge(call.op(), 1, Integer::sum);
+      countsByOperation.merge(call.op(), 1, Integer::sum);
     } else if (event instanceof TraceEvent.Kill) {
-      stopped++;
+      crashes++;
     } else if (event instanceof TraceEvent.Restart) {
       restarts++;
     }
   }
 
   String text() {
-    String asked =
-        operations.entrySet().stream()
+    String issued =
+        countsByOperation.entrySet().stream()
             .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
-            .map(one -> "%,d %s".formatted(one.getValue(), one.getKey()))
+            .map(entry -> "%,d %s".formatted(entry.getValue(), entry.getKey()))
             .collect(Collectors.joining(", "));
-    String servers = stopped == 0 ? "" : "; servers stopped %,d times".formatted(stopped);
+    String servers = crashes == 0 ? "" : "; servers stopped %,d times".formatted(crashes);
     return "clients issued %s%s%s"
         .formatted(
-            asked, servers, restarts == 0 ? "" : " and restarted %,d times".formatted(restarts));
+            issued, servers, restarts == 0 ? "" : " and restarted %,d times".formatted(restarts));
   }
 }

@@ -18,46 +18,47 @@ import paxoslab.trace.TraceEvent;
 /** Runs a test with one seed after another, until a run violates a rule. */
 final class SeedSearch {
   private final LessonRunner runner;
-  private final LessonMethod lesson;
-  private final SearchStatistics reached = new SearchStatistics();
+  private final LessonMethod test;
+  private final SearchStatistics statistics = new SearchStatistics();
   private int runs;
-  private int undecided;
+  private int uncheckedRuns;
 
-  SeedSearch(LessonRunner runner, LessonMethod lesson) {
+  SeedSearch(LessonRunner runner, LessonMethod test) {
     this.runner = runner;
-    this.lesson = lesson;
+    this.test = test;
   }
 
   /** The runs so far. */
   CheckedRuns checked() {
-    return new CheckedRuns(runs, undecided);
+    return new CheckedRuns(runs, uncheckedRuns);
   }
 
   /** The operations and crashes that the runs have exercised. */
   SearchStatistics reached() {
-    return reached;
+    return statistics;
   }
 
   /**
-   * The first run that violates a rule, and the shortest that violates it in the same way.
+   * Returns the first run that violates a rule, together with a shrunk version of it.
    *
-   * @param most the limit on the number of runs
-   * @param hasTime asked before each run, by one thread at a time
+   * @param hasTime polled before each run, by one thread at a time
    */
   Optional<LessonResult> firstFailure(
-      long seed, int most, BooleanSupplier hasTime, int jobs, Progress progress) {
-    runner.useJobs(jobs, new Seeds(seed, most, hasTime, progress));
-    while (runs < most && (hasTime.getAsBoolean() || runner.hasRunAhead(lesson, seed + runs))) {
-      show(runs, progress);
-      SeedRun run = runner.run(lesson, seed + runs++);
-      run.trace().events().forEach(reached::see);
+      long firstSeed, int maxRuns, BooleanSupplier hasTime, int jobs, Progress progress) {
+    runner.useJobs(jobs, new SeedPlan(firstSeed, maxRuns, hasTime, progress));
+    // When the time is up, still collect the runs that parallel jobs have already made.
+    while (runs < maxRuns
+        && (hasTime.getAsBoolean() || runner.hasRunAhead(test, firstSeed + runs))) {
+      showProgress(runs, progress);
+      SeedRun run = runner.run(test, firstSeed + runs++);
+      run.trace().events().forEach(statistics::see);
       if (run.trace().findings().stream().anyMatch(SeedSearch::isUndecided)) {
-        undecided++;
+        uncheckedRuns++;
       }
       // A history that is too concurrent to check says nothing about the solution.
-      if (run.failure().filter(found -> !isUndecided(found)).isPresent()) {
+      if (run.failure().filter(finding -> !isUndecided(finding)).isPresent()) {
         progress.found(run.failure().orElseThrow());
-        return Optional.of(new LessonResult(lesson, List.of(run), runner.shrink(lesson, run)));
+        return Optional.of(new LessonResult(test, List.of(run), runner.shrink(test, run)));
       }
     }
     return Optional.empty();
@@ -67,22 +68,23 @@ final class SeedSearch {
     return finding.rule().equals(LabRules.UNDECIDED.id());
   }
 
-  private static void show(long runs, Progress progress) {
+  private static void showProgress(long runs, Progress progress) {
     progress.now(() -> "%,d runs, no rule is violated".formatted(runs));
   }
 
-  private record Seeds(long first, int most, BooleanSupplier hasTime, Progress progress)
+  /** Tells the runner's parallel jobs which seeds they may run in advance. */
+  private record SeedPlan(long first, int maxRuns, BooleanSupplier hasTime, Progress progress)
       implements RunPlan {
     @Override
     public Stream<Run> from(LessonMethod test, long seed) {
-      return LongStream.range(seed - first, most)
+      return LongStream.range(seed - first, maxRuns)
           .takeWhile(any -> hasTime.getAsBoolean())
           .mapToObj(index -> new Run(test, first + index, false));
     }
 
     @Override
     public void begins(Run run) {
-      show(run.seed() - first, progress);
+      showProgress(run.seed() - first, progress);
     }
 
     @Override

@@ -50,7 +50,7 @@ class ExtraSearchTest {
   }
 
   @Test
-  void tellWhichMistakeOfALabTheyFoundAndThatItCostsNothing() throws IOException {
+  void violationInALabIsReportedAsCostingNoPoints() throws IOException {
     InstalledLab counter = Labs.find("counter", ROOT);
     Path fault = counter.faults().resolve("server-adds-each-time.fault");
     Solution wrong = withFault(counter.referenceAsStudents(ROOT), fault);
@@ -63,7 +63,7 @@ class ExtraSearchTest {
 
   @Tag("ci")
   @Test
-  void tellWhichMistakeOfAPeerTheyFound() throws IOException {
+  void violationInAPaxosPeerIsReported() throws IOException {
     Path fault =
         ROOT.resolve("reference-solution/src/faults/acceptor-accept-ignores-promise.fault");
     Solution wrong = withFault(SolutionFinder.sources("reference", ROOT), fault);
@@ -73,7 +73,7 @@ class ExtraSearchTest {
   }
 
   @Test
-  void countTheRunsIfNoRuleBreaks() throws IOException {
+  void searchWithoutAViolationReportsItsNumberOfRuns() throws IOException {
     Solution correct = SolutionFinder.find("reference", ROOT);
 
     assertThat(played(correct, Part.A.lessons().get(0), 5))
