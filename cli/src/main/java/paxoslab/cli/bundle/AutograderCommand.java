@@ -26,6 +26,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+/**
+ * The command {@code ./lab autograder}. It packs the grader and one lab's settings into a zip for
+ * Gradescope, and estimates the time limit that the lab needs.
+ */
 @Command(
     name = "autograder",
     description = "Pack an autograder for Gradescope.",
@@ -48,9 +52,9 @@ import picocli.CommandLine.Parameters;
     })
 public final class AutograderCommand extends ZipCommand {
   /** The memory and the processors of Gradescope's smallest container. */
-  private static final int MEGABYTES = 768;
+  private static final int CONTAINER_MEGABYTES = 768;
 
-  private static final double PROCESSORS = 0.5;
+  private static final double CONTAINER_PROCESSORS = 0.5;
 
   @Option(
       names = "--secret-file",
@@ -61,12 +65,14 @@ public final class AutograderCommand extends ZipCommand {
   @Parameters(paramLabel = "OUT.zip", description = "The file to write.")
   private Path out;
 
-  @Mixin private CourseOptions options = new CourseOptions(GradescopeTime.DEFAULT_LIMIT, MEGABYTES);
+  @Mixin
+  private CourseOptions options =
+      new CourseOptions(GradescopeTime.DEFAULT_LIMIT, CONTAINER_MEGABYTES);
 
   @Override
   public Integer call() throws IOException {
     Path file = zip(out);
-    String secret = secretFile == null ? null : secret(file(secretFile));
+    String secret = secretFile == null ? null : readSecret(file(secretFile));
     options.takeCourseFile(List.of());
     // Fail now on settings that would fail on Gradescope.
     options.memory();
@@ -74,19 +80,20 @@ public final class AutograderCommand extends ZipCommand {
     if (!labs.isEmpty() && labs.stream().noneMatch(lab -> lab.part() == Part.A)) {
       options.takeLab(labs.get(0).name());
     }
-    GradingSettings job = options.job(options.rubric(), secret);
-    List<LessonMethod> lessons = job.lessons();
-    job.rubric().late().unclear().forEach(field -> tell("warning: " + field));
-    boolean own = lessons.stream().anyMatch(LessonMethod::isOwn);
+    GradingSettings settings = options.job(options.rubric(), secret);
+    List<LessonMethod> tests = settings.lessons();
+    settings.rubric().late().unclear().forEach(field -> tell("warning: " + field));
+    boolean hasOwnTests = tests.stream().anyMatch(LessonMethod::isOwn);
     Autograder autograder =
         Autograder.of(
                 surroundings().classPath(),
                 options.rubricFile(),
                 secret,
                 options.argumentsWithoutRubric(),
-                own ? root().resolve(OwnLessons.SOURCES) : null)
+                hasOwnTests ? root().resolve(OwnLessons.SOURCES) : null)
             .with(options.labs());
-    if (job.peers() != null) {
+    if (settings.peers() != null) {
+      // The lab is graded on consensus code other than the student's, so the zip must include it.
       String base = options.base();
       if (base != null && Base.named(base).isEmpty()) {
         throw new UserError(
@@ -102,22 +109,22 @@ public final class AutograderCommand extends ZipCommand {
         secret == null
             ? "visible seeds only"
             : "visible and secret seeds; the secret is in the file, so keep it to yourself";
-    printWrapped("grades    %d tests, with %s".formatted(lessons.size(), seeds));
+    printWrapped("grades    %d tests, with %s".formatted(tests.size(), seeds));
     if (labs.size() > 1) {
       out()
           .printf(
               "lab       %s; --lab makes an autograder for another one%n",
               options.assignment().name());
     }
-    if (job.peers() != null) {
+    if (settings.peers() != null) {
       out().println("holds     the reference that the servers run on, as classes");
     }
-    out().println("limit     " + GradescopeTime.setting(job.limitSeconds()));
-    printNeededTime(job);
+    out().println("limit     " + GradescopeTime.setting(settings.limitSeconds()));
+    printNeededTime(settings);
     return ExitStatus.PASSED;
   }
 
-  private void printNeededTime(GradingSettings job) {
+  private void printNeededTime(GradingSettings settings) {
     Solution reference;
     try {
       reference = options.assignment().solution(InstalledLab.REFERENCE, root());
@@ -125,16 +132,19 @@ public final class AutograderCommand extends ZipCommand {
       tell("warning: the time that the lab needs is unknown: " + e.getMessage());
       return;
     }
-    long seconds = Math.round(GradingCost.seconds(job, reference) / PROCESSORS);
-    long needed = GradescopeTime.needed(seconds, job.orOwn() ? 2 : 1);
+    long seconds = Math.round(GradingCost.seconds(settings, reference) / CONTAINER_PROCESSORS);
+    // If the better score counts, a submission may be graded again on its own consensus code.
+    int gradings = settings.orOwn() ? 2 : 1;
+    long needed = GradescopeTime.needed(seconds, gradings);
     out()
         .printf(
             "needs     %d s; the reference takes about %d s on half a processor%n",
             needed, seconds);
-    GradescopeTime.warning(job.limitSeconds(), needed).ifPresent(text -> tell("warning: " + text));
+    GradescopeTime.warning(settings.limitSeconds(), needed)
+        .ifPresent(text -> tell("warning: " + text));
   }
 
-  private static String secret(Path file) throws IOException {
+  private static String readSecret(Path file) throws IOException {
     if (!Files.isRegularFile(file)) {
       throw new UserError(file + ": no such file; name a file whose only line is the secret");
     }

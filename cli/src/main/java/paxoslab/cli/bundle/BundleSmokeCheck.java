@@ -32,8 +32,8 @@ import paxoslab.store.Part;
 import paxoslab.trace.files.Folders;
 
 /**
- * Smoke-tests a bundle: unpacks it, and runs one test with its own jars and a correct solution.
- * This prevents handing out a bundle that students can't start.
+ * Smoke-tests a bundle, the zip for students: unpacks it, and runs one test with its own jars and a
+ * correct solution. This prevents handing out a bundle that students can't start.
  */
 record BundleSmokeCheck(Path folder, Bundle bundle) {
   /**
@@ -45,54 +45,56 @@ record BundleSmokeCheck(Path folder, Bundle bundle) {
   static String play(Bundle bundle, Path root) throws IOException {
     Path folder = Files.createTempDirectory("lab-bundle-");
     try {
-      BundleSmokeCheck trial = new BundleSmokeCheck(folder, bundle);
-      trial.unpack();
-      CourseFile course = trial.course();
-      Assignment first =
+      BundleSmokeCheck check = new BundleSmokeCheck(folder, bundle);
+      check.unpack();
+      CourseFile course = check.loadCourse();
+      // Prefer a test that the instructor wrote, because it is the likeliest to lack a file.
+      Assignment testedLab =
           course.own().isEmpty()
               ? course.labs().get(0)
               : Assignment.of(CourseFile.labOf(course.own().get(0)), folder);
-      String lesson =
-          Stream.concat(course.own().stream(), course.taught(first).stream())
+      String testId =
+          Stream.concat(course.own().stream(), course.taught(testedLab).stream())
               .findFirst()
               .map(LessonMethod::id)
               .orElseThrow(
-                  () -> new UserError("course.json leaves out every test of " + first.name()));
-      Path solution = writeReference(first, root, folder.resolve("solution"));
-      List<String> options = new ArrayList<>(List.of("--only", lesson, "--seeds", "1"));
-      if (first.lab() != null) {
-        options.addAll(List.of("--part", first.name()));
+                  () -> new UserError("course.json leaves out every test of " + testedLab.name()));
+      Path solution = writeReference(testedLab, root, folder.resolve("solution"));
+      List<String> options = new ArrayList<>(List.of("--only", testId, "--seeds", "1"));
+      if (testedLab.lab() != null) {
+        options.addAll(List.of("--part", testedLab.name()));
       }
       options.addAll(List.of("--solution", solution.toString()));
-      trial.test(options);
-      return lesson;
+      check.runTestCommand(options);
+      return testId;
     } finally {
       Folders.delete(folder);
     }
   }
 
   /**
-   * Writes the reference solutions of a lab and of the labs that it builds on, as a student would
-   * have written them.
+   * Writes the reference solutions of a lab and of the labs that it builds on, moved to the
+   * students' packages.
    */
-  private static Path writeReference(Assignment assignment, Path root, Path to) throws IOException {
-    // The lab in the bundle has no reference.
+  private static Path writeReference(Assignment assignment, Path root, Path destination)
+      throws IOException {
+    // Look the lab up in the staff's tree, because the bundle's copy has no reference solution.
     InstalledLab lab = Assignment.of(assignment.name(), root).lab();
     String paxos = assignment.part() == Part.D ? SolutionFinder.DURABLE : InstalledLab.REFERENCE;
-    Sources all =
+    Sources reference =
         lab == null
             ? SolutionFinder.sources(paxos, root)
             : lab.sources(InstalledLab.REFERENCE, root);
-    for (Sources part = all; part != null; part = part.peers()) {
-      String from = part.packageName();
-      String own =
+    for (Sources layer = reference; layer != null; layer = layer.peers()) {
+      String referencePackage = layer.packageName();
+      String studentPackage =
           SolutionCompiler.STUDENT_PACKAGE
-              + (part.kit().isPaxos() ? "" : "." + part.kit().origin());
-      Map<String, String> files = new TreeMap<>(part.files());
-      files.replaceAll((name, text) -> text.replace(from, own));
-      FaultsCommand.write(to.resolve(own.replace('.', '/')), files);
+              + (layer.kit().isPaxos() ? "" : "." + layer.kit().origin());
+      Map<String, String> files = new TreeMap<>(layer.files());
+      files.replaceAll((name, text) -> text.replace(referencePackage, studentPackage));
+      FaultsCommand.write(destination.resolve(studentPackage.replace('.', '/')), files);
     }
-    return to;
+    return destination;
   }
 
   private void unpack() throws IOException {
@@ -103,8 +105,11 @@ record BundleSmokeCheck(Path folder, Bundle bundle) {
     }
   }
 
-  /** Loads the course as students get it; its own tests are the likeliest to lack a file. */
-  private CourseFile course() throws IOException {
+  /**
+   * Loads the unpacked course and compiles its own tests. On an error, it names their files that
+   * the bundle lacks.
+   */
+  private CourseFile loadCourse() throws IOException {
     try {
       OwnLessons.of(folder);
       return CourseFile.in(folder);
@@ -120,7 +125,7 @@ record BundleSmokeCheck(Path folder, Bundle bundle) {
     }
   }
 
-  private void test(List<String> options) throws IOException {
+  private void runTestCommand(List<String> options) throws IOException {
     // Paths are relative, because the code page may lack a character of the temporary folder.
     String classPath = String.join(File.pathSeparator, bundle.classPath());
     List<String> command = new ArrayList<>(List.of(ClassArchive.java()));
@@ -128,13 +133,13 @@ record BundleSmokeCheck(Path folder, Bundle bundle) {
     command.addAll(List.of("-Dlab.root=.", "-cp", classPath));
     command.addAll(List.of(RootCommand.MAIN_CLASS, "test"));
     options.forEach(option -> command.add(JvmArguments.encode(option)));
-    Process lab =
+    Process process =
         new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true).start();
-    lab.getOutputStream().close();
-    String said = new String(lab.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    if (lab.onExit().join().exitValue() != ExitStatus.PASSED) {
+    process.getOutputStream().close();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    if (process.onExit().join().exitValue() != ExitStatus.PASSED) {
       throw new UserError(
-          "the correct solution fails a test in the bundle:\n" + withRelativePaths(said));
+          "the correct solution fails a test in the bundle:\n" + withRelativePaths(output));
     }
   }
 

@@ -13,7 +13,10 @@ import paxoslab.lab.Labs;
 import paxoslab.runner.LessonMethod;
 import paxoslab.store.Assignment;
 
-/** Describes the course in a students' zip, alike for the commands, the handouts and the site. */
+/**
+ * Describes the labs and deadlines of the course in a students' zip. Commands, handouts and the
+ * course's website share these texts.
+ */
 public record BundledCourse(CourseFile course, Path root) {
   public static BundledCourse in(Path root) throws IOException {
     return new BundledCourse(CourseFile.in(root), root);
@@ -32,9 +35,9 @@ public record BundledCourse(CourseFile course, Path root) {
     String hint =
         course.named().isEmpty() ? " (Paxos); \"labs\" in course.json chooses others" : "";
     List<String> lines = new ArrayList<>(List.of("labs      " + labs + hint));
-    List<String> bases = LabPrerequisites.of(course.labs(), root).handedOut();
-    if (!bases.isEmpty()) {
-      lines.add("ungraded  " + String.join(" ", bases));
+    List<String> prerequisites = LabPrerequisites.of(course.labs(), root).handedOut();
+    if (!prerequisites.isEmpty()) {
+      lines.add("ungraded  " + String.join(" ", prerequisites));
     }
     for (String title : references()) {
       lines.add("holds     the reference %s, as classes: course.json asks for it".formatted(title));
@@ -48,8 +51,8 @@ public record BundledCourse(CourseFile course, Path root) {
         course.rubrics().getOrDefault(lab, course.rubric().orElse(CourseRubric.SUITE));
     List<LessonMethod> tests =
         course.labs().stream()
-            .filter(one -> one.name().equals(lab))
-            .flatMap(one -> course.taught(one).stream())
+            .filter(assignment -> assignment.name().equals(lab))
+            .flatMap(assignment -> course.taught(assignment).stream())
             .toList();
     List<LessonMethod> visible = tests.stream().filter(test -> !course.hides(test)).toList();
     List<String> sentences = new ArrayList<>();

@@ -18,29 +18,35 @@ import paxoslab.store.Assignment;
 import paxoslab.store.Part;
 
 /**
- * Generates the students' README and handout for a course with labs other than Paxos. Both pages
- * list the course's labs in order.
+ * Generates the students' README and handout for a course that isn't just the Paxos assignment.
+ * Both pages begin with a numbered list of the course's labs, and reuse the rest of their text from
+ * the Paxos pages.
  *
  * @param title the title of the pages
+ * @param labs the course's labs in order; each is a part of Paxos (A, B or D), or a lab with its
+ *     own folder
+ * @param root the project's directory
  */
 record CoursePages(String title, List<Assignment> labs, Path root) {
-  private static final String PAXOS = "handout.md";
-
-  /** A command that names neither a lab nor a test, with the padding that a name may take up. */
-  private static final Pattern OF_FIRST =
+  /**
+   * Matches {@code ./lab test} or {@code ./lab submit} (group 1) if no option selects a lab or
+   * test. It also consumes eight spaces of padding, if present, so that inserting " --lab A" keeps
+   * a trailing comment aligned.
+   */
+  private static final Pattern UNQUALIFIED_COMMAND =
       Pattern.compile("(\\./lab (?:test|submit))\\b(?![^`#\\n]*--(?:only|lab|part))(?: {8}(?= ))?");
 
-  /** The same for Maven. */
-  private static final Pattern MAVEN =
+  /** Matches {@code mvn test} if no property selects a lab or test. */
+  private static final Pattern UNQUALIFIED_MAVEN_COMMAND =
       Pattern.compile("mvn test\\b(?![^`\\n]*-D(?:test|lab\\.(?:only|part|grade)))");
 
-  private static final Pattern SECTION = Pattern.compile("(?m)^(?=#{2,3} )");
+  private static final Pattern SECTION_START = Pattern.compile("(?m)^(?=#{2,3} )");
 
-  private static final Pattern NUMBER = Pattern.compile("#+ (\\d+(?:\\.\\d+)*)");
+  private static final Pattern SECTION_NUMBER = Pattern.compile("#+ (\\d+(?:\\.\\d+)*)");
 
   private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^```.*?^```\\n");
 
-  private static final String README =
+  private static final String README_TEMPLATE =
       """
       # {title}
 
@@ -67,14 +73,14 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
   /**
    * Generates the README.
    *
-   * @param ofPaxos the README of a Paxos course; the text after its first code block applies to all
-   *     labs
+   * @param paxosReadme the README of a Paxos course; the text after its first code block applies to
+   *     all labs
    */
-  String readme(String ofPaxos) {
-    String[] parts = CODE_BLOCK.split(ofPaxos, 2);
-    return README
+  String readme(String paxosReadme) {
+    String[] parts = CODE_BLOCK.split(paxosReadme, 2);
+    return README_TEMPLATE
             .replace("{test}", CourseExamples.of(labs.get(0)).lesson())
-            .replace("{labs}", order(true))
+            .replace("{labs}", labList("[handout.md](handout.md)"))
             .replace("{title}", title)
         + parts[parts.length - 1];
   }
@@ -82,89 +88,97 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
   /**
    * The handout of a course with Paxos: the list of labs, followed by the Paxos handout.
    *
-   * @param dates the dates of the course
+   * @param dates a paragraph on due dates, which may be empty
    */
-  String handout(String dates, String ofPaxos) {
-    // The list refers to the Paxos handout by its title, so the two must differ.
-    String overview =
-        overview(heading(ofPaxos).equals("# " + title) ? "The labs of this course" : title, dates);
-    if (labs.get(0).part() != null) {
-      return overview + ofPaxos;
-    }
-    // Without a name the commands would mean the lab that was begun.
-    boolean handedIn = labs.stream().anyMatch(one -> one.part() != null);
-    return overview
-        + OF_FIRST
-            .matcher(MAVEN.matcher(ofPaxos).replaceAll("$0 \"-Dlab.part=A\""))
-            .replaceAll(
-                command -> handedIn || command.group(1).endsWith("test") ? "$1 --lab A" : "$0");
+  String handoutWithPaxos(String dates, String paxosHandout) {
+    // The list refers to the Paxos handout by its title, so the two titles must differ.
+    boolean titlesClash = heading(paxosHandout).equals("# " + title);
+    String overview = overview(titlesClash ? "The labs of this course" : title, dates);
+    boolean beginsWithPaxos = labs.get(0).part() != null;
+    return overview + (beginsWithPaxos ? paxosHandout : selectPartAInCommands(paxosHandout));
+  }
+
+  /**
+   * Makes the handout's commands name part A. Otherwise they would apply to the latest lab that the
+   * student has begun.
+   */
+  private String selectPartAInCommands(String handout) {
+    // If Paxos is only an ungraded prerequisite, students test it but don't submit it.
+    boolean paxosIsSubmitted = labs.stream().anyMatch(lab -> lab.part() != null);
+    String withMavenOption =
+        UNQUALIFIED_MAVEN_COMMAND.matcher(handout).replaceAll("$0 \"-Dlab.part=A\"");
+    return UNQUALIFIED_COMMAND
+        .matcher(withMavenOption)
+        .replaceAll(
+            command -> paxosIsSubmitted || command.group(1).endsWith("test") ? "$1 --lab A" : "$0");
   }
 
   /**
    * The handout of a course without Paxos: the list of labs, followed by the sections that apply to
    * every lab. Sections keep their numbers, because other pages refer to them.
    *
-   * @param general the template of those sections; a heading without text includes the section with
-   *     the same number from the Paxos handout
+   * @param template a page with those sections. A section that has only a heading is replaced by
+   *     the section with the same number from the Paxos handout
    */
-  String handout(String dates, String general, String ofPaxos) {
-    Map<String, String> known =
-        SECTION
-            .splitAsStream(ofPaxos)
-            .collect(Collectors.toMap(CoursePages::number, section -> section, (a, b) -> a));
-    String sections =
-        SECTION
-            .splitAsStream(general.substring(general.indexOf('\n') + 2))
-            .map(
-                section ->
-                    section.strip().equals(heading(section))
-                        ? known.getOrDefault(number(section), section)
-                        : section)
-            .collect(Collectors.joining());
-    return overview(title, dates) + CourseExamples.of(labs.get(0)).in(sections);
+  String handoutWithoutPaxos(String dates, String template, String paxosHandout) {
+    Map<String, String> paxosSections =
+        SECTION_START
+            .splitAsStream(paxosHandout)
+            .collect(
+                Collectors.toMap(
+                    CoursePages::sectionNumber, section -> section, (first, duplicate) -> first));
+    // Skip the template's title and the blank line after it.
+    String body = template.substring(template.indexOf('\n') + 2);
+    StringBuilder sections = new StringBuilder();
+    for (String section : SECTION_START.splitAsStream(body).toList()) {
+      boolean isPlaceholder = section.strip().equals(heading(section));
+      sections.append(
+          isPlaceholder ? paxosSections.getOrDefault(sectionNumber(section), section) : section);
+    }
+    return overview(title, dates) + CourseExamples.of(labs.get(0)).in(sections.toString());
   }
 
   private static String heading(String section) {
     return section.lines().findFirst().orElse("");
   }
 
-  /** Such as {@code 8.2}; the whole heading if it has no number. */
-  private static String number(String section) {
-    Matcher number = NUMBER.matcher(section);
+  /** Returns a section's number, such as {@code 8.2}, or its whole heading if it has no number. */
+  private static String sectionNumber(String section) {
+    Matcher number = SECTION_NUMBER.matcher(section);
     return number.lookingAt() ? number.group(1) : heading(section);
   }
 
   private String overview(String heading, String dates) {
-    return "# " + heading + "\n\n" + (dates.isEmpty() ? "" : dates + "\n\n") + order(false) + "\n";
+    String datesParagraph = dates.isEmpty() ? "" : dates + "\n\n";
+    return "# " + heading + "\n\n" + datesParagraph + labList("this page") + "\n";
   }
 
-  private String order(boolean readme) {
-    StringBuilder order = new StringBuilder("Work through these labs in this order:\n\n");
-    for (Assignment one : labs) {
-      String what = one.lab() == null ? part(one, readme) : lab(one.lab());
-      order.append(labs.indexOf(one) + 1).append(". ").append(what).append(base(one)).append('\n');
+  /**
+   * Lists the labs and their prerequisites. The item for part A refers the reader to {@code
+   * handoutReference}.
+   */
+  private String labList(String handoutReference) {
+    StringBuilder list = new StringBuilder("Work through these labs in this order:\n\n");
+    for (Assignment lab : labs) {
+      String item = lab.lab() == null ? paxosPartItem(lab, handoutReference) : labItem(lab.lab());
+      list.append(labs.indexOf(lab) + 1)
+          .append(". ")
+          .append(item)
+          .append(referenceNote(lab))
+          .append('\n');
     }
-    return order + bases();
+    return list + prerequisiteList();
   }
 
   /**
    * Lists the prerequisite labs that students must write although the course doesn't grade them.
    */
-  private String bases() {
+  private String prerequisiteList() {
     List<String> names = LabPrerequisites.of(labs, root).handedOut();
     String items =
         LabContents.all(root).stream()
             .filter(lab -> names.contains(lab.name()))
-            .map(
-                lab ->
-                    "- [%s](%s)%s: `./lab test --lab %s`\n"
-                        .formatted(
-                            lab.title(),
-                            lab.handout(),
-                            lab.name().equals(Part.D.name())
-                                ? ", for tests that restart servers"
-                                : "",
-                            lab.name()))
+            .map(CoursePages::prerequisiteItem)
             .collect(Collectors.joining());
     return items.isEmpty()
         ? ""
@@ -172,21 +186,29 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
             + items;
   }
 
+  private static String prerequisiteItem(LabContents lab) {
+    String purpose = lab.name().equals(Part.D.name()) ? ", for tests that restart servers" : "";
+    return "- [%s](%s)%s: `./lab test --lab %s`\n"
+        .formatted(lab.title(), lab.handout(), purpose, lab.name());
+  }
+
   /**
-   * A note for courses that replace the student's own log, which handouts assume, by the reference.
+   * Returns a note if the course runs this lab on the reference consensus implementation. The lab's
+   * handout assumes that students wrote their own.
    */
-  private String base(Assignment one) {
-    InstalledLab lab = one.lab();
-    String log = ConsensusProtocol.below(lab).title();
+  private String referenceNote(Assignment assignment) {
+    InstalledLab lab = assignment.lab();
+    String protocol = ConsensusProtocol.below(lab).title();
     return Labs.runsOnStaffs(lab, root.resolve(CourseFile.NAME))
         ? ".\n   You write no %s: where the handout speaks of yours, the tests use the reference"
-            .formatted(log)
+            .formatted(protocol)
         : "";
   }
 
-  private static String lab(InstalledLab lab) {
+  private static String labItem(InstalledLab lab) {
     List<String> classes =
         lab.kit().roles().stream().map(role -> '`' + role.simpleName() + '`').toList();
+    boolean continuesEarlierLab = !lab.origin().equals(lab.folder());
     return """
     **%s.** Read [its handout](%s/%s/handout.md), %s %s in
        `lab-skeleton/src/main/java/paxoslab/student/%s`, grade them with
@@ -196,20 +218,19 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
             lab.title(),
             Labs.FOLDER,
             lab.name(),
-            lab.origin().equals(lab.folder()) ? "write" : "extend",
+            continuesEarlierLab ? "extend" : "write",
             Names.listed(classes),
             lab.kit().origin(),
             lab.name(),
             lab.name());
   }
 
-  private static String part(Assignment part, boolean readme) {
-    String handout = readme ? "[handout.md](" + PAXOS + ")" : "this page";
-    String further = "Read [its page](docs/student/%s.md)";
+  private static String paxosPartItem(Assignment part, String handoutReference) {
+    String pageLink = "Read [its page](docs/student/%s.md)";
     return switch (String.valueOf(part.part())) {
-          case "A" -> "**Paxos.** Read %s from \"Paxos Lab\" on".formatted(handout);
-          case "B" -> "**A store on your Paxos.** " + further.formatted("store");
-          default -> "**Crash recovery.** " + further.formatted("crashes");
+          case "A" -> "**Paxos.** Read %s from \"Paxos Lab\" on".formatted(handoutReference);
+          case "B" -> "**A store on your Paxos.** " + pageLink.formatted("store");
+          default -> "**Crash recovery.** " + pageLink.formatted("crashes");
         }
         + ", and grade your work: `./lab test --lab %s`".formatted(part.name());
   }

@@ -20,7 +20,7 @@ public final class ExampleLesson {
   /** Where students find it. */
   public static final String FILE = "lessons/src/MyLessons.java";
 
-  private static final String TEXT =
+  private static final String TEMPLATE =
       """
       import static paxoslab.graded.Durations.seconds;
 
@@ -45,41 +45,47 @@ public final class ExampleLesson {
 
   private ExampleLesson() {}
 
-  /** The source; empty if no operation takes only strings and numbers. */
-  public static Optional<String> of(InstalledLab lab, List<LessonMethod> lessons) {
+  /**
+   * Returns the test's source, with as many servers as the lab's last test that declares a number.
+   * It is empty if no test does, or if no client operation takes only strings and integers.
+   */
+  public static Optional<String> of(InstalledLab lab, List<LessonMethod> tests) {
     Optional<Method> operation =
         Stream.of(lab.client().getMethods())
             .filter(
-                method -> Stream.of(method.getParameterTypes()).allMatch(ExampleLesson::isPlain))
+                method ->
+                    Stream.of(method.getParameterTypes())
+                        .allMatch(ExampleLesson::isStringOrInteger))
             .min(Comparator.comparing(Method::getName));
     Optional<Integer> servers =
-        lessons.stream()
-            .map(lesson -> lesson.method().getParameters()[0].getAnnotation(Servers.class))
+        tests.stream()
+            .map(test -> test.method().getParameters()[0].getAnnotation(Servers.class))
             .flatMap(Stream::ofNullable)
             .map(Servers::value)
             .reduce((first, last) -> last);
     if (operation.isEmpty() || servers.isEmpty()) {
       return Optional.empty();
     }
-    int count = servers.get();
-    List<String> others = new ArrayList<>(lab.kit().names(lab.kit().nodes(count)));
-    others.add(NodeList.store(1, 2).clients().get(1));
+    int serverCount = servers.get();
+    List<String> nodesExceptFirstClient =
+        new ArrayList<>(lab.kit().names(lab.kit().nodes(serverCount)));
+    nodesExceptFirstClient.add(NodeList.store(1, 2).clients().get(1));
     return Optional.of(
-        TEXT.formatted(
+        TEMPLATE.formatted(
             lab.client().getName(),
-            count,
+            serverCount,
             lab.client().getSimpleName(),
-            call(operation.get(), "a", 1),
-            "c0 | " + String.join(" ", others),
-            call(operation.get(), "b", 2)));
+            callExpression(operation.get(), "a", 1),
+            "c0 | " + String.join(" ", nodesExceptFirstClient),
+            callExpression(operation.get(), "b", 2)));
   }
 
-  private static boolean isPlain(Class<?> type) {
+  private static boolean isStringOrInteger(Class<?> type) {
     return type == String.class || type == int.class || type == long.class;
   }
 
   /** Such as {@code ask(c -> c.add(1))}. */
-  private static String call(Method operation, String text, int number) {
+  private static String callExpression(Method operation, String text, int number) {
     String arguments =
         Stream.of(operation.getParameterTypes())
             .map(type -> type == String.class ? '"' + text + '"' : String.valueOf(number))

@@ -23,7 +23,7 @@ public final class RestartRequirement {
   public static List<String> warnings(CourseFile course, Path root) {
     List<String> warnings = new ArrayList<>();
     for (Assignment lab : LabPrerequisites.of(course.labs(), root).onDisk()) {
-      String ids = String.join(" ", restarting(course.taught(lab), lab, root));
+      String ids = String.join(" ", idsOfTestsThatRestart(course.taught(lab), lab, root));
       if (!ids.isEmpty()) {
         warnings.add(
             ("%s: %s restarts servers in %s, so students need the Paxos of part D without getting"
@@ -37,13 +37,14 @@ public final class RestartRequirement {
   /**
    * A test doesn't declare that it restarts a server, so this runs it on the reference to find out.
    */
-  private static List<String> restarting(List<LessonMethod> lessons, Assignment lab, Path root) {
+  private static List<String> idsOfTestsThatRestart(
+      List<LessonMethod> tests, Assignment lab, Path root) {
     try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner = new LessonRunner(lab.solution(InstalledLab.REFERENCE, root), pool);
-      return lessons.stream()
+      return tests.stream()
           .filter(
-              lesson ->
-                  runner.run(lesson, 1).trace().events().stream()
+              test ->
+                  runner.run(test, 1).trace().events().stream()
                       .anyMatch(TraceEvent.Restart.class::isInstance))
           .map(LessonMethod::id)
           .toList();

@@ -17,6 +17,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+/**
+ * The command {@code ./lab update}, with which students move their work to a newer version of the
+ * lab. {@link TreeUpdate} changes the files; this class reports what happened to them.
+ */
 @Command(
     name = "update",
     description = "Update to a newer version of the lab, and keep your own files.",
@@ -35,14 +39,14 @@ import picocli.CommandLine.Parameters;
     })
 public final class UpdateCommand extends LabCommand {
   private static final int MAX_NAMED = 8;
-  private static final Pattern LAB_SOURCES =
+  private static final Pattern INTERNAL_FILES =
       Pattern.compile("^(?:tests|visualizer)/src/|^lib/|^\\.");
 
   @Option(
       names = "--from",
       paramLabel = "FOLDER",
       description = "Copy your own files from an older lab into this one.")
-  private @Nullable Path older;
+  private @Nullable Path oldLabFolder;
 
   @Option(names = "--undo", description = "Undo the last update.")
   private boolean undo;
@@ -55,7 +59,7 @@ public final class UpdateCommand extends LabCommand {
 
   @Override
   public Integer call() throws IOException {
-    if ((undo ? 1 : 0) + (older == null ? 0 : 1) + (bundle == null ? 0 : 1) > 1) {
+    if ((undo ? 1 : 0) + (oldLabFolder == null ? 0 : 1) + (bundle == null ? 0 : 1) > 1) {
       throw new UserError("use only one of NEW, --from and --undo");
     }
     Path root = root();
@@ -64,27 +68,27 @@ public final class UpdateCommand extends LabCommand {
           "this is the project's repository, not a students' bundle; pull or unpack the new one");
     }
     if (undo) {
-      return undone(root);
+      return undoLastUpdate(root);
     }
-    if (older != null && !Files.isDirectory(file(older))) {
-      throw new UserError(older + " is not a folder; name the folder of the older lab");
+    if (oldLabFolder != null && !Files.isDirectory(file(oldLabFolder))) {
+      throw new UserError(oldLabFolder + " is not a folder; name the folder of the older lab");
     }
     TreeUpdate update =
-        older != null
-            ? TreeUpdate.from(file(older), root)
+        oldLabFolder != null
+            ? TreeUpdate.from(file(oldLabFolder), root)
             : TreeUpdate.to(Optional.ofNullable(bundle).map(this::file), root);
     if (update.isEmpty()) {
-      out().println("Nothing to do: this lab is up to date with " + source(update) + ".");
-      listLeft(update);
+      out().println("Nothing to do: this lab is up to date with " + sourceName(update) + ".");
+      listEditsLeftBehind(update);
       return ExitStatus.PASSED;
     }
     update.apply();
-    String done =
-        older != null
+    String headline =
+        oldLabFolder != null
             ? "Your files are copied from %s."
             : "The lab is updated from %s; your own files are as they were.";
-    out().println(done.formatted(source(update)));
-    list(update);
+    out().println(headline.formatted(sourceName(update)));
+    listChanges(update);
     if (!update.news().isEmpty()) {
       out().println("New in CHANGELOG.md:");
       update.news().forEach(entry -> printWrapped("  " + entry));
@@ -95,7 +99,7 @@ public final class UpdateCommand extends LabCommand {
             + TreeUpdate.NEW
             + ":",
         update.paths(Fate.EDIT_KEPT));
-    listLeft(update);
+    listEditsLeftBehind(update);
     if (Files.exists(root.resolve(".git"))) {
       out().println("Commit this update before you pull or push.");
     }
@@ -103,11 +107,11 @@ public final class UpdateCommand extends LabCommand {
     return ExitStatus.PASSED;
   }
 
-  private int undone(Path root) throws IOException {
+  private int undoLastUpdate(Path root) throws IOException {
     TreeUpdate update =
         TreeUpdate.undo(root).orElseThrow(() -> new UserError("there is no update to undo"));
     out().println("The last update is undone.");
-    list(update);
+    listChanges(update);
     listReplaced(update);
     list(
         "You have changed these files since, so they stay as they are:",
@@ -123,15 +127,15 @@ public final class UpdateCommand extends LabCommand {
         update.paths(Fate.EDIT_REPLACED));
   }
 
-  private void listLeft(TreeUpdate update) {
+  private void listEditsLeftBehind(TreeUpdate update) {
     list(
-        older == null
+        oldLabFolder == null
             ? "The lab no longer has these files. They stay, because you had edited them:"
             : "You had also edited these files of the old lab, which were not copied:",
         update.paths(Fate.EDIT_LEFT));
   }
 
-  private static String source(TreeUpdate update) {
+  private static String sourceName(TreeUpdate update) {
     return update.from().map(path -> String.valueOf(path.getFileName())).orElse("the last update");
   }
 
@@ -142,20 +146,21 @@ public final class UpdateCommand extends LabCommand {
     }
   }
 
-  private void list(TreeUpdate update) {
-    count("new", update.paths(Fate.ADDED));
-    count("changed", update.paths(Fate.CHANGED));
-    count("deleted", update.paths(Fate.DELETED));
+  private void listChanges(TreeUpdate update) {
+    summarize("new", update.paths(Fate.ADDED));
+    summarize("changed", update.paths(Fate.CHANGED));
+    summarize("deleted", update.paths(Fate.DELETED));
   }
 
-  private void count(String what, Set<String> paths) {
+  private void summarize(String label, Set<String> paths) {
     // List pages and tests by name, and only count the project's sources and jars.
-    List<String> named = paths.stream().filter(path -> !LAB_SOURCES.matcher(path).find()).toList();
-    List<String> shown = named.subList(0, Math.min(MAX_NAMED, named.size()));
-    shown.forEach(path -> out().printf("  %-9s%s%n", what, path));
+    List<String> worthNaming =
+        paths.stream().filter(path -> !INTERNAL_FILES.matcher(path).find()).toList();
+    List<String> shown = worthNaming.subList(0, Math.min(MAX_NAMED, worthNaming.size()));
+    shown.forEach(path -> out().printf("  %-9s%s%n", label, path));
     int more = paths.size() - shown.size();
     if (more > 0) {
-      out().printf("  %-9s%d %s%n", what, more, more == 1 ? "other file" : "other files");
+      out().printf("  %-9s%d %s%n", label, more, more == 1 ? "other file" : "other files");
     }
   }
 }

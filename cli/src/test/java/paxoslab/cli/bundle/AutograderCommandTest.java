@@ -76,7 +76,7 @@ class AutograderCommandTest {
     Files.writeString(root.resolve("rubric.json"), "{\"late\": {\"percentPerDay\": 40}}");
   }
 
-  /** Unpacks it and puts the files where Gradescope has them. */
+  /** Unpacks the autograder into the layout of Gradescope's container. */
   private void install() throws IOException {
     Path source = base.resolve("source");
     try (InputStream file = Files.newInputStream(root.resolve("out.zip"));
@@ -161,7 +161,7 @@ class AutograderCommandTest {
 
   @Tag("ci")
   @Test
-  void submissionThatCannotBeUsedIsToldWhy() throws Exception {
+  void unusableSubmissionGetsAnExplanation() throws Exception {
     lab.run("autograder", "out.zip", "--only", "A01");
     install();
     HandedIn.uncompilable(base, "submission");
@@ -184,7 +184,7 @@ class AutograderCommandTest {
   }
 
   @Test
-  void scriptsAreToBeRunAndNoSourceIsInIt() throws IOException {
+  void zipHasExecutableScriptsAndNoSources() throws IOException {
     Files.write(root.resolve("out.zip"), plain);
     assertThat(printed)
         .containsPattern("out\\.zip: \\d+ files, ")
@@ -212,7 +212,7 @@ class AutograderCommandTest {
 
   @Tag("ci")
   @Test
-  void holdsTheClassesOfTheReferenceThatTheCoursesLabIsGradedOn() throws IOException {
+  void zipIncludesTheCompiledReferenceThatTheLabIsGradedOn() throws IOException {
     StaffTree.in(root).complete();
     Files.writeString(root.resolve("course.json"), "{\"labs\": \"B\", \"paxos\": \"reference\"}");
 
@@ -253,7 +253,7 @@ class AutograderCommandTest {
   }
 
   @Test
-  void replacesNoFileUnasked() throws IOException {
+  void existingFileIsNotOverwrittenWithoutForce() throws IOException {
     Files.writeString(root.resolve("out.zip"), "mine");
 
     assertRefused("exists; --force replaces it", "out.zip");
@@ -261,7 +261,7 @@ class AutograderCommandTest {
   }
 
   @Test
-  void whatWouldGoWrongThereIsRefusedHere() throws IOException {
+  void settingsThatWouldFailOnGradescopeAreRejectedWhenPacking() throws IOException {
     Files.writeString(root.resolve("two.txt"), "one\ntwo\n");
     Files.writeString(root.resolve("none.txt"), "\n");
     Files.writeString(root.resolve("bad.json"), "{\"due\": \"soon\"}");
@@ -283,7 +283,7 @@ class AutograderCommandTest {
   }
 
   @Test
-  void workersGetTheHeapThatTheMemoryLeaves() throws IOException {
+  void workerHeapIsDerivedFromTheMemoryLimit() throws IOException {
     Path in = HandedIn.correct(root, "ada");
     Surroundings here = Surroundings.ofProcess();
     CourseOptions options = new CourseOptions(540, 768);

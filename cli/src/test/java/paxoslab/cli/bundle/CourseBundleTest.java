@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import paxoslab.bundle.StaffTree;
 import paxoslab.course.rubric.Base;
 
-/** What a course doesn't teach isn't in its students' folder. */
+/** Checks that a bundle contains nothing about labs that the course doesn't teach. */
 @Tag("slow")
 class CourseBundleTest {
   /** The protocol, but neither the product's name nor its packages. */
@@ -35,7 +35,7 @@ class CourseBundleTest {
     tree.withCourse();
   }
 
-  /** The text files of the bundle; all links of its pages lead somewhere. */
+  /** Returns the bundle's text files, after checking that their links resolve. */
   private Map<String, String> bundle(String labs) throws IOException {
     Files.writeString(root.resolve("course.json"), "{\"labs\": \"" + labs + "\"}");
     Map<String, String> files = new TreeMap<>();
@@ -109,7 +109,7 @@ class CourseBundleTest {
 
   @Tag("ci")
   @Test
-  void courseOfTheFirstLabAloneNamesNoOther() throws IOException {
+  void courseWithOnlyTheFirstLabMentionsNoOtherLab() throws IOException {
     assertNothingNames(
         bundle("counter"),
         PAXOS + "|\\braft|backup|shard|ballot|\\bp[0-2]\\b|\\bpeers\\.|part [A-D]\\b");

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import paxoslab.config.ProjectRoot;
 import paxoslab.store.Assignment;
 
-/** An instructor may reword the pages from which those of a course are made. */
+/** Generating a course's pages must still work after an instructor has reworded their templates. */
 class CoursePagesTest {
   private final Path root = ProjectRoot.ofProcess();
   private final CoursePages pages =
@@ -26,13 +26,15 @@ class CoursePagesTest {
   void sectionsAreIncludedByNumber() {
     String paxos = "# Paxos\n\n## 6. Das Netz\n\nsix\n\n### 6.1 Mehr\n\nno\n";
 
-    assertThat(pages.handout("", "# All\n\n## 6. The network\n", paxos))
+    assertThat(pages.handoutWithoutPaxos("", "# All\n\n## 6. The network\n", paxos))
         .endsWith("## 6. Das Netz\n\nsix\n\n");
   }
 
   @Test
   void commandsOfThePaxosHandoutNameTheirLabUnlessTheyNameATest() {
-    assertThat(pages.handout("", "./lab test --seeds 9 # all\n./lab test --seed 1 --only A01\n"))
+    assertThat(
+            pages.handoutWithPaxos(
+                "", "./lab test --seeds 9 # all\n./lab test --seed 1 --only A01\n"))
         .endsWith("./lab test --lab A --seeds 9 # all\n./lab test --seed 1 --only A01\n");
   }
 }

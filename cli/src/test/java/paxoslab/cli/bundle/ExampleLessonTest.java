@@ -15,7 +15,7 @@ import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
 import paxoslab.runner.LessonMethod;
 
-/** The lesson of one's own that students find in a course without Paxos. */
+/** Checks the example test that students get in a course without Paxos. */
 class ExampleLessonTest {
   private static final Path PROJECT = ProjectRoot.ofProcess();
 
@@ -23,7 +23,7 @@ class ExampleLessonTest {
 
   @Tag("ci")
   @Test
-  void correctSolutionOfEachLabPassesIt() throws IOException {
+  void referenceOfEachLabPassesTheGeneratedExampleTest() throws IOException {
     for (String folder : List.of("labs", "reference-solution", "lab-skeleton")) {
       Files.createSymbolicLink(root.resolve(folder), PROJECT.resolve(folder));
     }

@@ -29,7 +29,10 @@ import paxoslab.solution.SolutionFinder;
 import paxoslab.store.Assignment;
 import paxoslab.trace.files.Folders;
 
-/** Courses on Multi-Paxos go from the bundle to the gradebook, and nobody meets Raft. */
+/**
+ * Follows a Multi-Paxos course from the bundle to the gradebook, and checks that it never mentions
+ * Raft.
+ */
 @Tag("ci")
 class MultipaxosCourseTest {
   private static final Pattern RAFT = Pattern.compile("\\b(?:Raft|raft\\b).{0,40}");
@@ -57,7 +60,7 @@ class MultipaxosCourseTest {
   }
 
   @Test
-  void studentsGetTheReferenceAndSeeNothingOfIt() throws IOException {
+  void studentsGetTheReferenceWithoutItsSource() throws IOException {
     bundle("\"multipaxos\": \"reference\",", "kv", "shards");
     Path jar = student.resolve(ReferencePeers.jar(Labs.find("multipaxos", staff).kit()));
     assertThat(entries(jar)).allMatch(name -> name.endsWith(".class"));
