@@ -13,7 +13,6 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.CourseExamples;
 import paxoslab.cli.common.CourseFile;
 import paxoslab.cli.common.LabContents;
@@ -30,20 +29,25 @@ import picocli.CommandLine.Model.OptionSpec;
  * Adapts the commands' help to the labs of a student's course, using replacement texts from a
  * resource file. An option whose replacement is empty is hidden.
  *
- * @param taught the course's labs; empty for everybody else
+ * @param taught the course's labs; empty for staff and for a course that lists none, who get the
+ *     standard help
  */
 record CourseHelp(Path root, List<LabContents> taught) {
-  private static final String WORDS = "help-without-paxos.txt";
+  private static final String REPLACEMENTS_RESOURCE = "help-without-paxos.txt";
 
-  private static final String BASE = "--base";
+  private static final String BASE_OPTION = "--base";
 
-  private static final String HEAD = "== ";
+  /**
+   * Begins an entry in the resource: {@code == test} replaces that command's footer, and {@code ==
+   * test --lab} an option's description.
+   */
+  private static final String ENTRY_PREFIX = "== ";
 
   /** The labs in which no server restarts. */
   private static final List<String> WITHOUT_DISK = List.of("A", "B", "counter", "backup");
 
   /** An example that is about one lab. */
-  private static final Pattern LAB = Pattern.compile("\\./lab .*--(?:part|lab) (\\w+)");
+  private static final Pattern LAB_EXAMPLE = Pattern.compile("\\./lab .*--(?:part|lab) (\\w+)");
 
   private static final Pattern PAGE = Pattern.compile("docs/[\\w/-]+\\.md");
 
@@ -65,53 +69,74 @@ record CourseHelp(Path root, List<LabContents> taught) {
     return taught.stream().anyMatch(lab -> lab.name().equals(name));
   }
 
-  void fit(CommandLine line) {
-    line.getSubcommands().values().forEach(command -> hideOldNames(command.getCommandSpec()));
+  void fit(CommandLine commandLine) {
+    commandLine
+        .getSubcommands()
+        .values()
+        .forEach(command -> hideBaseAliases(command.getCommandSpec()));
     if (taught.isEmpty()) {
       return;
     }
-    replacementTexts()
-        .forEach(
-            (place, text) -> {
-              String[] names = place.split(" ");
-              CommandLine command = line.getSubcommands().get(names[0]);
-              boolean choosesLab = names.length > 1 && names[1].equals("--lab");
-              if (command != null && (choosesLab || !teaches(Part.A))) {
-                put(command.getCommandSpec(), names.length == 1 ? null : names[1], text);
-              }
-            });
+    replacementTexts().forEach((key, text) -> applyReplacement(commandLine, key, text));
     Stream.of("test", "replay", "vars")
-        .map(line.getSubcommands()::get)
+        .map(commandLine.getSubcommands()::get)
         .filter(Objects::nonNull)
-        .forEach(command -> fitBase(command.getCommandSpec()));
+        .forEach(command -> describeBaseOption(command.getCommandSpec()));
     if (taught.stream().allMatch(lab -> WITHOUT_DISK.contains(lab.name()))) {
-      hide(line, "explore", "--crashes");
+      hide(commandLine, "explore", "--crashes");
     }
-    CommandLine run = line.getSubcommands().get("run");
+    CommandLine run = commandLine.getSubcommands().get("run");
     if (run != null && !teaches(Part.B)) {
       run.getCommandSpec().usageMessage().hidden(true);
     }
   }
 
-  /** The option for the base also has the names of protocols, which a course may not teach. */
-  private static void hideOldNames(CommandSpec command) {
-    OptionSpec all = command.findOption(BASE);
-    if (all != null) {
-      command.remove(all);
-      for (String name : all.names()) {
+  /**
+   * Applies one entry of the resource. A course that teaches Paxos needs only the entries for
+   * {@code --lab}, which list its labs.
+   */
+  private void applyReplacement(CommandLine commandLine, String key, String text) {
+    String[] names = key.split(" ");
+    CommandLine command = commandLine.getSubcommands().get(names[0]);
+    String option = names.length > 1 ? names[1] : null;
+    if (command == null || (teaches(Part.A) && !"--lab".equals(option))) {
+      return;
+    }
+    if (option == null) {
+      command.getCommandSpec().usageMessage().footer(text.split("\n"));
+    } else {
+      replaceDescription(command.getCommandSpec(), option, text);
+    }
+  }
+
+  /**
+   * Hides {@code --paxos} and {@code --raft}, the aliases of {@code --base}, because a course may
+   * not teach those protocols.
+   */
+  private static void hideBaseAliases(CommandSpec command) {
+    OptionSpec option = command.findOption(BASE_OPTION);
+    if (option != null) {
+      command.remove(option);
+      for (String name : option.names()) {
         command.addOption(
-            OptionSpec.builder(all).names(name).hidden(all.hidden() || !name.equals(BASE)).build());
+            OptionSpec.builder(option)
+                .names(name)
+                .hidden(option.hidden() || !name.equals(BASE_OPTION))
+                .build());
       }
     }
   }
 
-  /** Students see the option for the base only if they have a reference. */
-  private void fitBase(CommandSpec command) {
+  /**
+   * Shows {@code --base}, which selects a consensus implementation, only if the course hands out a
+   * reference.
+   */
+  private void describeBaseOption(CommandSpec command) {
     String references =
         Labs.handedOut(Labs.courseFile(root), root).stream()
             .map(ConsensusProtocol::title)
             .collect(Collectors.joining(" or "));
-    OptionSpec base = command.findOption(BASE);
+    OptionSpec base = command.findOption(BASE_OPTION);
     command.remove(base);
     command.addOption(
         OptionSpec.builder(base)
@@ -120,19 +145,15 @@ record CourseHelp(Path root, List<LabContents> taught) {
             .build());
   }
 
-  private static void hide(CommandLine line, String command, String option) {
-    // Only the command that was called may be there.
-    CommandLine its = line.getSubcommands().get(command);
-    if (its != null) {
-      put(its.getCommandSpec(), option, "");
+  private static void hide(CommandLine commandLine, String command, String option) {
+    // The subcommand may be absent, because Main registers only the one that the user called.
+    CommandLine subcommand = commandLine.getSubcommands().get(command);
+    if (subcommand != null) {
+      replaceDescription(subcommand.getCommandSpec(), option, "");
     }
   }
 
-  private static void put(CommandSpec command, @Nullable String option, String text) {
-    if (option == null) {
-      command.usageMessage().footer(text.split("\n"));
-      return;
-    }
+  private static void replaceDescription(CommandSpec command, String option, String text) {
     OptionSpec old = command.findOption(option);
     if (old != null) {
       command.remove(old);
@@ -146,9 +167,12 @@ record CourseHelp(Path root, List<LabContents> taught) {
 
   /** The replacement help texts, by command, or by command and option. */
   private Map<String, String> replacementTexts() {
-    String all;
-    try (InputStream in = CourseHelp.class.getResourceAsStream(WORDS)) {
-      all = new String(Objects.requireNonNull(in, WORDS).readAllBytes(), StandardCharsets.UTF_8);
+    String resource;
+    try (InputStream in = CourseHelp.class.getResourceAsStream(REPLACEMENTS_RESOURCE)) {
+      resource =
+          new String(
+              Objects.requireNonNull(in, REPLACEMENTS_RESOURCE).readAllBytes(),
+              StandardCharsets.UTF_8);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -156,14 +180,14 @@ record CourseHelp(Path root, List<LabContents> taught) {
         taught.stream()
             .map(lab -> lab.name() + " (" + lab.title() + ")")
             .collect(Collectors.joining(", "));
-    Map<String, String> words = new LinkedHashMap<>();
-    for (String entry : all.replace("{labs}", labs).split("(?m)^" + HEAD)) {
+    Map<String, String> replacements = new LinkedHashMap<>();
+    for (String entry : resource.replace("{labs}", labs).split("(?m)^" + ENTRY_PREFIX)) {
       int end = entry.indexOf('\n');
       if (end > 0) {
-        words.put(entry.substring(0, end), entry.substring(end + 1));
+        replacements.put(entry.substring(0, end), entry.substring(end + 1));
       }
     }
-    return words;
+    return replacements;
   }
 
   /** Makes a footer's examples use the course's tests, and drops lines on absent labs or pages. */
@@ -176,14 +200,16 @@ record CourseHelp(Path root, List<LabContents> taught) {
           teaches(Part.A)
               ? footer
               : CourseExamples.of(CourseFile.in(root).labs().get(0)).in(footer);
-      return examples.lines().filter(this::isThere).collect(Collectors.joining("\n"));
+      return examples.lines().filter(this::appliesToCourse).collect(Collectors.joining("\n"));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private boolean isThere(String line) {
-    return LAB.matcher(line).results().allMatch(lab -> teaches(lab.group(1)))
-        && PAGE.matcher(line).results().allMatch(page -> Files.exists(root.resolve(page.group())));
+  private boolean appliesToCourse(String footerLine) {
+    return LAB_EXAMPLE.matcher(footerLine).results().allMatch(lab -> teaches(lab.group(1)))
+        && PAGE.matcher(footerLine)
+            .results()
+            .allMatch(page -> Files.exists(root.resolve(page.group())));
   }
 }

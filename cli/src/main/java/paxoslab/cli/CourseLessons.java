@@ -29,8 +29,10 @@ import paxoslab.store.Assignment;
 import paxoslab.store.Part;
 
 /**
- * The tests of {@code mvn test} in every course. Runs {@code ./lab test}, so that both commands
- * give the same report, and passes each result to JUnit.
+ * The JUnit test class that grades a solution when a student runs {@code mvn test}. It translates
+ * Maven's {@code -D} properties into options of {@code ./lab test} and runs that command, so that
+ * both give the same report. {@link CourseRun} turns each of the command's results into a JUnit
+ * dynamic test.
  */
 final class CourseLessons {
   /** The method whose tests {@link OwnTestsReport} lists. */
@@ -38,19 +40,25 @@ final class CourseLessons {
 
   private final Path root = ProjectRoot.ofProcess();
   private final LabProperties properties = LabProperties.fromSystem();
-  private final List<String> only = LessonFilter.wanted();
-  private final String part = System.getProperty("lab.part", "").strip();
 
+  /** The tests that the user selected, by id, prefix or method name; empty to run all tests. */
+  private final List<String> selectedIds = LessonFilter.wanted();
+
+  /** The value of {@code -Dlab.part}, which is empty unless the user names a lab. */
+  private final String requestedLab = System.getProperty("lab.part", "").strip();
+
+  /** Runs the graded tests. */
   @TestFactory
   Stream<DynamicNode> lessons() throws IOException {
-    String named = properties.solution();
-    String solution = named == null ? DefaultSolution.of(gradedLab(), root) : named;
+    String requestedSolution = properties.solution();
+    String solution =
+        requestedSolution == null ? DefaultSolution.of(gradedLab(), root) : requestedSolution;
     List<String> selection = new ArrayList<>();
-    if (!part.isEmpty()) {
-      selection.addAll(List.of("--lab", part));
+    if (!requestedLab.isEmpty()) {
+      selection.addAll(List.of("--lab", requestedLab));
     }
-    if (!only.isEmpty()) {
-      selection.addAll(List.of("--only", String.join(",", only)));
+    if (!selectedIds.isEmpty()) {
+      selection.addAll(List.of("--only", String.join(",", selectedIds)));
     }
     if (isSet("lab.failFast")) {
       selection.add("--fail-fast");
@@ -58,27 +66,31 @@ final class CourseLessons {
     if (isSet("lab.failed")) {
       selection.add("--failed");
     }
-    boolean replaced = named == null && solution.equals(InstalledLab.REFERENCE);
-    return followedBy(run(solution, selection), outcome -> report(outcome, replaced));
+    boolean substitutedReference =
+        requestedSolution == null && solution.equals(InstalledLab.REFERENCE);
+    return followedBy(
+        startTestCommand(solution, selection),
+        outcome -> publishReport(outcome, substitutedReference));
   }
 
-  private Stream<DynamicNode> report(Outcome outcome, boolean replaced) {
+  private Stream<DynamicNode> publishReport(Outcome outcome, boolean substitutedReference) {
     if (outcome.status() == ExitStatus.CANNOT_RUN) {
       MavenOutput.add(root, Section.GRADE, "\n" + outcome.report(), System.out);
       throw new AssertionFailedError(outcome.report().strip());
     }
-    String reason = replaced ? DefaultSolution.reason() : "";
+    String reason = substitutedReference ? DefaultSolution.reason() : "";
     MavenOutput.add(root, Section.GRADE, "\n" + outcome.report() + reason, System.out);
     return Stream.empty();
   }
 
   /**
-   * The ungraded tests in {@code lessons/src}. Only the graded lab's tests run, because the student
-   * may not have begun the others. The example is theirs only once they have edited it.
+   * Runs the ungraded tests that the student wrote in {@code lessons/src}. Only those for the
+   * graded lab run, because the student may not have begun the other labs. The example test that
+   * comes with the lab is skipped until the student edits it.
    */
   @TestFactory
   Stream<DynamicNode> ownTests() throws IOException {
-    if (!only.isEmpty()) {
+    if (!selectedIds.isEmpty()) {
       return Stream.empty();
     }
     CourseFile course = CourseFile.in(root);
@@ -94,7 +106,8 @@ final class CourseLessons {
     }
     String solution =
         Objects.requireNonNullElseGet(properties.solution(), () -> DefaultSolution.of(lab, root));
-    CourseRun run = run(solution, List.of("--keep-report", "--only", String.join(",", ids)));
+    CourseRun run =
+        startTestCommand(solution, List.of("--keep-report", "--only", String.join(",", ids)));
     return followedBy(run, outcome -> errorOfOwnTests(ids, outcome));
   }
 
@@ -108,10 +121,10 @@ final class CourseLessons {
 
   private Assignment gradedLab() throws IOException {
     CourseFile course = CourseFile.in(root);
-    if (!part.isEmpty()) {
-      return course.asked(part, root);
-    } else if (!only.isEmpty()) {
-      return labOf(LessonChoice.of(root, only).get(0));
+    if (!requestedLab.isEmpty()) {
+      return course.asked(requestedLab, root);
+    } else if (!selectedIds.isEmpty()) {
+      return labOf(LessonChoice.of(root, selectedIds).get(0));
     }
     return course.latest(DefaultSolution.STUB, root);
   }
@@ -120,7 +133,7 @@ final class CourseLessons {
     return test.lab() == null ? Assignment.of(Part.A) : new Assignment(null, test.lab());
   }
 
-  private CourseRun run(String solution, List<String> selection) {
+  private CourseRun startTestCommand(String solution, List<String> selection) {
     if (properties.traceFile() != null) {
       throw new UserError("-Dlab.trace needs the class of the recorded test; or use ./lab replay");
     }
@@ -138,7 +151,9 @@ final class CourseLessons {
     return CourseRun.start(root, command);
   }
 
-  /** Maven gives a property without a value as "true". */
+  /**
+   * Reads a boolean property. One without a value, as in {@code -Dlab.failFast}, counts as true.
+   */
   private static boolean isSet(String property) {
     String value = System.getProperty(property, "false").strip();
     if (!value.matches("(?i)true|false|")) {
@@ -147,9 +162,12 @@ final class CourseLessons {
     return !value.equalsIgnoreCase("false");
   }
 
-  /** The tests of a run, followed by those that its outcome gives. */
+  /**
+   * Streams a run's tests. Once the command has ended, it calls {@code afterRun}, which may add
+   * more tests.
+   */
   private static Stream<DynamicNode> followedBy(
-      CourseRun run, Function<Outcome, Stream<DynamicNode>> end) {
-    return Stream.concat(run.tests(), Stream.of(run).map(CourseRun::outcome).flatMap(end));
+      CourseRun run, Function<Outcome, Stream<DynamicNode>> afterRun) {
+    return Stream.concat(run.tests(), Stream.of(run).map(CourseRun::outcome).flatMap(afterRun));
   }
 }

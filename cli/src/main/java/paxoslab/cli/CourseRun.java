@@ -29,9 +29,12 @@ import paxoslab.solution.Solution;
  * that JUnit measures their real durations.
  */
 final class CourseRun implements RootCommand.ResultListener {
-  private static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(5);
+  private static final long PROGRESS_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  /** Without its own source, Surefire would name and sort a test as "lessons()[100]". */
+  /**
+   * A dummy source for the tests. Without it, Surefire would name and sort a test as
+   * "lessons()[100]".
+   */
   private static final URI SOURCE = URI.create("lab:test");
 
   /** A test that has begun; its outcome is the failure, if there is one. */
@@ -40,17 +43,20 @@ final class CourseRun implements RootCommand.ResultListener {
   /** How the command ended, and what it printed. */
   record Outcome(int status, String report) {}
 
-  /** Ends with an empty element. */
-  private final BlockingQueue<Optional<Running>> begun = new LinkedBlockingQueue<>();
+  /**
+   * Passes each test that begins from the command's thread to JUnit's. An empty element marks the
+   * end.
+   */
+  private final BlockingQueue<Optional<Running>> startedTests = new LinkedBlockingQueue<>();
 
   private final CompletableFuture<Outcome> outcome = new CompletableFuture<>();
   private final TestFailures failures =
       new TestFailures(MavenOutput.isUsed(), Terminal.ofProject()::adapt);
 
   // Only the command's thread uses these.
-  private CompletableFuture<Optional<Throwable>> current = new CompletableFuture<>();
-  private long lastProgress = System.nanoTime();
-  private int done;
+  private CompletableFuture<Optional<Throwable>> currentResult = new CompletableFuture<>();
+  private long lastProgressNanos = System.nanoTime();
+  private int finishedTests;
 
   private CourseRun() {}
 
@@ -84,15 +90,18 @@ final class CourseRun implements RootCommand.ResultListener {
                   process.classPath()));
       lab.onResult(this);
       int status = lab.run(command.toArray(String[]::new));
-      return new Outcome(status, wrapped(notices.toString()) + report);
+      return new Outcome(status, wrapNotices(notices.toString()) + report);
     } finally {
-      current.complete(Optional.of(new TestAbortedException("the tests could not continue")));
-      begun.add(Optional.empty());
+      currentResult.complete(Optional.of(new TestAbortedException("the tests could not continue")));
+      startedTests.add(Optional.empty());
     }
   }
 
-  /** Wraps each notice as a terminal would show it. Its indented lines may be code, and stay. */
-  private static String wrapped(String notices) {
+  /**
+   * Wraps each notice as a terminal would show it. Indented lines may be code, so they are not
+   * wrapped.
+   */
+  private static String wrapNotices(String notices) {
     StringBuilder text = new StringBuilder();
     for (String line : notices.lines().toList()) {
       text.append(
@@ -104,8 +113,8 @@ final class CourseRun implements RootCommand.ResultListener {
 
   @Override
   public void begins(LessonMethod test) {
-    current = new CompletableFuture<>();
-    begun.add(Optional.of(new Running(test, current)));
+    currentResult = new CompletableFuture<>();
+    startedTests.add(Optional.of(new Running(test, currentResult)));
   }
 
   @Override
@@ -115,18 +124,23 @@ final class CourseRun implements RootCommand.ResultListener {
 
   @Override
   public void ended(LessonResult result, Solution solution, Report report) {
-    current.complete(
+    currentResult.complete(
         result.passed() ? Optional.empty() : Optional.of(failures.of(result, solution, report)));
-    done++;
-    if (System.nanoTime() - lastProgress >= PROGRESS_NANOS) {
-      lastProgress = System.nanoTime();
-      System.out.printf("running: %s (test %d)%n", result.lesson().topicTitle(), done);
+    finishedTests++;
+    if (System.nanoTime() - lastProgressNanos >= PROGRESS_INTERVAL_NANOS) {
+      lastProgressNanos = System.nanoTime();
+      System.out.printf("running: %s (test %d)%n", result.lesson().topicTitle(), finishedTests);
     }
   }
 
-  /** The stream waits for each test to begin, and a test for its result. */
+  /**
+   * Returns the tests for JUnit. The stream blocks until the next test begins, and each test blocks
+   * until its result is known.
+   */
   Stream<DynamicNode> tests() {
-    return Stream.generate(this::next).takeWhile(Optional::isPresent).map(it -> test(it.get()));
+    return Stream.generate(this::awaitNextTest)
+        .takeWhile(Optional::isPresent)
+        .map(running -> toDynamicTest(running.get()));
   }
 
   /** Waits for the command's end. */
@@ -134,9 +148,9 @@ final class CourseRun implements RootCommand.ResultListener {
     return outcome.join();
   }
 
-  private Optional<Running> next() {
+  private Optional<Running> awaitNextTest() {
     try {
-      return begun.take();
+      return startedTests.take();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new TestAbortedException("interrupted", e);
@@ -144,7 +158,7 @@ final class CourseRun implements RootCommand.ResultListener {
   }
 
   /** The topic is in the name, because Surefire's XML drops the names of containers. */
-  private static DynamicNode test(Running running) {
+  private static DynamicNode toDynamicTest(Running running) {
     return DynamicTest.dynamicTest(
         "%s [%s]".formatted(running.test().displayName(), running.test().topicTitle()),
         SOURCE,

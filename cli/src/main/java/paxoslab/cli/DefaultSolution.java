@@ -21,7 +21,7 @@ final class DefaultSolution {
     return isCheckout && isUntouched(lab, root) ? InstalledLab.REFERENCE : STUB;
   }
 
-  /** The line that ends the report on the reference. */
+  /** Returns the report's last line, which explains why the reference was graded. */
   static String reason() {
     return "            because the stub is untouched; edit it to have your code graded\n";
   }

@@ -17,31 +17,36 @@ import paxoslab.cli.common.Terminal;
 
 /**
  * Prints the report of {@code mvn test} after Maven's last line, which would otherwise push it off
- * the screen. The build starts this class in Maven's own process, before the tests run.
+ * the screen. The build starts this class in Maven's own process, before the tests run. It creates
+ * an empty file for each section of the report, the tests append to these files ({@link
+ * MavenOutput}), and a shutdown hook prints them.
  */
 public final class MavenExitReporter {
   private MavenExitReporter() {}
 
   /** The only argument is the project's directory. */
   public static void main(String[] args) throws IOException, URISyntaxException {
-    // A daemon serves many builds, and never ends.
+    // The Maven daemon doesn't exit after a build, so the hook would not run.
     if (System.getProperties().stringPropertyNames().stream()
         .noneMatch(property -> property.startsWith("mvnd."))) {
       Runtime.getRuntime().addShutdownHook(new Printer(Path.of(args[0])));
     }
   }
 
-  /** Javac compiles a lab against "java.class.path", which names Maven's own jars here. */
-  private static String rejection(Path root) throws IOException, URISyntaxException {
+  /**
+   * Returns the grader's compile errors, if any. The compiler reads "java.class.path", which lists
+   * Maven's jars in this process, so this replaces it temporarily.
+   */
+  private static String compileLikeGrader(Path root) throws IOException, URISyntaxException {
     StringJoiner classPath = new StringJoiner(File.pathSeparator);
     for (URL entry : ((URLClassLoader) MavenExitReporter.class.getClassLoader()).getURLs()) {
       classPath.add(Path.of(entry.toURI()).toString());
     }
-    String mavens = System.setProperty("java.class.path", classPath.toString());
+    String mavenClassPath = System.setProperty("java.class.path", classPath.toString());
     try {
       return MavenWarnings.rejection(root);
     } finally {
-      System.setProperty("java.class.path", mavens);
+      System.setProperty("java.class.path", mavenClassPath);
     }
   }
 
@@ -50,20 +55,20 @@ public final class MavenExitReporter {
     private final Path ownTests;
     private final Path grade;
     private final Path ownFailures;
-    private final String rejection;
+    private final String compileErrors;
     private final String warnings;
     private final Terminal terminal = Terminal.ofProject();
 
     Printer(Path root) throws IOException, URISyntaxException {
-      rejection = rejection(root);
+      compileErrors = compileLikeGrader(root);
       warnings =
           MavenWarnings.editedTests(root) + MavenWarnings.selection(System.getProperty("test", ""));
-      ownTests = emptyFile(root, Section.OWN_TESTS);
-      grade = emptyFile(root, Section.GRADE);
-      ownFailures = emptyFile(root, Section.OWN_FAILURES);
+      ownTests = createEmptyFile(root, Section.OWN_TESTS);
+      grade = createEmptyFile(root, Section.GRADE);
+      ownFailures = createEmptyFile(root, Section.OWN_FAILURES);
     }
 
-    private static Path emptyFile(Path root, Section section) throws IOException {
+    private static Path createEmptyFile(Path root, Section section) throws IOException {
       Path file = MavenOutput.file(root, ProcessHandle.current(), section);
       Files.createDirectories(file.getParent());
       return Files.writeString(file, "");
@@ -72,9 +77,12 @@ public final class MavenExitReporter {
     @Override
     public void run() {
       try (OutputStream out = new FileOutputStream(FileDescriptor.out)) {
-        String graded = take(grade);
+        String gradeReport = readAndDelete(grade);
         String text =
-            warnings + take(ownTests) + (graded.isEmpty() ? rejection : graded) + take(ownFailures);
+            warnings
+                + readAndDelete(ownTests)
+                + (gradeReport.isEmpty() ? compileErrors : gradeReport)
+                + readAndDelete(ownFailures);
         out.write(terminal.adapt(text).getBytes(terminal.charset()));
       } catch (IOException e) {
         throw new UncheckedIOException(e);
@@ -82,12 +90,12 @@ public final class MavenExitReporter {
     }
 
     /** If "clean" deleted the file, the tests have printed their text themselves. */
-    private static String take(Path file) throws IOException {
+    private static String readAndDelete(Path file) throws IOException {
       if (!Files.exists(file)) {
         return "";
       }
       String text = Files.readString(file);
-      // On Windows a scanner may hold the file, which must not cost the report.
+      // Ignore a failed deletion: on Windows, a virus scanner may hold the file open.
       file.toFile().delete();
       return text;
     }

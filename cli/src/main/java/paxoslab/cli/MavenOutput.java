@@ -18,7 +18,10 @@ final class MavenOutput {
   enum Section {
     OWN_TESTS,
     GRADE,
-    /** A few lines, so that a good grade can't hide them, nor they the grade. */
+    /**
+     * A few lines on failures of the student's own tests, short enough to share the screen with the
+     * grade.
+     */
     OWN_FAILURES
   }
 
@@ -36,12 +39,12 @@ final class MavenOutput {
 
   /** True if Maven will print the report when it ends. An IDE or a Maven daemon won't. */
   static boolean isDeferred(Path root) {
-    return waiting(root, Section.GRADE).isPresent();
+    return findSectionFile(root, Section.GRADE).isPresent();
   }
 
   /** Adds text to the report, or prints it now if it can't wait for Maven's end. */
   static void add(Path root, Section section, String text, PrintStream out) {
-    Optional<Path> file = waiting(root, section);
+    Optional<Path> file = findSectionFile(root, section);
     if (file.isPresent()) {
       try {
         Files.writeString(file.get(), text, StandardOpenOption.APPEND);
@@ -53,7 +56,11 @@ final class MavenOutput {
     out.println(Terminal.ofProject().adapt(text));
   }
 
-  private static Optional<Path> waiting(Path root, Section section) {
+  /**
+   * Finds the file that Maven created for a section, by trying the ids of this process and its
+   * ancestors.
+   */
+  private static Optional<Path> findSectionFile(Path root, Section section) {
     Optional<ProcessHandle> process = Optional.of(ProcessHandle.current());
     while (process.isPresent()) {
       Path file = file(root, process.get(), section);

@@ -21,8 +21,9 @@ final class MavenWarnings {
   private MavenWarnings() {}
 
   /**
-   * The grader's errors on the labs that the student has worked on; empty if it compiles them.
-   * Maven's compiler takes its options from the pom, sees more classes, and advises a newer Java.
+   * Compiles the labs that the student has edited as the grader would, and describes the errors of
+   * the first that fails; empty if all compile. Maven's own errors can mislead, because it takes
+   * its options from the pom, sees more classes, and advises a newer Java.
    */
   static String rejection(Path root) throws IOException {
     Set<String> labs = new LinkedHashSet<>();
@@ -30,6 +31,7 @@ final class MavenWarnings {
     for (String path : TreeUpdate.edited(root)) {
       if (path.startsWith(sources)) {
         int slash = path.indexOf('/', sources.length());
+        // Each lab has a subfolder, except for Paxos, whose name here is the empty string.
         labs.add(slash < 0 ? "" : path.substring(sources.length(), slash));
       }
     }
@@ -40,14 +42,17 @@ final class MavenWarnings {
         // Maven may stop before the tests, and "./lab why" must not explain older code.
         WhyFile.in(TraceFolder.of(root)).delete();
         return "\nYour code for %s doesn't compile as the grader compiles it.\n%s\n%s"
-            .formatted(lab.isEmpty() ? "Paxos" : "the lab " + lab, e.inFull(), otherLabs(root));
+            .formatted(
+                lab.isEmpty() ? "Paxos" : "the lab " + lab,
+                e.inFull(),
+                suggestLabsThatCompile(root));
       }
     }
     return "";
   }
 
   /** The commands for the begun labs that do compile; empty if there are none. */
-  private static String otherLabs(Path root) throws IOException {
+  private static String suggestLabsThatCompile(Path root) throws IOException {
     StringBuilder commands = new StringBuilder();
     for (Assignment lab : CourseFile.in(root).begun("skeleton", root)) {
       if (compiles(lab, root)) {
@@ -70,7 +75,8 @@ final class MavenWarnings {
   }
 
   /**
-   * A warning if Surefire takes for classes what the user may mean as ids.
+   * Returns a warning if Surefire will read as class names what the user probably meant as test
+   * ids; otherwise no text.
    *
    * @param tests the value of {@code -Dtest}
    */
@@ -88,7 +94,9 @@ final class MavenWarnings {
         .formatted(String.join(", ", ids));
   }
 
-  /** A warning if tests in the tree are not the graded ones; else empty. */
+  /**
+   * Returns a warning if the student has edited their copy of the graded tests; otherwise no text.
+   */
   static String editedTests(Path root) throws IOException {
     List<String> edited = TestSources.edited(root);
     return edited.isEmpty()

@@ -16,8 +16,11 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 
 /** Reports a full heap in one line, whichever command or thread runs into it. */
 final class OutOfMemory implements Thread.UncaughtExceptionHandler {
-  /** The others may run tests, where a full heap is a student's bug and fails only one test. */
-  private static final Set<String> READ_TRACES =
+  /**
+   * The commands that exit if garbage collection takes nearly all the time. Other commands may run
+   * tests, where a full heap is a student's bug and should fail only one test.
+   */
+  private static final Set<String> TRACE_READING_COMMANDS =
       Set.of("check", "export", "replay", "vars", "view", "why");
 
   private static final long WINDOW_MILLIS = 10_000;
@@ -32,7 +35,7 @@ final class OutOfMemory implements Thread.UncaughtExceptionHandler {
   /** Applies to the whole JVM, so only {@code main} may call it. */
   void install(String... args) {
     Thread.setDefaultUncaughtExceptionHandler(this);
-    if (args.length > 0 && READ_TRACES.contains(args[0])) {
+    if (args.length > 0 && TRACE_READING_COMMANDS.contains(args[0])) {
       String line = "lab " + args[0] + ": " + text("");
       Thread watch = new Thread(() -> exitWhenThrashing(line), "heap watch");
       watch.setDaemon(true);
@@ -59,7 +62,7 @@ final class OutOfMemory implements Thread.UncaughtExceptionHandler {
     }
   }
 
-  /** Returns after a window of which garbage collection took over nine tenths. */
+  /** Blocks until garbage collection has taken more than 90 % of a time window. */
   static void awaitThrashing(LongSupplier collectionMillis, long windowMillis)
       throws InterruptedException {
     long collected;
@@ -82,7 +85,10 @@ final class OutOfMemory implements Thread.UncaughtExceptionHandler {
     return millis;
   }
 
-  /** Reflection, futures and class initializers wrap the error. */
+  /**
+   * True if an {@link OutOfMemoryError} is in the chain of causes. Reflection, futures and class
+   * initializers wrap it.
+   */
   static boolean caused(Throwable thrown) {
     Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
     for (Throwable cause = thrown; cause != null && seen.add(cause); cause = cause.getCause()) {
@@ -93,7 +99,7 @@ final class OutOfMemory implements Thread.UncaughtExceptionHandler {
     return false;
   }
 
-  /** Names the command's file, if it has one. */
+  /** Returns the error message, which names the command's file argument if it has one. */
   static String text(CommandSpec command) {
     for (PositionalParamSpec parameter : command.positionalParameters()) {
       if (parameter.getValue() instanceof Path file) {
@@ -105,12 +111,15 @@ final class OutOfMemory implements Thread.UncaughtExceptionHandler {
 
   private static String text(String purpose) {
     long megabytes = Runtime.getRuntime().maxMemory() >> 20;
-    long moreGigabytes = megabytes / 512 + 2;
+    long suggestedGigabytes = megabytes / 512 + 2;
     return "not enough memory%s (%s MB); set LAB_JAVA_ARGS to -Xmx%sg"
-        .formatted(purpose, megabytes, moreGigabytes);
+        .formatted(purpose, megabytes, suggestedGigabytes);
   }
 
-  /** For threads other than the command's, such as the visualizer's, which may fail repeatedly. */
+  /**
+   * Handles errors on other threads, such as the visualizer's. They may fail repeatedly, so a full
+   * heap is reported only once.
+   */
   @Override
   public void uncaughtException(Thread thread, Throwable thrown) {
     if (!caused(thrown)) {

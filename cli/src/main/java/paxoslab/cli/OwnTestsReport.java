@@ -32,12 +32,18 @@ import paxoslab.solution.SolutionCompiler;
 public final class OwnTestsReport implements TestExecutionListener {
   private static final int MAX_NAMED = 10;
 
-  /** The failures that fit on the last screen, below the grade. */
-  private static final int MAX_LAST = 2;
+  /**
+   * The number of failures that fit on the screen below the grade. Further ones are listed above
+   * it.
+   */
+  private static final int MAX_BELOW_GRADE = 2;
 
   private static final String FAIL = "  FAIL  ";
   private static final String MARGIN = " ".repeat(FAIL.length());
 
+  /**
+   * A failed test's entry in the report, and whether the exception came from the solution's code.
+   */
   private record Failure(String text, boolean solutionThrew) {}
 
   private final Path root;
@@ -46,7 +52,7 @@ public final class OwnTestsReport implements TestExecutionListener {
   private final List<Failure> failures = new ArrayList<>();
   private final Set<String> errors = new LinkedHashSet<>();
   private int passed;
-  private @Nullable TestPlan running;
+  private @Nullable TestPlan testPlan;
 
   public OwnTestsReport() {
     this(ProjectRoot.ofProcess(), System.out, MavenOutput.isUsed());
@@ -60,7 +66,7 @@ public final class OwnTestsReport implements TestExecutionListener {
 
   @Override
   public synchronized void testPlanExecutionStarted(TestPlan plan) {
-    running = plan;
+    testPlan = plan;
   }
 
   @Override
@@ -71,14 +77,14 @@ public final class OwnTestsReport implements TestExecutionListener {
     Throwable failure = result.getThrowable().orElse(null);
     TestSource source = sourceOf(test);
     if (source instanceof MethodSource method && isSimulated(method)) {
-      simulated(method, failure, test.isTest());
+      recordSimulatedTest(method, failure, test.isTest());
     } else if (failure == null) {
       passed += test.isTest() ? 1 : 0;
     } else if (source instanceof MethodSource method) {
-      String name = "." + method.getMethodName() + variant(test, method);
-      failures.add(entry(method.getJavaClass(), name, failure));
+      String name = "." + method.getMethodName() + invocationName(test, method);
+      failures.add(describeFailure(method.getJavaClass(), name, failure));
     } else if (source instanceof ClassSource type) {
-      failures.add(entry(type.getJavaClass(), "", failure));
+      failures.add(describeFailure(type.getJavaClass(), "", failure));
     } else {
       errors.add(message(failure));
     }
@@ -87,10 +93,10 @@ public final class OwnTestsReport implements TestExecutionListener {
   /** The method or class of a test; for a dynamic test, its factory method. */
   private @Nullable TestSource sourceOf(TestIdentifier test) {
     TestSource source = test.getSource().orElse(null);
-    if (source instanceof MethodSource || source instanceof ClassSource || running == null) {
+    if (source instanceof MethodSource || source instanceof ClassSource || testPlan == null) {
       return source;
     }
-    return running.getParent(test).map(this::sourceOf).orElse(null);
+    return testPlan.getParent(test).map(this::sourceOf).orElse(null);
   }
 
   private static boolean isSimulated(MethodSource method) {
@@ -102,7 +108,8 @@ public final class OwnTestsReport implements TestExecutionListener {
    * Records a simulated test's outcome. Another report already shows each {@link
    * AssertionFailedError}, unless it comes from one of the student's own tests.
    */
-  private void simulated(MethodSource method, @Nullable Throwable failure, boolean isTest) {
+  private void recordSimulatedTest(
+      MethodSource method, @Nullable Throwable failure, boolean isTest) {
     boolean isOwn =
         isTest
             && method.getJavaClass() == CourseLessons.class
@@ -116,15 +123,17 @@ public final class OwnTestsReport implements TestExecutionListener {
     }
   }
 
-  /** The display name, if it says more than the method's: the arguments of one invocation. */
-  private static String variant(TestIdentifier test, MethodSource method) {
+  /**
+   * Returns the display name if it adds to the method's name, as it does for a parameterized test.
+   */
+  private static String invocationName(TestIdentifier test, MethodSource method) {
     return test.getDisplayName().startsWith(method.getMethodName())
         ? ""
         : " " + test.getDisplayName();
   }
 
   /** The test's name and line, the message's first line, and the solution's line if it threw. */
-  private static Failure entry(Class<?> type, String method, Throwable failure) {
+  private static Failure describeFailure(Class<?> type, String method, Throwable failure) {
     String line =
         Stream.of(failure.getStackTrace())
             .filter(frame -> frame.getClassName().equals(type.getName()))
@@ -161,16 +170,17 @@ public final class OwnTestsReport implements TestExecutionListener {
     failures.sort(Comparator.comparing(failure -> !failure.solutionThrew()));
     String heading =
         "\nYour own tests (no points): %d passed, %d failed\n".formatted(passed, failures.size());
-    if (failures.size() > MAX_LAST) {
+    if (failures.size() > MAX_BELOW_GRADE) {
       String more = "\nMore failures of your own tests\n";
       MavenOutput.add(
           root,
           Section.OWN_TESTS,
-          more + listed(MAX_LAST, MAX_NAMED, "in target/surefire-reports"),
+          more + listFailures(MAX_BELOW_GRADE, MAX_NAMED, "in target/surefire-reports"),
           out);
     }
     if (!failures.isEmpty()) {
-      MavenOutput.add(root, Section.OWN_FAILURES, heading + listed(0, MAX_LAST, "above"), out);
+      MavenOutput.add(
+          root, Section.OWN_FAILURES, heading + listFailures(0, MAX_BELOW_GRADE, "above"), out);
     } else if (passed > 0) {
       MavenOutput.add(root, Section.OWN_TESTS, heading, out);
     }
@@ -182,14 +192,14 @@ public final class OwnTestsReport implements TestExecutionListener {
     passed = 0;
   }
 
-  /** A range of the failures, and the place of those after it. */
-  private String listed(int from, int to, String rest) {
+  /** Lists the failures with indexes in [from, to), and says where to find the remaining ones. */
+  private String listFailures(int from, int to, String whereToFindRest) {
     StringBuilder text = new StringBuilder();
     for (Failure failure : failures.subList(from, Math.min(to, failures.size()))) {
       text.append(failure.text()).append('\n');
     }
     if (failures.size() > to) {
-      text.append("  and %d more %s\n".formatted(failures.size() - to, rest));
+      text.append("  and %d more %s\n".formatted(failures.size() - to, whereToFindRest));
     }
     return text.toString();
   }

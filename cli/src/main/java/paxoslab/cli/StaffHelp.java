@@ -16,9 +16,12 @@ import picocli.CommandLine.Model.OptionSpec;
  */
 record StaffHelp(boolean shown) {
 
-  private static final Pattern MARKED = Pattern.compile("\\[\\[(.*?)]]");
+  private static final Pattern STAFF_ONLY = Pattern.compile("\\[\\[(.*?)]]");
 
-  /** Hidden commands stay, so that a student who calls one learns why it can't run. */
+  /**
+   * Adapts the help of a command and its subcommands. Staff commands are hidden rather than
+   * removed, so that a student who calls one learns why it can't run.
+   */
   void fit(CommandLine line) {
     CommandSpec command = line.getCommandSpec();
     if (!shown && CommandGroup.isForStaff(command.name())) {
@@ -28,22 +31,25 @@ record StaffHelp(boolean shown) {
         .usageMessage()
         .footer(
             Stream.of(command.usageMessage().footer())
-                .filter(text -> text.isEmpty() || !fitted(text).isEmpty())
-                .map(this::fitted)
+                .filter(text -> text.isEmpty() || !resolveMarks(text).isEmpty())
+                .map(this::resolveMarks)
                 .toArray(String[]::new));
     for (OptionSpec option : List.copyOf(command.options())) {
       String text = String.join("", option.description());
-      if (MARKED.matcher(text).find()) {
-        String left = fitted(text);
+      if (STAFF_ONLY.matcher(text).find()) {
+        String description = resolveMarks(text);
         command.remove(option);
         command.addOption(
-            OptionSpec.builder(option).description(left).hidden(left.isEmpty()).build());
+            OptionSpec.builder(option)
+                .description(description)
+                .hidden(description.isEmpty())
+                .build());
       }
     }
     line.getSubcommands().values().forEach(this::fit);
   }
 
-  private String fitted(String text) {
-    return MARKED.matcher(text).replaceAll(shown ? "$1" : "");
+  private String resolveMarks(String text) {
+    return STAFF_ONLY.matcher(text).replaceAll(shown ? "$1" : "");
   }
 }

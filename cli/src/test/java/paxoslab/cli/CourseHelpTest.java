@@ -38,7 +38,7 @@ class CourseHelpTest {
   }
 
   @Test
-  void studentsOfAnotherLabReadNothingOfPaxos() throws IOException {
+  void helpOmitsPaxosInACourseWithoutIt() throws IOException {
     Files.writeString(root.resolve("course.json"), "{\"labs\": \"lock\"}");
 
     assertThat(help("--help")).contains("--only H03").doesNotContain("Run your store");
@@ -64,7 +64,7 @@ class CourseHelpTest {
   }
 
   @Test
-  void studentsOfPaxosAloneReadNothingOfOtherLabs() throws IOException {
+  void helpOmitsOtherLabsInAPaxosOnlyCourse() throws IOException {
     Files.writeString(root.resolve("course.json"), "{\"labs\": \"A\"}");
 
     Set<String> present = lab.commandLine().getSubcommands().keySet();
@@ -79,7 +79,7 @@ class CourseHelpTest {
   }
 
   @Test
-  void onlyStaffReadOfTheReferenceAndNobodySeesTheMarks() throws IOException {
+  void onlyStaffHelpMentionsTheReferenceAndMarkupIsNeverShown() throws IOException {
     assertThat(allHelp()).doesNotContain("[[", "reference", "./lab demo");
     Files.createDirectory(root.resolve("reference-solution"));
     assertThat(allHelp())
@@ -96,7 +96,7 @@ class CourseHelpTest {
   }
 
   @Test
-  void withoutACourseHelpIsAsItWas() {
+  void helpIsUnchangedWithoutACourseFile() {
     assertThat(help("test", "--help")).contains("A: Paxos; B: the store on top of it");
     assertThat(help("--help")).contains("Run your store");
   }

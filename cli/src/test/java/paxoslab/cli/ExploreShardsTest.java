@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import paxoslab.cli.common.Lab;
 import paxoslab.course.grading.HandedIn;
 
-/** A search that several machines share is the search that one of them would make. */
+/** Checks that a search split into shards gives the same result as an unsharded one. */
 @Tag("slow")
 class ExploreShardsTest {
   @TempDir private Path root;
@@ -39,7 +39,7 @@ class ExploreShardsTest {
     return lab.out();
   }
 
-  /** Plays a shard, and keeps what it prints. */
+  /** Runs a shard, and saves its output. */
   private void play(int expected, String shard, String file, String... more) throws IOException {
     String[] all =
         Stream.concat(Stream.of("--shard", shard), Stream.of(more)).toArray(String[]::new);
@@ -51,7 +51,7 @@ class ExploreShardsTest {
   }
 
   @Test
-  void shardsOfASearchThatFindsNothingCoverTogetherWhatItCovers() throws IOException {
+  void mergedShardsHaveTheCoverageOfAnUnshardedSearch() throws IOException {
     String whole = explore(0, "--budget", "40");
     for (int shard = 1; shard <= 3; shard++) {
       play(0, shard + "/3", shard + ".json", "--budget", "40");
@@ -70,7 +70,7 @@ class ExploreShardsTest {
 
   @Tag("ci")
   @Test
-  void firstFindingBySeedIsThatOfTheWholeSearch() throws IOException {
+  void mergedShardsReportTheSameFirstViolationAsAnUnshardedSearch() throws IOException {
     solution = HandedIn.promiseBreaker(root, "bob").toString();
     JsonObject whole = json(explore(1, "--budget", "300"));
     play(1, "1/2", "1.json", "--budget", "300");
@@ -111,7 +111,7 @@ class ExploreShardsTest {
   }
 
   @Test
-  void whatIsNoSearchOfItsOwnIsRefused() throws IOException {
+  void mismatchedDuplicateOrDamagedShardsAreRejected() throws IOException {
     play(0, "1/2", "1.json", "--budget", "2");
     play(0, "2/2", "other.json", "--budget", "2", "--peers", "5");
     Files.writeString(root.resolve("whole.json"), explore(0, "--budget", "1"));

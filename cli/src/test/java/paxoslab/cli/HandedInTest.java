@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import paxoslab.cli.common.Lab;
 import paxoslab.report.QuietPeer;
 
-/** What a grader sees of the files that somebody handed in. */
+/** Checks how {@code ./lab test} reports the files of a submission that it ignores or rejects. */
 class HandedInTest {
   @TempDir private Path root;
   private Lab lab;
@@ -42,7 +42,7 @@ class HandedInTest {
   }
 
   @Test
-  void whatWasLeftOutIsToldBeforeTheReport() throws IOException {
+  void ignoredFilesAreListedBeforeTheReport() throws IOException {
     files.put("pom.xml", "");
     files.put("Old.java", "package old; class Old {}");
 
@@ -56,7 +56,7 @@ class HandedInTest {
   }
 
   @Test
-  void tenThatWereLeftOutAreNamedAndTheRestCounted() throws IOException {
+  void tenIgnoredFilesAreListedAndTheRestCounted() throws IOException {
     for (int i = 10; i < 23; i++) {
       files.put("note" + i, "");
     }
@@ -69,7 +69,7 @@ class HandedInTest {
   }
 
   @Test
-  void whatWasLeftOutIsToldOnTheSideOfJson() throws IOException {
+  void withJsonIgnoredFilesAreListedOnStandardError() throws IOException {
     files.put("pom.xml", "");
 
     test("--json");
@@ -79,7 +79,7 @@ class HandedInTest {
   }
 
   @Test
-  void whatWasLeftOutIsToldWhereItIsMissedToo() throws IOException {
+  void ignoredFilesAreListedEvenIfCompilationFails() throws IOException {
     files.put("Helper.java", "package util; public class Helper {}");
     files.put("User.java", "package paxoslab.student; class User { Helper helper; }");
 
@@ -91,7 +91,7 @@ class HandedInTest {
   }
 
   @Test
-  void aRefusedSubmissionIsOneSentenceAndNoPoints() throws IOException {
+  void rejectedSubmissionGetsAOneSentenceErrorAndNoPoints() throws IOException {
     Path ada = lab.solution("ada", files);
     Files.createSymbolicLink(ada.resolve("Helper.java"), ada.resolve("PaxosPeer.java"));
 

@@ -59,7 +59,7 @@ class HistoryCheckTest {
   }
 
   @Test
-  void theExampleOfThePageGivesWhatThePageShows() throws IOException {
+  void documentedExamplePrintsTheDocumentedOutput() throws IOException {
     assertThat(check(block("json"))).isEqualTo(1);
 
     assertThat(lab.out()).isEqualTo(block("text"));
@@ -67,7 +67,7 @@ class HistoryCheckTest {
   }
 
   @Test
-  void theExampleGivesTheFieldsThatThePageNames() throws IOException {
+  void documentedExampleHasTheDocumentedJsonFields() throws IOException {
     check(block("json"), "--json");
 
     JsonObject all = JsonParser.parseString(lab.out()).getAsJsonObject();
@@ -84,7 +84,7 @@ class HistoryCheckTest {
   }
 
   @Test
-  void aLinearizableHistoryIsSaidSo() throws IOException {
+  void linearizableHistoryIsReportedAsLinearizable() throws IOException {
     assertThat(check(HEADER + PUT + GET)).isZero();
     assertThat(lab.out()).isEqualTo("linearizable: 2 operations of 2 clients on 1 key\n");
   }
@@ -100,7 +100,7 @@ class HistoryCheckTest {
   }
 
   @Test
-  void aCompressedHistoryThatIsCutShortIsRefused() throws IOException {
+  void aCompressedHistoryThatIsTruncatedIsRejected() throws IOException {
     Path file = root.resolve("h.jsonl.gz");
     try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(file))) {
       out.write((HEADER + PUT + GET).getBytes(StandardCharsets.UTF_8));
@@ -113,7 +113,7 @@ class HistoryCheckTest {
   }
 
   @Test
-  void whatIsNotFoundOutIsNeitherPassNorFailure() throws IOException {
+  void undecidedHistoryNeitherPassesNorFails() throws IOException {
     StringBuilder text = new StringBuilder(HEADER);
     for (int client = 0; client < 65; client++) {
       text.append(PUT.replace("\"client\":1,", "\"client\":" + client + ","));
@@ -132,7 +132,7 @@ class HistoryCheckTest {
   }
 
   @Test
-  void moreConfigurationsAreLookedAtWhereAsked() throws IOException {
+  void higherConfigurationLimitDecidesAnUndecidedHistory() throws IOException {
     String text =
         HEADER
             + PUT
@@ -145,7 +145,7 @@ class HistoryCheckTest {
   }
 
   @Test
-  void aFileThatIsNeitherIsRefused() throws IOException {
+  void fileThatIsNeitherTraceNorHistoryIsRejected() throws IOException {
     String expected =
         "FILE, line 1, column 1: expected the header of a trace, {\"format\":\"paxoslab-trace\",…},"
             + " or of a history, {\"format\":\"paxoslab-history\",\"version\":1}";
@@ -155,19 +155,19 @@ class HistoryCheckTest {
   }
 
   @Test
-  void aHistoryOfNothingIsRefused() throws IOException {
+  void historyWithoutOperationsIsRejected() throws IOException {
     assertRefused(HEADER, "h.jsonl holds no operation, so there is nothing to check");
   }
 
   @Test
-  void aHistoryOfAnotherVersionIsRefused() throws IOException {
+  void aHistoryOfAnotherVersionIsRejected() throws IOException {
     assertRefused(
         HEADER.replace("1}", "2}"),
         "FILE, line 1, column 40: \"version\": 2; this Paxos Lab reads version 1: update Paxos Lab");
   }
 
   @Test
-  void whatIsWrongInALineIsNamedWithItsPlace() throws IOException {
+  void malformedLineIsReportedWithItsPosition() throws IOException {
     assertRefused(
         HEADER + PUT.replace("put", "set"),
         "FILE, line 2, column 18: \"op\": expected \"get\", \"put\" or \"append\", found \"set\"");
@@ -196,7 +196,7 @@ class HistoryCheckTest {
   }
 
   @Test
-  void aClientThatDoesTwoThingsAtOnceIsRefused() throws IOException {
+  void overlappingOperationsOfOneClientAreRejected() throws IOException {
     assertRefused(
         HEADER + PUT + GET.replace(":2,", ":1,").replace(":6,", ":4,"),
         "FILE, line 3, column 56: \"invoked\": client 1 invokes get(x) at 4,"
@@ -204,7 +204,7 @@ class HistoryCheckTest {
   }
 
   @Test
-  void aHistoryThatIsCutShortIsRefused() throws IOException {
+  void aHistoryThatIsTruncatedIsRejected() throws IOException {
     assertRefused(
         HEADER + PUT + GET.substring(0, 30),
         "FILE, line 3, column 31: the file is cut short:"
@@ -212,7 +212,7 @@ class HistoryCheckTest {
   }
 
   @Test
-  void fieldsThatAreUnknownArePassedOver() throws IOException {
+  void unknownFieldsAreIgnored() throws IOException {
     assertThat(check(HEADER + PUT.replace("{", "{\"server\":{\"id\":[3]},\"error\":null,") + GET))
         .isZero();
   }

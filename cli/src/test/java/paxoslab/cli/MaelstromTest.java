@@ -26,7 +26,10 @@ import org.junit.jupiter.api.io.TempDir;
 import paxoslab.net.CorrectStore;
 import paxoslab.net.Maelstrom;
 
-/** The store as nodes of Maelstrom, whose network this test plays by the public protocol. */
+/**
+ * Runs the store as Maelstrom nodes. The test acts as Maelstrom's network, using its public
+ * protocol.
+ */
 class MaelstromTest {
   private static final int PATIENCE_SECONDS = 60;
 
@@ -48,7 +51,7 @@ class MaelstromTest {
 
   @Tag("ci")
   @Test
-  void oneNodeAnswersAsTheWorkloadDemands() throws Exception {
+  void singleNodeRepliesAsTheWorkloadSpecifies() throws Exception {
     start("n0");
 
     assertThat(ask("n0", "{\"type\": \"read\", \"key\": 7}").get("code").getAsInt()).isEqualTo(20);
@@ -61,7 +64,7 @@ class MaelstromTest {
   }
 
   @Test
-  void maelstromHasItsFirstAnswerBeforeTheCodeIsCompiled() {
+  void firstReplyIsSentBeforeTheSolutionIsCompiled() {
     StringWriter out = new StringWriter();
     String init =
         "{\"src\":\"c0\",\"dest\":\"n0\",\"body\":{\"type\":\"init\",\"msg_id\":1,"
@@ -132,7 +135,7 @@ class MaelstromTest {
     }
   }
 
-  /** Brings messages of a node to the others, and answers to the client here. */
+  /** Forwards a node's messages to the other nodes, and its replies to this test's client. */
   private void route(Process from) {
     try (BufferedReader out = from.inputReader(StandardCharsets.UTF_8)) {
       for (String line = out.readLine(); line != null; line = out.readLine()) {

@@ -57,7 +57,7 @@ class OneScoreTest {
 
   @Tag("nightly")
   @Test
-  void withPartialCreditAfterManyTimeouts() throws IOException {
+  void partialCreditAfterManyTimeoutsIsTheSameInEveryMode() throws IOException {
     Map<String, Integer> points =
         assertOneScore(
             "A",
@@ -69,7 +69,7 @@ class OneScoreTest {
 
   @Tag("nightly")
   @Test
-  void withFilledMemory() throws IOException {
+  void solutionThatFillsTheHeapScoresTheSameInEveryMode() throws IOException {
     String fills =
         "for (List<byte[]> kept = new ArrayList<>(); me >= 0; ) kept.add(new byte[100_000]);";
     List<String> ids =
@@ -85,7 +85,7 @@ class OneScoreTest {
 
   @Tag("nightly")
   @Test
-  void withLivelock() throws IOException {
+  void livelockScoresTheSameInEveryMode() throws IOException {
     assertOneScore(
         "A",
         seededBugs("A").stream()
@@ -110,7 +110,7 @@ class OneScoreTest {
 
   @ParameterizedTest
   @MethodSource("sample")
-  void withASeededBug(String lab, long seed) throws IOException {
+  void seededBugScoresTheSameInEveryMode(String lab, long seed) throws IOException {
     Random random = new Random(seed);
     List<FaultFile> bugs = seededBugs(lab);
 

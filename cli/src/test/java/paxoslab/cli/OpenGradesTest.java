@@ -128,7 +128,7 @@ class OpenGradesTest {
   }
 
   @Test
-  void gradeGoesToNoRowOfAStudentWithASimilarId() throws IOException {
+  void gradeIsNotAssignedToAStudentWithASimilarId() throws IOException {
     handIn("in/Ann_7_assignsubmission_file");
     handIn("mailed/bob");
     grade("in", HEAD + "Participant 7,Ann,Submitted,,10,Yes,2024-03-01 11:00,-\n");
@@ -137,7 +137,7 @@ class OpenGradesTest {
   }
 
   @Test
-  void peopleWhoWereTakenForOneGetTheirOwnGradesBack() throws IOException {
+  void wronglyMergedStudentsGetTheirOwnGradesBack() throws IOException {
     String ann = "submission,name,email,id\nann,Ann Lee,ann@u,7\n";
     String bob = "submission,name,email,id,submitted\nbob,Bob Roe,bob@u,7,2024-03-02 11:00\n";
     handIn("one/ann");

@@ -62,7 +62,8 @@ class OutOfMemoryTest {
   }
 
   @Test
-  void watchEndsWithTheFirstWindowThatGarbageCollectionFills() throws InterruptedException {
+  void thrashingIsDetectedInTheFirstWindowDominatedByGarbageCollection()
+      throws InterruptedException {
     // The collector's total time before and after each window.
     PrimitiveIterator.OfLong millis = LongStream.of(5, 5, 5, 5, 5, 1_000_000, 7).iterator();
 

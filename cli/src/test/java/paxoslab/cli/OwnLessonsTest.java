@@ -15,7 +15,7 @@ import paxoslab.cli.common.Lab;
 import paxoslab.host.GoodPeer;
 import paxoslab.runner.OwnLessons;
 
-/** Lessons that a student writes in {@code lessons/src}. */
+/** Covers the tests that a student writes in {@code lessons/src}. */
 @Tag("slow")
 class OwnLessonsTest {
   private static final String LESSONS =
@@ -56,7 +56,7 @@ class OwnLessonsTest {
   }
 
   @Test
-  void aLessonThatPassesShowsWhatThePeersDid() {
+  void aTestThatPassesShowsWhatThePeersDid() {
     assertThat(lab.run("test", "--only", "x01", "--solution", peer)).as(lab.err()).isZero();
     assertThat(lab.out())
         .contains("My lessons\n  ok    X01  Late proposer\n")
@@ -66,7 +66,7 @@ class OwnLessonsTest {
   }
 
   @Test
-  void whyFollowsAnOwnTestUnlessMavenRunsItBesideAGrading() {
+  void whyExplainsAnOwnTestUnlessMavenRanItAlongsideTheGradedTests() {
     lab.run("test", "--only", "A01", "--solution", peer);
     lab.run("test", "--only", "X02", "--solution", peer, "--keep-report");
     assertThat(lab.run("why")).isZero();
@@ -79,15 +79,15 @@ class OwnLessonsTest {
   }
 
   @Test
-  void itsRunCanBeReplayed() {
+  void runOfAnOwnTestCanBeReplayed() {
     lab.run("test", "--only", "X01", "--solution", peer);
     assertThat(lab.run("replay", "target/lab/X01-1.jsonl", "--solution", peer)).isZero();
     assertThat(lab.out()).startsWith("same trace (");
   }
 
-  /** Such a lesson may crash peers. */
+  /** A student's test may crash peers, so the reference needs a disk. */
   @Test
-  void theStaffsSolutionPlaysItWithADisk() throws IOException {
+  void ownTestRunsOnTheDurableReference() throws IOException {
     String source = GoodPeer.source().replace("paxoslab.student", "paxoslab.reference");
     for (String folder : List.of("main", "durable")) {
       Path sources =
@@ -106,7 +106,7 @@ class OwnLessonsTest {
   }
 
   @Test
-  void aMistakeInTheLessonNamesItsLine() {
+  void bugInATestIsReportedWithItsLine() {
     assertThat(lab.run("test", "--only", "X03", "--solution", peer)).isEqualTo(1);
     assertThat(lab.out().replaceAll("\\s+", " "))
         .contains("the test itself ended with IllegalArgumentException")
@@ -114,7 +114,7 @@ class OwnLessonsTest {
   }
 
   @Test
-  void whateverALessonEndsWithIsToldWithItsLine() throws IOException {
+  void anyThrowableFromATestIsReportedWithItsLine() throws IOException {
     Map<String, String> told =
         Map.of(
             "if (true) throw new java.io.IOException(\"no disk\");", "IOException: no disk (",
@@ -135,7 +135,7 @@ class OwnLessonsTest {
   }
 
   @Test
-  void aLessonOfAClassThatCantBeConstructedSaysSo() throws IOException {
+  void testClassThatCannotBeConstructedIsReported() throws IOException {
     lessons(LESSONS.replace("class MyLessons {", "abstract class MyLessons {"));
 
     assertThat(lab.run("test", "--only", "X01", "--solution", peer)).isEqualTo(1);
@@ -144,7 +144,7 @@ class OwnLessonsTest {
   }
 
   @Test
-  void aLessonThatLeavesNoMajorityIsToBlameItself() throws IOException {
+  void testThatLeavesNoMajorityIsBlamedInsteadOfTheSolution() throws IOException {
     lessons(
         LESSONS.replace(
             "cluster.peer(0).start(0, \"a\");",
@@ -157,7 +157,7 @@ class OwnLessonsTest {
   }
 
   @Test
-  void aLessonCanWaitForVotesAndExpectAValue() throws IOException {
+  void aTestCanWaitForVotesAndExpectAValue() throws IOException {
     lessons(
         LESSONS.replace(
             "cluster.awaitDecided(0, 3);",
@@ -170,7 +170,7 @@ class OwnLessonsTest {
   }
 
   @Test
-  void oneInstanceThatLeavesNoTaskIsNoLeak() throws IOException {
+  void leakCheckPassesIfASingleInstanceLeavesNoTask() throws IOException {
     lessons(
         LESSONS.replace(
             "cluster.awaitDecided(0, 3);",
@@ -181,7 +181,7 @@ class OwnLessonsTest {
   }
 
   @Test
-  void severalLessonsAreListedAndExplained() {
+  void severalTestsAreListedAndExplained() {
     assertThat(lab.run("test", "--only", "X", "--solution", peer)).isEqualTo(1);
     assertThat(lab.out())
         .contains("  ok    X01", "  FAIL  X02", "  FAIL  X03", "\nX02  ", "\nX03  ")
@@ -190,7 +190,7 @@ class OwnLessonsTest {
   }
 
   @Test
-  void aLessonThatDoesNotCompileStopsOnlyTheLessonsBesideIt() throws IOException {
+  void compileErrorInAnOwnTestBlocksOnlyOwnTests() throws IOException {
     lessons(LESSONS.replace("awaitDecided", "awaitDecision"));
 
     assertThat(lab.run("test", "--only", "X01", "--solution", peer)).isEqualTo(2);
@@ -200,14 +200,14 @@ class OwnLessonsTest {
   }
 
   @Test
-  void twoLessonsWithOneIdAreRefused() throws IOException {
+  void twoTestsWithOneIdAreRejected() throws IOException {
     lessons(LESSONS.replace("X03", "X02"));
     assertThat(lab.run("test", "--only", "X02", "--solution", peer)).isEqualTo(2);
     assertThat(lab.err()).contains("have the same id X02; change one").hasLineCount(1);
   }
 
   @Test
-  void aLessonWithoutSeedsOrPeersIsRefused() throws IOException {
+  void aTestWithoutSeedsOrPeersIsRejected() throws IOException {
     lessons(LESSONS.replace("\"X01\"", "\"X01\", seeds = 0"));
     assertThat(lab.run("test", "--only", "X01", "--solution", peer)).isEqualTo(2);
     assertThat(lab.err()).contains("X01: seeds must be 1 or more, not 0").hasLineCount(1);
@@ -218,7 +218,7 @@ class OwnLessonsTest {
   }
 
   @Test
-  void aLessonWithoutItsClusterIsRefused() throws IOException {
+  void testWithoutAClusterParameterIsRejected() throws IOException {
     lessons(LESSONS.replace("@Peers(3) ", ""));
     assertThat(lab.run("test", "--only", "X01", "--solution", peer)).isEqualTo(2);
     assertThat(lab.err()).contains("a test needs one parameter, such as @Peers(3) Cluster");

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import paxoslab.cli.common.Lab;
 import paxoslab.config.ProjectRoot;
 
-/** What comes through a pipe, as with {@code /dev/stdin}, can be read once only. */
+/** Commands must accept a pipe such as {@code /dev/stdin}, which can be read only once. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no named pipes")
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class PipedFileTest {

@@ -21,7 +21,7 @@ public record RandomTerm(
   private static final List<String> LAST =
       List.of("Archer", "Baum", "Costa", "Duarte", "Evans", "Fischer", "Hoang", "Meier", "Novak");
 
-  /** Who hands in together. */
+  /** How students form teams. */
   enum Form {
     ALONE,
     /** Alone, though there are groups: Moodle writes the group's name before the student's. */

@@ -31,12 +31,13 @@ class RandomTermsTest {
   private static final int MOST_PEOPLE =
       Integer.getInteger("lab.terms.people", TestLevel.NIGHTLY ? 20 : 8);
 
-  /** One for all terms, so that each lab is compiled once. */
+  /** All terms share this project, so that each lab is compiled once. */
   @TempDir private static Path project;
 
   @ParameterizedTest
   @EnumSource(TermPlatform.class)
-  void personKeepsOneRowAndTheirPoints(TermPlatform platform) throws IOException {
+  void eachStudentKeepsOneRowAndTheRightPointsThroughoutARandomTerm(TermPlatform platform)
+      throws IOException {
     List<String> broken = new ArrayList<>();
     for (int seed = FIRST_SEED; seed < FIRST_SEED + TERMS; seed++) {
       for (String wrong : play(RandomTerm.upTo(seed, platform, MOST_PEOPLE))) {
@@ -48,14 +49,14 @@ class RandomTermsTest {
 
   @Tag("nightly")
   @Test
-  void termOfSevenLabsNeedsNothingButAnswers() throws IOException {
+  void termOfSevenLabsIsGradedCorrectlyOnceStaffAnswerTheQuestions() throws IOException {
     VerdictWorkers.copy(ProjectRoot.ofProcess().resolve("labs"), project.resolve("labs"));
     int people = 40;
 
     assertThat(play(RandomTerm.of(FIRST_SEED, TermPlatform.MOODLE, people, 7))).isEmpty();
   }
 
-  /** Plays a term up to the first command that breaks an invariant; returns what it broke. */
+  /** Runs a term until a command violates an invariant, and returns the violations. */
   private static List<String> play(RandomTerm term) throws IOException {
     Path root = project.resolve("term");
     Folders.delete(root);
@@ -74,7 +75,10 @@ class RandomTermsTest {
     return List.of();
   }
 
-  /** Types a command: a lab's first one with garbled dates before, and again after each answer. */
+  /**
+   * Runs a grading command, and repeats it after answering each question. A lab's first grading is
+   * tried with garbled dates beforehand.
+   */
   private static List<String> wrong(
       RandomTerm term,
       TermWorld world,

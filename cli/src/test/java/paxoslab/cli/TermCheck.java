@@ -74,7 +74,7 @@ record TermCheck(TermWorld world, TermGrading grading, TermPlatform platform, bo
     return points.values().stream().mapToInt(one -> one).sum();
   }
 
-  /** One row a person, with that person's points and their sum. */
+  /** Checks that each person has one row, with their points and their total. */
   private void checkTable(List<Row> rows, List<String> wrong) {
     List<Row> left = new ArrayList<>(rows);
     for (int who = 0; who < world.people(); who++) {

@@ -21,7 +21,7 @@ import paxoslab.cli.TermWorld.Work;
 
 /** The names that platforms give to downloads, and the tables that they export. */
 public enum TermPlatform {
-  /** Has other numbers in each lab. */
+  /** Gives a student a different number in each lab. */
   MOODLE(Form.ALONE, Form.BESIDE_GROUPS, Form.TEAMS) {
     @Override
     public String folder(Delivered one) {
@@ -169,7 +169,7 @@ public enum TermPlatform {
     }
   },
 
-  /** Tells names, addresses and teams in the download, and has no table. */
+  /** Includes names, addresses and teams in the download, and exports no table. */
   GRADESCOPE(Form.ALONE, Form.TEAMS) {
     @Override
     public String folder(Delivered one) {
@@ -295,7 +295,7 @@ public enum TermPlatform {
 
   private static final String MOODLES_TIME = "EEEE, d MMMM yyyy, h:mm a";
 
-  /** The course's zone, in which hardly a machine runs. */
+  /** The course's time zone, chosen to differ from the machine's. */
   public static final ZoneId ZONE = ZoneId.of("Pacific/Auckland");
 
   private final List<Form> forms;
@@ -308,7 +308,7 @@ public enum TermPlatform {
     return forms;
   }
 
-  /** The name by which the lab knows a submission. */
+  /** The name by which the grader knows a submission. */
   public abstract String folder(Delivered one);
 
   /** The path of a file in the download. */

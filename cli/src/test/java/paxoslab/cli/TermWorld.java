@@ -24,7 +24,7 @@ import paxoslab.cli.RandomTerm.Leave;
 import paxoslab.cli.RandomTerm.Mail;
 import paxoslab.cli.RandomTerm.Name;
 
-/** What is true in a random term, whatever the lab makes of it. */
+/** The ground truth of a random term, against which the grader's output is checked. */
 public final class TermWorld {
   public static final List<String> LABS =
       List.of("A", "B", "D", "counter", "backup", "raft", "shards");
@@ -140,7 +140,7 @@ public final class TermWorld {
   private final List<String> name = new ArrayList<>();
   private final List<String> mail = new ArrayList<>();
 
-  /** Names and addresses that some table has told. */
+  /** The names and addresses that have appeared in any table. */
   private final Set<Line> told = new HashSet<>();
 
   /** The pairs of students, one of each section, who begin with the same name. */
@@ -180,7 +180,7 @@ public final class TermWorld {
     }
   }
 
-  /** Lets an event happen; returns the command that the staff type then, if there is one. */
+  /** Applies an event, and returns the command that the staff then run, if any. */
   @Nullable Command next(Event event) {
     if (event instanceof Join join) {
       here.add(join.who());
@@ -344,7 +344,10 @@ public final class TermWorld {
     return expected;
   }
 
-  /** True if the lab may ask about somebody: who has a namesake, a new address or another's id. */
+  /**
+   * True if the grader may ask who a student is, because they have a namesake, a new address or
+   * another student's id.
+   */
   boolean mayBeAsked(int who) {
     return hasNamesake(who)
         || mails.get(who).size() > 1
