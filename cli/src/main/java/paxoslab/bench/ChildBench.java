@@ -24,81 +24,83 @@ import paxoslab.solution.Solution;
 public final class ChildBench {
   private static final int STARTS = 5;
 
-  /** The number of peers that a course's rubric replays alone by default. */
+  /**
+   * The default number of solo replays, in which the grader repeats one peer in a separate process
+   * to detect shared state.
+   */
   private static final int REPLAYED_ALONE = 6;
 
   private static final RunOptions ONE_SEED = new RunOptions(1, null, false);
 
   private final CarrierPool pool;
   private final Solution solution;
-  private final List<LessonMethod> lessons;
+  private final List<LessonMethod> tests;
   private final Jail jail = Jail.best();
 
-  /** Prepares to run at most {@code most} tests with a solution. */
-  public ChildBench(CarrierPool pool, Solution solution, int most) {
+  /** Prepares to run at most {@code maxTests} tests with a solution. */
+  public ChildBench(CarrierPool pool, Solution solution, int maxTests) {
     this.pool = pool;
     this.solution = solution;
-    this.lessons = GradedSuite.lessons().stream().limit(most).toList();
+    this.tests = GradedSuite.lessons().stream().limit(maxTests).toList();
   }
 
   /** Runs the same tests in this JVM and in a child, and measures child starts and solo replays. */
   public List<Figure> measure() {
-    Stopwatch here = new Stopwatch();
+    Stopwatch localWatch = new Stopwatch();
     runTests(new LocalHosts(solution));
-    double local = here.cpuSeconds();
-    Stopwatch there = new Stopwatch();
-    ChildHosts hosts = children();
+    double localCpu = localWatch.cpuSeconds();
+    Stopwatch childWatch = new Stopwatch();
+    ChildHosts hosts = newChildHosts();
     try (hosts) {
       runTests(hosts);
     }
-    double child = there.cpuSeconds() + hosts.cpuSeconds();
-    double wall = there.wallSeconds();
-    String what = lessons.size() + " tests of a submission graded, visible seeds";
+    double childCpu = childWatch.cpuSeconds() + hosts.cpuSeconds();
+    double wall = childWatch.wallSeconds();
+    String label = tests.size() + " tests of a submission graded, visible seeds";
     String children = hosts.started() + (hosts.started() == 1 ? " child" : " children");
-    String same = "the same compared with peers in this JVM";
+    String ratioLabel = "the same compared with peers in this JVM";
     return List.of(
-        new Figure(what, child, "CPU-s", child, wall, children),
-        new Figure(same, child / local, "times the CPU time", local, wall, ""),
-        start(),
-        alone());
+        new Figure(label, childCpu, "CPU-s", childCpu, wall, children),
+        new Figure(ratioLabel, childCpu / localCpu, "times the CPU time", localCpu, wall, ""),
+        measureStartup(),
+        measureSoloReplays());
   }
 
-  private ChildHosts children() {
+  private ChildHosts newChildHosts() {
     return new ChildHosts(solution, jail, ChildLimits.DEFAULT);
   }
 
-  /** The cost of replaying a rubric's usual number of peers, each alone. */
-  private Figure alone() {
+  private Figure measureSoloReplays() {
     Stopwatch watch = new Stopwatch();
-    ChildHosts elsewhere = children();
-    try (ChildHosts hosts = children();
-        elsewhere) {
+    ChildHosts soloHosts = newChildHosts();
+    try (ChildHosts hosts = newChildHosts();
+        soloHosts) {
       GradedHosts graded =
           new GradedHosts(
-              hosts, new Hmac(new byte[] {1}), (lesson, seed) -> OptionalInt.of(0), elsewhere);
+              hosts, new Hmac(new byte[] {1}), (test, seed) -> OptionalInt.of(0), soloHosts);
       LessonRunner runner = new LessonRunner(solution, pool, graded);
       for (int i = 0; i < REPLAYED_ALONE; i++) {
-        runner.run(lessons.get(i * lessons.size() / REPLAYED_ALONE), ONE_SEED);
+        runner.run(tests.get(i * tests.size() / REPLAYED_ALONE), ONE_SEED);
       }
     }
-    double cpu = elsewhere.cpuSeconds();
-    String what = REPLAYED_ALONE + " peers replayed alone, in a separate child";
-    return new Figure(what, cpu, "CPU-s", cpu, watch.wallSeconds(), "");
+    double cpu = soloHosts.cpuSeconds();
+    String label = REPLAYED_ALONE + " peers replayed alone, in a separate child";
+    return new Figure(label, cpu, "CPU-s", cpu, watch.wallSeconds(), "");
   }
 
   private void runTests(HostFactory factory) {
     LessonRunner runner = new LessonRunner(solution, pool, factory);
-    lessons.forEach(lesson -> runner.run(lesson, RunOptions.defaults()));
+    tests.forEach(test -> runner.run(test, RunOptions.defaults()));
   }
 
   /** Measures the time from starting a child until its peers' classes are loaded. */
-  private Figure start() {
+  private Figure measureStartup() {
     double[] millis = new double[STARTS];
     double cpu = 0;
-    Stopwatch all = new Stopwatch();
+    Stopwatch totalWatch = new Stopwatch();
     for (int i = 0; i < STARTS; i++) {
       Stopwatch watch = new Stopwatch();
-      ChildHosts hosts = children();
+      ChildHosts hosts = newChildHosts();
       try (hosts) {
         hosts.hosts(new Stage(pool), NodeList.peers(3), List.of(1L, 2L, 3L), ClassCopy.ANY);
         millis[i] = watch.wallSeconds() * 1_000;
@@ -106,7 +108,7 @@ public final class ChildBench {
       cpu += watch.cpuSeconds() + hosts.cpuSeconds();
     }
     Arrays.sort(millis);
-    String what = "start of jail and child (median of " + STARTS + "); " + jail.describe();
-    return new Figure(what, millis[STARTS / 2], "ms", cpu / STARTS, all.wallSeconds(), "");
+    String label = "start of jail and child (median of " + STARTS + "); " + jail.describe();
+    return new Figure(label, millis[STARTS / 2], "ms", cpu / STARTS, totalWatch.wallSeconds(), "");
   }
 }

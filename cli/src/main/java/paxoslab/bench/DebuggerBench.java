@@ -39,21 +39,21 @@ public record DebuggerBench(CarrierPool pool, Path root) {
     return figures;
   }
 
-  private List<Figure> measure(String lab, String test, String target) throws DebugException {
+  private List<Figure> measure(String lab, String testId, String target) throws DebugException {
     Assignment assignment = Assignment.of(lab, root);
-    LessonMethod lesson = assignment.lesson(test, root).orElseThrow();
+    LessonMethod test = assignment.lesson(testId, root).orElseThrow();
     Sources sources = assignment.sources("reference", root);
     Solution solution = SolutionFinder.compile(sources, root);
-    Trace trace = new LessonRunner(solution, pool).run(lesson, 1).trace();
+    Trace trace = new LessonRunner(solution, pool).run(test, 1).trace();
     Debuggee.Scenario replay =
         (code, threads, hosts, listener) ->
-            new LessonRunner(code, threads, hosts).replay(lesson, trace, listener);
-    String run = String.format(Locale.ROOT, "%s, %,d events", test, trace.events().size());
+            new LessonRunner(code, threads, hosts).replay(test, trace, listener);
+    String run = String.format(Locale.ROOT, "%s, %,d events", testId, trace.events().size());
 
     Stopwatch watch = new Stopwatch();
     Debugger debugger =
         new Debugger(
-            new Debuggee(trace, sources, false, false, Hints.FULL, any -> solution, replay));
+            new Debuggee(trace, sources, false, false, Hints.FULL, compiler -> solution, replay));
     Recording recording = debugger.record(0);
     Figure recorded =
         watch.figure("replaying and recording a node of " + run, watch.cpuSeconds(), "s", target);

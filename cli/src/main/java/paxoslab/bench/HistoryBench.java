@@ -18,12 +18,12 @@ public final class HistoryBench {
   private static final int OPERATIONS = 100_000;
   private static final int KEYS = 100;
   private static final int CLIENTS = 500;
-  private static final int LONGEST_MICROS = 20_000;
+  private static final int MAX_DURATION_MICROS = 20_000;
   private static final int WARM_UPS = 20;
   private static final int RUNS = 5;
 
   public List<Figure> measure() {
-    History history = history();
+    History history = generateHistory();
     for (int i = 0; i < WARM_UPS; i++) {
       requireLinearizable(history);
     }
@@ -33,9 +33,9 @@ public final class HistoryBench {
       requireLinearizable(history);
     }
     double perSecond = RUNS * OPERATIONS / watch.cpuSeconds();
-    String what =
+    String label =
         "100,000 operations over 100 keys, some five at once on a key, found linearizable";
-    return List.of(watch.figure(what, perSecond, "a CPU second", "in 0.10 CPU-s"));
+    return List.of(watch.figure(label, perSecond, "a CPU second", "in 0.10 CPU-s"));
   }
 
   private static void requireLinearizable(History history) {
@@ -46,15 +46,21 @@ public final class HistoryBench {
   }
 
   /** An operation and when it takes effect. */
-  private record Timed(
-      int client, Op op, String key, String value, long invoked, long completed, double moment) {}
+  private record PlannedOperation(
+      int client,
+      Op op,
+      String key,
+      String value,
+      long invoked,
+      long completed,
+      double effectTime) {}
 
   /** Half of the operations are gets, a quarter puts, a quarter appends; all values are unique. */
-  private static History history() {
+  private static History generateHistory() {
     Random random = new Random(1);
-    List<Timed> asked = new ArrayList<>();
+    List<PlannedOperation> planned = new ArrayList<>();
     for (int client = 0; client < CLIENTS; client++) {
-      long now = random.nextInt(LONGEST_MICROS);
+      long now = random.nextInt(MAX_DURATION_MICROS);
       for (int i = 0; i < OPERATIONS / CLIENTS; i++) {
         Op op =
             switch (random.nextInt(4)) {
@@ -62,28 +68,35 @@ public final class HistoryBench {
               case 2 -> Op.PUT;
               default -> Op.APPEND;
             };
-        long end = now + 1 + random.nextInt(LONGEST_MICROS);
-        double moment = now + random.nextDouble() * (end - now);
+        long end = now + 1 + random.nextInt(MAX_DURATION_MICROS);
+        double effectTime = now + random.nextDouble() * (end - now);
         String key = "key " + random.nextInt(KEYS);
         String value = client + "." + i + " ";
-        asked.add(new Timed(client, op, key, value, now, end, moment));
+        planned.add(new PlannedOperation(client, op, key, value, now, end, effectTime));
         now = end;
       }
     }
-    asked.sort(Comparator.comparingDouble(Timed::moment));
-    return new History(KeyValueStore.MODEL, answered(asked));
+    planned.sort(Comparator.comparingDouble(PlannedOperation::effectTime));
+    return new History(KeyValueStore.MODEL, executeInOrder(planned));
   }
 
-  private static List<Operation> answered(List<Timed> asked) {
+  private static List<Operation> executeInOrder(List<PlannedOperation> planned) {
     Map<String, String> store = new HashMap<>();
     List<Operation> result = new ArrayList<>();
-    for (Timed o : asked) {
-      String now = store.getOrDefault(o.key, "");
-      String text = o.op == Op.GET ? now : o.value;
-      if (o.op != Op.GET) {
-        store.put(o.key, o.op == Op.PUT ? text : now + text);
+    for (PlannedOperation operation : planned) {
+      String current = store.getOrDefault(operation.key, "");
+      String text = operation.op == Op.GET ? current : operation.value;
+      if (operation.op != Op.GET) {
+        store.put(operation.key, operation.op == Op.PUT ? text : current + text);
       }
-      result.add(KeyValueStore.operation(o.client, o.op, o.key, text, o.invoked, o.completed));
+      result.add(
+          KeyValueStore.operation(
+              operation.client,
+              operation.op,
+              operation.key,
+              text,
+              operation.invoked,
+              operation.completed));
     }
     return result;
   }

@@ -25,8 +25,8 @@ public final class JobBench {
   private static final int PROCESSORS = 2;
 
   private final List<String> command;
-  private final Map<Long, Duration> cpu = new HashMap<>();
-  private long mostBytes;
+  private final Map<Long, Duration> cpuTimeByPid = new HashMap<>();
+  private long peakBytes;
 
   /** A command that grades one submission, and starts other processes for it. */
   public JobBench(List<String> command) {
@@ -51,29 +51,30 @@ public final class JobBench {
     if (process.exitValue() != 0) {
       throw new IllegalStateException("the grading ended with status " + process.exitValue());
     }
-    double used = cpu.values().stream().mapToLong(Duration::toNanos).sum() / 1e9;
+    double cpuSeconds = cpuTimeByPid.values().stream().mapToLong(Duration::toNanos).sum() / 1e9;
     double wall = watch.wallSeconds();
     String job = "a submission graded with ./lab grade, all its processes";
     String memory = "memory of its processes together, at most";
-    String many = SUBMISSIONS + " such submissions on " + PROCESSORS + " processors, by CPU time";
-    double minutes = used * SUBMISSIONS / PROCESSORS / 60;
+    String wholeClass =
+        SUBMISSIONS + " such submissions on " + PROCESSORS + " processors, by CPU time";
+    double minutes = cpuSeconds * SUBMISSIONS / PROCESSORS / 60;
     return List.of(
-        new Figure(job, used, "CPU-s", used, wall, "at most 15"),
-        new Figure(memory, mostBytes / MEGABYTE, "MB resident", used, wall, "at most 500"),
-        new Figure(many, minutes, "minutes", used, wall, "at most 50"));
+        new Figure(job, cpuSeconds, "CPU-s", cpuSeconds, wall, "at most 15"),
+        new Figure(memory, peakBytes / MEGABYTE, "MB resident", cpuSeconds, wall, "at most 500"),
+        new Figure(wholeClass, minutes, "minutes", cpuSeconds, wall, "at most 50"));
   }
 
   private void sample(Process process) {
     long bytes = 0;
-    for (ProcessHandle one :
+    for (ProcessHandle handle :
         Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList()) {
       // A process that has ended keeps its last reading.
-      one.info().totalCpuDuration().ifPresent(time -> cpu.put(one.pid(), time));
-      if (one.pid() != process.pid()) {
-        bytes += resident(Path.of("/proc", String.valueOf(one.pid()))).orElse(0);
+      handle.info().totalCpuDuration().ifPresent(time -> cpuTimeByPid.put(handle.pid(), time));
+      if (handle.pid() != process.pid()) {
+        bytes += resident(Path.of("/proc", String.valueOf(handle.pid()))).orElse(0);
       }
     }
-    mostBytes = Math.max(mostBytes, bytes);
+    peakBytes = Math.max(peakBytes, bytes);
   }
 
   /** The memory of a process in bytes, by its directory in {@code /proc}; empty once it is gone. */

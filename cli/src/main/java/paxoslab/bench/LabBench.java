@@ -24,7 +24,7 @@ public record LabBench(CarrierPool pool, Path root, String lab, int seeds) {
     return figures;
   }
 
-  private List<Figure> measure(LessonRunner runner, List<LessonMethod> tests, String heat) {
+  private List<Figure> measure(LessonRunner runner, List<LessonMethod> tests, String jvmState) {
     Stopwatch watch = new Stopwatch();
     long events = 0;
     for (long seed = 1; seed <= seeds; seed++) {
@@ -39,9 +39,9 @@ public record LabBench(CarrierPool pool, Path root, String lab, int seeds) {
     }
     double cpu = watch.cpuSeconds();
     int runs = tests.size() * seeds;
-    String what = "%d runs of the tests of lab %s, %s".formatted(runs, lab, heat);
+    String label = "%d runs of the tests of lab %s, %s".formatted(runs, lab, jvmState);
     return List.of(
-        watch.figure(what, runs / cpu, "runs a CPU second", ""),
+        watch.figure(label, runs / cpu, "runs a CPU second", ""),
         watch.figure("their events", events / cpu, "events a CPU second", ""));
   }
 }

@@ -28,41 +28,52 @@ import paxoslab.net.Launcher;
 import paxoslab.solution.Solution;
 
 /**
- * Measures three store servers as real processes: the cost of starting them, and of an operation
- * over HTTP. If etcd is installed, a three-node etcd cluster is measured in alternation, for
- * comparison.
+ * Benchmarks a solution's key-value store as three real processes: the cost of starting them, and
+ * the latency and CPU time of an operation over HTTP.
  *
- * @param folder an empty one for the servers' files
- * @param operations the number that each client does in a round
+ * <p>In each round, concurrent clients alternately put and get one key each. If etcd is installed,
+ * a three-node etcd cluster gets the same load for comparison. The two stores take turns, so that
+ * other load on the machine affects both alike.
+ *
+ * @param folder an empty folder for the servers' files
+ * @param operations the number of operations that each client performs in a round
  */
 public record RunBench(Solution solution, Path folder, int operations) {
   static final int SERVERS = 3;
   private static final int ROUNDS = 4;
-  private static final int[] CLIENTS = {1, 8};
+  private static final int[] CLIENT_COUNTS = {1, 8};
   private static final String VALUE = "x".repeat(100);
   private static final HttpClient HTTP =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-  /** Makes a client's request: to put a value under its key, or to get it. */
-  interface Requests {
-    HttpRequest of(int client, boolean put, String value);
+  /** Builds the HTTP requests with which a numbered client writes and reads its own key. */
+  private interface Requests {
+    HttpRequest put(int client, String value);
+
+    HttpRequest get(int client);
   }
 
   /** A store under measurement, with the processes that it consists of. */
-  private static final class Service {
+  private static final class MeasuredStore {
     private final String name;
     private final Requests requests;
-    private final Set<ProcessHandle> processes = children();
-    private double cpu;
-    private double wall;
+    private final Set<ProcessHandle> processes = childProcesses();
 
-    Service(String name, Requests requests, Set<ProcessHandle> before) {
+    // The totals of the rounds since the last warm-up.
+    private double measuredCpuSeconds;
+    private double measuredWallSeconds;
+
+    /**
+     * Assumes that the store consists of this JVM's child processes, except those that existed
+     * {@code before} it started.
+     */
+    MeasuredStore(String name, Requests requests, Set<ProcessHandle> before) {
       this.name = name;
       this.requests = requests;
       processes.removeAll(before);
     }
 
-    static Set<ProcessHandle> children() {
+    static Set<ProcessHandle> childProcesses() {
       return ProcessHandle.current().children().collect(Collectors.toCollection(HashSet::new));
     }
 
@@ -76,22 +87,22 @@ public record RunBench(Solution solution, Path folder, int operations) {
   }
 
   public List<Figure> measure() throws IOException, InterruptedException, ExecutionException {
-    Set<ProcessHandle> before = Service.children();
+    Set<ProcessHandle> before = MeasuredStore.childProcesses();
     Stopwatch watch = new Stopwatch();
-    try (Launcher lab =
-        Launcher.start(folder.resolve("lab"), solution, true, SERVERS, 0, news -> {})) {
+    try (Launcher launcher =
+        Launcher.start(folder.resolve("lab"), solution, true, SERVERS, 0, notice -> {})) {
       double wall = watch.wallSeconds();
-      Service ours = new Service("the lab", (c, put, v) -> request(lab, c, put, v), before);
+      MeasuredStore ours = new MeasuredStore("the lab", new LabRequests(launcher), before);
       double cpu = ours.cpuSeconds();
-      List<Service> services = new ArrayList<>(List.of(ours));
+      List<MeasuredStore> stores = new ArrayList<>(List.of(ours));
       List<Figure> figures = new ArrayList<>();
       figures.add(new Figure("three servers started", wall, "s", cpu, wall, "at most 3 CPU-s"));
-      Set<ProcessHandle> all = Service.children();
+      Set<ProcessHandle> beforeEtcd = MeasuredStore.childProcesses();
       Optional<EtcdNodes> etcd = EtcdNodes.start(folder.resolve("etcd"));
       try {
-        etcd.ifPresent(nodes -> services.add(new Service("etcd", nodes::request, all)));
-        for (int clients : CLIENTS) {
-          figures.addAll(measure(services, clients));
+        etcd.ifPresent(nodes -> stores.add(new MeasuredStore("etcd", nodes, beforeEtcd)));
+        for (int clients : CLIENT_COUNTS) {
+          figures.addAll(measure(stores, clients));
         }
         return figures;
       } finally {
@@ -100,35 +111,36 @@ public record RunBench(Solution solution, Path folder, int operations) {
     }
   }
 
-  private static HttpRequest request(Launcher lab, int client, boolean put, String value) {
-    int port = lab.port(client % SERVERS);
-    HttpRequest.Builder request =
-        HttpRequest.newBuilder(URI.create("http://127.0.0.1:%d/k%d".formatted(port, client)));
-    return put ? request.PUT(BodyPublishers.ofString(value)).build() : request.build();
-  }
-
   /** The first round warms up; only the others are measured. */
-  private List<Figure> measure(List<Service> services, int clients)
+  private List<Figure> measure(List<MeasuredStore> stores, int clients)
       throws InterruptedException, ExecutionException {
     for (int round = 0; round < ROUNDS; round++) {
-      for (Service service : services) {
-        double cpu = service.cpuSeconds();
+      for (MeasuredStore store : stores) {
+        double cpuBefore = store.cpuSeconds();
         Stopwatch watch = new Stopwatch();
-        runRound(service.requests, clients);
-        service.cpu = round == 0 ? 0 : service.cpu + service.cpuSeconds() - cpu;
-        service.wall = round == 0 ? 0 : service.wall + watch.wallSeconds();
+        runRound(store.requests, clients);
+        if (round == 0) {
+          store.measuredCpuSeconds = 0;
+          store.measuredWallSeconds = 0;
+        } else {
+          store.measuredCpuSeconds = store.measuredCpuSeconds + store.cpuSeconds() - cpuBefore;
+          store.measuredWallSeconds += watch.wallSeconds();
+        }
       }
     }
-    int all = operations * clients * (ROUNDS - 1);
+    int totalOperations = operations * clients * (ROUNDS - 1);
     List<Figure> figures = new ArrayList<>();
-    for (Service one : services) {
-      String what =
+    for (MeasuredStore store : stores) {
+      String label =
           "an operation on three servers of %s, %d %s at a time"
-              .formatted(one.name, clients, clients == 1 ? "client" : "clients");
-      String more =
-          "%,.0f operations/s, %.1f ms CPU each".formatted(all / one.wall, one.cpu * 1000 / all);
-      double millis = one.wall * 1000 * clients / all;
-      figures.add(new Figure(what, millis, "ms", one.cpu, one.wall, more));
+              .formatted(store.name, clients, clients == 1 ? "client" : "clients");
+      double cpu = store.measuredCpuSeconds;
+      double wall = store.measuredWallSeconds;
+      String throughput =
+          "%,.0f operations/s, %.1f ms CPU each"
+              .formatted(totalOperations / wall, cpu * 1000 / totalOperations);
+      double latencyMillis = wall * 1000 * clients / totalOperations;
+      figures.add(new Figure(label, latencyMillis, "ms", cpu, wall, throughput));
     }
     return figures;
   }
@@ -137,41 +149,61 @@ public record RunBench(Solution solution, Path folder, int operations) {
       throws InterruptedException, ExecutionException {
     ExecutorService threads = Executors.newFixedThreadPool(clients);
     try {
-      List<Callable<Integer>> all = new ArrayList<>();
+      List<Callable<Integer>> tasks = new ArrayList<>();
       for (int client = 0; client < clients; client++) {
         int number = client;
-        all.add(() -> operate(requests, number));
+        tasks.add(() -> runClient(requests, number));
       }
-      for (Future<Integer> one : threads.invokeAll(all)) {
-        one.get();
+      for (Future<Integer> task : threads.invokeAll(tasks)) {
+        task.get();
       }
     } finally {
       threads.shutdownNow();
     }
   }
 
-  private int operate(Requests requests, int client) throws IOException, InterruptedException {
+  private int runClient(Requests requests, int client) throws IOException, InterruptedException {
     for (int operation = 0; operation < operations; operation++) {
-      HttpRequest request = requests.of(client, operation % 2 == 0, VALUE);
-      HttpResponse<String> answer = HTTP.send(request, HttpResponse.BodyHandlers.ofString());
-      if (answer.statusCode() != 200) {
-        throw new IOException(answer.statusCode() + " " + answer.body().strip());
+      HttpRequest request = operation % 2 == 0 ? requests.put(client, VALUE) : requests.get(client);
+      HttpResponse<String> response = HTTP.send(request, HttpResponse.BodyHandlers.ofString());
+      if (response.statusCode() != 200) {
+        throw new IOException(response.statusCode() + " " + response.body().strip());
       }
     }
     return operations;
   }
 
+  /** Requests to the solution's store. The clients are spread evenly over its servers. */
+  private record LabRequests(Launcher launcher) implements Requests {
+    @Override
+    public HttpRequest put(int client, String value) {
+      return HttpRequest.newBuilder(uri(client)).PUT(BodyPublishers.ofString(value)).build();
+    }
+
+    @Override
+    public HttpRequest get(int client) {
+      return HttpRequest.newBuilder(uri(client)).build();
+    }
+
+    private URI uri(int client) {
+      return URI.create(
+          "http://127.0.0.1:%d/k%d".formatted(launcher.port(client % SERVERS), client));
+    }
+  }
+
   /**
-   * A cluster of etcd on loopback, which answers HTTP by its JSON gateway.
+   * An etcd cluster on the loopback interface. Clients reach it over HTTP through its JSON gateway.
    *
    * @see <a href="https://etcd.io/docs/v3.4/dev-guide/api_grpc_gateway/">The gateway</a>
    */
-  private static final class EtcdNodes implements AutoCloseable {
+  private static final class EtcdNodes implements Requests, AutoCloseable {
+    /** Each node's port for clients, followed by each node's port for the other nodes. */
     private final List<Integer> ports = new ArrayList<>();
+
     private final List<Process> processes = new ArrayList<>();
 
     private EtcdNodes() throws IOException {
-      for (int port = 0; port < 2 * SERVERS; port++) {
+      for (int index = 0; index < 2 * SERVERS; index++) {
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
           ports.add(free.getLocalPort());
         }
@@ -195,12 +227,12 @@ public record RunBench(Solution solution, Path folder, int operations) {
       return Optional.of(nodes);
     }
 
-    private String url(int port) {
-      return "http://127.0.0.1:" + ports.get(port);
+    private String url(int index) {
+      return "http://127.0.0.1:" + ports.get(index);
     }
 
     private List<String> command(int node, Path folder) {
-      String all =
+      String members =
           IntStream.range(0, SERVERS)
               .mapToObj(other -> "n" + other + "=" + url(SERVERS + other))
               .collect(Collectors.joining(","));
@@ -212,13 +244,28 @@ public record RunBench(Solution solution, Path folder, int operations) {
           "--advertise-client-urls=" + url(node),
           "--listen-peer-urls=" + url(SERVERS + node),
           "--initial-advertise-peer-urls=" + url(SERVERS + node),
-          "--initial-cluster=" + all);
+          "--initial-cluster=" + members);
     }
 
-    HttpRequest request(int client, boolean put, String value) {
-      String key = "\"key\": \"%s\"".formatted(base64("k" + client));
-      String body = put ? "{%s, \"value\": \"%s\"}".formatted(key, base64(value)) : "{" + key + "}";
-      URI uri = URI.create(url(client % SERVERS) + (put ? "/v3/kv/put" : "/v3/kv/range"));
+    @Override
+    public HttpRequest put(int client, String value) {
+      return post(
+          client,
+          "/v3/kv/put",
+          "{%s, \"value\": \"%s\"}".formatted(keyField(client), base64(value)));
+    }
+
+    @Override
+    public HttpRequest get(int client) {
+      return post(client, "/v3/kv/range", "{" + keyField(client) + "}");
+    }
+
+    private static String keyField(int client) {
+      return "\"key\": \"%s\"".formatted(base64("k" + client));
+    }
+
+    private HttpRequest post(int client, String path, String body) {
+      URI uri = URI.create(url(client % SERVERS) + path);
       return HttpRequest.newBuilder(uri).POST(BodyPublishers.ofString(body)).build();
     }
 

@@ -18,49 +18,52 @@ public record ScheduleBench(CarrierPool pool, Solution solution) {
   private static final int SCHEDULES = 20_000;
   private static final int SEARCHES = 200;
   private static final int MAX_RUNS = 2_000;
-  private static final int SHRUNK = 10;
+  private static final int MAX_SHRUNK_RUNS = 10;
   private static final Set<String> AGREEMENT = Set.of(Rules.AGREEMENT.id(), Rules.STABLE.id());
 
   /** The speed at which schedules are found and run. */
   public List<Figure> speed() {
-    List<Figure> figures = new ArrayList<>(peers());
+    List<Figure> figures = new ArrayList<>(measureExhaustive());
     figures.add(
-        random(
+        measureRandom(
             "random schedules with delays, losses, retries and new ballots, to their decision",
-            0,
+            /* ballots= */ 0,
             ""));
-    // What came before has warmed the JVM up.
+    // The earlier measurements have warmed up the JVM.
     figures.add(
-        random(
+        measureRandom(
             "random small schedules: 2 proposers, a ballot each until the network heals, warm",
-            1,
+            /* ballots= */ 1,
             "10,000 a second on 2 processors"));
     return figures;
   }
 
-  private List<Figure> peers() {
+  private List<Figure> measureExhaustive() {
     Stopwatch watch = new Stopwatch();
-    Exhaustive all = new Exhaustive(solution, pool, new Scope(3, 2, 1));
-    Optional<RunResult> failing = all.run(() -> true, traces -> {});
+    Exhaustive search = new Exhaustive(solution, pool, new Scope(3, 2, 1));
+    Optional<RunResult> failing = search.run(() -> true, traces -> {});
     if (failing.isPresent()) {
       throw new IllegalStateException("a rule was violated: " + failing.get().failure());
-    } else if (!all.isComplete()) {
-      throw new IllegalStateException("the search is incomplete: " + all.gaps());
+    } else if (!search.isComplete()) {
+      throw new IllegalStateException("the search is incomplete: " + search.gaps());
     }
-    double perSecond = all.traces() / watch.cpuSeconds();
-    String every = "all schedules of 2 proposers, 1 ballot, 3 acceptors";
-    String small = "such small schedules, checked, the JVM's warm-up and all";
+    double perSecond = search.traces() / watch.cpuSeconds();
+    String countLabel = "all schedules of 2 proposers, 1 ballot, 3 acceptors";
+    String speedLabel = "such small schedules, checked, the JVM's warm-up and all";
     return List.of(
-        watch.figure(every, all.traces(), "schedules", ""),
-        watch.figure(small, perSecond, "a CPU second", "10,000 a second"));
+        watch.figure(countLabel, search.traces(), "schedules", ""),
+        watch.figure(speedLabel, perSecond, "a CPU second", "10,000 a second"));
   }
 
-  /** Measures random schedules of three peers and two proposers. */
-  private Figure random(String what, int ballots, String target) {
+  /**
+   * Measures random schedules of three peers and two proposers. {@code ballots} is the limit for
+   * each proposer, or 0 for none.
+   */
+  private Figure measureRandom(String label, int ballots, String target) {
     Search search = new Search(new Schedules(solution, pool, new Scope(3, 2, ballots)));
     Stopwatch watch = new Stopwatch();
     search.run(1, () -> search.coverage().runs() < SCHEDULES, coverage -> {});
-    return watch.figure(what, SCHEDULES / watch.cpuSeconds(), "a CPU second", target);
+    return watch.figure(label, SCHEDULES / watch.cpuSeconds(), "a CPU second", target);
   }
 
   /**
@@ -74,47 +77,45 @@ public record ScheduleBench(CarrierPool pool, Solution solution) {
   }
 
   /** How many random schedules it takes to find a seeded bug, and how short its run becomes. */
-  public List<Figure> search(List<Known> faults) {
+  public List<Figure> search(List<Known> bugs) {
     List<Figure> figures = new ArrayList<>();
-    faults.forEach(fault -> search(fault, figures));
+    bugs.forEach(bug -> measureBugSearch(bug, figures));
     return figures;
   }
 
-  private void search(Known fault, List<Figure> figures) {
-    // Two proposers are enough for two values; three competing ballots show what two never do.
-    Scope scope = new Scope(3, fault.agreementOnly() ? 2 : 3, 0);
+  private void measureBugSearch(Known bug, List<Figure> figures) {
+    // Two proposers can violate agreement, but some other bugs need three competing ballots.
+    Scope scope = new Scope(3, bug.agreementOnly() ? 2 : 3, 0);
     Schedules schedules =
         new Schedules(
-            fault.solution(),
-            pool,
-            scope,
-            rule -> !fault.agreementOnly() || AGREEMENT.contains(rule));
+            bug.solution(), pool, scope, rule -> !bug.agreementOnly() || AGREEMENT.contains(rule));
     Stopwatch watch = new Stopwatch();
-    List<RunResult> found = new ArrayList<>();
+    List<RunResult> failingRuns = new ArrayList<>();
     long runs = 0;
     for (int i = 0; i < SEARCHES; i++) {
       Search search = new Search(schedules);
       Optional<RunResult> failing =
-          search.run(1 + (long) i * MAX_RUNS, () -> search.coverage().runs() < MAX_RUNS, c -> {});
+          search.run(
+              1 + (long) i * MAX_RUNS, () -> search.coverage().runs() < MAX_RUNS, coverage -> {});
       runs += search.coverage().runs();
-      failing.ifPresent(found::add);
+      failing.ifPresent(failingRuns::add);
     }
     double mean = (double) runs / SEARCHES;
-    String what =
+    String label =
         "random schedules until %s, %d of %d searches"
-            .formatted(fault.words(), found.size(), SEARCHES);
-    figures.add(watch.figure(what, mean, "runs", ""));
-    if (!found.isEmpty()) {
-      figures.add(shrunk(schedules, found));
+            .formatted(bug.words(), failingRuns.size(), SEARCHES);
+    figures.add(watch.figure(label, mean, "runs", ""));
+    if (!failingRuns.isEmpty()) {
+      figures.add(measureShrinking(schedules, failingRuns));
     }
   }
 
-  private static Figure shrunk(Schedules schedules, List<RunResult> found) {
+  private static Figure measureShrinking(Schedules schedules, List<RunResult> failingRuns) {
     Stopwatch watch = new Stopwatch();
-    List<RunResult> some = found.subList(0, Math.min(SHRUNK, found.size()));
+    List<RunResult> sample = failingRuns.subList(0, Math.min(MAX_SHRUNK_RUNS, failingRuns.size()));
     double steps =
-        some.stream().mapToInt(run -> schedules.shortest(run).steps()).average().orElse(0);
-    String what = "its shortest run: starts and arrivals, %d runs".formatted(some.size());
-    return watch.figure(what, steps, "steps", "");
+        sample.stream().mapToInt(run -> schedules.shortest(run).steps()).average().orElse(0);
+    String label = "its shortest run: starts and arrivals, %d runs".formatted(sample.size());
+    return watch.figure(label, steps, "steps", "");
   }
 }

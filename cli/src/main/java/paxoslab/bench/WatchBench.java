@@ -13,14 +13,17 @@ import java.util.stream.Stream;
 import paxoslab.os.JvmArguments;
 
 /**
- * The time from a save to the verdict of {@code ./lab test --watch} on the previous first failure,
- * and the memory of that process.
+ * Measures how long {@code ./lab test --watch} takes from a save to its first verdict, and how its
+ * memory grows over many such rounds.
  *
  * @param program the command that starts the command line in another process
  * @param solution a folder with a buggy solution of the lab; one of its files is edited
  */
 public record WatchBench(List<String> program, String lab, Path solution, int rounds) {
-  /** A command that uses no more than a tenth of a processor for this long has ended its round. */
+  /**
+   * A round counts as over once the command has been silent for this long, using at most a tenth of
+   * a processor.
+   */
   private static final long QUIET_MILLIS = 300;
 
   public List<Figure> measure() throws IOException, InterruptedException {
@@ -37,27 +40,40 @@ public record WatchBench(List<String> program, String lab, Path solution, int ro
       awaitLines(watcher, 1);
       double cpuBefore = cpuSeconds(watcher);
       List<Double> seconds = new ArrayList<>();
-      long early = 0;
+      long halfwayKilobytes = 0;
       for (int round = 1; round <= rounds; round++) {
         Files.writeString(file, source + "// edit " + round + "\n");
-        seconds.add(awaitLines(watcher, 2)); // The rule between rounds, and the verdict.
-        early = round == rounds / 2 ? kilobytes(watcher) : early;
+        seconds.add(awaitLines(watcher, 2)); // The separator line, and the verdict.
+        if (round == rounds / 2) {
+          halfwayKilobytes = residentKilobytes(watcher);
+        }
       }
       Collections.sort(seconds);
       double median = seconds.get(rounds / 2);
       double cpu = (cpuSeconds(watcher) - cpuBefore) / rounds;
-      String what = "--watch in lab %s, %d rounds: ".formatted(lab, rounds);
+      String label = "--watch in lab %s, %d rounds: ".formatted(lab, rounds);
       return List.of(
-          new Figure(what + "from a save to the verdict", median, "s, the median", cpu, median, ""),
-          new Figure(what + "memory after half of them", early / 1024.0, "MB", cpu, median, ""),
-          new Figure(what + "and after all", kilobytes(watcher) / 1024.0, "MB", cpu, median, ""));
+          new Figure(
+              label + "from a save to the verdict", median, "s, the median", cpu, median, ""),
+          new Figure(
+              label + "memory after half of them",
+              halfwayKilobytes / 1024.0,
+              "MB",
+              cpu,
+              median,
+              ""),
+          new Figure(
+              label + "and after all", residentKilobytes(watcher) / 1024.0, "MB", cpu, median, ""));
     } finally {
       watcher.destroy();
       watcher.waitFor();
     }
   }
 
-  /** The seconds until the command prints these lines; returns once it has printed the rest. */
+  /**
+   * Returns the seconds until the command has printed this many lines. Before returning, it waits
+   * for the round to end.
+   */
   private static double awaitLines(Process watcher, int lines)
       throws IOException, InterruptedException {
     Stopwatch watch = new Stopwatch();
@@ -85,7 +101,7 @@ public record WatchBench(List<String> program, String lab, Path solution, int ro
   }
 
   /** The resident memory, from {@code ps}; Java has no API for another process's. */
-  private static long kilobytes(Process process) throws IOException {
+  private static long residentKilobytes(Process process) throws IOException {
     Process ps = new ProcessBuilder("ps", "-o", "rss=", "-p", "" + process.pid()).start();
     try (InputStream output = ps.getInputStream()) {
       return Long.parseLong(new String(output.readAllBytes(), StandardCharsets.UTF_8).strip());

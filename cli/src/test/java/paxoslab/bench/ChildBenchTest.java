@@ -22,7 +22,7 @@ class ChildBenchTest {
 
   @Tag("ci")
   @Test
-  void gradingIsMeasuredInTimeRatioStartAndMemory() throws IOException {
+  void childBenchReportsTimeRatioStartupAndSoloReplays() throws IOException {
     Solution solution = SolutionFinder.find(HandedIn.correct(folder, "ada").toString(), folder);
     List<Figure> figures;
     try (CarrierPool pool = new CarrierPool()) {
@@ -56,13 +56,13 @@ class ChildBenchTest {
 
   @Test
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
-  void jobThatFailsIsNoFigure() {
+  void failedJobThrowsInsteadOfReportingFigures() {
     assertThatThrownBy(() -> new JobBench(List.of("/bin/sh", "-c", "exit 3")).measure())
         .hasMessageContaining("status 3");
   }
 
   @Test
-  void memoryIsReadFromTheSystemsFile() throws IOException {
+  void residentMemoryIsReadFromProcStatus() throws IOException {
     Files.writeString(
         folder.resolve("status"), "Name:\tx\nVmHWM:\t 4096 kB\nVmRSS:\t    2048 kB\n");
 
