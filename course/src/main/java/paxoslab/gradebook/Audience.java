@@ -16,6 +16,14 @@ import paxoslab.diagnose.Hints;
  * @param closes the time after which nobody can submit, or null if unknown
  */
 record Audience(boolean staff, Instant now, boolean published, @Nullable Instant closes) {
+  static Audience forStudents(Instant now, boolean published, @Nullable Instant closes) {
+    return new Audience(/* staff= */ false, now, published, closes);
+  }
+
+  static Audience forStaff(Instant now) {
+    return new Audience(/* staff= */ true, now, /* published= */ true, /* closes= */ null);
+  }
+
   boolean sees(Visibility visibility) {
     return staff
         || switch (visibility) {
@@ -26,6 +34,7 @@ record Audience(boolean staff, Instant now, boolean published, @Nullable Instant
         };
   }
 
+  /** Recomputes a grade from only the test results that these readers may see. */
   Grade view(Grade grade, CourseRubric rubric) {
     return grade.only(part -> sees(rubric.visibility(part.lesson(), part.part())), rubric);
   }

@@ -18,12 +18,13 @@ import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
 
 /**
- * Renders one bug's full report as a collapsed section: a description, a step-by-step explanation
- * and a trace to download.
+ * Renders the report on one bug for a grade page, as a collapsed section with a description, a
+ * step-by-step explanation and a trace to download. The private methods return HTML fragments,
+ * which are empty if there is nothing to show.
  *
- * @param hints how much to reveal
- * @param staff true for readers whose commands must name the submission, because their tree has
- *     another solution
+ * @param hints how much the course reveals about a failure
+ * @param staff true if the readers are staff, whose commands must name the submission because they
+ *     would otherwise run another solution
  * @param results the folder with the traces and diagrams
  */
 record BugHtml(Hints hints, boolean staff, ResultFolder results) {
@@ -49,47 +50,54 @@ record BugHtml(Hints hints, boolean staff, ResultFolder results) {
     }
     FailureReport report = failure.told();
     if (report != null) {
-      out.append(report(grade, failure, report));
+      out.append(explanation(grade, failure, report));
     }
-    String run = report == null || report.trace() == null ? "" : trace(grade, report.trace());
-    out.append(run.isEmpty() ? again(bug.first().lesson(), failure.seed()) : run);
+    String download =
+        report == null || report.trace() == null ? "" : traceDownload(grade, report.trace());
+    out.append(download.isEmpty() ? rerunCommand(bug.first().lesson(), failure.seed()) : download);
     out.append(Html.note("It failed " + String.join(", ", bug.lessonIds()) + "."));
     return out.append("</div></details>\n").toString();
   }
 
+  /** States the violated rule: an invariant that the lab declares, or else a built-in rule. */
   private static String violatedRule(Failing failure, @Nullable GradedPart graded) {
-    String law = failure.law();
-    if (law != null) {
-      return "<p class=\"rule\">" + Html.text(law) + "</p>\n";
+    String labInvariant = failure.law();
+    if (labInvariant != null) {
+      return "<p class=\"rule\">" + Html.text(labInvariant) + "</p>\n";
     }
     boolean hasBase = graded != null && graded.paxos() != null;
     RuleEntry entry = Rules.find(failure.rule(), hasBase).orElse(null);
     if (entry == null) {
       return "";
     }
-    return rule(graded != null && graded.isOther() ? entry.inAnotherLab() : entry);
+    boolean isOutsidePaxosLab = graded != null && graded.isOther();
+    return ruleParagraph(isOutsidePaxosLab ? entry.inAnotherLab() : entry);
   }
 
   /**
    * The step-by-step explanation with the diagram and text collapsed below it, or only those two if
    * there is no explanation.
    */
-  private String report(Grade grade, Failing failure, FailureReport report) throws IOException {
-    boolean full = hints == Hints.FULL;
-    String run = full && report.diagram() != null ? diagram(grade, report.diagram()) : "";
-    String block = report.blocks().get(hints.toString());
-    if (block != null && !block.strip().equals(failure.text().strip())) {
-      run += "<pre>" + Html.text(block) + "</pre>\n";
+  private String explanation(Grade grade, Failing failure, FailureReport report)
+      throws IOException {
+    boolean hasFullHints = hints == Hints.FULL;
+    String wholeRun =
+        hasFullHints && report.diagram() != null ? diagram(grade, report.diagram()) : "";
+    String reportText = report.blocks().get(hints.toString());
+    if (reportText != null && !reportText.strip().equals(failure.text().strip())) {
+      wholeRun += "<pre>" + Html.text(reportText) + "</pre>\n";
     }
     // This is safe HTML: the grader generated it and escaped all student content.
-    String story =
-        full && report.story() != null ? new String(bytes(grade, report.story()), UTF_8) : "";
-    return story.isEmpty()
-        ? run
-        : story + "<details><summary>The whole run</summary>\n" + run + "</details>\n";
+    String steps =
+        hasFullHints && report.story() != null
+            ? new String(readFile(grade, report.story()), UTF_8)
+            : "";
+    return steps.isEmpty()
+        ? wholeRun
+        : steps + "<details><summary>The whole run</summary>\n" + wholeRun + "</details>\n";
   }
 
-  private static String rule(RuleEntry rule) {
+  private static String ruleParagraph(RuleEntry rule) {
     return "<p class=\"rule\">%s <small>%s%s</small></p>\n"
         .formatted(
             Html.text(rule.sentence()), Html.text(rule.source()), Html.text(rule.section(" · ")));
@@ -97,7 +105,7 @@ record BugHtml(Hints hints, boolean staff, ResultFolder results) {
 
   /** Embeds the diagram as an image, so that it can't contain active content. */
   private String diagram(Grade grade, String file) throws IOException {
-    String svg = base64(grade, file);
+    String svg = readAsBase64(grade, file);
     return svg.isEmpty()
         ? ""
         : ("<figure><img alt=\"The shortest run that violates the rule, as a"
@@ -105,38 +113,39 @@ record BugHtml(Hints hints, boolean staff, ResultFolder results) {
             .formatted(svg);
   }
 
-  private String trace(Grade grade, String file) throws IOException {
-    String trace = hints == Hints.NONE ? "" : base64(grade, file);
+  private String traceDownload(Grade grade, String file) throws IOException {
+    String trace = hints == Hints.NONE ? "" : readAsBase64(grade, file);
     String name = Html.text(file);
     if (trace.isEmpty()) {
       return "";
     }
     return ("<p><a download=\"%s\" href=\"data:application/gzip;base64,%s\">Download this run</a>"
             + " into the lab's directory, then: <code>./lab view %s</code>%s</p>\n")
-        .formatted(name, trace, name, staff ? replay(name) : "");
+        .formatted(name, trace, name, staff ? staffReplayCommand(name) : "");
   }
 
   /** The command that reruns a failed test, for a bug without a trace to download. */
-  private String again(String lesson, long seed) {
-    return "<p>To run it: <code>%s</code></p>\n".formatted(GradeText.again(staff, lesson, seed));
+  private String rerunCommand(String testId, long seed) {
+    return "<p>To run it: <code>%s</code></p>\n".formatted(GradeText.again(staff, testId, seed));
   }
 
   /**
-   * The replay command for the staff. In their tree, the student's command would run the reference.
+   * The replay command for the staff. Without {@code --solution}, it would run the reference
+   * solution.
    */
-  private static String replay(String name) {
+  private static String staffReplayCommand(String name) {
     return "; to replay it in the staff's tree: <code>./lab replay %s --solution SUBMISSION</code>"
         .formatted(name);
   }
 
-  private String base64(Grade grade, String file) throws IOException {
-    return Base64.getEncoder().encodeToString(bytes(grade, file));
+  private String readAsBase64(Grade grade, String file) throws IOException {
+    return Base64.getEncoder().encodeToString(readFile(grade, file));
   }
 
   /**
    * Reads a file in the result's folder, ignoring any directories in its name; empty if it is gone.
    */
-  private byte[] bytes(Grade grade, String file) throws IOException {
+  private byte[] readFile(Grade grade, String file) throws IOException {
     Path path = results.of(grade.name()).resolve(Path.of(file).getFileName());
     return Files.isRegularFile(path) ? Files.readAllBytes(path) : new byte[0];
   }

@@ -29,13 +29,23 @@ import paxoslab.gradebook.CourseTotal.Row;
 import paxoslab.intake.Intake;
 
 /**
- * Exports the grades of a course with several labs: a CSV table, pages that account for every
- * point, and the worksheets for learning platforms.
+ * Exports the students' totals for a course with several labs. {@link Gradebook} must have exported
+ * each lab first, because this class copies and links to those pages. It writes:
+ *
+ * <ul>
+ *   <li>{@code grades.csv}, with a row per student, a column per lab, and the total;
+ *   <li>{@code html/index.html}, the same table for the staff, with links;
+ *   <li>{@code html/students/NAME}, a folder with a student's total and their page for each lab;
+ *   <li>a filled-in worksheet for each Moodle or Canvas assignment that gets the sum of several or
+ *       all labs.
+ * </ul>
  *
  * @param results the course's folder, with each lab's results in {@code labs/NAME}
- * @param later the grades that have parts still hidden from students
- * @param uses the platforms' assignments; those for a single lab are filled in by that lab
- * @param person maps a worksheet row to its {@link Student#person} number
+ * @param assignment the course's name in page titles
+ * @param total the table of grades; an {@code int lab} parameter is an index into its labs
+ * @param later the grades that include results which students may not see yet
+ * @param uses the assignments in Moodle or Canvas, each with the labs whose points it gets
+ * @param person maps a student in a worksheet to their {@link Student#person} number
  */
 public record CourseBook(
     ResultFolder results,
@@ -44,28 +54,30 @@ public record CourseBook(
     Set<Grade> later,
     List<Use> uses,
     ToIntFunction<Student> person) {
-  private static final String PAGES = "html";
-  private static final String NOTHING = "nothing handed in";
+  private static final String HTML_FOLDER = "html";
+  private static final String NOT_SUBMITTED = "nothing handed in";
 
   /** Writes all files; returns their paths. */
   public List<Path> write() throws IOException {
     ExportFiles files = new ExportFiles(results);
     List<Path> written = new ArrayList<>(files.table("grades.csv", total.csv().forExcel()));
-    Map<Row, String> folders = folders();
+    Map<Row, String> folders = studentFolderNames();
     SortedMap<String, byte[]> pages = new TreeMap<>();
-    pages.put("index.html", bytes(index(folders)));
+    pages.put("index.html", utf8(staffIndex(folders)));
     for (Row row : total.rows()) {
       if (!row.isEmpty()) {
-        pages(row)
+        studentPages(row)
             .forEach((name, page) -> pages.put("students/" + folders.get(row) + "/" + name, page));
       }
     }
-    written.add(files.folder(PAGES, pages).resolve("index.html"));
-    for (Use use : uses) {
-      if (use.labs().size() != 1) {
-        CourseTotal sum = use.isTotal() ? total : total.only(use.labs());
+    written.add(files.folder(HTML_FOLDER, pages).resolve("index.html"));
+    for (Use upload : uses) {
+      // The worksheet for a single lab is filled in by that lab's Gradebook.
+      if (upload.labs().size() != 1) {
+        CourseTotal sum = upload.isTotal() ? total : total.only(upload.labs());
         written.addAll(
-            new CourseBook(results, assignment, sum, later, uses, person).upload(files, use));
+            new CourseBook(results, assignment, sum, later, uses, person)
+                .writeUpload(files, upload));
       }
     }
     return written;
@@ -79,178 +91,209 @@ public record CourseBook(
   public static void removeStale(ResultFolder course, ResultFolder folder, List<Use> uses)
       throws IOException {
     List<Path> files =
-        uses.stream().map(use -> course.root().resolve(use.file() + ".csv")).toList();
-    for (Platform platform : uses.stream().map(use -> use.sheet().platform()).distinct().toList()) {
+        uses.stream().map(upload -> course.root().resolve(upload.file() + ".csv")).toList();
+    for (Platform platform :
+        uses.stream().map(upload -> upload.sheet().platform()).distinct().toList()) {
       new ExportFiles(folder).removeUploads(ExportFormat.of(platform), files::contains);
     }
   }
 
-  private static byte[] bytes(String text) {
+  private static byte[] utf8(String text) {
     return text.getBytes(StandardCharsets.UTF_8);
   }
 
   /** Chooses a unique folder name for each student, adding an id or email for namesakes. */
-  private Map<Row, String> folders() {
-    List<String> names = total.rows().stream().map(row -> alike(row.student().name())).toList();
+  private Map<Row, String> studentFolderNames() {
+    List<String> nameKeys =
+        total.rows().stream().map(row -> collisionKey(row.student().name())).toList();
     Set<String> taken = new HashSet<>();
     Map<Row, String> folders = new LinkedHashMap<>();
     for (Row row : total.rows()) {
       Student student = row.student();
-      boolean isAlone = Collections.frequency(names, alike(student.name())) == 1;
-      String own = folder(isAlone ? student.name() : student.inFull());
-      String free = own;
-      for (int i = 2; !taken.add(alike(free)); i++) {
-        free = own + "-" + i;
+      boolean hasUniqueName = Collections.frequency(nameKeys, collisionKey(student.name())) == 1;
+      String preferred = toFolderName(hasUniqueName ? student.name() : student.inFull());
+      String candidate = preferred;
+      for (int i = 2; !taken.add(collisionKey(candidate)); i++) {
+        candidate = preferred + "-" + i;
       }
-      folders.put(row, free);
+      folders.put(row, candidate);
     }
     return folders;
   }
 
   /** Makes a valid folder name. Some systems don't allow a leading or trailing dot. */
-  private static String folder(String name) {
+  private static String toFolderName(String name) {
     return ExportFiles.plain(name).replaceAll("^\\.|[. ]+$", "_");
   }
 
   /** A key that is equal for names that some file systems treat as the same folder. */
-  private static String alike(String name) {
-    return Intake.folded(folder(name));
+  private static String collisionKey(String name) {
+    return Intake.folded(toFolderName(name));
   }
 
-  /** A student's pages by file name: the total and one for each lab. */
-  private SortedMap<String, byte[]> pages(Row row) throws IOException {
+  /** A student's pages by file name: the total, and a copy of their page for each lab. */
+  private SortedMap<String, byte[]> studentPages(Row row) throws IOException {
     SortedMap<String, byte[]> pages = new TreeMap<>();
     HtmlTable table = new HtmlTable("adds");
     for (int lab = 0; lab < total.labs().size(); lab++) {
-      CourseTotal.Lab its = total.labs().get(lab);
+      CourseTotal.Lab column = total.labs().get(lab);
       Grade grade = row.grades().get(lab);
-      String title = Html.text(its.title());
+      String title = Html.text(column.title());
       if (grade != null) {
-        String file = its.name() + ".html";
-        Path page = labPages(its).resolve("students").resolve(grade.name() + ".html");
+        String file = column.name() + ".html";
+        Path page = labHtmlFolder(column).resolve("students").resolve(grade.name() + ".html");
         if (Files.isRegularFile(page)) {
           pages.put(file, Files.readAllBytes(page));
           title = "<a href=\"%s\">%s</a>".formatted(Html.link(file), title);
         }
       }
-      table.row(title + "<small>" + Html.text(how(row, lab)) + "</small>", cell(row, lab));
+      table.row(
+          title + "<small>" + Html.text(labStatus(row, lab)) + "</small>",
+          weightedPointsText(row, lab));
     }
-    boolean isWhole = row.isFinal() && row.grades().stream().noneMatch(this::isLater);
-    String sum = isWhole ? CourseTotal.plain(total.total(row)) : "Incomplete";
-    BigDecimal most = total.most(row);
-    String soFar = isWhole && most.compareTo(total.most()) < 0 ? " so far" : "";
     String name = row.student().name();
-    pages.put(
-        "total.html",
-        bytes(
-            Html.page(
-                assignment + ": " + name,
-                assignment + " · " + name,
-                "%s of %s points%s".formatted(sum, most.toPlainString(), soFar),
-                "",
-                table.html())));
+    String totalPage =
+        Html.page(
+            assignment + ": " + name,
+            assignment + " · " + name,
+            totalHeading(row),
+            /* belowHeading= */ "",
+            table.html());
+    pages.put("total.html", utf8(totalPage));
     return pages;
   }
 
-  private String how(Row row, int lab) {
+  /**
+   * A heading such as {@code 85 of 100 points so far}. It withholds the sum while a grade is on
+   * hold or partly hidden.
+   */
+  private String totalHeading(Row row) {
+    boolean showsSum = row.isFinal() && row.grades().stream().noneMatch(this::isPartlyHidden);
+    String sum = showsSum ? CourseTotal.plain(total.total(row)) : "Incomplete";
+    BigDecimal maxSoFar = total.most(row);
+    boolean hasFutureLabs = maxSoFar.compareTo(total.most()) < 0;
+    return "%s of %s points%s"
+        .formatted(sum, maxSoFar.toPlainString(), showsSum && hasFutureLabs ? " so far" : "");
+  }
+
+  /** A student's unweighted score in a lab, or the reason why none is shown. */
+  private String labStatus(Row row, int lab) {
     Grade grade = row.grades().get(lab);
     if (grade == null) {
-      return total.counts(row, lab) ? NOTHING : "due on " + total.labs().get(lab).due();
+      return total.counts(row, lab) ? NOT_SUBMITTED : "due on " + total.labs().get(lab).due();
     } else if (!grade.isFinal()) {
       return "open until the staff have reviewed it";
     }
-    return isLater(grade)
+    return isPartlyHidden(grade)
         ? "its points are shown later"
         : "%s of %d points".formatted(grade.scoreText(), grade.result().points());
   }
 
-  private String cell(Row row, int lab) {
+  /** A lab's contribution to a student's total, such as {@code 17.5 of 20}. */
+  private String weightedPointsText(Row row, int lab) {
     Grade grade = row.grades().get(lab);
-    boolean isOpen = !total.counts(row, lab) || isLater(grade);
-    String points = "–";
-    if (!isOpen) {
-      points = grade == null ? "0" : total.cells(row).get(lab);
+    String points;
+    if (!total.counts(row, lab) || isPartlyHidden(grade)) {
+      points = "–";
+    } else if (grade == null) {
+      points = "0";
+    } else {
+      points = total.cells(row).get(lab);
     }
     return points + " of " + total.labs().get(lab).weight().toPlainString();
   }
 
-  private boolean isLater(@Nullable Grade grade) {
+  private boolean isPartlyHidden(@Nullable Grade grade) {
     return grade != null && later.contains(grade);
   }
 
-  private Path labPages(CourseTotal.Lab lab) {
-    return results.root().resolve("labs").resolve(lab.name()).resolve(PAGES);
+  private Path labHtmlFolder(CourseTotal.Lab lab) {
+    return results.root().resolve("labs").resolve(lab.name()).resolve(HTML_FOLDER);
   }
 
   /** The staff's index page: the table of grades, with links to each lab's pages. */
-  private String index(Map<Row, String> folders) {
-    List<String> heads = new ArrayList<>(List.of("student"));
+  private String staffIndex(Map<Row, String> folders) {
+    List<String> headings = new ArrayList<>(List.of("student"));
     total
         .heads()
-        .forEach(head -> heads.add(Html.text(head.name()) + "<small>" + head.outOf() + "</small>"));
-    HtmlTable table = new HtmlTable("total", heads.toArray(String[]::new));
+        .forEach(
+            head -> headings.add(Html.text(head.name()) + "<small>" + head.outOf() + "</small>"));
+    HtmlTable table = new HtmlTable("total", headings.toArray(String[]::new));
     for (Row row : total.rows()) {
-      List<String> cells = new ArrayList<>();
-      String name = HtmlTable.two(row.student().name(), row.student().email());
-      String page = "students/" + Html.link(folders.getOrDefault(row, "")) + "/total.html";
-      cells.add(row.isEmpty() ? name : "<a href=\"" + page + "\">" + name + "</a>");
-      List<String> points = total.cells(row);
-      for (int lab = 0; lab < total.labs().size(); lab++) {
-        Grade grade = row.grades().get(lab);
-        String staff =
-            grade == null
-                ? ""
-                : "../labs/%s/html/staff/%s.html"
-                    .formatted(total.labs().get(lab).name(), Html.link(grade.name()));
-        cells.add(grade == null ? "–" : "<a href=\"%s\">%s</a>".formatted(staff, points.get(lab)));
-      }
-      cells.add(points.get(points.size() - 1));
-      table.row(cells.toArray(String[]::new));
+      table.row(staffIndexCells(row, folders.getOrDefault(row, "")).toArray(String[]::new));
     }
-    String labs =
+    String labLinks =
         total.labs().stream()
-            .filter(lab -> Files.isDirectory(labPages(lab)))
+            .filter(lab -> Files.isDirectory(labHtmlFolder(lab)))
             .map(
                 lab ->
                     "<a href=\"../labs/%s/html/index.html\">%s</a>"
                         .formatted(lab.name(), Html.text(lab.title())))
             .collect(Collectors.joining(" · "));
-    String below = "<p>" + labs + "</p>\n";
-    return Html.page(assignment + ": total", "for the staff", assignment, below, table.html());
+    String navigation = "<p>" + labLinks + "</p>\n";
+    return Html.page(assignment + ": total", "for the staff", assignment, navigation, table.html());
   }
 
-  private List<Path> upload(ExportFiles files, Use use) throws IOException {
-    Worksheet sheet = use.sheet();
+  private List<String> staffIndexCells(Row row, String studentFolder) {
+    List<String> cells = new ArrayList<>();
+    String name = HtmlTable.two(row.student().name(), row.student().email());
+    String totalPage = "students/" + Html.link(studentFolder) + "/total.html";
+    cells.add(row.isEmpty() ? name : "<a href=\"" + totalPage + "\">" + name + "</a>");
+    List<String> points = total.cells(row);
+    for (int lab = 0; lab < total.labs().size(); lab++) {
+      Grade grade = row.grades().get(lab);
+      if (grade == null) {
+        cells.add("–");
+      } else {
+        String staffPage =
+            "../labs/%s/html/staff/%s.html"
+                .formatted(total.labs().get(lab).name(), Html.link(grade.name()));
+        cells.add("<a href=\"%s\">%s</a>".formatted(staffPage, points.get(lab)));
+      }
+    }
+    String totalPoints = points.get(points.size() - 1);
+    cells.add(totalPoints);
+    return cells;
+  }
+
+  /**
+   * Fills the final totals into an assignment's worksheet. For Moodle, also zips the students'
+   * pages as feedback. Returns the written files.
+   */
+  private List<Path> writeUpload(ExportFiles files, Use upload) throws IOException {
+    Worksheet sheet = upload.sheet();
     Map<String, FilledWorksheet.Entry> entries = new HashMap<>();
     SortedMap<String, byte[]> feedback = new TreeMap<>();
-    Map<Integer, Row> rows = new HashMap<>();
-    total.rows().forEach(row -> rows.put(row.student().person(), row));
-    for (Student listed : sheet.people()) {
-      Row row = rows.get(person.applyAsInt(listed));
+    Map<Integer, Row> rowsByPerson = new HashMap<>();
+    total.rows().forEach(row -> rowsByPerson.put(row.student().person(), row));
+    for (Student student : sheet.people()) {
+      Row row = rowsByPerson.get(person.applyAsInt(student));
       if (row != null && !row.isEmpty() && row.isFinal()) {
         entries.put(
-            listed.id(), new FilledWorksheet.Entry(total.total(row), total.most(), comment(row)));
-        for (Map.Entry<String, byte[]> page : pages(row).entrySet()) {
-          feedback.put(ExportFiles.forMoodle(listed, page.getKey()), page.getValue());
+            student.id(),
+            new FilledWorksheet.Entry(total.total(row), total.most(), worksheetComment(row)));
+        for (Map.Entry<String, byte[]> page : studentPages(row).entrySet()) {
+          feedback.put(ExportFiles.forMoodle(student, page.getKey()), page.getValue());
         }
       }
     }
     List<Path> written =
         new ArrayList<>(
-            files.table(use.file() + ".csv", new FilledWorksheet(sheet, entries).bytes()));
+            files.table(upload.file() + ".csv", new FilledWorksheet(sheet, entries).bytes()));
     // Canvas accepts feedback files only for a submission, and a total has none.
     if (sheet.isMoodles() && !feedback.isEmpty()) {
-      written.add(files.file(use.file() + "-feedback.zip", ZipFile.pack(feedback, Set.of())));
+      written.add(files.file(upload.file() + "-feedback.zip", ZipFile.pack(feedback, Set.of())));
     }
     return written;
   }
 
-  private String comment(Row row) {
+  /** The feedback beside a total, such as {@code A: 17.5 of 20; B: nothing handed in}. */
+  private String worksheetComment(Row row) {
     List<String> parts = new ArrayList<>();
     for (int lab = 0; lab < total.labs().size(); lab++) {
-      CourseTotal.Lab its = total.labs().get(lab);
-      parts.add(
-          its.name() + ": " + (row.grades().get(lab) == null ? how(row, lab) : cell(row, lab)));
+      boolean isSubmitted = row.grades().get(lab) != null;
+      String summary = isSubmitted ? weightedPointsText(row, lab) : labStatus(row, lab);
+      parts.add(total.labs().get(lab).name() + ": " + summary);
     }
     return String.join("; ", parts);
   }

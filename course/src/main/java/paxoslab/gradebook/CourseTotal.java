@@ -17,7 +17,7 @@ import paxoslab.course.scores.Grade;
 /**
  * The grade table of a course with several labs: a row per student, with a weighted total.
  *
- * @param labs the course's labs, in order
+ * @param labs the course's labs, in order; an {@code int lab} parameter is an index into this list
  */
 public record CourseTotal(List<Lab> labs, List<Row> rows) {
   /** The cell for a grade that is on hold until the staff decide something. */
@@ -27,9 +27,9 @@ public record CourseTotal(List<Lab> labs, List<Row> rows) {
    * One lab.
    *
    * @param weight its points in the total
-   * @param due its due day if that is in the future; otherwise empty
+   * @param due the formatted due day if that is in the future; otherwise null
    */
-  public record Lab(String name, String title, BigDecimal weight, String due) {}
+  public record Lab(String name, String title, BigDecimal weight, @Nullable String due) {}
 
   /** A column heading: a lab or the total, and its points, such as {@code of 100}. */
   public record Head(String name, String outOf) {
@@ -60,15 +60,15 @@ public record CourseTotal(List<Lab> labs, List<Row> rows) {
 
   /** This table with only the named labs. */
   CourseTotal only(List<String> names) {
-    List<Integer> some =
+    List<Integer> indices =
         IntStream.range(0, labs.size())
             .filter(i -> names.contains(labs.get(i).name))
             .boxed()
             .toList();
     return new CourseTotal(
-        some.stream().map(labs::get).toList(),
+        indices.stream().map(labs::get).toList(),
         rows.stream()
-            .map(row -> new Row(row.student, some.stream().map(row.grades::get).toList()))
+            .map(row -> new Row(row.student, indices.stream().map(row.grades::get).toList()))
             .toList());
   }
 
@@ -99,7 +99,7 @@ public record CourseTotal(List<Lab> labs, List<Row> rows) {
    * True if a lab already counts for a student: they submitted it, or it has no future due date.
    */
   boolean counts(Row row, int lab) {
-    return row.grades().get(lab) != null || labs.get(lab).due().isEmpty();
+    return row.grades().get(lab) != null || labs.get(lab).due() == null;
   }
 
   /** The most points that a student can have so far. */
@@ -110,6 +110,7 @@ public record CourseTotal(List<Lab> labs, List<Row> rows) {
         .reduce(BigDecimal.ZERO, BigDecimal::add);
   }
 
+  /** The maximum total at the end of the course. */
   public BigDecimal most() {
     return labs.stream().map(Lab::weight).reduce(BigDecimal.ZERO, BigDecimal::add);
   }
@@ -146,14 +147,17 @@ public record CourseTotal(List<Lab> labs, List<Row> rows) {
     List<String> header = new ArrayList<>(List.of("name", "email"));
     heads().forEach(head -> header.add(head.name() + " " + head.outOf()));
     CsvTable table = new CsvTable().row(header);
-    Map<String, Long> names =
+    Map<String, Long> nameCounts =
         rows.stream()
             .collect(Collectors.groupingBy(row -> row.student.name(), Collectors.counting()));
     for (Row row : rows) {
-      Student is = row.student;
+      Student student = row.student;
       // Canvas exports no emails, so namesakes need another identifier.
-      boolean isClear = !is.email().isEmpty() || names.getOrDefault(is.name(), 0L) == 1;
-      List<String> cells = new ArrayList<>(List.of(isClear ? is.name() : is.inFull(), is.email()));
+      boolean isUnambiguous =
+          !student.email().isEmpty() || nameCounts.getOrDefault(student.name(), 0L) == 1;
+      List<String> cells =
+          new ArrayList<>(
+              List.of(isUnambiguous ? student.name() : student.inFull(), student.email()));
       cells.addAll(cells(row));
       table.row(cells);
     }

@@ -14,10 +14,14 @@ import paxoslab.trace.files.Folders;
 import paxoslab.trace.files.WholeFile;
 import paxoslab.trace.files.WrittenFiles;
 
-/** Writes exported files and folders into a results folder, never leaving one half-written. */
+/**
+ * Writes exported files and folders into a results folder, never leaving one half-written. Each
+ * export has a manifest ({@link WrittenFiles}), which distinguishes the grader's files from those
+ * that the staff added or edited.
+ */
 record ExportFiles(ResultFolder results) {
-  /** Prefixes the hidden copy by which earlier versions recorded a table. */
-  private static final String WRITTEN = ".written-";
+  /** Earlier releases had no manifests, but kept a hidden copy of each table under this prefix. */
+  private static final String LEGACY_COPY_PREFIX = ".written-";
 
   /** Makes a person's name safe for a file name on every system, and removes underscores. */
   static String plain(String name) {
@@ -25,13 +29,14 @@ record ExportFiles(ResultFolder results) {
   }
 
   /** The file name by which Moodle finds a page's student: the id follows the first underscore. */
-  static String forMoodle(Student reader, String page) {
-    return plain(reader.name()) + "_" + reader.number() + "_assignfeedback_file_" + page;
+  static String forMoodle(Student student, String page) {
+    return plain(student.name()) + "_" + student.number() + "_assignfeedback_file_" + page;
   }
 
-  private WrittenFiles record(String name) throws IOException {
+  /** Opens the manifest of an exported file or folder, converting a legacy copy if there is one. */
+  private WrittenFiles manifest(String name) throws IOException {
     WrittenFiles written = new WrittenFiles(results.root(), name, results.userFiles());
-    Path copy = results.root().resolve(WRITTEN + name);
+    Path copy = results.root().resolve(LEGACY_COPY_PREFIX + name);
     if (Files.isRegularFile(copy)) {
       written.record(results.root().resolve(name), copy);
       HeldFiles.delete(copy);
@@ -42,10 +47,10 @@ record ExportFiles(ResultFolder results) {
   /** True if an earlier command exported this file or folder, and it is still there. */
   boolean has(String name) throws IOException {
     Path target = results.root().resolve(name);
-    if (record(name).hasManifest()) {
+    if (manifest(name).hasManifest()) {
       return Files.exists(target);
     }
-    // Earlier versions kept no record of a folder, but named its files after the results.
+    // Earlier releases kept no record of a folder, so recognize it by a file named after a result.
     for (Path file :
         Files.isDirectory(target) ? Folders.files(target, 2, false) : List.<Path>of()) {
       if (Files.exists(results.file(file.getFileName().toString().replaceFirst("\\.\\w+$", "")))) {
@@ -55,50 +60,55 @@ record ExportFiles(ResultFolder results) {
     return false;
   }
 
-  /** Writes a table. If someone has edited the old one, it is kept under another name. */
+  /**
+   * Writes a table. If someone has edited the old one, it is kept under another name. Returns the
+   * table's path, followed by that of any kept file.
+   */
   List<Path> table(String name, byte[] content) throws IOException {
     boolean isCurrent = WholeFile.has(results.root().resolve(name), content);
-    List<Path> written = new ArrayList<>(isCurrent ? List.of() : keepChanged(name));
+    List<Path> written = new ArrayList<>(isCurrent ? List.of() : renameIfEdited(name));
     written.add(0, file(name, content));
     return written;
   }
 
-  private List<Path> keepChanged(String name) throws IOException {
+  private List<Path> renameIfEdited(String name) throws IOException {
     Path table = results.root().resolve(name);
-    if (!record(name).isEdited(table)) {
+    if (!manifest(name).isEdited(table)) {
       return List.of();
     }
-    String kept = name.replace(".csv", Gradebook.CHANGED);
-    for (int next = 2; Files.exists(results.root().resolve(kept)); next++) {
-      kept = name.replace(".csv", "-" + next + Gradebook.CHANGED);
+    String newName = name.replace(".csv", Gradebook.CHANGED);
+    for (int number = 2; Files.exists(results.root().resolve(newName)); number++) {
+      newName = name.replace(".csv", "-" + number + Gradebook.CHANGED);
     }
-    return List.of(HeldFiles.move(table, results.root().resolve(kept)));
+    return List.of(HeldFiles.move(table, results.root().resolve(newName)));
   }
 
   /**
-   * Deletes the tables exported for a learning platform and their feedback zips, except those in
-   * {@code stays}.
+   * Deletes the tables that were exported for a learning platform but are no longer used, and their
+   * feedback zips.
    */
-  void removeUploads(ExportFormat platform, Predicate<Path> stays) throws IOException {
+  void removeUploads(ExportFormat platform, Predicate<Path> isStillUsed) throws IOException {
     for (Path table : Folders.files(results.root(), 1, false)) {
       String name = String.valueOf(table.getFileName());
-      if (name.startsWith(platform.toString()) && name.endsWith(".csv") && !stays.test(table)) {
-        keepChanged(name);
-        record(name).keepOnly(List.of());
-        record(name.replace(".csv", "-feedback.zip")).keepOnly(List.of());
+      if (name.startsWith(platform.toString())
+          && name.endsWith(".csv")
+          && !isStillUsed.test(table)) {
+        renameIfEdited(name);
+        manifest(name).keepOnly(List.of());
+        manifest(name.replace(".csv", "-feedback.zip")).keepOnly(List.of());
       }
     }
   }
 
   Path file(String name, byte[] content) throws IOException {
-    record(name).replace(results.root(), Map.of(name, content));
+    manifest(name).replace(results.root(), Map.of(name, content));
     return results.root().resolve(name);
   }
 
   /** Replaces the files that an earlier export wrote into a folder. */
   Path folder(String name, Map<String, byte[]> contents) throws IOException {
     Path folder = results.root().resolve(name);
-    record(name).replace(folder, contents);
+    manifest(name).replace(folder, contents);
     // An export without files still has its folder.
     return Files.createDirectories(folder);
   }

@@ -39,26 +39,29 @@ record FilledWorksheet(Worksheet sheet, Map<String, Entry> entries) {
     return new FilledWorksheet(sheet, entries);
   }
 
+  /** The filled-in worksheet as a CSV file. */
   byte[] bytes() {
     List<Integer> columns = sheet.columns();
-    int comments = sheet.comments();
+    int commentColumn = sheet.comments();
     CsvTable table = new CsvTable().row(columns.stream().map(sheet.table().header()::get).toList());
     for (Row row : sheet.table().rows()) {
       List<String> cells = new ArrayList<>(row.cells());
       Entry entry = entries.get(sheet.id(row));
       if (entry != null) {
         cells.set(sheet.grade(), score(entry));
-        if (comments >= 0) {
-          cells.set(comments, MoodleComment.in(cells.get(comments), entry.comment()));
+        if (commentColumn >= 0) {
+          cells.set(commentColumn, MoodleComment.in(cells.get(commentColumn), entry.comment()));
         }
       } else if (sheet.isMoodles()) {
         // Omit the row, because importing it would reset the grade and comment to the exported
         // ones.
         continue;
       }
-      // Don't escape a teacher's comment, because the apostrophe would be imported with it.
+      // CsvTable guards against spreadsheet formulas with an apostrophe. Exempt the comments,
+      // because the platform would import that too.
       table.row(
-          columns.stream().map(cells::get).toList(), column -> comments >= 0 && column >= comments);
+          columns.stream().map(cells::get).toList(),
+          column -> commentColumn >= 0 && column >= commentColumn);
     }
     return table.bytes();
   }
@@ -68,15 +71,15 @@ record FilledWorksheet(Worksheet sheet, Map<String, Entry> entries) {
    * lower.
    */
   private String score(Entry entry) {
-    BigDecimal most = sheet.maximum();
-    if (most.signum() == 0) {
+    BigDecimal platformMax = sheet.maximum();
+    if (platformMax.signum() == 0) {
       return CourseTotal.plain(entry.score());
     }
-    BigDecimal share =
-        entry.of().compareTo(most) <= 0 && !sheet.hasShares()
+    BigDecimal scaled =
+        entry.of().compareTo(platformMax) <= 0 && !sheet.hasShares()
             ? entry.score()
-            : entry.score().multiply(most).divide(entry.of(), 2, RoundingMode.HALF_UP);
+            : entry.score().multiply(platformMax).divide(entry.of(), 2, RoundingMode.HALF_UP);
     // Platforms skip a grade above the maximum, which a bonus can cause.
-    return CourseTotal.plain(share.min(most));
+    return CourseTotal.plain(scaled.min(platformMax));
   }
 }

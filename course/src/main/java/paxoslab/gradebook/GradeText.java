@@ -13,7 +13,10 @@ import paxoslab.diagnose.Hints;
 import paxoslab.report.CodeLines;
 import paxoslab.report.ScoredBug;
 
-/** Builds the sentences that several export formats share. */
+/**
+ * Builds the sentences that several export formats share. A {@link PartResult} is the result of one
+ * test on either its visible or its secret seeds.
+ */
 final class GradeText {
   /** The note for violations that the grader can't observe in messages. */
   static final String ATTESTED =
@@ -21,16 +24,19 @@ final class GradeText {
 
   private GradeText() {}
 
-  /** A sentence on which lab was graded and on which base; empty if that is unknown. */
+  /**
+   * Says which lab was graded and, if it builds on a consensus protocol, on whose implementation.
+   * Empty if the result doesn't record that.
+   */
   static String graded(GradeResult result) {
     GradedPart graded = result.graded();
     if (graded == null) {
       return "";
     } else if (graded.paxos() == null) {
-      String about = graded.equals(GradedPart.D) ? "crash recovery" : "Paxos";
+      String subject = graded.equals(GradedPart.D) ? "crash recovery" : "Paxos";
       return graded.isOther()
           ? "Lab %s was graded.".formatted(graded.part())
-          : "Part %s (%s) was graded.".formatted(graded.part(), about);
+          : "Part %s (%s) was graded.".formatted(graded.part(), subject);
     }
     String lab =
         graded.isOther() ? "Lab " + graded.part() : "Part %s (the store)".formatted(graded.part());
@@ -55,6 +61,10 @@ final class GradeText {
     return members.stream().map(Grade::scoreText).distinct().collect(Collectors.joining(" or "));
   }
 
+  /**
+   * The result's headline, and a numbered list of the bugs with their locations and costs. Empty if
+   * no test ran.
+   */
   static String bugs(GradeResult result, Hints hints) {
     if (result.parts().stream().noneMatch(PartResult::wasRun)) {
       return "";
@@ -62,17 +72,21 @@ final class GradeText {
     StringBuilder out = new StringBuilder(result.headline()).append('\n');
     int number = 1;
     for (GradedBug bug : result.bugs()) {
-      String line = bug.line(hints);
+      String location = bug.line(hints);
       out.append("\n%-3d%s\n".formatted(number++, bug.failure().text()));
-      out.append("   ").append(line.isEmpty() ? "" : line + ", ");
+      out.append("   ").append(location.isEmpty() ? "" : location + ", ");
       out.append(bug.cost()).append('\n');
     }
     return out.append('\n').toString();
   }
 
-  static String again(boolean staff, Object lesson, Object seed) {
-    String which = staff ? " --solution SUBMISSION" : "";
-    return "./lab test --only %s --seed %s%s".formatted(lesson, seed, which);
+  /**
+   * The command that reruns a test with one seed. The staff's command must also name the
+   * submission.
+   */
+  static String again(boolean staff, Object testId, Object seed) {
+    String solutionOption = staff ? " --solution SUBMISSION" : "";
+    return "./lab test --only %s --seed %s%s".formatted(testId, seed, solutionOption);
   }
 
   /** Why a part failed, in one sentence that reveals no more than the hint level allows. */
@@ -102,9 +116,10 @@ final class GradeText {
     if (failure.attested()) {
       out.append(ATTESTED).append('\n');
     }
-    String block = failure.told() == null ? null : failure.told().blocks().get(hints.toString());
-    if (block != null && !block.strip().equals(failure.text().strip())) {
-      out.append('\n').append(block);
+    String reportText =
+        failure.told() == null ? null : failure.told().blocks().get(hints.toString());
+    if (reportText != null && !reportText.strip().equals(failure.text().strip())) {
+      out.append('\n').append(reportText);
     }
     return out.toString();
   }

@@ -28,6 +28,7 @@ import paxoslab.course.scores.Grade;
  *
  * @param results the results folder, with the traces and diagrams
  * @param now the current time, which decides what students may see
+ * @param published true if the staff have released the results that the rubric hides at first
  * @param closes the time after which nobody can submit, or null if unknown
  * @param worksheets the learning platforms' worksheets to fill in
  */
@@ -41,13 +42,14 @@ public record Gradebook(
   /** The file name suffix for the kept copy of a manually edited table. */
   public static final String CHANGED = "-changed.csv";
 
-  private Audience students() {
-    return new Audience(false, now, published, closes);
+  private Audience studentAudience() {
+    return Audience.forStudents(now, published, closes);
   }
 
-  /** True if students may see all parts of a grade now. */
+  /** True if students may now see all test results in a grade. */
   public boolean isWhole(Grade grade) {
-    return students().view(grade, rubric).result().parts().size() == grade.result().parts().size();
+    return studentAudience().view(grade, rubric).result().parts().size()
+        == grade.result().parts().size();
   }
 
   /**
@@ -80,34 +82,27 @@ public record Gradebook(
         case EXCEL ->
             written.addAll(
                 files().table(format.target(), new GradesCsv(rubric).all(grades).forExcel()));
-        case CANVAS -> written.addAll(upload(format, Platform.CANVAS, grades));
-        case MOODLE -> written.addAll(upload(format, Platform.MOODLE, grades));
-        default -> written.add(files().folder(format.target(), texts(format, grades)));
+        case CANVAS -> written.addAll(writeUpload(format, Platform.CANVAS, grades));
+        case MOODLE -> written.addAll(writeUpload(format, Platform.MOODLE, grades));
+        default -> written.add(files().folder(format.target(), renderFolder(format, grades)));
       }
     }
     return written;
   }
 
-  private List<Path> upload(ExportFormat format, Platform platform, List<Grade> grades)
+  /**
+   * Writes the files to upload to Moodle or Canvas: a table of grades, and a zip of feedback pages.
+   */
+  private List<Path> writeUpload(ExportFormat format, Platform platform, List<Grade> grades)
       throws IOException {
-    Function<Grade, String> comment = grade -> students().view(grade, rubric).comment();
-    GradesCsv csv = new GradesCsv(rubric);
-    byte[] table =
-        worksheets.stream()
-            .filter(sheet -> sheet.platform() == platform)
-            .findFirst()
-            .map(sheet -> FilledWorksheet.of(sheet, grades, comment).bytes())
-            .orElseGet(
-                () ->
-                    platform == Platform.MOODLE
-                        ? csv.moodle(grades, students())
-                        : csv.canvas(grades));
+    byte[] table = uploadTable(platform, grades);
     List<Path> written = new ArrayList<>(files().table(format.target(), table));
     SortedMap<String, byte[]> feedback = new TreeMap<>();
     for (Grade grade : grades) {
       String name = feedbackName(platform, grade.student());
-      if (!name.isEmpty() && grade.isFinal()) {
-        feedback.put(name, page(students(), List.of(grade)).getBytes(StandardCharsets.UTF_8));
+      if (name != null && grade.isFinal()) {
+        feedback.put(
+            name, page(studentAudience(), List.of(grade)).getBytes(StandardCharsets.UTF_8));
       }
     }
     if (!feedback.isEmpty()) {
@@ -117,41 +112,57 @@ public record Gradebook(
   }
 
   /**
-   * The file name by which a platform routes feedback to a student; empty if unknown. Canvas
+   * The platform's own worksheet filled in, or a new table in its format if there is no worksheet.
+   */
+  private byte[] uploadTable(Platform platform, List<Grade> grades) {
+    for (Worksheet sheet : worksheets) {
+      if (sheet.platform() == platform) {
+        Function<Grade, String> comment = grade -> studentAudience().view(grade, rubric).comment();
+        return FilledWorksheet.of(sheet, grades, comment).bytes();
+      }
+    }
+    GradesCsv csv = new GradesCsv(rubric);
+    return platform == Platform.MOODLE ? csv.moodle(grades, studentAudience()) : csv.canvas(grades);
+  }
+
+  /**
+   * The file name by which a platform routes feedback to a student; null if unknown. Canvas
    * identifies the student by a file that they submitted.
    */
-  private static String feedbackName(Platform platform, Student student) {
+  private static @Nullable String feedbackName(Platform platform, Student student) {
     if (platform == Platform.CANVAS) {
-      return student.replyTo().isEmpty() ? "" : student.replyTo() + "_feedback.html";
+      return student.replyTo().isEmpty() ? null : student.replyTo() + "_feedback.html";
     }
-    return student.number().isEmpty() ? "" : ExportFiles.forMoodle(student, "feedback.html");
+    return student.number().isEmpty() ? null : ExportFiles.forMoodle(student, "feedback.html");
   }
 
   private ExportFiles files() {
     return new ExportFiles(results);
   }
 
-  private Map<String, byte[]> texts(ExportFormat format, List<Grade> grades) throws IOException {
-    PlatformResults formats = new PlatformResults(rubric);
+  /** Renders a format that has files for each submission; returns their contents by path. */
+  private Map<String, byte[]> renderFolder(ExportFormat format, List<Grade> grades)
+      throws IOException {
+    PlatformResults platforms = new PlatformResults(rubric);
     Map<String, String> texts = new LinkedHashMap<>();
     Map<String, List<Grade>> teams = grades.stream().collect(Collectors.groupingBy(Grade::name));
     for (Grade grade : Grade.bySubmission(grades)) {
       String name = grade.name();
       switch (format) {
-        case GRADESCOPE -> texts.put(name + ".json", formats.gradescope(grade));
-        case AUTOLAB -> texts.put(name + ".txt", formats.autolab(grade));
+        case GRADESCOPE -> texts.put(name + ".json", platforms.gradescope(grade));
+        case AUTOLAB -> texts.put(name + ".txt", platforms.autolab(grade));
         case JUNIT ->
             texts.put(
                 name + ".xml",
-                new JUnitXml(students().view(grade, rubric), rubric.hints()).document());
+                new JUnitXml(studentAudience().view(grade, rubric), rubric.hints()).document());
         case CLASSROOM -> {
-          texts.put(name + ".json", formats.classroom(grade));
-          texts.put(name + ".txt", formats.classroomOutput(grade));
+          texts.put(name + ".json", platforms.classroom(grade));
+          texts.put(name + ".txt", platforms.classroomOutput(grade));
         }
-        default -> {
-          Audience staff = new Audience(true, now, true, null);
+        default -> { // HTML
+          Audience staff = Audience.forStaff(now);
           List<Grade> members = teams.getOrDefault(name, List.of());
-          texts.put("students/" + name + ".html", page(students(), members));
+          texts.put("students/" + name + ".html", page(studentAudience(), members));
           texts.put("staff/" + name + ".html", page(staff, members));
         }
       }

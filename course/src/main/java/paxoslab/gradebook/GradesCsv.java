@@ -18,7 +18,11 @@ import paxoslab.course.scores.Grade;
 
 /** Formats grades as CSV files, with one row per student. */
 record GradesCsv(CourseRubric rubric) {
-  /** All data, with a column for each test part and, at the end, the lab that was graded. */
+  /**
+   * The complete table. After the totals, it has a column for each leaderboard measure, one for
+   * each test's visible or secret seeds, and two that name the lab and the consensus implementation
+   * that it ran on.
+   */
   CsvTable all(List<Grade> grades) {
     Set<String> parts = new LinkedHashSet<>();
     Set<String> measures = new LinkedHashSet<>();
@@ -67,6 +71,7 @@ record GradesCsv(CourseRubric rubric) {
     return grade.isFinal() ? grade.scoreText() : "";
   }
 
+  /** A table for importing into Canvas's gradebook. */
   byte[] canvas(List<Grade> grades) {
     String points = grades.isEmpty() ? "0" : String.valueOf(grades.get(0).result().points());
     CsvTable table = new CsvTable();
@@ -74,8 +79,15 @@ record GradesCsv(CourseRubric rubric) {
         List.of("Student", "ID", "SIS User ID", "SIS Login ID", "Section", rubric.assignment()));
     table.row(List.of("    Points Possible", "", "", "", "", points));
     for (Grade grade : grades) {
-      Student is = grade.student();
-      table.row(List.of(is.name(), is.id(), is.sisId(), is.login(), is.section(), score(grade)));
+      Student student = grade.student();
+      table.row(
+          List.of(
+              student.name(),
+              student.id(),
+              student.sisId(),
+              student.login(),
+              student.section(),
+              score(grade)));
     }
     return table.bytes();
   }

@@ -13,20 +13,22 @@ import paxoslab.trace.Markup;
  * forbids both, so even text that bypassed {@link #text} would be harmless.
  */
 final class Html {
-  private static final String STYLE = "pages.css";
-  private static final String CSS = style();
-  private static final Pattern UNSEEN =
+  private static final String STYLESHEET = "pages.css";
+  private static final String CSS = loadStylesheet();
+  private static final Pattern CONTROL_CHARACTERS =
       Pattern.compile("[\\p{Cc}\\p{Cs}\\u202a-\\u202e\\u2066-\\u2069&&[^\\n\\t]]");
 
   private Html() {}
 
   /**
-   * Builds a page. {@code below} and {@code main} are HTML, and the other arguments are escaped.
+   * Builds a page. {@code belowHeading} and {@code main} are HTML, and the other arguments are
+   * escaped.
    *
-   * @param over the line above the heading, which says whose page it is
-   * @param below the content directly below the heading; may be empty
+   * @param aboveHeading the line above the heading, which says whose page it is
+   * @param belowHeading the content directly below the heading; may be empty
    */
-  static String page(String title, String over, String heading, String below, String main) {
+  static String page(
+      String title, String aboveHeading, String heading, String belowHeading, String main) {
     return """
     <!DOCTYPE html>
     <html lang="en">
@@ -48,14 +50,15 @@ final class Html {
     </body>
     </html>
     """
-        .formatted(text(title), CSS, text(over), text(heading), below, main);
+        .formatted(text(title), CSS, text(aboveHeading), text(heading), belowHeading, main);
   }
 
-  private static String style() {
-    try (InputStream in = Html.class.getResourceAsStream(STYLE)) {
-      return new String(Objects.requireNonNull(in, STYLE).readAllBytes(), StandardCharsets.UTF_8);
+  private static String loadStylesheet() {
+    try (InputStream in = Html.class.getResourceAsStream(STYLESHEET)) {
+      return new String(
+          Objects.requireNonNull(in, STYLESHEET).readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {
-      throw new IllegalStateException("the lab lacks " + STYLE, e);
+      throw new IllegalStateException("the lab lacks " + STYLESHEET, e);
     }
   }
 
@@ -68,7 +71,7 @@ final class Html {
    * that reverse the text direction, become replacement characters.
    */
   static String text(String text) {
-    return Markup.escape(UNSEEN.matcher(text).replaceAll("\ufffd"));
+    return Markup.escape(CONTROL_CHARACTERS.matcher(text).replaceAll("\ufffd"));
   }
 
   static String link(String fileName) {

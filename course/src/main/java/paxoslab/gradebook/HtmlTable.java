@@ -4,10 +4,10 @@ package paxoslab.gradebook;
 final class HtmlTable {
   private final StringBuilder out = new StringBuilder();
 
-  HtmlTable(String kind, String... heads) {
-    out.append("<table class=\"").append(kind).append("\">\n");
-    if (heads.length > 0) {
-      row("th scope=\"col\"", heads);
+  HtmlTable(String cssClass, String... headings) {
+    out.append("<table class=\"").append(cssClass).append("\">\n");
+    if (headings.length > 0) {
+      row("th scope=\"col\"", headings);
     }
   }
 
@@ -16,35 +16,43 @@ final class HtmlTable {
   }
 
   private void row(String element, String... cells) {
-    String end = "</" + element.substring(0, 2) + ">";
+    String closingTag = "</" + element.substring(0, 2) + ">";
     out.append("<tr>");
     for (int i = 0; i < cells.length; i++) {
-      String kind = i == cells.length - 1 ? " class=\"points\"" : "";
-      out.append('<').append(element).append(kind).append('>').append(cells[i]).append(end);
+      String classAttribute = i == cells.length - 1 ? " class=\"points\"" : "";
+      out.append('<')
+          .append(element)
+          .append(classAttribute)
+          .append('>')
+          .append(cells[i])
+          .append(closingTag);
     }
     out.append("</tr>\n");
   }
 
   /** Adds a heading row for the rows that follow. */
-  void head(String text, String last) {
+  void head(String text, String points) {
     out.append(
         """
         <tr class="topic"><th scope="rowgroup" colspan="2">%s</th><td class="points">%s</td></tr>
         """
-            .formatted(Html.text(text), Html.text(last)));
+            .formatted(Html.text(text), Html.text(points)));
   }
 
   String html() {
     return out + "</table>\n";
   }
 
-  static String bar(long count, long of) {
-    long permille = of == 0 ? 0 : 1000 * count / of;
+  /** A horizontal bar whose length is proportional to {@code count / max}. */
+  static String bar(long count, long max) {
+    long permille = max == 0 ? 0 : 1000 * count / max;
     return "<span class=\"bar\" style=\"--w:%d.%d%%\"></span>"
         .formatted(permille / 10, permille % 10);
   }
 
-  static String two(String text, String below) {
-    return Html.text(text) + (below.isEmpty() ? "" : "<small>" + Html.text(below) + "</small>");
+  /** A cell's text with an optional line in small print below it. Both are escaped. */
+  static String two(String text, String subtitle) {
+    return Html.text(text)
+        + (subtitle.isEmpty() ? "" : "<small>" + Html.text(subtitle) + "</small>");
   }
 }

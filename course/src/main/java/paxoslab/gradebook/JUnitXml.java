@@ -8,10 +8,12 @@ import paxoslab.diagnose.Hints;
 import paxoslab.trace.Markup;
 
 /**
- * Formats a grade as JUnit XML for build servers: a suite per topic and a test case per test part.
+ * Formats a grade as JUnit XML for build servers. Each topic is a suite, and each part of a test
+ * (its visible or its secret seeds) is a test case. A part that didn't run is an error if the staff
+ * must review the submission, and otherwise a failure.
  */
 record JUnitXml(Grade grade, Hints hints) {
-  private static final Pattern ILLEGAL =
+  private static final Pattern ILLEGAL_IN_XML =
       Pattern.compile("[^\\t\\n\\r\\x20-\\uD7FF\\uE000-\\uFFFD\\x{10000}-\\x{10FFFF}]");
 
   /**
@@ -19,21 +21,21 @@ record JUnitXml(Grade grade, Hints hints) {
    */
   String document() {
     StringBuilder out = new StringBuilder("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n");
-    out.append(head("testsuites", grade.name(), grade.result().parts()));
+    out.append(openingTag("testsuites", grade.name(), grade.result().parts()));
     grade
         .result()
         .byTopic()
         .forEach(
             (topic, parts) -> {
-              out.append(head("testsuite", topic, parts));
+              out.append(openingTag("testsuite", topic, parts));
               parts.forEach(part -> out.append(testCase(topic, part)));
               out.append("</testsuite>\n");
             });
     return out.append("</testsuites>\n").toString();
   }
 
-  private String head(String element, String name, List<PartResult> parts) {
-    boolean staff = grade.result().status().needsStaff();
+  private String openingTag(String element, String name, List<PartResult> parts) {
+    boolean notRunIsError = grade.result().status().needsStaff();
     long notRun = parts.stream().filter(part -> !part.wasRun()).count();
     long failed = parts.stream().filter(part -> !part.passed()).count();
     return """
@@ -41,10 +43,10 @@ record JUnitXml(Grade grade, Hints hints) {
     """
         .formatted(
             element,
-            text(name),
+            escape(name),
             parts.size(),
-            staff ? failed - notRun : failed,
-            staff ? notRun : 0);
+            notRunIsError ? failed - notRun : failed,
+            notRunIsError ? notRun : 0);
   }
 
   private String testCase(String topic, PartResult part) {
@@ -52,25 +54,25 @@ record JUnitXml(Grade grade, Hints hints) {
     return """
     <testcase classname="%s" name="%s" time="0">%s</testcase>
     """
-        .formatted(text(name), text(part.label() + " " + part.title()), trouble(part));
+        .formatted(escape(name), escape(part.label() + " " + part.title()), failureElement(part));
   }
 
-  private String trouble(PartResult part) {
+  private String failureElement(PartResult part) {
     if (!part.wasRun()) {
       String element = grade.result().status().needsStaff() ? "error" : "failure";
-      return "<%s type=\"not-played\" message=\"%s\"/>".formatted(element, text(grade.comment()));
+      return "<%s type=\"not-played\" message=\"%s\"/>".formatted(element, escape(grade.comment()));
     } else if (part.failure() == null) {
       return "";
     }
     return "<failure type=\"%s\" message=\"%s\">%s</failure>"
         .formatted(
-            text(part.failure().rule()),
-            text(GradeText.why(part, hints)),
-            text(GradeText.inFull(part, hints)));
+            escape(part.failure().rule()),
+            escape(GradeText.why(part, hints)),
+            escape(GradeText.inFull(part, hints)));
   }
 
   /** Escapes text and replaces the control characters that XML can't contain. */
-  private static String text(String text) {
-    return Markup.escape(ILLEGAL.matcher(text).replaceAll("\ufffd"));
+  private static String escape(String text) {
+    return Markup.escape(ILLEGAL_IN_XML.matcher(text).replaceAll("\ufffd"));
   }
 }

@@ -20,14 +20,14 @@ import paxoslab.trace.Markup;
 final class MoodleComment {
   private static final String AUTHOR = "Paxos Lab: ";
 
-  private static final Pattern OWN =
+  private static final Pattern GRADER_COMMENT =
       Pattern.compile("(?s)<p[^>]*>\\s*" + AUTHOR + ".*?</p>|" + AUTHOR + "\u201c.*?\u201d");
 
   /** Matches markup that is common in HTML and rare in plain text. */
   private static final Pattern MARKUP = Pattern.compile("</\\w+>|<(?:br|img)\\b|&#?\\w+;");
 
   /** Matches a comment from earlier versions, which wrote plain text without the author prefix. */
-  private static final Pattern EARLIER =
+  private static final Pattern LEGACY_COMMENT =
       Pattern.compile(
           "(?s)(?:\\d+ of \\d+ lessons passed|\\d+ mistakes? costs? |needs a look: "
               + "|could not be used: |the grading failed; ask|ran out of time: "
@@ -35,6 +35,7 @@ final class MoodleComment {
 
   private MoodleComment() {}
 
+  /** Wraps the grader's text so that a later export can find it again. */
   static String of(String text) {
     return "<p>" + AUTHOR + "\u201c" + Html.text(text.replace('\u201d', '"')) + "\u201d</p>";
   }
@@ -43,10 +44,10 @@ final class MoodleComment {
   static String in(String comment, String text) {
     String html =
         MARKUP.matcher(comment).find() ? comment : Markup.escape(comment).replaceAll("\\R", "<br>");
-    Matcher own = OWN.matcher(html);
-    if (own.find()) {
-      return own.replaceFirst(Matcher.quoteReplacement(of(text)));
+    Matcher graderPart = GRADER_COMMENT.matcher(html);
+    if (graderPart.find()) {
+      return graderPart.replaceFirst(Matcher.quoteReplacement(of(text)));
     }
-    return EARLIER.matcher(comment.strip()).matches() ? of(text) : html + of(text);
+    return LEGACY_COMMENT.matcher(comment.strip()).matches() ? of(text) : html + of(text);
   }
 }

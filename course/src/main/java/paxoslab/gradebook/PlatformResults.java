@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import paxoslab.course.results.GradeResult.Measure;
 import paxoslab.course.results.GradeResult.PartResult;
@@ -24,53 +25,77 @@ import paxoslab.report.ResultsFile;
 import paxoslab.report.ScoredBug;
 import paxoslab.wire.Place;
 
-/** Formats one grade for an autograding platform: Gradescope, GitHub Classroom or Autolab. */
+/**
+ * Formats one grade for an autograding platform: Gradescope, GitHub Classroom or Autolab.
+ *
+ * <p>Each entry in the output is a <i>part</i>: the result of one test on either its visible or its
+ * secret seeds. The rubric says when students may see a part. Gradescope hides entries itself, so
+ * it gets all parts with their visibility, but its summary mentions only the visible ones.
+ * Classroom and Autolab get only the parts that are always visible, without the late penalty.
+ */
 record PlatformResults(CourseRubric rubric) {
   private static final Gson ONE_LINE = new GsonBuilder().serializeNulls().create();
 
   /**
    * Gradescope's results.json, according to its autograder specification.
    *
-   * @see <a href="https://gradescope-autograders.readthedocs.io/en/latest/specs/">its pages</a>
+   * @see <a href="https://gradescope-autograders.readthedocs.io/en/latest/specs/">the
+   *     specification</a>
    */
-  String gradescope(Grade given) {
-    // Gradescope requires a score, so an unreadable date causes no late penalty there.
-    Grade grade = given.unreadDates().isEmpty() ? given : given.withoutLateDays();
-    Grade shown = visibleParts(grade);
-    JsonObject all = new JsonObject();
+  String gradescope(Grade original) {
+    // An unreadable date normally puts a grade on hold. Gradescope requires a score, so waive the
+    // late penalty instead.
+    Grade grade = original.unreadDates().isEmpty() ? original : original.withoutLateDays();
+    Grade visible = visibleParts(grade);
+    JsonObject json = new JsonObject();
     // Parse the text so that JSON has 10, not 1E+1.
-    all.addProperty("score", new BigDecimal(grade.scoreText()));
-    all.addProperty("output", incomplete(grade) + summary(shown) + late(shown) + changes(shown));
-    all.addProperty("output_format", "text");
-    all.addProperty("test_output_format", "text");
-    all.addProperty("test_name_format", "text");
-    all.addProperty("visibility", Visibility.VISIBLE.toString());
-    all.addProperty("stdout_visibility", Visibility.HIDDEN.toString());
-    JsonArray tests = new JsonArray();
-    for (PartResult part : grade.result().parts()) {
-      Visibility when = visibility(part);
-      tests.add(
-          gradescopeTest(
-              grade.result().withoutOthers(part, p -> isVisible(p) || visibility(p) == when)));
-    }
-    all.add("tests", tests);
-    JsonArray leaderboard = new JsonArray();
-    for (Measure measure : shown.result().leaderboard()) {
-      JsonObject entry = ResultsFile.GSON.toJsonTree(measure).getAsJsonObject();
-      entry.addProperty("order", "asc");
-      leaderboard.add(entry);
-    }
-    all.add("leaderboard", leaderboard);
+    json.addProperty("score", new BigDecimal(grade.scoreText()));
+    json.addProperty(
+        "output",
+        timeoutWarning(grade) + summary(visible) + lateNote(visible) + manualChangeNotes(visible));
+    json.addProperty("output_format", "text");
+    json.addProperty("test_output_format", "text");
+    json.addProperty("test_name_format", "text");
+    json.addProperty("visibility", Visibility.VISIBLE.toString());
+    json.addProperty("stdout_visibility", Visibility.HIDDEN.toString());
+    json.add("tests", gradescopeTests(grade));
+    json.add("leaderboard", gradescopeLeaderboard(visible));
     JsonObject extra = new JsonObject();
     extra.addProperty("lab", grade.result().basis().lab());
     extra.addProperty("days_late", grade.daysLate());
     extra.add("status", ResultsFile.GSON.toJsonTree(grade.result().status()));
-    all.add("extra_data", extra);
-    return ResultsFile.GSON.toJson(all) + "\n";
+    json.add("extra_data", extra);
+    return ResultsFile.GSON.toJson(json) + "\n";
   }
 
-  /** Gradescope can't hold a grade, and its score includes tests that the student can't see. */
-  private static String incomplete(Grade grade) {
+  private JsonArray gradescopeTests(Grade grade) {
+    JsonArray tests = new JsonArray();
+    for (PartResult part : grade.result().parts()) {
+      // A failure may say "The same bug as in X", which must not reveal a part that is still
+      // hidden.
+      Visibility visibility = visibility(part);
+      Predicate<PartResult> mayBeMentioned =
+          other -> isVisible(other) || visibility(other) == visibility;
+      tests.add(gradescopeTest(grade.result().withoutOthers(part, mayBeMentioned)));
+    }
+    return tests;
+  }
+
+  private static JsonArray gradescopeLeaderboard(Grade grade) {
+    JsonArray leaderboard = new JsonArray();
+    for (Measure measure : grade.result().leaderboard()) {
+      JsonObject entry = ResultsFile.GSON.toJsonTree(measure).getAsJsonObject();
+      entry.addProperty("order", "asc");
+      leaderboard.add(entry);
+    }
+    return leaderboard;
+  }
+
+  /**
+   * Warns if the grader ran out of time. Gradescope can't put the grade on hold, and the student
+   * may not see the tests that didn't run.
+   */
+  private static String timeoutWarning(Grade grade) {
     return grade.result().status() == Status.OUT_OF_TIME
         ? "This score is incomplete: the grader ran out of time, which can happen to correct code. Ask the staff to grade it again with a higher limit.\n\n"
         : "";
@@ -94,24 +119,29 @@ record PlatformResults(CourseRubric rubric) {
   }
 
   private String summary(Grade grade) {
-    return GradeText.bugs(grade.result(), rubric.hints()) + notes(grade);
+    return GradeText.bugs(grade.result(), rubric.hints()) + submissionNotes(grade);
   }
 
-  private static String notes(Grade grade) {
+  /**
+   * Says why the submission wasn't fully graded, if so, and which files were ignored or repaired.
+   */
+  private static String submissionNotes(Grade grade) {
     String reason = grade.result().reason();
-    String state =
+    String statusNote =
         switch (grade.result().status()) {
           case REFUSED, NEEDS_A_LOOK -> "Your submission could not be used.\n" + reason + "\n";
           case CRASHED -> "The grader failed. The staff will look into it.\n";
           case OUT_OF_TIME -> "Your submission ran out of time: " + reason + "\n";
           case GRADED -> "";
         };
-    List<String> files = grade.result().leftOut();
-    return state
-        + (files.isEmpty() ? "" : "Notes on the files:\n  " + String.join("\n  ", files) + "\n");
+    List<String> fileNotes = grade.result().leftOut();
+    return statusNote
+        + (fileNotes.isEmpty()
+            ? ""
+            : "Notes on the files:\n  " + String.join("\n  ", fileNotes) + "\n");
   }
 
-  private static String late(Grade grade) {
+  private static String lateNote(Grade grade) {
     if (grade.daysLate() == 0) {
       return "";
     }
@@ -122,7 +152,7 @@ record PlatformResults(CourseRubric rubric) {
         : "%s: %s of %d points remain.\n".formatted(days, grade.inTime().toPlainString(), earned);
   }
 
-  private static String changes(Grade grade) {
+  private static String manualChangeNotes(Grade grade) {
     return grade.changes().stream()
         .map(change -> "Changed by the staff: %s, %s\n".formatted(change.signed(), change.reason()))
         .collect(Collectors.joining());
@@ -132,18 +162,18 @@ record PlatformResults(CourseRubric rubric) {
    * The result that a runner of GitHub Classroom's autograding passes to its reporter: version,
    * status, points and one entry for each test. The reporter sums the entries' scores.
    */
-  String classroom(Grade whole) {
-    Grade grade = visibleParts(whole);
-    boolean graded = grade.result().status() == Status.GRADED;
-    List<PartResult> shown = grade.result().parts();
-    boolean all = shown.stream().allMatch(PartResult::passed);
+  String classroom(Grade fullGrade) {
+    Grade grade = visibleParts(fullGrade);
+    boolean ranAllTests = grade.result().status() == Status.GRADED;
+    List<PartResult> parts = grade.result().parts();
+    boolean allPassed = parts.stream().allMatch(PartResult::passed);
     JsonObject result = new JsonObject();
     result.addProperty("version", 1);
-    String verdict = all ? "pass" : "fail";
-    result.addProperty("status", graded ? verdict : "error");
+    String verdict = allPassed ? "pass" : "fail";
+    result.addProperty("status", ranAllTests ? verdict : "error");
     result.addProperty("max_score", grade.result().points());
     JsonArray tests = new JsonArray();
-    shown.forEach(part -> tests.add(classroomTest(grade, part, graded)));
+    parts.forEach(part -> tests.add(classroomTest(grade, part, ranAllTests)));
     result.add("tests", tests);
     return ONE_LINE.toJson(result) + "\n";
   }
@@ -157,14 +187,15 @@ record PlatformResults(CourseRubric rubric) {
     return "result=" + Base64.getEncoder().encodeToString(json) + "\n";
   }
 
-  private JsonObject classroomTest(Grade grade, PartResult part, boolean graded) {
+  private JsonObject classroomTest(Grade grade, PartResult part, boolean ranAllTests) {
     JsonObject test = new JsonObject();
     test.addProperty("name", part.label() + " " + title(part));
-    String failure = graded || part.wasRun() ? "fail" : "error";
-    test.addProperty("status", part.passed() ? "pass" : failure);
+    String failedStatus = ranAllTests || part.wasRun() ? "fail" : "error";
+    test.addProperty("status", part.passed() ? "pass" : failedStatus);
     test.addProperty("score", part.earned());
     test.addProperty("max_score", part.points());
-    String message = part.wasRun() ? GradeText.inFull(part, rubric.hints()) : notes(grade);
+    String message =
+        part.wasRun() ? GradeText.inFull(part, rubric.hints()) : submissionNotes(grade);
     test.addProperty("message", part.passed() ? null : message);
     test.addProperty("test_code", "./lab test --only " + part.lesson());
     Optional<Place> place = Place.of(permittedLocation(part));
@@ -193,25 +224,25 @@ record PlatformResults(CourseRubric rubric) {
   }
 
   /** A text report whose last line is for Autolab, with a score per topic (its "problems"). */
-  String autolab(Grade whole) {
-    Grade grade = visibleParts(whole);
+  String autolab(Grade fullGrade) {
+    Grade grade = visibleParts(fullGrade);
     StringBuilder out = new StringBuilder(summary(grade)).append('\n');
     Map<String, Integer> scores = new LinkedHashMap<>();
     for (PartResult part : grade.result().parts()) {
-      out.append(row(part)).append('\n');
+      out.append(autolabRow(part)).append('\n');
       scores.merge(part.topic(), part.earned(), Integer::sum);
     }
-    JsonObject last = new JsonObject();
-    last.add("scores", ONE_LINE.toJsonTree(scores));
+    JsonObject lastLine = new JsonObject();
+    lastLine.add("scores", ONE_LINE.toJsonTree(scores));
     JsonArray scoreboard = new JsonArray();
     scoreboard.add(grade.result().earned());
     grade.result().leaderboard().forEach(measure -> scoreboard.add(measure.value()));
-    last.add("scoreboard", scoreboard);
-    return out.append('\n').append(ONE_LINE.toJson(last)).append('\n').toString();
+    lastLine.add("scoreboard", scoreboard);
+    return out.append('\n').append(ONE_LINE.toJson(lastLine)).append('\n').toString();
   }
 
-  private String row(PartResult part) {
-    String why =
+  private String autolabRow(PartResult part) {
+    String reason =
         part.passed()
             ? ""
             : "  " + GradeText.why(part, rubric.hints()).lines().findFirst().orElse("");
@@ -222,6 +253,6 @@ record PlatformResults(CourseRubric rubric) {
             part.earned(),
             part.points(),
             part.title(),
-            why);
+            reason);
   }
 }

@@ -15,7 +15,10 @@ import paxoslab.course.scores.Grade;
 import paxoslab.course.scores.PointChange;
 import paxoslab.diagnose.Hints;
 
-/** Renders how a grade adds up: the points of all tests, minus each bug and the late penalty. */
+/**
+ * Renders the table on a grade page that shows how the score adds up: the points of all tests,
+ * minus each bug's cost and the late penalty, plus manual changes. An instance renders one table.
+ */
 final class PointsTable {
   private final CourseRubric rubric;
   private final Hints hints;
@@ -26,7 +29,7 @@ final class PointsTable {
     this.hints = hints;
   }
 
-  private String time(@Nullable Instant time) {
+  private String formatTime(@Nullable Instant time) {
     return time == null ? "unknown" : rubric.zone().text(time);
   }
 
@@ -34,54 +37,59 @@ final class PointsTable {
    * Renders the table.
    *
    * @param members the grades of the submission's authors; each gets a sum if they differ
-   * @param last the label of the sum
+   * @param sumLabel the label of the sum
    */
-  String of(List<Grade> members, String last) {
+  String of(List<Grade> members, String sumLabel) {
     GradeResult result = members.get(0).result();
-    int all = result.lessons();
-    row("", all == 1 ? "The test" : "All " + all + " tests", result.points());
+    int testCount = result.lessons();
+    addRow("", testCount == 1 ? "The test" : "All " + testCount + " tests", result.points());
     int number = 1;
     for (GradedBug bug : result.bugs()) {
-      bug(number++, bug);
+      addBugRow(number++, bug);
     }
-    List<PartResult> open = result.parts().stream().filter(part -> !part.wasRun()).toList();
-    if (!open.isEmpty()) {
-      long lessons = open.stream().map(PartResult::lesson).distinct().count();
-      int points = open.stream().mapToInt(PartResult::points).sum();
-      row("", counted(lessons, "test") + " not run", minus(points));
+    List<PartResult> notRun = result.parts().stream().filter(part -> !part.wasRun()).toList();
+    if (!notRun.isEmpty()) {
+      long testsNotRun = notRun.stream().map(PartResult::lesson).distinct().count();
+      int points = notRun.stream().mapToInt(PartResult::points).sum();
+      addRow("", counted(testsNotRun, "test") + " not run", minus(points));
     }
-    if (members.stream().map(one -> List.of(one.scoreText(), one.changes())).distinct().count()
-        == 1) {
-      sum(members.get(0), last);
+    boolean membersAgree =
+        members.stream()
+                .map(member -> List.of(member.scoreText(), member.changes()))
+                .distinct()
+                .count()
+            == 1;
+    if (membersAgree) {
+      addSumRows(members.get(0), sumLabel);
     } else {
-      members.forEach(member -> sum(member, Html.text(member.student().name())));
+      members.forEach(member -> addSumRows(member, Html.text(member.student().name())));
     }
     return "<table class=\"adds\">\n" + rows + "</table>\n";
   }
 
-  private void sum(Grade grade, String last) {
+  private void addSumRows(Grade grade, String sumLabel) {
     if (grade.daysLate() > 0) {
-      row("sum", "Points from the tests", grade.result().earned());
-      late(grade);
+      addRow("sum", "Points from the tests", grade.result().earned());
+      addLateRow(grade);
     }
     for (PointChange change : grade.changes()) {
-      row("", HtmlTable.two("Changed by the staff", change.reason()), change.signed());
+      addRow("", HtmlTable.two("Changed by the staff", change.reason()), change.signed());
     }
-    row("sum", last, grade.scoreText());
+    addRow("sum", sumLabel, grade.scoreText());
   }
 
-  private void bug(int number, GradedBug bug) {
-    String where = bug.line(hints);
-    String lessons = counted(bug.lessonIds().size(), "test");
-    String more = bug.isUnwritten() ? "See the tests" : "See how it happened";
-    row(
+  private void addBugRow(int number, GradedBug bug) {
+    String location = bug.line(hints);
+    String failedTests = counted(bug.lessonIds().size(), "test");
+    String linkText = bug.isUnwritten() ? "See the tests" : "See how it happened";
+    addRow(
         "cause",
         "<span class=\"no\">%d</span><span class=\"short\">%s</span><small>%s. %s</small>"
             .formatted(
                 number,
                 Html.text(bug.failure().text()),
-                lessons + (where.isEmpty() ? "" : ", " + Html.text(where)),
-                BugHtml.link(number, more)),
+                failedTests + (location.isEmpty() ? "" : ", " + Html.text(location)),
+                BugHtml.link(number, linkText)),
         minus(bug.lost()));
   }
 
@@ -92,16 +100,16 @@ final class PointsTable {
         .toPlainString();
   }
 
-  private void late(Grade grade) {
+  private void addLateRow(Grade grade) {
     String cost = lateCost(grade);
-    row(
+    addRow(
         "",
         "%s late<small>Due %s; handed in %s.</small><small>%s</small>"
             .formatted(
                 counted(grade.daysLate(), "day"),
-                time(grade.due()),
-                time(grade.student().submitted()),
-                price(grade, cost)),
+                formatTime(grade.due()),
+                formatTime(grade.student().submitted()),
+                explainPenalty(grade, cost)),
         minus(cost));
   }
 
@@ -109,21 +117,22 @@ final class PointsTable {
    * Explains the penalty, as in {@code 2 days − 1 free day = 1 day, at 10% a day: 10% of 570 is
    * 57.}
    */
-  private String price(Grade grade, String cost) {
+  private String explainPenalty(Grade grade, String cost) {
     LatePolicy late = rubric.late();
     int days = grade.daysLate();
     if (days > late.mostDays()) {
       return "More than %s late earns nothing.".formatted(counted(late.mostDays(), "day"));
     }
-    int free = Math.min(days, late.freeDaysOf(grade.student()));
-    String paid = counted(days - free, "day");
-    String sum =
-        free == 0
-            ? paid
-            : "%s − %s = %s".formatted(counted(days, "day"), counted(free, "free day"), paid);
-    int percent = Math.min(100, (days - free) * late.percentPerDay());
+    int freeDays = Math.min(days, late.freeDaysOf(grade.student()));
+    String penalizedDays = counted(days - freeDays, "day");
+    String calculation =
+        freeDays == 0
+            ? penalizedDays
+            : "%s − %s = %s"
+                .formatted(counted(days, "day"), counted(freeDays, "free day"), penalizedDays);
+    int percent = Math.min(100, (days - freeDays) * late.percentPerDay());
     return "%s, at %d%% a day: %d%% of %d is %s."
-        .formatted(sum, late.percentPerDay(), percent, grade.result().earned(), cost);
+        .formatted(calculation, late.percentPerDay(), percent, grade.result().earned(), cost);
   }
 
   private static String minus(Object points) {
@@ -131,9 +140,9 @@ final class PointsTable {
   }
 
   /** Adds a row. The name is HTML, so the caller must escape its text. */
-  private void row(String kind, String name, Object points) {
+  private void addRow(String cssClass, String name, Object points) {
     rows.append(
         "<tr class=\"%s\"><th scope=\"row\">%s</th><td class=\"points\">%s</td></tr>\n"
-            .formatted(kind, name, points));
+            .formatted(cssClass, name, points));
   }
 }

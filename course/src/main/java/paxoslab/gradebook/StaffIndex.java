@@ -1,8 +1,8 @@
 package paxoslab.gradebook;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,10 +19,16 @@ import paxoslab.course.rubric.CourseRubric;
 import paxoslab.course.scores.Grade;
 import paxoslab.report.ScoredBug;
 
-/** Renders the staff's overview page: the class's results, hardest tests and violated rules. */
+/**
+ * Renders the staff's overview page for one lab: the distribution of scores, the hardest tests, the
+ * violated rules, and a link to each submission's page.
+ *
+ * @param students one grade per student
+ * @param grades one grade per submission, so that a team counts once in the statistics
+ */
 record StaffIndex(CourseRubric rubric, List<Grade> students, List<Grade> grades) {
-  private static final int BARS = 10;
-  private static final int HARDEST = 20;
+  private static final int HISTOGRAM_BARS = 10;
+  private static final int MAX_HARDEST_TESTS = 20;
 
   /** Creates the page from one grade per student; students may share submissions. */
   StaffIndex(CourseRubric rubric, List<Grade> students) {
@@ -31,31 +37,32 @@ record StaffIndex(CourseRubric rubric, List<Grade> students, List<Grade> grades)
 
   String page() {
     String main =
-        graded()
-            + notSandboxed()
-            + attention()
+        gradedLabNotes()
+            + sandboxWarning()
+            + incompleteGradings()
             + section("Distribution", distribution())
             + "<div class=\"pair\">"
-            + section("Hardest tests", hardest())
-            + section("Violated rules", rules())
+            + section("Hardest tests", hardestTests())
+            + section("Violated rules", violatedRules())
             + "</div>\n"
             + section("Submissions", submissions());
     String assignment = rubric.assignment();
-    return Html.page(assignment + ": results", "for the staff", assignment, figures(), main);
+    return Html.page(assignment + ": results", "for the staff", assignment, keyFigures(), main);
   }
 
   private static String section(String title, String content) {
     return "<section><h2>" + Html.text(title) + "</h2>\n" + content + "</section>\n";
   }
 
-  private String figures() {
-    long all = grades.stream().filter(g -> g.passed() == g.result().parts().size()).count();
+  private String keyFigures() {
+    long passedAll =
+        grades.stream().filter(grade -> grade.passed() == grade.result().parts().size()).count();
     String median = Grade.median(grades).map(points -> " · median " + points).orElse("");
     return "<p>%s%s · %d passed everything</p>\n"
-        .formatted(ScoredBug.counted(grades.size(), "submission"), median, all);
+        .formatted(ScoredBug.counted(grades.size(), "submission"), median, passedAll);
   }
 
-  private String graded() {
+  private String gradedLabNotes() {
     return grades.stream()
         .map(grade -> GradeText.graded(grade.result()))
         .distinct()
@@ -64,116 +71,130 @@ record StaffIndex(CourseRubric rubric, List<Grade> students, List<Grade> grades)
   }
 
   /** A prominent warning if submissions ran without a full sandbox. */
-  private String notSandboxed() {
+  private String sandboxWarning() {
     String reasons =
         grades.stream()
             .flatMap(grade -> grade.result().sandboxWarning().stream())
             .distinct()
             .collect(Collectors.joining("; "));
-    return reasons.isEmpty() ? "" : state("Sandbox warning", "<p>" + Html.text(reasons) + ".</p>");
+    return reasons.isEmpty()
+        ? ""
+        : alertSection("Sandbox warning", "<p>" + Html.text(reasons) + ".</p>");
   }
 
-  private String attention() {
+  private String incompleteGradings() {
     String items =
         grades.stream()
             .filter(grade -> grade.result().status() != Status.GRADED)
-            .map(g -> "<li>" + link(g) + ": " + Html.text(g.comment()) + "</li>\n")
+            .map(grade -> "<li>" + link(grade) + ": " + Html.text(grade.comment()) + "</li>\n")
             .collect(Collectors.joining());
-    return items.isEmpty() ? "" : state("Not graded in full", "<ul>\n" + items + "</ul>");
+    return items.isEmpty() ? "" : alertSection("Not graded in full", "<ul>\n" + items + "</ul>");
   }
 
-  private static String state(String title, String content) {
+  private static String alertSection(String title, String content) {
     return "<section class=\"state\"><h2>" + title + "</h2>\n" + content + "</section>\n";
   }
 
   private String distribution() {
-    int[] counts = new int[BARS];
+    int[] counts = new int[HISTOGRAM_BARS];
     for (Grade grade : grades.stream().filter(Grade::isFinal).toList()) {
       int points = Math.max(1, grade.result().points());
-      int bar = (int) (grade.score().doubleValue() * BARS / points);
-      counts[Math.max(0, Math.min(BARS - 1, bar))]++;
+      int bar = (int) (grade.score().doubleValue() * HISTOGRAM_BARS / points);
+      counts[Math.max(0, Math.min(HISTOGRAM_BARS - 1, bar))]++;
     }
-    int most = Arrays.stream(counts).max().orElse(0);
+    int maxCount = Arrays.stream(counts).max().orElse(0);
     HtmlTable table = new HtmlTable("bars", "share of the points", "", "submissions");
-    for (int bar = BARS - 1; bar >= 0; bar--) {
-      String from = bar * 100 / BARS + " % to ";
-      String to = bar == BARS - 1 ? "100 %" : "below " + (bar + 1) * 100 / BARS + " %";
-      table.row(from + to, HtmlTable.bar(counts[bar], most), String.valueOf(counts[bar]));
+    for (int bar = HISTOGRAM_BARS - 1; bar >= 0; bar--) {
+      String from = bar * 100 / HISTOGRAM_BARS + " % to ";
+      String to =
+          bar == HISTOGRAM_BARS - 1 ? "100 %" : "below " + (bar + 1) * 100 / HISTOGRAM_BARS + " %";
+      table.row(from + to, HtmlTable.bar(counts[bar], maxCount), String.valueOf(counts[bar]));
     }
     return table.html();
   }
 
-  private record Tally(String title, Map<String, Boolean> failed) {
-    int count() {
-      return Collections.frequency(failed.values(), true);
-    }
-
-    double share() {
-      return (double) count() / failed.size();
+  /** The names of the submissions that ran a test, and of those that failed it on any seed. */
+  private record TestTally(String id, String title, Set<String> ran, Set<String> failed) {
+    double failureRate() {
+      return (double) failed.size() / ran.size();
     }
   }
 
-  private String hardest() {
-    Map<String, Tally> lessons = new LinkedHashMap<>();
+  private Collection<TestTally> tallyTests() {
+    Map<String, TestTally> tests = new LinkedHashMap<>();
     for (Grade grade : grades) {
       for (PartResult part : grade.result().parts()) {
         if (part.wasRun()) {
-          lessons
-              .computeIfAbsent(part.lesson(), l -> new Tally(part.title(), new HashMap<>()))
-              .failed
-              .merge(grade.name(), !part.passed(), Boolean::logicalOr);
+          TestTally test =
+              tests.computeIfAbsent(
+                  part.lesson(),
+                  id -> new TestTally(id, part.title(), new HashSet<>(), new HashSet<>()));
+          test.ran.add(grade.name());
+          if (!part.passed()) {
+            test.failed.add(grade.name());
+          }
         }
       }
     }
+    return tests.values();
+  }
+
+  private String hardestTests() {
+    List<TestTally> hardest =
+        tallyTests().stream()
+            .filter(test -> !test.failed.isEmpty())
+            .sorted(Comparator.comparingDouble(TestTally::failureRate).reversed())
+            .limit(MAX_HARDEST_TESTS)
+            .toList();
     HtmlTable table = new HtmlTable("bars", "test", "failed by", "of those run");
-    lessons.entrySet().stream()
-        .filter(lesson -> lesson.getValue().count() > 0)
-        .sorted(Comparator.comparingDouble(lesson -> -lesson.getValue().share()))
-        .limit(HARDEST)
-        .forEach(
-            lesson -> {
-              Tally tally = lesson.getValue();
-              int played = tally.failed.size();
-              table.row(
-                  HtmlTable.two(lesson.getKey(), tally.title),
-                  HtmlTable.bar(tally.count(), played),
-                  tally.count() + " of " + played);
-            });
+    for (TestTally test : hardest) {
+      table.row(
+          HtmlTable.two(test.id, test.title),
+          HtmlTable.bar(test.failed.size(), test.ran.size()),
+          test.failed.size() + " of " + test.ran.size());
+    }
     return table.html();
   }
 
-  private String rules() {
-    Map<String, Map<String, Grade>> broken = new TreeMap<>();
-    Map<String, String> sentences = new HashMap<>();
+  /**
+   * Lists the rules (invariants and API requirements) by how many submissions violated them. A rule
+   * is marked "attested" if the submission's process reported a violation that the grader can't
+   * verify.
+   */
+  private String violatedRules() {
+    Map<String, Map<String, Grade>> violatorsByRule = new TreeMap<>();
+    Map<String, String> descriptions = new HashMap<>();
     Set<String> attested = new HashSet<>();
     for (Grade grade : grades) {
       for (PartResult part : grade.result().parts()) {
         Failing failure = part.failure();
         if (failure != null) {
-          broken.computeIfAbsent(failure.rule(), r -> new TreeMap<>()).put(grade.name(), grade);
-          sentences.put(failure.rule(), failure.sentence());
+          violatorsByRule
+              .computeIfAbsent(failure.rule(), rule -> new TreeMap<>())
+              .put(grade.name(), grade);
+          descriptions.put(failure.rule(), failure.sentence());
           if (failure.attested()) {
             attested.add(failure.rule());
           }
         }
       }
     }
+    var mostViolatedFirst = new ArrayList<>(violatorsByRule.entrySet());
+    mostViolatedFirst.sort(Comparator.comparingInt(rule -> -rule.getValue().size()));
     HtmlTable table = new HtmlTable("bars", "rule", "violated by", "submissions");
-    broken.entrySet().stream()
-        .sorted(Comparator.comparingInt(rule -> -rule.getValue().size()))
-        .forEach(
-            rule -> {
-              String id = rule.getKey();
-              Collection<Grade> by = rule.getValue().values();
-              table.row(
-                  HtmlTable.two(id, sentences.getOrDefault(id, ""))
-                      + (attested.contains(id) ? " <em>attested</em>" : ""),
-                  HtmlTable.bar(by.size(), grades.size())
-                      + by.stream()
-                          .map(StaffIndex::link)
-                          .collect(Collectors.joining(", ", "<small>", "</small>")),
-                  String.valueOf(by.size()));
-            });
+    for (var rule : mostViolatedFirst) {
+      String id = rule.getKey();
+      Collection<Grade> violators = rule.getValue().values();
+      String links =
+          violators.stream()
+              .map(StaffIndex::link)
+              .collect(Collectors.joining(", ", "<small>", "</small>"));
+      table.row(
+          HtmlTable.two(id, descriptions.getOrDefault(id, ""))
+              + (attested.contains(id) ? " <em>attested</em>" : ""),
+          HtmlTable.bar(violators.size(), grades.size()) + links,
+          String.valueOf(violators.size()));
+    }
     return table.html();
   }
 
@@ -182,7 +203,7 @@ record StaffIndex(CourseRubric rubric, List<Grade> students, List<Grade> grades)
     for (Grade grade : grades) {
       String name = grade.student().name().equals(grade.name()) ? "" : grade.student().name();
       List<Grade> members =
-          students.stream().filter(one -> one.name().equals(grade.name())).toList();
+          students.stream().filter(member -> member.name().equals(grade.name())).toList();
       table.row(
           link(grade) + (name.isEmpty() ? "" : "<small>" + Html.text(name) + "</small>"),
           Html.text(grade.comment()),

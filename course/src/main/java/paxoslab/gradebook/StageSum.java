@@ -5,6 +5,7 @@ import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -20,10 +21,11 @@ import paxoslab.course.people.Roster;
 import paxoslab.course.results.ResultFolder;
 
 /**
- * Adds up the scores of a course's stages, which were graded into separate folders. An instance
- * holds one stage.
+ * The scores of one stage (milestone), read from the folder into which it was graded. {@link
+ * #write} adds up several stages for each student.
  *
- * @param scores by student; empty while a grade is on hold
+ * @param name the name of the stage's folder
+ * @param scores each student's score, which is empty while their grade is on hold
  * @param most the stage's maximum points
  */
 public record StageSum(String name, Map<Student, Optional<BigDecimal>> scores, BigDecimal most) {
@@ -35,7 +37,7 @@ public record StageSum(String name, Map<Student, Optional<BigDecimal>> scores, B
    *
    * @param results the folder that gets the file
    * @param folders the stages' results folders, in order; each needs a {@code grades.csv}
-   * @param people the list of people of {@code results}, to which the stages' students are added
+   * @param people identifies a student across the stages; unknown students are added to it
    * @return the file
    */
   public static Path write(ResultFolder results, List<Path> folders, CoursePeople people)
@@ -46,21 +48,16 @@ public record StageSum(String name, Map<Student, Optional<BigDecimal>> scores, B
     header.add(
         "sum of " + stages.stream().map(StageSum::most).reduce(BigDecimal.ZERO, BigDecimal::add));
     CsvTable sums = new CsvTable().row(header);
-    // Add all stages first, because a later one may show that two people are the same.
+    // Register the students of all stages first, because a later stage may show that two records
+    // are the same person.
     stages.forEach(stage -> people.people(List.copyOf(stage.scores.keySet())));
     List<Map<Integer, Optional<BigDecimal>>> scores = new ArrayList<>();
     for (StageSum stage : stages) {
-      Map<Integer, Optional<BigDecimal>> its = new LinkedHashMap<>();
-      List<Integer> who = people.people(List.copyOf(stage.scores.keySet()));
-      int row = 0;
-      for (Optional<BigDecimal> score : stage.scores.values()) {
-        its.put(who.get(row++), score);
-      }
-      scores.add(its);
+      scores.add(stage.scoresByPerson(people));
     }
-    Set<Integer> all = new LinkedHashSet<>();
-    scores.forEach(stage -> all.addAll(stage.keySet()));
-    for (Student student : people.students(all)) {
+    Set<Integer> allPeople = new LinkedHashSet<>();
+    scores.forEach(stage -> allPeople.addAll(stage.keySet()));
+    for (Student student : people.students(allPeople)) {
       List<String> row = new ArrayList<>(List.of(student.name(), student.email()));
       BigDecimal sum = BigDecimal.ZERO;
       boolean isOpen = !student.doubt().isEmpty();
@@ -77,6 +74,14 @@ public record StageSum(String name, Map<Student, Optional<BigDecimal>> scores, B
     return new ExportFiles(results).file("sum.csv", sums.forExcel());
   }
 
+  /** This stage's scores by {@link Student#person} number. */
+  private Map<Integer, Optional<BigDecimal>> scoresByPerson(CoursePeople people) {
+    Iterator<Integer> personNumbers = people.people(List.copyOf(scores.keySet())).iterator();
+    Map<Integer, Optional<BigDecimal>> byPerson = new LinkedHashMap<>();
+    scores.values().forEach(score -> byPerson.put(personNumbers.next(), score));
+    return byPerson;
+  }
+
   /** Reads and checks the grades in these results folders. */
   public static List<StageSum> read(List<Path> folders) throws IOException {
     List<StageSum> stages = new ArrayList<>();
@@ -86,30 +91,32 @@ public record StageSum(String name, Map<Student, Optional<BigDecimal>> scores, B
         throw new CourseException(file + ": no such file; grade that stage with the format csv");
       }
       RosterTable table = RosterTable.readTyped(file, COLUMNS::contains);
-      Path kept = folder.resolve(".roster.csv");
-      Roster roster = Files.isRegularFile(kept) ? Roster.written(kept) : Roster.EMPTY;
+      Path rosterFile = folder.resolve(".roster.csv");
+      Roster roster = Files.isRegularFile(rosterFile) ? Roster.written(rosterFile) : Roster.EMPTY;
       Map<Student, Optional<BigDecimal>> scores = new LinkedHashMap<>();
-      BigDecimal most = BigDecimal.ZERO;
+      BigDecimal maxPoints = BigDecimal.ZERO;
       for (RosterTable.Row row : table.rows()) {
-        List<String> cells = COLUMNS.stream().map(column -> table.cell(row, column)).toList();
-        Student student = Student.of(cells.get(0), cells.get(1), cells.get(2));
+        Student student =
+            Student.of(
+                table.cell(row, "submission"), table.cell(row, "name"), table.cell(row, "email"));
+        // Prefer the roster's entry, whose ids distinguish students with the same name.
         Student known =
             roster.students(student.submission()).stream()
-                .filter(one -> one.name().equals(student.name()))
+                .filter(listed -> listed.name().equals(student.name()))
                 .findFirst()
                 .orElse(student);
-        String score = cells.get(3);
+        String score = table.cell(row, "score");
         scores.put(
-            known, score.isEmpty() ? Optional.empty() : Optional.of(number(score, file, row)));
-        most = most.max(number(cells.get(4), file, row));
+            known, score.isEmpty() ? Optional.empty() : Optional.of(parseNumber(score, file, row)));
+        maxPoints = maxPoints.max(parseNumber(table.cell(row, "points"), file, row));
       }
-      stages.add(new StageSum(String.valueOf(folder.getFileName()), scores, most));
+      stages.add(new StageSum(String.valueOf(folder.getFileName()), scores, maxPoints));
     }
     return stages;
   }
 
   /** Parses a number that a spreadsheet may have saved with a decimal comma. */
-  private static BigDecimal number(String cell, Path file, RosterTable.Row row) {
+  private static BigDecimal parseNumber(String cell, Path file, RosterTable.Row row) {
     try {
       return new BigDecimal(cell.replace(',', '.'));
     } catch (NumberFormatException e) {

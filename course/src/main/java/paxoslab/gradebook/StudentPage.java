@@ -20,10 +20,18 @@ import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
 
 /**
- * Renders one submission's grade page, either as the student may see it or in full for the staff.
+ * Renders one submission's grade page, either as its authors may see it or in full for the staff.
+ *
+ * <p>The page shows the score, a table of how the points add up, a bar for each topic, and
+ * collapsed sections on each bug and on all tests. It is built from <i>parts</i>, each the result
+ * of one test on either its visible or its secret seeds. Parts that the audience may not see are
+ * removed first, so they don't show in any sum. The methods that return HTML return an empty string
+ * if they have nothing to show.
+ *
+ * @param results the folder with the failures' traces and diagrams, which the page embeds
  */
 record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results) {
-  private static final int MAX_FILES = 50;
+  private static final int MAX_FILE_NOTES = 50;
 
   /**
    * Renders the page.
@@ -31,43 +39,54 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
    * @param members the grades of the submission's authors
    */
   String of(List<Grade> members) throws IOException {
-    List<Grade> each = members.stream().map(one -> audience.view(one, rubric)).toList();
-    Grade seen = Grade.bySubmission(each).get(0);
-    GradeResult result = seen.result();
-    boolean played = result.parts().stream().anyMatch(PartResult::wasRun);
-    String once =
-        result.bugs().isEmpty()
-            ? ""
-            : " A failed test counts once, under the first bug that it hit.";
-    String last = audience.staff() ? "Points" : "Your points";
-    // Only the staff see the details of a grader crash.
-    boolean showsReason = audience.staff() || result.status() != Status.CRASHED;
-    String reason =
-        showsReason && result.reason() != null
-            ? "<pre>" + Html.text(result.reason()) + "</pre>\n"
-            : "";
+    List<Grade> visibleGrades =
+        members.stream().map(member -> audience.view(member, rubric)).toList();
+    Grade teamGrade = Grade.bySubmission(visibleGrades).get(0);
+    GradeResult result = teamGrade.result();
+    boolean anyTestRan = result.parts().stream().anyMatch(PartResult::wasRun);
     String main =
-        open(members)
-            + later(members.get(0))
-            + reason
-            + "<h2>How the points add up</h2>\n"
-            + Html.note(GradeText.graded(result) + once)
-            + new PointsTable(rubric, audience.hints(rubric)).of(each, last)
-            + (played ? topics(result) : "")
-            + details(seen)
-            + foot(seen);
-    String name = seen.student().name();
+        onHoldNotice(members)
+            + hiddenResultsNotice(members.get(0))
+            + statusReason(result)
+            + pointsSection(result, visibleGrades)
+            + (anyTestRan ? topicBars(result) : "")
+            + details(teamGrade)
+            + footer(teamGrade);
+    String name = teamGrade.student().name();
     return Html.page(
         rubric.assignment() + ": " + name,
         rubric.assignment() + " · " + name + (audience.staff() ? " · for the staff" : ""),
-        "%s of %d points".formatted(GradeText.scores(each), result.points()),
-        "<p>" + Html.text(story(each)) + "</p>\n",
+        "%s of %d points".formatted(GradeText.scores(visibleGrades), result.points()),
+        "<p>" + Html.text(summary(visibleGrades)) + "</p>\n",
         main);
   }
 
-  private static String story(List<Grade> members) {
+  /** Shows why the submission wasn't fully graded, such as the compiler's errors. */
+  private String statusReason(GradeResult result) {
+    // Only the staff see the details of a grader crash.
+    boolean showsReason = audience.staff() || result.status() != Status.CRASHED;
+    return showsReason && result.reason() != null
+        ? "<pre>" + Html.text(result.reason()) + "</pre>\n"
+        : "";
+  }
+
+  private String pointsSection(GradeResult result, List<Grade> members) {
+    String countingNote =
+        result.bugs().isEmpty()
+            ? ""
+            : " A failed test counts once, under the first bug that it hit.";
+    String sumLabel = audience.staff() ? "Points" : "Your points";
+    return "<h2>How the points add up</h2>\n"
+        + Html.note(GradeText.graded(result) + countingNote)
+        + new PointsTable(rubric, audience.hints(rubric)).of(members, sumLabel);
+  }
+
+  /**
+   * The plain text below the score: the outcome, and the late penalty if all members have the same.
+   */
+  private static String summary(List<Grade> members) {
     Grade grade = members.get(0);
-    String state =
+    String headline =
         switch (grade.result().status()) {
           case NEEDS_A_LOOK ->
               "This submission could not be read as it was handed in; the staff will look into it.";
@@ -77,13 +96,13 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
           case GRADED -> grade.result().headline();
         };
     String late = ScoredBug.counted(grade.daysLate(), "day");
-    boolean isShared = members.stream().map(Grade::inTime).distinct().count() == 1;
-    return grade.reduced() && isShared
-        ? "%s Handing in %s late cost %s.".formatted(state, late, PointsTable.lateCost(grade))
-        : state;
+    boolean hasSamePenalty = members.stream().map(Grade::inTime).distinct().count() == 1;
+    return grade.reduced() && hasSamePenalty
+        ? "%s Handing in %s late cost %s.".formatted(headline, late, PointsTable.lateCost(grade))
+        : headline;
   }
 
-  private static String open(List<Grade> members) {
+  private static String onHoldNotice(List<Grade> members) {
     if (members.stream().anyMatch(member -> !member.unreadDates().isEmpty())) {
       return "<p><b>This is not a grade yet: the staff must first check its dates.</b></p>\n";
     }
@@ -93,13 +112,15 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
   }
 
   /** Notes that more results will follow, without revealing how many points they are worth. */
-  private String later(Grade grade) {
+  private String hiddenResultsNotice(Grade grade) {
     Instant closes = audience.closes();
-    boolean more =
+    boolean hasHiddenResults =
         grade.result().parts().stream()
             .map(part -> rubric.visibility(part.lesson(), part.part()))
-            .anyMatch(when -> when == Visibility.AFTER_DUE_DATE && !audience.sees(when));
-    return more && closes != null
+            .anyMatch(
+                visibility ->
+                    visibility == Visibility.AFTER_DUE_DATE && !audience.sees(visibility));
+    return hasHiddenResults && closes != null
         ? Html.note(
             "More is shown after " + rubric.zone().text(closes) + ", when submissions close.")
         : "";
@@ -113,41 +134,51 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
     for (GradedBug bug : result.bugs()) {
       out.append(bugs.of(grade, number++, bug));
     }
-    out.append(folded("All tests", lessons(result)));
-    out.append(folded("Warnings, which cost no points", advice(result)));
-    return out.append(folded("Notes on the files", leftOut(result.leftOut()))).toString();
+    out.append(collapsedSection("All tests", testTable(result)));
+    out.append(collapsedSection("Warnings, which cost no points", warningList(result)));
+    return out.append(collapsedSection("Notes on the files", fileNoteList(result.leftOut())))
+        .toString();
   }
 
-  private static String folded(String title, String content) {
+  private static String collapsedSection(String title, String content) {
     return content.isEmpty()
         ? ""
         : "<details><summary>" + title + "</summary>\n" + content + "</details>\n";
   }
 
-  private static String advice(GradeResult result) {
+  private static String warningList(GradeResult result) {
     Stream<String> rules =
         result.parts().stream().flatMap(part -> part.advice().stream()).distinct().sorted();
-    return list(
+    return bulletList(
         rules.map(id -> HtmlTable.two(Rules.find(id).map(RuleEntry::sentence).orElse(id), id)));
   }
 
-  private static String leftOut(List<String> files) {
-    int more = files.size() - MAX_FILES;
-    return list(files.stream().limit(MAX_FILES).map(f -> "<code>" + Html.text(f) + "</code>"))
-        + (more > 0 ? "<p>and " + more + " more</p>\n" : "");
+  /** Lists the notes on submitted files that the grader ignored or repaired. */
+  private static String fileNoteList(List<String> notes) {
+    int omitted = notes.size() - MAX_FILE_NOTES;
+    return bulletList(
+            notes.stream()
+                .limit(MAX_FILE_NOTES)
+                .map(note -> "<code>" + Html.text(note) + "</code>"))
+        + (omitted > 0 ? "<p>and " + omitted + " more</p>\n" : "");
   }
 
-  private static String list(Stream<String> items) {
-    String all = items.map(item -> "<li>" + item + "</li>\n").collect(Collectors.joining());
-    return all.isEmpty() ? "" : "<ul>\n" + all + "</ul>\n";
+  private static String bulletList(Stream<String> items) {
+    String html = items.map(item -> "<li>" + item + "</li>\n").collect(Collectors.joining());
+    return html.isEmpty() ? "" : "<ul>\n" + html + "</ul>\n";
   }
 
-  private String foot(Grade grade) {
+  private String footer(Grade grade) {
     StringBuilder out = new StringBuilder("<footer>");
     grade
         .result()
         .leaderboard()
-        .forEach(m -> out.append(Html.text(m.name())).append(": ").append(m.value()).append(". "));
+        .forEach(
+            measure ->
+                out.append(Html.text(measure.name()))
+                    .append(": ")
+                    .append(measure.value())
+                    .append(". "));
     out.append("Submission ").append(Html.text(grade.name())).append(", graded by Paxos Lab ");
     out.append(Html.text(grade.result().basis().lab())).append(".");
     String sandbox = grade.result().sandbox();
@@ -158,7 +189,7 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
     return out.append("</footer>\n").toString();
   }
 
-  private static String topics(GradeResult result) {
+  private static String topicBars(GradeResult result) {
     HtmlTable table = new HtmlTable("bars topics");
     result
         .byTopic()
@@ -171,40 +202,45 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
                   HtmlTable.bar(earned, points),
                   earned + " of " + points);
             });
-    String lessons = ScoredBug.counted(result.lessons(), "test");
-    return "<h2>What works: %d of %s</h2>\n".formatted(result.testsPassed(), lessons)
+    String testCount = ScoredBug.counted(result.lessons(), "test");
+    return "<h2>What works: %d of %s</h2>\n".formatted(result.testsPassed(), testCount)
         + table.html();
   }
 
-  private String lessons(GradeResult result) {
+  private String testTable(GradeResult result) {
     HtmlTable table = new HtmlTable("lessons");
     result
         .byTopic()
         .forEach(
             (topic, parts) -> {
               table.head(parts.get(0).heading(), earned(parts) + " / " + points(parts));
-              parts.forEach(part -> row(table, result, part));
+              parts.forEach(part -> addTestRow(table, result, part));
             });
-    String again = GradeText.again(audience.staff(), "ID", "SEED");
-    boolean failed = result.parts().stream().anyMatch(part -> part.failure() != null);
-    String rerun =
-        failed ? "<p class=\"note\">To rerun a failed test: <code>" + again + "</code></p>\n" : "";
-    int attested = points(result.parts().stream().filter(PartResult::attested).toList());
-    String note =
+    String rerunCommand = GradeText.again(audience.staff(), "ID", "SEED");
+    boolean hasFailure = result.parts().stream().anyMatch(part -> part.failure() != null);
+    String rerunNote =
+        hasFailure
+            ? "<p class=\"note\">To rerun a failed test: <code>" + rerunCommand + "</code></p>\n"
+            : "";
+    int attestedPoints = points(result.parts().stream().filter(PartResult::attested).toList());
+    String attestedNote =
         "attested: these %d points can't be verified from messages; they rely on reports from the process that runs the submission.";
-    return rerun + table.html() + (attested == 0 ? "" : Html.note(note.formatted(attested)));
+    return rerunNote
+        + table.html()
+        + (attestedPoints == 0 ? "" : Html.note(attestedNote.formatted(attestedPoints)));
   }
 
-  private static void row(HtmlTable table, GradeResult result, PartResult part) {
+  private static void addTestRow(HtmlTable table, GradeResult result, PartResult part) {
     String secret = part.part() == SeedKind.SECRET ? " <em>secret seeds</em>" : "";
     String attested = part.attested() ? " <em>attested</em>" : "";
     table.row(
         Html.text(part.lesson()),
-        Html.text(part.title()) + secret + attested + state(result, part),
+        Html.text(part.title()) + secret + attested + failureNote(result, part),
         part.earned() + " / " + part.points());
   }
 
-  private static String state(GradeResult result, PartResult part) {
+  /** Says that a part didn't run, or links to the bug that made it fail. */
+  private static String failureNote(GradeResult result, PartResult part) {
     if (part.failure() == null) {
       return part.passed() ? "" : "<small>not run</small>";
     }

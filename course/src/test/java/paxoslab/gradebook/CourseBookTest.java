@@ -31,7 +31,7 @@ class CourseBookTest {
   }
 
   private void write(List<Worksheet> worksheets, CourseTotal.Row... rows) throws IOException {
-    CourseTotal.Lab lab = new CourseTotal.Lab("A", "Part A", BigDecimal.TEN, "");
+    CourseTotal.Lab lab = new CourseTotal.Lab("A", "Part A", BigDecimal.TEN, null);
     CourseTotal total = new CourseTotal(List.of(lab), List.of(rows));
     var unused =
         new CourseBook(
@@ -45,7 +45,7 @@ class CourseBookTest {
   }
 
   @Test
-  void moodleFindsTheReaderOfAPageWhoseNameEndsInADot() throws IOException {
+  void moodleFeedbackReachesAStudentWhoseNameEndsInADot() throws IOException {
     Path sheet = folder.resolve("sheet.csv");
     Files.writeString(
         sheet,
@@ -67,8 +67,8 @@ class CourseBookTest {
     CourseTotal total =
         new CourseTotal(
             List.of(
-                new CourseTotal.Lab("A", "Part A", BigDecimal.TEN, ""),
-                new CourseTotal.Lab("B", "Part B", BigDecimal.TEN, ""),
+                new CourseTotal.Lab("A", "Part A", BigDecimal.TEN, null),
+                new CourseTotal.Lab("B", "Part B", BigDecimal.TEN, null),
                 new CourseTotal.Lab("D", "Part D", BigDecimal.TEN, "28 February 2027")),
             List.of(new CourseTotal.Row(ada.student(), grades)));
 
@@ -84,7 +84,7 @@ class CourseBookTest {
 
   /** On Windows and macOS one would replace the other's page. */
   @Test
-  void namesThatAreOneFolderThereHaveFoldersOfTheirOwn() throws IOException {
+  void namesThatCollideOnSomeFileSystemsGetSeparateFolders() throws IOException {
     write(
         List.of(),
         row("Ada Lee", "17"),
@@ -100,7 +100,7 @@ class CourseBookTest {
   }
 
   @Test
-  void aNameIsTextWhateverItSays() throws IOException {
+  void placeholdersInAStudentsNameAreNotExpanded() throws IOException {
     write(List.of(), row("@STYLE@ %s", "17"));
 
     assertThat(folder.resolve("html/students/@STYLE@ %s/total.html"))

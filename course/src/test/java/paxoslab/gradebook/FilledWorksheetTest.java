@@ -37,7 +37,7 @@ class FilledWorksheetTest {
   }
 
   @Test
-  void moodlesWorksheetKeepsTheNamesThatItsLanguageGives() throws IOException {
+  void moodleWorksheetKeepsItsLocalizedColumnNames() throws IOException {
     String head = "ID,Vollst\u00e4ndiger Name,Status,Bewertung,Beste Bewertung,\u00c4nderbar,";
     String times = "Ge\u00e4ndert (Abgabe),Ge\u00e4ndert (Bewertung),Feedback als Kommentar";
 
@@ -55,7 +55,7 @@ class FilledWorksheetTest {
   }
 
   @Test
-  void scoreIsAShareOfALowerMaximumAndAColumnForCommentsMayLack() throws IOException {
+  void scoreIsScaledToALowerMaximumAndTheCommentColumnIsOptional() throws IOException {
     String head = "Identifier,Full name,Status,Grade,Maximum Grade,Grade can be changed,";
     assertThat(
             filled(
@@ -68,7 +68,7 @@ class FilledWorksheetTest {
   }
 
   @Test
-  void bonusEndsAtThePlatformsMaximum() throws IOException {
+  void bonusIsCappedAtThePlatformsMaximum() throws IOException {
     PointChange bonus = new PointChange(BigDecimal.valueOf(100), "A bonus", "");
     Grade above =
         new Grade(
@@ -92,7 +92,7 @@ class FilledWorksheetTest {
   }
 
   @Test
-  void teachersCommentsStayAndTheLabsIsRenewed() throws IOException {
+  void teachersCommentIsKeptAndTheGradersIsReplaced() throws IOException {
     String head =
         "Identifier,Full name,Status,Grade,Maximum Grade,Grade can be changed,"
             + "Last modified (submission),Last modified (grade),Feedback comments\n";
@@ -126,7 +126,7 @@ class FilledWorksheetTest {
   }
 
   @Test
-  void worksheetWithMovedColumnsAndARowOfSumsIsMoodles() throws IOException {
+  void moodleWorksheetIsRecognizedDespiteMovedColumnsAndARowOfSums() throws IOException {
     Worksheet sheet =
         sheet(
             """
@@ -142,7 +142,7 @@ class FilledWorksheetTest {
   }
 
   @Test
-  void commentIsHtmlInWhichATypeKeepsItsEnd() {
+  void commentEscapesHtmlCharacters() {
     assertThat(MoodleComment.of("List<String> & more"))
         .isEqualTo("<p>Paxos Lab: \u201cList&lt;String&gt; &amp; more\u201d</p>");
   }

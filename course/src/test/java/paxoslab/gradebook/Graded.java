@@ -24,7 +24,7 @@ import paxoslab.course.rubric.Visibility;
 import paxoslab.course.scores.Grade;
 import paxoslab.diagnose.Hints;
 
-/** Grades that nobody earned, full of texts that want to be more than texts. */
+/** Made-up grades whose strings attempt to inject markup and formulas. */
 final class Graded {
   static final String EVIL = "<script>alert(1)</script>'\"&\u202Ex\u0007";
   static final Instant DUE = Instant.parse("2026-10-01T22:00:00Z");
@@ -52,7 +52,8 @@ final class Graded {
   }
 
   /**
-   * One lesson passed; another one failed in both parts, the secret one by a mistake of its own.
+   * One test passed; another failed on its visible seeds, and on its secret seeds because of a
+   * different bug.
    */
   static GradeResult result(String name) {
     List<PartResult> parts = new ArrayList<>();
@@ -100,7 +101,7 @@ final class Graded {
         false, null);
   }
 
-  /** Two lessons, failed by the mistake of a third one, which is listed before them. */
+  /** Two tests that failed because of the same bug as a third, which is listed before them. */
   static GradeResult alike(String name) {
     GradeResult all = result(name);
     return new GradeResult(
@@ -120,12 +121,12 @@ final class Graded {
         List.of());
   }
 
-  /** One lesson, failed by what only the peers' process can see. */
+  /** One test with a violation that only the peers' process can observe. */
   static GradeResult attested(String name) {
     return of(name, part("F14", SeedKind.VISIBLE, 4, 0, failing("values-released", "held", null)));
   }
 
-  /** One lesson, failed by a method that the student hasn't written yet. */
+  /** One test that failed in a method that the student hasn't written yet. */
   static GradeResult unwritten(String name) {
     String text = "not implemented yet: start (PaxosPeer.java:88)";
     return of(name, part("A01", SeedKind.VISIBLE, 5, 0, failing("not-implemented", text, null)));

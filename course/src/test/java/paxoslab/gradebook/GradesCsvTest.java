@@ -23,7 +23,7 @@ class GradesCsvTest {
           Graded.grade(Graded.result("ada"), RUBRIC, Graded.DUE.plusSeconds(1)),
           Graded.grade(Graded.refused("=cmd|'/c calc'!A0"), RUBRIC, null));
 
-  private static final Audience STUDENTS = new Audience(false, Graded.DUE, false, null);
+  private static final Audience STUDENTS = Audience.forStudents(Graded.DUE, false, null);
 
   private static List<CSVRecord> rows(byte[] csv) throws IOException {
     return CSVParser.parse(new String(csv, StandardCharsets.UTF_8), CSVFormat.RFC4180).getRecords();
@@ -31,7 +31,7 @@ class GradesCsvTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"=1+1", "+1", "-1", "@SUM(A1)", "\t=1", "\r=1", "\n=1", "  =1+1"})
-  void cellThatWouldBeAFormulaIsText(String cell) {
+  void cellThatLooksLikeAFormulaIsEscaped(String cell) {
     assertThat(CsvTable.harmless(cell)).isEqualTo("'" + cell);
   }
 

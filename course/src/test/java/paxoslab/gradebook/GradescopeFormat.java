@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 public final class GradescopeFormat {
   private GradescopeFormat() {}
 
-  /** Fails unless all fields are known, and hold what they may. */
+  /** Fails unless all fields are known and have valid values. */
   public static void require(JsonObject all) {
     requireFields(
         all,

@@ -24,7 +24,7 @@ class JUnitXmlTest {
   }
 
   @Test
-  void hostileTextsMakeNoElements() throws Exception {
+  void hostileStringsCannotInjectXmlElements() throws Exception {
     Document xml = read(Graded.result(Graded.EVIL));
 
     assertThat(xml.getElementsByTagName("script").getLength()).isZero();
@@ -54,7 +54,7 @@ class JUnitXmlTest {
   }
 
   @Test
-  void lessonsOfARefusedSubmissionFail() throws Exception {
+  void testsOfARejectedSubmissionFail() throws Exception {
     Document xml = read(Graded.refused("bob"));
 
     assertThat(xml.getElementsByTagName("failure").getLength()).isEqualTo(1);

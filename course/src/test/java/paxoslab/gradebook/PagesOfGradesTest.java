@@ -61,7 +61,7 @@ class PagesOfGradesTest {
   }
 
   @Test
-  void hostileTextsAreShownAndDoNothing() throws IOException {
+  void hostileStringsAreEscaped() throws IOException {
     write(Hints.FULL, before(), false);
 
     for (String page :
@@ -88,9 +88,9 @@ class PagesOfGradesTest {
     assertThat(page("staff", NAME)).contains("HIDDEN-TEXT", "<h1>5 of 20 points</h1>");
   }
 
-  /** Whoever reads, whatever is hidden, late or not played. */
+  /** This holds for every audience, and with hidden, late or skipped tests. */
   @Test
-  void pointsAddUpAndEachFailedLessonLeadsToItsMistake() throws IOException {
+  void pointsAddUpAndEachFailedTestLinksToItsBug() throws IOException {
     CourseRubric rubric = Graded.rubric(Hints.FULL);
     Instant late = Graded.DUE.plus(Duration.ofHours(30));
     List<Grade> grades =
@@ -142,9 +142,9 @@ class PagesOfGradesTest {
     assertThat(sums).isPositive();
   }
 
-  /** The mistake keeps its price, and the hidden lesson stays unknown. */
+  /** The bug still costs its points, and the hidden test isn't mentioned. */
   @Test
-  void lessonsThatFailedLikeAHiddenOneAreOneMistake() throws IOException {
+  void testsThatShareAHiddenTestsBugAreGroupedAsOneBug() throws IOException {
     Path file = root.resolve("rubric.json");
     Files.writeString(file, "{\"lessons\": [{\"id\": \"B05\", \"visibility\": \"hidden\"}]}");
     CourseRubric rubric =
@@ -159,7 +159,9 @@ class PagesOfGradesTest {
         .doesNotContain("HIDDEN-TEXT", "B05");
   }
 
-  /** Submissions of up to five days later earn something: they would be told the secret seeds. */
+  /**
+   * Submissions up to five days late still earn points, so the seeds must stay secret until then.
+   */
   @Test
   void studentSeesSecretPartsOnceNobodyCanHandInOrTheyArePublished() throws IOException {
     write(Hints.FULL, Graded.DUE.plus(Duration.ofDays(5)), false);
@@ -173,7 +175,7 @@ class PagesOfGradesTest {
   }
 
   @Test
-  void runAndDiagramAreInThePage() throws IOException {
+  void traceAndDiagramAreEmbeddedInThePage() throws IOException {
     write(Hints.FULL, before(), false);
 
     assertThat(page("students", NAME))
@@ -184,9 +186,12 @@ class PagesOfGradesTest {
     assertThat(page("staff", NAME)).contains("./lab replay B05-2.jsonl.gz --solution SUBMISSION");
   }
 
-  /** Results of earlier labs, and of labs without the visualizer, have no story. */
+  /**
+   * Results from earlier releases, or from a grader without the visualizer, have no step-by-step
+   * explanation.
+   */
   @Test
-  void aMistakeBeginsWithItsStoryIfThereIsOne() throws IOException {
+  void bugReportBeginsWithItsExplanationIfThereIsOne() throws IOException {
     write(Hints.FULL, before(), false);
     assertThat(page("students", NAME))
         .containsSubsequence("mistake-1", "<ol>STORY</ol>", "The whole run", "FULL-BLOCK");
@@ -197,7 +202,7 @@ class PagesOfGradesTest {
   }
 
   @Test
-  void howTheGradersMachineIsProtectedIsForTheStaff() throws IOException {
+  void onlyStaffPagesDescribeTheSandbox() throws IOException {
     write(Hints.FULL, before(), false);
 
     assertThat(page("students", NAME)).doesNotContain("SANDBOXED");
@@ -214,7 +219,7 @@ class PagesOfGradesTest {
   }
 
   @Test
-  void hintsLimitWhatAStudentIsTold() throws IOException {
+  void hintLevelLimitsTheDetailsOnAStudentsPage() throws IOException {
     write(Hints.RULE, before(), false);
     assertThat(page("students", NAME))
         .contains("RULE-BLOCK", "Having promised n, an acceptor accepts nothing below n.")
@@ -228,7 +233,7 @@ class PagesOfGradesTest {
   }
 
   @Test
-  void indexTellsWhoBrokeWhichRule() throws IOException {
+  void indexShowsWhoViolatedWhichRule() throws IOException {
     write(Hints.FULL, before(), false);
     String index = Files.readString(root.resolve("html/index.html"));
 
@@ -241,7 +246,7 @@ class PagesOfGradesTest {
   }
 
   @Test
-  void whatOnlyThePeersProcessSeesIsMarkedSo() throws IOException {
+  void unverifiableViolationIsMarkedAsAttested() throws IOException {
     CourseRubric rubric = Graded.rubric(Hints.FULL);
     List<Grade> grades = List.of(Graded.grade(Graded.attested("eve"), rubric, null));
     new Gradebook(results, rubric, before(), false, null, List.of())
@@ -260,7 +265,7 @@ class PagesOfGradesTest {
   }
 
   @Test
-  void pagesOfSubmissionsThatAreGoneGoToo() throws IOException {
+  void pagesOfRemovedSubmissionsAreDeleted() throws IOException {
     new ExportFiles(results).folder("html", Map.of("students/zoe.html", new byte[1]));
     Path stale = root.resolve("html/students/zoe.html");
 
@@ -302,9 +307,9 @@ class PagesOfGradesTest {
     assertThat(root.resolve(".written")).isDirectoryNotContaining("glob:**.partial");
   }
 
-  /** Of 15 points, of 4, and of 2: points of one are no measure for another. */
+  /** The maximums are 15, 4 and 2, so the points aren't comparable. */
   @Test
-  void medianOfDifferentPointsIsInPercent() throws IOException {
+  void medianIsAPercentageIfTheMaximumsDiffer() throws IOException {
     CourseRubric rubric = Graded.rubric(Hints.FULL);
     Grade some = Graded.grade(Graded.result(NAME), rubric, null);
     Grade other = Graded.grade(Graded.attested("eve"), rubric, null);

@@ -37,7 +37,7 @@ class PlatformResultsTest {
   }
 
   @Test
-  void gradescopeGetsWhatItDocuments() {
+  void gradescopeOutputFollowsItsSpecification() {
     GradescopeFormat.require(json(forms.gradescope(GRADE)));
     GradescopeFormat.require(json(forms.gradescope(REFUSED)));
   }
@@ -56,7 +56,7 @@ class PlatformResultsTest {
   }
 
   @Test
-  void gradescopeTellsAStudentNoMoreThanTheHintsAllow() {
+  void gradescopeRevealsNoMoreThanTheHintLevelAllows() {
     CourseRubric silent = Graded.rubric(Hints.NONE);
     JsonObject all =
         json(
@@ -71,9 +71,9 @@ class PlatformResultsTest {
     assertThat(test(all, 2).get("output").getAsString()).contains("The same bug as in B05.");
   }
 
-  /** In the words of {@code ./lab test}. */
+  /** The wording is that of {@code ./lab test}. */
   @Test
-  void textOnTopBeginsWithTheMistakes() {
+  void summaryBeginsWithTheBugs() {
     String output = json(forms.gradescope(GRADE)).get("output").getAsString();
 
     assertThat(output)
@@ -83,7 +83,7 @@ class PlatformResultsTest {
   }
 
   @Test
-  void gradescopeTellsLatenessAndWhatItCosts() {
+  void gradescopeShowsLateDaysAndTheirPenalty() {
     Grade late = Graded.grade(Graded.result("ada"), RUBRIC, Graded.DUE.plusSeconds(90_000));
     JsonObject all = json(forms.gradescope(late));
 
@@ -95,7 +95,7 @@ class PlatformResultsTest {
   }
 
   @Test
-  void pointsThatTheStaffGaveAreNoneThatRemainAfterLateness() {
+  void manualPointsAreListedSeparatelyFromTheLatePenalty() {
     Grade late = Graded.grade(Graded.result("ada"), RUBRIC, Graded.DUE.plusSeconds(90_000));
     PointChange change = new PointChange(BigDecimal.TEN, "clear comments", "me");
     JsonObject all =
@@ -106,9 +106,9 @@ class PlatformResultsTest {
         .contains("1.6 of 2 points remain.\nChanged by the staff: +10, clear comments\n");
   }
 
-  /** One lesson is hidden, and another one failed by the same mistake. */
+  /** One test is hidden, and another failed because of the same bug. */
   @Test
-  void nothingThatStudentsReadTellsOfHiddenParts(@TempDir Path folder) throws IOException {
+  void outputForStudentsNeverMentionsHiddenParts(@TempDir Path folder) throws IOException {
     String text =
         """
         {"due": "2026-10-01T22:00:00Z", "late": {"percentPerDay": 10},
@@ -130,7 +130,8 @@ class PlatformResultsTest {
             test(gradescope, 2).get("output").getAsString(),
             some.autolab(out),
             some.classroom(out),
-            new JUnitXml(new Audience(false, Graded.DUE, false, null).view(out, rubric), Hints.FULL)
+            new JUnitXml(
+                    Audience.forStudents(Graded.DUE, false, null).view(out, rubric), Hints.FULL)
                 .document())) {
       assertThat(read).doesNotContain("B05", "of 5 parts", "of 20", "of 5 points", "secret");
     }
@@ -156,14 +157,14 @@ class PlatformResultsTest {
   }
 
   @Test
-  void aLineIsToldOnce() {
+  void locationOfAnUnimplementedMethodIsNotRepeated() {
     assertThat(forms.autolab(Graded.grade(Graded.unwritten("ada"), RUBRIC, null)))
         .contains("\n   5 points, 1 test\n")
         .doesNotContain("PaxosPeer.accept, PaxosPeer.java:88");
   }
 
   @Test
-  void refusedSubmissionIsToldWhy() {
+  void outputForARejectedSubmissionGivesTheReason() {
     JsonObject all = json(forms.gradescope(REFUSED));
 
     assertThat(all.get("score").getAsInt()).isZero();
@@ -171,7 +172,7 @@ class PlatformResultsTest {
   }
 
   @Test
-  void crashIsTheStaffsToLookInto() {
+  void graderCrashIsReportedWithoutItsDetails() {
     GradeResult all = Graded.refused("bob");
     GradeResult crashed =
         new GradeResult(

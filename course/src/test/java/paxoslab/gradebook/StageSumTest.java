@@ -44,7 +44,7 @@ class StageSumTest {
   }
 
   @Test
-  void equalNamesAreTwoStudentsAndAChangedAddressIsOne() throws IOException {
+  void namesakesGetSeparateRowsAndAChangedEmailKeepsOneRow() throws IOException {
     Path first = stage("week1", "doe1,Jane Doe,,5,5,5\r\ndoe2,Jane Doe,,5,5,5\r\ncy,cy,,3,3,5\r\n");
     Path second =
         stage("week2", "doe1,Jane Doe,,5,5,5\r\ndoe2,Jane Doe,,4,5,5\r\ncy,Cy,cy@v,,0,5\r\n");
