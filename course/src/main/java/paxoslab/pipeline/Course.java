@@ -22,10 +22,16 @@ import paxoslab.course.versions.CourseTables.Use;
 import paxoslab.course.versions.InspectedSubmission;
 
 /**
- * The labs that share a results folder. A lab that is graded alone is a course of one lab.
+ * The labs that {@code ./lab grade} grades into one results folder.
  *
- * @param rubricFile the text of the rubric; null for the defaults
- * @param isLabNamed true if the submissions are certainly meant for the chosen lab
+ * <p>The folder has one of two layouts. For a whole course, each lab has a subfolder {@code
+ * labs/NAME}, and the top folder has the students' totals. A lab that is graded alone is treated as
+ * a course of one lab, whose results are directly in the top folder.
+ *
+ * @param results the top folder
+ * @param rubricFile the contents of the rubric's file; null if the defaults apply
+ * @param isLabNamed true if the submissions are known to be for one lab, because the user named it
+ *     with {@code --lab} or because it is graded alone
  */
 public record Course(
     ResultFolder results,
@@ -36,9 +42,10 @@ public record Course(
 
   /** True if each lab has a subfolder, and the top folder has the total. */
   public boolean hasTotal() {
-    return !labs.get(0).key().isEmpty();
+    return !labs.get(0).isGradedAlone();
   }
 
+  /** The rubric and options that earlier commands saved in the top folder. */
   public SavedGradingInputs saved() {
     return hasTotal() ? new SavedGradingInputs(results) : labs.get(0).saved();
   }
@@ -50,7 +57,7 @@ public record Course(
     return rubrics;
   }
 
-  /** The key of the lab that the submissions are certainly for; null if their contents decide. */
+  /** The key of the lab that the submissions are known to be for; null if their contents decide. */
   @Nullable String namedLab() {
     return labs.stream()
         .filter(lab -> isLabNamed && lab.isChosen())
@@ -59,25 +66,30 @@ public record Course(
         .orElse(null);
   }
 
-  /** Loads the list of people from this course's folder or from a part. */
-  CoursePeople people(ResultFolder top) throws IOException {
+  /**
+   * Loads the list of people from {@link #results}, or from another folder with the same layout.
+   */
+  CoursePeople people(ResultFolder folder) throws IOException {
     Map<String, ResultFolder> folders = new LinkedHashMap<>();
-    labs.forEach(lab -> folders.put(lab.key(), lab.in(top)));
-    return CoursePeople.in(top, folders, new SavedWorksheets(top).all());
+    labs.forEach(lab -> folders.put(lab.key(), lab.in(folder)));
+    return CoursePeople.in(folder, folders, new SavedWorksheets(folder).all());
   }
 
-  public boolean hasResults(ResultFolder top) throws IOException {
+  public boolean hasResults(ResultFolder folder) throws IOException {
     for (CourseLab lab : labs) {
-      if (!lab.in(top).names().isEmpty()) {
+      if (!lab.in(folder).names().isEmpty()) {
         return true;
       }
     }
     return false;
   }
 
+  /** Determines which labs each submission must be graded for. */
   List<InspectedSubmission> inspect(List<Submission> submissions) {
     if (!hasTotal()) {
-      return submissions.stream().map(one -> InspectedSubmission.forLab("", one)).toList();
+      return submissions.stream()
+          .map(submission -> InspectedSubmission.forLab(CourseLab.SINGLE_LAB_KEY, submission))
+          .toList();
     }
     List<AttemptDetector> detectors =
         labs.stream()
@@ -87,28 +99,35 @@ public record Course(
     return InspectedSubmission.all(detectors, submissions);
   }
 
-  /** Matches each assignment on a learning platform to the labs whose points it gets. */
+  /**
+   * Matches each assignment in the saved Moodle and Canvas worksheets to the labs whose points it
+   * gets.
+   */
   List<Use> uploads(CoursePeople people) throws IOException {
     List<Worksheet> sheets = new SavedWorksheets(results).all();
     if (!hasTotal()) {
       Map<Worksheet.Platform, Worksheet> newest = new LinkedHashMap<>();
       sheets.forEach(sheet -> newest.putIfAbsent(sheet.platform(), sheet));
       return newest.values().stream()
-          .map(sheet -> new Use(sheet.of(rubric.assignment()), List.of("")))
+          .map(sheet -> new Use(sheet.of(rubric.assignment()), List.of(CourseLab.SINGLE_LAB_KEY)))
           .toList();
     }
 
-    BigDecimal most = BigDecimal.valueOf(labs.stream().mapToInt(CourseLab::weight).sum());
-    return new CourseTables(people, rubric.assignment(), rubrics(), most).uses(sheets);
+    BigDecimal maxTotal = BigDecimal.valueOf(labs.stream().mapToInt(CourseLab::weight).sum());
+    return new CourseTables(people, rubric.assignment(), rubrics(), maxTotal).uses(sheets);
   }
 
-  /** The last run's weight, if it stated one, of each lab that has results. */
+  /**
+   * Maps each lab that has results to its weight in the previous command's rubric. A value is empty
+   * if that rubric stated no weight.
+   */
   Map<String, Optional<Integer>> savedWeights() throws IOException {
     Map<String, Optional<Integer>> weights = new LinkedHashMap<>();
-    Optional<Path> last = saved().rubric();
-    if (last.isPresent()) {
+    Optional<Path> previousRubric = saved().rubric();
+    if (previousRubric.isPresent()) {
       for (Map.Entry<String, Optional<Integer>> lab :
-          CourseLabs.in(last.get()).weights().entrySet()) {
+          CourseLabs.in(previousRubric.get()).weights().entrySet()) {
+        // A rubric may write the one-letter names of the Paxos parts in lower case.
         String name =
             lab.getKey().length() == 1 ? lab.getKey().toUpperCase(Locale.ROOT) : lab.getKey();
         if (!results.lab(name).names().isEmpty()) {

@@ -15,11 +15,13 @@ import paxoslab.course.versions.SubmissionId;
 import paxoslab.store.Assignment;
 
 /**
- * One lab of a course.
+ * One lab of a {@link Course}, with the folder and settings for grading it.
  *
- * @param key its name in the list of people; empty if the results folder is for this lab alone
- * @param weight its points in the course's total
- * @param isChosen false if the command grades only another lab
+ * @param key identifies the lab in the results folder's records: its name, or {@link
+ *     #SINGLE_LAB_KEY}
+ * @param results the folder with this lab's results
+ * @param weight the points that the lab contributes to the course's total
+ * @param isChosen false if {@code --lab} restricts the command to another lab
  */
 public record CourseLab(
     Assignment assignment,
@@ -29,11 +31,14 @@ public record CourseLab(
     int weight,
     boolean isChosen,
     Options options) {
+  /** The key of a lab that has a whole results folder to itself. Saved files contain this value. */
+  public static final String SINGLE_LAB_KEY = "";
 
   /**
    * The user's choices for a lab. They are resolved on demand, because that may compile a solution.
    */
   public interface Options {
+    /** The tests, seeds and limits with which submissions are graded. */
     GradingSettings job() throws IOException;
 
     /** Reads another rubric file for this lab. */
@@ -42,6 +47,7 @@ public record CourseLab(
     /** The ids of all tests that the course could grade. */
     List<String> knownTests();
 
+    /** The launcher of the processes that each grade one submission. */
     WorkerLauncher workers() throws IOException;
 
     /** Saves the choices that later commands needn't repeat. */
@@ -56,16 +62,21 @@ public record CourseLab(
     return (assignment.lab() == null ? "Part " : "Lab ") + name();
   }
 
-  /** This lab's results in another folder with the same layout. */
+  /** True if the results folder is for this lab only, and not for a whole course. */
+  public boolean isGradedAlone() {
+    return key.equals(SINGLE_LAB_KEY);
+  }
+
+  /** This lab's folder within another results folder of the same course, such as a shard's. */
   public ResultFolder in(ResultFolder top) {
-    return key.isEmpty() ? top : top.lab(key);
+    return isGradedAlone() ? top : top.lab(key);
   }
 
   SavedGradingInputs saved() {
     return new SavedGradingInputs(results, name());
   }
 
-  /** The submissions that this command takes for this lab. */
+  /** Selects the submissions that contain this lab; none if the command doesn't grade this lab. */
   List<SubmissionId> select(List<InspectedSubmission> submissions) {
     return submissions.stream()
         .filter(submission -> isChosen && submission.labs().containsKey(key))
@@ -73,16 +84,19 @@ public record CourseLab(
         .toList();
   }
 
-  /** From the rubric that a folder's results were graded with to this run's. */
+  /**
+   * Returns the conversion of points from the rubric that is saved in {@code folder} to this
+   * command's rubric.
+   */
   Repricing repricing(ResultFolder folder, Repricing.Scope scope) throws IOException {
     Optional<Path> file = new SavedGradingInputs(folder, name()).rubric();
-    CourseRubric before;
+    CourseRubric oldRubric;
     try {
-      before = file.isPresent() ? options.rubric(file.get()) : CourseRubric.SUITE;
+      oldRubric = file.isPresent() ? options.rubric(file.get()) : CourseRubric.SUITE;
     } catch (CourseException e) {
       // The old rubric names something that no longer exists, so more than points has changed.
-      before = rubric;
+      oldRubric = rubric;
     }
-    return new Repricing(options.job(), before, scope);
+    return new Repricing(options.job(), oldRubric, scope);
   }
 }

@@ -15,12 +15,19 @@ import paxoslab.course.versions.LabResults;
 import paxoslab.course.versions.LabSchedule;
 
 /**
- * The facts, results and manual changes of a results folder or a part. Reading them writes nothing.
+ * Everything in a results folder that the grades are computed from. Loading it changes nothing on
+ * disk.
  */
 final class FolderContents {
   final ResultFolder top;
+
+  /** The students, the versions that they submitted, and their personal deadlines. */
   final CourseFacts facts;
+
+  /** The test results, by lab key. */
   private final Map<String, ResultStore> stores = new HashMap<>();
+
+  /** The staff's manual changes to points, by lab key. */
   private final Map<String, ChangesFile> changes = new HashMap<>();
 
   FolderContents(Course course, ResultFolder top) throws IOException {
@@ -40,7 +47,7 @@ final class FolderContents {
     return Objects.requireNonNull(changes.get(lab.key()));
   }
 
-  /** Each lab's grades, as the facts and results are now. */
+  /** Computes the grades from the current contents, and returns them by lab key. */
   Map<String, LabOutcome> outcomes() throws IOException {
     Map<String, LabResults> results = new HashMap<>();
     for (Map.Entry<String, ResultStore> store : stores.entrySet()) {

@@ -33,60 +33,49 @@ import paxoslab.gradebook.Gradebook;
 import paxoslab.gradebook.StageSum;
 
 /**
- * Writes the grades. The results folder remembers each of these options for later commands.
+ * Writes computed grades into the results folder as tables and pages, according to the command's
+ * export options. The folder remembers these options for later commands.
  *
- * @param formats those that the user asked for
+ * @param formats the formats that the user asked for
  * @param publish true to show students the results that the rubric still hides
- * @param stages the results folders of earlier stages, to be added up with this one
+ * @param stages the results folders of earlier stages (milestones), whose scores {@code sum.csv}
+ *     adds to this folder's; empty to use the remembered ones
  */
 public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path> stages) {
+  /**
+   * Exports one lab's grades, and logs how the scores have changed since the last export.
+   *
+   * @param uploads the course's assignments in Moodle or Canvas
+   */
   LabGrades writeLab(
       Course course, CourseLab lab, LabOutcome outcome, FolderContents contents, List<Use> uploads)
       throws IOException {
     ResultFolder folder = lab.results();
-    Roster students = outcome.roster();
-    lab.saved().keep(students);
+    lab.saved().keep(outcome.roster());
     new UngradedList(folder).write(outcome.decisions(VersionVerdict.UNGRADED), lab.rubric().zone());
     if (course.hasTotal()) {
       CourseBook.removeStale(course.results(), folder, uploads);
     }
+
     List<Worksheet> sheets =
         uploads.stream()
-            .filter(use -> use.labs().equals(List.of(lab.key())))
+            .filter(upload -> upload.labs().equals(List.of(lab.key())))
             .map(Use::sheet)
             .toList();
-    Set<ExportFormat> all = Gradebook.written(folder);
-    all.addAll(formats);
-    Roster roster = students;
-    for (Worksheet sheet : sheets) {
-      all.add(ExportFormat.of(sheet.platform()));
-      if (sheet.isMoodles() || sheets.size() == 1) {
-        roster = students.numbered(sheet, contents.facts.people);
-      }
-    }
-    Map<Integer, String> platformIds = new HashMap<>();
-    roster.students().forEach(student -> platformIds.put(student.person(), student.id()));
-    List<Grade> grades = new ArrayList<>();
-    for (Grade grade : outcome.grades()) {
-      grades.add(
-          grade.withStudent(
-              grade.student().withId(platformIds.getOrDefault(grade.student().person(), ""))));
-    }
-    // A lab that has only drafts is still to be handed in, so it must not stay published.
-    boolean isCollected =
-        course.isLabNamed() || outcome.decisions().stream().anyMatch(version -> !version.isDraft);
-    if (publish && lab.isChosen() && isCollected) {
-      lab.saved().savePublished();
-    }
+    Set<ExportFormat> allFormats = formatsToWrite(folder, sheets);
+    Roster roster = withPlatformIds(outcome.roster(), sheets, contents.facts.people);
+    List<Grade> grades = withIdsFromRoster(outcome.grades(), roster);
+    rememberPublication(course, lab, outcome);
     boolean isPublished = publish || lab.saved().isPublished();
+
     Instant now = Instant.now();
-    List<ResultFolder> replaced = folder.earlier().recent();
-    ScoreHistory history = ScoreHistory.of(folder, replaced.isEmpty() ? null : replaced.get(0));
+    List<ResultFolder> backups = folder.earlier().recent();
+    ScoreHistory history = ScoreHistory.of(folder, backups.isEmpty() ? null : backups.get(0));
     Gradebook book =
         new Gradebook(
             folder, lab.rubric(), now, isPublished, lab.rubric().closes(roster.students()), sheets);
-    List<Path> files = book.write(all, grades);
-    List<ScoreChange> changed =
+    List<Path> files = book.write(allFormats, grades);
+    List<ScoreChange> scoreChanges =
         history.add(grades, lab.rubric().zone().at(now), System.getProperty("user.name"));
     folder.earlier().closeRecent();
     return new LabGrades(
@@ -95,16 +84,63 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
         contents.store(lab).currentResults(),
         grades,
         book,
-        all,
+        allFormats,
         files,
-        changed,
-        replaced);
+        scoreChanges,
+        backups);
+  }
+
+  /** The requested formats, plus those exported earlier and those of the worksheets' platforms. */
+  private Set<ExportFormat> formatsToWrite(ResultFolder folder, List<Worksheet> sheets)
+      throws IOException {
+    Set<ExportFormat> allFormats = Gradebook.written(folder);
+    allFormats.addAll(formats);
+    sheets.forEach(sheet -> allFormats.add(ExportFormat.of(sheet.platform())));
+    return allFormats;
+  }
+
+  /** Gives the students the ids from the lab's worksheet, or from Moodle's if there are several. */
+  private static Roster withPlatformIds(
+      Roster students, List<Worksheet> sheets, CoursePeople people) {
+    Roster roster = students;
+    for (Worksheet sheet : sheets) {
+      if (sheet.isMoodles() || sheets.size() == 1) {
+        roster = students.numbered(sheet, people);
+      }
+    }
+    return roster;
+  }
+
+  private static List<Grade> withIdsFromRoster(List<Grade> grades, Roster roster) {
+    Map<Integer, String> idsByPerson = new HashMap<>();
+    roster.students().forEach(student -> idsByPerson.put(student.person(), student.id()));
+    List<Grade> updated = new ArrayList<>();
+    for (Grade grade : grades) {
+      Student student = grade.student();
+      updated.add(
+          grade.withStudent(student.withId(idsByPerson.getOrDefault(student.person(), ""))));
+    }
+    return updated;
+  }
+
+  /**
+   * Saves {@code --publish} for later commands, unless the lab has only drafts that came with an
+   * earlier lab. Students have yet to submit such a lab.
+   */
+  private void rememberPublication(Course course, CourseLab lab, LabOutcome outcome)
+      throws IOException {
+    boolean isSubmitted =
+        course.isLabNamed() || outcome.decisions().stream().anyMatch(version -> !version.isDraft);
+    if (publish && lab.isChosen() && isSubmitted) {
+      lab.saved().savePublished();
+    }
   }
 
   private List<Path> earlierStages(Course course) throws IOException {
     return stages.isEmpty() ? course.saved().earlierStages() : stages;
   }
 
+  /** Throws if the grades of an earlier stage are missing or unreadable. */
   void checkStages(Course course) throws IOException {
     for (Path stage : earlierStages(course)) {
       if (stages.isEmpty() && !Files.isDirectory(stage)) {
@@ -151,10 +187,11 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
     List<CourseTotal.Lab> columns = new ArrayList<>();
     for (CourseLab lab : course.labs()) {
       Instant due = lab.rubric().due();
-      String dueLater =
-          due == null || due.isBefore(Instant.now()) ? "" : course.rubric().zone().day(due);
+      String futureDueDay =
+          due == null || due.isBefore(Instant.now()) ? null : course.rubric().zone().day(due);
       columns.add(
-          new CourseTotal.Lab(lab.name(), lab.title(), BigDecimal.valueOf(lab.weight()), dueLater));
+          new CourseTotal.Lab(
+              lab.name(), lab.title(), BigDecimal.valueOf(lab.weight()), futureDueDay));
     }
     return new CourseBook(
         course.results(),

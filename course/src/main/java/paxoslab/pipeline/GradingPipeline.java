@@ -28,29 +28,38 @@ import paxoslab.course.versions.SubmissionId;
 import paxoslab.gradebook.CourseBook;
 
 /**
- * One command's work on a results folder, which stays locked meanwhile. Every command takes the
- * same steps:
+ * Carries one {@code ./lab grade} command through its steps, while keeping the results folder
+ * locked.
+ *
+ * <p>The folder stores test results and <i>facts</i>: who the students are, which versions of a lab
+ * they submitted and when, and their personal deadlines. Grades are always recomputed from these.
+ * The caller is {@link SubmittedFiles} for new submissions, or {@link PartMerge} for results that
+ * were computed elsewhere. Both take the same steps:
  *
  * <ol>
- *   <li>{@link #add} its submissions and rosters to the folder's facts, in memory.
- *   <li>{@link #commit} checks the facts, and only then writes to the folder.
- *   <li>Add results: {@link SubmittedFiles} runs the tests, and {@link PartMerge} copies them from
- *       parts.
- *   <li>{@link #writeGrades} computes all grades from all facts.
+ *   <li>{@link #add} records the command's submissions and rosters as facts, in memory.
+ *   <li>{@link #commit} validates the inputs, and only then saves the facts.
+ *   <li>The caller adds results, by running the tests or by copying them.
+ *   <li>{@link #writeGrades} computes and exports the grades of all students.
  * </ol>
  */
 public final class GradingPipeline implements Closeable {
   final Course course;
   final PipelineListener listener;
   final FolderContents contents;
+
+  /** Keeps an archive of each submission that came in a learning platform's download. */
   final HandedInFolder handedIn;
+
   private final GradeExport export;
+
+  /** The locks on the top folder and, after {@link #commit}, on the labs' subfolders. */
   private final List<Closeable> locks = new ArrayList<>();
 
-  /** The platforms' worksheets that this command brings, oldest first. */
+  /** The Moodle and Canvas worksheets that {@link #commit} will save, oldest first. */
   final List<Worksheet> worksheets = new ArrayList<>();
 
-  /** The submissions that this command brings. */
+  /** The submissions that were passed to {@link #add}. */
   private final Map<SubmissionId, InspectedSubmission> delivered = new LinkedHashMap<>();
 
   /** Locks and reads the course's results folder. */
@@ -64,6 +73,7 @@ public final class GradingPipeline implements Closeable {
     try {
       contents = new FolderContents(course, course.results());
       for (CourseLab lab : course.labs()) {
+        // The staff delete this file to discard the versions that still lack a result.
         if (!Files.exists(new UngradedList(lab.results()).file())) {
           contents.facts.forgetUngraded(lab.key(), contents.store(lab).results());
         }
@@ -74,13 +84,15 @@ public final class GradingPipeline implements Closeable {
     }
   }
 
+  /** Records a batch of submissions and the roster that came with it. Either may be absent. */
   void add(Delivery delivery) throws IOException {
     Path file = delivery.roster();
     RosterFile roster = null;
     if (file != null) {
       roster = RosterFile.read(file, submissionNames(delivery), course.rubric().zone());
       listener.rosterRead(file, roster, delivery.students());
-      // Choosing the assignment rejects a worksheet that a single lab can't fill in.
+      // The roster may be a platform's worksheet. For a single lab, select its assignment now,
+      // because that throws if the worksheet has no suitable one.
       Worksheet.read(file)
           .map(sheet -> course.hasTotal() ? sheet : sheet.of(course.rubric().assignment()))
           .ifPresent(worksheets::add);
@@ -89,27 +101,37 @@ public final class GradingPipeline implements Closeable {
     delivery.submissions().forEach(submission -> delivered.put(submission.id(), submission));
   }
 
-  /** The submissions that a delivery's roster describes. */
+  /**
+   * The names of the submissions that a delivery's roster refers to: the delivery's own or, if the
+   * roster came alone, those already graded.
+   */
   private List<String> submissionNames(Delivery delivery) {
     return delivery.students().isEmpty()
         ? contents.facts.countingSubmissions().stream().map(InspectedSubmission::name).toList()
         : delivery.students().stream().map(Student::submission).toList();
   }
 
-  /** The labs that have versions or a folder. */
+  /** The labs that have a submission or a folder. */
   List<CourseLab> begunLabs() {
     return course.labs().stream()
         .filter(lab -> lab.results().exists() || !contents.facts.submissions(lab.key()).isEmpty())
         .toList();
   }
 
-  /** Saves the facts and options before any test runs, so that an interruption loses none. */
+  /**
+   * Validates the inputs, and saves the facts and options. This happens before any test runs, so
+   * that an interruption doesn't lose them.
+   *
+   * @param repricingScope the saved results whose points are recomputed ("repriced") if the rubric
+   *     has changed only in its points
+   */
   void commit(Repricing.Scope repricingScope) throws IOException {
+    // Read the old rubrics before the new ones overwrite them.
     Map<CourseLab, Repricing> repricings = new LinkedHashMap<>();
     for (CourseLab lab : begunLabs()) {
       repricings.put(lab, lab.repricing(lab.results(), repricingScope));
     }
-    checkChanges();
+    checkManualChanges();
     export.checkStages(course);
 
     for (CourseLab lab : begunLabs()) {
@@ -129,7 +151,8 @@ public final class GradingPipeline implements Closeable {
     }
     for (Map.Entry<CourseLab, Repricing> entry : repricings.entrySet()) {
       CourseLab lab = entry.getKey();
-      if (entry.getValue().changesOnlyPoints() && contents.store(lab).reprice(entry.getValue())) {
+      Repricing repricing = entry.getValue();
+      if (repricing.changesOnlyPoints() && contents.store(lab).reprice(repricing)) {
         listener.note(lab.title() + ": the rubric changes only points, so no test is run again");
       }
       lab.options().save(lab.saved());
@@ -137,29 +160,35 @@ public final class GradingPipeline implements Closeable {
     }
   }
 
-  /** Rejects a faulty {@code changes.csv} now, and not after hours of grading. */
-  private void checkChanges() throws IOException {
+  /**
+   * Rejects a faulty {@code changes.csv} (the staff's manual changes to points) now, and not after
+   * hours of grading.
+   */
+  private void checkManualChanges() throws IOException {
     Path misplaced = course.results().root().resolve(ResultFolder.CHANGES);
     if (course.hasTotal() && Files.exists(misplaced)) {
       throw new CourseException(
           "%s can't be applied, because each lab has its own file; move its rows into %s/LAB/%s"
               .formatted(misplaced, ResultFolder.LABS, ResultFolder.CHANGES));
     }
+    // Computing the grades throws if a row can't be applied.
     var unused = contents.outcomes();
   }
 
   /**
-   * Computes the grades, moves the results that count into place, and writes all tables and pages.
+   * Decides which of each student's versions counts, puts its result into the folder {@code
+   * submissions}, and writes all tables and pages.
    */
   List<LabGrades> writeGrades() throws IOException {
     CourseFacts facts = contents.facts;
     Map<String, LabOutcome> outcomes = contents.outcomes();
+    // Save where the results will go before moving them, in case the command is interrupted.
     outcomes.forEach(facts::recordResultNames);
     facts.save(course.results());
 
     List<Use> uploads = course.uploads(facts.people);
     List<LabGrades> labs = new ArrayList<>();
-    Map<SubmissionId, InspectedSubmission> unused = new LinkedHashMap<>(delivered);
+    Map<SubmissionId, InspectedSubmission> notGraded = new LinkedHashMap<>(delivered);
     for (CourseLab lab : begunLabs()) {
       LabOutcome outcome = Objects.requireNonNull(outcomes.get(lab.key()));
       contents.store(lab).makeCurrent(outcome.counting());
@@ -167,9 +196,9 @@ public final class GradingPipeline implements Closeable {
       facts.recordVerdicts(outcome);
       listener.labWritten(grades, lab.isChosen() ? delivered.keySet() : Set.of());
       labs.add(grades);
-      unused.keySet().removeAll(outcome.relevantFiles());
+      notGraded.keySet().removeAll(outcome.relevantFiles());
     }
-    listener.notGraded(List.copyOf(unused.values()));
+    listener.notGraded(List.copyOf(notGraded.values()));
     if (course.hasTotal()) {
       CourseBook book = export.total(course, labs, facts.people, uploads);
       CourseBook.removeStale(course.results(), course.results(), uploads);

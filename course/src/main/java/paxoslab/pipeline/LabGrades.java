@@ -12,13 +12,14 @@ import paxoslab.gradebook.ExportFormat;
 import paxoslab.gradebook.Gradebook;
 
 /**
- * One lab's grades as they were written.
+ * One lab's grades after they were exported, with everything needed to report on them.
  *
- * @param results all in its folder, not only this run's
- * @param grades the outcome's, with the students' ids on the platform
+ * @param outcome the computed grades, and the decisions on which submitted versions count
+ * @param results the lab's current results, including those from earlier commands
+ * @param grades the outcome's grades, with each student's id on the learning platform
  * @param files the exported files and folders
  * @param changed the scores that differ from the previous export
- * @param replaced the folders with the results that this run replaced, oldest first
+ * @param replaced the backup folders with the results that this command replaced, oldest first
  */
 public record LabGrades(
     CourseLab lab,

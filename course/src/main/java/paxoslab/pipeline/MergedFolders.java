@@ -11,14 +11,20 @@ import java.util.Set;
 import paxoslab.course.CourseException;
 import paxoslab.course.results.ResultFolder;
 
-/** Sorts the folders that {@code --merge} names by what they are, and rejects unusable ones. */
+/**
+ * Classifies the folders that {@code ./lab grade --merge} names. The constructor throws if a folder
+ * is damaged or doesn't fit the course, or if there are no results at all.
+ */
 public final class MergedFolders {
+  /**
+   * The folders that were graded with {@code --shard}, and have a record of which shard they are.
+   */
   final List<ShardedDownload.Part> shards = new ArrayList<>();
 
-  /** See {@link UnrecordedParts}. */
+  /** The results folders without such a record; see {@link UnrecordedParts}. */
   final List<ResultFolder> unrecorded = new ArrayList<>();
 
-  /** Folders of replaced results, to be restored. */
+  /** The target folder's own backups of replaced results ({@code earlier/N}), to be restored. */
   final List<ResultFolder> earlier = new ArrayList<>();
 
   private final Course course;
@@ -37,9 +43,10 @@ public final class MergedFolders {
         classify(folder);
       }
     }
+    // Among shards, a folder without results may be that of a shard that hasn't run yet.
     for (ResultFolder folder : unusable) {
       if (shards.isEmpty()) {
-        throw withoutResults(folder);
+        throw noResultsError(folder);
       }
       listener.notAPart(folder);
     }
@@ -53,29 +60,29 @@ public final class MergedFolders {
           ? new CourseException(
               "no submissions; name some, or their directory with --in (%s has no results yet)"
                   .formatted(course.results().root()))
-          : withoutResults(folders.get(0));
+          : noResultsError(folders.get(0));
     }
   }
 
   private void classify(ResultFolder folder) throws IOException {
     for (CourseLab lab : course.labs()) {
-      boolean isEarlier = lab.results().earlier().contains(folder);
-      ResultFolder labFolder = isEarlier ? folder : lab.in(folder);
+      boolean isBackup = lab.results().earlier().contains(folder);
+      ResultFolder labFolder = isBackup ? folder : lab.in(folder);
       for (String name : labFolder.damaged()) {
         throw new CourseException(
             "%s is damaged; grade %s there again with --regrade %2$s, or delete its folder"
                 .formatted(labFolder.file(name), name));
       }
-      if (isEarlier) {
+      if (isBackup) {
         earlier.add(folder);
         return;
       }
     }
     Optional<PartRecord> record = PartRecord.read(folder);
-    boolean isOfOneLab =
-        !folder.names().isEmpty() || record.filter(part -> !part.lab().isEmpty()).isPresent();
-    if (course.hasTotal() && isOfOneLab && !folder.hasLabs()) {
-      throw withoutResults(folder);
+    boolean isForSingleLab =
+        !folder.names().isEmpty() || record.filter(PartRecord::isForSingleLab).isPresent();
+    if (course.hasTotal() && isForSingleLab && !folder.hasLabs()) {
+      throw noResultsError(folder);
     } else if (record.isPresent()) {
       shards.add(new ShardedDownload.Part(folder, record.get()));
     } else if (!isTarget(folder)) {
@@ -93,7 +100,7 @@ public final class MergedFolders {
     return Files.exists(target) && Files.isSameFile(folder.root(), target);
   }
 
-  private CourseException withoutResults(ResultFolder folder) {
+  private CourseException noResultsError(ResultFolder folder) {
     if (!course.hasTotal()) {
       return new CourseException(folder.root() + ": there are no results in it");
     }

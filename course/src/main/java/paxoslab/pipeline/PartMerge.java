@@ -26,11 +26,25 @@ import paxoslab.course.versions.ResultImporter;
 import paxoslab.course.versions.SubmissionId;
 
 /**
- * Feeds the pipeline with saved results: those of parts, or those that an earlier command replaced.
- * With no folders, it only adds the roster and writes the grades again.
+ * Implements {@code ./lab grade --merge}, which copies existing results into the results folder and
+ * exports the grades without running any test.
+ *
+ * <p>The results come from three kinds of folders, of which the first two are called <i>parts</i>:
+ *
+ * <ul>
+ *   <li>Shards, each of which graded a share of one <i>download</i> (a batch of submissions). A
+ *       shard lists the whole download, so the merge can report missing results.
+ *   <li>Other results folders, which have no such list ("unrecorded" parts).
+ *   <li>The results folder's own backups of replaced results. Merging a backup undoes the command
+ *       that made it.
+ * </ul>
+ *
+ * <p>Without any folders, it only applies the roster and exports the grades again.
  */
 public final class PartMerge {
-  /** A download with its submissions, and its parts' results in each lab. */
+  /**
+   * One download: its shards, its submissions, and for each lab the results that the shards have.
+   */
   private record MergedDownload(
       ShardedDownload shards, List<InspectedSubmission> submissions, List<PartResults> results) {}
 
@@ -49,11 +63,15 @@ public final class PartMerge {
     this.folders = folders;
   }
 
-  /** Merges and writes the grades; {@code roster} is null to use the parts'. */
+  /**
+   * Merges the folders and exports the grades. If {@code roster} is null, the parts' own rosters
+   * apply.
+   */
   public void run(@Nullable Path roster) throws IOException {
+    // Collect and check everything in memory first, so that a rejected merge changes nothing.
     boolean isNewFolder = !course.hasResults(course.results());
     if (!folders.unrecorded.isEmpty()) {
-      addUnrecorded(roster);
+      addUnrecordedParts(roster);
     } else if (folders.shards.isEmpty() && roster != null) {
       addRoster(roster);
     }
@@ -62,7 +80,7 @@ public final class PartMerge {
 
     pipeline.commit(Repricing.Scope.ALL);
     for (CourseLab lab : pipeline.begunLabs()) {
-      restore(lab);
+      restoreBackups(lab);
       if (isNewFolder) {
         ScoreHistory.merge(lab.results(), folders.unrecorded.stream().map(lab::in).toList());
       }
@@ -75,31 +93,35 @@ public final class PartMerge {
       warnAboutOldPoints(grades);
     }
     for (MergedDownload download : downloads) {
-      download.shards.explain(missing(download, labs)).forEach(listener::missing);
+      download.shards.explain(findMissingResults(download, labs)).forEach(listener::missing);
     }
   }
 
+  /**
+   * Applies a roster that comes without submissions, and reports the students who are new in it.
+   */
   private void addRoster(Path roster) throws IOException {
     CoursePeople people = pipeline.contents.facts.people;
     int knownLines = people.lineCount();
     pipeline.add(Delivery.rosterOnly(roster));
-    // A person's number is that of their first line.
-    List<String> unknown =
+    // The list of people only grows, and a person's number is the index of their first line in it.
+    List<String> newNames =
         people.listed().stream()
             .filter(person -> person >= knownLines)
             .map(person -> people.student(person).name())
             .toList();
-    if (!unknown.isEmpty()) {
-      listener.newStudents(roster, unknown);
+    if (!newNames.isEmpty()) {
+      listener.newStudents(roster, newNames);
     }
     if (!course.isLabNamed()) {
       listener.warn("the dates in " + roster + " change no grade; name their lab with --lab");
     }
   }
 
-  private void addUnrecorded(@Nullable Path roster) throws IOException {
-    List<FolderContents> parts = read(folders.unrecorded);
-    for (PartResults results : collect(parts, new UnrecordedParts(parts).addTo(pipeline, roster))) {
+  private void addUnrecordedParts(@Nullable Path roster) throws IOException {
+    List<FolderContents> parts = loadParts(folders.unrecorded);
+    List<InspectedSubmission> submissions = new UnrecordedParts(parts).addTo(pipeline, roster);
+    for (PartResults results : collectResults(parts, submissions)) {
       for (FolderContents part : parts) {
         results.addRemaining(part);
       }
@@ -107,14 +129,17 @@ public final class PartMerge {
     listener.unrecorded(folders.unrecorded);
   }
 
+  /** Adds the shards' downloads to the pipeline, oldest first, and collects their results. */
   private List<MergedDownload> addShards(@Nullable Path roster) throws IOException {
     List<MergedDownload> merged = new ArrayList<>();
-    Deque<ShardedDownload> newer = new ArrayDeque<>(ShardedDownload.group(folders.shards));
-    while (!newer.isEmpty()) {
-      ShardedDownload download = newer.removeFirst();
+    Deque<ShardedDownload> newerDownloads = new ArrayDeque<>(ShardedDownload.group(folders.shards));
+    while (!newerDownloads.isEmpty()) {
+      ShardedDownload download = newerDownloads.removeFirst();
       Delivery delivery = download.deliver(pipeline, roster);
-      // A roster has one time for each name, which can only be that of the newest files.
-      Set<String> resubmitted = roster == null ? Set.of() : download.namesReusedIn(newer);
+      // A delivery is the pipeline's input: submissions with the roster that dates them.
+      // The user's roster has one submission time per name, which must be that of the newest files.
+      // So files that were resubmitted later keep the roster that their shards were given.
+      Set<String> resubmitted = roster == null ? Set.of() : download.namesReusedIn(newerDownloads);
       if (!resubmitted.isEmpty()) {
         pipeline.add(
             delivery.part(
@@ -126,12 +151,12 @@ public final class PartMerge {
           new MergedDownload(
               download,
               delivery.submissions(),
-              collect(read(download.folders()), delivery.submissions())));
+              collectResults(loadParts(download.folders()), delivery.submissions())));
     }
     return merged;
   }
 
-  private List<FolderContents> read(List<ResultFolder> parts) throws IOException {
+  private List<FolderContents> loadParts(List<ResultFolder> parts) throws IOException {
     List<FolderContents> contents = new ArrayList<>();
     for (ResultFolder part : parts) {
       contents.add(new FolderContents(course, part));
@@ -139,15 +164,19 @@ public final class PartMerge {
     return contents;
   }
 
-  /** Takes the parts' results of these submissions, and their manual changes. */
-  private List<PartResults> collect(
+  /**
+   * Queues the parts' results for these submissions in {@link #incoming}, and merges the parts'
+   * manual changes to points. Returns the queued results, with one entry per lab.
+   */
+  private List<PartResults> collectResults(
       List<FolderContents> parts, List<InspectedSubmission> submissions) throws IOException {
     List<PartResults> byLab = new ArrayList<>();
     for (CourseLab lab : pipeline.begunLabs()) {
       PartResults results = new PartResults(lab);
       for (FolderContents part : parts) {
         results.addListed(part, submissions);
-        for (PointChange.Row row : pipeline.contents.changes(lab).addAll(part.changes(lab))) {
+        List<PointChange.Row> conflicts = pipeline.contents.changes(lab).addAll(part.changes(lab));
+        for (PointChange.Row row : conflicts) {
           listener.warn(
               "%s isn't merged, because %s has that change with other points; correct it there"
                   .formatted(row.location(), lab.results().root().resolve(ResultFolder.CHANGES)));
@@ -160,80 +189,86 @@ public final class PartMerge {
   }
 
   /**
-   * Checks that each download's results can replace the folder's, and those of the downloads before
-   * it.
+   * Throws if a download's results may not replace those of the folder or of an older download, for
+   * example because they cover fewer tests. A download's results share their settings, so one
+   * sample stands for all.
    */
   private void checkIncoming() {
-    Map<String, List<GradeResult>> existing = new HashMap<>();
+    Map<String, List<GradeResult>> existingByLab = new HashMap<>();
     for (PartResults results : incoming) {
       CourseLab lab = results.lab;
-      List<GradeResult> before =
-          existing.computeIfAbsent(
+      List<GradeResult> existing =
+          existingByLab.computeIfAbsent(
               lab.key(), key -> new ArrayList<>(pipeline.contents.store(lab).currentResults()));
-      results
-          .sample()
-          .ifPresent(
-              sample -> {
-                lab.results()
-                    .requireReplaceable(
-                        before, sample.graded(), sample.basis(), lab.options().knownTests());
-                before.add(sample);
-              });
+      GradeResult sample = results.sample().orElse(null);
+      if (sample != null) {
+        lab.results()
+            .requireReplaceable(
+                existing, sample.graded(), sample.basis(), lab.options().knownTests());
+        existing.add(sample);
+      }
     }
   }
 
   /**
-   * Restores replaced results unchanged, whatever produced them. The first folder that has a result
-   * counts.
+   * Copies a lab's backed-up results back unchanged, and makes them count for their students'
+   * grades. If several backups have a result of the same name, the first one wins.
    */
-  private void restore(CourseLab lab) throws IOException {
+  private void restoreBackups(CourseLab lab) throws IOException {
     Map<String, StoredResult> restored = new TreeMap<>();
     List<ResultImporter> importers = new ArrayList<>();
-    for (ResultFolder folder : folders.earlier) {
-      if (lab.results().earlier().contains(folder)) {
+    for (ResultFolder backup : folders.earlier) {
+      if (lab.results().earlier().contains(backup)) {
         Map<String, String> digests = new HashMap<>();
-        StoredResult.in(folder)
+        StoredResult.in(backup)
             .forEach(
                 (name, stored) -> {
                   if (restored.putIfAbsent(name, stored) == null) {
                     digests.put(name, stored.result().basis().submission());
                   }
                 });
-        SavedGradingInputs dates =
-            Files.exists(folder.roster()) ? new SavedGradingInputs(folder) : lab.saved();
+        // The roster that was saved with the backup has the submission times of its results.
+        SavedGradingInputs savedInputs =
+            Files.exists(backup.roster()) ? new SavedGradingInputs(backup) : lab.saved();
         ResultImporter importer =
-            new ResultImporter(pipeline.contents.facts, lab.key(), dates.roster());
+            new ResultImporter(pipeline.contents.facts, lab.key(), savedInputs.roster());
         importer.restore(digests, lab.results().names());
         importers.add(importer);
       }
     }
     pipeline.contents.store(lab).replace(restored);
+    // If a student's newer version would still count instead of the restored one, set it aside.
     for (ResultImporter importer : importers) {
       importer.enforceRestored(pipeline.contents.outcome(lab));
     }
   }
 
   /**
-   * The names of a download's submissions that may count, and have no result that fits its parts'.
+   * Returns the names of a download's submissions that could affect a grade but lack a result. An
+   * older result in the folder suffices only if it was graded with the same settings as the
+   * shards'.
    */
-  private Set<String> missing(MergedDownload download, List<LabGrades> labs) throws IOException {
-    Map<String, Set<SubmissionId>> relevant = new HashMap<>();
-    labs.forEach(grades -> relevant.put(grades.lab().key(), grades.outcome().relevantFiles()));
+  private Set<String> findMissingResults(MergedDownload download, List<LabGrades> labs)
+      throws IOException {
+    Map<String, Set<SubmissionId>> relevantByLab = new HashMap<>();
+    labs.forEach(grades -> relevantByLab.put(grades.lab().key(), grades.outcome().relevantFiles()));
     Set<String> names = new HashSet<>();
     for (PartResults results : download.results) {
       Map<SubmissionId, StoredResult> stored = pipeline.contents.store(results.lab).all();
-      for (SubmissionId files : results.lab.select(download.submissions)) {
+      for (SubmissionId version : results.lab.select(download.submissions)) {
         boolean hasResult =
-            results.found.containsKey(files)
-                || (stored.containsKey(files) && results.fits(stored.get(files).result()));
-        if (!hasResult && relevant.getOrDefault(results.lab.key(), Set.of()).contains(files)) {
-          names.add(files.name());
+            results.found.containsKey(version)
+                || (stored.containsKey(version) && results.fits(stored.get(version).result()));
+        if (!hasResult
+            && relevantByLab.getOrDefault(results.lab.key(), Set.of()).contains(version)) {
+          names.add(version.name());
         }
       }
     }
     return names;
   }
 
+  /** Warns about results whose points couldn't be converted to the current rubric. */
   private void warnAboutOldPoints(LabGrades grades) throws IOException {
     CourseLab lab = grades.lab();
     List<GradeResult> counting =

@@ -27,15 +27,22 @@ import paxoslab.os.HeldFiles;
 import paxoslab.trace.files.WholeFile;
 
 /**
- * What a shard's folder says about itself, in {@value #FILE}.
+ * The contents of {@value #FILE}, which marks a results folder as one part of a sharded grading.
+ * With {@code --shard I/N}, each of N machines grades a share of the same download. This record
+ * lets {@code --merge} group their folders and detect missing results. The components' names are
+ * the file's JSON keys.
  *
- * @param lab the lab of a folder for one lab; empty for a course
- * @param isReused true if the folder had the results of another grading before
- * @param listed when the shard first saw these submissions, so that a merge knows the newest list
- * @param submissions those of all shards
+ * @param version the version of the file format
+ * @param lab the lab's name if the folder is for a single lab; empty if it is for a whole course
+ * @param isFinished true once the shard has graded its whole share
+ * @param isReused true if the folder already had results from another grading
+ * @param listed when the shard first saw these submissions, so that a merge can pick the newest
+ *     list
+ * @param submissions all submissions in the download, including the other shards' shares
  * @param students their authors, as the download names them
  * @param share the names of the submissions that this shard grades
- * @param roster the name of the roster's copy; empty if the shard had none
+ * @param roster the file name of the roster's copy in {@value #ROSTER_FOLDER}; empty if the shard
+ *     had no roster
  */
 public record PartRecord(
     int version,
@@ -49,10 +56,10 @@ public record PartRecord(
     Set<String> share,
     String roster) {
   private static final String FILE = ".part.json";
-  private static final String ROSTER = ".part-roster";
+  private static final String ROSTER_FOLDER = ".part-roster";
   private static final int VERSION = 1;
 
-  /** The record for a shard that starts or resumes in a course's folder. It isn't written yet. */
+  /** Creates the record for a shard that starts or resumes, without writing it. */
   static PartRecord plan(
       Course course,
       Shard shard,
@@ -61,53 +68,59 @@ public record PartRecord(
       @Nullable Path roster)
       throws IOException {
     Set<String> share = new TreeSet<>();
-    shard.of(submissions).forEach(one -> share.add(one.name()));
+    shard.of(submissions).forEach(submission -> share.add(submission.name()));
     Instant listed = Instant.now();
-    String copy = "";
+    String rosterName = "";
     boolean isReused = course.hasResults(course.results());
-    PartRecord old = read(course.results()).orElse(null);
-    if (old != null && old.shard.equals(shard) && old.isSameDownload(submissions)) {
-      // A late file shifts all shares, but the shards that have finished rely on the old ones.
-      share.addAll(old.share);
-      copy = old.roster;
-      isReused = old.isReused;
-      if (old.submissions.equals(submissions) && old.students.equals(students)) {
-        listed = old.listed;
+    PartRecord previous = read(course.results()).orElse(null);
+    if (previous != null && previous.shard.equals(shard) && previous.isSameDownload(submissions)) {
+      // The shard resumes. A newly arrived submission shifts all shares, so keep the old share too:
+      // the shards that have already finished won't grade it.
+      share.addAll(previous.share);
+      rosterName = previous.roster;
+      isReused = previous.isReused;
+      if (previous.submissions.equals(submissions) && previous.students.equals(students)) {
+        listed = previous.listed;
       }
     }
     if (roster != null && Files.isRegularFile(roster)) {
-      copy = roster.getFileName().toString();
+      rosterName = roster.getFileName().toString();
     }
     String lab = course.hasTotal() ? "" : course.labs().get(0).name();
     return new PartRecord(
-        VERSION, lab, shard, false, isReused, listed, submissions, students, share, copy);
+        VERSION, lab, shard, false, isReused, listed, submissions, students, share, rosterName);
+  }
+
+  public boolean isForSingleLab() {
+    return !lab.isEmpty();
   }
 
   /** Writes the record, and a copy of the shard's roster. */
   void begin(ResultFolder folder, @Nullable Path rosterFile) throws IOException {
     if (rosterFile != null) {
       WholeFile.writeSafely(
-          folder.root().resolve(ROSTER).resolve(roster), Files.readAllBytes(rosterFile));
+          folder.root().resolve(ROSTER_FOLDER).resolve(roster), Files.readAllBytes(rosterFile));
     }
     write(folder);
   }
 
-  /** False for another download, in which most submissions differ. */
-  boolean isSameDownload(List<InspectedSubmission> now) {
-
+  /** True if at least half of this record's submissions appear unchanged in the other list. */
+  boolean isSameDownload(List<InspectedSubmission> otherSubmissions) {
     Map<String, InspectedSubmission> byName = new HashMap<>();
-    now.forEach(submission -> byName.put(submission.name(), submission));
-    int same = 0;
-    for (InspectedSubmission listed : submissions) {
-      InspectedSubmission other = byName.get(listed.name());
+    otherSubmissions.forEach(submission -> byName.put(submission.name(), submission));
+    int unchanged = 0;
+    for (InspectedSubmission submission : submissions) {
+      InspectedSubmission other = byName.get(submission.name());
       // An archive becomes a folder when the staff repair it.
-      if (other != null && (other.equals(listed) || other.isFolder() != listed.isFolder())) {
-        same++;
+      if (other != null
+          && (other.equals(submission) || other.isFolder() != submission.isFolder())) {
+        unchanged++;
       }
     }
-    return 2 * same >= submissions.size();
+    return 2 * unchanged >= submissions.size();
   }
 
+  /** Rewrites the record to say that the shard has finished. */
   void finish(ResultFolder folder) throws IOException {
     new PartRecord(
             version, lab, shard, true, isReused, listed, submissions, students, share, roster)
@@ -125,34 +138,38 @@ public record PartRecord(
     HeldFiles.delete(folder.root().resolve(FILE));
   }
 
-  /** Empty for an ordinary results folder, a part of an earlier version, or a damaged record. */
+  /**
+   * Reads a folder's record; empty if it is damaged or absent. Shards of earlier releases wrote
+   * none.
+   */
   public static Optional<PartRecord> read(ResultFolder folder) throws IOException {
     Path file = folder.root().resolve(FILE);
     if (!Files.isRegularFile(file)) {
       return Optional.empty();
     }
-    PartRecord read;
+    PartRecord parsed;
     try {
-      read = InstantJson.GSON.fromJson(Files.readString(file), PartRecord.class);
+      parsed = InstantJson.GSON.fromJson(Files.readString(file), PartRecord.class);
     } catch (JsonParseException | DateTimeException | CharacterCodingException e) {
-      read = null;
+      parsed = null;
     }
-    if (read != null && read.version > VERSION) {
+    if (parsed != null && parsed.version > VERSION) {
       throw new CourseException(file + " was written by a newer version; update Paxos Lab");
-    } else if (read == null || !read.isWhole()) {
+    } else if (parsed == null || !parsed.hasAllFields()) {
       folder.userFiles().addDamaged(file);
       return Optional.empty();
     }
-    return Optional.of(read);
+    return Optional.of(parsed);
   }
 
-  private boolean isWhole() {
+  private boolean hasAllFields() {
     return Stream.of(lab, shard, listed, submissions, students, share, roster)
         .allMatch(Objects::nonNull);
   }
 
   Optional<Path> rosterIn(ResultFolder folder) {
-    return Optional.of(folder.root().resolve(ROSTER).resolve(roster)).filter(Files::isRegularFile);
+    return Optional.of(folder.root().resolve(ROSTER_FOLDER).resolve(roster))
+        .filter(Files::isRegularFile);
   }
 
   List<String> names() {

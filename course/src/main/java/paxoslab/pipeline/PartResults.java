@@ -14,13 +14,20 @@ import paxoslab.course.versions.InspectedSubmission;
 import paxoslab.course.versions.SubmissionId;
 
 /**
- * The results that the parts of one download have in one lab, with the points of this run's rubric.
+ * Collects one lab's results from the folders ("parts") into which one batch of submissions was
+ * graded, so that {@link PartMerge} can copy them. If a part's rubric differs from the current one
+ * only in its points, the results' points are recomputed.
  */
 final class PartResults {
   final CourseLab lab;
+
+  /** The results collected so far. */
   final Map<SubmissionId, StoredResult> found = new LinkedHashMap<>();
 
-  /** The first result of a listed submission. All others must have the same inputs. */
+  /**
+   * The first result that {@link #addListed} found. All its later ones must have been graded with
+   * the same settings.
+   */
   private @Nullable GradeResult sample;
 
   PartResults(CourseLab lab) {
@@ -31,49 +38,54 @@ final class PartResults {
     return Optional.ofNullable(sample);
   }
 
-  /** Takes a part's results of these submissions. */
+  /**
+   * Collects a part's results for these submissions. If two parts graded the same one, the more
+   * complete result wins.
+   */
   void addListed(FolderContents part, List<InspectedSubmission> submissions) throws IOException {
-    read(part, lab.select(submissions))
+    readRepriced(part, lab.select(submissions))
         .forEach(
-            (files, stored) -> {
+            (version, stored) -> {
               if (sample == null) {
                 sample = stored.result();
               } else if (!fits(stored.result())) {
                 throw new CourseException(
                     "%s and %s were graded with different labs, rubrics, secret seeds or tests; grade one again"
-                        .formatted(sample.submission(), files.name()));
+                        .formatted(sample.submission(), version.name()));
               }
               found.merge(
-                  files,
+                  version,
                   stored,
                   (first, second) -> second.completeness() > first.completeness() ? second : first);
             });
   }
 
-  /** Takes the results of a folder's other versions, whatever they were graded with. */
+  /**
+   * Collects all other results of a part, without checking the settings that they were graded with.
+   */
   void addRemaining(FolderContents part) throws IOException {
-    read(part, part.facts.submissions(lab.key()).keySet()).forEach(found::putIfAbsent);
+    readRepriced(part, part.facts.submissions(lab.key()).keySet()).forEach(found::putIfAbsent);
   }
 
-  /** True if a result was made with the same grader, tests and secret as these. */
+  /** True if a result was graded with the same grader, rubric, tests and secret as the sample. */
   boolean fits(GradeResult result) {
     return sample == null || sample.basis().differencesTo(result.basis()).isEmpty();
   }
 
-  private Map<SubmissionId, StoredResult> read(FolderContents part, Collection<SubmissionId> wanted)
-      throws IOException {
+  private Map<SubmissionId, StoredResult> readRepriced(
+      FolderContents part, Collection<SubmissionId> wanted) throws IOException {
     ResultStore store = part.store(lab);
     Map<SubmissionId, StoredResult> known = store.all();
     Map<SubmissionId, StoredResult> results = new LinkedHashMap<>();
-    for (SubmissionId files : wanted) {
+    for (SubmissionId version : wanted) {
       Optional<StoredResult> stored =
-          known.containsKey(files) ? Optional.of(known.get(files)) : store.findByName(files);
-      stored.ifPresent(result -> results.put(files, result));
+          known.containsKey(version) ? Optional.of(known.get(version)) : store.findByName(version);
+      stored.ifPresent(result -> results.put(version, result));
     }
     if (!results.isEmpty()) {
-      Repricing points = lab.repricing(lab.in(part.top), Repricing.Scope.ALL);
-      if (points.changesOnlyPoints()) {
-        results.replaceAll((files, stored) -> stored.repriced(points));
+      Repricing repricing = lab.repricing(lab.in(part.top), Repricing.Scope.ALL);
+      if (repricing.changesOnlyPoints()) {
+        results.replaceAll((version, stored) -> stored.repriced(repricing));
       }
     }
     return results;

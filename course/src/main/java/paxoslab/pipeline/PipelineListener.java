@@ -15,49 +15,70 @@ import paxoslab.course.versions.InspectedSubmission;
 import paxoslab.course.versions.SubmissionId;
 import paxoslab.gradebook.CourseBook;
 
-/** Receives everything that a grading has to report, as it happens. */
+/**
+ * Receives the progress and problems of a {@link GradingPipeline} as they occur, so that the
+ * command line can print them.
+ */
 public interface PipelineListener {
   default void note(String line) {}
 
   default void warn(String line) {}
 
-  default void rosterRead(Path file, RosterFile roster, List<Student> handedIn)
+  /**
+   * A roster was parsed; {@code submitters} are the authors of the submissions that came with it.
+   */
+  default void rosterRead(Path file, RosterFile roster, List<Student> submitters)
       throws IOException {}
 
-  /** A roster without submissions has students whom the folder didn't know. */
+  /** A roster that came without submissions lists students who are new to the results folder. */
   default void newStudents(Path roster, List<String> names) {}
 
-  /** The rubric that had these weights for the labs with results is replaced. */
-  default void weightsReplaced(Map<String, Optional<Integer>> before) {}
+  /**
+   * The saved rubric is about to be overwritten; {@code oldWeights} are its weights for the labs
+   * that have results.
+   */
+  default void weightsReplaced(Map<String, Optional<Integer>> oldWeights) {}
 
   default void testsBegin(CourseLab lab) {}
 
-  /** A listener for the next round of workers. */
+  /** Returns a listener for the progress of the next batch of submissions. */
   default RoundListener round() {
     return new RoundListener() {};
   }
 
-  /** A lab's files are written; {@code delivered} has the submissions that this command brought. */
+  /**
+   * A lab's grades were exported; {@code delivered} has the submissions that were given to this
+   * command.
+   */
   default void labWritten(LabGrades grades, Set<SubmissionId> delivered) throws IOException {}
 
   /** These submissions were graded for no lab. */
   default void notGraded(List<InspectedSubmission> submissions) {}
 
+  /** The students' totals over all labs were exported. */
   default void totalWritten(CourseBook book, List<Path> files) throws IOException {}
 
+  /** The sum over this and earlier stages (milestones) was exported. */
   default void stageSumWritten(Path file) {}
 
-  /** All files are written; the list has the questions that the staff must still answer. */
+  /** All files were written; {@code people} has any open questions about students' identities. */
   default void finished(CoursePeople people, List<LabGrades> labs) throws IOException {}
 
-  /** These parts don't say which shard they are, so only a roster can show who is missing. */
+  /**
+   * These merged folders don't record which shard they are, so only a roster can show who is
+   * missing.
+   */
   default void unrecorded(List<ResultFolder> parts) {}
 
-  /** A part listed these submissions, but a later task of its grading found other files. */
+  /**
+   * A shard's results for these submissions aren't merged, because a shard that started later
+   * didn't find the same files.
+   */
   default void superseded(ResultFolder part, List<String> submissions) {}
 
+  /** After a merge, some submissions of a shard still have no result. */
   default void missing(MissingResults results) {}
 
-  /** A folder that the user named beside other parts has no results, and no record of a shard. */
+  /** A folder that the user named among the shards to merge is no results folder. */
   default void notAPart(ResultFolder folder) {}
 }

@@ -14,23 +14,26 @@ import paxoslab.intake.Intake;
 final class RegradeNames {
   private RegradeNames() {}
 
-  /** Resolves a list that was split at commas, rejoining names such as {@code Doe, Jane}. */
-  static List<String> resolve(List<String> parts, List<String> names) {
+  /**
+   * Maps the option's values to submission names. The command line splits the values at commas, so
+   * this rejoins names such as {@code Doe, Jane}, trying the longest match first.
+   */
+  static List<String> resolve(List<String> fragments, List<String> names) {
     Map<String, String> known = new TreeMap<>(Comparator.comparing(Intake::folded));
     names.forEach(name -> known.put(name, name));
     List<String> found = new ArrayList<>();
     int from = 0;
-    while (from < parts.size()) {
-      int to = parts.size();
-      while (to > from && !known.containsKey(String.join(",", parts.subList(from, to)))) {
+    while (from < fragments.size()) {
+      int to = fragments.size();
+      while (to > from && !known.containsKey(String.join(",", fragments.subList(from, to)))) {
         to--;
       }
       if (to == from) {
-        String name = parts.get(from);
+        String name = fragments.get(from);
         throw new CourseException(
             "no submission %s; did you mean %s?".formatted(name, Nearest.of(name, names)));
       }
-      found.add(Objects.requireNonNull(known.get(String.join(",", parts.subList(from, to)))));
+      found.add(Objects.requireNonNull(known.get(String.join(",", fragments.subList(from, to)))));
       from = to;
     }
     return found;

@@ -26,23 +26,42 @@ import paxoslab.os.HeldFiles;
 import paxoslab.trace.files.WrittenFiles;
 
 /**
- * Keeps a result for each version of one lab. A result that counts is in {@code submissions}. Any
- * other is in {@code other-versions/submissions}, or in {@code other-versions/DIGEST/submissions}
- * once another version has needed its name.
+ * Stores the test results of one lab on disk, with one result for each <i>version</i> that a
+ * student submitted. A {@link SubmissionId} identifies a version by its name and the digest of its
+ * files.
+ *
+ * <p>Usually one version counts for a student's grade, but the others' results are kept, because a
+ * corrected date can make them count. A result is a directory in one of three places:
+ *
+ * <ul>
+ *   <li>{@code submissions/NAME} has the <i>current</i> results, from which the grades are
+ *       exported. NAME may differ from the version's name, so the {@link CourseFacts} record it.
+ *   <li>{@code other-versions/submissions/NAME} has one further result for each submission name. A
+ *       resubmission is graded there, and {@link #makeCurrent} copies its result if it counts.
+ *   <li>{@code other-versions/DIGEST/submissions/NAME} is the <i>archive</i> for results that had
+ *       to make room in one of those places.
+ * </ul>
  */
 final class ResultStore {
-  /** A folder for a result, which may not exist yet. */
+  /** The place where a result is to be written: {@code submissions/NAME} in {@code folder}. */
   record Slot(ResultFolder folder, String name) {}
 
   private final ResultFolder folder;
   private final ResultFolder otherVersions;
+
+  /** Lists the submitted versions, and the names that their results have in {@code submissions}. */
   private final CourseFacts facts;
+
+  /** The lab's key in {@link #facts}. */
   private final String lab;
 
-  /** The results in {@code submissions}, by name. */
+  /** A cache of the results in {@code submissions}, by name. */
   private final Map<String, StoredResult> current = new TreeMap<>();
 
-  /** Reads a lab's results, and updates the facts in memory to match them. */
+  /**
+   * Reads a lab's current results, and updates {@code facts} for any that the staff have added or
+   * deleted.
+   */
   ResultStore(ResultFolder folder, CourseFacts facts, String lab) throws IOException {
     this.folder = folder;
     this.otherVersions = folder.otherVersions();
@@ -59,24 +78,24 @@ final class ResultStore {
     return current.values().stream().map(StoredResult::result).toList();
   }
 
-  /** Reads these results in {@code submissions} again, after they were written. */
+  /** Refreshes the cache after the current results with these names were written. */
   void reload(Collection<String> names) throws IOException {
     for (String name : names) {
       StoredResult.read(folder, name).ifPresent(stored -> current.put(name, stored));
     }
   }
 
-  /** The name in {@code submissions} of each version that has its result there. */
+  /** Maps each version that has a current result to the name of that result. */
   private Map<SubmissionId, String> currentNames() {
     Map<SubmissionId, String> names = new HashMap<>();
     facts
         .submissions(lab)
         .forEach(
-            (files, candidates) -> {
+            (version, candidates) -> {
               for (String name : candidates) {
                 StoredResult stored = current.get(name);
-                if (stored != null && files.produced(stored.result())) {
-                  names.put(files, name);
+                if (stored != null && version.produced(stored.result())) {
+                  names.put(version, name);
                 }
               }
             });
@@ -86,81 +105,95 @@ final class ResultStore {
   /** The result of each version that has one. */
   Map<SubmissionId, StoredResult> all() throws IOException {
     Map<SubmissionId, String> currentNames = currentNames();
-    Map<SubmissionId, StoredResult> all = new LinkedHashMap<>();
-    for (SubmissionId files : facts.submissions(lab).keySet()) {
-      String name = currentNames.get(files);
+    Map<SubmissionId, StoredResult> results = new LinkedHashMap<>();
+    for (SubmissionId version : facts.submissions(lab).keySet()) {
+      String name = currentNames.get(version);
       Optional<StoredResult> stored =
-          name == null ? findOther(files) : Optional.ofNullable(current.get(name));
-      stored.ifPresent(result -> all.put(files, result));
+          name == null ? findInOtherVersions(version) : Optional.ofNullable(current.get(name));
+      stored.ifPresent(result -> results.put(version, result));
     }
-    return all;
+    return results;
   }
 
   LabResults results() throws IOException {
     Map<SubmissionId, GradeResult> results = new HashMap<>();
-    all().forEach((files, stored) -> results.put(files, stored.result()));
+    all().forEach((version, stored) -> results.put(version, stored.result()));
     return new LabResults(results, currentNames());
   }
 
-  /** Finds a result that no version refers to, as in the part of an earlier release. */
-  Optional<StoredResult> findByName(SubmissionId files) throws IOException {
-    for (String name : List.of(facts.people.works().place(lab, files.name()), files.name())) {
+  /**
+   * Finds the result of a version that the facts don't list, as in a shard's folder from an earlier
+   * release.
+   */
+  Optional<StoredResult> findByName(SubmissionId version) throws IOException {
+    String indexedName = facts.people.works().place(lab, version.name());
+    for (String name : List.of(indexedName, version.name())) {
       StoredResult stored = current.get(name);
-      if (stored != null && files.produced(stored.result())) {
+      if (stored != null && version.produced(stored.result())) {
         return Optional.of(stored);
       }
     }
-    return findOther(files);
+    return findInOtherVersions(version);
   }
 
-  private Optional<StoredResult> findOther(SubmissionId files) throws IOException {
+  private Optional<StoredResult> findInOtherVersions(SubmissionId version) throws IOException {
     Optional<StoredResult> latest =
-        StoredResult.read(otherVersions, files.name())
-            .filter(stored -> files.produced(stored.result()));
-    return latest.isPresent() ? latest : StoredResult.read(archive(files.digest()), files.name());
+        StoredResult.read(otherVersions, version.name())
+            .filter(stored -> version.produced(stored.result()));
+    return latest.isPresent()
+        ? latest
+        : StoredResult.read(archiveFolder(version.digest()), version.name());
   }
 
-  private ResultFolder archive(String digest) {
+  private ResultFolder archiveFolder(String digest) {
     return new ResultFolder(otherVersions.root().resolve(digest));
   }
 
   /**
-   * Prepares a slot for each version in which a new result replaces no other version's. The names
-   * must differ.
+   * Chooses where to write a new result for each version, so that it overwrites no other version's
+   * result. The choices are, in order: the version's own current result, a free name that is
+   * reserved for it in {@code submissions}, and {@code other-versions}. The versions must have
+   * distinct names.
    */
   Map<SubmissionId, Slot> prepareSlots(Collection<SubmissionId> versions) throws IOException {
     Map<SubmissionId, String> currentNames = currentNames();
-    Map<SubmissionId, Set<String>> reserved = facts.submissions(lab);
+    Map<SubmissionId, Set<String>> reservedNames = facts.submissions(lab);
     Map<SubmissionId, Slot> slots = new LinkedHashMap<>();
-    Set<Slot> used = new HashSet<>();
-    Set<String> claimed = new HashSet<>(current.keySet());
-    for (SubmissionId files : versions) {
-      String name = currentNames.get(files);
-      for (String candidate : reserved.getOrDefault(files, Set.of())) {
-        if (name == null && claimed.add(candidate)) {
+    Set<Slot> usedSlots = new HashSet<>();
+    Set<String> takenNames = new HashSet<>(current.keySet());
+    for (SubmissionId version : versions) {
+      String name = currentNames.get(version);
+      for (String candidate : reservedNames.getOrDefault(version, Set.of())) {
+        if (name == null && takenNames.add(candidate)) {
           name = candidate;
         }
       }
-      Slot slot = name == null ? prepareOtherSlot(files) : new Slot(folder, name);
-      // A student may have handed in the same bytes under two names.
-      if (used.add(slot)) {
-        slots.put(files, slot);
+      Slot slot = name == null ? prepareOtherSlot(version) : new Slot(folder, name);
+      // If a student submitted the same files under two names, they share a slot. Fill it only
+      // once.
+      if (usedSlots.add(slot)) {
+        slots.put(version, slot);
       }
     }
     return slots;
   }
 
-  private Slot prepareOtherSlot(SubmissionId files) throws IOException {
-    Path slot = otherVersions.of(files.name());
-    Optional<GradeResult> occupant = otherVersions.read(files.name());
-    if (occupant.isPresent() && !files.produced(occupant.get())) {
-      move(slot, archive(occupant.get().basis().submission()).of(files.name()));
+  /**
+   * Frees a version's slot in {@code other-versions} by archiving any other version's result. If
+   * this version has an archived result, that moves into the slot.
+   */
+  private Slot prepareOtherSlot(SubmissionId version) throws IOException {
+    Path slot = otherVersions.of(version.name());
+    Optional<GradeResult> occupant = otherVersions.read(version.name());
+    if (occupant.isPresent() && !version.produced(occupant.get())) {
+      String occupantDigest = occupant.get().basis().submission();
+      move(slot, archiveFolder(occupantDigest).of(version.name()));
     }
-    Path archived = archive(files.digest()).of(files.name());
+    Path archived = archiveFolder(version.digest()).of(version.name());
     if (Files.exists(archived) && !Files.exists(slot)) {
       move(archived, slot);
     }
-    return new Slot(otherVersions, files.name());
+    return new Slot(otherVersions, version.name());
   }
 
   private static void move(Path result, Path target) throws IOException {
@@ -171,83 +204,106 @@ final class ResultStore {
     HeldFiles.move(result, target);
   }
 
-  /** Copies results from elsewhere, unless an equally complete one with the same inputs is here. */
+  /**
+   * Copies results from another folder, unless an equivalent or more complete result is already
+   * stored.
+   */
   void add(Map<SubmissionId, StoredResult> incoming) throws IOException {
-    Map<SubmissionId, StoredResult> known = all();
-    Deque<SubmissionId> needed = new ArrayDeque<>();
+    Map<SubmissionId, StoredResult> existing = all();
+    Deque<SubmissionId> toCopy = new ArrayDeque<>();
     incoming.forEach(
-        (files, next) -> {
-          StoredResult old = known.get(files);
-          if (old == null
-              || !old.result().basis().equals(next.result().basis())
-              || old.completeness() < next.completeness()) {
-            needed.add(files);
+        (version, candidate) -> {
+          StoredResult old = existing.get(version);
+          if (old == null || supersedes(candidate, old)) {
+            toCopy.add(version);
           }
         });
-    // Versions with the same name share a slot, so they take turns.
-    while (!needed.isEmpty()) {
+    // Versions with the same name would share a slot, so copy them in separate batches.
+    while (!toCopy.isEmpty()) {
       Map<String, SubmissionId> batch = new LinkedHashMap<>();
-      needed.forEach(files -> batch.putIfAbsent(files.name(), files));
-      needed.removeAll(Set.copyOf(batch.values()));
-      Map<String, StoredResult> counting = new TreeMap<>();
-      Map<String, StoredResult> others = new TreeMap<>();
-      prepareSlots(batch.values())
-          .forEach(
-              (files, slot) -> {
-                Map<String, StoredResult> target = slot.folder.equals(folder) ? counting : others;
-                target.put(slot.name, incoming.get(files));
-              });
-      StoredResult.copy(others, otherVersions);
-      StoredResult.copy(counting, folder);
-      reload(counting.keySet());
+      toCopy.forEach(version -> batch.putIfAbsent(version.name(), version));
+      toCopy.removeAll(Set.copyOf(batch.values()));
+      copyIntoSlots(prepareSlots(batch.values()), incoming);
     }
   }
 
-  /** Applies a rubric that changes only points; returns true if a result changed. */
-  boolean reprice(Repricing points) throws IOException {
+  /**
+   * True if the candidate was graded with other settings than the old result, or is more complete.
+   */
+  private static boolean supersedes(StoredResult candidate, StoredResult old) {
+    return !old.result().basis().equals(candidate.result().basis())
+        || old.completeness() < candidate.completeness();
+  }
+
+  private void copyIntoSlots(Map<SubmissionId, Slot> slots, Map<SubmissionId, StoredResult> results)
+      throws IOException {
+    Map<String, StoredResult> intoCurrent = new TreeMap<>();
+    Map<String, StoredResult> intoOtherVersions = new TreeMap<>();
+    slots.forEach(
+        (version, slot) -> {
+          Map<String, StoredResult> target =
+              slot.folder.equals(folder) ? intoCurrent : intoOtherVersions;
+          target.put(slot.name, results.get(version));
+        });
+    StoredResult.copy(intoOtherVersions, otherVersions);
+    StoredResult.copy(intoCurrent, folder);
+    reload(intoCurrent.keySet());
+  }
+
+  /**
+   * Recomputes the stored results' points for a rubric that has changed only in its points. Returns
+   * true if any result was rewritten.
+   */
+  boolean reprice(Repricing repricing) throws IOException {
     Map<SubmissionId, StoredResult> repriced = all();
-    repriced.replaceAll((files, stored) -> stored.repriced(points));
+    repriced.replaceAll((version, stored) -> stored.repriced(repricing));
     repriced.values().removeIf(stored -> !stored.isRepriced());
     Map<SubmissionId, String> currentNames = currentNames();
-    Map<String, StoredResult> counting = new TreeMap<>();
+    Map<String, StoredResult> repricedCurrent = new TreeMap<>();
     for (Map.Entry<SubmissionId, StoredResult> entry : repriced.entrySet()) {
       String name = currentNames.get(entry.getKey());
       if (name == null) {
         ResultFolder.write(
             ResultFolder.fileIn(entry.getValue().files()), entry.getValue().result());
       } else {
-        counting.put(name, entry.getValue());
+        repricedCurrent.put(name, entry.getValue());
       }
     }
-    replace(counting);
+    replace(repricedCurrent);
     return !repriced.isEmpty();
   }
 
-  /** Puts the results of the versions that count into {@code submissions}, under these names. */
+  /**
+   * Ensures that {@code submissions} has the result of each version that counts. The map's keys are
+   * the names that the results get there.
+   */
   void makeCurrent(Map<String, SubmissionId> counting) throws IOException {
     Map<String, StoredResult> incoming = new TreeMap<>();
     for (Map.Entry<String, SubmissionId> entry : counting.entrySet()) {
       StoredResult stored = current.get(entry.getKey());
       if (stored == null || !entry.getValue().produced(stored.result())) {
-        incoming.put(entry.getKey(), findOther(entry.getValue()).orElseThrow());
+        incoming.put(entry.getKey(), findInOtherVersions(entry.getValue()).orElseThrow());
       }
     }
     replace(incoming);
   }
 
   /**
-   * Copies results into {@code submissions}. The versions that they displace keep theirs, because
-   * they may count again.
+   * Copies results into {@code submissions}, each under its key. If that displaces the result of
+   * another version, it is first copied to {@code other-versions}, because it may count again
+   * later.
    */
   void replace(Map<String, StoredResult> incoming) throws IOException {
     for (Map.Entry<SubmissionId, String> entry : currentNames().entrySet()) {
-      SubmissionId files = entry.getKey();
-      StoredResult next = incoming.get(entry.getValue());
-      if (next != null && !files.produced(next.result())) {
-        boolean hasSlot = otherVersions.read(files.name()).filter(files::produced).isPresent();
+      SubmissionId version = entry.getKey();
+      StoredResult replacement = incoming.get(entry.getValue());
+      if (replacement != null && !version.produced(replacement.result())) {
+        boolean isInOtherVersions =
+            otherVersions.read(version.name()).filter(version::produced).isPresent();
         StoredResult displaced = Objects.requireNonNull(current.get(entry.getValue()));
         StoredResult.copy(
-            Map.of(files.name(), displaced), hasSlot ? otherVersions : archive(files.digest()));
+            Map.of(version.name(), displaced),
+            isInOtherVersions ? otherVersions : archiveFolder(version.digest()));
       }
     }
     StoredResult.copy(incoming, folder);

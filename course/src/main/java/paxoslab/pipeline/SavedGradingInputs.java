@@ -21,19 +21,23 @@ import paxoslab.trace.files.WholeFile;
  * lose their names and due dates.
  */
 public final class SavedGradingInputs {
-  private static final String STAGE = ".stage";
+  /** A file with the stage (milestone) that {@code --stage} named. */
+  private static final String STAGE_FILE = ".stage";
 
-  /** A file with two lines: the base that was graded on, and the base that the course asked for. */
-  private static final String BASE = ".base";
+  /**
+   * A file with two lines: the {@linkplain #base base} that was used, and the one that the course
+   * file asked for.
+   */
+  private static final String BASE_FILE = ".base";
 
   /** A file with the saved rubric's name, present only if the user named a rubric explicitly. */
-  private static final String NAMED = ".rubric-named";
+  private static final String NAMED_RUBRIC_FILE = ".rubric-named";
 
   /** A file with the folders that {@code --after} named, one per line. */
   static final String AFTER = ".after";
 
   /** An empty file, present once {@code --publish} was given. */
-  private static final String PUBLISHED = ".published";
+  private static final String PUBLISHED_FILE = ".published";
 
   private final ResultFolder results;
   private final Path rubric;
@@ -47,17 +51,17 @@ public final class SavedGradingInputs {
   /**
    * Opens the inputs saved in a results folder.
    *
-   * @param graded the name of the lab graded there
+   * @param labName the name of the lab graded there
    */
-  public SavedGradingInputs(ResultFolder results, String graded) {
+  public SavedGradingInputs(ResultFolder results, String labName) {
     this.results = results;
-    rubric = results.root().resolve(".rubric-" + graded + ".json");
+    rubric = results.root().resolve(".rubric-" + labName + ".json");
     roster = results.roster();
   }
 
   /** The rubric that the user named for a folder earlier, which overrides the project's default. */
   public static Optional<Path> namedRubric(ResultFolder results) throws IOException {
-    return read(results, NAMED)
+    return read(results, NAMED_RUBRIC_FILE)
         .map(name -> results.root().resolve(name.strip()))
         .filter(Files::isRegularFile);
   }
@@ -65,7 +69,8 @@ public final class SavedGradingInputs {
   /** Remembers that the user named the rubric. */
   public void nameRubric() throws IOException {
     String name = String.valueOf(rubric.getFileName());
-    WholeFile.writeSafely(results.root().resolve(NAMED), name.getBytes(StandardCharsets.UTF_8));
+    WholeFile.writeSafely(
+        results.root().resolve(NAMED_RUBRIC_FILE), name.getBytes(StandardCharsets.UTF_8));
   }
 
   public Optional<Path> rubric() {
@@ -73,7 +78,7 @@ public final class SavedGradingInputs {
   }
 
   public Optional<String> stage() throws IOException {
-    return read(results, STAGE);
+    return read(results, STAGE_FILE);
   }
 
   /** The text of a saved choice; empty if there is none, or it is damaged. */
@@ -93,23 +98,28 @@ public final class SavedGradingInputs {
   /** Saves the stage's name; null keeps the old one. */
   public void saveStage(@Nullable String name) throws IOException {
     if (name != null) {
-      WholeFile.writeSafely(results.root().resolve(STAGE), name.getBytes(StandardCharsets.UTF_8));
+      WholeFile.writeSafely(
+          results.root().resolve(STAGE_FILE), name.getBytes(StandardCharsets.UTF_8));
     }
   }
 
   /**
-   * The base that the user chose for this folder. The choice lasts until the course file asks for a
-   * different base.
+   * Returns the base that the user chose for this folder. The base is the consensus implementation
+   * that a lab's servers run on, such as the student's own or the reference. The choice lasts until
+   * the course file asks for a different base.
    *
-   * @param courses the base that the course file asks for now
-   * @param isStated false if that is only the default
+   * @param courseBase the base that the course file asks for now
+   * @param isStated false if the course file names no base, so that {@code courseBase} is the
+   *     default
    */
-  public Optional<String> base(String courses, boolean isStated) throws IOException {
-    List<String> lines = read(results, BASE).orElse("").lines().toList();
+  public Optional<String> base(String courseBase, boolean isStated) throws IOException {
+    List<String> lines = read(results, BASE_FILE).orElse("").lines().toList();
     if (!lines.isEmpty()) {
-      return lines.stream().findFirst().filter(chosen -> lines.equals(List.of(chosen, courses)));
+      String chosen = lines.get(0);
+      boolean isStillValid = lines.equals(List.of(chosen, courseBase));
+      return isStillValid ? Optional.of(chosen) : Optional.empty();
     }
-    // Earlier versions recorded the choice only in the results.
+    // Earlier releases recorded the choice only in the results.
     return results.all().stream()
         .flatMap(result -> Stream.ofNullable(result.graded()))
         .filter(graded -> !isStated && graded.isOnOtherPeers())
@@ -117,9 +127,11 @@ public final class SavedGradingInputs {
         .findFirst();
   }
 
-  public void saveBase(@Nullable String chosen, String courses) throws IOException {
-    String lines = (chosen == null ? courses : chosen) + "\n" + courses + "\n";
-    WholeFile.writeSafely(results.root().resolve(BASE), lines.getBytes(StandardCharsets.UTF_8));
+  /** Saves the base; {@code chosen} is null if the user didn't override the course file. */
+  public void saveBase(@Nullable String chosen, String courseBase) throws IOException {
+    String lines = (chosen == null ? courseBase : chosen) + "\n" + courseBase + "\n";
+    WholeFile.writeSafely(
+        results.root().resolve(BASE_FILE), lines.getBytes(StandardCharsets.UTF_8));
   }
 
   /** Saves the rubric's text; null keeps the old one. */
@@ -141,11 +153,11 @@ public final class SavedGradingInputs {
   }
 
   boolean isPublished() {
-    return Files.exists(results.root().resolve(PUBLISHED));
+    return Files.exists(results.root().resolve(PUBLISHED_FILE));
   }
 
   void savePublished() throws IOException {
-    WholeFile.writeSafely(results.root().resolve(PUBLISHED), new byte[0]);
+    WholeFile.writeSafely(results.root().resolve(PUBLISHED_FILE), new byte[0]);
   }
 
   /** The results folders whose grades {@code sum.csv} adds to this one's, as absolute paths. */
@@ -157,14 +169,17 @@ public final class SavedGradingInputs {
         .toList();
   }
 
-  /** Saves relative paths where there are any, so that the folders can be moved together. */
+  /**
+   * Saves the stages' folders, as relative paths if possible, so that all folders can be moved
+   * together.
+   */
   void saveEarlierStages(List<Path> stages) throws IOException {
-    Path here = results.root().toAbsolutePath().normalize();
+    Path root = results.root().toAbsolutePath().normalize();
     StringBuilder lines = new StringBuilder();
     for (Path stage : stages) {
       Path absolute = stage.toAbsolutePath().normalize();
       Path saved =
-          Objects.equals(absolute.getRoot(), here.getRoot()) ? here.relativize(absolute) : absolute;
+          Objects.equals(absolute.getRoot(), root.getRoot()) ? root.relativize(absolute) : absolute;
       lines.append(saved.toString().replace(File.separatorChar, '/')).append('\n');
     }
     WholeFile.writeSafely(

@@ -26,15 +26,22 @@ import paxoslab.course.versions.InspectedSubmission;
 import paxoslab.course.versions.SubmissionId;
 
 /**
- * The parts that graded one download. Files may arrive or change between tasks, so the newest
- * part's list of submissions counts.
+ * The shards that together graded one download, that is, one batch of submissions.
  *
- * @param parts newest first
+ * <p>Each shard lists all submissions when it starts. Shards start at different times, and files
+ * may arrive or change in between, so their lists can differ slightly. The merge uses the newest
+ * list.
+ *
+ * @param parts the shards' folders, with the newest list first
  */
 record ShardedDownload(List<Part> parts) {
+  /** One shard's results folder, and the record that the shard wrote there. */
   record Part(ResultFolder folder, PartRecord record) {}
 
-  /** Groups parts by the files that they listed; the oldest download comes first. */
+  /**
+   * Groups shards into downloads by the submissions that they listed; the oldest download comes
+   * first.
+   */
   static List<ShardedDownload> group(List<Part> parts) {
     List<Part> newestFirst = new ArrayList<>(parts);
     newestFirst.sort(
@@ -59,7 +66,8 @@ record ShardedDownload(List<Part> parts) {
   }
 
   /**
-   * True if the newer parts are the other tasks of this grading, and a few files changed meanwhile.
+   * True if both groups belong to the same grading: they have the same shard count, no shard in
+   * common, and mostly the same submissions.
    */
   private boolean isContinuedBy(ShardedDownload newer) {
     PartRecord record = parts.get(0).record;
@@ -77,14 +85,19 @@ record ShardedDownload(List<Part> parts) {
     return parts.stream().map(Part::folder).toList();
   }
 
-  /** Delivers the download as if it were given here, which includes unpacking it. */
+  /**
+   * Reconstructs the download as input for the pipeline, as if the user had given it to this
+   * command. A submission that the staff have repaired is replaced by the repair.
+   *
+   * @param roster overrides the shards' roster unless it is null
+   */
   Delivery deliver(GradingPipeline pipeline, @Nullable Path roster) throws IOException {
     Course course = pipeline.course;
     Part newest = parts.get(0);
-    Path table = roster == null ? roster() : roster;
+    Path effectiveRoster = roster == null ? roster() : roster;
     List<InspectedSubmission> submissions = new ArrayList<>();
     for (InspectedSubmission listed : newest.record.submissions()) {
-      Optional<Path> repaired = unpack(pipeline.handedIn, listed);
+      Optional<Path> repaired = stageArchive(pipeline.handedIn, listed);
       submissions.addAll(
           repaired.isEmpty()
               ? List.of(listed)
@@ -94,31 +107,35 @@ record ShardedDownload(List<Part> parts) {
       warnAboutLeftOut(course, part, pipeline.listener);
     }
     return new Delivery(
-        submissions, newest.record.students(), table, Set.of(), newest.record.listed());
+        submissions, newest.record.students(), effectiveRoster, Set.of(), newest.record.listed());
   }
 
-  /** The names under which other downloads have different files. */
+  /** The names of this download's submissions for which another download has different files. */
   Set<String> namesReusedIn(Collection<ShardedDownload> others) {
-    Set<SubmissionId> own = files();
+    Set<SubmissionId> ownIds = submissionIds();
     Set<String> names = new HashSet<>();
     for (ShardedDownload other : others) {
-      other.files().stream()
-          .filter(files -> !own.contains(files))
-          .forEach(files -> names.add(files.name()));
+      other.submissionIds().stream()
+          .filter(id -> !ownIds.contains(id))
+          .forEach(id -> names.add(id.name()));
     }
     names.retainAll(Set.copyOf(parts.get(0).record.names()));
     return names;
   }
 
-  private Set<SubmissionId> files() {
+  private Set<SubmissionId> submissionIds() {
     return parts.get(0).record.submissions().stream()
         .map(InspectedSubmission::id)
         .collect(Collectors.toSet());
   }
 
+  /**
+   * Reports the results in a shard's folder that the merge ignores: those of submissions that the
+   * newest list lacks, and those of earlier downloads.
+   */
   private void warnAboutLeftOut(Course course, Part part, PipelineListener listener)
       throws IOException {
-    Set<SubmissionId> current = files();
+    Set<SubmissionId> current = submissionIds();
     HandedInFolder archives = new HandedInFolder(part.folder);
     List<String> superseded = new ArrayList<>();
     for (InspectedSubmission listed : part.record.shard().of(part.record.submissions())) {
@@ -137,9 +154,11 @@ record ShardedDownload(List<Part> parts) {
   }
 
   /**
-   * Copies a submission's archive. Returns the staff's repair of it, from the results or any part.
+   * Copies a submission's archive from the newest shard to {@code target}. If the staff have
+   * repaired this archive, in the target or in any shard's folder, returns the directory with the
+   * repaired files.
    */
-  private Optional<Path> unpack(HandedInFolder target, InspectedSubmission listed)
+  private Optional<Path> stageArchive(HandedInFolder target, InspectedSubmission listed)
       throws IOException {
     String name = listed.name();
     HandedInFolder newest = new HandedInFolder(parts.get(0).folder);
@@ -150,21 +169,21 @@ record ShardedDownload(List<Part> parts) {
             .equals(listed.digest())) {
       return Optional.empty();
     }
-    Path current = target.stageCopy(name, archive.get());
-    if (Files.isDirectory(current)) {
-      return Optional.of(current);
+    Path archiveOrRepair = target.stageCopy(name, archive.get());
+    if (Files.isDirectory(archiveOrRepair)) {
+      return Optional.of(archiveOrRepair);
     }
     for (Part part : parts) {
       HandedInFolder archives = new HandedInFolder(part.folder);
       if (archives.repaired(name).isPresent()
-          && Files.mismatch(archives.archive(name).orElse(current), current) < 0) {
+          && Files.mismatch(archives.archive(name).orElse(archiveOrRepair), archiveOrRepair) < 0) {
         return archives.repaired(name);
       }
     }
     return Optional.empty();
   }
 
-  /** The roster that the shards were given. */
+  /** The roster that the shards were given, or null. Throws if they had different ones. */
   @Nullable Path roster() throws IOException {
     List<Path> rosters =
         parts.stream().flatMap(part -> part.record.rosterIn(part.folder).stream()).toList();
@@ -178,10 +197,10 @@ record ShardedDownload(List<Part> parts) {
     return rosters.isEmpty() ? null : rosters.get(0);
   }
 
-  /** Sorts submissions without a result by the shard that would grade them now. */
+  /** Groups the names of submissions without a result by the shard that would grade them now. */
   List<MissingResults> explain(Set<String> missing) {
     PartRecord newest = parts.get(0).record;
-    List<MissingResults> all = new ArrayList<>();
+    List<MissingResults> byShard = new ArrayList<>();
     for (int index = 1; index <= newest.shard().of(); index++) {
       Shard shard = new Shard(index, newest.shard().of());
       List<String> names = shard.of(newest.names()).stream().filter(missing::contains).toList();
@@ -189,9 +208,10 @@ record ShardedDownload(List<Part> parts) {
           parts.stream().filter(candidate -> candidate.record.shard().equals(shard)).findFirst();
       if (!names.isEmpty()) {
         boolean isFinished = part.isPresent() && part.get().record.isFinished();
-        all.add(new MissingResults(shard, part.map(Part::folder).orElse(null), isFinished, names));
+        byShard.add(
+            new MissingResults(shard, part.map(Part::folder).orElse(null), isFinished, names));
       }
     }
-    return all;
+    return byShard;
   }
 }

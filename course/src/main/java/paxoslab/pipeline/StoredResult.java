@@ -11,30 +11,41 @@ import paxoslab.course.results.Replacement;
 import paxoslab.course.results.ResultFolder;
 
 /**
- * A result, and the folder with its files.
+ * A submission's test result, and the directory in which it is stored.
  *
- * @param isRepriced true if its file there has another rubric's points
+ * @param files the directory with {@code result.json} and the failures' traces
+ * @param isRepriced true if the points were recomputed for a new rubric, so that {@code
+ *     result.json} is out of date
  */
 record StoredResult(GradeResult result, Path files, boolean isRepriced) {
-  /** A folder's results as they are, by name. */
+  /** Reads all results in a folder, by name. */
   static Map<String, StoredResult> in(ResultFolder folder) throws IOException {
-    Map<String, StoredResult> all = new TreeMap<>();
+    Map<String, StoredResult> results = new TreeMap<>();
     for (String name : folder.names()) {
-      read(folder, name).ifPresent(stored -> all.put(name, stored));
+      read(folder, name).ifPresent(stored -> results.put(name, stored));
     }
-    return all;
+    return results;
   }
 
   static Optional<StoredResult> read(ResultFolder folder, String name) throws IOException {
     return folder.read(name).map(result -> new StoredResult(result, folder.of(name), false));
   }
 
-  /** This result with new points, if they follow from its saved verdicts. */
-  StoredResult repriced(Repricing points) {
-    return points.of(result).map(repriced -> new StoredResult(repriced, files, true)).orElse(this);
+  /**
+   * This result with a new rubric's points; unchanged if they can't be computed without running the
+   * tests.
+   */
+  StoredResult repriced(Repricing repricing) {
+    return repricing
+        .of(result)
+        .map(repriced -> new StoredResult(repriced, files, true))
+        .orElse(this);
   }
 
-  /** Of two results with the same inputs, one may be worse only because of its machine. */
+  /**
+   * Ranks two results of the same submission and settings, which can differ if a machine crashed or
+   * was too slow. Higher is better.
+   */
   int completeness() {
     return switch (result.status()) {
       case CRASHED -> -1;

@@ -20,12 +20,14 @@ import paxoslab.course.results.ResultFolder;
 import paxoslab.course.versions.Delivery;
 
 /**
- * Feeds the pipeline with the submissions that a user named, and has workers run them.
+ * The submissions that the user named on the command line. {@link #grade} takes them through the
+ * steps of the {@link GradingPipeline}.
  *
  * @param paths single submissions
- * @param downloads directories of submissions, and platforms' downloads
- * @param regrade the names of those to grade again, split at commas
- * @param shard the share to grade; null for all
+ * @param downloads directories of submissions, and downloads from learning platforms
+ * @param regrade the values of {@code --regrade}: the names of submissions to grade even if they
+ *     have a result
+ * @param shard the share of the submissions that this machine grades; null for all
  */
 public record SubmittedFiles(
     List<Path> paths,
@@ -44,49 +46,53 @@ public record SubmittedFiles(
     }
   }
 
-  /** Grades them, {@code jobs} at a time; returns false if that was interrupted. */
+  /**
+   * Grades the submissions, {@code jobs} at a time, and exports the grades. Returns false if it was
+   * interrupted.
+   */
   public boolean grade(GradingPipeline pipeline, int jobs)
       throws IOException, InterruptedException {
     Course course = pipeline.course;
     List<Student> students = new ArrayList<>();
-    List<Submission> found = find(pipeline, students);
-    Map<String, Path> files = new TreeMap<>();
+    List<Submission> found = findSubmissions(pipeline, students);
+    Map<String, Path> pathsByName = new TreeMap<>();
     found.forEach(
         submission ->
-            files.put(submission.name(), pipeline.handedIn.committedPath(submission.path())));
-    Set<String> regraded = Set.copyOf(RegradeNames.resolve(regrade, List.copyOf(files.keySet())));
+            pathsByName.put(submission.name(), pipeline.handedIn.committedPath(submission.path())));
+    Set<String> regraded =
+        Set.copyOf(RegradeNames.resolve(regrade, List.copyOf(pathsByName.keySet())));
     Delivery whole = new Delivery(course.inspect(found), students, roster, regraded, Instant.now());
-    PartRecord part =
+    PartRecord shardRecord =
         shard == null
             ? null
             : PartRecord.plan(course, shard, whole.submissions(), students, roster);
     Delivery delivery =
-        part == null
+        shardRecord == null
             ? whole
-            : whole.part(submission -> part.share().contains(submission.name()), roster);
+            : whole.part(submission -> shardRecord.share().contains(submission.name()), roster);
     pipeline.add(delivery);
-    WorkerResults workers = new WorkerResults(pipeline, delivery, files, jobs);
+    WorkerResults workers = new WorkerResults(pipeline, delivery, pathsByName, jobs);
     workers.check();
 
     pipeline.commit(Repricing.Scope.UP_TO_DATE);
-    if (part == null) {
+    if (shardRecord == null) {
       PartRecord.delete(course.results());
     } else {
-      part.begin(course.results(), roster);
+      shardRecord.begin(course.results(), roster);
     }
-    // Only the merge knows which versions count, so a shard grades them all.
-    boolean isFinished = part == null ? workers.gradeNeeded() : workers.gradeAll();
+    // Only the later merge can decide which of a student's versions counts, so a shard grades all.
+    boolean isFinished = shardRecord == null ? workers.gradeNeeded() : workers.gradeAll();
     if (isFinished) {
       pipeline.writeGrades();
-      if (part != null) {
-        part.finish(course.results());
+      if (shardRecord != null) {
+        shardRecord.finish(course.results());
       }
     }
     return isFinished;
   }
 
-  /** Finds the submissions, and adds at least one student for each. */
-  private List<Submission> find(GradingPipeline pipeline, List<Student> students)
+  /** Finds the submissions, and adds at least one author of each to {@code students}. */
+  private List<Submission> findSubmissions(GradingPipeline pipeline, List<Student> students)
       throws IOException {
     Course course = pipeline.course;
     PipelineListener listener = pipeline.listener;
@@ -95,7 +101,7 @@ public record SubmittedFiles(
             .flatMap(lab -> Stream.ofNullable(lab.assignment().lab()))
             .map(lab -> lab.kit().roles().get(0).simpleName())
             .toList();
-    List<Path> all = new ArrayList<>(paths);
+    List<Path> allPaths = new ArrayList<>(paths);
     for (Path path : paths) {
       if (new ResultFolder(path).hasOwnFiles()) {
         listener.warn(path + " is graded as a submission; --merge combines results");
@@ -104,14 +110,15 @@ public record SubmittedFiles(
     for (Path download : downloads) {
       Submissions.Found found =
           Submissions.in(download, pipeline.handedIn, course.rubric().zone(), mainClasses);
-      all.addAll(found.paths());
+      allPaths.addAll(found.paths());
       students.addAll(found.students());
       found.notes().forEach(listener::note);
     }
-    List<Submission> found = Submissions.of(all);
-    Set<String> named = new HashSet<>(students.stream().map(Student::submission).toList());
+    List<Submission> found = Submissions.of(allPaths);
+    Set<String> namesWithAuthor =
+        new HashSet<>(students.stream().map(Student::submission).toList());
     for (Submission submission : found) {
-      if (!named.contains(submission.name())) {
+      if (!namesWithAuthor.contains(submission.name())) {
         students.add(Student.of(submission.name()));
       }
     }

@@ -12,8 +12,9 @@ import paxoslab.course.versions.VersionDecision;
 import paxoslab.trace.files.WrittenFiles;
 
 /**
- * A lab's {@value #FILE}, which lists the versions that still need a result. Deleting it tells the
- * grader to forget them.
+ * A lab's {@value #FILE}, which lists the submitted versions that may count for a grade but have no
+ * result, for example after an interruption. If the staff delete the file, the grader forgets these
+ * versions.
  */
 public record UngradedList(ResultFolder results) {
   private static final String FILE = "ungraded.txt";
@@ -29,6 +30,7 @@ public record UngradedList(ResultFolder results) {
         + version.submitted().map(time -> " of " + zone.day(time)).orElse("");
   }
 
+  /** Writes the file, or removes it if the list is empty. */
   void write(List<VersionDecision> ungraded, CourseZone zone) throws IOException {
     WrittenFiles written = new WrittenFiles(results.root(), FILE, results.userFiles());
     if (!ungraded.isEmpty()) {

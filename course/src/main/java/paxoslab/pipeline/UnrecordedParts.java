@@ -19,11 +19,17 @@ import paxoslab.course.versions.Delivery;
 import paxoslab.course.versions.InspectedSubmission;
 
 /**
- * Parts without a {@link PartRecord}: ordinary results folders, and the shards of earlier releases.
- * They have no list of all submissions, so nobody can tell whether some are missing.
+ * The folders in a merge that have no {@link PartRecord}: ordinary results folders, and the shards
+ * of earlier releases. They don't list all submissions of the class, so the merge can't detect
+ * missing results.
  */
 record UnrecordedParts(List<FolderContents> parts) {
-  /** Adds the parts' facts and worksheets; returns the submissions that count in them. */
+  private record LabAndName(String lab, String submissionName) {}
+
+  /**
+   * Adds the parts' students and submissions to the pipeline, and their worksheets if it has none
+   * yet. Returns the submissions that count for a grade in the parts.
+   */
   List<InspectedSubmission> addTo(GradingPipeline pipeline, @Nullable Path roster)
       throws IOException {
     Course course = pipeline.course;
@@ -45,21 +51,26 @@ record UnrecordedParts(List<FolderContents> parts) {
             .distinct()
             .map(SubmissionIndex::entry)
             .toList();
-    List<SubmissionIndex.Work> before = facts.people.works().all();
+    // Adding the submissions records them as one download, so restore their original grouping.
+    List<SubmissionIndex.Work> indexBeforeMerge = facts.people.works().all();
     pipeline.add(new Delivery(submissions, students, roster, Set.of(), Instant.now()));
-    facts.people.works().restoreDownloads(before);
+    facts.people.works().restoreDownloads(indexBeforeMerge);
     return submissions;
   }
 
+  /**
+   * Collects the submissions that count in any part. Throws if two parts have different files under
+   * the same name.
+   */
   private List<InspectedSubmission> countingSubmissions() {
-    Set<InspectedSubmission> all = new LinkedHashSet<>();
-    Map<List<String>, Set<String>> digestsByLabAndName = new HashMap<>();
+    Set<InspectedSubmission> submissions = new LinkedHashSet<>();
+    Map<LabAndName, Set<String>> digestsByLabAndName = new HashMap<>();
     for (FolderContents part : parts) {
-      Map<List<String>, Set<String>> inPart = new HashMap<>();
+      Map<LabAndName, Set<String>> inPart = new HashMap<>();
       for (InspectedSubmission submission : part.facts.countingSubmissions()) {
-        all.add(submission);
+        submissions.add(submission);
         for (String lab : submission.labs().keySet()) {
-          List<String> key = List.of(lab, submission.name());
+          LabAndName key = new LabAndName(lab, submission.name());
           if (digestsByLabAndName.containsKey(key)
               && !digestsByLabAndName.get(key).contains(submission.digest())) {
             throw new CourseException(
@@ -71,6 +82,6 @@ record UnrecordedParts(List<FolderContents> parts) {
       }
       digestsByLabAndName.putAll(inPart);
     }
-    return List.copyOf(all);
+    return List.copyOf(submissions);
   }
 }

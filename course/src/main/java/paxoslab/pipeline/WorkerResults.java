@@ -24,23 +24,27 @@ import paxoslab.course.versions.VersionVerdict;
 import paxoslab.pipeline.ResultStore.Slot;
 
 /**
- * Runs the tests on the delivered submissions that have no valid result. Its methods return false
- * if they are interrupted.
+ * Has worker processes run the tests on those of a command's submissions that lack an up-to-date
+ * result. The grading methods return false if the user interrupts them.
  *
- * @param paths the submitted files, by name
- * @param jobs how many run in parallel
+ * @param delivery the submissions that were given to the command
+ * @param paths the location of each submission, by name
+ * @param jobs the number of submissions that are graded in parallel
  */
 record WorkerResults(
     GradingPipeline pipeline, Delivery delivery, Map<String, Path> paths, int jobs) {
-  /** Checks that the new results can replace those in the folder. */
+  /**
+   * Throws if the new results may not replace those in the folder, for example because they would
+   * cover fewer tests.
+   */
   void check() throws IOException {
     for (CourseLab lab : pipeline.begunLabs()) {
-      GradingSettings job = lab.options().job();
+      GradingSettings settings = lab.options().job();
       lab.results()
           .requireReplaceable(
               pipeline.contents.store(lab).currentResults(),
-              job.graded(),
-              job.basis(""),
+              settings.graded(),
+              settings.basis(""),
               lab.options().knownTests());
       // Rejects unusable options for the workers, such as too little memory.
       var unused = lab.options().workers();
@@ -56,11 +60,14 @@ record WorkerResults(
     return true;
   }
 
-  /** Grades the versions that may count, and late ones, which an extension could make count. */
+  /**
+   * Grades only the submitted versions that may count for a grade, and late ones, which an
+   * extension could make count.
+   */
   boolean gradeNeeded() throws IOException, InterruptedException {
     for (CourseLab lab : pipeline.begunLabs()) {
       Set<SubmissionId> remaining = new LinkedHashSet<>(lab.select(delivery.submissions()));
-      // A new result can make a further version relevant, so ask again after each batch.
+      // A new result can make another version relevant, so recompute the grades after each batch.
       while (!remaining.isEmpty()) {
         LabOutcome outcome = pipeline.contents.outcome(lab);
         Set<SubmissionId> needed = outcome.relevantFiles();
@@ -85,40 +92,43 @@ record WorkerResults(
     pipeline.listener.testsBegin(lab);
     ResultStore store = pipeline.contents.store(lab);
     Map<SubmissionId, Slot> slots = store.prepareSlots(versions);
+    // A slot is the place for a version's result. A round writes to one folder, so each folder with
+    // slots gets its own round.
     Map<GradingRound, List<Submission>> rounds = new LinkedHashMap<>();
     for (ResultFolder folder : slots.values().stream().map(Slot::folder).distinct().toList()) {
       GradingRound round =
           new GradingRound(
               lab.options().job(), folder, lab.options().workers(), pipeline.listener.round());
-      rounds.put(round, open(round, folder, slots));
+      rounds.put(round, pendingSubmissions(round, folder, slots));
     }
-    int done = versions.size() - rounds.values().stream().mapToInt(List::size).sum();
-    if (done > 0) {
-      pipeline.listener.note("%d of %d are already graded".formatted(done, versions.size()));
+    int alreadyGraded = versions.size() - rounds.values().stream().mapToInt(List::size).sum();
+    if (alreadyGraded > 0) {
+      pipeline.listener.note(
+          "%d of %d are already graded".formatted(alreadyGraded, versions.size()));
     }
     explainRegrades(lab.options().job(), slots.values());
     for (Map.Entry<GradingRound, List<Submission>> round : rounds.entrySet()) {
-      List<Submission> open = round.getValue();
-      if (!round.getKey().grade(open, Math.min(jobs, Math.max(1, open.size())))) {
+      List<Submission> pending = round.getValue();
+      if (!round.getKey().grade(pending, Math.min(jobs, Math.max(1, pending.size())))) {
         return false;
       }
-      store.reload(open.stream().map(Submission::name).toList());
+      store.reload(pending.stream().map(Submission::name).toList());
     }
     return true;
   }
 
   /** The submissions that need a new result in one folder, under the names of their slots. */
-  private List<Submission> open(
+  private List<Submission> pendingSubmissions(
       GradingRound round, ResultFolder folder, Map<SubmissionId, Slot> slots) throws IOException {
     Map<Submission, String> digests = new LinkedHashMap<>();
     Set<String> regraded = new HashSet<>();
     slots.forEach(
-        (files, slot) -> {
+        (version, slot) -> {
           if (slot.folder().equals(folder)) {
             digests.put(
-                new Submission(slot.name(), Objects.requireNonNull(paths.get(files.name()))),
-                files.digest());
-            if (delivery.regraded().contains(files.name())) {
+                new Submission(slot.name(), Objects.requireNonNull(paths.get(version.name()))),
+                version.digest());
+            if (delivery.regraded().contains(version.name())) {
               regraded.add(slot.name());
             }
           }
@@ -126,8 +136,10 @@ record WorkerResults(
     return round.open(digests, regraded);
   }
 
-  private void explainRegrades(GradingSettings job, Collection<Slot> slots) throws IOException {
-    ResultInputs inputs = job.basis("");
+  /** Reports how many existing results are out of date, and why. */
+  private void explainRegrades(GradingSettings settings, Collection<Slot> slots)
+      throws IOException {
+    ResultInputs inputs = settings.basis("");
     Map<String, Integer> counts = new TreeMap<>();
     for (Slot slot : slots) {
       GradeResult old = slot.folder().read(slot.name()).orElse(null);

@@ -1,6 +1,6 @@
 /**
- * The way from submissions to grades, for one lab or several, on one machine or many. Start at
- * {@link paxoslab.pipeline.GradingPipeline}.
+ * Turns submissions into grades, for one lab or several, on one machine or many. Start at {@link
+ * paxoslab.pipeline.GradingPipeline}.
  *
  * <p>Imports {@code config}, {@code course}, {@code course.download}, {@code course.grading},
  * {@code course.people}, {@code course.results}, {@code course.rubric}, {@code course.scores},
