@@ -1,6 +1,7 @@
 package paxoslab.cli.grade;
 
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,7 +32,16 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The options that {@code grade} and its workers share. */
+/**
+ * The command-line options that say what to grade and how, shared by {@code grade}, {@code
+ * grade-one} and {@code autograder}. This class also turns them into {@link GradingSettings}, and
+ * back into arguments for a worker process.
+ *
+ * <p>The <i>rubric</i> is read from a course file such as {@code course.json}. The <i>base</i> is
+ * the consensus implementation that a lab's servers run on, such as the student's own Paxos or the
+ * reference. The rubric, stage, lab and base are null if the user omitted them. Callers then offer
+ * defaults through methods such as {@link #defaultRubricTo}, and the first one wins.
+ */
 public final class CourseOptions {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command;
@@ -40,7 +50,7 @@ public final class CourseOptions {
       names = "--rubric",
       paramLabel = "FILE",
       description = "A JSON file with points, seeds, limits, due dates, visibility and hints.")
-  private @Nullable Path rubric;
+  private @Nullable Path rubricPath;
 
   @Option(
       names = "--stage",
@@ -61,14 +71,14 @@ public final class CourseOptions {
       paramLabel = "WHICH",
       description =
           "For a lab built on Paxos or another consensus protocol: whose implementation of it to grade on. One of own, reference, better (whichever of the two earns more), or a solution's path. Later runs into the same results folder keep this choice. Default: \"base\" in course.json.")
-  private @Nullable String paxos;
+  private @Nullable String base;
 
   @Option(
       names = "--only",
       paramLabel = "ID",
       split = ",",
       description = "Only these tests; a prefix selects every id that starts with it.")
-  private List<String> only = List.of();
+  private List<String> testIds = List.of();
 
   @Option(
       names = "--time-limit",
@@ -87,10 +97,13 @@ public final class CourseOptions {
               + " ${DEFAULT-VALUE}.")
   private int memory;
 
-  private CourseFile known = CourseFile.SUITE;
+  /**
+   * The parsed course file, once {@link #rubric()} has read it; until then the built-in defaults.
+   */
+  private CourseFile courseFile = CourseFile.SUITE;
 
   CourseOptions() {
-    this(900, 3_500);
+    this(/* timeLimit= */ 900, /* memory= */ 3_500);
   }
 
   /** Creates options with different defaults, in seconds and megabytes. */
@@ -104,15 +117,15 @@ public final class CourseOptions {
   }
 
   /** Copies these options for one of the course's labs. */
-  CourseOptions of(Assignment one) {
-    CourseOptions its = new CourseOptions(timeLimit, memory);
-    its.command = command;
-    its.rubric = rubric;
-    its.stage = stage;
-    its.lab = one.name();
-    its.paxos = GradedBase.isNeeded(one) ? paxos : null;
-    its.only = only;
-    return its;
+  CourseOptions of(Assignment assignment) {
+    CourseOptions copy = new CourseOptions(timeLimit, memory);
+    copy.command = command;
+    copy.rubricPath = rubricPath;
+    copy.stage = stage;
+    copy.lab = assignment.name();
+    copy.base = GradedBase.isNeeded(assignment) ? base : null;
+    copy.testIds = testIds;
+    return copy;
   }
 
   /** True if the user named a lab. */
@@ -122,27 +135,29 @@ public final class CourseOptions {
 
   /** True if the user selected only some of a lab's tests. */
   boolean selectsSomeTests() {
-    return stage != null || !only.isEmpty();
+    return stage != null || !testIds.isEmpty();
   }
 
-  /** The lab or part to grade. */
+  /** The lab to grade; part A of the Paxos lab by default. */
   public Assignment assignment() {
     Path root = surroundings().root();
-    // Ignore the file in the working directory, which may be a student's (see takeCourseFile).
-    Path course = rubric == null ? root.resolve(CourseFile.NAME) : surroundings().file(rubric);
+    // Never default to the course file in the working directory, which may be a student's.
+    Path course =
+        rubricPath == null ? root.resolve(CourseFile.NAME) : surroundings().file(rubricPath);
     return Assignment.of(lab == null ? "A" : lab, root, course);
   }
 
-  /** The whole course as the rubric describes it. */
+  /** Reads the course file with the settings of all labs. */
   public CourseFile course() throws IOException {
-    return rubric == null
+    return rubricPath == null
         ? CourseFile.SUITE
-        : CourseFile.read(surroundings().file(rubric), surroundings().root(), null);
+        : CourseFile.read(
+            surroundings().file(rubricPath), surroundings().root(), /* graded= */ null);
   }
 
-  /** True if the user named a rubric. */
+  /** True if a rubric file is set, by the user or as a default. */
   boolean hasRubric() {
-    return rubric != null;
+    return rubricPath != null;
   }
 
   /**
@@ -152,34 +167,42 @@ public final class CourseOptions {
    * @param submissions the paths being graded; a course file inside a submission is never used
    */
   public void takeCourseFile(List<Path> submissions) throws IOException {
-    Path own = surroundings().root().resolve(CourseFile.NAME);
-    Path here = surroundings().directory().resolve(CourseFile.NAME);
-    boolean isHere = Files.isRegularFile(here);
-    for (Path submission : submissions) {
-      // Check the directory rather than the file, because a student's file may link anywhere.
-      if (isHere && Files.isDirectory(submission)) {
-        isHere = !surroundings().directory().toRealPath().startsWith(submission.toRealPath());
-      }
-    }
-    Path file = Files.isRegularFile(own) || !isHere ? own : here;
+    Path projectFile = surroundings().root().resolve(CourseFile.NAME);
+    Path localFile = surroundings().directory().resolve(CourseFile.NAME);
+    boolean hasTrustedLocalFile =
+        Files.isRegularFile(localFile) && !isWorkingDirectoryInside(submissions);
+    Path file = !Files.isRegularFile(projectFile) && hasTrustedLocalFile ? localFile : projectFile;
     if (Files.isRegularFile(file) && defaultRubricTo(file)) {
-      surroundings()
-          .err()
-          .println("using " + surroundings().named(file) + "; --rubric chooses another file");
-      if (isHere && Files.mismatch(file, here) >= 0) {
-        surroundings()
-            .err()
-            .println(
-                "warning: the course.json in this folder differs, and is ignored; --rubric course.json uses it");
+      PrintWriter err = surroundings().err();
+      err.println("using " + surroundings().named(file) + "; --rubric chooses another file");
+      if (hasTrustedLocalFile && Files.mismatch(file, localFile) >= 0) {
+        err.println(
+            "warning: the course.json in this folder differs, and is ignored; --rubric course.json uses it");
       }
     }
   }
 
+  /**
+   * Checks the directory rather than the course file in it, because a student's file may link
+   * anywhere.
+   */
+  private boolean isWorkingDirectoryInside(List<Path> submissions) throws IOException {
+    for (Path submission : submissions) {
+      if (Files.isDirectory(submission)
+          && surroundings().directory().toRealPath().startsWith(submission.toRealPath())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** Uses this rubric unless one is already set; returns true if it is used. */
   boolean defaultRubricTo(Path file) {
-    boolean none = rubric == null;
-    rubric = none ? file : rubric;
-    return none;
+    if (rubricPath != null) {
+      return false;
+    }
+    rubricPath = file;
+    return true;
   }
 
   /** The stage to grade, or null. The results folder remembers it for later runs. */
@@ -189,29 +212,35 @@ public final class CourseOptions {
 
   /** Grades this stage if the user named none. */
   void defaultStageTo(String name) {
-    stage = stage == null ? name : stage;
+    if (stage == null) {
+      stage = name;
+    }
   }
 
   /** Grades this lab if the user named none. */
   public void takeLab(String name) {
-    lab = lab == null ? name : lab;
+    if (lab == null) {
+      lab = name;
+    }
   }
 
   /** Reads a different rubric file for the lab being graded. */
   CourseRubric rubric(Path file) throws IOException {
-    CourseRubric whole =
+    CourseRubric allStages =
         CourseFile.read(file, surroundings().root(), assignment())
             .rubric()
             .orElse(CourseRubric.SUITE);
-    return stage == null ? whole : whole.at(stage);
+    return stage == null ? allStages : allStages.at(stage);
   }
 
+  /** The rubric for the lab and stage being graded. The first call reads the course file. */
   public CourseRubric rubric() throws IOException {
-    if (rubric != null && known == CourseFile.SUITE) {
-      known = CourseFile.read(surroundings().file(rubric), surroundings().root(), assignment());
+    if (rubricPath != null && courseFile == CourseFile.SUITE) {
+      courseFile =
+          CourseFile.read(surroundings().file(rubricPath), surroundings().root(), assignment());
     }
-    CourseRubric whole = known.rubric().orElseGet(this::defaultRubric);
-    return stage == null ? whole : whole.at(stage);
+    CourseRubric allStages = courseFile.rubric().orElseGet(this::defaultRubric);
+    return stage == null ? allStages : allStages.at(stage);
   }
 
   private CourseRubric defaultRubric() {
@@ -226,61 +255,81 @@ public final class CourseOptions {
   }
 
   /**
-   * The installed labs (not Paxos's parts) that are graded or that the rubric may name. Call it
-   * after {@link #rubric()}.
+   * The labs in the folder {@code labs} that a grader needs: the course's, the one being graded,
+   * and those whose reference solution students get as a base. Call it after {@link #rubric()}.
    */
   public List<InstalledLab> labs() {
     Path root = surroundings().root();
-    List<Assignment> named = new ArrayList<>(known.labs());
-    named.add(assignment());
-    if (rubric != null) {
-      Labs.handedOut(surroundings().file(rubric), root).stream()
+    List<Assignment> assignments = new ArrayList<>(courseFile.labs());
+    assignments.add(assignment());
+    if (rubricPath != null) {
+      Labs.handedOut(surroundings().file(rubricPath), root).stream()
           .filter(protocol -> !protocol.isPaxos())
-          .forEach(protocol -> named.add(Assignment.of(protocol.name(), root)));
+          .forEach(protocol -> assignments.add(Assignment.of(protocol.name(), root)));
     }
-    return named.stream().flatMap(one -> Stream.ofNullable(one.lab())).distinct().toList();
+    return assignments.stream()
+        .flatMap(assignment -> Stream.ofNullable(assignment.lab()))
+        .distinct()
+        .toList();
   }
 
   /** All tests that the rubric may name. Call it after {@link #rubric()}. */
   List<LessonMethod> known() {
-    return known.all();
+    return courseFile.all();
   }
 
-  public GradingSettings job(CourseRubric course, @Nullable String secret) throws IOException {
-    Path root = surroundings().root();
-    List<LessonMethod> lessons = LessonChoice.of(course.taught(known.of(assignment())), only);
-    String build = LabVersion.build();
-    if (lessons.stream().anyMatch(LessonMethod::isOwn)) {
-      build += " with " + Digests.ofLessons(root.resolve(OwnLessons.SOURCES));
-    }
-    if (assignment().lab() != null) {
-      InstalledLab its = assignment().lab();
-      // Include the base lab: its invariants are checked too, so changing it changes results.
-      Path base = its.below() == null ? its.folder() : its.below().folder();
-      for (Path folder : Stream.of(its.folder(), its.origin(), base).distinct().toList()) {
-        build += " with " + Digests.ofLessons(folder);
-      }
-    }
-    String below = paxos == null ? coursesBase(course) : paxos;
-    if (paxos != null && !GradedBase.isNeeded(assignment())) {
+  /**
+   * Selects the tests and loads the base. Call it after {@link #rubric()}.
+   *
+   * @param secret the string from which the secret seeds are derived; null to use only the visible
+   *     seeds
+   */
+  public GradingSettings job(CourseRubric rubric, @Nullable String secret) throws IOException {
+    List<LessonMethod> tests = LessonChoice.of(rubric.taught(courseFile.of(assignment())), testIds);
+    String version = graderVersion(tests);
+    String baseName = base == null ? coursesBase(rubric) : base;
+    if (base != null && !GradedBase.isNeeded(assignment())) {
       throw new UserError(
           "this lab builds on no other lab; name one that does with --lab, or leave out --base");
     }
-    Base base = Base.named(below).orElse(null);
-    if (base == Base.OWN) {
-      return new GradingSettings(build, course, lessons, secret, timeLimit, null);
+    // Null if the base is given as a solution's path.
+    Base baseKind = Base.named(baseName).orElse(null);
+    if (baseKind == Base.OWN) {
+      return new GradingSettings(version, rubric, tests, secret, timeLimit, null);
     }
-    Solution peers =
-        Assignment.peers(base == null ? below : InstalledLab.REFERENCE, assignment().lab(), root);
-    String basis = build + " on peers " + peers.sha256();
+    String solutionName = baseKind == null ? baseName : InstalledLab.REFERENCE;
+    Solution baseSolution =
+        Assignment.peers(solutionName, assignment().lab(), surroundings().root());
+    String versionWithBase = version + " on peers " + baseSolution.sha256();
     return new GradingSettings(
-        basis, course, lessons, secret, timeLimit, peers, base == Base.BETTER);
+        versionWithBase, rubric, tests, secret, timeLimit, baseSolution, baseKind == Base.BETTER);
+  }
+
+  /**
+   * Identifies the code that grades: this build, the course's own tests, and the lab's files. A
+   * saved result is out of date when this string changes.
+   */
+  private String graderVersion(List<LessonMethod> tests) throws IOException {
+    String version = LabVersion.build();
+    if (tests.stream().anyMatch(LessonMethod::isOwn)) {
+      version += " with " + Digests.ofLessons(surroundings().root().resolve(OwnLessons.SOURCES));
+    }
+    InstalledLab installed = assignment().lab();
+    if (installed != null) {
+      // Include the base lab: its invariants are checked too, so changing it changes results.
+      Path baseFolder = installed.below() == null ? installed.folder() : installed.below().folder();
+      for (Path folder :
+          Stream.of(installed.folder(), installed.origin(), baseFolder).distinct().toList()) {
+        version += " with " + Digests.ofLessons(folder);
+      }
+    }
+    return version;
   }
 
   /** The base that the rubric asks for. */
-  String coursesBase(CourseRubric course) {
-    Path file = rubric == null ? null : surroundings().file(rubric);
-    return GradedBase.of(assignment(), course, file)
+  String coursesBase(CourseRubric rubric) {
+    Path file = rubricPath == null ? null : surroundings().file(rubricPath);
+    return GradedBase.of(assignment(), rubric, file)
         .map(GradedBase::base)
         .orElse(Base.OWN)
         .toString();
@@ -288,14 +337,17 @@ public final class CourseOptions {
 
   /** The base that the user named, or null. */
   public @Nullable String base() {
-    return paxos;
+    return base;
   }
 
-  /** Grades on this base if the user named none. */
+  /** Grades on this base if the lab needs one and the user named none. */
   void defaultBaseTo(String name) {
-    paxos = paxos == null && GradedBase.isNeeded(assignment()) ? name : paxos;
+    if (base == null && GradedBase.isNeeded(assignment())) {
+      base = name;
+    }
   }
 
+  /** Divides {@code --memory} among the processes that grade one submission. */
   public WorkerHeaps memory() {
     return WorkerHeaps.within(memory);
   }
@@ -303,13 +355,14 @@ public final class CourseOptions {
   /** Validates the rubric and returns its file's bytes, or null if there is no file. */
   public byte @Nullable [] rubricFile() throws IOException {
     rubric();
-    return rubric == null ? null : Files.readAllBytes(surroundings().file(rubric));
+    return rubricPath == null ? null : Files.readAllBytes(surroundings().file(rubricPath));
   }
 
+  /** The command-line arguments that pass these options on to a worker. */
   List<String> arguments() {
     List<String> arguments = argumentsWithoutRubric();
-    if (rubric != null) {
-      Path file = surroundings().file(rubric).toAbsolutePath();
+    if (rubricPath != null) {
+      Path file = surroundings().file(rubricPath).toAbsolutePath();
       arguments.addAll(List.of("--rubric", file.toString()));
     }
     return arguments;
@@ -322,18 +375,18 @@ public final class CourseOptions {
     arguments.addAll(List.of("--memory", String.valueOf(memory)));
     // Without --lab, a course with several labs would be graded as a whole.
     String name = lab == null ? "A" : lab;
-    boolean isUsual = name.equalsIgnoreCase("A") && known.named().size() < 2;
-    if (!isUsual) {
+    boolean isDefaultLab = name.equalsIgnoreCase("A") && courseFile.named().size() < 2;
+    if (!isDefaultLab) {
       arguments.addAll(List.of("--lab", name));
     }
     if (stage != null) {
       arguments.addAll(List.of("--stage", stage));
     }
-    if (paxos != null) {
-      arguments.addAll(List.of("--base", paxos));
+    if (base != null) {
+      arguments.addAll(List.of("--base", base));
     }
-    if (!only.isEmpty()) {
-      arguments.addAll(List.of("--only", String.join(",", only)));
+    if (!testIds.isEmpty()) {
+      arguments.addAll(List.of("--only", String.join(",", testIds)));
     }
     return arguments;
   }

@@ -21,6 +21,36 @@ record CourseReport(Surroundings surroundings, CourseTotal total) {
    */
   void print(List<String> notes, List<Path> written) {
     List<CourseTotal.Row> rows = total.rows().stream().filter(row -> !row.isEmpty()).toList();
+    surroundings.out().println();
+    printTable(rows);
+    if (rows.size() > MAX_ROWS) {
+      surroundings.out().println("and " + (rows.size() - MAX_ROWS) + " more in grades.csv");
+    }
+    surroundings.out().println();
+    long onHold = rows.stream().filter(row -> !row.isFinal()).count();
+    if (onHold > 0) {
+      surroundings
+          .out()
+          .println(
+              "%s without a total, until you have reviewed the open cases"
+                  .formatted(Numbers.counted(onHold, "student")));
+    }
+    String futureLabs =
+        total.labs().stream()
+            .filter(lab -> lab.due() != null)
+            .map(lab -> lab.name() + " on " + lab.due())
+            .collect(Collectors.joining("; "));
+    if (!futureLabs.isEmpty()) {
+      surroundings.out().println("  not due yet: " + futureLabs);
+    }
+    notes.forEach(note -> surroundings.out().println("  " + note));
+    // UploadReport lists the files for learning platforms.
+    written.stream()
+        .filter(path -> UploadAdvice.menuFor(path).isEmpty())
+        .forEach(path -> surroundings.out().println("  " + surroundings.named(path)));
+  }
+
+  private void printTable(List<CourseTotal.Row> rows) {
     List<List<String>> lines = new ArrayList<>();
     // Each lab's weight goes below its name, so that a term's labs fit side by side.
     lines.add(line("", total.heads().stream().map(CourseTotal.Head::name).toList()));
@@ -34,7 +64,6 @@ record CourseReport(Surroundings surroundings, CourseTotal total) {
         widths[i] = Math.max(widths[i], line.get(i).length());
       }
     }
-    surroundings.out().println();
     for (List<String> line : lines) {
       StringBuilder text =
           new StringBuilder(("%-" + Math.max(1, widths[0]) + "s").formatted(line.get(0)));
@@ -43,30 +72,6 @@ record CourseReport(Surroundings surroundings, CourseTotal total) {
       }
       surroundings.out().println(text.toString().stripTrailing());
     }
-    if (rows.size() > MAX_ROWS) {
-      surroundings.out().println("and " + (rows.size() - MAX_ROWS) + " more in grades.csv");
-    }
-    surroundings.out().println();
-    long open = rows.stream().filter(row -> !row.isFinal()).count();
-    if (open > 0) {
-      surroundings
-          .out()
-          .println(
-              "%s without a total, until you have reviewed the open cases"
-                  .formatted(Numbers.counted(open, "student")));
-    }
-    String later =
-        total.labs().stream()
-            .filter(lab -> !lab.due().isEmpty())
-            .map(lab -> lab.name() + " on " + lab.due())
-            .collect(Collectors.joining("; "));
-    if (!later.isEmpty()) {
-      surroundings.out().println("  not due yet: " + later);
-    }
-    notes.forEach(note -> surroundings.out().println("  " + note));
-    written.stream()
-        .filter(path -> GradeReport.upload(path).isEmpty())
-        .forEach(path -> surroundings.out().println("  " + surroundings.named(path)));
   }
 
   /** The student's name, plus an identifier if another student has the same name. */
@@ -77,7 +82,7 @@ record CourseReport(Surroundings surroundings, CourseTotal total) {
   }
 
   private static List<String> line(String student, List<String> cells) {
-    List<String> line = new ArrayList<>(List.of(GradeProgress.shown(student)));
+    List<String> line = new ArrayList<>(List.of(PrintableNames.shorten(student)));
     cells.forEach(cell -> line.add(cell.isEmpty() ? "–" : cell));
     return line;
   }

@@ -25,9 +25,18 @@ import paxoslab.runner.LessonMethod;
 import paxoslab.store.Assignment;
 
 /**
- * Completes the command line with the choices that the results folder or the parts remember.
+ * Builds the {@link Course} that a {@code ./lab grade} command works on.
  *
+ * <p>It decides whether the command is for a single lab or a whole course, and fills in the options
+ * that the user omitted. Results folders remember the rubric, the stage and the base (the consensus
+ * implementation that a lab runs on) of earlier commands. The rubric is the first of: {@code
+ * --rubric}, an earlier command's {@code --rubric}, {@code course.json}, and the copy saved in the
+ * results folder or in a folder being merged.
+ *
+ * @param options the command line's options, which this class modifies
  * @param secret the secret seed, or null to use only the visible seeds
+ * @param results the folder that {@code --out} names
+ * @param parts the folders that {@code --merge} names
  */
 record CourseResolver(
     RootCommand program,
@@ -35,42 +44,65 @@ record CourseResolver(
     @Nullable String secret,
     ResultFolder results,
     List<ResultFolder> parts) {
-  private static final String LAST_RUBRIC =
+  private static final String SAVED_RUBRIC_NOTICE =
       "using the rubric of the last run; --rubric chooses another one";
 
+  private enum Layout {
+    SINGLE_LAB,
+    WHOLE_COURSE
+  }
+
   /**
-   * The course to grade.
+   * Returns the course to grade.
    *
-   * @param submitted the paths whose content students control
-   * @param hasSubmissions false if the command only takes saved results
-   * @param hasStages true if it adds up stages, which only a single lab has
+   * @param submitted the submissions' paths, in which no {@code course.json} is trusted
+   * @param hasSubmissions false if the command only merges or exports saved results
+   * @param hasStages true if {@code --after} names earlier stages, which requires a single lab
    */
   Course resolve(List<Path> submitted, boolean hasSubmissions, boolean hasStages)
       throws IOException {
-    if (SavedGradingInputs.namedRubric(results).filter(options::defaultRubricTo).isPresent()) {
-      program.surroundings().out().println(LAST_RUBRIC);
+    Optional<Path> namedEarlier = SavedGradingInputs.namedRubric(results);
+    if (namedEarlier.isPresent() && options.defaultRubricTo(namedEarlier.get())) {
+      program.surroundings().out().println(SAVED_RUBRIC_NOTICE);
     } else {
       options.takeCourseFile(submitted);
     }
-    boolean hasTotal =
-        results.hasLabs() || (hasSubmissions ? gradesAllLabs(hasStages) : mergesAllLabs());
-    if (!hasTotal) {
-      CourseLab lab = lab(options, "", 0, true);
-      return new Course(results, lab.rubric(), options.rubricFile(), List.of(lab), true);
-    } else if (hasStages) {
+
+    Layout layout;
+    if (results.hasLabs()) {
+      layout = Layout.WHOLE_COURSE;
+    } else if (hasSubmissions) {
+      layout = hasStages ? Layout.SINGLE_LAB : chooseLayoutForGrading();
+    } else {
+      layout = chooseLayoutForMerge();
+    }
+    if (layout == Layout.WHOLE_COURSE && hasStages) {
       throw new UserError(
           "--after is for the results of a single lab; this folder has a whole course");
     }
-    takeRubric(options, folders().map(SavedGradingInputs::new).toList());
+    return layout == Layout.SINGLE_LAB ? resolveSingleLab() : resolveWholeCourse();
+  }
+
+  private Course resolveSingleLab() throws IOException {
+    CourseLab lab =
+        resolveLab(options, CourseLab.SINGLE_LAB_KEY, /* weight= */ 0, /* isChosen= */ true);
+    return new Course(
+        results, lab.rubric(), options.rubricFile(), List.of(lab), /* isLabNamed= */ true);
+  }
+
+  private Course resolveWholeCourse() throws IOException {
+    defaultToSavedRubric(options, allFolders().map(SavedGradingInputs::new).toList());
     CourseFile file = options.course();
     List<Assignment> chosen =
         options.isNamed() ? file.only(options.assignment()).labs() : file.labs();
     List<CourseLab> labs = new ArrayList<>();
     for (Assignment lab : file.labs()) {
-      Integer stated = file.weights().get(lab.name());
+      Integer statedWeight = file.weights().get(lab.name());
       int weight =
-          stated != null ? stated : file.taught(lab).stream().mapToInt(LessonMethod::points).sum();
-      labs.add(lab(options.of(lab), lab.name(), weight, chosen.contains(lab)));
+          statedWeight != null
+              ? statedWeight
+              : file.taught(lab).stream().mapToInt(LessonMethod::points).sum();
+      labs.add(resolveLab(options.of(lab), lab.name(), weight, chosen.contains(lab)));
     }
     return new Course(
         results,
@@ -80,38 +112,51 @@ record CourseResolver(
         options.isNamed());
   }
 
-  private Stream<ResultFolder> folders() {
+  /**
+   * The results folder, followed by the parts. Their saved options take precedence in this order.
+   */
+  private Stream<ResultFolder> allFolders() {
     return Stream.concat(Stream.of(results), parts.stream());
   }
 
-  /** If not, the options get the course's only lab. */
-  private boolean gradesAllLabs(boolean hasStages) throws IOException {
-    if (options.isNamed() || options.selectsSomeTests() || hasStages) {
-      return false;
+  /**
+   * Chooses the whole course if the course file lists several labs, and neither the options nor
+   * existing results restrict the command to one. If the file lists only one lab, that becomes the
+   * default.
+   */
+  private Layout chooseLayoutForGrading() throws IOException {
+    if (options.isNamed() || options.selectsSomeTests()) {
+      return Layout.SINGLE_LAB;
     }
-    List<Assignment> named = options.course().named();
-    if (named.size() == 1) {
-      options.takeLab(named.get(0).name());
-    } else if (named.size() > 1 && !results.names().isEmpty()) {
-      program.surroundings().tell("lab grade: " + hasOneLab());
-      return false;
+    List<Assignment> listedLabs = options.course().named();
+    if (listedLabs.size() == 1) {
+      options.takeLab(listedLabs.get(0).name());
+    } else if (listedLabs.size() > 1 && !results.names().isEmpty()) {
+      program.surroundings().tell("lab grade: " + singleLabFolderMessage());
+      return Layout.SINGLE_LAB;
     }
-    return named.size() > 1;
+    return listedLabs.size() > 1 ? Layout.WHOLE_COURSE : Layout.SINGLE_LAB;
   }
 
-  private String hasOneLab() {
+  private String singleLabFolderMessage() {
     return "%s has the results of one lab; give another --out to grade the whole course"
         .formatted(program.surroundings().named(results.root()));
   }
 
-  /** If not, the options get the lab of the saved results. */
-  private boolean mergesAllLabs() throws IOException {
+  /**
+   * Chooses the whole course if any part holds one. Otherwise all saved results must be for the
+   * same lab, which becomes the default.
+   */
+  private Layout chooseLayoutForMerge() throws IOException {
     for (ResultFolder part : parts) {
-      if (part.hasLabs() || PartRecord.read(part).filter(its -> its.lab().isEmpty()).isPresent()) {
+      boolean holdsCourse =
+          part.hasLabs()
+              || PartRecord.read(part).filter(record -> !record.isForSingleLab()).isPresent();
+      if (holdsCourse) {
         if (!results.names().isEmpty()) {
-          throw new UserError(hasOneLab());
+          throw new UserError(singleLabFolderMessage());
         }
-        return true;
+        return Layout.WHOLE_COURSE;
       }
     }
     for (ResultFolder folder : parts.isEmpty() ? List.of(results) : parts) {
@@ -123,9 +168,12 @@ record CourseResolver(
                 .formatted(folder.root(), lab.get(), options.assignment().name()));
       }
     }
-    return false;
+    return Layout.SINGLE_LAB;
   }
 
+  /**
+   * The lab that a folder's results name or, if a shard has no results yet, that its record names.
+   */
   private static Optional<String> labOf(ResultFolder folder) throws IOException {
     for (String name : folder.names()) {
       Optional<String> lab = folder.read(name).map(GradeResult::graded).map(GradedPart::part);
@@ -133,73 +181,93 @@ record CourseResolver(
         return lab;
       }
     }
-    return PartRecord.read(folder).map(PartRecord::lab).filter(lab -> !lab.isEmpty());
+    return PartRecord.read(folder).filter(PartRecord::isForSingleLab).map(PartRecord::lab);
   }
 
-  private void takeRubric(CourseOptions its, List<SavedGradingInputs> saved) {
-    if (saved.get(0).rubric().filter(its::defaultRubricTo).isPresent()) {
-      program.surroundings().out().println(LAST_RUBRIC);
+  /**
+   * Uses the first saved rubric unless one is set, and prints a notice if it is the results
+   * folder's own.
+   */
+  private void defaultToSavedRubric(CourseOptions target, List<SavedGradingInputs> saved) {
+    Optional<Path> ownRubric = saved.get(0).rubric();
+    if (ownRubric.isPresent() && target.defaultRubricTo(ownRubric.get())) {
+      program.surroundings().out().println(SAVED_RUBRIC_NOTICE);
     }
-    saved.forEach(one -> one.rubric().ifPresent(its::defaultRubricTo));
+    saved.forEach(inputs -> inputs.rubric().ifPresent(target::defaultRubricTo));
   }
 
-  private CourseLab lab(CourseOptions its, String key, int weight, boolean isChosen)
+  /** Completes one lab's options with its saved rubric, stage and base. */
+  private CourseLab resolveLab(CourseOptions labOptions, String key, int weight, boolean isChosen)
       throws IOException {
-    String name = its.assignment().name();
-    List<ResultFolder> folders = folders().map(top -> key.isEmpty() ? top : top.lab(key)).toList();
+    String name = labOptions.assignment().name();
+    List<ResultFolder> folders =
+        allFolders().map(top -> key.equals(CourseLab.SINGLE_LAB_KEY) ? top : top.lab(key)).toList();
     List<SavedGradingInputs> saved =
         folders.stream().map(folder -> new SavedGradingInputs(folder, name)).toList();
-    takeRubric(its, saved);
-    for (SavedGradingInputs one : saved) {
-      one.stage().ifPresent(its::defaultStageTo);
+    defaultToSavedRubric(labOptions, saved);
+    for (SavedGradingInputs inputs : saved) {
+      inputs.stage().ifPresent(labOptions::defaultStageTo);
     }
-    CourseRubric rubric = its.rubric();
-    if (GradedBase.isNeeded(its.assignment())) {
-      for (SavedGradingInputs one : saved) {
-        one.base(its.coursesBase(rubric), rubric.base() != null).ifPresent(its::defaultBaseTo);
+    CourseRubric rubric = labOptions.rubric();
+    if (GradedBase.isNeeded(labOptions.assignment())) {
+      for (SavedGradingInputs inputs : saved) {
+        inputs
+            .base(labOptions.coursesBase(rubric), rubric.base() != null)
+            .ifPresent(labOptions::defaultBaseTo);
       }
     }
     return new CourseLab(
-        its.assignment(), key, folders.get(0), rubric, weight, isChosen, new LabOptions(its));
+        labOptions.assignment(),
+        key,
+        folders.get(0),
+        rubric,
+        weight,
+        isChosen,
+        new LabOptions(labOptions));
   }
 
+  /** Gives the pipeline access to one lab's options. */
   private final class LabOptions implements CourseLab.Options {
-    private final CourseOptions its;
-    private @Nullable GradingSettings job;
+    private final CourseOptions labOptions;
 
-    LabOptions(CourseOptions its) {
-      this.its = its;
+    /** Computed on first use, because that may compile a solution. */
+    private @Nullable GradingSettings settings;
+
+    LabOptions(CourseOptions labOptions) {
+      this.labOptions = labOptions;
     }
 
     @Override
     public GradingSettings job() throws IOException {
-      if (job == null) {
-        job = its.job(its.rubric(), secret);
+      if (settings == null) {
+        settings = labOptions.job(labOptions.rubric(), secret);
       }
-      return job;
+      return settings;
     }
 
     @Override
     public CourseRubric rubric(Path file) throws IOException {
-      return its.rubric(file);
+      return labOptions.rubric(file);
     }
 
     @Override
     public List<String> knownTests() {
-      return its.known().stream().map(LessonMethod::id).toList();
+      return labOptions.known().stream().map(LessonMethod::id).toList();
     }
 
     @Override
     public WorkerLauncher workers() throws IOException {
-      return program.workers().make(program.surroundings(), its.memory(), its.arguments());
+      return program
+          .workers()
+          .make(program.surroundings(), labOptions.memory(), labOptions.arguments());
     }
 
     @Override
     public void save(SavedGradingInputs saved) throws IOException {
-      saved.saveRubric(its.rubricFile());
-      saved.saveStage(its.stage());
-      if (GradedBase.isNeeded(its.assignment())) {
-        saved.saveBase(its.base(), its.coursesBase(its.rubric()));
+      saved.saveRubric(labOptions.rubricFile());
+      saved.saveStage(labOptions.stage());
+      if (GradedBase.isNeeded(labOptions.assignment())) {
+        saved.saveBase(labOptions.base(), labOptions.coursesBase(labOptions.rubric()));
       }
     }
   }

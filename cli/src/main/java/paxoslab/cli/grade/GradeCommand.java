@@ -27,6 +27,14 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+/**
+ * The command {@code ./lab grade}, which grades a class's submissions into a results folder.
+ *
+ * <p>It completes the options with {@link CourseResolver}, and then runs the {@link
+ * GradingPipeline} in one of two ways. With submissions, {@link SubmittedFiles} runs their tests.
+ * Without any, {@link PartMerge} merges the named folders, if any, and exports the grades again.
+ * {@link GradeConsole} prints the progress and determines the exit status.
+ */
 @Command(
     name = "grade",
     description = "Grade many submissions. You can stop at any time; the same command resumes.",
@@ -70,7 +78,7 @@ public final class GradeCommand extends LabCommand {
       description =
           "Grade every submission in this directory, or in a download from Moodle, Canvas,"
               + " Blackboard, Brightspace, Gradescope or Sakai, unpacked or not.")
-  private List<Path> in = List.of();
+  private List<Path> downloads = List.of();
 
   @Option(
       names = "--out",
@@ -131,7 +139,7 @@ public final class GradeCommand extends LabCommand {
       names = "--compare",
       paramLabel = "OLD",
       description = "Also list the scores that differ from those in this result folder.")
-  private @Nullable Path compare;
+  private @Nullable Path compareFolder;
 
   @Option(
       names = "--after",
@@ -139,7 +147,7 @@ public final class GradeCommand extends LabCommand {
       split = ",",
       description =
           "Result folders of earlier stages, which sum.csv then includes in the total. Later runs keep them.")
-  private List<Path> after = List.of();
+  private List<Path> earlierStages = List.of();
 
   @Option(
       names = "--publish",
@@ -151,33 +159,36 @@ public final class GradeCommand extends LabCommand {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    boolean hasSubmissions = !merge && !(paths.isEmpty() && in.isEmpty());
+    boolean hasSubmissions = !merge && !(paths.isEmpty() && downloads.isEmpty());
     boolean picksSubmissions = shard != null || !regrade.isEmpty();
-    if (merge && (paths.isEmpty() || !in.isEmpty() || picksSubmissions)) {
+    if (merge && (paths.isEmpty() || !downloads.isEmpty() || picksSubmissions)) {
       throw new UserError("--merge only combines result folders; it grades nothing");
     } else if (picksSubmissions && !hasSubmissions) {
       throw new UserError("no submissions; name some, or their directory with --in");
     }
-    GradeExport export = new GradeExport(exportFormats(), publish, files(after));
-    Shard share = shard == null ? null : Shard.parse(shard);
-    Path table = roster == null ? null : file(roster);
+    GradeExport export = new GradeExport(exportFormats(), publish, resolveAll(earlierStages));
+    Shard parsedShard = shard == null ? null : Shard.parse(shard);
+    Path rosterFile = roster == null ? null : file(roster);
     ResultFolder results = new ResultFolder(file(out));
-    List<ResultFolder> parts = parts(results);
+    List<ResultFolder> parts = foldersToMerge(results);
+    // Check this first, because resolving the course sets a default rubric.
     boolean isRubricNamed = options.hasRubric();
     Course course =
         new CourseResolver(lab(), options, secret(), results, parts)
-            .resolve(submissionFolders(), hasSubmissions, !after.isEmpty());
+            .resolve(submissionFolders(), hasSubmissions, !earlierStages.isEmpty());
     LoweredGrades lowered = new LoweredGrades(surroundings(), results);
-    GradeConsole console = new GradeConsole(surroundings(), course, jobs, share != null, lowered);
-    if (compare != null) {
-      console.compareWith(new ResultFolder(file(compare)));
+    GradeConsole console =
+        new GradeConsole(surroundings(), course, jobs, parsedShard != null, lowered);
+    if (compareFolder != null) {
+      console.compareWith(new ResultFolder(file(compareFolder)));
     }
 
     try {
       boolean isFinished = true;
       if (hasSubmissions) {
         SubmittedFiles submitted =
-            new SubmittedFiles(files(paths), files(in), table, regrade, share);
+            new SubmittedFiles(
+                resolveAll(paths), resolveAll(downloads), rosterFile, regrade, parsedShard);
         submitted.requireApartFrom(results);
         try (GradingPipeline pipeline = new GradingPipeline(course, export, console)) {
           isFinished = submitted.grade(pipeline, jobs);
@@ -185,7 +196,7 @@ public final class GradeCommand extends LabCommand {
       } else {
         MergedFolders folders = new MergedFolders(course, parts, console);
         try (GradingPipeline pipeline = new GradingPipeline(course, export, console)) {
-          new PartMerge(pipeline, folders).run(table);
+          new PartMerge(pipeline, folders).run(rosterFile);
         }
       }
       if (isRubricNamed) {
@@ -193,45 +204,44 @@ public final class GradeCommand extends LabCommand {
       }
       return isFinished ? console.status() : ExitStatus.INTERRUPTED;
     } finally {
-      // Print even if a later lab fails or is interrupted, because the next command would see no
-      // change.
+      // Report lowered grades even after an error or interruption. They are already saved, so the
+      // next command wouldn't notice the change.
       lowered.print();
       results.userFiles().warnings(surroundings()::named).forEach(console::warn);
     }
   }
 
-  private List<Path> files(List<Path> named) {
-    return named.stream().map(this::file).toList();
+  private List<Path> resolveAll(List<Path> arguments) {
+    return arguments.stream().map(this::file).toList();
   }
 
   /** The folders to merge. Without {@code --merge}, the paths are always submissions. */
-  private List<ResultFolder> parts(ResultFolder results) {
-    List<Path> folders = merge ? files(paths) : List.of();
+  private List<ResultFolder> foldersToMerge(ResultFolder results) {
+    List<Path> folders = merge ? resolveAll(paths) : List.of();
     return folders.stream().map(path -> new ResultFolder(path, results.userFiles())).toList();
   }
 
-  /** The paths whose content students control. */
+  /** The paths that hold students' files, in which a {@code course.json} must not be trusted. */
   private List<Path> submissionFolders() throws IOException {
-    List<Path> all = new ArrayList<>(merge ? List.of() : files(paths));
-    for (Path directory : in) {
+    List<Path> folders = new ArrayList<>(merge ? List.of() : resolveAll(paths));
+    for (Path directory : downloads) {
       if (Files.isDirectory(file(directory))) {
         try (Stream<Path> entries = Files.list(file(directory))) {
-          entries.forEach(all::add);
+          entries.forEach(folders::add);
         }
       }
     }
-    return all;
+    return folders;
   }
 
   private Set<ExportFormat> exportFormats() {
     Set<ExportFormat> chosen = EnumSet.noneOf(ExportFormat.class);
     for (String name : formats) {
-      chosen.add(
-          ExportFormat.named(name.strip())
-              .orElseThrow(
-                  () ->
-                      new UserError(
-                          "no format '" + name + "'; choose from " + ExportFormat.names())));
+      ExportFormat format = ExportFormat.named(name.strip()).orElse(null);
+      if (format == null) {
+        throw new UserError("no format '" + name + "'; choose from " + ExportFormat.names());
+      }
+      chosen.add(format);
     }
     return chosen;
   }

@@ -33,21 +33,44 @@ import paxoslab.pipeline.MissingResults;
 import paxoslab.pipeline.PipelineListener;
 
 /**
- * Prints a grading as it proceeds, and derives the exit status from what needs the staff's review.
+ * Prints the progress and outcome of {@code ./lab grade} as the pipeline reports them, and
+ * determines the exit status. The status is a failure once anything needs the staff's attention,
+ * such as an unreadable submission or a missing shard.
+ *
+ * <p>Short messages are composed here, and longer sections by classes such as {@link GradeReport}.
+ * A <i>part</i> is a results folder that is being merged, usually that of one shard of the class.
  */
 final class GradeConsole implements PipelineListener {
   /** A table with at least this many unrecognized columns may be an edited Moodle worksheet. */
-  private static final int UNUSED_IN_A_WORKSHEET = 4;
+  private static final int MIN_UNUSED_WORKSHEET_COLUMNS = 4;
 
   private final Surroundings surroundings;
   private final Course course;
+
+  /** The number of submissions that are graded in parallel. */
   private final int jobs;
+
+  /** True if the command grades only a share of the submissions, with {@code --shard}. */
   private final boolean isShard;
+
+  /** Collects the grades that fell; the command prints them last. */
   private final LoweredGrades lowered;
-  private final Map<String, ScoreComparison.Before> compared = new HashMap<>();
+
+  /** The scores in the folder that {@code --compare} names, by lab key. */
+  private final Map<String, ScoreComparison.Before> oldScoresByLab = new HashMap<>();
+
+  /** Descriptions of the sandboxes that were used, to be printed once below the course's table. */
   private final Set<String> sandboxes = new LinkedHashSet<>();
+
+  /** The last lab title printed, so that it isn't repeated. */
   private @Nullable String lastHeading;
+
+  /**
+   * True if a merged folder doesn't say which shard it is, so that a missing shard could go
+   * unnoticed.
+   */
   private boolean mayLackShards;
+
   private int status = ExitStatus.PASSED;
 
   GradeConsole(
@@ -61,9 +84,10 @@ final class GradeConsole implements PipelineListener {
 
   /** Reads the scores to compare with. Call it before grading, which may replace them. */
   void compareWith(ResultFolder old) throws IOException {
+    // The folder may be one lab's backup of replaced results, or else a whole results folder.
     for (CourseLab lab : course.labs()) {
       if (lab.results().earlier().contains(old)) {
-        compared.put(lab.key(), ScoreComparison.Before.in(old.root()));
+        oldScoresByLab.put(lab.key(), ScoreComparison.Before.in(old.root()));
         return;
       }
     }
@@ -72,7 +96,7 @@ final class GradeConsole implements PipelineListener {
     }
     for (CourseLab lab : course.labs()) {
       if (!course.hasTotal() || !lab.in(old).names().isEmpty()) {
-        compared.put(lab.key(), ScoreComparison.Before.in(lab.in(old).root()));
+        oldScoresByLab.put(lab.key(), ScoreComparison.Before.in(lab.in(old).root()));
       }
     }
   }
@@ -83,30 +107,32 @@ final class GradeConsole implements PipelineListener {
 
   @Override
   public void note(String line) {
-    surroundings.out().println(GradeProgress.line(line));
+    surroundings.out().println(PrintableNames.sanitize(line));
   }
 
   @Override
   public void warn(String line) {
-    surroundings.tell("lab grade: " + GradeProgress.line(line));
+    surroundings.tell("lab grade: " + PrintableNames.sanitize(line));
   }
 
   @Override
-  public void rosterRead(Path file, RosterFile roster, List<Student> handedIn) throws IOException {
+  public void rosterRead(Path file, RosterFile roster, List<Student> submitters)
+      throws IOException {
     String name = surroundings.named(file);
     if (!roster.unused().isEmpty()) {
       note(name + ": not used: " + String.join(", ", roster.unused()));
     }
-    String zone = course.rubric().zone().notice();
-    if (!zone.isEmpty() && Worksheet.read(file).filter(Worksheet::isMoodles).isPresent()) {
-      surroundings.out().println(zone);
-    } else if (roster.unused().size() >= UNUSED_IN_A_WORKSHEET
-        && handedIn.stream().anyMatch(Student::isFromMoodle)) {
+    String timeZoneNotice = course.rubric().zone().notice();
+    if (!timeZoneNotice.isEmpty()
+        && Worksheet.read(file).filter(Worksheet::isMoodles).isPresent()) {
+      surroundings.out().println(timeZoneNotice);
+    } else if (roster.unused().size() >= MIN_UNUSED_WORKSHEET_COLUMNS
+        && submitters.stream().anyMatch(Student::isFromMoodle)) {
       warn(name + " isn't filled in; if it is Moodle's worksheet, give it as it was exported");
     }
-    String encoding = RosterFile.encodingNote(file);
-    if (!encoding.isEmpty()) {
-      warn(name + ": " + encoding + " if names are wrong");
+    String encodingNote = RosterFile.encodingNote(file);
+    if (!encodingNote.isEmpty()) {
+      warn(name + ": " + encodingNote + " if names are wrong");
     }
   }
 
@@ -115,12 +141,12 @@ final class GradeConsole implements PipelineListener {
     warn(
         surroundings.named(roster)
             + " has new students; check their spelling: "
-            + GradeProgress.some(names));
+            + PrintableNames.firstFew(names));
   }
 
   @Override
-  public void weightsReplaced(Map<String, Optional<Integer>> before) {
-    lowered.add(before, course.labs());
+  public void weightsReplaced(Map<String, Optional<Integer>> oldWeights) {
+    lowered.addLoweredWeights(oldWeights, course.labs());
   }
 
   @Override
@@ -143,32 +169,34 @@ final class GradeConsole implements PipelineListener {
   @Override
   public void labWritten(LabGrades grades, Set<SubmissionId> delivered) throws IOException {
     printHeading(grades.lab());
-    lowered.add(grades, delivered);
+    lowered.addLosses(grades, delivered);
     sandboxes.addAll(GradeReport.sandboxes(grades.grades()));
     VersionReport versions = new VersionReport(surroundings, grades, delivered);
     versions.print();
 
     GradeReport report = new GradeReport(surroundings, grades, course.hasTotal(), isShard);
-    status =
-        Math.max(
-            status, report.print(versions.deliveredResults(), compared.get(grades.lab().key())));
+    int labStatus =
+        report.print(versions.deliveredResults(), oldScoresByLab.get(grades.lab().key()));
+    status = Math.max(status, labStatus);
   }
 
   @Override
   public void notGraded(List<InspectedSubmission> submissions) {
-    List<String> stubs = new ArrayList<>();
-    for (InspectedSubmission one : submissions) {
-      if (!one.whyUnclear().isEmpty()) {
-        note("look at %s: %s".formatted(one.name(), one.whyUnclear()));
+    List<String> stubsOnly = new ArrayList<>();
+    for (InspectedSubmission submission : submissions) {
+      if (!submission.whyUnclear().isEmpty()) {
+        note("look at %s: %s".formatted(submission.name(), submission.whyUnclear()));
         status = ExitStatus.FAILED;
-      } else if (!one.hasSolution()) {
-        stubs.add(one.name());
+      } else if (!submission.hasSolution()) {
+        stubsOnly.add(submission.name());
       }
     }
-    if (!stubs.isEmpty()) {
+    if (!stubsOnly.isEmpty()) {
       surroundings
           .out()
-          .printf("%nnot graded, because they contain only stubs: %s%n", GradeProgress.some(stubs));
+          .printf(
+              "%nnot graded, because they contain only stubs: %s%n",
+              PrintableNames.firstFew(stubsOnly));
     }
   }
 
@@ -182,13 +210,13 @@ final class GradeConsole implements PipelineListener {
     }
     new UploadReport(surroundings, course.results(), book.total(), book.uses())
         .print(new SavedWorksheets(course.results()).all());
-    List<String> without =
+    List<String> withoutResults =
         book.total().rows().stream()
             .filter(CourseTotal.Row::isEmpty)
             .map(row -> row.student().name())
             .toList();
-    if (mayLackShards && !without.isEmpty()) {
-      warn("in the roster, but without a result: " + GradeProgress.some(without));
+    if (mayLackShards && !withoutResults.isEmpty()) {
+      warn("in the roster, but without a result: " + PrintableNames.firstFew(withoutResults));
     }
   }
 
@@ -198,7 +226,7 @@ final class GradeConsole implements PipelineListener {
     List<String> names = parts.stream().map(part -> surroundings.named(part.root())).toList();
     warn(
         "no record of a shard in "
-            + GradeProgress.some(names)
+            + PrintableNames.firstFew(names)
             + ", so check that nobody is missing");
   }
 
@@ -209,7 +237,9 @@ final class GradeConsole implements PipelineListener {
 
   @Override
   public void finished(CoursePeople people, List<LabGrades> labs) throws IOException {
-    status = PeopleReport.print(surroundings, course.results(), people, labs, status);
+    if (PeopleReport.printGradesOnHold(surroundings, course.results(), people, labs)) {
+      status = ExitStatus.FAILED;
+    }
     if (isShard) {
       note("These grades are provisional; --merge decides which versions count.");
     } else if (new OutdatedGrades(surroundings, course).print(labs)) {
@@ -223,16 +253,16 @@ final class GradeConsole implements PipelineListener {
         .out()
         .printf(
             "%nNot merged from %s, because a later shard didn't find the same files:%n  %s%n  If they should count, merge that part alone. Otherwise run its shard again.%n",
-            surroundings.named(part.root()), GradeProgress.some(submissions));
+            surroundings.named(part.root()), PrintableNames.firstFew(submissions));
     status = ExitStatus.FAILED;
   }
 
   @Override
   public void missing(MissingResults missing) {
-    String why = "is not among the parts";
+    String problem = "is not among the parts";
     if (missing.part() != null) {
       String state = missing.isFinished() ? "graded other files" : "didn't finish";
-      why = "(%s) %s".formatted(surroundings.named(missing.part().root()), state);
+      problem = "(%s) %s".formatted(surroundings.named(missing.part().root()), state);
     }
     surroundings
         .out()
@@ -240,8 +270,8 @@ final class GradeConsole implements PipelineListener {
             "%nIncomplete: shard %d/%d %s, so the grades lack:%n  %s%n  Run that shard, and merge again.%n",
             missing.shard().index(),
             missing.shard().of(),
-            why,
-            GradeProgress.some(missing.submissions()));
+            problem,
+            PrintableNames.firstFew(missing.submissions()));
     status = ExitStatus.FAILED;
   }
 

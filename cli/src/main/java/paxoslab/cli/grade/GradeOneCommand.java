@@ -29,6 +29,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+/**
+ * The hidden command {@code ./lab grade-one}, which {@code ./lab grade} starts as a worker process
+ * for each submission. The student's code is compiled and run in a further, sandboxed child
+ * process.
+ */
 @Command(
     name = "grade-one",
     hidden = true,
@@ -70,13 +75,19 @@ public final class GradeOneCommand extends LabCommand {
   public Integer call() throws IOException {
     String seed = worker ? secretFromInput() : secret;
     Submission submission = Submissions.of(List.of(file(path))).get(0);
-    GradingSettings job = job(seed);
-    Path file = file(out).toAbsolutePath();
-    Path folder = Objects.requireNonNullElse(file.getParent(), file);
+    GradingSettings settings = job(seed);
+    Path resultFile = file(out).toAbsolutePath();
+    Path folder = Objects.requireNonNullElse(resultFile.getParent(), resultFile);
     Files.createDirectories(folder);
     ChildLimits limits = ChildLimits.DEFAULT.withHeap(options.memory().childMegabytes());
     try {
-      BetterBase.grade(job, file, (its, files) -> grade(its, submission, limits, folder, files));
+      // With "--base better", this may grade twice: on the student's consensus code and on the
+      // reference.
+      BetterBase.grade(
+          settings,
+          resultFile,
+          (attemptSettings, traceFolder) ->
+              grade(attemptSettings, submission, limits, folder, traceFolder));
     } catch (CannotRunPeers e) {
       err().println(e.getMessage());
       return WorkerLauncher.CANNOT_RUN_PEERS;
@@ -92,20 +103,24 @@ public final class GradeOneCommand extends LabCommand {
   }
 
   private GradeResult grade(
-      GradingSettings job, Submission submission, ChildLimits limits, Path folder, Path files)
+      GradingSettings settings,
+      Submission submission,
+      ChildLimits limits,
+      Path resultFolder,
+      Path traceFolder)
       throws IOException {
-    ChildCompiler first;
+    ChildCompiler started;
     try {
-      first = ChildCompiler.inBestJail(limits);
+      started = ChildCompiler.inBestJail(limits);
     } catch (ChildStartException e) {
       throw new CannotRunPeers(e);
     }
-    try (ChildCompiler compiler = first) {
+    try (ChildCompiler compiler = started) {
       if (compiler.jail().isOtherUser()) {
-        Folders.closeToOthers(folder);
+        Folders.closeToOthers(resultFolder);
       }
-      return new SubmissionGrader(job, compiler, limits, System::nanoTime)
-          .grade(submission, files, this::progress);
+      return new SubmissionGrader(settings, compiler, limits, System::nanoTime)
+          .grade(submission, traceFolder, this::progress);
     }
   }
 
@@ -120,13 +135,17 @@ public final class GradeOneCommand extends LabCommand {
     }
   }
 
+  /**
+   * Reads the secret from the first line of the input, and starts a thread that waits for the
+   * input's end.
+   */
   private static @Nullable String secretFromInput() throws IOException {
     BufferedReader in =
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     String line = in.readLine();
-    Thread watch = new Thread(() -> haltWhenClosed(in), "lab-grade-parent");
-    watch.setDaemon(true);
-    watch.start();
+    Thread watcher = new Thread(() -> haltWhenClosed(in), "lab-grade-parent");
+    watcher.setDaemon(true);
+    watcher.start();
     return line == null || line.isEmpty() ? null : line;
   }
 

@@ -16,61 +16,63 @@ import paxoslab.course.Submission;
 import paxoslab.course.grading.RoundListener;
 import paxoslab.course.grading.TimeLeft;
 import paxoslab.course.results.GradeResult;
-import paxoslab.wire.Brief;
 
 /** Shows grading progress: a row per finished submission and a status line for the rest. */
 final class GradeProgress implements RoundListener {
-  private static final int MAX_NAMED = 5;
-  private static final int LONGEST_NAME = 32;
-
   private static final int COLUMNS = 80;
+  private static final int MIN_REASON_LENGTH = 20;
+  private static final int MAX_STATUS_NAMES = 3;
+  private static final int MAX_STATUS_NAME_LENGTH = 12;
 
-  private static final int SHORTEST_REASON = 20;
-
-  private static final int PATIENCE_SECONDS = 5;
+  /** How long the grading may take to stop after Ctrl-C. */
+  private static final int STOP_TIMEOUT_SECONDS = 5;
 
   private final PrintWriter out;
   private final PrintWriter err;
-  private final boolean terminal;
-  private final Progress line;
+  private final boolean isTerminal;
+  private final Progress statusLine;
   private final int jobs;
-  private final Map<String, Work> running = new LinkedHashMap<>();
-  private final List<Duration> took = new ArrayList<>();
-  private int ended;
-  private int begun;
-  private int all;
+  private final Map<String, RunningSubmission> running = new LinkedHashMap<>();
+
+  /** How long each finished submission took, if it ran any test; used to estimate the time left. */
+  private final List<Duration> durations = new ArrayList<>();
+
+  private int finishedCount;
+  private int startedCount;
+  private int submissionCount;
   private @Nullable Interruption ctrlC;
 
-  private record Work(long began, int done, int of) {
-    TimeLeft.Running now() {
+  private record RunningSubmission(long startNanos, int testsDone, int testCount) {
+    TimeLeft.Running progress() {
       return new TimeLeft.Running(
-          Duration.ofNanos(System.nanoTime() - began), of == 0 ? 0 : (double) done / of);
+          Duration.ofNanos(System.nanoTime() - startNanos),
+          testCount == 0 ? 0 : (double) testsDone / testCount);
     }
   }
 
   GradeProgress(Surroundings surroundings, int jobs) {
     this.out = surroundings.out();
-    this.terminal = surroundings.outTerminal();
+    this.isTerminal = surroundings.outTerminal();
     this.err = surroundings.err();
-    this.line = new Progress(surroundings);
+    this.statusLine = new Progress(surroundings);
     this.jobs = jobs;
   }
 
   @Override
   public void roundBegins(int submissions, Runnable stop) {
-    all = submissions;
-    ctrlC = new Interruption(stop, PATIENCE_SECONDS);
+    submissionCount = submissions;
+    ctrlC = new Interruption(stop, STOP_TIMEOUT_SECONDS);
   }
 
   @Override
   public void stopped() {
-    line.clear();
+    statusLine.clear();
     err.println("lab grade: stopped; the same command continues from here");
   }
 
   @Override
   public void roundEnds() {
-    line.close();
+    statusLine.close();
     if (ctrlC != null) {
       ctrlC.close();
     }
@@ -78,83 +80,69 @@ final class GradeProgress implements RoundListener {
 
   @Override
   public void begins(Submission submission) {
-    begun++;
-    running.put(submission.name(), new Work(System.nanoTime(), 0, 0));
-    show();
+    startedCount++;
+    running.put(submission.name(), new RunningSubmission(System.nanoTime(), 0, 0));
+    updateStatusLine();
   }
 
   @Override
   public void progresses(Submission submission, int done, int total) {
-    running.computeIfPresent(submission.name(), (n, work) -> new Work(work.began(), done, total));
-    show();
+    running.computeIfPresent(
+        submission.name(), (name, old) -> new RunningSubmission(old.startNanos(), done, total));
+    updateStatusLine();
   }
 
   @Override
   public void ended(GradeResult result, Duration time) {
     running.remove(result.submission());
-    ended++;
+    finishedCount++;
     if (result.parts().stream().anyMatch(GradeResult.PartResult::wasRun)) {
-      took.add(time);
+      durations.add(time);
     }
-    line.clear();
+    statusLine.clear();
     out.println(row(result, time));
     out.flush();
-    show();
+    updateStatusLine();
   }
 
   private String row(GradeResult result, Duration time) {
     String row =
         "%-20s %5d / %-5d %4d s"
             .formatted(
-                shown(result.submission()), result.earned(), result.points(), time.toSeconds());
+                PrintableNames.shorten(result.submission()),
+                result.earned(),
+                result.points(),
+                time.toSeconds());
     if (result.status() == GradeResult.Status.GRADED) {
       return row;
     }
     String status = result.status().name().toLowerCase(Locale.ROOT).replace('_', ' ');
     String note = row + "  " + status + ": ";
-    int room = Math.max(SHORTEST_REASON, COLUMNS - note.length());
-    return note + shown(result.reasonInShort(), terminal ? room : Integer.MAX_VALUE);
+    int room = Math.max(MIN_REASON_LENGTH, COLUMNS - note.length());
+    return note
+        + PrintableNames.shorten(result.reasonInShort(), isTerminal ? room : Integer.MAX_VALUE);
   }
 
-  /**
-   * Shortens a name and replaces its control characters, which could move the terminal's cursor.
-   */
-  static String shown(String name) {
-    return shown(name, LONGEST_NAME);
-  }
-
-  /** Lists the first few names and counts the rest. */
-  static String some(List<String> names) {
-    int more = names.size() - MAX_NAMED;
-    return line(String.join("; ", more > 0 ? names.subList(0, MAX_NAMED) : names))
-        + (more > 0 ? " and " + more + " more" : "");
-  }
-
-  /** Replaces the control characters in a line that contains student-supplied names. */
-  static String line(String text) {
-    return shown(text, Integer.MAX_VALUE);
-  }
-
-  private static String shown(String text, int longest) {
-    return Brief.fit(text.replaceAll("\\p{Cntrl}", "?"), longest);
-  }
-
-  private void show() {
-    List<TimeLeft.Running> now = running.values().stream().map(Work::now).toList();
-    String left =
-        TimeLeft.of(took, now, all - begun, jobs)
+  private void updateStatusLine() {
+    List<TimeLeft.Running> progress =
+        running.values().stream().map(RunningSubmission::progress).toList();
+    String timeLeft =
+        TimeLeft.of(durations, progress, submissionCount - startedCount, jobs)
             .map(time -> "  " + format(time) + " left")
             .orElse("");
-    String at =
+    String names =
         running.entrySet().stream()
-            .limit(3)
-            .map(e -> percent(shown(e.getKey(), 12), e.getValue()))
+            .limit(MAX_STATUS_NAMES)
+            .map(entry -> nameWithPercent(entry.getKey(), entry.getValue()))
             .collect(Collectors.joining(", "));
-    line.now("%d of %d%s  %s".formatted(ended, all, left, at));
+    statusLine.now("%d of %d%s  %s".formatted(finishedCount, submissionCount, timeLeft, names));
   }
 
-  private static String percent(String name, Work work) {
-    return work.of() == 0 ? name : "%s %d%%".formatted(name, 100 * work.done() / work.of());
+  private static String nameWithPercent(String name, RunningSubmission submission) {
+    String shortName = PrintableNames.shorten(name, MAX_STATUS_NAME_LENGTH);
+    return submission.testCount() == 0
+        ? shortName
+        : "%s %d%%".formatted(shortName, 100 * submission.testsDone() / submission.testCount());
   }
 
   /** Formats a duration, such as {@code 40 s}, {@code 12 min} or {@code 3 h 5 min}. */

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -32,86 +31,120 @@ import paxoslab.gradebook.Gradebook;
 import paxoslab.pipeline.LabGrades;
 
 /**
- * Prints a summary of one lab's grades.
+ * Prints the summary of one lab after its grades were exported: changed scores, a line such as
+ * {@code 12 submissions: 11 graded, 1 refused; median 520 of 760 points}, warnings, the exported
+ * files, and the submissions that the staff must review.
  *
- * @param inCourse true for one lab of a course; the course's report then lists the files
- * @param isShard true if other shards may have the results that the folder lacks
+ * @param inCourse true if the lab is one of several in the results folder; the course's report then
+ *     lists the files and sandboxes
+ * @param isShard true if this machine graded only a share of the class, so that missing students
+ *     are expected
  */
 record GradeReport(Surroundings surroundings, LabGrades lab, boolean inCourse, boolean isShard) {
   /**
-   * Prints the summary; returns the exit status.
+   * Prints the summary. Returns the exit status, which is a failure if anything needs review.
    *
-   * @param submissions the names of this run's results
-   * @param old the scores to compare with, or null
+   * @param submissions the names of the results that belong to this command's submissions; the
+   *     folder may also have results from earlier commands
+   * @param oldScores the scores to compare with, or null without {@code --compare}
    */
-  int print(List<String> submissions, ScoreComparison.@Nullable Before old) throws IOException {
-    Gradebook book = lab.book();
-    ResultFolder results = book.results();
-    List<GradeResult> all = lab.results();
-    List<Grade> students = lab.grades();
-    if (old == null) {
+  int print(List<String> submissions, ScoreComparison.@Nullable Before oldScores)
+      throws IOException {
+    if (oldScores == null) {
       printRaised(lab.changed(), submissions);
     } else {
-      compare(ScoreComparison.between(old, students));
+      printComparison(ScoreComparison.between(oldScores, lab.grades()));
     }
-    Set<String> asked = new HashSet<>(submissions);
-    List<Grade> every = Grade.bySubmission(students);
-    List<Grade> grades = every.stream().filter(grade -> asked.contains(grade.name())).toList();
-    List<GradeResult> graded = grades.stream().map(Grade::result).toList();
-    if (grades.isEmpty() && (inCourse || !all.isEmpty())) {
-      note("nothing new; " + Numbers.counted(all.size(), "earlier result"));
-    } else {
-      surroundings.out().println("\n" + summary(grades));
-      printOtherResults(graded, all.stream().filter(r -> !asked.contains(r.submission())).toList());
-    }
-    if (graded.size() == 1 && graded.get(0).status() == Status.NEEDS_A_LOOK) {
-      note("Does it hold several submissions? Name it with --in to grade each.");
-    }
-    List<String> damaged = all.size() == results.names().size() ? List.of() : results.damaged();
+    Set<String> newNames = new HashSet<>(submissions);
+    List<Grade> allGrades = Grade.bySubmission(lab.grades());
+    List<Grade> newGrades =
+        allGrades.stream().filter(grade -> newNames.contains(grade.name())).toList();
+    printCounts(newGrades, newNames);
+    List<String> damaged = damagedResults();
+
+    Gradebook book = lab.book();
     GradeWarnings warnings =
         new GradeWarnings(surroundings, book.rubric(), lab.formats(), book.now(), book.published());
     if (!inCourse) {
-      sandboxes(grades).forEach(this::note);
+      sandboxes(newGrades).forEach(this::note);
+      if (!isShard) {
+        warnings.warnAboutMissing(lab.outcome(), allGrades);
+      }
+      warnings.print(lab.grades(), book.worksheets(), book.closes());
+      printExportedFiles();
+    } else if (!newGrades.isEmpty()) {
+      // Don't repeat this lab's warnings when only other labs were graded.
+      warnings.print(lab.grades(), book.worksheets(), book.closes());
     }
-    if (!inCourse && !isShard) {
-      warnings.warnAboutMissing(lab.outcome(), every);
+    for (ResultFolder backup : lab.replaced()) {
+      String folder = surroundings.named(backup.root());
+      note(folder + "  the replaced results; --compare " + folder);
     }
-    // In a course, don't repeat a lab's warnings when only other labs were graded.
-    if (!inCourse || !grades.isEmpty()) {
-      warnings.print(students, book.worksheets(), book.closes());
+
+    List<Grade> toReview =
+        newGrades.stream().filter(grade -> grade.result().status().needsStaff()).toList();
+    printReviewNotes(toReview, damaged);
+    boolean hasUnclearDates = warnings.warnAboutUnreadableDates(lab.grades());
+    return toReview.isEmpty() && damaged.isEmpty() && !hasUnclearDates
+        ? ExitStatus.PASSED
+        : ExitStatus.FAILED;
+  }
+
+  /** Prints how many submissions this command graded, and how many results were already there. */
+  private void printCounts(List<Grade> newGrades, Set<String> newNames) {
+    List<GradeResult> allResults = lab.results();
+    List<GradeResult> newResults = newGrades.stream().map(Grade::result).toList();
+    if (newGrades.isEmpty() && (inCourse || !allResults.isEmpty())) {
+      note("nothing new; " + Numbers.counted(allResults.size(), "earlier result"));
+    } else {
+      surroundings.out().println("\n" + summary(newGrades));
+      printOtherResults(
+          newResults,
+          allResults.stream().filter(result -> !newNames.contains(result.submission())).toList());
     }
-    for (Path path : inCourse ? List.<Path>of() : lab.files()) {
+    if (newResults.size() == 1 && newResults.get(0).status() == Status.NEEDS_A_LOOK) {
+      note("Does it hold several submissions? Name it with --in to grade each.");
+    }
+  }
+
+  /** The names of the results whose files can't be read. */
+  private List<String> damagedResults() throws IOException {
+    ResultFolder folder = lab.book().results();
+    boolean allWereRead = lab.results().size() == folder.names().size();
+    return allWereRead ? List.of() : folder.damaged();
+  }
+
+  /** Lists the exported files, each with advice on using it. */
+  private void printExportedFiles() throws IOException {
+    for (Path path : lab.files()) {
       note(surroundings.named(path));
-      upload(path).ifPresent(menu -> note("  " + menu));
-      for (Worksheet sheet : book.worksheets()) {
-        checks(sheet, path, false).forEach(line -> note("  " + line));
+      UploadAdvice.menuFor(path).ifPresent(menu -> note("  " + menu));
+      for (Worksheet sheet : lab.book().worksheets()) {
+        UploadAdvice.thingsToCheck(sheet, path, /* isTotal= */ false)
+            .forEach(line -> note("  " + line));
       }
       if (path.endsWith("grades.csv")
           && !lab.formats().contains(ExportFormat.EXCEL)
-          && hasMoreThanAscii(students)) {
+          && hasNonAsciiNames(lab.grades())) {
         note("  Excel garbles names such as Zo\u00eb in it; --format excel writes a table for it");
       }
       if (path.toString().endsWith(Gradebook.CHANGED)) {
         note("  with your changes; to change points permanently, write rows into changes.csv");
       }
     }
-    lab.replaced().stream()
-        .map(folder -> surroundings.named(folder.root()))
-        .forEach(folder -> note(folder + "  the replaced results; --compare " + folder));
-    List<Grade> look = grades.stream().filter(g -> g.result().status().needsStaff()).toList();
-    for (Grade grade : look) {
-      printReviewNote(grade.name(), GradeProgress.line(grade.remark()));
+  }
+
+  private void printReviewNotes(List<Grade> toReview, List<String> damaged) {
+    for (Grade grade : toReview) {
+      printReviewNote(grade.name(), PrintableNames.sanitize(grade.remark()));
     }
     for (String name : damaged) {
+      String file = surroundings.named(lab.book().results().file(name));
       printReviewNote(
           name,
           "%s is damaged, so the files above lack this submission; grade it again with --regrade %s"
-              .formatted(surroundings.named(results.file(name)), GradeProgress.shown(name)));
+              .formatted(file, PrintableNames.shorten(name)));
     }
-    boolean hasOpenDates = warnings.warnAboutUnreadableDates(students);
-    return look.isEmpty() && damaged.isEmpty() && !hasOpenDates
-        ? ExitStatus.PASSED
-        : ExitStatus.FAILED;
   }
 
   /** Describes the sandboxes that the submissions ran in, or why there was none. */
@@ -122,8 +155,8 @@ record GradeReport(Surroundings surroundings, LabGrades lab, boolean inCourse, b
         .toList();
   }
 
-  private static boolean hasMoreThanAscii(List<Grade> grades) {
-    return grades.stream().anyMatch(g -> g.student().name().chars().anyMatch(c -> c > 127));
+  private static boolean hasNonAsciiNames(List<Grade> grades) {
+    return grades.stream().anyMatch(grade -> grade.student().name().chars().anyMatch(c -> c > 127));
   }
 
   private void note(String line) {
@@ -131,72 +164,25 @@ record GradeReport(Surroundings surroundings, LabGrades lab, boolean inCourse, b
   }
 
   private void printReviewNote(String name, String why) {
-    surroundings.out().println("look at " + GradeProgress.shown(name) + ": " + why);
-  }
-
-  /** Instructions for uploading an exported file to its learning platform. */
-  static Optional<String> upload(Path file) {
-    // A file for several labs is named after the platform and the labs, as in moodle-B+D.csv.
-    return Optional.ofNullable(
-        switch (file.getFileName()
-            .toString()
-            .replaceFirst("^moodle-.*\\+.*?(?=-feedback|\\.)", "moodle")) {
-          case "moodle.csv" ->
-              "in Moodle: Upload grading worksheet; tick \"Allow updating records\"";
-          case "moodle-feedback.zip" -> "in Moodle: Upload multiple feedback files in a zip";
-          case "canvas.csv" -> "in Canvas: Grades, Import";
-          case "canvas-feedback.zip" -> "in Canvas: the assignment, Re-Upload Submissions";
-          default -> null;
-        });
-  }
-
-  /**
-   * Lists what the staff should check when uploading a file, if it is this worksheet filled in.
-   *
-   * @param isTotal true for a course total, which is expected to change with each lab
-   */
-  static List<String> checks(Worksheet sheet, Path file, boolean isTotal) throws IOException {
-    boolean isTable = upload(file).isPresent() && file.toString().endsWith(".csv");
-    Worksheet filled = isTable ? Worksheet.read(file).orElse(sheet) : sheet;
-    if (filled.platform() != sheet.platform()) {
-      return List.of();
-    }
-    List<String> lines = new ArrayList<>();
-    List<String> zeros = sheet.newZeros(filled);
-    if (!zeros.isEmpty()) {
-      lines.add("Moodle can skip a grade of 0, so check there: " + String.join("; ", zeros));
-    }
-    List<String> replaced = sheet.replaced(filled);
-    if (!replaced.isEmpty() && !isTotal) {
-      lines.add("it replaces the grade of " + String.join("; ", replaced));
-      lines.add("to keep a grade that a teacher gave, write the difference into changes.csv");
-    }
-    return lines.stream().map(GradeProgress::line).toList();
+    surroundings.out().println("look at " + PrintableNames.shorten(name) + ": " + why);
   }
 
   private static String summary(List<Grade> grades) {
-    Map<Status, Long> counts =
-        grades.stream()
-            .collect(
-                Collectors.groupingBy(
-                    g -> g.result().status(),
-                    () -> new EnumMap<>(Status.class),
-                    Collectors.counting()));
-    String kinds =
+    if (grades.isEmpty()) {
+      return "no submissions";
+    }
+    Map<Status, Long> counts = new EnumMap<>(Status.class);
+    grades.forEach(grade -> counts.merge(grade.result().status(), 1L, Long::sum));
+    String countsText =
         counts.entrySet().stream()
-            .map(kind -> kind.getValue() + " " + statusLabel(kind.getKey(), kind.getValue()))
+            .map(entry -> entry.getValue() + " " + statusLabel(entry.getKey(), entry.getValue()))
             .collect(Collectors.joining(", "));
-    return grades.isEmpty()
-        ? "no submissions"
-        : "%s: %s%s"
-            .formatted(
-                Numbers.counted(grades.size(), "submission"),
-                kinds,
-                Grade.median(grades).map(points -> "; median " + points).orElse(""));
+    String median = Grade.median(grades).map(points -> "; median " + points).orElse("");
+    return "%s: %s%s".formatted(Numbers.counted(grades.size(), "submission"), countsText, median);
   }
 
-  private static String statusLabel(Status status, long n) {
-    return status == Status.NEEDS_A_LOOK && n != 1
+  private static String statusLabel(Status status, long count) {
+    return status == Status.NEEDS_A_LOOK && count != 1
         ? "need a look"
         : status.name().toLowerCase(Locale.ROOT).replace('_', ' ');
   }
@@ -208,58 +194,61 @@ record GradeReport(Surroundings surroundings, LabGrades lab, boolean inCourse, b
     }
     note("the files below also include " + Numbers.counted(others.size(), "earlier result"));
     if (!graded.isEmpty()) {
-      ResultInputs now = graded.get(0).basis();
+      ResultInputs currentInputs = graded.get(0).basis();
       others.stream()
-          .map(result -> String.join(", ", now.differencesTo(result.basis())))
-          .filter(way -> !way.isEmpty())
-          .collect(Collectors.groupingBy(way -> way, TreeMap::new, Collectors.counting()))
-          .forEach((way, n) -> note(n + " of these were graded with " + way));
+          .map(result -> String.join(", ", currentInputs.differencesTo(result.basis())))
+          .filter(difference -> !difference.isEmpty())
+          .collect(
+              Collectors.groupingBy(difference -> difference, TreeMap::new, Collectors.counting()))
+          .forEach((difference, count) -> note(count + " of these were graded with " + difference));
     }
   }
 
-  private void compare(List<ScoreComparison> changes) {
+  private void printComparison(List<ScoreComparison> changes) {
     surroundings
         .out()
         .println(
             changes.isEmpty()
                 ? "\nno score changed"
                 : "\n" + Numbers.counted(changes.size(), "score") + " changed:");
-    list(changes);
+    printChanges(changes);
   }
 
   /**
    * Lists the grades that rose without a new result. {@link LoweredGrades} lists those that fell.
    */
   private void printRaised(List<ScoreChange> changes, List<String> submissions) {
-    List<ScoreComparison> raised =
-        changes.stream()
-            .filter(one -> !one.isLoss())
-            .filter(
-                one ->
-                    one.cause() == ScoreChange.Cause.DATES
-                        || one.cause() == ScoreChange.Cause.BY_HAND
-                        || (one.cause() == ScoreChange.Cause.VERSION && submissions.isEmpty()))
-            .map(
-                one ->
-                    new ScoreComparison(
-                        one.student(), one.before(), one.after(), List.of(one.why())))
-            .toList();
+    List<ScoreComparison> raised = new ArrayList<>();
+    for (ScoreChange change : changes) {
+      boolean isWithoutNewResult =
+          switch (change.cause()) {
+            case DATES, BY_HAND -> true;
+            // Without new submissions, a version that was graded earlier now counts.
+            case VERSION -> submissions.isEmpty();
+            default -> false;
+          };
+      if (isWithoutNewResult && !change.isLoss()) {
+        raised.add(
+            new ScoreComparison(
+                change.student(), change.before(), change.after(), List.of(change.why())));
+      }
+    }
     if (!raised.isEmpty()) {
       surroundings
           .out()
           .printf(
               "%n%s changed because of new dates or changes by hand:%n",
               Numbers.counted(raised.size(), "earlier grade"));
-      list(raised);
+      printChanges(raised);
     }
   }
 
-  private void list(List<ScoreComparison> changes) {
+  private void printChanges(List<ScoreComparison> changes) {
     PrintWriter out = surroundings.out();
     for (ScoreComparison change : changes) {
       out.printf(
           "  %-20s %5s → %-5s  %s%n",
-          GradeProgress.shown(change.submission()),
+          PrintableNames.shorten(change.submission()),
           Objects.requireNonNullElse(change.before(), "none"),
           Objects.requireNonNullElse(change.after(), "none"),
           String.join(", ", change.why()));

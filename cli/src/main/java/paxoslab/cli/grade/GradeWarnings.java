@@ -22,13 +22,20 @@ import paxoslab.course.scores.Grade;
 import paxoslab.course.versions.LabOutcome;
 import paxoslab.gradebook.ExportFormat;
 
-/** Warns about grades that would be wrong or missing in a learning platform's gradebook. */
+/**
+ * Warns the staff about one lab's grades that would be wrong or missing after an upload to Moodle
+ * or Canvas, for example because a student has no row there or a submission time is unknown. Each
+ * {@code warnAbout} method checks for one kind of problem, and prints nothing if it is absent.
+ *
+ * @param formats the formats in which the grades were exported
+ * @param isPublished true if the staff have released the results that the rubric hides at first
+ */
 record GradeWarnings(
     Surroundings surroundings,
     CourseRubric rubric,
     Set<ExportFormat> formats,
     Instant now,
-    boolean publish) {
+    boolean isPublished) {
   /**
    * Prints the warnings about the exported grades.
    *
@@ -39,10 +46,17 @@ record GradeWarnings(
   void print(List<Grade> grades, List<Worksheet> worksheets, @Nullable Instant closes) {
     warnAboutAnonymous(grades);
     // Skip students whose identity the staff must confirm first.
-    List<Grade> known = grades.stream().filter(g -> g.student().doubt().isEmpty()).toList();
-    warnAboutUnidentified(known);
-    warnAboutMissingTimes(known);
-    worksheets.forEach(sheet -> warnAboutMismatches(sheet, known));
+    List<Grade> confirmed =
+        grades.stream().filter(grade -> grade.student().doubt().isEmpty()).toList();
+    warnAboutMissingIds(confirmed);
+    warnAboutMissingTimes(confirmed);
+    for (Worksheet sheet : worksheets) {
+      warnAboutMissingRows(sheet, confirmed);
+      if (sheet.platform() == Platform.CANVAS) {
+        warnAboutGroups(confirmed);
+      }
+      warnAboutMaximum(sheet, confirmed);
+    }
     warnAboutHiddenResults(grades, closes);
   }
 
@@ -62,50 +76,58 @@ record GradeWarnings(
             .distinct()
             .toList();
     // With anonymous grading there is no way to know who is missing.
-    if (!missing.isEmpty() && grades.stream().noneMatch(g -> g.student().isAnonymous())) {
-      warn("in the roster, but not submitted: %s", GradeProgress.some(missing));
+    if (!missing.isEmpty() && grades.stream().noneMatch(grade -> grade.student().isAnonymous())) {
+      warn("in the roster, but not submitted: %s", PrintableNames.firstFew(missing));
     }
   }
 
-  /** Warns if a platform's worksheet lacks students or has a different maximum. */
-  private void warnAboutMismatches(Worksheet sheet, List<Grade> grades) {
+  /** Warns about graded students whom a platform's worksheet lacks. */
+  private void warnAboutMissingRows(Worksheet sheet, List<Grade> grades) {
     String platform = sheet.platform().title();
-    Set<String> rows = new HashSet<>(sheet.table().rows().stream().map(sheet::id).toList());
-    List<String> without =
+    Set<String> worksheetIds = new HashSet<>(sheet.table().rows().stream().map(sheet::id).toList());
+    List<String> withoutRow =
         grades.stream()
-            .filter(g -> !g.student().isAnonymous())
-            .filter(g -> !rows.contains(g.student().number()))
-            .map(g -> GradeProgress.shown(g.student().name()))
+            .filter(grade -> !grade.student().isAnonymous())
+            .filter(grade -> !worksheetIds.contains(grade.student().number()))
+            .map(grade -> PrintableNames.shorten(grade.student().name()))
             .toList();
-    if (!without.isEmpty()) {
+    if (!withoutRow.isEmpty()) {
       warn(
           "%s's table has no row for %s; export it again with all students",
-          platform, String.join("; ", without));
+          platform, String.join("; ", withoutRow));
     }
-    if (sheet.platform() == Platform.CANVAS) {
-      warnAboutGroups(grades);
-    }
-    int points = grades.stream().mapToInt(grade -> grade.result().points()).max().orElse(0);
-    String most = sheet.maximum().stripTrailingZeros().toPlainString();
-    List<String> above =
+  }
+
+  /**
+   * Warns if a bonus exceeds the lab's maximum, or the platform's maximum differs from the lab's.
+   */
+  private void warnAboutMaximum(Worksheet sheet, List<Grade> grades) {
+    String platform = sheet.platform().title();
+    int labMax = grades.stream().mapToInt(grade -> grade.result().points()).max().orElse(0);
+    String platformMax = sheet.maximum().stripTrailingZeros().toPlainString();
+    List<String> aboveMax =
         grades.stream()
-            .filter(g -> g.score().compareTo(BigDecimal.valueOf(points)) > 0)
-            .map(g -> g.student().name())
+            .filter(grade -> grade.score().compareTo(BigDecimal.valueOf(labMax)) > 0)
+            .map(grade -> grade.student().name())
             .toList();
-    if (!above.isEmpty()) {
+    if (!aboveMax.isEmpty()) {
       warn(
           "%s caps grades at its maximum, but feedback pages and totals include the whole bonus of %s",
-          platform, GradeProgress.some(above));
+          platform, PrintableNames.firstFew(aboveMax));
     }
-    int compared = sheet.hasShares() ? 0 : sheet.maximum().compareTo(BigDecimal.valueOf(points));
-    if (compared != 0 && sheet.maximum().signum() > 0 && !grades.isEmpty()) {
+
+    boolean isScaledOnPurpose = sheet.hasShares();
+    boolean statesMaximum = sheet.maximum().signum() > 0;
+    if (isScaledOnPurpose || !statesMaximum || grades.isEmpty()) {
+      return;
+    }
+    int comparison = sheet.maximum().compareTo(BigDecimal.valueOf(labMax));
+    if (comparison < 0) {
+      warn("%s's maximum is %s, so %d points are written as %2$s", platform, platformMax, labMax);
+    } else if (comparison > 0) {
       warn(
-          compared < 0
-              ? "%s's maximum is %s, so %d points are written as %2$s"
-              : "%s's maximum is %s, but only %d points can be earned here",
-          platform,
-          most,
-          points);
+          "%s's maximum is %s, but only %d points can be earned here",
+          platform, platformMax, labMax);
     }
   }
 
@@ -120,7 +142,7 @@ record GradeWarnings(
     List<String> groups =
         members.values().stream()
             .filter(students -> students.size() == 1 && students.get(0).isOneOfAGroup())
-            .map(students -> GradeProgress.shown(students.get(0).submission()))
+            .map(students -> PrintableNames.shorten(students.get(0).submission()))
             .toList();
     if (!groups.isEmpty()) {
       warn(
@@ -133,13 +155,13 @@ record GradeWarnings(
 
   /** Warns that anonymously graded students can't be matched to rows in Canvas's table. */
   private void warnAboutAnonymous(List<Grade> grades) {
-    long hidden = grades.stream().filter(g -> g.student().isAnonymous()).count();
-    if (hidden > 0 && formats.contains(ExportFormat.CANVAS)) {
+    long anonymous = grades.stream().filter(grade -> grade.student().isAnonymous()).count();
+    if (anonymous > 0 && formats.contains(ExportFormat.CANVAS)) {
       warn(
           "canvas.csv has no grade for %d of %d students, whose names Canvas hides until their"
               + " grades are posted. canvas-feedback.zip still reaches them: re-upload it, and"
               + " enter the scores in SpeedGrader",
-          hidden, grades.size());
+          anonymous, grades.size());
     }
   }
 
@@ -150,101 +172,110 @@ record GradeWarnings(
    */
   boolean warnAboutUnreadableDates(List<Grade> grades) {
     PrintWriter out = surroundings.out();
-    List<String> open =
+    List<String> onHold =
         grades.stream()
             .filter(grade -> !grade.unreadDates().isEmpty())
             .map(grade -> grade.student().name())
             .toList();
-    List<String> cells =
+    // The list may be cut short, so begin with the cells that put a grade on hold.
+    List<String> unreadableCells =
         grades.stream()
             .sorted(Comparator.comparing(grade -> grade.unreadDates().isEmpty()))
             .flatMap(grade -> grade.student().dateNotes().unread().stream())
             .distinct()
             .toList();
-    if (!open.isEmpty()) {
-      out.printf("%nNo grade yet, because a date is unclear: %s%n", GradeProgress.some(open));
+    if (!onHold.isEmpty()) {
+      out.printf(
+          "%nNo grade yet, because a date is unclear: %s%n", PrintableNames.firstFew(onHold));
     }
     rubric.late().unclear().forEach(field -> warn("%s", field));
-    if (!cells.isEmpty()) {
-      PeopleReport.print(
+    if (!unreadableCells.isEmpty()) {
+      PeopleReport.printList(
           out,
-          open.isEmpty()
+          onHold.isEmpty()
               ? "These dates can't be read, but change no score:"
               : "These dates can't be read:",
-          cells);
+          unreadableCells);
       out.println(
           "Export the table in English, or add a column \"submitted\" or \"due\" with dates");
       out.println("such as 2026-10-12 23:59. Then run this command again with it as --roster.");
     }
-    return !open.isEmpty();
+    return !onHold.isEmpty();
   }
 
   /**
    * Warns if the late policy can't be applied because due dates or submission times are missing.
    */
   private void warnAboutMissingTimes(List<Grade> grades) {
-    List<Student> without =
+    List<Student> withoutTime =
         grades.stream()
             .map(Grade::student)
-            .filter(one -> one.submitted() == null && one.dateNotes().unreadTime().isEmpty())
+            .filter(
+                student ->
+                    student.submitted() == null && student.dateNotes().unreadTime().isEmpty())
             .toList();
     if (!rubric.late().costs() || grades.isEmpty()) {
       return;
     }
     if (grades.stream().allMatch(grade -> grade.due() == null && grade.unreadDates().isEmpty())) {
       warn("the rubric has a late policy but no due date, so nobody counts as late; add \"due\"");
-    } else if (!without.isEmpty()) {
+    } else if (!withoutTime.isEmpty()) {
+      // Only Canvas's downloads have a prefix for feedback files.
+      boolean isFromCanvas = !withoutTime.get(0).replyTo().isEmpty();
       warn(
           "%d of %d students have no submission time, so they count as on time (%s); give %s as --roster",
-          without.size(),
+          withoutTime.size(),
           grades.size(),
-          GradeProgress.some(without.stream().map(Student::name).toList()),
-          without.get(0).replyTo().isEmpty()
-              ? "Moodle's worksheet of this download, or a table with a column \"submitted\","
-              : "a table with a column \"submitted\"");
+          PrintableNames.firstFew(withoutTime.stream().map(Student::name).toList()),
+          isFromCanvas
+              ? "a table with a column \"submitted\""
+              : "Moodle's worksheet of this download, or a table with a column \"submitted\",");
     }
   }
 
-  /** Warns that scores in a gradebook include parts that students can't see yet. */
+  /** Warns that the uploaded scores include test results that students can't see yet. */
   private void warnAboutHiddenResults(List<Grade> grades, @Nullable Instant closes) {
-    boolean open = closes == null || !now.isAfter(closes);
-    boolean early =
+    boolean acceptsSubmissions = closes == null || !now.isAfter(closes);
+    boolean hasHiddenResults =
         grades.stream()
             .flatMap(grade -> grade.result().parts().stream())
             .map(part -> rubric.visibility(part.lesson(), part.part()))
             .anyMatch(
-                when ->
-                    when == Visibility.AFTER_PUBLISHED
-                        || (when == Visibility.AFTER_DUE_DATE && open));
-    if (early
-        && !publish
+                visibility ->
+                    visibility == Visibility.AFTER_PUBLISHED
+                        || (visibility == Visibility.AFTER_DUE_DATE && acceptsSubmissions));
+    if (hasHiddenResults
+        && !isPublished
         && (formats.contains(ExportFormat.CANVAS) || formats.contains(ExportFormat.MOODLE))) {
       warn("scores for Canvas and Moodle include results that students can't see yet");
     }
   }
 
   /** Warns about rows that a gradebook's import will skip because it can't identify the student. */
-  private void warnAboutUnidentified(List<Grade> grades) {
+  private void warnAboutMissingIds(List<Grade> grades) {
     if (formats.contains(ExportFormat.CANVAS)) {
-      warnAboutUnidentified(
-          "canvas.csv", "id, sis_id or login", grades, s -> s.id() + s.sisId() + s.login());
+      warnAboutMissingIds(
+          "canvas.csv",
+          "id, sis_id or login",
+          grades,
+          student -> student.id() + student.sisId() + student.login());
     }
     if (formats.contains(ExportFormat.MOODLE)) {
-      warnAboutUnidentified("moodle.csv", "id", grades, Student::id);
+      warnAboutMissingIds("moodle.csv", "id", grades, Student::id);
     }
   }
 
-  private void warnAboutUnidentified(
-      String file, String columns, List<Grade> grades, Function<Student, String> known) {
-    long without =
+  private void warnAboutMissingIds(
+      String file, String columns, List<Grade> grades, Function<Student, String> identifier) {
+    long withoutId =
         grades.stream()
             .map(Grade::student)
-            .filter(student -> known.apply(student).isEmpty() && !student.isAnonymous())
+            .filter(student -> identifier.apply(student).isEmpty() && !student.isAnonymous())
             .count();
-    if (without > 0) {
+    if (withoutId > 0) {
       warn(
           "%s: %d of %d rows lack the number that identifies the student; give a --roster with %s",
-          file, without, grades.size(), columns);
+          file, withoutId, grades.size(), columns);
     }
   }
 }

@@ -23,30 +23,34 @@ final class LoweredGrades {
   private final Surroundings surroundings;
   private final List<String> lines = new ArrayList<>();
 
+  /** The option {@code --out} for the suggested commands. */
   private final String outOption;
 
   LoweredGrades(Surroundings surroundings, ResultFolder results) {
     this.surroundings = surroundings;
-    outOption = "--out " + argument(results.root());
+    outOption = "--out " + shellArgument(results.root());
   }
 
-  private String argument(Path folder) {
+  private String shellArgument(Path folder) {
     return Shell.ofProcess().path(surroundings.named(folder));
   }
 
-  /** Records the score changes that are losses, grouped by their remedy. */
-  void add(LabGrades grades, Set<SubmissionId> delivered) {
-    Map<String, List<String>> losses = new LinkedHashMap<>();
+  /**
+   * Records a lab's lowered scores, grouped by their remedy; {@code delivered} has this command's
+   * submissions.
+   */
+  void addLosses(LabGrades grades, Set<SubmissionId> delivered) {
+    Map<String, List<String>> lossesByRemedy = new LinkedHashMap<>();
     for (ScoreChange change : grades.changed()) {
       if (change.isLoss()) {
-        losses
+        lossesByRemedy
             .computeIfAbsent(remedy(change, grades, delivered), remedy -> new ArrayList<>())
             .add(line(grades.lab().key(), change));
       }
     }
-    losses.forEach(
-        (remedy, some) -> {
-          lines.addAll(some);
+    lossesByRemedy.forEach(
+        (remedy, lossLines) -> {
+          lines.addAll(lossLines);
           lines.add("    " + remedy);
         });
   }
@@ -58,7 +62,7 @@ final class LoweredGrades {
           case REMOVED -> "none";
           default -> change.after();
         };
-    return GradeProgress.line(
+    return PrintableNames.sanitize(
         "  %s%s: %s \u2192 %s (%s)"
             .formatted(
                 change.student(),
@@ -68,15 +72,20 @@ final class LoweredGrades {
                 change.why()));
   }
 
-  /** Says "To undo" only where one command restores the grade. */
+  /**
+   * Tells the staff what to do if a loss is wrong. It offers "To undo" only if merging a backup
+   * restores the grade.
+   */
   private String remedy(ScoreChange change, LabGrades grades, Set<SubmissionId> delivered) {
     if (change.cause() == Cause.VERSION && delivered.isEmpty()) {
       return "If that is wrong, correct the dates, or grade the right files again.";
     }
-    boolean isReplaced =
-        grades.replaced().stream().anyMatch(old -> Files.exists(old.file(change.submission())));
-    if (isReplaced && (change.cause() == Cause.VERSION || change.cause() == Cause.REGRADED)) {
-      List<String> folders = grades.replaced().stream().map(old -> argument(old.root())).toList();
+    boolean hasBackup =
+        grades.replaced().stream()
+            .anyMatch(backup -> Files.exists(backup.file(change.submission())));
+    if (hasBackup && (change.cause() == Cause.VERSION || change.cause() == Cause.REGRADED)) {
+      List<String> folders =
+          grades.replaced().stream().map(backup -> shellArgument(backup.root())).toList();
       return "To undo: ./lab grade --merge " + String.join(" ", folders) + " " + outOption;
     }
     String lab = grades.lab().key();
@@ -84,7 +93,7 @@ final class LoweredGrades {
     return switch (change.cause()) {
       case VERSION, REGRADED ->
           "If that is wrong, grade the earlier files with their roster and %s."
-              .formatted(lab.isEmpty() ? "--regrade" : "--lab " + lab);
+              .formatted(grades.lab().isGradedAlone() ? "--regrade" : "--lab " + lab);
       case DATES -> "If a date is wrong, correct the roster or the rubric, and grade again.";
       case BY_HAND ->
           "If that is wrong, correct %s, and run%n    ./lab grade %s"
@@ -97,22 +106,26 @@ final class LoweredGrades {
   /**
    * Records the labs that were removed from the course or now weigh less.
    *
-   * @param before the last run's weight, if any, of each lab that has results
+   * @param oldWeights the last run's weight, if any, of each lab that has results
    */
-  void add(Map<String, Optional<Integer>> before, List<CourseLab> now) {
-    int listed = lines.size();
-    before.forEach(
-        (lab, had) -> {
-          Optional<Integer> has =
-              now.stream().filter(one -> one.name().equals(lab)).map(CourseLab::weight).findFirst();
-          if (has.isEmpty()) {
+  void addLoweredWeights(Map<String, Optional<Integer>> oldWeights, List<CourseLab> labs) {
+    int linesBefore = lines.size();
+    oldWeights.forEach(
+        (lab, oldWeight) -> {
+          Optional<Integer> newWeight =
+              labs.stream()
+                  .filter(candidate -> candidate.name().equals(lab))
+                  .map(CourseLab::weight)
+                  .findFirst();
+          if (newWeight.isEmpty()) {
             lines.add("  all grades of %s (the course no longer has this lab)".formatted(lab));
-          } else if (had.isPresent() && has.get() < had.get()) {
+          } else if (oldWeight.isPresent() && newWeight.get() < oldWeight.get()) {
             lines.add(
-                "  all grades of %s (weight %d \u2192 %d)".formatted(lab, had.get(), has.get()));
+                "  all grades of %s (weight %d \u2192 %d)"
+                    .formatted(lab, oldWeight.get(), newWeight.get()));
           }
         });
-    if (lines.size() > listed) {
+    if (lines.size() > linesBefore) {
       lines.add("    If that is wrong, restore \"labs\" in the course's file, and grade again.");
     }
   }

@@ -23,10 +23,12 @@ import paxoslab.pipeline.UngradedList;
 import paxoslab.report.Shell;
 
 /**
- * Names the students whose rows this command couldn't bring up to date, and the command that can.
+ * Reports the grades that this command couldn't bring up to date, and the command that can. There
+ * are two causes: a submitted version that may count has no result, or a {@code sum.csv}, which
+ * adds up the stages (milestones) of a lab, still has this stage's old scores.
  */
 record OutdatedGrades(Surroundings surroundings, Course course) {
-  /** Returns true if there are any. */
+  /** Prints the report; returns true if any grade is out of date. */
   boolean print(List<LabGrades> labs) throws IOException {
     boolean isOutdated = false;
     for (LabGrades grades : labs) {
@@ -48,10 +50,12 @@ record OutdatedGrades(Surroundings surroundings, Course course) {
     ungraded.forEach(
         version ->
             out.println(
-                "  " + GradeProgress.line(UngradedList.describe(version, lab.rubric().zone()))));
+                "  "
+                    + PrintableNames.sanitize(
+                        UngradedList.describe(version, lab.rubric().zone()))));
     out.println(
         "  Grade their download: ./lab grade --in DOWNLOAD --out "
-            + argument(course.results().root()));
+            + shellArgument(course.results().root()));
     out.println(
         "  To drop them instead, delete "
             + surroundings.named(new UngradedList(lab.results()).file()));
@@ -77,28 +81,30 @@ record OutdatedGrades(Surroundings surroundings, Course course) {
     }
     PrintWriter out = surroundings.out();
     out.printf("%nThe sum of the stages (sum.csv) lacks the new grades of:%n");
-    students.forEach(student -> out.println("  " + GradeProgress.line(student)));
+    students.forEach(student -> out.println("  " + PrintableNames.sanitize(student)));
     remedies.forEach(remedy -> out.println("  To update it: " + remedy));
     return true;
   }
 
   /**
-   * The commands that rewrite the sums which include this stage. Only stages in the same folder can
-   * be found.
+   * The commands that rewrite each {@code sum.csv} that includes this stage. Later stages are found
+   * only if their folders are siblings of this one.
    */
   private List<String> commandsForSums() throws IOException {
-    Path here = course.results().root().toAbsolutePath().normalize();
+    Path thisStage = course.results().root().toAbsolutePath().normalize();
     List<String> commands = new ArrayList<>();
     // Earlier releases wrote a sum without remembering its stages.
-    if (Files.exists(here.resolve("sum.csv")) && course.saved().earlierStages().isEmpty()) {
-      commands.add("./lab grade --out " + argument(here) + " --after EARLIER_RESULTS");
+    if (Files.exists(thisStage.resolve("sum.csv")) && course.saved().earlierStages().isEmpty()) {
+      commands.add("./lab grade --out " + shellArgument(thisStage) + " --after EARLIER_RESULTS");
     }
-    Path parent = here.getParent();
+    Path parent = thisStage.getParent();
     if (parent != null && Files.isReadable(parent)) {
       try (Stream<Path> siblings = Files.list(parent)) {
         for (Path sibling : siblings.sorted().toList()) {
-          if (new SavedGradingInputs(new ResultFolder(sibling)).earlierStages().contains(here)) {
-            commands.add("./lab grade --out " + argument(sibling));
+          if (new SavedGradingInputs(new ResultFolder(sibling))
+              .earlierStages()
+              .contains(thisStage)) {
+            commands.add("./lab grade --out " + shellArgument(sibling));
           }
         }
       }
@@ -106,7 +112,7 @@ record OutdatedGrades(Surroundings surroundings, Course course) {
     return commands;
   }
 
-  private String argument(Path folder) {
+  private String shellArgument(Path folder) {
     return Shell.ofProcess().path(surroundings.named(folder));
   }
 }

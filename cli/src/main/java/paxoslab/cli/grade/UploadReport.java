@@ -15,55 +15,68 @@ import paxoslab.course.results.ResultFolder;
 import paxoslab.course.versions.CourseTables.Use;
 import paxoslab.gradebook.CourseTotal;
 
-/** Prints which exported file to upload to which assignment, and which labs have no assignment. */
+/**
+ * Prints which exported file to upload to which assignment in Moodle or Canvas, and which labs have
+ * no assignment there.
+ *
+ * @param uploads the platforms' assignments, each with the labs whose points it gets
+ */
 record UploadReport(
-    Surroundings surroundings, ResultFolder course, CourseTotal total, List<Use> uses) {
+    Surroundings surroundings, ResultFolder course, CourseTotal total, List<Use> uploads) {
   /**
    * Prints the report.
    *
-   * @param given the learning platforms' worksheets, newest first
+   * @param worksheets the learning platforms' worksheets, newest first
    */
-  void print(List<Worksheet> given) throws IOException {
-    Map<String, List<String>> menus = new LinkedHashMap<>();
-    for (Use use : uses) {
+  void print(List<Worksheet> worksheets) throws IOException {
+    Map<String, List<String>> linesByMenu = new LinkedHashMap<>();
+    for (Use upload : uploads) {
       for (String ending : List.of(".csv", "-feedback.zip")) {
-        Path file = course.root().resolve(use.file() + ending);
+        Path file = course.root().resolve(upload.file() + ending);
         if (Files.exists(file)) {
-          String menu = GradeReport.upload(file).orElseThrow();
-          List<String> lines = menus.computeIfAbsent(menu, m -> new ArrayList<>());
-          boolean hasColumn = !use.sheet().isMoodles() && ending.equals(".csv");
+          String menu = UploadAdvice.menuFor(file).orElseThrow();
+          List<String> lines = linesByMenu.computeIfAbsent(menu, key -> new ArrayList<>());
+          boolean hasColumn = !upload.sheet().isMoodles() && ending.equals(".csv");
           String column =
-              hasColumn ? ", for the column " + GradeProgress.line(use.sheet().column()) : "";
-          lines.add("  %-9s  %s%s".formatted(use.purpose(), surroundings.named(file), column));
-          GradeReport.checks(use.sheet(), file, use.isTotal())
+              hasColumn
+                  ? ", for the column " + PrintableNames.sanitize(upload.sheet().column())
+                  : "";
+          lines.add("  %-9s  %s%s".formatted(upload.purpose(), surroundings.named(file), column));
+          UploadAdvice.thingsToCheck(upload.sheet(), file, upload.isTotal())
               .forEach(line -> lines.add(" ".repeat(13) + line));
         }
       }
     }
-    menus.forEach(
+    linesByMenu.forEach(
         (menu, lines) -> {
           note(menu);
           lines.forEach(this::note);
         });
-    given.stream().map(Worksheet::platform).distinct().forEach(this::warnAboutMissing);
-    if (!given.isEmpty()
-        && given.get(0).isMoodles()
-        && uses.stream()
-            .noneMatch(use -> use.sheet().table().file().equals(given.get(0).table().file()))) {
+    worksheets.stream().map(Worksheet::platform).distinct().forEach(this::warnAboutMissing);
+    if (!worksheets.isEmpty() && worksheets.get(0).isMoodles() && !isFilledIn(worksheets.get(0))) {
       note("the last worksheet isn't filled in, because its download hasn't been graded here");
     }
   }
 
+  private boolean isFilledIn(Worksheet sheet) {
+    return uploads.stream()
+        .anyMatch(upload -> upload.sheet().table().file().equals(sheet.table().file()));
+  }
+
+  /** Names the graded labs, and the total, for which a platform has no assignment. */
   private void warnAboutMissing(Platform platform) {
-    List<Use> its = uses.stream().filter(use -> use.sheet().platform() == platform).toList();
+    List<Use> platformUploads =
+        uploads.stream().filter(upload -> upload.sheet().platform() == platform).toList();
     List<String> missing =
         new ArrayList<>(
             IntStream.range(0, total.labs().size())
                 .filter(lab -> total.rows().stream().anyMatch(row -> row.grades().get(lab) != null))
                 .mapToObj(lab -> total.labs().get(lab).name())
-                .filter(lab -> its.stream().noneMatch(use -> use.labs().contains(lab)))
+                .filter(
+                    lab ->
+                        platformUploads.stream().noneMatch(upload -> upload.labs().contains(lab)))
                 .toList());
-    if (its.stream().noneMatch(Use::isTotal)) {
+    if (platformUploads.stream().noneMatch(Use::isTotal)) {
       missing.add("the total");
     }
     if (!missing.isEmpty()) {

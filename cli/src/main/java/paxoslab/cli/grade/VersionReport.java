@@ -16,22 +16,24 @@ import paxoslab.course.versions.VersionVerdict;
 import paxoslab.pipeline.LabGrades;
 
 /**
- * Reports which resubmissions of a lab count and which don't.
+ * Reports what became of resubmissions. A student may submit several versions of a lab, of which
+ * one counts for the grade. This class names the versions that newly count and those that don't,
+ * with the reason and the way to override it.
  *
- * @param delivered the submissions that this command brought
+ * @param delivered the submissions that were given to this command
  */
 record VersionReport(Surroundings surroundings, LabGrades grades, Set<SubmissionId> delivered) {
   void print() throws IOException {
-    boolean lacksDueDate = !grades.lab().key().isEmpty() && grades.lab().rubric().due() == null;
-    print(
+    boolean lacksDueDate = !grades.lab().isGradedAlone() && grades.lab().rubric().due() == null;
+    printIfAny(
         newlyCounting(),
         lacksDueDate
             ? "%s changed since the last grading. The new version counts, because this lab%nhas no due date in course.json"
             : "Another version now counts for %s");
-    print(
+    printIfAny(
         withOutdatedResult(), "The new result of %s is from other tests; grade those files again");
-    if (print(
-        delivered(VersionVerdict.NOT_BETTER),
+    if (printIfAny(
+        deliveredWith(VersionVerdict.NOT_BETTER),
         "%s would raise no grade of this lab, so nothing changes")) {
       surroundings
           .out()
@@ -39,24 +41,25 @@ record VersionReport(Surroundings surroundings, LabGrades grades, Set<Submission
               "  their results are in "
                   + surroundings.named(grades.lab().results().otherVersions().root()));
     }
-    print(
-        delivered(VersionVerdict.FOR_LATER_LAB),
+    printIfAny(
+        deliveredWith(VersionVerdict.FOR_LATER_LAB),
         "%s for a later lab changed this lab after its due date; earlier grades stay");
-    if (print(
-        delivered(VersionVerdict.LATE),
+    if (printIfAny(
+        deliveredWith(VersionVerdict.LATE),
         "%s arrived again after the due date, so earlier grades stay")) {
       surroundings
           .out()
           .println("  --regrade NAME accepts a late version; --roster supplies a missing time");
     }
-    if (print(delivered(VersionVerdict.REPLACED), "A newer version counts instead of %s")) {
+    if (printIfAny(
+        deliveredWith(VersionVerdict.REPLACED), "A newer version counts instead of %s")) {
       String option =
-          grades.lab().key().isEmpty() ? "--regrade NAME" : "--lab " + grades.lab().key();
+          grades.lab().isGradedAlone() ? "--regrade NAME" : "--lab " + grades.lab().key();
       surroundings
           .out()
           .println("  to make an older version count, grade just its files with " + option);
     }
-    if (print(
+    if (printIfAny(
         grades.outcome().decisions(VersionVerdict.SET_ASIDE),
         "You have set aside a version of %s")) {
       surroundings.out().println("  to change that, grade the files again with --regrade NAME");
@@ -65,10 +68,12 @@ record VersionReport(Surroundings surroundings, LabGrades grades, Set<Submission
 
   /** The names of the results that count and belong to this command's submissions. */
   List<String> deliveredResults() {
-    return delivered(VersionVerdict.COUNTS).stream().map(version -> version.resultName).toList();
+    return deliveredWith(VersionVerdict.COUNTS).stream()
+        .map(version -> version.resultName)
+        .toList();
   }
 
-  private List<VersionDecision> delivered(VersionVerdict verdict) {
+  private List<VersionDecision> deliveredWith(VersionVerdict verdict) {
     return grades.outcome().decisions(verdict).stream()
         .filter(version -> delivered.contains(version.files()))
         .toList();
@@ -89,7 +94,10 @@ record VersionReport(Surroundings surroundings, LabGrades grades, Set<Submission
         .toList();
   }
 
-  /** The stored versions that now count, but weren't graded like the results that they replace. */
+  /**
+   * The versions from earlier commands that now count, but were graded with other settings than the
+   * results that they replace.
+   */
   private List<VersionDecision> withOutdatedResult() throws IOException {
     List<VersionDecision> outdated = new ArrayList<>();
     for (VersionDecision version : newlyCounting()) {
@@ -109,15 +117,18 @@ record VersionReport(Surroundings surroundings, LabGrades grades, Set<Submission
     return outdated;
   }
 
-  /** Prints a sentence and the submissions' names; returns false if there are none. */
-  private boolean print(List<VersionDecision> versions, String sentence) {
+  /**
+   * Prints a sentence, whose {@code %s} becomes the number of submissions, and then their names.
+   * Returns false without printing if there are none.
+   */
+  private boolean printIfAny(List<VersionDecision> versions, String sentence) {
     List<String> names =
         versions.stream().map(version -> version.files().name()).distinct().sorted().toList();
     if (!names.isEmpty()) {
       surroundings
           .out()
           .println(sentence.formatted(Numbers.counted(names.size(), "submission")) + ":");
-      surroundings.out().println("  " + GradeProgress.some(names));
+      surroundings.out().println("  " + PrintableNames.firstFew(names));
     }
     return !names.isEmpty();
   }

@@ -111,7 +111,7 @@ class AppealTest {
   }
 
   @Test
-  void aCourseComparesWithTheReplacedResultsThatItNames() throws IOException {
+  void compareInACourseAcceptsThePrintedBackupFolder() throws IOException {
     folder.handIn("in", "ada");
     folder.grade(0, "--in in --out r");
     HandedIn.promiseBreaker(root.resolve("new"), "ada");

@@ -41,7 +41,7 @@ class CourseGradingTest {
     return Files.readString(root.resolve(file)).replace("\r", "").replace("\uFEFF", "");
   }
 
-  /** Answers all questions on who is who. */
+  /** Answers all questions about students' identities. */
   private void answer(String answer) throws IOException {
     Files.writeString(
         root.resolve("r/people.csv"),
@@ -125,7 +125,7 @@ class CourseGradingTest {
   }
 
   @Test
-  void studentsWhoCannotBeToldApartHaveNoTotalAndHoldUpNobodyElse() throws IOException {
+  void indistinguishableStudentsGetNoTotalButOthersDo() throws IOException {
     for (String name : new String[] {"x1", "x2", "x3"}) {
       HandedIn.correct(root.resolve("one"), name);
     }
@@ -151,7 +151,7 @@ class CourseGradingTest {
 
   /** Such a folder has a roster for each lab, and no list of people. */
   @Test
-  void folderOfAnEarlierLabOpensWhole() throws IOException {
+  void folderFromAnEarlierReleaseKeepsAllGrades() throws IOException {
     HandedIn.correct(root.resolve("one"), "x1");
     HandedIn.correct(root.resolve("one"), "pair");
     roster("x1,Jane Doe,jdoe@x,\npair,Ann Lee,ann@x,\npair,Bob Roe,bob@x,\n");
@@ -184,7 +184,7 @@ class CourseGradingTest {
     assertThat(text("r/grades.csv")).as("the other labs stay").isEqualTo(text("all/grades.csv"));
   }
 
-  /** Such as Moodle's, which names nobody's submission. */
+  /** Moodle's worksheet, for example, has no column with the submissions' names. */
   private void worksheet(String name) throws IOException {
     Files.writeString(
         root.resolve("sheet.csv"),
@@ -193,7 +193,7 @@ class CourseGradingTest {
   }
 
   @Test
-  void tableOfAPlatformIsFilledInByAMergeToo() throws IOException {
+  void mergeFillsInAPlatformsWorksheet() throws IOException {
     HandedIn.correct(root.resolve("in"), "ada");
     lab.run("grade", "--in", "in", "--out", "one", "--lab", "A");
     lab.run("grade", "--in", "in", "--out", "all");
@@ -358,7 +358,7 @@ class CourseGradingTest {
   }
 
   @Test
-  void mailedFileIsItsStudentsAndASecondSubmissionIsAskedFor() throws IOException {
+  void mailedFileIsMatchedByNameButASecondSubmissionRaisesAQuestion() throws IOException {
     HandedIn.correct(root.resolve("in"), "Ada Lee_17_assignsubmission_file_");
     HandedIn.promiseBreaker(root.resolve("in"), "Ada Lee");
     HandedIn.correct(root.resolve("in"), "Bob Roe");
@@ -377,7 +377,7 @@ class CourseGradingTest {
    * 23:30 in New York is half an hour before the due date, and the next day in most other zones.
    */
   @Test
-  void timesInTheNamesOfADownloadAreTheCourses() throws IOException {
+  void timesInFileNamesAreReadInTheCoursesTimeZone() throws IOException {
     Files.writeString(
         root.resolve("course.json"),
         COURSE
@@ -396,7 +396,7 @@ class CourseGradingTest {
   }
 
   @Test
-  void shareWithoutASubmissionSaysNothingOfPoints() throws IOException {
+  void emptyShardDoesNotWarnAboutMaximumPoints() throws IOException {
     HandedIn.correct(root.resolve("in"), "ada");
     worksheet("ada");
 
@@ -434,7 +434,7 @@ class CourseGradingTest {
   }
 
   @Test
-  void studentsReadNoTotalThatCountsWhatTheyMayNotSeeYet() throws IOException {
+  void totalIsHiddenFromStudentsWhileItIncludesHiddenResults() throws IOException {
     HandedIn.correct(root.resolve("one"), "ada");
     Files.writeString(root.resolve("course.json"), COURSE.replace("2026-10-01", "2999-10-01"));
 
@@ -447,7 +447,7 @@ class CourseGradingTest {
   }
 
   @Test
-  void otherPointsAreCalculatedFromTheSavedVerdicts() throws IOException {
+  void changedPointsAreRecomputedFromTheSavedVerdicts() throws IOException {
     HandedIn.correct(root.resolve("one"), "ada");
     HandedIn.promiseBreaker(root.resolve("one"), "bob");
     lab.run("grade", "--in", "one", "--out", "r");

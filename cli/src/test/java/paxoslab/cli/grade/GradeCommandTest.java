@@ -25,7 +25,7 @@ import paxoslab.course.grading.HandedIn;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.host.Processors;
 
-/** Whole gradings of small courses; only the one that is killed plays lessons. */
+/** Whole gradings of small courses; only the one that is killed runs real tests. */
 @Tag("slow")
 class GradeCommandTest {
   private static final String FORMS = "gradescope,classroom,autolab,junit,csv,canvas,moodle,html";
@@ -76,7 +76,8 @@ class GradeCommandTest {
   }
 
   /**
-   * All files below, but for the lock, the times of gradings, and the order in which people came.
+   * All files in a folder, except for the lock, the times of gradings, and the order in which
+   * people came.
    */
   private static Map<String, String> contents(Path folder) throws IOException {
     Map<String, String> contents = new TreeMap<>();
@@ -94,7 +95,7 @@ class GradeCommandTest {
   }
 
   @Test
-  void courseIsGradedAndAllFormsAreWritten() throws IOException {
+  void courseIsGradedAndAllFormatsAreWritten() throws IOException {
     assertThat(status).isZero();
     assertThat(told)
         .containsPattern("ada +15 / 15 ")
@@ -123,7 +124,7 @@ class GradeCommandTest {
   }
 
   @Test
-  void whatIsDoneIsNotGradedAgainAndGivesTheSameFiles() throws IOException {
+  void repeatedCommandRegradesNothingAndWritesTheSameFiles() throws IOException {
     copy("hush", "r");
     Map<String, String> first = contents(root.resolve("r"));
 
@@ -138,7 +139,7 @@ class GradeCommandTest {
 
   @Tag("ci")
   @Test
-  void killedRunGoesOnWhereItWas() throws Exception {
+  void killedGradingResumesWhereItStopped() throws Exception {
     Lab real = new Lab(root);
     String[] grade = {"grade", "--only", "A01", "--secret-seed", "hush"};
     real.run(concat(grade, "--in", "in", "--out", "whole"));
@@ -157,7 +158,7 @@ class GradeCommandTest {
     assertThat(contents(root.resolve("r"))).isEqualTo(contents(root.resolve("whole")));
   }
 
-  /** The command in a process of its own. */
+  /** Runs the command in a separate process. */
   private Process process(String... args) throws IOException {
     List<String> command =
         new ArrayList<>(
@@ -174,7 +175,7 @@ class GradeCommandTest {
   }
 
   @Test
-  void mergeCountsTheNewPointsOfARubric() throws IOException {
+  void mergeAppliesARubricsNewPoints() throws IOException {
     copy("plain", "part");
     Files.writeString(
         root.resolve("rubric.json"), "{\"lessons\": [{\"id\": \"A01\", \"points\": 20}]}");
@@ -187,7 +188,7 @@ class GradeCommandTest {
   }
 
   @Test
-  void mergeCountsNewPointsAlsoForResultsOfAnotherVersion() throws IOException {
+  void mergeAppliesNewPointsToResultsOfAnotherGraderVersion() throws IOException {
     copy("plain", "p");
     for (String name : new ResultFolder(root.resolve("p")).names()) {
       Path file = new ResultFolder(root.resolve("p")).file(name);
@@ -218,7 +219,7 @@ class GradeCommandTest {
   }
 
   @Test
-  void rubricThatWasNamedHoldsForTheNextRunToo() throws IOException {
+  void namedRubricIsRememberedForTheNextCommand() throws IOException {
     copy("plain", "r");
     Files.writeString(
         root.resolve("rubric.json"), "{\"lessons\": [{\"id\": \"A01\", \"points\": 20}]}");
@@ -233,7 +234,7 @@ class GradeCommandTest {
   }
 
   @Test
-  void shardsMergeIntoWhatOneRunGives() throws IOException {
+  void mergedShardsEqualAnUnshardedGrading() throws IOException {
     copy("plain/submissions/ada", "one/submissions/ada");
     copy("plain/submissions/bob", "two/submissions/bob");
     grade("--out", "one", "--shard", "1/2");
@@ -247,7 +248,7 @@ class GradeCommandTest {
   }
 
   @Test
-  void partsThatDontFitAreNotMerged() throws IOException {
+  void mergeRejectsPartsWithDifferentSecretsOrNoResults() throws IOException {
     copy("plain/submissions/ada", "one/submissions/ada");
     copy("hush/submissions/bob", "two/submissions/bob");
 
@@ -260,7 +261,7 @@ class GradeCommandTest {
 
   @Tag("ci")
   @Test
-  void oneSubmissionIsGradedAmongAllTheOthers() throws IOException {
+  void regradingOneSubmissionKeepsTheOthersInAllExports() throws IOException {
     copy("plain", "r");
     Files.writeString(
         root.resolve("rubric.json"),
@@ -302,7 +303,7 @@ class GradeCommandTest {
   }
 
   @Test
-  void fewerLessonsDontReplaceMore() throws IOException {
+  void gradingWithFewerTestsThanTheResultsIsRejected() throws IOException {
     copy("plain", "r");
     Map<String, String> before = contents(root.resolve("r"));
 
@@ -322,7 +323,7 @@ class GradeCommandTest {
   }
 
   @Test
-  void forgottenSecretTakesNoPartsAway() throws IOException {
+  void gradingWithoutTheResultsSecretIsRejected() throws IOException {
     copy("hush", "r");
     Map<String, String> before = contents(root.resolve("r"));
 
@@ -337,7 +338,7 @@ class GradeCommandTest {
   }
 
   @Test
-  void damagedResultIsNamedAndNotTakenForAMissingSubmission() throws IOException {
+  void damagedResultIsReportedAsDamagedAndNotAsMissing() throws IOException {
     copy("plain", "r");
     Files.writeString(root.resolve("r/submissions/ada/result.json"), "");
     Files.writeString(root.resolve("roster.csv"), "submission\nada\nzoe\n");
@@ -354,7 +355,7 @@ class GradeCommandTest {
   }
 
   @Test
-  void resultsThatOthersReplaceAreKeptBesideThem() throws IOException {
+  void replacedResultsAreBackedUp() throws IOException {
     copy("plain", "r");
     Map<String, String> before = contents(root.resolve("r/submissions"));
 
@@ -373,7 +374,7 @@ class GradeCommandTest {
   }
 
   @Test
-  void resultsOfANewerLabAreLeftAlone() throws IOException {
+  void resultsOfANewerReleaseAreLeftAlone() throws IOException {
     copy("plain", "r");
     Path newer = root.resolve("r/submissions/ada/result.json");
     Files.writeString(
@@ -397,7 +398,7 @@ class GradeCommandTest {
   }
 
   @Test
-  void resultsOfAnotherPartAreNotReplaced() throws IOException {
+  void resultsOfAnotherLabAreNotReplaced() throws IOException {
     copy("plain", "r");
     Map<String, String> before = contents(root.resolve("r"));
 
@@ -414,7 +415,7 @@ class GradeCommandTest {
   }
 
   @Test
-  void partsAreNotMergedIntoAFolderOfAnotherPart() throws IOException {
+  void mergeIntoAnotherLabsFolderIsRejected() throws IOException {
     copy("plain/submissions/ada", "one/submissions/ada");
     copy("plain/submissions/bob", "all/submissions/bob");
     Path other = root.resolve("all/submissions/bob/result.json");
@@ -428,7 +429,7 @@ class GradeCommandTest {
 
   @Tag("ci")
   @Test
-  void regradedOnesAreComparedWithTheOldScores() throws IOException {
+  void regradedSubmissionsAreComparedWithTheOldScores() throws IOException {
     copy("plain", "old");
     copy("plain", "new");
     Files.copy(
@@ -488,7 +489,7 @@ class GradeCommandTest {
   }
 
   @Test
-  void moodlesDownloadGivesItsWorksheetBackFilledIn() throws IOException {
+  void gradingAMoodleDownloadFillsInItsWorksheet() throws IOException {
     copy("in/ada", "download/Ada L_17_assignsubmission_file");
     Path bob = Files.createDirectories(root.resolve("download/Bob B_18_assignsubmission_file"));
     Files.copy(root.resolve("in/bob.zip"), bob.resolve("submission.zip"));
@@ -556,7 +557,7 @@ class GradeCommandTest {
   }
 
   @Test
-  void whatCantRunIsOneLineThatSaysWhy() throws IOException {
+  void invalidCommandPrintsOneLineWithTheReason() throws IOException {
     Files.writeString(root.resolve("in/ada.zip"), "");
     assertRefused("two submissions are called ada", "--out", "r");
     Files.delete(root.resolve("in/ada.zip"));
@@ -589,7 +590,7 @@ class GradeCommandTest {
     assertThat(Processors.numbers("7")).containsExactly(7);
   }
 
-  /** What is wrapped a second time by the terminal can't be read. */
+  /** Lines that the terminal has to wrap again are hard to read. */
   @Test
   void helpFitsATerminal() {
     for (String command : List.of("grade", "autograder")) {
@@ -613,7 +614,7 @@ class GradeCommandTest {
   }
 
   @Test
-  void folderOfSubmissionsThatIsTakenForOneIsNoticed() throws IOException {
+  void folderOfSubmissionsGivenAsOneSubmissionGetsAHint() throws IOException {
     Path all = root.resolve("all");
     HandedIn.correct(all, "ada");
     HandedIn.lockHolder(all, "bob");

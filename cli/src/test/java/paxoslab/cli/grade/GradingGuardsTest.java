@@ -29,7 +29,7 @@ class GradingGuardsTest {
   }
 
   @Test
-  void shardsWithDifferentRostersNeedOneThatCounts() throws IOException {
+  void mergingShardsWithDifferentRostersRequiresTheRosterOption() throws IOException {
     folder.write("one.csv", "submission,submitted\nada,2020-10-20T10:00Z\nbob,\n");
     folder.write("two.csv", "submission,submitted\nada,2020-10-30T10:00Z\nbob,\n");
     folder.grade(0, "--in in --roster one.csv --out p1 --shard 1/2");

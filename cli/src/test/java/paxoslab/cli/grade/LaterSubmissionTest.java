@@ -62,7 +62,7 @@ class LaterSubmissionTest {
         "submission,submitted,due|ada,,|zoe,2020-10-03T10:00Z,2020-10-02T22:00Z; 48",
         "submission,submitted,late_days|ada,,|zoe,2020-10-03T10:00Z,1; 48"
       })
-  void datesWaitForTheSubmission(String rows, int points) throws IOException {
+  void rosterDatesApplyToALaterSubmission(String rows, int points) throws IOException {
     roster(rows);
     grade("--in in --roster roster.csv");
     grade("--in in");
@@ -71,7 +71,7 @@ class LaterSubmissionTest {
   }
 
   @Test
-  void datesWaitInTheFolderOfOneLabForARowWithoutAName() throws IOException {
+  void datesOfANamelessRowApplyToALaterSubmissionInASingleLabFolder() throws IOException {
     roster("submission,submitted|ada,|zoe,2020-10-03T10:00Z");
     grade("--lab A --in in --roster roster.csv");
 
@@ -79,7 +79,7 @@ class LaterSubmissionTest {
   }
 
   @Test
-  void timeWaitsForALabThatNobodyHasHandedInYet() throws IOException {
+  void timeIsKeptForALabWithoutSubmissions() throws IOException {
     roster("submission,name|ada,Ada|zoe,Zoe");
     grade("--in in later/zoe --roster roster.csv");
     roster("submission,name,submitted|ada,Ada,|zoe,Zoe,2020-11-02T10:00Z");
@@ -111,7 +111,7 @@ class LaterSubmissionTest {
   }
 
   @Test
-  void rowForAnotherSubmissionOfTheSameStudentKeepsWaiting() throws IOException {
+  void rowForAnotherSubmissionOfTheSameStudentStaysPending() throws IOException {
     HandedIn.store(root.resolve("in"), "zoe1");
     roster("submission,email,submitted|zoe1,z@x,2020-10-01T10:00Z|zoe,z@x,2020-11-02T10:00Z");
     grade("--in in --roster roster.csv");

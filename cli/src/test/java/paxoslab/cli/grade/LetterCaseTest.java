@@ -50,7 +50,7 @@ class LetterCaseTest {
   }
 
   @Test
-  void nameInsideALongerWordIsAskedFor() throws IOException {
+  void nameInsideALongerWordRaisesAnIdentityQuestion() throws IOException {
     HandedIn.correct(root.resolve("in"), "JoAnnLee");
     Files.writeString(root.resolve("roster.csv"), "name,email\nAnn Lee,a@x\n");
 
@@ -60,7 +60,7 @@ class LetterCaseTest {
   }
 
   @Test
-  void resubmissionInAnotherCaseIsTheSameStudents() throws IOException {
+  void resubmissionInAnotherLetterCaseBelongsToTheSameStudent() throws IOException {
     HandedIn.correct(root.resolve("one"), "zoe");
     HandedIn.correct(root.resolve("two"), "ZOE");
     grade("--in one");

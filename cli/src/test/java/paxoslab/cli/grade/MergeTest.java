@@ -168,7 +168,7 @@ class MergeTest {
   }
 
   @Test
-  void releasedPartCannotTellWhoIsMissingButTheRosterCan() throws IOException {
+  void mergeOfAnEarlierReleasesPartReportsMissingStudentsFromTheRoster() throws IOException {
     folder.unpackReleased("b73435f96");
 
     assertThat(folder.grade(0, "--merge part1 --roster november.csv --rubric rubric.json --out r"))

@@ -52,7 +52,7 @@ class SubmissionContentTest {
         "notes, old (1)",
         "Ada_17_assignsubmission_file/notes.txt"
       })
-  void fileInASubmissionIsOnlyLeftOut(String name) throws IOException {
+  void fileNamedLikeAGraderFileIsIgnoredInASubmission(String name) throws IOException {
     Path file = ada.resolve(name);
     Files.createDirectories(file.getParent());
     String newerResult = "{\"format\": \"paxoslab-grade\", \"version\": 9}";
@@ -63,7 +63,7 @@ class SubmissionContentTest {
   }
 
   @Test
-  void onlyFolderIsADownloadOnlyIfThePlatformsNamesHoldCode() throws IOException {
+  void singleFolderIsADownloadOnlyIfItsPlatformNamedEntriesContainCode() throws IOException {
     HandedIn.correct(root.resolve("one/kim"), "src/paxoslab");
     Files.writeString(root.resolve("one/kim/plan, final (2)"), "");
     HandedIn.correct(root.resolve("two/all"), "Kim Lee_17_assignsubmission_file");

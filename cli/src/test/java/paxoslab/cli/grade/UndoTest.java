@@ -84,7 +84,7 @@ class UndoTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"30db568f2", "cc2603f9b"})
-  void undoInAnotherLabBringsBackTheFailureWithItsTrace(String release) throws IOException {
+  void undoInAnotherLabRestoresTheFailureWithItsTrace(String release) throws IOException {
     unpack(release);
     Files.createDirectory(root.resolve("labs"));
     VerdictWorkers.copy(

@@ -48,7 +48,7 @@ class UnrecordedFilesTest {
   }
 
   @Test
-  void fileWithTheNameOfAFormatDoesNotAskForThatFormat() throws IOException {
+  void userFileNamedLikeAnExportDoesNotEnableThatFormat() throws IOException {
     folder.grade(0, "--in in --out r");
     folder.write("r/labs/A/canvas.csv", "mine");
     folder.write("r/labs/A/junit/mine.xml", "mine");
@@ -67,7 +67,7 @@ class UnrecordedFilesTest {
     ".rubric-named, 0",
     ".rubric-named, 246"
   })
-  void damagedRecordIsNamedAndCountsAsNone(String record, int damage) throws IOException {
+  void damagedRecordIsReportedAndIgnored(String record, int damage) throws IOException {
     folder.grade(0, "--in in --out r");
     Files.write(root.resolve("r/" + record), new byte[] {'1', '-', '3', ' ', (byte) damage, 'x'});
     folder.write("r/html/index.html", "mine");

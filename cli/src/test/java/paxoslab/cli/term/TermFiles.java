@@ -18,7 +18,8 @@ import java.util.TreeMap;
 import paxoslab.cli.term.GradeModel.Upload;
 
 /**
- * Draws what students upload in a term, and writes the downloads and rosters that the staff get.
+ * Generates the students' random uploads for a term, and writes the downloads and rosters that the
+ * staff get.
  */
 final class TermFiles {
   static final List<String> LABS = List.of("A", "B", "D");

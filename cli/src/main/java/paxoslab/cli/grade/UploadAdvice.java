@@ -1,0 +1,59 @@
+package paxoslab.cli.grade;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import paxoslab.course.people.Worksheet;
+
+/**
+ * Tells the staff how to upload an exported file to Moodle or Canvas, and what to check afterwards.
+ */
+final class UploadAdvice {
+  private UploadAdvice() {}
+
+  /**
+   * The platform's menu item for uploading a file; empty if the file isn't meant for a platform.
+   */
+  static Optional<String> menuFor(Path file) {
+    // A file for several labs is named after the platform and the labs, as in moodle-B+D.csv.
+    String nameWithoutLabs =
+        file.getFileName().toString().replaceFirst("^moodle-.*\\+.*?(?=-feedback|\\.)", "moodle");
+    return Optional.ofNullable(
+        switch (nameWithoutLabs) {
+          case "moodle.csv" ->
+              "in Moodle: Upload grading worksheet; tick \"Allow updating records\"";
+          case "moodle-feedback.zip" -> "in Moodle: Upload multiple feedback files in a zip";
+          case "canvas.csv" -> "in Canvas: Grades, Import";
+          case "canvas-feedback.zip" -> "in Canvas: the assignment, Re-Upload Submissions";
+          default -> null;
+        });
+  }
+
+  /**
+   * Compares an exported table with the worksheet that it was made from, and warns about zeros and
+   * overwritten grades. Returns no lines for any other file.
+   *
+   * @param isTotal true for a course total, which is expected to change with each lab
+   */
+  static List<String> thingsToCheck(Worksheet sheet, Path file, boolean isTotal)
+      throws IOException {
+    boolean isTable = menuFor(file).isPresent() && file.toString().endsWith(".csv");
+    Worksheet filled = isTable ? Worksheet.read(file).orElse(sheet) : sheet;
+    if (filled.platform() != sheet.platform()) {
+      return List.of();
+    }
+    List<String> lines = new ArrayList<>();
+    List<String> zeros = sheet.newZeros(filled);
+    if (!zeros.isEmpty()) {
+      lines.add("Moodle can skip a grade of 0, so check there: " + String.join("; ", zeros));
+    }
+    List<String> replaced = sheet.replaced(filled);
+    if (!replaced.isEmpty() && !isTotal) {
+      lines.add("it replaces the grade of " + String.join("; ", replaced));
+      lines.add("to keep a grade that a teacher gave, write the difference into changes.csv");
+    }
+    return lines.stream().map(PrintableNames::sanitize).toList();
+  }
+}
