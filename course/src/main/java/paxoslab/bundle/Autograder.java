@@ -22,6 +22,7 @@ import paxoslab.solution.ReferencePeers;
  * Packs an autograder for Gradescope: the grader and its libraries, with the two scripts that
  * Gradescope runs. It holds no source of a solution.
  *
+ * @param files the zip's contents by path
  * @see <a href="https://gradescope-autograders.readthedocs.io/en/latest/specs/">Gradescope's
  *     specification</a>
  */
@@ -30,7 +31,7 @@ public record Autograder(SortedMap<String, byte[]> files) {
   private static final String RUN = "run_autograder";
   private static final String LIBRARIES = "lab/lib/";
 
-  private static final List<String> SOLUTIONS = List.of("reference/", "faults/", "gallery/");
+  private static final List<String> SOLUTION_FOLDERS = List.of("reference/", "faults/", "gallery/");
 
   /**
    * Packs the running program, with options for {@code lab grade} and any of the course's own
@@ -41,40 +42,43 @@ public record Autograder(SortedMap<String, byte[]> files) {
       byte @Nullable [] rubric,
       @Nullable String secret,
       List<String> options,
-      @Nullable Path lessons)
+      @Nullable Path courseTests)
       throws IOException {
-    Autograder made = new Autograder(new TreeMap<>());
-    made.files.put(SETUP, ProjectFiles.resource("gradescope/" + SETUP));
-    made.files.put(RUN, ProjectFiles.resource("gradescope/" + RUN));
+    Autograder autograder = new Autograder(new TreeMap<>());
+    autograder.files.put(SETUP, ProjectFiles.resource("gradescope/" + SETUP));
+    autograder.files.put(RUN, ProjectFiles.resource("gradescope/" + RUN));
     LabClassPath lab = LabClassPath.of(classPath);
-    lab.libraries().forEach((name, jar) -> made.files.put(LIBRARIES + name, jar));
+    lab.libraries().forEach((name, jar) -> autograder.files.put(LIBRARIES + name, jar));
     // The autograder doesn't need the visualizer.
-    for (JarKind part : List.of(JarKind.API, JarKind.HARNESS)) {
-      List<Path> home =
-          Objects.requireNonNull(lab.parts().get(part), "this code is in one of them");
-      SortedMap<String, byte[]> classes = JarKind.compiled(home);
+    for (JarKind kind : List.of(JarKind.API, JarKind.HARNESS)) {
+      List<Path> entries =
+          Objects.requireNonNull(lab.parts().get(kind), "this code is in one of them");
+      SortedMap<String, byte[]> classes = JarKind.compiled(entries);
       classes.keySet().removeIf(path -> path.endsWith(".java"));
-      made.files.put(LIBRARIES + part.jar + ".jar", ZipFile.compress(classes));
+      autograder.files.put(LIBRARIES + kind.jar + ".jar", ZipFile.compress(classes));
     }
     if (rubric != null) {
-      made.files.put("rubric.json", rubric);
+      autograder.files.put("rubric.json", rubric);
     }
     if (secret != null) {
-      made.files.put("secret", secret.getBytes(StandardCharsets.UTF_8));
+      autograder.files.put("secret", secret.getBytes(StandardCharsets.UTF_8));
     }
     String lines = options.stream().map(option -> option + "\n").collect(Collectors.joining());
-    made.files.put("options", lines.getBytes(StandardCharsets.UTF_8));
-    if (lessons != null) {
-      for (String path : ProjectFiles.found(lessons)) {
-        made.files.put("lessons/src/" + path, Files.readAllBytes(lessons.resolve(path)));
+    autograder.files.put("options", lines.getBytes(StandardCharsets.UTF_8));
+    if (courseTests != null) {
+      for (String path : ProjectFiles.found(courseTests)) {
+        autograder.files.put("lessons/src/" + path, Files.readAllBytes(courseTests.resolve(path)));
       }
     }
-    return made;
+    return autograder;
   }
 
-  /** Adds these labs without their solutions, and compiled, because each container starts anew. */
+  /**
+   * Returns a copy that includes these labs, without their solutions. They are precompiled, because
+   * Gradescope starts a fresh container for each submission.
+   */
   public Autograder with(List<InstalledLab> labs) throws IOException {
-    Autograder all = new Autograder(new TreeMap<>(files));
+    Autograder extended = new Autograder(new TreeMap<>(files));
     // A lab needs the one that it continues, and the one that it builds on.
     List<Path> folders =
         labs.stream()
@@ -84,33 +88,34 @@ public record Autograder(SortedMap<String, byte[]> files) {
             .toList();
     for (Path folder : folders) {
       for (String path : ProjectFiles.found(folder)) {
-        if (SOLUTIONS.stream().noneMatch(path::startsWith)) {
-          all.files.put(
+        if (SOLUTION_FOLDERS.stream().noneMatch(path::startsWith)) {
+          extended.files.put(
               Labs.FOLDER + "/" + folder.getFileName() + "/" + path,
               Files.readAllBytes(folder.resolve(path)));
         }
       }
     }
-    PrecompiledLabs.addTo(all.files, LIBRARIES);
-    return all;
+    PrecompiledLabs.addTo(extended.files, LIBRARIES);
+    return extended;
   }
 
   /**
    * This autograder plus the reference solution of the consensus protocol that a lab's servers run
    * on, as class files without sources.
    *
-   * @param lab null for part B
+   * @param lab null for part B of the Paxos lab
    */
   public Autograder withReferenceBelow(@Nullable InstalledLab lab, Path root) {
-    InstalledLab below = lab == null ? null : lab.below();
+    InstalledLab baseLab = lab == null ? null : lab.below();
     Map<String, byte[]> classes =
-        below == null
+        baseLab == null
             ? ReferencePeers.classes(root, lab != null && !lab.durable().isEmpty())
-            : ReferencePeers.classes(below.asCarrier(InstalledLab.REFERENCE, root));
-    Autograder all = new Autograder(new TreeMap<>(files));
-    all.files.put(
-        ReferencePeers.jar(below == null ? LabKit.PAXOS : below.kit()), ZipFile.ofClasses(classes));
-    return all;
+            : ReferencePeers.classes(baseLab.asCarrier(InstalledLab.REFERENCE, root));
+    Autograder extended = new Autograder(new TreeMap<>(files));
+    extended.files.put(
+        ReferencePeers.jar(baseLab == null ? LabKit.PAXOS : baseLab.kit()),
+        ZipFile.ofClasses(classes));
+    return extended;
   }
 
   /** The zip; the same bytes for the same build. */

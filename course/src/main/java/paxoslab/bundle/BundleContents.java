@@ -17,16 +17,23 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.ZipException;
 
-/** Reads a students' bundle, from the zip or its unpacked folder, into contents by path. */
+/**
+ * A bundle (the project that a course hands out to students), read from its zip or its unpacked
+ * folder.
+ *
+ * @param from the zip or folder
+ * @param lab the bundle's list of files and their checksums
+ * @param files the contents by path
+ */
 record BundleContents(Path from, LabFiles lab, SortedMap<String, byte[]> files) {
   static BundleContents read(Path from) throws IOException {
     if (Files.isDirectory(from)) {
       return read(from, from);
     }
     try (FileSystem zip = FileSystems.newFileSystem(from);
-        Stream<Path> lists =
-            Files.find(zip.getPath("/"), 3, (path, any) -> path.endsWith(LabFiles.NAME))) {
-      return read(from, lists.findFirst().map(Path::getParent).orElse(zip.getPath("/")));
+        Stream<Path> manifests =
+            Files.find(zip.getPath("/"), 3, (path, attributes) -> path.endsWith(LabFiles.NAME))) {
+      return read(from, manifests.findFirst().map(Path::getParent).orElse(zip.getPath("/")));
     } catch (ZipException | ProviderNotFoundException e) {
       throw new IOException(from + " is not a zip file, or it is damaged; download it again", e);
     }
@@ -54,7 +61,10 @@ record BundleContents(Path from, LabFiles lab, SortedMap<String, byte[]> files) 
     return new BundleContents(from, lab, files);
   }
 
-  /** The latest bundle next to a tree: a zip, or a folder that nobody has worked in. */
+  /**
+   * Finds the newest bundle next to a student's project folder: a zip, or a folder that nobody has
+   * worked in.
+   */
   static Optional<BundleContents> beside(Path tree) throws IOException {
     Path folder = tree.toAbsolutePath().normalize();
     Path parent = folder.getParent();
@@ -64,12 +74,12 @@ record BundleContents(Path from, LabFiles lab, SortedMap<String, byte[]> files) 
     List<BundleContents> found = new ArrayList<>();
     try (DirectoryStream<Path> entries = Files.newDirectoryStream(parent)) {
       for (Path path : entries) {
-        boolean candidate =
+        boolean isCandidate =
             path.toString().endsWith(".zip") || Files.exists(path.resolve(LabFiles.NAME));
-        if (candidate && !path.equals(folder)) {
+        if (isCandidate && !path.equals(folder)) {
           try {
             found.add(read(path));
-          } catch (IOException isNone) {
+          } catch (IOException notABundle) {
             // The parent may also hold other downloads, and other people's folders.
             continue;
           }
@@ -78,7 +88,7 @@ record BundleContents(Path from, LabFiles lab, SortedMap<String, byte[]> files) 
     }
     return found.stream()
         .max(
-            Comparator.comparing((BundleContents one) -> one.lab.made().orElse(Instant.MIN))
+            Comparator.comparing((BundleContents bundle) -> bundle.lab.made().orElse(Instant.MIN))
                 .thenComparing(BundleContents::from, Comparator.reverseOrder()));
   }
 }

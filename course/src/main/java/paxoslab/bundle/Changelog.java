@@ -6,19 +6,19 @@ import java.util.regex.Pattern;
 /** Compares two versions of {@code CHANGELOG.md}. */
 final class Changelog {
   /** Between paragraphs, before a list item or heading, and after a heading. */
-  private static final Pattern BREAK =
+  private static final Pattern ENTRY_BOUNDARY =
       Pattern.compile("(?m)\\n\\s*\\n|\\n(?= *(?:[-*+]|\\d+\\.|#+) )|(?<=^#.{0,200})\\n");
 
   private Changelog() {}
 
-  /** The headings, paragraphs and list items that are new or changed, each whole, on one line. */
+  /** The headings, paragraphs and list items that are new or changed, each joined into one line. */
   static List<String> news(byte[] before, byte[] after) {
     List<String> known = entries(before);
     return entries(after).stream().filter(entry -> !known.contains(entry)).toList();
   }
 
   private static List<String> entries(byte[] content) {
-    return BREAK
+    return ENTRY_BOUNDARY
         .splitAsStream(FileTexts.of(content))
         .map(entry -> entry.strip().replaceAll("\\s+", " "))
         .filter(entry -> !entry.isEmpty())

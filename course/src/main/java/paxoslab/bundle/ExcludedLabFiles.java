@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
  * Files and sections of pages that students don't get, because they belong to labs that their
  * course doesn't teach.
  *
- * @param begins the prefixes of their paths; a {@code #} is followed by the prefix of a section's
- *     heading
+ * @param begins the prefixes of the excluded paths. An entry {@code PAGE#HEADING} excludes the
+ *     sections of a Markdown page whose headings begin that way.
  */
 public record ExcludedLabFiles(List<String> begins) {
   /** Excludes nothing, for a course that teaches every lab. */
@@ -47,65 +47,72 @@ public record ExcludedLabFiles(List<String> begins) {
     if (begins.isEmpty()) {
       return text;
     }
-    Map<String, Boolean> isKept = new HashMap<>();
+    Map<String, Boolean> isKeptByAnchor = new HashMap<>();
     List<String> kept = new ArrayList<>();
-    boolean code = false;
-    int level = 0; // of the section that is being left out
+    boolean inCodeBlock = false;
+    int excludedDepth = 0; // The heading level of the section being removed, or 0.
     for (String line : text.split("\n", -1)) {
       Matcher heading = HEADING.matcher(line);
-      code ^= line.startsWith(FENCE);
-      if (!code && heading.matches()) {
+      inCodeBlock ^= line.startsWith(FENCE);
+      if (!inCodeBlock && heading.matches()) {
         int depth = heading.group(1).length();
-        if (level == 0 || depth <= level) {
-          level = has(page + "#" + heading.group(2)) ? depth : 0;
+        if (excludedDepth == 0 || depth <= excludedDepth) {
+          excludedDepth = has(page + "#" + heading.group(2)) ? depth : 0;
         }
-        isKept.merge("#" + anchor(heading.group(2)), level == 0, Boolean::logicalOr);
+        isKeptByAnchor.merge(
+            "#" + anchor(heading.group(2)), excludedDepth == 0, Boolean::logicalOr);
       }
-      if (level == 0) {
+      if (excludedDepth == 0) {
         kept.add(line);
       }
     }
-    // A handout without Paxos already lacks some numbered sections. A mistyped link keeps its text.
-    Predicate<String> isCut =
+    // A link to an unknown anchor is probably a typo, and stays. The exception is the handout,
+    // whose numbered sections on Paxos may have been removed earlier.
+    Predicate<String> isRemovedAnchor =
         link ->
-            isKept.containsKey(link)
-                ? !isKept.get(link)
+            isKeptByAnchor.containsKey(link)
+                ? !isKeptByAnchor.get(link)
                 : page.equals("handout.md") && link.matches("#\\d.*");
-    return String.join("\n", withoutLinks(page, kept, isCut));
+    return String.join("\n", withoutDeadLinks(page, kept, isRemovedAnchor));
   }
 
   /** Removes each list item and table row that links to a missing file or section. */
-  private List<String> withoutLinks(String page, List<String> lines, Predicate<String> isCut) {
+  private List<String> withoutDeadLinks(
+      String page, List<String> lines, Predicate<String> isRemovedAnchor) {
     List<String> kept = new ArrayList<>();
     int next;
     for (int i = 0; i < lines.size(); i = next) {
       next = i + 1;
-      boolean item = lines.get(i).startsWith("- ");
-      while (item && next < lines.size() && lines.get(next).startsWith("  ")) {
+      boolean isListItem = lines.get(i).startsWith("- ");
+      while (isListItem && next < lines.size() && lines.get(next).startsWith("  ")) {
         next++;
       }
       List<String> block = lines.subList(i, next);
-      if (!item && !lines.get(i).startsWith("| ") || !hasDeadLink(page, block, isCut)) {
+      boolean isRemovable = isListItem || lines.get(i).startsWith("| ");
+      if (!isRemovable || !hasDeadLink(page, block, isRemovedAnchor)) {
         kept.addAll(block);
       }
     }
     return kept;
   }
 
-  private boolean hasDeadLink(String page, List<String> block, Predicate<String> isCut) {
+  private boolean hasDeadLink(String page, List<String> block, Predicate<String> isRemovedAnchor) {
     return LINK.matcher(String.join("\n", block))
         .results()
         .map(link -> link.group(1))
         .filter(target -> !target.contains(":"))
         .anyMatch(
-            target -> target.startsWith("#") ? isCut.test(target) : lacks(beside(page, target)));
+            target ->
+                target.startsWith("#")
+                    ? isRemovedAnchor.test(target)
+                    : isWithheld(resolveLink(page, target)));
   }
 
-  private boolean lacks(String path) {
+  private boolean isWithheld(String path) {
     return has(path) || StudentTree.isStaffs(path);
   }
 
-  private static String beside(String page, String target) {
+  private static String resolveLink(String page, String target) {
     Path file = Path.of(page).resolveSibling(target.replaceFirst("#.*", "")).normalize();
     return file.toString().replace('\\', '/');
   }

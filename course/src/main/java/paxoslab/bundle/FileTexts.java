@@ -11,9 +11,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import paxoslab.intake.DecodedText;
 
-/** Decodes files as text, whatever their encoding and line endings. */
+/**
+ * Decodes files as text, whatever their encoding and line endings. {@link LeakCheck} relies on this
+ * to find copies of a solution in the files that students get.
+ */
 public final class FileTexts {
-
   /**
    * The markup that web pages, notebooks, terminal logs and numbered listings put between words.
    */
@@ -24,9 +26,10 @@ public final class FileTexts {
 
   private FileTexts() {}
 
-  /** The text in any common encoding, with line feeds for line ends. */
+  /** Decodes text in any common encoding, and converts its line endings to line feeds. */
   static String of(byte[] content) {
-    // Without its zero bytes, ASCII in UTF-16 or UTF-32 is readable wherever in the file it is.
+    // Dropping zeros makes ASCII text readable even in a stretch of UTF-16 or UTF-32 within the
+    // file.
     return DecodedText.of(content)
         .text()
         .replace("\0", "")
@@ -51,7 +54,10 @@ public final class FileTexts {
         .toList();
   }
 
-  /** An exported page keeps its markup in JSON, which escapes the characters that begin it. */
+  /**
+   * Removes markup that is embedded in JSON with Unicode escapes, as in the visualizer's exported
+   * pages.
+   */
   private static String withoutEscapedMarkup(String text) {
     if (!text.contains("\\u003c/")) {
       return text;
@@ -60,7 +66,10 @@ public final class FileTexts {
         text.replace("\\u003c", "<").replace("\\u003e", ">").replace("\\u0026", "&"));
   }
 
-  /** Tries the pattern only where it can begin, which is much faster than a search. */
+  /**
+   * Replaces each match of {@link #MARKUP} with a space. Trying the pattern only where it can begin
+   * is much faster than a search.
+   */
   private static String withoutMarkup(String text) {
     Matcher markup = MARKUP.matcher(text).useAnchoringBounds(false).useTransparentBounds(true);
     StringBuilder plain = new StringBuilder();

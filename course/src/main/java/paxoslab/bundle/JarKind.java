@@ -12,10 +12,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The project's jars in a bundle, each with the modules that it packs. */
+/** The jars into which this project's Maven modules are packed for distribution. */
 enum JarKind {
   /** The API for solutions, and the only jar that javac gets to compile them. */
   API("lab-api", Map.of("lab-skeleton", "paxoslab/api/Paxos.class")),
+  /** The simulator, the graded tests, the grader and the command line. */
   HARNESS(
       "lab-harness",
       Map.of(
@@ -23,13 +24,15 @@ enum JarKind {
           "tests", "paxoslab/graded/GradedSuite.class",
           "course", "paxoslab/bundle/JarKind.class",
           "cli", "paxoslab/cli/Main.class")),
+  /** The visualizer. */
   WINDOW("lab-window", Map.of("visualizer", "paxoslab/visualizer/view/LabPane.class"));
 
   /** Omitted, because students have these files as sources, and the grader compiles them. */
-  private static final String STUDENT = "paxoslab/student/";
+  private static final String STUDENT_PACKAGE = "paxoslab/student/";
 
-  private static final String METADATA = "META-INF/M";
+  private static final String METADATA_PREFIX = "META-INF/M";
 
+  /** The jar's file name, without the version and extension. */
   final String jar;
 
   /** The modules in the jar, each with a class file that identifies it on the class path. */
@@ -43,35 +46,38 @@ enum JarKind {
   /** True for a file whose contents students get in a jar. */
   static boolean isPacked(String path) {
     return Stream.of(values())
-        .flatMap(part -> part.modules.keySet().stream())
+        .flatMap(kind -> kind.modules.keySet().stream())
         .anyMatch(module -> path.startsWith(module + "/src/main/"));
   }
 
   /** The folders of the staff's unit tests; those in the API's module are the student's. */
   static Stream<String> testFolders() {
     return Stream.of(HARNESS, WINDOW)
-        .flatMap(part -> part.modules.keySet().stream())
+        .flatMap(kind -> kind.modules.keySet().stream())
         .sorted()
         .map(module -> module + "/src/test");
   }
 
-  /** The part that an entry of the class path holds, a directory or a jar; empty for a library. */
+  /**
+   * The jar to which a class path entry (a directory or a jar) belongs; empty for a third-party
+   * library.
+   */
   static Optional<JarKind> in(Path classPathEntry) throws IOException {
     if (Files.isDirectory(classPathEntry)) {
-      return below(classPathEntry);
+      return identify(classPathEntry);
     }
     try (FileSystem jar = FileSystems.newFileSystem(classPathEntry)) {
-      return below(jar.getPath("/"));
+      return identify(jar.getPath("/"));
     }
   }
 
-  private static Optional<JarKind> below(Path top) {
+  private static Optional<JarKind> identify(Path top) {
     return Stream.of(values())
-        .filter(part -> part.modules.values().stream().map(top::resolve).anyMatch(Files::exists))
+        .filter(kind -> kind.modules.values().stream().map(top::resolve).anyMatch(Files::exists))
         .findFirst();
   }
 
-  /** The classes and resources of entries of the class path, directories or jars. */
+  /** Reads the classes and resources in these directories or jars, by path. */
   static SortedMap<String, byte[]> compiled(List<Path> classPathEntries) throws IOException {
     SortedMap<String, byte[]> files = new TreeMap<>();
     for (Path entry : classPathEntries) {
@@ -98,7 +104,7 @@ enum JarKind {
     SortedMap<String, byte[]> files = new TreeMap<>();
     for (String path : ProjectFiles.found(top)) {
       // Maven's manifest and poms aren't needed at run time.
-      if (!path.startsWith(STUDENT) && !path.startsWith(METADATA)) {
+      if (!path.startsWith(STUDENT_PACKAGE) && !path.startsWith(METADATA_PREFIX)) {
         files.put(path, Files.readAllBytes(top.resolve(path)));
       }
     }

@@ -21,11 +21,11 @@ import org.apache.commons.compress.archivers.zip.ZipFile;
  * one jar holds those, and one for each system the rest: 12 MB instead of 40. Its licence, GPL 2
  * with the Classpath exception, permits this, and is included ({@link ThirdParty}).
  *
- * @param folder such as {@code javafx-21.0.12}
+ * @param folder the name of the jars' folder, such as {@code javafx-21.0.12}
  * @param files the jars, by name
  */
 record JavaFxJars(String folder, SortedMap<String, byte[]> files) {
-  /** As the launchers name them. */
+  /** The supported systems, as the launcher scripts name them. */
   static final List<String> SYSTEMS =
       List.of("linux", "linux-aarch64", "mac", "mac-aarch64", "win");
 
@@ -33,18 +33,19 @@ record JavaFxJars(String folder, SortedMap<String, byte[]> files) {
       Pattern.compile("javafx-(?:base|graphics|controls)-([\\d.]+)-([a-z].*)\\.jar");
 
   /** Entries to skip: on the class path, JavaFX needs no module descriptors or manifests. */
-  private static final Pattern NEEDLESS = Pattern.compile("META-INF/.*|module-info\\.class|.*/");
+  private static final Pattern SKIPPED_ENTRIES =
+      Pattern.compile("META-INF/.*|module-info\\.class|.*/");
 
-  /** An entry of a jar, which is copied as it is compressed there. */
-  private record Packed(ZipFile jar, ZipArchiveEntry entry) {
-    boolean isSame(Packed other) {
+  /** An entry of a jar, to be copied without decompressing it. */
+  private record RawEntry(ZipFile jar, ZipArchiveEntry entry) {
+    boolean isSame(RawEntry other) {
       return entry.getCrc() == other.entry.getCrc() && entry.getSize() == other.entry.getSize();
     }
   }
 
   /** Reads the jars of all systems, as Maven names them, from one folder. */
   static JavaFxJars in(Path folder) throws IOException {
-    Map<String, SortedMap<String, Packed>> bySystem = new TreeMap<>();
+    Map<String, SortedMap<String, RawEntry>> bySystem = new TreeMap<>();
     SortedMap<String, ZipFile> jars = new TreeMap<>();
     String version = "";
     try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
@@ -54,11 +55,11 @@ record JavaFxJars(String folder, SortedMap<String, byte[]> files) {
           version = name.group(1);
           ZipFile jar = ZipFile.builder().setPath(file).get();
           jars.put(file.toString(), jar);
-          SortedMap<String, Packed> entries =
+          SortedMap<String, RawEntry> entries =
               bySystem.computeIfAbsent(name.group(2), system -> new TreeMap<>());
           for (ZipArchiveEntry entry : Collections.list(jar.getEntries())) {
-            if (!NEEDLESS.matcher(entry.getName()).matches()) {
-              entries.put(entry.getName(), new Packed(jar, entry));
+            if (!SKIPPED_ENTRIES.matcher(entry.getName()).matches()) {
+              entries.put(entry.getName(), new RawEntry(jar, entry));
             }
           }
         }
@@ -75,16 +76,20 @@ record JavaFxJars(String folder, SortedMap<String, byte[]> files) {
     }
   }
 
-  private static SortedMap<String, byte[]> split(Map<String, SortedMap<String, Packed>> bySystem)
+  /**
+   * Packs the entries that are identical on all systems into one jar, and the rest into a jar per
+   * system.
+   */
+  private static SortedMap<String, byte[]> split(Map<String, SortedMap<String, RawEntry>> bySystem)
       throws IOException {
-    SortedMap<String, Packed> common = new TreeMap<>(bySystem.values().iterator().next());
-    for (SortedMap<String, Packed> entries : bySystem.values()) {
+    SortedMap<String, RawEntry> common = new TreeMap<>(bySystem.values().iterator().next());
+    for (SortedMap<String, RawEntry> entries : bySystem.values()) {
       common
           .entrySet()
           .removeIf(
-              one -> {
-                Packed other = entries.get(one.getKey());
-                return other == null || !other.isSame(one.getValue());
+              candidate -> {
+                RawEntry other = entries.get(candidate.getKey());
+                return other == null || !other.isSame(candidate.getValue());
               });
     }
     SortedMap<String, byte[]> files = new TreeMap<>();
@@ -96,11 +101,11 @@ record JavaFxJars(String folder, SortedMap<String, byte[]> files) {
     return files;
   }
 
-  private static byte[] pack(SortedMap<String, Packed> entries) throws IOException {
+  private static byte[] pack(SortedMap<String, RawEntry> entries) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (ZipArchiveOutputStream zip = new ZipArchiveOutputStream(bytes)) {
-      for (Packed one : entries.values()) {
-        zip.addRawArchiveEntry(one.entry, one.jar.getRawInputStream(one.entry));
+      for (RawEntry raw : entries.values()) {
+        zip.addRawArchiveEntry(raw.entry, raw.jar.getRawInputStream(raw.entry));
       }
     }
     return bytes.toByteArray();

@@ -13,17 +13,17 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * Splits this process's class path into the project's own parts and its libraries.
+ * Splits this process's class path into the project's own code and third-party libraries.
  *
- * @param parts the directories or jars of each part
+ * @param parts the project's own entries, grouped by the jar that they are packed into
  * @param libraries the third-party jars by name, without JavaFX
  */
 record LabClassPath(Map<JarKind, List<Path>> parts, SortedMap<String, byte[]> libraries) {
   /**
-   * JavaFX differs between systems, and only a checkout renders Markdown. Jars of sources and of
-   * unit tests aren't libraries.
+   * The entries to leave out: JavaFX, which is packed separately; the Markdown libraries, which
+   * only a source checkout uses; and jars of sources or unit tests.
    */
-  private static final Pattern NEITHER =
+  private static final Pattern IGNORED =
       Pattern.compile("javafx.*|commonmark.*|autolink-.*|.*-(sources|tests)\\.jar");
 
   static LabClassPath of(List<Path> classPath) throws IOException {
@@ -31,7 +31,7 @@ record LabClassPath(Map<JarKind, List<Path>> parts, SortedMap<String, byte[]> li
     SortedMap<String, byte[]> libraries = new TreeMap<>();
     for (Path entry : classPath) {
       String name = String.valueOf(entry.getFileName());
-      if (Files.exists(entry) && !NEITHER.matcher(name).matches()) {
+      if (Files.exists(entry) && !IGNORED.matcher(name).matches()) {
         Optional<JarKind> part = JarKind.in(entry);
         if (part.isPresent()) {
           parts.computeIfAbsent(part.get(), kind -> new ArrayList<>()).add(entry);

@@ -17,14 +17,18 @@ import java.util.stream.Collectors;
 import paxoslab.solution.SolutionFinder;
 
 /**
- * The checksums of the files that a student's tree was handed out with. An update needs them to
- * distinguish provided files from the student's work.
+ * The list of files that a student's project folder (their "tree") was handed out with. An update
+ * needs it to distinguish provided files from the student's work. On disk, it has an optional line
+ * {@code made TIME}, and a line {@code CHECKSUM PATH} for each file.
+ *
+ * @param sums each file's checksum, by path
+ * @param made when the bundle was built; empty if that wasn't recorded
  */
 record LabFiles(SortedMap<String, String> sums, Optional<Instant> made) {
   /** The file that lists them, in the tree's root. */
   static final String NAME = ".lab-files";
 
-  /** The places of the students' own files. */
+  /** The folders in which students write their own code. */
   static final List<String> STUDENTS =
       List.of(
           SolutionFinder.SKELETON_SOURCES + "/",
@@ -32,18 +36,18 @@ record LabFiles(SortedMap<String, String> sums, Optional<Instant> made) {
           "lessons/src/",
           "src/test/");
 
-  private static final String MADE = "made ";
+  private static final String TIME_PREFIX = "made ";
 
   /** An absolute path, with or without a Windows drive, or a path that contains "..". */
-  private static final Pattern OUTSIDE =
+  private static final Pattern ESCAPING_PATH =
       Pattern.compile("^[/\\\\]|^\\w:|(?:^|[/\\\\])\\.\\.(?:$|[/\\\\])");
 
   /** Enough of a checksum to distinguish the few bundles of a course. */
-  private static final int DIGITS = 7;
+  private static final int SHORT_CHECKSUM_LENGTH = 7;
 
   static LabFiles of(Map<String, byte[]> files, Optional<Instant> made) {
     SortedMap<String, String> sums = new TreeMap<>();
-    files.forEach((path, content) -> sums.put(path, sum(content)));
+    files.forEach((path, content) -> sums.put(path, contentChecksum(content)));
     return new LabFiles(sums, made);
   }
 
@@ -57,20 +61,20 @@ record LabFiles(SortedMap<String, String> sums, Optional<Instant> made) {
     SortedMap<String, String> sums = new TreeMap<>();
     Optional<Instant> made = Optional.empty();
     for (String line : Files.readAllLines(list)) {
-      int blank = line.indexOf(' ');
-      String path = line.substring(blank + 1);
-      if (line.startsWith(MADE)) {
-        made = Optional.of(time(path, list));
-      } else if (OUTSIDE.matcher(path).find()) {
+      int space = line.indexOf(' ');
+      String path = line.substring(space + 1);
+      if (line.startsWith(TIME_PREFIX)) {
+        made = Optional.of(parseTime(path, list));
+      } else if (ESCAPING_PATH.matcher(path).find()) {
         throw new IOException(list + " names a file outside the lab: " + path);
-      } else if (blank > 0) {
-        sums.put(path, line.substring(0, blank));
+      } else if (space > 0) {
+        sums.put(path, line.substring(0, space));
       }
     }
     return new LabFiles(sums, made);
   }
 
-  private static Instant time(String text, Path list) throws IOException {
+  private static Instant parseTime(String text, Path list) throws IOException {
     try {
       return Instant.parse(text);
     } catch (DateTimeParseException e) {
@@ -79,10 +83,10 @@ record LabFiles(SortedMap<String, String> sums, Optional<Instant> made) {
   }
 
   byte[] text() {
-    String first = made.map(time -> MADE + time + "\n").orElse("");
+    String timeLine = made.map(time -> TIME_PREFIX + time + "\n").orElse("");
     return sums.entrySet().stream()
         .map(file -> file.getValue() + " " + file.getKey() + "\n")
-        .collect(Collectors.joining("", first, ""))
+        .collect(Collectors.joining("", timeLine, ""))
         .getBytes(StandardCharsets.UTF_8);
   }
 
@@ -92,14 +96,15 @@ record LabFiles(SortedMap<String, String> sums, Optional<Instant> made) {
   }
 
   String checksum() {
-    return ZipFile.sha256(new LabFiles(sums, Optional.empty()).text()).substring(0, DIGITS);
+    return ZipFile.sha256(new LabFiles(sums, Optional.empty()).text())
+        .substring(0, SHORT_CHECKSUM_LENGTH);
   }
 
   boolean isUntouched(String path, byte[] content) {
-    return sum(content).equals(sums.get(path));
+    return contentChecksum(content).equals(sums.get(path));
   }
 
-  /** The listed files that have other contents in a tree. */
+  /** The listed files that have been edited in a tree. */
   List<String> edited(Path tree) throws IOException {
     List<String> edited = new ArrayList<>();
     for (String path : sums.keySet()) {
@@ -114,13 +119,16 @@ record LabFiles(SortedMap<String, String> sums, Optional<Instant> made) {
     return edited;
   }
 
-  /** True for a place where students write: an update never replaces their text there. */
+  /**
+   * True for a path in a folder where students write. A newer bundle never overwrites their edits
+   * there.
+   */
   static boolean isStudents(String path) {
     return STUDENTS.stream().anyMatch(path::startsWith);
   }
 
   /** Ignores line endings, which Git and editors on Windows change. */
-  private static String sum(byte[] content) {
+  private static String contentChecksum(byte[] content) {
     String text = new String(content, StandardCharsets.ISO_8859_1).replace("\r", "");
     return ZipFile.sha256(text.getBytes(StandardCharsets.ISO_8859_1));
   }

@@ -21,8 +21,9 @@ import java.util.stream.Collectors;
  * Windows forbids. The file {@code jars.txt} names the folders that the launchers use.
  *
  * @param folder the folder of the lab's own jars, below {@code lib}
- * @param files contents by path, from {@code lib/} on
- * @param own the lab's own files by jar and path, as text for the leak check
+ * @param files the contents by path; each path begins with {@code lib/}
+ * @param own the uncompressed contents of the project's own jars by {@code JAR/PATH}, which {@link
+ *     LeakCheck} searches for copies of a solution
  */
 record LabJars(String folder, SortedMap<String, byte[]> files, SortedMap<String, byte[]> own) {
   static final String LIB = "lib/";
@@ -35,29 +36,29 @@ record LabJars(String folder, SortedMap<String, byte[]> files, SortedMap<String,
    *
    * @param classPath its entries; those that are neither the project's nor a library are omitted
    * @param root the project's directory, for the sources
-   * @param toolkit JavaFX for all systems
+   * @param javaFx JavaFX for all systems
    */
-  static LabJars of(List<Path> classPath, Path root, JavaFxJars toolkit) throws IOException {
+  static LabJars of(List<Path> classPath, Path root, JavaFxJars javaFx) throws IOException {
     String version =
         StudentProject.version(Files.readAllBytes(root.resolve(StudentProject.POM))).orElse("0");
     LabClassPath lab = LabClassPath.of(classPath);
     SortedMap<String, byte[]> jars = new TreeMap<>(lab.libraries());
-    String manifest =
+    String manifestClassPath =
         String.join(" ", jars.keySet())
             + lab.parts().keySet().stream()
                 .filter(part -> part != JarKind.HARNESS)
                 .map(part -> " " + part.jar + "-" + version + ".jar")
                 .collect(Collectors.joining());
-    SortedMap<String, byte[]> own = new TreeMap<>();
+    SortedMap<String, byte[]> ownContents = new TreeMap<>();
     for (var part : lab.parts().entrySet()) {
       String name = part.getKey().jar + "-" + version;
       SortedMap<String, byte[]> classes = JarKind.compiled(part.getValue());
       SortedMap<String, byte[]> sources = part.getKey().sources(root);
-      classes.forEach((path, content) -> own.put(name + ".jar/" + path, content));
-      sources.forEach((path, content) -> own.put(name + "-sources.jar/" + path, content));
+      classes.forEach((path, content) -> ownContents.put(name + ".jar/" + path, content));
+      sources.forEach((path, content) -> ownContents.put(name + "-sources.jar/" + path, content));
       if (part.getKey() == JarKind.HARNESS) {
         // The manifest makes this jar pull all others onto the class path.
-        classes.put(JarFile.MANIFEST_NAME, manifest(manifest));
+        classes.put(JarFile.MANIFEST_NAME, manifest(manifestClassPath));
       }
       if (part.getKey() != JarKind.WINDOW) {
         // Eclipse and VS Code attach no sources to a jar from a folder, but find those inside it.
@@ -66,24 +67,25 @@ record LabJars(String folder, SortedMap<String, byte[]> files, SortedMap<String,
       jars.put(name + ".jar", ZipFile.compress(classes));
       jars.put(name + "-sources.jar", ZipFile.compress(sources));
     }
-    SortedMap<String, byte[]> contents = new TreeMap<>(own);
-    contents.put(manifest, new byte[0]);
-    String folder = "lab-" + LabFiles.checksum(contents);
+    // The class path contains the libraries' versions, so it must affect the checksum too.
+    SortedMap<String, byte[]> checksumInput = new TreeMap<>(ownContents);
+    checksumInput.put(manifestClassPath, new byte[0]);
+    String folder = "lab-" + LabFiles.checksum(checksumInput);
     SortedMap<String, byte[]> files = new TreeMap<>();
     jars.forEach((name, content) -> files.put(LIB + folder + "/" + name, content));
-    toolkit
+    javaFx
         .files()
-        .forEach((name, content) -> files.put(LIB + toolkit.folder() + "/" + name, content));
+        .forEach((name, content) -> files.put(LIB + javaFx.folder() + "/" + name, content));
     files.put(LIB + ThirdParty.FILE, ThirdParty.notices(lab.libraries()));
-    String index = folder + " " + toolkit.folder() + "\n";
+    String index = folder + " " + javaFx.folder() + "\n";
     files.put(INDEX, index.getBytes(StandardCharsets.UTF_8));
-    return new LabJars(folder, files, own);
+    return new LabJars(folder, files, ownContents);
   }
 
   /** The path of the first file whose name matches. */
-  Optional<String> find(String name) {
+  Optional<String> find(String nameRegex) {
     return files.keySet().stream()
-        .filter(path -> path.substring(path.lastIndexOf('/') + 1).matches(name))
+        .filter(path -> path.substring(path.lastIndexOf('/') + 1).matches(nameRegex))
         .findFirst();
   }
 

@@ -17,11 +17,14 @@ import java.util.stream.Stream;
  * older versions.
  */
 public final class Leftovers {
-  /** The Maven modules of older versions; a folder is still a module while it has a pom. */
-  private static final List<String> MODULES =
+  /**
+   * The folders that were Maven modules in older versions. One that still has a pom is left alone.
+   */
+  private static final List<String> OLD_MODULES =
       List.of("tests", "visualizer", "lab-skeleton", "lessons");
 
-  private static final List<String> BUILT =
+  /** The files that older versions built in {@code target/lab}. */
+  private static final List<String> OLD_BUILD_FILES =
       List.of("lib", "build.stamp", "build.log", "build.lock");
 
   private Leftovers() {}
@@ -32,34 +35,37 @@ public final class Leftovers {
     if (!Files.exists(index) || !Files.isWritable(index)) {
       return;
     }
-    List<String> used = List.of(Files.readString(index, StandardCharsets.UTF_8).split("\\s+"));
+    List<String> foldersInUse =
+        List.of(Files.readString(index, StandardCharsets.UTF_8).split("\\s+"));
     try (DirectoryStream<Path> folders =
         Files.newDirectoryStream(root.resolve(LabJars.LIB), "{lab,javafx}-*")) {
       for (Path folder : folders) {
-        if (!used.contains(folder.getFileName().toString())) {
-          Set<Path> own = TreeUpdate.touched(root);
-          delete(folder, path -> own.stream().anyMatch(file -> file.startsWith(path)));
+        if (!foldersInUse.contains(folder.getFileName().toString())) {
+          // Delete only files that an update has recorded, and never the user's own.
+          Set<Path> changedByUpdates = UpdateBackup.changedFiles(root);
+          deleteMatching(
+              folder, path -> changedByUpdates.stream().anyMatch(file -> file.startsWith(path)));
         }
       }
     }
-    for (String module : MODULES) {
+    for (String module : OLD_MODULES) {
       Path folder = root.resolve(module);
       if (Files.exists(folder.resolve("target")) && !Files.exists(folder.resolve("pom.xml"))) {
-        delete(folder.resolve("target"), all -> true);
-        delete(folder, Files::isDirectory);
-        for (String file : BUILT) {
-          delete(root.resolve("target/lab").resolve(file), all -> true);
+        deleteMatching(folder.resolve("target"), path -> true);
+        deleteMatching(folder, Files::isDirectory);
+        for (String file : OLD_BUILD_FILES) {
+          deleteMatching(root.resolve("target/lab").resolve(file), path -> true);
         }
       }
     }
   }
 
-  /** Deletes some of a folder's files and folders, and itself; the deepest go first. */
-  private static void delete(Path top, Predicate<Path> which) throws IOException {
+  /** Deletes the matching files and folders in {@code top}, including itself, deepest first. */
+  private static void deleteMatching(Path top, Predicate<Path> shouldDelete) throws IOException {
     if (Files.exists(top)) {
       try (Stream<Path> files = Files.walk(top)) {
-        for (Path file : files.filter(which).sorted(Comparator.reverseOrder()).toList()) {
-          // False for a folder with files in it, and on Windows for a file that is open.
+        for (Path file : files.filter(shouldDelete).sorted(Comparator.reverseOrder()).toList()) {
+          // This fails silently for a folder that isn't empty, and on Windows for an open file.
           file.toFile().delete();
         }
       }

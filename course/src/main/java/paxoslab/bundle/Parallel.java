@@ -11,9 +11,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Works on files with several processors. A parallel stream would divide their sizes unevenly. */
+/**
+ * Applies a task to many files on a thread pool. A parallel stream would balance the load badly,
+ * because the files' sizes vary widely.
+ */
 public final class Parallel {
-  /** Each thread holds a whole file in several forms. */
+  /** Limits memory use, because each thread may hold several copies of a whole file. */
   private static final int MAX_THREADS = 4;
 
   private Parallel() {}
@@ -24,8 +27,8 @@ public final class Parallel {
   }
 
   /**
-   * The results in the order of the items. If tasks fail, all end before the first failure is
-   * thrown.
+   * Returns the results in the order of the items. If a task fails, this waits for all others and
+   * then throws the first failure.
    */
   public static <T, R> List<R> map(Collection<T> items, Task<T, R> task) throws IOException {
     ExecutorService threads =

@@ -13,8 +13,9 @@ import paxoslab.trace.files.Folders;
 import paxoslab.trace.files.OutputFolder;
 
 /**
- * Compiles the labs of a distribution, so that its first command needn't. Only the distribution's
- * own files are compiled, so the classes reveal nothing that those don't.
+ * Compiles the labs while a distribution is packed, so that the user's first command starts
+ * quickly. Only sources that are in the distribution are compiled, so the classes can't leak a
+ * solution.
  */
 final class PrecompiledLabs {
   private PrecompiledLabs() {}
@@ -42,7 +43,10 @@ final class PrecompiledLabs {
     }
   }
 
-  /** The file with a lab's classes, by its name. */
+  /**
+   * Compiles a lab into one archive, and returns it keyed by its file name; empty if the lab
+   * doesn't compile.
+   */
   private static Map<String, byte[]> compile(Path folder, Path root) throws IOException {
     try {
       LabClasses classes = new LabClasses(folder);

@@ -13,9 +13,10 @@ public final class ProjectCopy {
    * Copies the files that a bundle is made of. Untracked files stay untracked, so the copy gives
    * the same bundle and the same warnings.
    *
-   * @param toolkit the checkout's folder with JavaFX for all systems, which the copy needn't fetch
+   * @param javaFxFolder the checkout's folder with JavaFX for all systems, which the copy needn't
+   *     fetch
    */
-  public static void write(Path root, Path toolkit, Path to) throws IOException {
+  public static void write(Path root, Path javaFxFolder, Path to) throws IOException {
     Set<String> tracked = ProjectFiles.of(root);
     copy(root, tracked, to);
     if (ProjectFiles.hasGit(root)) {
@@ -28,7 +29,7 @@ public final class ProjectCopy {
           .forEach(untracked::add);
       copy(root, untracked, to);
     }
-    copy(toolkit, ProjectFiles.found(toolkit), to.resolve(root.relativize(toolkit)));
+    copy(javaFxFolder, ProjectFiles.found(javaFxFolder), to.resolve(root.relativize(javaFxFolder)));
   }
 
   private static void copy(Path from, Iterable<String> paths, Path to) throws IOException {

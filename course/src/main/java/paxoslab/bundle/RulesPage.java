@@ -10,19 +10,22 @@ import paxoslab.rules.LabRules;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Severity;
 
-/** Generates a lab's page for students on all rules that a report may name. */
+/**
+ * Generates a lab's Markdown page for students, which lists all rules (invariants and API
+ * requirements) that a failure report may name.
+ */
 final class RulesPage {
   /** The page's file name, next to the handout; a lab that has such a page keeps its own. */
   static final String NAME = "rules.md";
 
-  private static final List<RuleEntry> ANSWERS =
+  private static final List<RuleEntry> CLIENT_RESULT_RULES =
       List.of(LabRules.ONCE, LabRules.LINEARIZABLE, LabRules.PROGRESS);
 
   /**
    * The rules that other labs' pages omit, because only a Paxos peer has these methods and
    * instances.
    */
-  private static final List<RuleEntry> OF_PAXOS =
+  private static final List<RuleEntry> PAXOS_ONLY_RULES =
       List.of(HostRules.START_RETURNS, HostRules.STATUS_LOCAL, HostRules.TASK_LEAK);
 
   /** The anchors of the main handout's sections on the API requirements. */
@@ -35,7 +38,7 @@ final class RulesPage {
   private RulesPage() {}
 
   static String of(InstalledLab lab) {
-    String laws =
+    String invariantsSection =
         lab.taughtLaws().isEmpty()
             ? ""
             : """
@@ -67,11 +70,11 @@ final class RulesPage {
         .formatted(
             lab.title(),
             InstalledLab.HANDOUT,
-            laws,
-            table(ANSWERS),
+            invariantsSection,
+            table(CLIENT_RESULT_RULES),
             HostRules.ALL.stream()
-                .filter(rule -> !OF_PAXOS.contains(rule))
-                .map(RulesPage::ofPrograms)
+                .filter(rule -> !PAXOS_ONLY_RULES.contains(rule))
+                .map(RulesPage::requirementRow)
                 .collect(Collectors.joining()));
   }
 
@@ -90,7 +93,7 @@ final class RulesPage {
         .collect(Collectors.joining());
   }
 
-  private static String ofPrograms(RuleEntry rule) {
+  private static String requirementRow(RuleEntry rule) {
     String section = SECTIONS.get(rule.handout());
     String link =
         section == null ? "" : "[%s](../../handout.md#%s)".formatted(rule.handout(), section);

@@ -17,7 +17,7 @@ import java.util.TreeMap;
  */
 public record StaffPackage(String folder, SortedMap<String, byte[]> files) {
   /** The files to pack besides the jars; a path that ends in a slash includes all below it. */
-  private static final List<String> PARTS =
+  private static final List<String> INCLUDED_PATHS =
       List.of(
           "CHANGELOG.md",
           "CONTRIBUTING.md",
@@ -41,18 +41,20 @@ public record StaffPackage(String folder, SortedMap<String, byte[]> files) {
   /**
    * Packs the project and the running program.
    *
-   * @param classPath the running program's
-   * @param toolkit the folder with JavaFX for all systems
+   * @param classPath the running program's class path
+   * @param javaFxFolder the folder with JavaFX for all systems
    */
-  public static StaffPackage of(Path root, List<Path> classPath, Path toolkit) throws IOException {
-    LabJars jars = LabJars.of(classPath, root, JavaFxJars.in(toolkit));
+  public static StaffPackage of(Path root, List<Path> classPath, Path javaFxFolder)
+      throws IOException {
+    LabJars jars = LabJars.of(classPath, root, JavaFxJars.in(javaFxFolder));
     SortedMap<String, byte[]> files = new TreeMap<>(jars.files());
     Set<String> paths = ProjectFiles.of(root);
     paths.addAll(ProjectFiles.ofGrader(root));
     for (String path : paths) {
       if (path.equals(README)) {
         files.put("README.md", Files.readAllBytes(root.resolve(path)));
-      } else if (StudentTree.isIn(PARTS, path) && !path.equals("labs/" + StudentProject.POM)) {
+      } else if (StudentTree.isIn(INCLUDED_PATHS, path)
+          && !path.equals("labs/" + StudentProject.POM)) {
         files.put(path, Files.readAllBytes(root.resolve(path)));
       }
     }

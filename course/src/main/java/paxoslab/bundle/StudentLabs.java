@@ -27,54 +27,72 @@ import paxoslab.solution.SolutionFinder;
  * stubs, where Maven and editors look for it.
  */
 public final class StudentLabs {
-  private static final List<String> STAFF = List.of(InstalledLab.REFERENCE, "faults", "hidden");
+  private static final List<String> STAFF_FOLDERS =
+      List.of(InstalledLab.REFERENCE, "faults", "hidden");
 
   private static final String SOURCES = "lab-skeleton/src/main/java/";
 
-  /** With the empty line and the comment before it, as google-java-format writes them. */
+  /**
+   * Matches a default method with its Javadoc and the blank line before it, as google-java-format
+   * writes them.
+   */
   private static final Pattern DEFAULT_METHOD =
       Pattern.compile("(?s)\\R(?:  /\\*\\*(?:(?!\\*/).)*\\*/\\R)?  default .*?\\R  }\\R");
 
   private StudentLabs() {}
 
-  /** The contents by path, in a student's tree. */
+  /** The files for these labs, by their paths in a student's project. */
   public static Map<String, byte[]> files(List<InstalledLab> labs, Path root) throws IOException {
     Map<String, byte[]> files = new TreeMap<>();
     for (InstalledLab lab : labs) {
-      String folder = Labs.FOLDER + "/" + lab.name() + "/";
-      files.put(folder + RulesPage.NAME, RulesPage.of(lab).getBytes(StandardCharsets.UTF_8));
-      List<String> untaught = untaught(lab, labs);
-      SortedMap<String, byte[]> hidden =
-          compiled(
-              lab,
-              type ->
-                  HonestServer.class.isAssignableFrom(type) || untaught.contains(type.getName()));
-      // The scripted servers and the invariants need the complete interfaces.
-      SortedMap<String, byte[]> jar =
-          compiled(lab, type -> !untaught.isEmpty() && isServers(type, lab));
-      jar.putAll(hidden);
-      if (!jar.isEmpty()) {
-        files.put(folder + HarnessCompiler.COMPILED, ZipFile.compress(jar));
-      }
-      for (String path : ProjectFiles.found(lab.folder())) {
-        String part = path.substring(0, Math.max(0, path.indexOf('/')));
-        if (part.equals(InstalledLab.OWN_LESSONS)) {
-          files.put(OwnLessons.SOURCES + path.substring(part.length()), content(lab, path, root));
-        } else if (!STAFF.contains(part)
-            && !hidden.containsKey(lab.name() + "/" + path.replaceFirst("java$", "class"))) {
-          boolean shortened = part.equals(InstalledLab.API) && !untaught.isEmpty();
-          byte[] content =
-              shortened ? withoutDefaults(content(lab, path, root)) : content(lab, path, root);
-          files.put(folder + path, content);
-          if (part.equals(InstalledLab.API)) {
-            files.put(SOURCES + lab.name() + "/" + path, content);
-          } else if (part.equals(InstalledLab.STUB)) {
-            files.put(place(lab, path), students(lab, content));
-          }
+      addLab(files, lab, labs, root);
+    }
+    return files;
+  }
+
+  private static void addLab(
+      Map<String, byte[]> files, InstalledLab lab, List<InstalledLab> taught, Path root)
+      throws IOException {
+    String folder = Labs.FOLDER + "/" + lab.name() + "/";
+    files.put(folder + RulesPage.NAME, RulesPage.of(lab).getBytes(StandardCharsets.UTF_8));
+    List<String> untaught = untaughtClasses(lab, taught);
+    boolean hidesLaterLab = !untaught.isEmpty();
+
+    // Students get no sources of untaught classes, nor of the tests' correct scripted servers,
+    // which would reveal half a solution.
+    SortedMap<String, byte[]> compiledOnly =
+        classFiles(
+            lab,
+            type -> HonestServer.class.isAssignableFrom(type) || untaught.contains(type.getName()));
+    // The API's sources lose the later lab's methods below, but the scripted servers and the
+    // invariants need the complete interfaces.
+    SortedMap<String, byte[]> jar =
+        classFiles(lab, type -> hidesLaterLab && isServerInterface(type, lab));
+    jar.putAll(compiledOnly);
+    if (!jar.isEmpty()) {
+      files.put(folder + HarnessCompiler.COMPILED, ZipFile.compress(jar));
+    }
+
+    for (String path : ProjectFiles.found(lab.folder())) {
+      String subfolder = path.substring(0, Math.max(0, path.indexOf('/')));
+      String classFile = lab.name() + "/" + path.replaceFirst("java$", "class");
+      if (subfolder.equals(InstalledLab.OWN_LESSONS)) {
+        files.put(
+            OwnLessons.SOURCES + path.substring(subfolder.length()), content(lab, path, root));
+      } else if (!STAFF_FOLDERS.contains(subfolder) && !compiledOnly.containsKey(classFile)) {
+        boolean isApi = subfolder.equals(InstalledLab.API);
+        byte[] content = content(lab, path, root);
+        if (isApi && hidesLaterLab) {
+          content = withoutDefaults(content);
+        }
+        files.put(folder + path, content);
+        if (isApi) {
+          files.put(SOURCES + lab.name() + "/" + path, content);
+        } else if (subfolder.equals(InstalledLab.STUB)) {
+          files.put(stubPath(lab, path), inStudentPackage(lab, content));
         }
       }
     }
-    return files;
   }
 
   /** Only the files that other labs need to build on this one: its messages and invariants. */
@@ -93,15 +111,16 @@ public final class StudentLabs {
   }
 
   /**
-   * The classes that belong to a lab which continues this one, unless the course has that. That lab
-   * names them by the end of their names, so it needn't know their subfolder.
+   * The names of a lab's classes that serve only a later lab, such as Raft's classes for snapshots;
+   * empty if the course teaches the later lab too. That lab lists them by the ends of their
+   * qualified names.
    */
-  private static List<String> untaught(InstalledLab lab, List<InstalledLab> taught) {
-    Path later = Continuation.furthest(lab.folder());
-    return taught.stream().anyMatch(one -> one.folder().equals(later))
+  private static List<String> untaughtClasses(InstalledLab lab, List<InstalledLab> taught) {
+    Path laterLab = Continuation.furthest(lab.folder());
+    return taught.stream().anyMatch(other -> other.folder().equals(laterLab))
         ? List.of()
-        : Continuation.of(later).stream()
-            .flatMap(its -> its.brings().stream())
+        : Continuation.of(laterLab).stream()
+            .flatMap(continuation -> continuation.brings().stream())
             .flatMap(
                 name ->
                     lab.classes().stream()
@@ -110,11 +129,11 @@ public final class StudentLabs {
             .toList();
   }
 
-  private static boolean isServers(Class<?> type, InstalledLab lab) {
+  private static boolean isServerInterface(Class<?> type, InstalledLab lab) {
     return lab.declaration().servers().stream().anyMatch(role -> role.type() == type);
   }
 
-  /** An interface without the methods that a later lab adds. */
+  /** Removes an interface's default methods, which only a later lab uses. */
   private static byte[] withoutDefaults(byte[] source) {
     return DEFAULT_METHOD
         .matcher(new String(source, StandardCharsets.UTF_8))
@@ -122,25 +141,24 @@ public final class StudentLabs {
         .getBytes(StandardCharsets.UTF_8);
   }
 
-  /**
-   * Classes that students get without sources: correct scripted servers, which would reveal half a
-   * solution, and classes that their course doesn't teach.
-   */
-  private static SortedMap<String, byte[]> compiled(InstalledLab lab, Predicate<Class<?>> wanted) {
+  /** The class files of a lab's wanted classes, by path. */
+  private static SortedMap<String, byte[]> classFiles(
+      InstalledLab lab, Predicate<Class<?>> wanted) {
     SortedMap<String, byte[]> files = new TreeMap<>();
     for (Class<?> type : lab.classes()) {
-      if (wanted.test(type) && type.getClassLoader() instanceof Loader its) {
-        files.putAll(its.files(type));
+      if (wanted.test(type) && type.getClassLoader() instanceof Loader loader) {
+        files.putAll(loader.files(type));
       }
     }
     return files;
   }
 
+  /** Reads a lab's file, adapting the handout and the sources to the course. */
   private static byte[] content(InstalledLab lab, String path, Path root) throws IOException {
     Path file = lab.folder().resolve(path);
     if (path.equals(InstalledLab.HANDOUT)) {
       String page = lab.inCourse(FileTexts.read(file), ConsensusProtocol.all(root));
-      return handout(page).getBytes(StandardCharsets.UTF_8);
+      return withRulesLink(page).getBytes(StandardCharsets.UTF_8);
     }
     return path.endsWith(".java")
         ? lab.sourceInCourse(Files.readString(file)).getBytes(StandardCharsets.UTF_8)
@@ -148,7 +166,7 @@ public final class StudentLabs {
   }
 
   /** Adds a link to the rules page, unless the handout has one. */
-  private static String handout(String text) {
+  private static String withRulesLink(String text) {
     String link = "](" + RulesPage.NAME + ")";
     return text.contains(link)
         ? text
@@ -158,12 +176,12 @@ public final class StudentLabs {
             + " that a report may name, with their sources.\n";
   }
 
-  private static String place(InstalledLab lab, String path) {
+  private static String stubPath(InstalledLab lab, String path) {
     String name = Path.of(path).getFileName().toString();
     return SolutionFinder.SKELETON_SOURCES + "/" + lab.name() + "/" + name;
   }
 
-  private static byte[] students(InstalledLab lab, byte[] stub) {
+  private static byte[] inStudentPackage(InstalledLab lab, byte[] stub) {
     return new String(stub, StandardCharsets.UTF_8)
         .replace(lab.name() + "." + InstalledLab.STUB, lab.studentPackage())
         .getBytes(StandardCharsets.UTF_8);

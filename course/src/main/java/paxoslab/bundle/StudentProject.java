@@ -21,17 +21,17 @@ final class StudentProject {
   private static final String NAME = "paxos-lab";
   private static final Pattern VERSION =
       Pattern.compile("<artifactId>" + NAME + "</artifactId>\\s*<version>([\\w.-]+)</version>");
-  private static final Pattern JVM =
+  private static final Pattern JVM_ARGUMENTS =
       Pattern.compile("<lab\\.jvmArguments>([^<]*)</lab\\.jvmArguments>");
-  private static final Pattern JUNIT = Pattern.compile("<junit\\.version>([^<]+)<");
-  private static final Pattern PLACE = Pattern.compile("@([\\w-]+)@");
+  private static final Pattern JUNIT_VERSION = Pattern.compile("<junit\\.version>([^<]+)<");
+  private static final Pattern PLACEHOLDER = Pattern.compile("@([\\w-]+)@");
   private static final Pattern JAR = Pattern.compile("(.+?)-(\\d[\\w.]*)\\.jar");
 
   /**
    * The project's own jars. Maven warns about their system scope, but with any other scope it would
-   * cache a copy, and keep using it after an update. So {@link #QUIET} hides the warning.
+   * cache a copy, and keep using it after an update. So {@link #LOG_LEVELS} hides the warning.
    */
-  private static final List<String> OWN = List.of("lab-api", "lab-harness");
+  private static final List<String> OWN_JARS = List.of("lab-api", "lab-harness");
 
   private static final String OWN_DEPENDENCY =
       """
@@ -48,27 +48,28 @@ final class StudentProject {
    * Log levels for the files in {@code .mvn}. Surefire would list every failed test and print a
    * second total before the report.
    */
-  private static final Map<String, String> QUIET =
+  private static final Map<String, String> LOG_LEVELS =
       Map.of(
           ".mvn/maven.config",
-          levels("org.apache.maven.graph.DefaultGraphBuilder=error"),
+          logLevelOptions("org.apache.maven.graph.DefaultGraphBuilder=error"),
           ".mvn/jvm.config",
-          levels(
+          logLevelOptions(
               "org.apache.maven.project.collector.DefaultProjectsSelector=error",
               "org.apache.maven.plugin.surefire=off",
               "org.apache.maven.plugins.resources=warn",
               "org.apache.maven.shared.filtering=warn",
               "org.codehaus.mojo.buildhelper=warn"));
 
-  /** IntelliJ IDEA omits jars of this scope when it starts a program, unless this option is set. */
-  private static final String INTELLIJ =
+  /** IntelliJ IDEA omits system-scoped jars when it starts a program, unless this option is set. */
+  private static final String INTELLIJ_OPTION =
       "\n    <option name=\"INCLUDE_PROVIDED_SCOPE\" value=\"true\" />";
 
   /**
-   * So does Eclipse, unless they are named. Eclipse and VS Code save each launch file when they
-   * import the project, so it has their layout: sorted by key, and indented by four.
+   * Eclipse omits system-scoped jars too, unless the launch file names them. Eclipse and VS Code
+   * rewrite launch files on import, so this text already has their layout: sorted by key, and
+   * indented by four. {@code $0} stands for the line around which it is inserted.
    */
-  private static final String ECLIPSE =
+  private static final String ECLIPSE_CLASSPATH =
       """
           <listAttribute key="org.eclipse.jdt.launching.CLASSPATH">
               <listEntry value="&lt;?xml version=&quot;1.0&quot; encoding=&quot;UTF-8&quot;?&gt;&#10;&lt;runtimeClasspathEntry containerPath=&quot;org.eclipse.jdt.launching.JRE_CONTAINER&quot; javaProject=&quot;paxos-lab&quot; path=&quot;1&quot; type=&quot;4&quot;/&gt;&#10;"/>
@@ -88,7 +89,7 @@ final class StudentProject {
   }
 
   /** Sets each level for Maven 4 and for Maven 3. Maven 4 warns if it finds only the old name. */
-  private static String levels(String... levels) {
+  private static String logLevelOptions(String... levels) {
     return Stream.of(levels)
         .map("-Dmaven.logger.log.%s\n-Dorg.slf4j.simpleLogger.log.%1$s\n"::formatted)
         .collect(Collectors.joining());
@@ -96,88 +97,95 @@ final class StudentProject {
 
   /** The project's version, such as {@code 0.1.0}; empty if its pom has none. */
   static Optional<String> version(byte[] pom) {
-    return first(VERSION, new String(pom, StandardCharsets.UTF_8));
+    return firstGroup(VERSION, new String(pom, StandardCharsets.UTF_8));
   }
 
-  private static Optional<String> first(Pattern pattern, String text) {
+  private static Optional<String> firstGroup(Pattern pattern, String text) {
     return pattern.matcher(text).results().findFirst().map(found -> found.group(1));
   }
 
   /** Converts a file of the staff's tree to the student's version. */
   byte[] fitted(String path, byte[] content) throws IOException {
     String text = new String(content, StandardCharsets.UTF_8);
-    String fitted;
+    String adapted;
     if (path.equals(POM)) {
-      fitted = filled(text("student/pom.xml"));
+      adapted = fillTemplate(readResource("student/pom.xml"));
     } else if (TestSources.isOriginal(path)) {
       return TestSources.fitted(content, untaught);
-    } else if (QUIET.containsKey(path)) {
+    } else if (LOG_LEVELS.containsKey(path)) {
       // The student's project is a single module, so a parallel build is useless.
-      fitted = text.replace("-T2\n", "").stripTrailing() + "\n" + QUIET.get(path);
+      adapted = text.replace("-T2\n", "").stripTrailing() + "\n" + LOG_LEVELS.get(path);
     } else if (path.endsWith(".launch")) {
-      fitted =
+      adapted =
           text.replace("${project_loc:cli}/..", "${project_loc:" + NAME + "}")
               .replace("value=\"cli\"", "value=\"" + NAME + "\"")
-              .replaceFirst(".*\\.CLASSPATH_PROVIDER.*\\n", ECLIPSE.formatted(harness()));
+              .replaceFirst(
+                  ".*\\.CLASSPATH_PROVIDER.*\\n", ECLIPSE_CLASSPATH.formatted(harnessJar()));
     } else if (path.startsWith(".idea/")) {
       String module = "<module name=\"" + NAME + "\" />";
-      boolean program = text.contains("type=\"Application\"");
-      fitted = text.replace("<module name=\"cli\" />", module + (program ? INTELLIJ : ""));
+      boolean launchesProgram = text.contains("type=\"Application\"");
+      adapted =
+          text.replace(
+              "<module name=\"cli\" />", module + (launchesProgram ? INTELLIJ_OPTION : ""));
     } else if (path.equals(".vscode/launch.json")) {
-      String jar = "\"classPaths\": [\"${workspaceFolder}/" + harness() + "\"]";
-      fitted =
+      String jar = "\"classPaths\": [\"${workspaceFolder}/" + harnessJar() + "\"]";
+      adapted =
           text.replace(
               "\"projectName\": \"cli\"", "\"projectName\": \"" + NAME + "\",\n      " + jar);
     } else {
       return content;
     }
-    return fitted.getBytes(StandardCharsets.UTF_8);
+    return adapted.getBytes(StandardCharsets.UTF_8);
   }
 
-  private String harness() {
+  private String harnessJar() {
     return jars.find("lab-harness-\\d[\\w.]*\\.jar").orElse("lib");
   }
 
-  private String filled(String template) throws IOException {
-    Map<String, Function<String, Optional<String>>> known =
+  /**
+   * Replaces the placeholders in the pom's template. An unknown name stands for the version of that
+   * Maven plugin in the staff's pom.
+   */
+  private String fillTemplate(String template) throws IOException {
+    Map<String, Function<String, Optional<String>>> resolvers =
         Map.of(
-            "version", name -> first(VERSION, staffPom),
-            "junit", name -> first(JUNIT, staffPom),
-            "jvmArguments", name -> first(JVM, staffPom),
+            "version", name -> firstGroup(VERSION, staffPom),
+            "junit", name -> firstGroup(JUNIT_VERSION, staffPom),
+            "jvmArguments", name -> firstGroup(JVM_ARGUMENTS, staffPom),
             "jars", name -> Optional.of(LabJars.LIB + jars.folder()),
             "dependencies", name -> Optional.of(dependencies()));
     StringBuilder filled = new StringBuilder();
-    Matcher place = PLACE.matcher(template);
-    while (place.find()) {
-      String name = place.group(1);
+    Matcher placeholder = PLACEHOLDER.matcher(template);
+    while (placeholder.find()) {
+      String name = placeholder.group(1);
       String value =
-          known
-              .getOrDefault(name, this::plugin)
+          resolvers
+              .getOrDefault(name, this::pluginVersion)
               .apply(name)
               .orElseThrow(() -> new IOException("pom.xml has no " + name + "; put it back"));
-      place.appendReplacement(filled, Matcher.quoteReplacement(value));
+      placeholder.appendReplacement(filled, Matcher.quoteReplacement(value));
     }
-    return place.appendTail(filled).toString();
+    return placeholder.appendTail(filled).toString();
   }
 
-  private static String text(String resource) throws IOException {
+  private static String readResource(String resource) throws IOException {
     return new String(ProjectFiles.resource(resource), StandardCharsets.UTF_8);
   }
 
-  private Optional<String> plugin(String name) {
+  private Optional<String> pluginVersion(String name) {
     String version = "<artifactId>" + name + "</artifactId>\\s*<version>([^<]+)</version>";
-    return first(Pattern.compile(version), staffPom);
+    return firstGroup(Pattern.compile(version), staffPom);
   }
 
   private String dependencies() {
-    StringBuilder all = new StringBuilder();
+    StringBuilder xml = new StringBuilder();
     for (String path : jars.files().keySet()) {
       String file = path.substring(path.lastIndexOf('/') + 1);
       Matcher jar = JAR.matcher(file);
-      if (jar.matches() && OWN.contains(jar.group(1))) {
-        all.append(OWN_DEPENDENCY.formatted(jar.group(1), jar.group(2), file));
+      if (jar.matches() && OWN_JARS.contains(jar.group(1))) {
+        xml.append(OWN_DEPENDENCY.formatted(jar.group(1), jar.group(2), file));
       }
     }
-    return all.toString();
+    return xml.toString();
   }
 }

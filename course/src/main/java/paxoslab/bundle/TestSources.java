@@ -10,9 +10,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The sources of the graded Paxos tests in a student's tree. Maven and editors compile them, and
- * run them instead of the same classes in the harness's jar; the grader and {@code ./lab} run the
- * jar's.
+ * Handles the sources of the graded Paxos tests in a student's project folder (their "tree"). Maven
+ * and editors compile and run these sources. The grader and {@code ./lab} run the precompiled
+ * classes in the jar, so editing the sources can't change a grade.
  */
 public final class TestSources {
   /** Their source root. Older trees may have left other sources in {@code tests/src}. */
@@ -21,8 +21,10 @@ public final class TestSources {
   private static final Pattern ORIGINAL =
       Pattern.compile("tests/src/main/java/(paxoslab/(?:graded|store|restart)/\\w+Lessons\\.java)");
 
-  /** The id, the head and the body of a test, as google-java-format writes them. */
-  private static final Pattern METHOD =
+  /**
+   * Matches a test method as google-java-format writes it. Group 1 is its id, and group 2 its body.
+   */
+  private static final Pattern TEST_METHOD =
       Pattern.compile("(?ms)^  @Lesson\\(id = \"(\\w+)\".*?\\{$(.*?)\\n  }$");
 
   private TestSources() {}
@@ -37,21 +39,21 @@ public final class TestSources {
   }
 
   /**
-   * A source without the bodies of the tests that the course leaves out or hides. The methods and
-   * all line numbers stay, so that frames of the jar's classes lead to the right lines.
+   * Removes the bodies of the tests that the course leaves out or hides. The methods and all line
+   * numbers stay, so that stack traces from the jar's classes point to the right lines.
    */
   static byte[] fitted(byte[] source, ExcludedLabFiles untaught) {
-    return METHOD
+    return TEST_METHOD
         .matcher(FileTexts.of(source))
         .replaceAll(
             test -> {
               if (!untaught.has(FOLDER + "#" + test.group(1))) {
                 return "$0";
               }
-              String lines = test.group(2).replaceAll("[^\\n]", "");
+              String lineBreaks = test.group(2).replaceAll("[^\\n]", "");
               String body = "\n    throw new AssertionError(\"your course leaves this test out\");";
               return Matcher.quoteReplacement(
-                  test.group().replace(test.group(2), body + lines.substring(1)));
+                  test.group().replace(test.group(2), body + lineBreaks.substring(1)));
             })
         .getBytes(StandardCharsets.UTF_8);
   }
@@ -70,7 +72,7 @@ public final class TestSources {
     return edited;
   }
 
-  /** True for the example of a student's own test, as long as it is as they got it. */
+  /** True for the provided example of a student-written test, unless the student has edited it. */
   public static boolean isExample(Class<?> test, Path tree) throws IOException {
     String path = "lessons/src/" + test.getName() + ".java";
     Path file = tree.resolve(path);

@@ -14,13 +14,15 @@ import java.util.regex.Pattern;
  * <p>A bundle has millions of words, so they are kept as offsets and hashes, not as strings.
  */
 final class TextTokens {
-  private static final Pattern HEAD =
+  private static final Pattern PACKAGE_OR_IMPORT =
       Pattern.compile("\\s*(?:package|import(?:\\s+static)?)\\s+[\\w.]+(?:\\.\\*)?;\\s*");
 
   /** Setting this bit makes an ASCII letter lower case. */
   private static final int LOWER_CASE = 0x20;
 
   private final String text;
+
+  // For each of the first `size` words: its offset in the text, its hash, and its line number.
   private int[] starts = new int[64];
   private int[] hashes = new int[64];
   private int[] lines = new int[64];
@@ -30,7 +32,7 @@ final class TextTokens {
     this.text = text;
     int line = 1;
     int lineStart = 0;
-    int firstOfLine = 0;
+    int firstWordOfLine = 0;
     for (int at = 0; at <= text.length(); at++) {
       int start = at;
       int hash = 0;
@@ -43,19 +45,20 @@ final class TextTokens {
         add(start, hash, line);
       }
       if (c == '\n' || (c == '\r' && !text.startsWith("\n", at + 1))) {
-        if (firstOfLine < size && isHead(starts[firstOfLine], lineStart, at)) {
-          size = firstOfLine;
+        if (firstWordOfLine < size && isPackageOrImport(starts[firstWordOfLine], lineStart, at)) {
+          // Discard this line's words.
+          size = firstWordOfLine;
         }
         line++;
         lineStart = at + 1;
-        firstOfLine = size;
+        firstWordOfLine = size;
       }
     }
   }
 
-  private boolean isHead(int firstWord, int start, int end) {
+  private boolean isPackageOrImport(int firstWord, int start, int end) {
     return (text.startsWith("package", firstWord) || text.startsWith("import", firstWord))
-        && HEAD.matcher(text).region(start, end).matches();
+        && PACKAGE_OR_IMPORT.matcher(text).region(start, end).matches();
   }
 
   private void add(int start, int hash, int line) {
@@ -95,7 +98,7 @@ final class TextTokens {
     return run.toString().toLowerCase(Locale.ROOT);
   }
 
-  /** Equal for equal {@linkplain #run runs}. */
+  /** A hash of consecutive words, which is equal whenever {@link #run} gives equal strings. */
   int hash(int from, int length) {
     int hash = 0;
     for (int word = from; word < from + length; word++) {

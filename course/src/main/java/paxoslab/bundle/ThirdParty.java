@@ -36,10 +36,10 @@ final class ThirdParty {
       https://github.com/junit-team/junit-framework and beside these jars in Maven Central.
       """;
 
-  /** It is on the class path, and so in the package, exactly if the fonts are. */
+  /** The licence of the visualizer's fonts. It is on the class path only if the fonts are. */
   private static final String FONT_LICENCE = "/paxoslab/visualizer/drawing/canvas/OFL.txt";
 
-  private static final String RULE = "=".repeat(80) + "\n";
+  private static final String SEPARATOR = "=".repeat(80) + "\n";
 
   private ThirdParty() {}
 
@@ -51,22 +51,23 @@ final class ThirdParty {
    */
   static byte[] notices(SortedMap<String, byte[]> libraries) throws IOException {
     Map<String, List<String>> jarsByText = new LinkedHashMap<>();
-    List<String> without = new ArrayList<>();
+    List<String> jarsWithoutLicence = new ArrayList<>();
     for (Map.Entry<String, byte[]> jar : libraries.entrySet()) {
-      List<String> texts = texts(jar.getValue());
+      List<String> texts = licenceTexts(jar.getValue());
       if (jar.getKey().startsWith("asm-")) {
-        texts.add(text(ProjectFiles.resource("asm-licence.txt")));
+        texts.add(normalize(ProjectFiles.resource("asm-licence.txt")));
       }
       if (texts.isEmpty()) {
-        without.add(jar.getKey());
+        jarsWithoutLicence.add(jar.getKey());
       } else if (jar.getKey().startsWith("junit-")) {
         texts.add(0, JUNIT_SOURCES);
       }
       for (String text : texts) {
-        jarsByText.computeIfAbsent(text, one -> new ArrayList<>()).add(jar.getKey());
+        jarsByText.computeIfAbsent(text, key -> new ArrayList<>()).add(jar.getKey());
       }
     }
-    for (String jar : without) {
+    // List each known Apache-licensed jar under the licence text from another jar.
+    for (String jar : jarsWithoutLicence) {
       jarsByText.entrySet().stream()
           .filter(text -> APACHE_BY_NAME.matcher(jar).matches())
           .filter(text -> APACHE.matcher(text.getKey()).lookingAt())
@@ -78,24 +79,24 @@ final class ThirdParty {
     try (InputStream fonts = ThirdParty.class.getResourceAsStream(FONT_LICENCE)) {
       if (fonts != null) {
         jarsByText.put(
-            text(fonts.readAllBytes()),
+            normalize(fonts.readAllBytes()),
             List.of("IBM Plex Sans and IBM Plex Mono, in " + JarKind.WINDOW.jar + "-*.jar"));
       }
     }
-    jarsByText.put(text(ProjectFiles.resource("toolkit-licence.txt")), List.of("javafx*.jar"));
-    StringBuilder all = new StringBuilder("Paxos Lab includes this third-party software.\n");
+    jarsByText.put(normalize(ProjectFiles.resource("toolkit-licence.txt")), List.of("javafx*.jar"));
+    StringBuilder notices = new StringBuilder("Paxos Lab includes this third-party software.\n");
     jarsByText.forEach(
         (text, jars) -> {
-          all.append('\n').append(RULE);
-          jars.forEach(jar -> all.append(jar).append('\n'));
-          all.append(RULE).append('\n').append(text);
+          notices.append('\n').append(SEPARATOR);
+          jars.forEach(jar -> notices.append(jar).append('\n'));
+          notices.append(SEPARATOR).append('\n').append(text);
         });
-    return all.toString().getBytes(StandardCharsets.UTF_8);
+    return notices.toString().getBytes(StandardCharsets.UTF_8);
   }
 
-  private static List<String> texts(byte[] jar) throws IOException {
+  private static List<String> licenceTexts(byte[] jar) throws IOException {
     List<String> texts = new ArrayList<>();
-    // A stream would inflate every class on the way.
+    // Use random access, because a ZipInputStream would decompress every class.
     try (ZipFile zip =
         ZipFile.builder()
             .setSeekableByteChannel(new SeekableInMemoryByteChannel(jar))
@@ -104,7 +105,7 @@ final class ThirdParty {
       for (ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
         if (NOTICE.matcher(entry.getName()).matches()) {
           try (InputStream in = zip.getInputStream(entry)) {
-            texts.add(text(in.readAllBytes()));
+            texts.add(normalize(in.readAllBytes()));
           }
         }
       }
@@ -112,7 +113,7 @@ final class ThirdParty {
     return texts;
   }
 
-  private static String text(byte[] content) {
+  private static String normalize(byte[] content) {
     String text = new String(content, StandardCharsets.UTF_8).replace("\r", "");
     return text.stripTrailing() + "\n";
   }

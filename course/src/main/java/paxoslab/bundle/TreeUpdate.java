@@ -23,31 +23,36 @@ import paxoslab.os.HeldFiles;
 import paxoslab.solution.SolutionFinder;
 
 /**
- * Updates a student's tree to a newer bundle, and leaves the student's own files unchanged. Before
- * the first file changes, the old contents of the affected files are saved in a zip. Each update
- * has its own zip, so no work is ever lost.
+ * Implements {@code ./lab update}, which brings a student's project folder (the <i>tree</i>) up to
+ * a newer <i>bundle</i>, the zip that the course hands out. It can also copy a student's work from
+ * an older tree, and undo either change.
+ *
+ * <p>A factory method plans the change in memory, and {@link #apply} carries it out. Each tree has
+ * a manifest ({@link LabFiles}) with the checksums of the files as they were handed out, which
+ * reveals the student's edits. A newer bundle leaves edited files alone in the folders where
+ * students write, and replaces them elsewhere. Before the first file changes, all affected files
+ * are saved in an {@link UpdateBackup}, so no work is lost.
  */
 public final class TreeUpdate {
-  /** The folder for the bundle's new versions of files that stay unchanged. */
+  /**
+   * The folder that gets the bundle's version of each file in which the student's edits were kept.
+   */
   public static final String NEW = ".lab/new/";
 
   private static final String CHANGELOG = "CHANGELOG.md";
-  private static final String UPDATE = "update";
-  private static final String UNDO = "undo";
-
-  /** The backup's list of checksums of what the update wrote, to detect later edits. */
-  private static final String WRITTEN = ".written";
 
   private final Path tree;
+
+  /** The bundle or older tree that supplies the files; null for an undo. */
   private final @Nullable Path from;
 
   /** The files to write, by path; an empty value deletes the file. */
-  private final SortedMap<String, Optional<byte[]>> files = new TreeMap<>();
+  private final SortedMap<String, Optional<byte[]>> plannedFiles = new TreeMap<>();
 
-  private final Map<Fate, SortedSet<String>> paths = new EnumMap<>(Fate.class);
+  private final Map<Fate, SortedSet<String>> pathsByFate = new EnumMap<>(Fate.class);
   private final List<String> news = new ArrayList<>();
 
-  /** The fate of a file in an update. */
+  /** What an update does to a file, for the report. A file may have more than one fate. */
   public enum Fate {
     /** It is new in this tree. */
     ADDED,
@@ -58,7 +63,9 @@ public final class TreeUpdate {
     EDIT_REPLACED,
     /** Both the new bundle and the student changed it: the student's version stays. */
     EDIT_KEPT,
-    /** A file of the older bundle that the student had edited: it stays where it is. */
+    /**
+     * The student edited a provided file that the update doesn't carry over. It stays where it is.
+     */
     EDIT_LEFT
   }
 
@@ -71,57 +78,72 @@ public final class TreeUpdate {
    * Plans the update of a student's tree; without a bundle, uses the latest one next to the tree.
    */
   public static TreeUpdate to(Optional<Path> bundle, Path tree) throws IOException {
-    LabFiles before = LabFiles.in(tree);
-    if (before.sums().isEmpty()) {
+    LabFiles oldManifest = LabFiles.in(tree);
+    if (oldManifest.sums().isEmpty()) {
       throw new IOException(
           "this lab has no list of its files; unpack the new one beside it, and run"
               + " ./lab update --from OLD-FOLDER there");
     }
-    BundleContents next =
-        bundle.isPresent()
-            ? BundleContents.read(bundle.get())
-            : BundleContents.beside(tree)
-                .orElseThrow(
-                    () ->
-                        new IOException(
-                            "there is no other lab beside this folder; name the zip that your"
-                                + " course hands out"));
-    TreeUpdate update = new TreeUpdate(tree, next.from());
-    if (next.lab().sums().equals(before.sums())) {
-      // Updating from the same bundle restores the graded tests.
-      for (var file : next.files().entrySet()) {
-        Optional<byte[]> here = read(tree.resolve(file.getKey()));
-        if (file.getKey().startsWith(TestSources.FOLDER)
-            && here.filter(text -> before.isUntouched(file.getKey(), text)).isEmpty()) {
-          update.next(file.getKey(), file.getValue(), before);
-        }
-      }
-      return update;
+    BundleContents contents =
+        bundle.isPresent() ? BundleContents.read(bundle.get()) : findBundleBeside(tree);
+    TreeUpdate update = new TreeUpdate(tree, contents.from());
+    boolean isSameBundle = contents.lab().sums().equals(oldManifest.sums());
+    if (isSameBundle) {
+      update.planRestoringTests(contents, oldManifest);
+    } else {
+      update.planUpgrade(contents, oldManifest);
     }
-    // A bundle without a time is older than any that has one.
-    Instant made = next.lab().made().orElse(Instant.MIN);
-    if (made.isBefore(before.made().orElse(Instant.MIN))) {
-      throw new IOException(
-          "%s is older than this lab; to go back, use ./lab update --undo".formatted(next.from()));
-    }
-    for (var file : next.files().entrySet()) {
-      update.next(file.getKey(), file.getValue(), before);
-    }
-    for (String path : before.sums().keySet()) {
-      Optional<byte[]> here = read(tree.resolve(path));
-      if (next.files().containsKey(path) || here.isEmpty()) {
-        continue;
-      } else if (before.isUntouched(path, here.get())) {
-        update.delete(path);
-      } else if (!LabFiles.isStudents(path)) {
-        update.add(Fate.EDIT_LEFT, path);
-      }
-    }
-    update.files.put(LabFiles.NAME, Optional.of(next.lab().text()));
     return update;
   }
 
-  /** The paths of the files that a student's tree was handed out with, and that were edited. */
+  private static BundleContents findBundleBeside(Path tree) throws IOException {
+    Optional<BundleContents> bundle = BundleContents.beside(tree);
+    if (bundle.isEmpty()) {
+      throw new IOException(
+          "there is no other lab beside this folder; name the zip that your course hands out");
+    }
+    return bundle.get();
+  }
+
+  /** Restores the sources of the graded tests that the student has edited or deleted. */
+  private void planRestoringTests(BundleContents bundle, LabFiles manifest) throws IOException {
+    for (var file : bundle.files().entrySet()) {
+      String path = file.getKey();
+      Optional<byte[]> current = readIfExists(tree.resolve(path));
+      if (path.startsWith(TestSources.FOLDER)
+          && (current.isEmpty() || isEdited(path, current, manifest))) {
+        planBundleFile(path, file.getValue(), manifest);
+      }
+    }
+  }
+
+  /** Takes the files of a newer bundle, and deletes the unedited files that it no longer has. */
+  private void planUpgrade(BundleContents bundle, LabFiles oldManifest) throws IOException {
+    // A bundle without a time is older than any that has one.
+    Instant bundleTime = bundle.lab().made().orElse(Instant.MIN);
+    if (bundleTime.isBefore(oldManifest.made().orElse(Instant.MIN))) {
+      throw new IOException(
+          "%s is older than this lab; to go back, use ./lab update --undo"
+              .formatted(bundle.from()));
+    }
+    for (var file : bundle.files().entrySet()) {
+      planBundleFile(file.getKey(), file.getValue(), oldManifest);
+    }
+    for (String path : oldManifest.sums().keySet()) {
+      Optional<byte[]> current = readIfExists(tree.resolve(path));
+      if (bundle.files().containsKey(path) || current.isEmpty()) {
+        continue;
+      }
+      if (!isEdited(path, current, oldManifest)) {
+        planDelete(path);
+      } else if (!LabFiles.isStudents(path)) {
+        recordFate(Fate.EDIT_LEFT, path);
+      }
+    }
+    plannedFiles.put(LabFiles.NAME, Optional.of(bundle.lab().text()));
+  }
+
+  /** The paths of the provided files that the student has edited. */
   public static List<String> edited(Path tree) throws IOException {
     return LabFiles.in(tree).edited(tree);
   }
@@ -132,69 +154,82 @@ public final class TreeUpdate {
       throw new IOException(
           older + " holds no lab-skeleton with your peer; name the folder of the older lab");
     }
-    LabFiles handedOut = LabFiles.in(older);
-    LabFiles current = LabFiles.in(tree);
+    LabFiles oldManifest = LabFiles.in(older);
+    LabFiles newManifest = LabFiles.in(tree);
     TreeUpdate update = new TreeUpdate(tree, older);
-    for (String place : LabFiles.STUDENTS) {
-      for (String file : ProjectFiles.found(older.resolve(place))) {
-        String path = place + file;
+    for (String folder : LabFiles.STUDENTS) {
+      for (String file : ProjectFiles.found(older.resolve(folder))) {
+        String path = folder + file;
         byte[] content = Files.readAllBytes(older.resolve(path));
-        if (!handedOut.isUntouched(path, content)) {
-          Optional<byte[]> here = read(tree.resolve(path));
-          if (here.isPresent() && !current.isUntouched(path, here.get()) && !same(here, content)) {
-            update.add(Fate.EDIT_REPLACED, path);
+        if (!oldManifest.isUntouched(path, content)) {
+          Optional<byte[]> current = readIfExists(tree.resolve(path));
+          if (isEdited(path, current, newManifest) && !hasContent(current, content)) {
+            update.recordFate(Fate.EDIT_REPLACED, path);
           }
-          update.put(path, here, content);
+          update.planWrite(path, current, content);
         }
       }
     }
-    for (String path : handedOut.edited(older)) {
+    for (String path : oldManifest.edited(older)) {
       if (!LabFiles.isStudents(path)) {
-        update.add(Fate.EDIT_LEFT, path);
+        update.recordFate(Fate.EDIT_LEFT, path);
       }
     }
     return update;
   }
 
-  /** Undoes the last update, if there was one, but keeps what the student has written since. */
+  /**
+   * Immediately undoes the last update, but keeps the code that the student has written since.
+   * Returns the applied change; empty if there was no update.
+   */
   public static Optional<TreeUpdate> undo(Path tree) throws IOException {
-    int last = count(tree, UPDATE);
-    if (last == 0) {
+    if (UpdateBackup.BEFORE_UPDATE.count(tree) == 0) {
       return Optional.empty();
     }
-    TreeUpdate undone = new TreeUpdate(tree, null);
-    Path zip = zip(tree, UPDATE, last);
-    try (FileSystem kept = FileSystems.newFileSystem(zip)) {
-      LabFiles written = LabFiles.read(kept.getPath(WRITTEN));
+    TreeUpdate undo = new TreeUpdate(tree, null);
+    Path zip = UpdateBackup.BEFORE_UPDATE.latest(tree);
+    try (FileSystem backup = FileSystems.newFileSystem(zip)) {
+      LabFiles written = UpdateBackup.writtenFiles(backup);
       for (String path : written.sums().keySet()) {
-        Optional<byte[]> here = read(tree.resolve(path));
-        Optional<byte[]> before = read(kept.getPath(path));
-        boolean edited = here.isPresent() && !written.isUntouched(path, here.get());
-        // The jars that an update deletes stay while a process runs from them.
-        if (edited
-            && !LabFiles.isStudents(path)
-            && !path.startsWith(LabJars.LIB)
-            && !before.map(old -> same(here, old)).orElse(false)) {
-          undone.add(Fate.EDIT_REPLACED, path);
-        }
-        if (edited && LabFiles.isStudents(path)) {
-          undone.add(Fate.EDIT_KEPT, path);
-        } else if (before.isPresent()) {
-          undone.put(path, here, before.get());
-        } else if (here.isPresent()) {
-          undone.delete(path);
-        }
+        undo.planRevert(path, readIfExists(backup.getPath(path)), written);
       }
     }
-    undone.apply(UNDO);
+    undo.apply(UpdateBackup.BEFORE_UNDO);
     HeldFiles.delete(zip);
-    return Optional.of(undone);
+    return Optional.of(undo);
+  }
+
+  /**
+   * Plans returning one file to its state before an update.
+   *
+   * @param original the file's old contents; empty if the update added it
+   * @param written the checksums of the files as the update left them
+   */
+  private void planRevert(String path, Optional<byte[]> original, LabFiles written)
+      throws IOException {
+    Optional<byte[]> current = readIfExists(tree.resolve(path));
+    if (isEdited(path, current, written)) {
+      if (LabFiles.isStudents(path)) {
+        recordFate(Fate.EDIT_KEPT, path);
+        return;
+      }
+      boolean isAlreadyReverted = original.isPresent() && hasContent(current, original.get());
+      // A jar whose deletion was postponed looks edited, but isn't.
+      if (!isAlreadyReverted && !path.startsWith(LabJars.LIB)) {
+        recordFate(Fate.EDIT_REPLACED, path);
+      }
+    }
+    if (original.isPresent()) {
+      planWrite(path, current, original.get());
+    } else if (current.isPresent()) {
+      planDelete(path);
+    }
   }
 
   /** The zip with the old contents, relative to the tree; valid once the change was applied. */
   public Path backup() {
-    String name = from == null ? UNDO : UPDATE;
-    return tree.relativize(zip(tree, name, count(tree, name)));
+    UpdateBackup backup = from == null ? UpdateBackup.BEFORE_UNDO : UpdateBackup.BEFORE_UPDATE;
+    return tree.relativize(backup.latest(tree));
   }
 
   /** The bundle or the older tree; empty if an update is undone. */
@@ -204,7 +239,7 @@ public final class TreeUpdate {
 
   /** The paths of the files with this fate, sorted. */
   public Set<String> paths(Fate fate) {
-    return paths.getOrDefault(fate, new TreeSet<>());
+    return pathsByFate.getOrDefault(fate, new TreeSet<>());
   }
 
   /** The entries that are new in the changelog, each on one line. */
@@ -214,35 +249,27 @@ public final class TreeUpdate {
 
   /** True if the tree is up to date. */
   public boolean isEmpty() {
-    return files.isEmpty();
+    return plannedFiles.isEmpty();
   }
 
-  /** Changes the files. */
+  /** Saves a backup, and then writes and deletes the planned files. */
   public void apply() throws IOException {
-    apply(UPDATE);
+    apply(UpdateBackup.BEFORE_UPDATE);
   }
 
-  private void apply(String name) throws IOException {
-    Path zip = zip(tree, name, count(tree, name) + 1);
-    SortedMap<String, byte[]> old = new TreeMap<>();
-    SortedMap<String, byte[]> next = new TreeMap<>();
-    for (var file : files.entrySet()) {
-      read(tree.resolve(file.getKey())).ifPresent(content -> old.put(file.getKey(), content));
-      next.put(file.getKey(), file.getValue().orElse(new byte[0]));
-    }
-    old.put(WRITTEN, LabFiles.of(next, Optional.empty()).text());
-    ZipFile.write(zip, ZipFile.pack(old, Set.of()), false);
-    List<Map.Entry<String, Optional<byte[]>>> inOrder = new ArrayList<>(files.entrySet());
-    inOrder.sort(Comparator.comparing(file -> rank(file.getKey())));
+  private void apply(UpdateBackup backup) throws IOException {
+    backup.write(tree, plannedFiles);
+    List<Map.Entry<String, Optional<byte[]>>> inOrder = new ArrayList<>(plannedFiles.entrySet());
+    inOrder.sort(Comparator.comparing(file -> writeOrder(file.getKey())));
     for (var file : inOrder) {
       Path path = tree.resolve(file.getKey());
       if (file.getValue().isEmpty() && file.getKey().startsWith(LabJars.LIB)) {
         deleteAtExit(path);
       } else if (file.getValue().isEmpty()) {
         HeldFiles.delete(path);
-        deleteEmpty(tree.relativize(path).getParent());
+        deleteEmptyFolders(tree.relativize(path).getParent());
       } else {
-        ZipFile.write(path, file.getValue().get(), true);
+        ZipFile.write(path, file.getValue().get(), /* replace= */ true);
         if (StudentTree.isExecutable(file.getKey()) && !path.toFile().setExecutable(true)) {
           throw new IOException(path + " can't be made executable");
         }
@@ -251,17 +278,20 @@ public final class TreeUpdate {
   }
 
   /** Deletes empty folders upwards, because an empty lab folder would still count as a lab. */
-  private void deleteEmpty(@Nullable Path folder) {
-    for (Path one = folder; one != null; one = one.getParent()) {
-      // False for a folder with files in it.
-      if (!tree.resolve(one).toFile().delete()) {
+  private void deleteEmptyFolders(@Nullable Path folder) {
+    for (Path ancestor = folder; ancestor != null; ancestor = ancestor.getParent()) {
+      // Deleting fails at the first folder that isn't empty.
+      if (!tree.resolve(ancestor).toFile().delete()) {
         return;
       }
     }
   }
 
-  /** Writes the jars first and their index last, so the program can start at any moment. */
-  private static int rank(String path) {
+  /**
+   * Sorts the jars first and their index last, so that the program still starts after an
+   * interrupted update.
+   */
+  private static int writeOrder(String path) {
     if (path.equals(LabJars.INDEX)) {
       return 2;
     }
@@ -273,85 +303,63 @@ public final class TreeUpdate {
    * jar that another process still uses is left to {@link Leftovers}.
    */
   private void deleteAtExit(Path jar) {
-    Path below = tree.relativize(jar);
-    for (int names = 1; names <= below.getNameCount(); names++) {
+    Path relative = tree.relativize(jar);
+    for (int depth = 1; depth <= relative.getNameCount(); depth++) {
       // The JVM deletes in reverse order, and skips folders that aren't empty.
-      tree.resolve(below.subpath(0, names)).toFile().deleteOnExit();
+      tree.resolve(relative.subpath(0, depth)).toFile().deleteOnExit();
     }
   }
 
-  /** The files that updates, or undoing them, have written or removed. */
-  static Set<Path> touched(Path tree) throws IOException {
-    Set<Path> paths = new TreeSet<>();
-    for (String name : List.of(UPDATE, UNDO)) {
-      for (int number = count(tree, name); number > 0; number--) {
-        try (FileSystem kept = FileSystems.newFileSystem(zip(tree, name, number))) {
-          LabFiles.read(kept.getPath(WRITTEN))
-              .sums()
-              .keySet()
-              .forEach(path -> paths.add(tree.resolve(path)));
-        }
-      }
-    }
-    return paths;
-  }
-
-  /** The number of changes of this name, even if the last one was interrupted. */
-  private static int count(Path tree, String name) {
-    int count = 0;
-    while (Files.exists(zip(tree, name, count + 1))) {
-      count++;
-    }
-    return count;
-  }
-
-  private static Path zip(Path tree, String name, int number) {
-    return tree.resolve(".lab").resolve("before-%s-%d.zip".formatted(name, number));
-  }
-
-  private static Optional<byte[]> read(Path file) throws IOException {
+  private static Optional<byte[]> readIfExists(Path file) throws IOException {
     return Files.isRegularFile(file) ? Optional.of(Files.readAllBytes(file)) : Optional.empty();
   }
 
-  private void add(Fate fate, String path) {
-    paths.computeIfAbsent(fate, any -> new TreeSet<>()).add(path);
+  private void recordFate(Fate fate, String path) {
+    pathsByFate.computeIfAbsent(fate, key -> new TreeSet<>()).add(path);
   }
 
-  private void delete(String path) {
-    add(Fate.DELETED, path);
-    files.put(path, Optional.empty());
+  private void planDelete(String path) {
+    recordFate(Fate.DELETED, path);
+    plannedFiles.put(path, Optional.empty());
   }
 
-  /** Takes a file from the new bundle, or keeps the student's version. */
-  private void next(String path, byte[] content, LabFiles before) throws IOException {
-    Optional<byte[]> here = read(tree.resolve(path));
-    boolean handedOut = before.sums().containsKey(path);
-    boolean edited = here.isPresent() && !before.isUntouched(path, here.get());
+  /** Plans taking one file from the new bundle, or keeping the student's version of it. */
+  private void planBundleFile(String path, byte[] content, LabFiles oldManifest)
+      throws IOException {
+    Optional<byte[]> current = readIfExists(tree.resolve(path));
+    boolean wasEdited = isEdited(path, current, oldManifest);
+    boolean wasDeleted = current.isEmpty() && oldManifest.sums().containsKey(path);
     if (!LabFiles.isStudents(path)) {
-      if (edited && !same(here, content)) {
-        add(Fate.EDIT_REPLACED, path);
+      if (wasEdited && !hasContent(current, content)) {
+        recordFate(Fate.EDIT_REPLACED, path);
       }
-      put(path, here, content);
-    } else if (here.isEmpty() ? !handedOut : !edited) {
-      put(path, here, content);
-    } else if (!before.isUntouched(path, content) && !same(here, content)) {
-      add(Fate.EDIT_KEPT, path);
-      files.put(NEW + path, Optional.of(content));
+      planWrite(path, current, content);
+    } else if (!wasEdited && !wasDeleted) {
+      planWrite(path, current, content);
+    } else if (!oldManifest.isUntouched(path, content) && !hasContent(current, content)) {
+      // Both the student and the bundle changed the file, so offer the bundle's version separately.
+      recordFate(Fate.EDIT_KEPT, path);
+      plannedFiles.put(NEW + path, Optional.of(content));
     }
   }
 
-  private void put(String path, Optional<byte[]> here, byte[] content) {
-    if (same(here, content)) {
+  /** True if a file exists, and the manifest doesn't list it with these contents. */
+  private static boolean isEdited(String path, Optional<byte[]> current, LabFiles manifest) {
+    return current.isPresent() && !manifest.isUntouched(path, current.get());
+  }
+
+  private void planWrite(String path, Optional<byte[]> current, byte[] content) {
+    if (hasContent(current, content)) {
       return;
     }
-    files.put(path, Optional.of(content));
-    add(here.isPresent() ? Fate.CHANGED : Fate.ADDED, path);
+    plannedFiles.put(path, Optional.of(content));
+    recordFate(current.isPresent() ? Fate.CHANGED : Fate.ADDED, path);
     if (path.equals(CHANGELOG)) {
-      news.addAll(Changelog.news(here.orElse(new byte[0]), content));
+      news.addAll(Changelog.news(current.orElse(new byte[0]), content));
     }
   }
 
-  private static boolean same(Optional<byte[]> here, byte[] content) {
-    return here.isPresent() && Arrays.equals(here.get(), content);
+  private static boolean hasContent(Optional<byte[]> current, byte[] content) {
+    return current.isPresent() && Arrays.equals(current.get(), content);
   }
 }

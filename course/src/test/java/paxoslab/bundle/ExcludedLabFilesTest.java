@@ -14,7 +14,7 @@ class ExcludedLabFilesTest {
       new ExcludedLabFiles(List.of("docs/store.md", "handout.md#4.", "lab/Kv"));
 
   @Test
-  void sectionsGoWithTheirSubsections() {
+  void excludedSectionsAreRemovedWithTheirSubsections() {
     String page = "# H\n\n## 3. A\na\n\n## 4. B\nb\n\n### Deeper\nc\n\n## 14. C\nd\n";
 
     assertThat(STORE.fitted("handout.md", page)).isEqualTo("# H\n\n## 3. A\na\n\n## 14. C\nd\n");
@@ -22,7 +22,7 @@ class ExcludedLabFilesTest {
   }
 
   @Test
-  void itemsAndRowsGoThatLeadToWhatIsNotThere() {
+  void listItemsAndRowsWithDeadLinksAreRemoved() {
     String page =
         """
         ## 4. Store
@@ -51,7 +51,7 @@ class ExcludedLabFilesTest {
   }
 
   @Test
-  void headingInCodeIsNone() {
+  void headingInACodeBlockIsIgnored() {
     String page = "```sh\n## 4. no\n```\n";
 
     assertThat(STORE.fitted("handout.md", page)).isEqualTo(page);

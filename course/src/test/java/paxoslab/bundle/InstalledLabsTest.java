@@ -17,7 +17,7 @@ class InstalledLabsTest {
 
   @Tag("ci")
   @Test
-  void stubsOfAllLabsAreTakenForStubs() throws IOException {
+  void stubsOfAllLabsAreRecognizedAsStubs() throws IOException {
     for (String name : Labs.names(ROOT)) {
       Path stub = Labs.find(name, ROOT).folder().resolve(InstalledLab.STUB);
       for (String file : ProjectFiles.found(stub)) {
@@ -29,7 +29,7 @@ class InstalledLabsTest {
 
   @Tag("ci")
   @Test
-  void runsForClassRevealNothingOfTheSolution() throws IOException {
+  void galleryTracesRevealNothingOfTheSolution() throws IOException {
     LeakCheck leaks = new LeakCheck(StaffTexts.of(ROOT));
     for (String name : Labs.names(ROOT)) {
       Path gallery = Labs.find(name, ROOT).folder().resolve("gallery");

@@ -118,7 +118,7 @@ class LeakCheckTest {
   }
 
   @Test
-  void pageInAnotherEncodingKeepsItsLetters() throws IOException {
+  void pageInAnotherEncodingKeepsItsCharacters() throws IOException {
     tree.put("docs/a.md", "Übung\r\n".getBytes(ISO_8859_1));
     tree.put("docs/b.md", "Übung\r\n".getBytes(UTF_16));
 

@@ -50,7 +50,7 @@ class StudentLabsTest {
   }
 
   @Test
-  void studentsGetTheLabWithoutItsSolutionAndFaults() throws IOException {
+  void studentsGetTheLabWithoutItsSolutionAndSeededBugs() throws IOException {
     assertThat(files().keySet())
         .contains("labs/counter/handout.md", "lab-skeleton/src/main/java/counter/api/AddArgs.java")
         .noneMatch(path -> path.contains("reference") || path.contains("faults"));
@@ -59,7 +59,7 @@ class StudentLabsTest {
   }
 
   @Test
-  void handoutLeadsToThePageWithTheLabsRules() throws IOException {
+  void handoutLinksToTheRulesPage() throws IOException {
     InstalledLab backup = Labs.find("backup", ProjectRoot.ofProcess());
     Map<String, byte[]> files = StudentLabs.files(List.of(backup), ProjectRoot.ofProcess());
     assertThat(new String(files.get("labs/backup/handout.md"), StandardCharsets.UTF_8))
@@ -71,7 +71,7 @@ class StudentLabsTest {
   }
 
   @Test
-  void raftWithoutTheLabThatContinuesItShowsNothingOfThat() throws IOException {
+  void raftWithoutTheSnapshotsLabOmitsSnapshotSources() throws IOException {
     Map<String, byte[]> files = files("raft");
     assertThat(files.keySet()).noneMatch(path -> path.contains("Snapshot"));
     assertThat(new String(files.get("labs/raft/api/Raft.java"), StandardCharsets.UTF_8))
@@ -95,7 +95,7 @@ class StudentLabsTest {
 
   @Tag("ci")
   @Test
-  void honestServersOfLessonsComeCompiledAndStillPlay() throws IOException {
+  void scriptedServersAreShippedCompiledAndStillRun() throws IOException {
     Map<String, byte[]> files = files("raft");
     assertThat(files).containsKey("labs/raft/compiled.jar");
     assertThat(files.keySet()).noneMatch(path -> path.endsWith("HonestRaft.java"));
@@ -122,7 +122,7 @@ class StudentLabsTest {
   }
 
   @Test
-  void gradescopeGetsTheLabWithoutItsSolutionAndFaults() throws IOException {
+  void gradescopeGetsTheLabWithoutItsSolutionAndSeededBugs() throws IOException {
     InstalledLab counter = Labs.find("counter", ProjectRoot.ofProcess());
     assertThat(new Autograder(new TreeMap<>()).with(List.of(counter)).files().keySet())
         .contains("labs/counter/CounterLessons.java", "labs/counter/api/AddArgs.java")
@@ -131,7 +131,7 @@ class StudentLabsTest {
 
   @Tag("ci")
   @Test
-  void gradescopeGetsTheLabsThatOneNeeds() throws IOException {
+  void gradescopeGetsALabsPrerequisites() throws IOException {
     for (String name : List.of("snapshots", "kv")) {
       InstalledLab lab = Labs.find(name, ProjectRoot.ofProcess());
       assertThat(new Autograder(new TreeMap<>()).with(List.of(lab)).files())
@@ -140,7 +140,7 @@ class StudentLabsTest {
   }
 
   @Test
-  void classesForAnotherLabAreNoNewsToPaxos() throws IOException {
+  void paxosDoesNotReportAnotherLabsClassesAsIgnored() throws IOException {
     unpack();
     Path peer = tree.resolve(SolutionFinder.SKELETON_SOURCES + "/PaxosPeer.java");
     Files.writeString(peer, "package paxoslab.student;\n\npublic class PaxosPeer {}\n");

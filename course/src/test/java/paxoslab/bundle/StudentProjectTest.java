@@ -63,7 +63,7 @@ class StudentProjectTest {
   }
 
   @Test
-  void mavenSaysNothingOfTheScopeOfTheLabsJars() throws IOException {
+  void mavenWarningAboutSystemScopeIsSuppressed() throws IOException {
     assertThat(fitted(".mvn/maven.config")).startsWith("-ntp\n-D").contains("DefaultGraphBuilder");
     assertThat(fitted(".mvn/jvm.config")).contains("\n-Dmaven.logger.log.");
   }
@@ -77,7 +77,7 @@ class StudentProjectTest {
         .isSubsetOf(lines);
   }
 
-  /** Else an import rewrites the files. */
+  /** Otherwise, importing the project would rewrite the files. */
   @ParameterizedTest
   @ValueSource(strings = {"all-lessons", "one-lesson", "replay-a-trace"})
   void launchFilesHaveTheLayoutThatEclipseSaves(String name) throws IOException {

@@ -52,7 +52,7 @@ class TestSourcesTest {
   }
 
   @Test
-  void sameLabAgainRestoresAnEditedTestAndNothingElse() throws IOException {
+  void updateFromTheSameBundleRestoresOnlyEditedTests() throws IOException {
     Path tree = unpackedBundle("mine");
     Files.writeString(tree.resolve(COPY), "class ALessons {}\r\n");
     assertThat(TestSources.edited(tree)).isEmpty();
@@ -69,7 +69,7 @@ class TestSourcesTest {
   }
 
   @Test
-  void ownJUnitTestsComeAlongFromAnOlderLab() throws IOException {
+  void studentsJUnitTestsAreCopiedFromAnOlderTree() throws IOException {
     Path old = unpackedBundle("old");
     ZipFile.write(old.resolve("src/test/java/MyTest.java"), new byte[] {1}, false);
 

@@ -18,7 +18,7 @@ class ThirdPartyTest {
   }
 
   @Test
-  void eachTextStandsOnceBelowTheJarsThatHaveIt() throws IOException {
+  void eachLicenceAppearsOnceBelowItsJars() throws IOException {
     SortedMap<String, byte[]> jars = new TreeMap<>();
     jars.put("asm-9.jar", jar("A.class", ""));
     jars.put("commons-io-2.jar", jar("META-INF/LICENSE.txt", APACHE));

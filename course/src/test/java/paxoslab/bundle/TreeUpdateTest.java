@@ -57,7 +57,7 @@ class TreeUpdateTest {
 
   @TempDir private Path folder;
 
-  /** What a bundle with these files unpacks to, on top of the folder. */
+  /** Unpacks a bundle with these files over the folder. */
   private static SortedMap<String, byte[]> handedOut(Map<String, String> texts) {
     SortedMap<String, byte[]> files = new TreeMap<>();
     texts.forEach((path, text) -> files.put(path, text.getBytes(StandardCharsets.UTF_8)));
@@ -91,7 +91,7 @@ class TreeUpdateTest {
   }
 
   @Test
-  void aFolderWithADamagedListIsNoLabToUpdateTo() throws IOException {
+  void folderWithADamagedManifestIsNotUsedAsABundle() throws IOException {
     Path tree = unpacked("mine", FIRST);
     Path other = Files.createDirectories(folder.resolve("other"));
     Files.writeString(other.resolve(LabFiles.NAME), "made yesterday\n");
@@ -101,14 +101,14 @@ class TreeUpdateTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"../x", "docs/..", "/x", "\\x", "docs\\..\\..\\x", "C:/x", "c:x"})
-  void aListOfFilesOutsideTheLabIsRefused(String path) throws IOException {
+  void manifestWithPathsOutsideTheTreeIsRejected(String path) throws IOException {
     Files.writeString(folder.resolve(LabFiles.NAME), "0 " + path + "\n");
 
     assertThatThrownBy(() -> LabFiles.in(folder)).hasMessageEndingWith("outside the lab: " + path);
   }
 
   @Test
-  void studentsWorkStaysAndTheLabIsNew() throws IOException {
+  void updateReplacesProvidedFilesAndKeepsTheStudentsWork() throws IOException {
     Path tree = unpacked("mine", FIRST);
     Files.writeString(tree.resolve(PEER), "my work");
     ZipFile.write(tree.resolve(OWN_TEST), "my test".getBytes(StandardCharsets.UTF_8), true);
@@ -131,7 +131,7 @@ class TreeUpdateTest {
 
   /** Such as the files of a lab that the course doesn't teach any more. */
   @Test
-  void fileThatTheLabNoLongerHasStaysIfTheStudentChangedIt() throws IOException {
+  void fileRemovedFromTheBundleStaysIfTheStudentEditedIt() throws IOException {
     Path tree = unpacked("mine", FIRST);
     for (String path : List.of(PEER, "docs/gone.md")) {
       Files.writeString(tree.resolve(path), "mine");
@@ -149,7 +149,7 @@ class TreeUpdateTest {
   }
 
   @Test
-  void updateIsTakenBack() throws IOException {
+  void undoRevertsAnUpdate() throws IOException {
     Path tree = unpacked("mine", FIRST);
     Files.writeString(tree.resolve("handout.md"), "old\nmy note\n");
     Map<String, String> before = texts(tree);
@@ -166,7 +166,7 @@ class TreeUpdateTest {
 
   /** A student wrote into a new stub, or into a peer that came from an older lab. */
   @Test
-  void workSinceTheUpdateStaysWhenItIsTakenBack() throws IOException {
+  void undoKeepsWorkDoneSinceTheUpdate() throws IOException {
     Path tree = unpacked("mine", FIRST);
     TreeUpdate.to(Optional.of(zip("new.zip", SECOND)), tree).apply();
     Files.writeString(tree.resolve(STORE), "my store");
@@ -178,7 +178,7 @@ class TreeUpdateTest {
   }
 
   @Test
-  void undoNamesTheEditsThatItReplacesAndKeepsThem() throws IOException {
+  void undoReportsAndBacksUpTheEditsThatItReplaces() throws IOException {
     Path tree = unpacked("mine", FIRST);
     TreeUpdate.to(Optional.of(zip("new.zip", SECOND)), tree).apply();
     Files.writeString(tree.resolve("docs/come.md"), "my notes");
@@ -219,7 +219,7 @@ class TreeUpdateTest {
   }
 
   @Test
-  void folderInWhichSomebodyWorksIsNoBundle() throws IOException {
+  void editedFolderIsNotUsedAsABundle() throws IOException {
     Path tree = unpacked("paxos-lab-1", FIRST);
     Path annas = unpacked("paxos-lab-anna", SECOND);
     Files.writeString(annas.resolve(STORE), "Anna's store");
@@ -230,7 +230,7 @@ class TreeUpdateTest {
   }
 
   @Test
-  void olderLabIsRefused() throws IOException {
+  void olderBundleIsRejected() throws IOException {
     Path tree = unpacked("mine", SECOND);
     Path old = unpacked("old", FIRST);
     made(tree, "2026-12-02T00:00:00Z");
@@ -242,7 +242,7 @@ class TreeUpdateTest {
   }
 
   @Test
-  void labWithoutATimeIsOlderThanOneThatHasIt() throws IOException {
+  void bundleWithoutATimestampCountsAsOlder() throws IOException {
     Path tree = unpacked("mine", SECOND);
     made(tree, "2026-12-02T00:00:00Z");
 
@@ -269,7 +269,7 @@ class TreeUpdateTest {
   }
 
   @Test
-  void whatMavenBuiltInAnOlderLabIsDeletedAndNothingElse() throws IOException {
+  void cleanupDeletesOnlyTheMavenOutputOfAnOlderRelease() throws IOException {
     Path tree = unpacked("mine", Map.of("lib/jars.txt", "lab-1 javafx-1", PEER, "stub"));
     List<String> built = List.of("tests/target/A.class", "target/lab/lib/lab/tests.jar");
     List<String> mine = List.of("target/lab/A01-1.jsonl", "tests/notes.txt", OWN_TEST);
@@ -292,7 +292,7 @@ class TreeUpdateTest {
   }
 
   @Test
-  void endsOfLinesAreNoEdit() throws IOException {
+  void changedLineEndingsDoNotCountAsAnEdit() throws IOException {
     Path tree = unpacked("mine", FIRST);
     Files.writeString(tree.resolve("handout.md"), "old\r\n");
 
@@ -301,7 +301,7 @@ class TreeUpdateTest {
   }
 
   @Test
-  void workInALabWithoutAListOfItsFilesIsFetched() throws IOException {
+  void workIsCopiedFromATreeWithoutAManifest() throws IOException {
     Path old = unpacked("old", FIRST);
     Files.delete(old.resolve(LabFiles.NAME));
     Files.writeString(old.resolve(PEER), "my work");

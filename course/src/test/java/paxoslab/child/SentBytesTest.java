@@ -29,7 +29,10 @@ import paxoslab.runner.RunOptions;
 import paxoslab.sim.PeerSeeds;
 import paxoslab.solution.Solution;
 
-/** Checks that the bytes sent to the child contain only what its peers need. */
+/**
+ * Records every byte sent to the child process, and checks that it gets only the data that peers
+ * need.
+ */
 @Tag("slow")
 class SentBytesTest {
   private static final Path TEE = Path.of("/usr/bin/tee");
@@ -43,7 +46,7 @@ class SentBytesTest {
   private int stimuli;
 
   @Test
-  void childReceivesOnlyClassesNamesPeerSeedsAndStimuli() throws Exception {
+  void childGetsOnlyClassesNamesPeerSeedsAndStimuli() throws Exception {
     assumeTrue(Files.isExecutable(TEE), "a tool that copies a pipe");
     LessonMethod lesson =
         GradedSuite.lessons().stream().filter(l -> l.id().equals("B05")).findFirst().orElseThrow();
@@ -87,7 +90,7 @@ class SentBytesTest {
     return IntStream.range(0, lesson.peers()).mapToObj(peer -> PeerSeeds.of(seed, peer)).toList();
   }
 
-  /** A stand-in for the sandbox, which runs the program and copies its input to a file. */
+  /** Replaces the sandbox: records the bytes that go through the pipe, and runs the program. */
   private Path recorder(Path sent) throws IOException {
     Path script = dir.resolve("recorder");
     Files.writeString(

@@ -13,7 +13,7 @@ import paxoslab.course.versions.AttemptDetector;
 import paxoslab.rules.RuleEntry;
 import paxoslab.runner.LessonMethod;
 
-/** In the lab on snapshots, students go on with their classes of the Raft lab. */
+/** In the lab on snapshots, students extend their classes from the Raft lab. */
 class ContinuationTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
 
@@ -21,13 +21,13 @@ class ContinuationTest {
   private final InstalledLab snapshots = Labs.find("snapshots", ROOT);
 
   @Test
-  void lessonsAreItsOwnAndClassesThoseOfTheEarlierLab() {
+  void continuationHasItsOwnTestsAndTheEarlierLabsClasses() {
     assertThat(LessonMethod.of(snapshots)).isNotEmpty().allMatch(its -> its.id().startsWith("U"));
     assertThat(snapshots.studentPackage()).isEqualTo("paxoslab.student.raft");
   }
 
   @Test
-  void onlyItsOwnPageOfRulesListsItsLaws() {
+  void onlyTheContinuationsRulesPageListsItsInvariants() {
     assertThat(raft.laws()).extracting(RuleEntry::id).contains("snapshot-state");
     assertThat(raft.taughtLaws()).extracting(RuleEntry::id).doesNotContain("snapshot-state");
     assertThat(snapshots.taughtLaws())
@@ -36,14 +36,14 @@ class ContinuationTest {
   }
 
   @Test
-  void finishedRaftHasNotBegunIt() {
+  void finishedRaftDoesNotCountAsAnAttemptAtSnapshots() {
     AttemptDetector held = new AttemptDetector("snapshots", snapshots);
     assertThat(held.isBegunIn(ROOT.resolve("engine/src/test/labs/raft/tasks"))).isFalse();
     assertThat(held.isBegunIn(ROOT.resolve("engine/src/test/labs/snapshots/tasks"))).isTrue();
   }
 
   @Test
-  void earlierLabThatIsNotThereIsNamed(@TempDir Path labs) throws IOException {
+  void missingEarlierLabIsReported(@TempDir Path labs) throws IOException {
     Path folder = Files.createDirectories(labs.resolve("more"));
     Files.writeString(folder.resolve(Continuation.FILE), "lab = gone\r\nbegunWith = More\r\n");
     assertThatThrownBy(() -> Continuation.of(folder))

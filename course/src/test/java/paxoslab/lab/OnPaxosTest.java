@@ -40,7 +40,7 @@ import paxoslab.trace.TraceHash;
 import paxoslab.trace.TraceReader;
 import paxoslab.trace.TraceWriter;
 
-/** A lab whose servers stand on the Paxos that the same student wrote in part A. */
+/** A lab whose servers run on the Paxos that the same student wrote in part A. */
 @Tag("slow")
 class OnPaxosTest {
   private static final Path PROJECT = ProjectRoot.ofProcess();
@@ -100,7 +100,7 @@ class OnPaxosTest {
   private Path student;
 
   @BeforeEach
-  void putLockOnPaxosByOneWord() throws IOException {
+  void createLockLabOnPaxos() throws IOException {
     Path template = Path.of(Labs.FOLDER, NewLab.TEMPLATE);
     Files.createDirectories(root.resolve(Labs.FOLDER));
     Files.copy(PROJECT.resolve(template), root.resolve(template));
@@ -134,7 +134,7 @@ class OnPaxosTest {
   }
 
   @Test
-  void aRunTellsBothPartsOfItsSources() throws IOException {
+  void solutionDigestCoversThePaxosSourcesToo() throws IOException {
     String told = compiled().sha256();
     assertThat(Labs.find("lock", root).sources("skeleton", root).wereIn(told)).isTrue();
 
@@ -147,7 +147,7 @@ class OnPaxosTest {
   }
 
   @Test
-  void lessonsStayAsTheyWereAndEachServerIsAGroup() throws IOException {
+  void unchangedTestsPassWithEachServerReplicatedAsAGroup() throws IOException {
     try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner = new LessonRunner(compiled(), pool);
       assertThat(lessons())
@@ -165,7 +165,7 @@ class OnPaxosTest {
 
   /** A course may change from Paxos to Raft, and its students keep their servers. */
   @Test
-  void serverThatWantsAPaxosGetsOneOnRaft() throws IOException {
+  void serverWrittenForPaxosRunsOnRaft() throws IOException {
     Path raft = PROJECT.resolve("labs/raft");
     try (Stream<Path> files = Files.walk(raft)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
@@ -187,7 +187,7 @@ class OnPaxosTest {
   }
 
   @Test
-  void mistakeInPartAIsReportedWithItsLine() throws IOException {
+  void bugInPartAIsReportedWithItsLine() throws IOException {
     Path faults = PROJECT.resolve("reference-solution/src/faults");
     FaultFile fault = FaultFile.read(faults.resolve("acceptor-promise-omits-accepted.fault"));
     write(fault.apply(FaultTrial.student(SolutionFinder.sources("reference", PROJECT).files())));
@@ -216,7 +216,7 @@ class OnPaxosTest {
   }
 
   @Test
-  void missingPartAIsToldInOneLine() throws IOException {
+  void missingPartAIsReportedInOneLine() throws IOException {
     Files.delete(student.resolve("PaxosPeer.java"));
     assertThatThrownBy(this::compiled)
         .isInstanceOf(SolutionException.class)
@@ -226,9 +226,9 @@ class OnPaxosTest {
         .hasLineCount(1);
   }
 
-  /** As in a student's folder whose course hands out the staff's peers. */
+  /** As in a student's folder whose course hands out the reference peers. */
   @Test
-  void staffsPeersStandInForPartAAndTellNothing() throws IOException {
+  void referencePeersReplacePartAWithoutRevealingTheirCode() throws IOException {
     Files.delete(student.resolve("PaxosPeer.java"));
     Assignment lock = Assignment.of("lock", root);
     assertThatThrownBy(() -> lock.solution("skeleton", "reference", root))
@@ -252,7 +252,7 @@ class OnPaxosTest {
           .doesNotContain("Acceptor");
     }
 
-    // They are the usual ones only where the course teaches no Paxos.
+    // The reference peers are the default only if the course teaches no Paxos.
     String course = "{\"labs\": \"%s\", \"paxos\": \"reference\"}";
     Files.writeString(root.resolve("course.json"), course.formatted("A lock"));
     assertThatThrownBy(() -> lock.solution("skeleton", root)).hasMessageContaining("PaxosPeer");
@@ -264,7 +264,7 @@ class OnPaxosTest {
   }
 
   @Test
-  void lessonWithoutEnoughServersIsNamed() throws IOException {
+  void testWithTooFewServersIsReported() throws IOException {
     change(root.resolve("labs/lock/LockLessons.java"), "@Servers(value = 1", "@Servers(value = 0");
     assertThatThrownBy(this::lessons)
         .hasMessage("labs/lock: H01: a test has 0 servers; this lab needs 1 or more");
