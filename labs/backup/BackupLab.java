@@ -19,7 +19,12 @@ import paxoslab.lab.Law;
 import paxoslab.lab.Role;
 import paxoslab.lab.SwarmExtra;
 
-/** Declares the primary-backup lab: a bank on a primary and a backup, with a view service. */
+/**
+ * Declares the primary-backup lab: a bank on a primary and a backup, with a view service.
+ *
+ * <p>The string templates label messages and state in diagrams and reports. {@code {name}} inserts
+ * a record's field, and the text after {@code |} is used instead if a field is empty or 0.
+ */
 public final class BackupLab implements Lab {
   @Override
   public List<Role> servers() {
@@ -66,7 +71,9 @@ public final class BackupLab implements Lab {
         "current view {view.number}, primary {view.primary}, {view} | current view {view.number}, no primary, {view}",
         ViewReply.class,
         "view {view.number}, primary {view.primary}, {view} | view {view.number}, no primary, {view}",
-        View.class, // It ends those two labels, since a label has only one alternative.
+        // This label ends the two above. They can't also test for a backup themselves, because a
+        // label has only one alternative.
+        View.class,
         "backup {backup} | no backup");
   }
 

@@ -16,7 +16,14 @@ import java.util.stream.Stream;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 
-/** Lists the lab's invariants, and defines those on view changes and stale state transfers. */
+/**
+ * Lists the invariants of the primary-backup lab, and defines those on view changes and on state
+ * transfers from old views.
+ *
+ * <p>A {@link Law} is an invariant with handlers that observe the run's messages. A {@link Moment}
+ * is one event; in its texts, {@code {p}} is its node and {@code {other}} the message's other end.
+ * In a {@link View}, "" means that no server has that role.
+ */
 final class BackupLaws {
   private BackupLaws() {}
 
@@ -33,8 +40,8 @@ final class BackupLaws {
             StuckView.law(),
             PrimaryLaws.lateView(),
             PrimaryLaws.onlyPrimary(),
-            PrimaryLaws.copyBeforeReady(),
-            PrimaryLaws.backupFirst(),
+            CopyBeforeReadyLaw.law(),
+            BackupFirstLaw.law(),
             nextPrimary(),
             readyFirst(),
             oneRole())
@@ -50,14 +57,14 @@ final class BackupLaws {
         .asks("What does {p} compare when a state transfer arrives, before it acknowledges it?")
         .receivesAnswer(
             PingArgs.class,
-            (now, ping, answer) ->
-                now.step("{p} is told of view %d", answer.view().number())
-                    .label("told of view %d", answer.view().number())
-                    .learns(now.node(), answer.view().number()))
+            (now, ping, reply) ->
+                now.step("{p} is told of view %d", reply.view().number())
+                    .label("told of view %d", reply.view().number())
+                    .learns(now.node(), reply.view().number()))
         .answers(
             CopyArgs.class,
-            (now, copy, answer) -> {
-              if (answer.ok()) {
+            (now, copy, reply) -> {
+              if (reply.ok()) {
                 String sentence =
                     "{p} acknowledged %s's state transfer of view {new}, but had been told of view {old}.";
                 now.cause("{p} acknowledges {other}'s state of view %d", copy.view())
@@ -70,42 +77,45 @@ final class BackupLaws {
 
   /** Checks a view when the view service first announces it. */
   @FunctionalInterface
-  interface Begun {
-    void judge(Moment now, View view, Views.Known last);
+  interface NewViewCheck {
+    void check(Moment now, View view, Views.Known previous);
   }
 
   /** Adds a check of each new view against the latest announced view that had a primary. */
-  static Law begins(Law law, Begun begun) {
-    Views told = new Views();
-    BiConsumer<Moment, View> judge =
+  static Law onNewView(Law law, NewViewCheck check) {
+    Views announced = new Views();
+    BiConsumer<Moment, View> onAnnouncement =
         (now, view) -> {
-          Optional<Views.Known> last =
-              told.latest(now.node(), its -> !its.view().primary().isEmpty());
-          if (told.add(now, view)) {
-            last.ifPresent(its -> begun.judge(now, view, its));
+          Optional<Views.Known> previous =
+              announced.latest(now.node(), known -> !known.view().primary().isEmpty());
+          boolean isNew = announced.add(now, view);
+          if (isNew && previous.isPresent()) {
+            check.check(now, view, previous.get());
           }
         };
-    return law.answers(PingArgs.class, (now, ping, answer) -> judge.accept(now, answer.view()))
-        .answers(ViewArgs.class, (now, asked, answer) -> judge.accept(now, answer.view()));
+    return law.answers(
+            PingArgs.class, (now, ping, reply) -> onAnnouncement.accept(now, reply.view()))
+        .answers(ViewArgs.class, (now, query, reply) -> onAnnouncement.accept(now, reply.view()));
   }
 
   private static Law nextPrimary() {
-    Map<String, Moment> heard = new HashMap<>();
+    Map<String, Moment> lastPingByServer = new HashMap<>();
     Law law =
         Law.of(
                 "next-primary",
                 "Only the backup may become the next primary, because no other server has the accounts.")
             .from("handout, \"Views\"")
             .asks("Which server has the latest state when {p} begins this view?")
-            .receives(PingArgs.class, (now, ping) -> heard.put(now.other(), now));
-    return begins(
+            .receives(PingArgs.class, (now, ping) -> lastPingByServer.put(now.other(), now));
+    return onNewView(
         law,
-        (now, view, last) -> {
-          String backup = last.view().backup();
-          if (!List.of("", last.view().primary(), backup).contains(view.primary())) {
-            List<Moment> proof = new ArrayList<>(List.of(last.announced()));
-            Moment ping = heard.get(last.view().primary());
-            if (ping != null && ping.follows(last.since())) {
+        (now, view, previous) -> {
+          String backup = previous.view().backup();
+          List<String> allowedPrimaries = List.of("", previous.view().primary(), backup);
+          if (!allowedPrimaries.contains(view.primary())) {
+            List<Moment> proof = new ArrayList<>(List.of(previous.announcedStep()));
+            Moment ping = lastPingByServer.get(previous.view().primary());
+            if (ping != null && ping.follows(previous.since())) {
               proof.add(
                   ping.step("{p} gets the last ping from the primary {other}")
                       .label("{other}'s last ping"));
@@ -122,7 +132,7 @@ final class BackupLaws {
                             view.primary(),
                             view.number(),
                             backup.isEmpty() ? "nobody" : backup,
-                            last.view().number()),
+                            previous.view().number()),
                     proof);
           }
         });
@@ -134,9 +144,9 @@ final class BackupLaws {
         Law.of("one-role", "The primary and the backup of a view are different servers.")
             .from("handout, \"Views\"")
             .asks("Which servers may {p} choose as the backup when it begins this view?");
-    return begins(
+    return onNewView(
         law,
-        (now, view, last) -> {
+        (now, view, previous) -> {
           if (!view.primary().isEmpty() && view.primary().equals(view.backup())) {
             now.cause("{p} names %s as both primary and backup", view.primary())
                 .label("gives %s both roles", view.primary())
@@ -144,13 +154,14 @@ final class BackupLaws {
                 .breaks(
                     "%s made %s both the primary and the backup of view %d."
                         .formatted(now.node(), view.primary(), view.number()),
-                    last.announced());
+                    previous.announcedStep());
           }
         });
   }
 
   private static Law readyFirst() {
-    Set<List<Object>> ready = new HashSet<>();
+    // Pairs of a server and the number of a view for which it has reported that it is ready.
+    Set<List<Object>> readyReports = new HashSet<>();
     Law law =
         Law.of(
                 "ready-first",
@@ -159,21 +170,22 @@ final class BackupLaws {
             .asks(
                 "How does {p} know that the primary is ready for the current view, before it starts the next one?")
             .receives(
-                PingArgs.class, (now, ping) -> ready.add(List.of(ping.server(), ping.ready())));
-    return begins(
+                PingArgs.class,
+                (now, ping) -> readyReports.add(List.of(ping.server(), ping.ready())));
+    return onNewView(
         law,
-        (now, view, last) -> {
-          String primary = last.view().primary();
-          if (!ready.contains(List.of(primary, last.view().number()))) {
+        (now, view, previous) -> {
+          String primary = previous.view().primary();
+          if (!readyReports.contains(List.of(primary, previous.view().number()))) {
             now.cause(
                     "{p} announces view %d before any ping has told it that %s is ready for view %d",
-                    view.number(), primary, last.view().number())
+                    view.number(), primary, previous.view().number())
                 .label("view %d too early", view.number())
                 .at("new View")
                 .breaks(
                     "%s began view %d, although no ping had told it that %s was ready for view %d."
-                        .formatted(now.node(), view.number(), primary, last.view().number()),
-                    last.announced());
+                        .formatted(now.node(), view.number(), primary, previous.view().number()),
+                    previous.announcedStep());
           }
         });
   }

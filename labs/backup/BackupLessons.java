@@ -21,7 +21,15 @@ import paxoslab.junit.Storm;
 import paxoslab.junit.Topic;
 import paxoslab.junit.swarm.EdgeValues;
 
-/** Tests that no deposit is lost or duplicated when servers crash and the network fails. */
+/**
+ * Tests that no deposit is lost or duplicated when servers crash and the network fails.
+ *
+ * <p>Each {@code @Lesson} is a graded test in virtual time. The servers are the view service v0 and
+ * the bank servers b0, b1 and so on; the clients are c0, c1 and so on. {@code ask} starts an
+ * operation, and {@code await} waits for all of them. A deposit of 0 is a read, and {@code
+ * CopyArgs} is a state transfer. The simulator checks linearizability and the lab's invariants, so
+ * most tests need no assertion. {@code added} runs steps that replays of older traces skip.
+ */
 @Topic(value = "Primary and backup", stage = 1)
 class BackupLessons {
   @Lesson(id = "V01", points = 3, seeds = 1, title = "A primary without a backup")
@@ -35,17 +43,17 @@ class BackupLessons {
 
   @Lesson(id = "V02", points = 3, title = "A primary and its backup")
   void primaryAndBackup(@Servers(value = 3, clients = 3) Service<Teller> bank) {
-    depositAll(bank);
-    long before = bank.remoteCalls();
-    settle(bank);
+    depositConcurrently(bank);
+    long callsBefore = bank.remoteCalls();
+    waitForBackup(bank);
     // At the handout's rate, the servers send 24 pings in these three seconds.
-    bank.warnAboveRemoteCalls(before, 150);
-    depositAll(bank);
+    bank.warnAboveRemoteCalls(callsBefore, 150);
+    depositConcurrently(bank);
   }
 
   @Lesson(id = "V03", points = 4, title = "The backup crashes, and the primary continues")
   void backupDies(@Servers(value = 3, clients = 2) Service<Teller> bank) {
-    settle(bank);
+    waitForBackup(bank);
     bank.client(0).ask(c -> c.deposit("ada", 5));
     bank.await();
     bank.kill(backupOf(bank));
@@ -55,7 +63,7 @@ class BackupLessons {
 
   @Lesson(id = "V04", points = 5, title = "The primary crashes, and the backup takes over")
   void primaryDies(@Servers(value = 3, clients = 2) Service<Teller> bank) {
-    settle(bank);
+    waitForBackup(bank);
     bank.client(0).ask(c -> c.deposit("ada", 5));
     bank.await();
     bank.kill(primaryOf(bank));
@@ -65,7 +73,7 @@ class BackupLessons {
 
   @Lesson(id = "V05", points = 4, title = "The primary crashes before updating the backup")
   void copyIsLost(@Servers(value = 3, clients = 2) Service<Teller> bank) {
-    settle(bank);
+    waitForBackup(bank);
     bank.rule(requests(CopyArgs.class).lost());
     bank.client(0).ask(c -> c.deposit("ada", 5));
     bank.run(millis(700));
@@ -78,7 +86,7 @@ class BackupLessons {
 
   @Lesson(id = "V06", points = 4, title = "The primary crashes, and its last reply is lost")
   void answerIsLost(@Servers(value = 3, clients = 2) Service<Teller> bank) {
-    settle(bank);
+    waitForBackup(bank);
     bank.rule(repliesTo(DepositArgs.class).lost());
     bank.client(0).ask(c -> c.deposit("ada", 5));
     bank.run(millis(300));
@@ -91,7 +99,7 @@ class BackupLessons {
 
   @Lesson(id = "V07", points = 4, title = "A third server becomes the backup, then the primary")
   void thirdServer(@Servers(value = 4, clients = 2) Service<Teller> bank) {
-    settle(bank);
+    waitForBackup(bank);
     bank.client(0).ask(c -> c.deposit("ada", 5));
     bank.await();
     // For a while the view service hears only the third server, which has no accounts.
@@ -100,7 +108,7 @@ class BackupLessons {
     bank.run(seconds(4));
     bank.clearRules();
     bank.run(seconds(3));
-    settle(bank);
+    waitForBackup(bank);
     bank.kill(primaryOf(bank));
     bank.client(1).ask(c -> c.deposit("bob", 7));
     bank.await();
@@ -117,11 +125,11 @@ class BackupLessons {
       seeds = 2,
       title = "Split brain: the old primary still has clients")
   void splitBrain(@Servers(value = 3, clients = 2) Service<Teller> bank) {
-    settle(bank);
+    waitForBackup(bank);
     bank.client(0).ask(c -> c.deposit("ada", 5));
     bank.client(1).ask(c -> c.deposit("bob", 7));
     bank.await();
-    View view = view(bank);
+    View view = latestView(bank);
     bank.partition("%s c0 | v0 %s c1".formatted(view.primary(), view.backup()));
     bank.client(1).ask(c -> c.deposit("ada", 1));
     bank.run(seconds(3));
@@ -132,9 +140,12 @@ class BackupLessons {
     bank.added("long-outage", () -> retryAfterOutage(bank));
   }
 
-  /** c0 retries a completed deposit after minutes, and after a failover with unusual accounts. */
+  /**
+   * c0 retries an executed deposit minutes later, at a new primary. Accounts with unusual names
+   * must survive that failover too.
+   */
   private static void retryAfterOutage(Service<Teller> bank) {
-    settle(bank);
+    waitForBackup(bank);
     bank.rule(repliesTo(DepositArgs.class).lost());
     bank.client(0).ask(c -> c.deposit("ada", 2));
     bank.run(millis(300));
@@ -157,7 +168,7 @@ class BackupLessons {
 
   @Lesson(id = "V09", points = 4, title = "A deposed primary still reaches its backup")
   void oldPrimary(@Servers(value = 3, clients = 2) Service<Teller> bank) {
-    settle(bank);
+    waitForBackup(bank);
     bank.client(0).ask(c -> c.deposit("ada", 5));
     bank.await();
     // Only the primary's pings are lost, so it still believes that it is the primary.
@@ -170,26 +181,26 @@ class BackupLessons {
     bank.clearRules();
     bank.client(1).ask(c -> c.deposit("ada", 0));
     bank.await();
-    becomesTheBackupUnawares(bank);
+    demotePrimaryWithoutTellingIt(bank);
   }
 
   /**
    * A deposed primary gets its successor's state, and then a deposit, before it learns the view.
    */
-  private static void becomesTheBackupUnawares(Service<Teller> bank) {
-    settle(bank);
-    int old = primaryOf(bank);
-    int next = backupOf(bank);
+  private static void demotePrimaryWithoutTellingIt(Service<Teller> bank) {
+    waitForBackup(bank);
+    int oldPrimary = primaryOf(bank);
+    int successor = backupOf(bank);
     bank.client(0).ask(c -> c.deposit("bob", 1));
     bank.await();
-    bank.rule(requests(PingArgs.class).from(old).lost());
+    bank.rule(requests(PingArgs.class).from(oldPrimary).lost());
     bank.run(seconds(3));
     bank.client(1).ask(c -> c.deposit("ada", 1));
     bank.await();
     bank.clearRules();
-    bank.rule(repliesTo(PingArgs.class).to(old).lost());
+    bank.rule(repliesTo(PingArgs.class).to(oldPrimary).lost());
     bank.run(seconds(1));
-    MessageFilter toSuccessor = requests(DepositArgs.class).from(bank.node("c0")).to(next);
+    MessageFilter toSuccessor = requests(DepositArgs.class).from(bank.node("c0")).to(successor);
     bank.rule(toSuccessor.lost());
     bank.client(0).ask(c -> c.deposit("bob", 2));
     bank.run(millis(100));
@@ -197,8 +208,8 @@ class BackupLessons {
     bank.run(millis(100));
     bank.clearRules();
     bank.rule(toSuccessor.lost());
-    settle(bank);
-    bank.kill(next);
+    waitForBackup(bank);
+    bank.kill(successor);
     bank.clearRules();
     bank.await();
     bank.client(1).ask(c -> c.deposit("ada", 0));
@@ -212,7 +223,7 @@ class BackupLessons {
     bank.client(0).ask(c -> c.deposit("ada", 5));
     bank.await();
     bank.heal();
-    settle(bank);
+    waitForBackup(bank);
     bank.partition("b0 | v0 b1 c0 c1");
     bank.run(seconds(3));
     bank.clearRules();
@@ -224,7 +235,7 @@ class BackupLessons {
     bank.heal();
     bank.await();
     // Now that state transfers arrive, b1 gets the accounts.
-    settle(bank);
+    waitForBackup(bank);
     bank.kill(primaryOf(bank));
     bank.client(0).ask(c -> c.deposit("ada", 0));
     bank.await();
@@ -237,44 +248,46 @@ class BackupLessons {
     bank.run(millis(900));
     bank.await();
     // The student's view service has made the first view, and a scripted one continues from it.
-    // A shortened run may get here before there is a view.
-    View first = view(bank);
-    ScriptedViewService views =
+    // A run that is being shrunk for a report may get here before there is a view.
+    View first = latestView(bank);
+    ScriptedViewService viewService =
         new ScriptedViewService(first.primary().isEmpty() ? 1 : first.number(), "b0");
-    Storm storm = bank.storm(List.of(1, 2, 3), (same, server) -> views);
-    firstViewComesLate(bank);
-    oldBackupAnswersLate(bank, views);
-    oldRequestsComeAgain(bank, views);
-    bank.rule((message, choices) -> views.shieldBackup(message, bank));
+    // A storm is a randomized test in which only the listed servers run the student's code.
+    List<Integer> bankServers = List.of(1, 2, 3);
+    Storm storm = bank.storm(bankServers, (service, server) -> viewService);
+    delayFirstView(bank);
+    delayOldBackupsReply(bank, viewService);
+    duplicateOldRequests(bank, viewService);
+    bank.rule((message, choices) -> viewService.shieldBackup(message, bank));
     storm.play();
   }
 
   /** b0 learns that it has a backup, and then a delayed older reply says that it has none. */
-  private static void firstViewComesLate(Service<Teller> bank) {
+  private static void delayFirstView(Service<Teller> bank) {
     bank.heal();
     bank.rule(repliesTo(PingArgs.class).to(bank.node("b0")).late(millis(300)));
     bank.run(millis(250));
     bank.clearRules();
-    for (int time = 0; time < 4; time++) {
+    for (int i = 0; i < 4; i++) {
       bank.run(millis(100));
       bank.client(0).ask(c -> c.deposit("ada", 1));
     }
   }
 
   /** b1's acknowledgement arrives after b2, which has no state yet, has become the backup. */
-  private static void oldBackupAnswersLate(Service<Teller> bank, ScriptedViewService views) {
+  private static void delayOldBackupsReply(Service<Teller> bank, ScriptedViewService viewService) {
     bank.run(millis(500));
     bank.rule(requests(CopyArgs.class).to(bank.node("b2")).lost());
     bank.rule(repliesTo(CopyArgs.class).late(millis(450)));
     bank.client(0).ask(c -> c.deposit("ada", 1));
-    views.replaceBackup();
-    views.replacePrimary();
+    viewService.replaceBackup();
+    viewService.replacePrimary();
     bank.run(seconds(1));
     bank.clearRules();
   }
 
   /** Duplicates of a deposit and its state transfer arrive late, and then the backup takes over. */
-  private static void oldRequestsComeAgain(Service<Teller> bank, ScriptedViewService views) {
+  private static void duplicateOldRequests(Service<Teller> bank, ScriptedViewService viewService) {
     bank.run(seconds(2));
     bank.client(0).ask(c -> c.deposit("bob", 0));
     bank.await();
@@ -285,7 +298,7 @@ class BackupLessons {
     bank.clearRules();
     bank.client(0).ask(c -> c.deposit("bob", 3));
     bank.run(millis(500));
-    views.replacePrimary();
+    viewService.replacePrimary();
     bank.run(millis(600));
     bank.client(1).ask(c -> c.deposit("bob", 0));
     bank.await();
@@ -293,7 +306,7 @@ class BackupLessons {
 
   @Lesson(id = "V12", points = 4, title = "The old primary returns after the new one fails")
   void oldCopy(@Servers(value = 3, clients = 3) Service<Teller> bank) {
-    settle(bank);
+    waitForBackup(bank);
     bank.client(0).ask(c -> c.deposit("ada", 5));
     bank.await();
     View view = viewWithBackup(bank);
@@ -310,13 +323,13 @@ class BackupLessons {
     bank.run(seconds(5));
     bank.heal();
     bank.await();
-    knowsMoreThanItsPrimary(bank);
+    demotePrimaryWithUnreplicatedDeposits(bank);
   }
 
   /** A primary with unacknowledged deposits becomes the backup, and then takes over again. */
-  private static void knowsMoreThanItsPrimary(Service<Teller> bank) {
-    settle(bank);
-    View view = view(bank);
+  private static void demotePrimaryWithUnreplicatedDeposits(Service<Teller> bank) {
+    waitForBackup(bank);
+    View view = latestView(bank);
     bank.client(1).ask(c -> c.deposit("bob", 0));
     bank.client(2).ask(c -> c.deposit("bob", 0));
     bank.await();
@@ -329,7 +342,7 @@ class BackupLessons {
     bank.client(0).ask(c -> c.deposit("ada", 2));
     bank.await(List.of(bank.client(0)));
     bank.partition("c1 c2 | v0 b0 b1 c0");
-    settle(bank);
+    waitForBackup(bank);
     bank.kill(primaryOf(bank));
     bank.client(0).ask(c -> c.deposit("ada", 0));
     bank.await(List.of(bank.client(0)));
@@ -338,48 +351,55 @@ class BackupLessons {
   }
 
   /** Waits long enough for the primary to have a backup with all accounts. */
-  private static void settle(Service<Teller> bank) {
+  private static void waitForBackup(Service<Teller> bank) {
     bank.run(seconds(3));
     viewWithBackup(bank);
   }
 
-  /** The latest view, at a time when a second server has been up and connected for 3 s. */
+  /**
+   * Returns the latest view, and fails the test if it has no backup. Call it only when a second
+   * bank server has been up and connected for 3 s.
+   */
   private static View viewWithBackup(Service<Teller> bank) {
-    View view = view(bank);
-    boolean ready =
+    View view = latestView(bank);
+    boolean primaryIsReady =
         bank.latest(
                 PingArgs.class,
                 ping -> ping.server().equals(view.primary()) && ping.ready() == view.number())
             .isPresent();
-    // The view service may just have started a needless view, which isn't the primary's bug.
     Optional<View> previous =
         bank.latest(PingReply.class, reply -> reply.view().number() < view.number())
             .map(PingReply::view)
             .filter(old -> !old.backup().isEmpty());
-    String before =
+    String previousViewText =
         previous
             .map(
                 old ->
                     ". Before it, view %d had the primary %s and the backup %s"
                         .formatted(old.number(), old.primary(), old.backup()))
             .orElse("");
-    String alone =
+    String noBackupText =
         "%s, the primary of view %d, has no backup, although another server has been up and connected for 3 s"
             .formatted(view.primary(), view.number());
-    String unready =
+    String notReadyText =
         ". %s has not reported that it is ready for that view".formatted(view.primary());
+    // First blame a primary that isn't ready, unless the view service has taken its backup away,
+    // which may have happened needlessly and just now.
     boolean lostBackup = previous.filter(old -> old.primary().equals(view.primary())).isPresent();
     bank.expect(
-        ready || lostBackup || !view.backup().isEmpty(),
-        alone + unready + before + ".",
+        primaryIsReady || lostBackup || !view.backup().isEmpty(),
+        noBackupText + notReadyText + previousViewText + ".",
         "When does a primary report that it is ready? If this is not the first view, why did the view service start it?");
-    // This expectation has no question, so the invariant view-ends may explain the failure.
-    bank.expect(!view.backup().isEmpty(), alone + (ready ? "" : unready) + before);
+    // Any other missing backup fails here. Without a question for the student, the failure is left
+    // for the invariant "view-ends" to explain.
+    bank.expect(
+        !view.backup().isEmpty(),
+        noBackupText + (primaryIsReady ? "" : notReadyText) + previousViewText);
     return view;
   }
 
   /** The view in the view service's latest reply to a ping. */
-  private static View view(Service<Teller> bank) {
+  private static View latestView(Service<Teller> bank) {
     Optional<View> latest = bank.latest(PingReply.class).map(PingReply::view);
     bank.expect(latest.isPresent(), "the view service has not answered any ping");
     View view = latest.orElse(new View(0, "", ""));
@@ -395,7 +415,10 @@ class BackupLessons {
     return view;
   }
 
-  /** Requires a backup, because the caller will crash or partition the primary. */
+  /**
+   * The primary's node number. Fails unless it has a backup, because the caller will crash or
+   * partition it.
+   */
   private static int primaryOf(Service<Teller> bank) {
     return bank.node(viewWithBackup(bank).primary());
   }
@@ -404,11 +427,11 @@ class BackupLessons {
     return bank.node(viewWithBackup(bank).backup());
   }
 
-  private static void depositAll(Service<Teller> bank) {
-    for (int amount = 1; amount <= 4; amount++) {
-      int by = amount;
+  private static void depositConcurrently(Service<Teller> bank) {
+    for (int round = 1; round <= 4; round++) {
+      int amount = round;
       for (int client = 0; client < bank.clients(); client++) {
-        bank.client(client).ask(c -> c.deposit("ada", by));
+        bank.client(client).ask(c -> c.deposit("ada", amount));
       }
     }
     bank.await();

@@ -3,216 +3,239 @@ package backup;
 import static java.util.Objects.requireNonNull;
 
 import backup.api.CopyArgs;
+import backup.api.CopyReply;
 import backup.api.DepositArgs;
+import backup.api.DepositReply;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 
-/** Invariants on the state that a primary transfers, and that its backup keeps. */
+/**
+ * Two invariants on state transfers ({@code CopyArgs}): a backup must keep the newest state, and
+ * that state must include the duplicate table.
+ *
+ * <p>The invariants see only messages, and not a server's fields. So they note a suspicious
+ * transfer, and report it once a later message shows that it did harm. A {@link Moment} is one
+ * event of the run; in its texts, {@code {p}} is its node and {@code {other}} the message's other
+ * end.
+ */
 final class CopyLaws {
-  /** A state transfer, and the moment at which a server received or sent it. */
-  record Copy(CopyArgs args, Moment since) {
-    /** Whether both transfers hold the same accounts and operations, in any order. */
-    boolean isLike(CopyArgs other) {
-      return Set.copyOf(args.accounts()).equals(Set.copyOf(other.accounts()))
-          && Set.copyOf(args.done()).equals(Set.copyOf(other.done()));
-    }
-
-    boolean knows(DepositArgs deposit) {
-      return args.done().stream()
-          .anyMatch(one -> one.clientId() == deposit.clientId() && one.opId() >= deposit.opId());
-    }
-
-    /** The lowest balance that a server with this state may return, if no amount is negative. */
-    int least(DepositArgs deposit) {
-      return args.done().stream()
-          .filter(one -> one.clientId() == deposit.clientId() && one.opId() >= deposit.opId())
-          .mapToInt(one -> one.opId() == deposit.opId() ? one.balance() : Integer.MIN_VALUE)
-          .findFirst()
-          .orElseGet(
-              () ->
-                  args.accounts().stream()
-                      .filter(one -> one.name().equals(deposit.account()))
-                      .mapToInt(one -> one.balance() + deposit.amount())
-                      .findFirst()
-                      .orElse(deposit.amount()));
-    }
-
-    boolean wasSentBefore(Copy other) {
-      return args.view() == other.args.view() && other.since.sent().follows(since.sent());
-    }
-  }
-
   private CopyLaws() {}
 
-  /**
-   * No message shows which state a backup kept, so this invariant infers it from the server's later
-   * state transfers and replies to clients.
-   */
   static Law newestCopy() {
-    Map<List<Object>, Moment> arrivals = new HashMap<>();
-    Map<String, Copy> newest = new HashMap<>();
-    Map<String, Copy> late = new HashMap<>();
+    NewestStateCheck check = new NewestStateCheck();
     return Law.of(
             "newest-copy",
             "A backup continues from the newest state that it has acknowledged, even if an older one arrives later.")
         .from("handout, \"Suggested order\"")
         .asks(
             "What does {p} compare when a state transfer arrives, before it replaces its accounts?")
-        .receives(
-            CopyArgs.class,
-            (now, args) -> {
-              Copy copy = new Copy(args, now);
-              Copy had = newest.get(now.node());
-              arrivals.put(List.of(now.node(), args), now);
-              if (had != null && copy.wasSentBefore(had)) {
-                late.put(now.node(), copy);
-              }
-            })
-        .answers(
-            CopyArgs.class,
-            (now, args, answer) -> {
-              Copy copy = new Copy(args, requireNonNull(arrivals.get(List.of(now.node(), args))));
-              Copy had = newest.get(now.node());
-              if (answer.ok() && (had == null || !copy.wasSentBefore(had))) {
-                newest.put(now.node(), copy);
-                late.remove(now.node());
-              }
-            })
-        .sends(
-            CopyArgs.class,
-            (now, args) -> {
-              Copy older = late.get(now.node());
-              Copy had = newest.get(now.node());
-              if (older != null && had != null && older.isLike(args) && !had.isLike(args)) {
-                wentBack(
-                    had,
-                    older,
-                    "passed on an older state than it had acknowledged",
-                    now.step("{p} sends {other} the older state"));
-              }
-            })
-        .receives(
-            DepositArgs.class,
-            (now, deposit) -> {
-              if (deposit.amount() < 0) {
-                late.remove(now.node());
-              }
-            })
-        .answers(
-            DepositArgs.class,
-            (now, deposit, answer) -> {
-              Copy older = late.get(now.node());
-              Copy had = newest.get(now.node());
-              if (answer.ok()
-                  && older != null
-                  && had != null
-                  && answer.balance() >= older.least(deposit)
-                  && answer.balance() < had.least(deposit)) {
-                wentBack(
-                    had,
-                    older,
-                    "returned %d, less than its newest state allows".formatted(answer.balance()),
-                    now.step("{p} returns %d", answer.balance()));
-              }
-            });
+        .receives(CopyArgs.class, check::recordArrival)
+        .answers(CopyArgs.class, check::recordAcknowledgement)
+        .sends(CopyArgs.class, check::checkSentState)
+        .receives(DepositArgs.class, check::recordDeposit)
+        .answers(DepositArgs.class, check::checkResult);
   }
 
-  private static void wentBack(Copy had, Copy older, String did, Moment shows) {
-    older
-        .since
-        .cause("An older state with %s arrives late at {p}", balance(older))
-        .label("gets the older state")
-        .at(".version()", ".accounts()")
-        .breaks(
-            "%s %s: %s had arrived, and then %s, which %s had sent earlier."
-                .formatted(shows.node(), did, balance(had), balance(older), older.since.other()),
-            had.since.step("{p} gets a state with %s", balance(had)).label("gets %s", balance(had)),
-            shows);
-  }
-
-  /**
-   * Servers may share executed operations in other ways, so an incomplete transfer proves nothing.
-   * It is a violation only once its receiver returns more than the sum of all deposits.
-   */
   static Law wholeCopy() {
-    Map<List<Object>, Moment> asked = new HashMap<>();
-    Set<DepositArgs> paid = new HashSet<>();
-    Map<String, List<Copy>> copies = new HashMap<>();
-    Map<List<Integer>, Moment> answered = new HashMap<>();
+    DuplicateTableCheck check = new DuplicateTableCheck();
     return Law.of(
             "whole-copy", "A state transfer includes the duplicate table, not only the balances.")
         .from("handout, \"Suggested order\"")
         .asks("What must the next primary know when a client retries after a lost reply?")
-        .receives(
-            DepositArgs.class,
-            (now, deposit) -> {
-              asked.putIfAbsent(List.of(now.node(), deposit.clientId(), deposit.opId()), now);
-              paid.add(deposit);
-            })
-        .answers(
-            CopyArgs.class,
-            (now, args, answer) -> {
-              if (answer.ok()) {
-                copies
-                    .computeIfAbsent(now.node(), any -> new ArrayList<>())
-                    .add(new Copy(args, now));
-              }
-            })
-        .answers(
-            DepositArgs.class,
-            (now, deposit, answer) -> {
-              if (!answer.ok()) {
-                return;
-              }
-              Moment first =
-                  answered.computeIfAbsent(List.of(deposit.clientId(), deposit.opId()), any -> now);
-              int all =
-                  paid.stream()
-                      .filter(one -> one.account().equals(deposit.account()))
-                      .mapToInt(one -> Math.max(0, one.amount()))
-                      .sum();
-              List<Copy> taken = copies.getOrDefault(now.node(), List.of());
-              if (answer.balance() > all && taken.stream().noneMatch(copy -> copy.knows(deposit))) {
-                taken.stream()
-                    .filter(copy -> copy.least(deposit) > all)
-                    .map(copy -> copy.since.sent())
-                    .filter(
-                        sent ->
-                            Optional.of(List.of(sent.node(), deposit.clientId(), deposit.opId()))
-                                .map(asked::get)
-                                .filter(sent::follows)
-                                .isPresent())
-                    .findFirst()
-                    .ifPresent(
-                        sent ->
-                            sent.cause(
-                                    "{p} sends {other} a state whose duplicate table lacks the deposit")
-                                .label("omits the deposit")
-                                .at("new CopyArgs")
-                                .breaks(
-                                    "%s's state transfer to %s didn't record %s's deposit of %d as executed: it sent %s. Then %2$s returned %6$d for that deposit, more than all deposits to the account together."
-                                        .formatted(
-                                            sent.node(),
-                                            now.node(),
-                                            now.other(),
-                                            deposit.amount(),
-                                            sent.words(),
-                                            answer.balance()),
-                                    first,
-                                    now.step("{p} returns %d for the deposit", answer.balance())));
-              }
-            });
+        .receives(DepositArgs.class, check::recordDeposit)
+        .answers(CopyArgs.class, check::recordAcknowledgement)
+        .answers(DepositArgs.class, check::checkResult);
   }
 
-  private static String balance(Copy copy) {
-    List<String> all = copy.args.accounts().stream().map(one -> "" + one.balance()).toList();
-    return all.isEmpty() ? "no account" : "balance " + String.join(", ", all);
+  /**
+   * Detects a backup that let a delayed, older transfer overwrite a newer one. That shows when the
+   * server later sends the older state on, or returns a balance that only the older state allows.
+   */
+  private static final class NewestStateCheck {
+    private record Delivery(String receiver, CopyArgs args) {}
+
+    private final Map<Delivery, Moment> lastArrivals = new HashMap<>();
+
+    /** By server: the newest transfer that it has acknowledged. */
+    private final Map<String, StateTransfer> newestTransfers = new HashMap<>();
+
+    /** By server: an older transfer that arrived after its newest one. */
+    private final Map<String, StateTransfer> staleTransfers = new HashMap<>();
+
+    void recordArrival(Moment now, CopyArgs args) {
+      StateTransfer transfer = new StateTransfer(args, now);
+      lastArrivals.put(new Delivery(now.node(), args), now);
+      if (isStaleAt(now.node(), transfer)) {
+        staleTransfers.put(now.node(), transfer);
+      }
+    }
+
+    void recordAcknowledgement(Moment now, CopyArgs args, CopyReply reply) {
+      Moment arrival = requireNonNull(lastArrivals.get(new Delivery(now.node(), args)));
+      StateTransfer transfer = new StateTransfer(args, arrival);
+      if (reply.ok() && !isStaleAt(now.node(), transfer)) {
+        newestTransfers.put(now.node(), transfer);
+        staleTransfers.remove(now.node());
+      }
+    }
+
+    private boolean isStaleAt(String server, StateTransfer transfer) {
+      StateTransfer newest = newestTransfers.get(server);
+      return newest != null && transfer.wasSentBefore(newest);
+    }
+
+    void recordDeposit(Moment now, DepositArgs deposit) {
+      // After a withdrawal, a low balance no longer proves that the server has an older state.
+      if (deposit.amount() < 0) {
+        staleTransfers.remove(now.node());
+      }
+    }
+
+    void checkSentState(Moment now, CopyArgs args) {
+      StateTransfer stale = staleTransfers.get(now.node());
+      StateTransfer newest = newestTransfers.get(now.node());
+      if (stale != null
+          && newest != null
+          && stale.hasSameStateAs(args)
+          && !newest.hasSameStateAs(args)) {
+        report(
+            newest,
+            stale,
+            "passed on an older state than it had acknowledged",
+            now.step("{p} sends {other} the older state"));
+      }
+    }
+
+    void checkResult(Moment now, DepositArgs deposit, DepositReply reply) {
+      StateTransfer stale = staleTransfers.get(now.node());
+      StateTransfer newest = newestTransfers.get(now.node());
+      if (!reply.ok() || stale == null || newest == null) {
+        return;
+      }
+      int balance = reply.balance();
+      if (balance >= stale.minResult(deposit) && balance < newest.minResult(deposit)) {
+        report(
+            newest,
+            stale,
+            "returned %d, less than its newest state allows".formatted(balance),
+            now.step("{p} returns %d", balance));
+      }
+    }
+
+    private static void report(
+        StateTransfer newest, StateTransfer stale, String symptom, Moment symptomStep) {
+      String staleBalances = stale.describeBalances();
+      String newestBalances = newest.describeBalances();
+      stale
+          .moment()
+          .cause("An older state with %s arrives late at {p}", staleBalances)
+          .label("gets the older state")
+          .at(".version()", ".accounts()")
+          .breaks(
+              "%s %s: %s had arrived, and then %s, which %s had sent earlier."
+                  .formatted(
+                      symptomStep.node(),
+                      symptom,
+                      newestBalances,
+                      staleBalances,
+                      stale.moment().other()),
+              newest
+                  .moment()
+                  .step("{p} gets a state with %s", newestBalances)
+                  .label("gets %s", newestBalances),
+              symptomStep);
+    }
+  }
+
+  /**
+   * Detects a transfer whose balances include a deposit that its duplicate table lacks. Servers may
+   * share executed operations in other ways, so this is a violation only once the receiver returns
+   * more than the sum of all deposits, which means that it has counted one twice.
+   */
+  private static final class DuplicateTableCheck {
+    private record OperationId(int clientId, int opId) {}
+
+    private final Map<OperationAtServer, Moment> firstArrivals = new HashMap<>();
+    private final Map<OperationId, Moment> firstOkReplies = new HashMap<>();
+
+    /** The deposits that have reached any server. */
+    private final Set<DepositArgs> deposits = new HashSet<>();
+
+    /** By server: the transfers that it has acknowledged, in order. */
+    private final Map<String, List<StateTransfer>> acknowledged = new HashMap<>();
+
+    void recordDeposit(Moment now, DepositArgs deposit) {
+      firstArrivals.putIfAbsent(OperationAtServer.of(now.node(), deposit), now);
+      deposits.add(deposit);
+    }
+
+    void recordAcknowledgement(Moment now, CopyArgs args, CopyReply reply) {
+      if (reply.ok()) {
+        acknowledged
+            .computeIfAbsent(now.node(), server -> new ArrayList<>())
+            .add(new StateTransfer(args, now));
+      }
+    }
+
+    void checkResult(Moment now, DepositArgs deposit, DepositReply reply) {
+      if (!reply.ok()) {
+        return;
+      }
+      Moment firstReply =
+          firstOkReplies.computeIfAbsent(
+              new OperationId(deposit.clientId(), deposit.opId()), id -> now);
+      int maxBalance = totalDeposited(deposit.account());
+      List<StateTransfer> transfers = acknowledged.getOrDefault(now.node(), List.of());
+      if (reply.balance() <= maxBalance
+          || transfers.stream().anyMatch(transfer -> transfer.recordsAsExecuted(deposit))) {
+        return;
+      }
+      for (StateTransfer transfer : transfers) {
+        boolean balanceIncludesDeposit = transfer.minResult(deposit) > maxBalance;
+        if (balanceIncludesDeposit && senderHadReceived(transfer, deposit)) {
+          report(now, transfer.moment().sent(), firstReply, deposit.amount(), reply.balance());
+          return;
+        }
+      }
+    }
+
+    /** The sum of the positive deposits to an account, which no correct balance exceeds. */
+    private int totalDeposited(String account) {
+      return deposits.stream()
+          .filter(deposit -> deposit.account().equals(account))
+          .mapToInt(deposit -> Math.max(0, deposit.amount()))
+          .sum();
+    }
+
+    private boolean senderHadReceived(StateTransfer transfer, DepositArgs deposit) {
+      Moment sent = transfer.moment().sent();
+      Moment arrival = firstArrivals.get(OperationAtServer.of(sent.node(), deposit));
+      return arrival != null && sent.follows(arrival);
+    }
+
+    private static void report(
+        Moment now, Moment transferSent, Moment firstReply, int amount, int balance) {
+      transferSent
+          .cause("{p} sends {other} a state whose duplicate table lacks the deposit")
+          .label("omits the deposit")
+          .at("new CopyArgs")
+          .breaks(
+              "%s's state transfer to %s didn't record %s's deposit of %d as executed: it sent %s. Then %2$s returned %6$d for that deposit, more than all deposits to the account together."
+                  .formatted(
+                      transferSent.node(),
+                      now.node(),
+                      now.other(),
+                      amount,
+                      transferSent.words(),
+                      balance),
+              firstReply,
+              now.step("{p} returns %d for the deposit", balance));
+    }
   }
 }

@@ -1,6 +1,5 @@
 package backup;
 
-import backup.CopyLaws.Copy;
 import backup.api.CopyArgs;
 import backup.api.DepositArgs;
 import java.util.HashMap;
@@ -10,21 +9,23 @@ import paxoslab.lab.Moment;
 
 /**
  * Detects a former primary that keeps its own accounts instead of the new primary's state. The bug
- * shows only as a wrong result, after that server has taken over again.
+ * shows only as a wrong result, after that server has taken over again. So this invariant notes a
+ * suspicious transfer, and blames it for a wrong result that matches the server's old state.
  */
 final class IgnoredStateTransfer {
   /** A server's earlier state, and the transfer that it may have ignored because of its version. */
-  private record Ignored(Copy had, Copy copy) {}
+  private record Suspect(StateTransfer oldState, StateTransfer transfer) {}
 
   /** By server: the transfer with the highest version that it has sent or acknowledged. */
-  private final Map<String, Copy> own = new HashMap<>();
+  private final Map<String, StateTransfer> highestVersions = new HashMap<>();
 
-  private final Map<String, Ignored> ignored = new HashMap<>();
+  /** By server: a transfer that it acknowledged, with a later view but no higher version. */
+  private final Map<String, Suspect> suspects = new HashMap<>();
 
   private IgnoredStateTransfer() {}
 
   static Law law() {
-    IgnoredStateTransfer all = new IgnoredStateTransfer();
+    IgnoredStateTransfer check = new IgnoredStateTransfer();
     return Law.of(
             "later-copy",
             "A backup that takes over continues from the state that it acknowledged in the latest view.")
@@ -34,52 +35,55 @@ final class IgnoredStateTransfer {
         .sends(
             CopyArgs.class,
             (now, args) ->
-                all.own.put(
+                check.highestVersions.put(
                     now.node(),
-                    new Copy(args, now.step("{p} sends {other} a state of view %d", args.view()))))
+                    new StateTransfer(
+                        args, now.step("{p} sends {other} a state of view %d", args.view()))))
         .answers(
             CopyArgs.class,
-            (now, args, answer) -> {
-              if (answer.ok()) {
-                all.takes(
-                    new Copy(args, now.step("{p} gets {other}'s state of view %d", args.view())));
+            (now, args, reply) -> {
+              if (reply.ok()) {
+                check.recordAcknowledgement(
+                    new StateTransfer(
+                        args, now.step("{p} gets {other}'s state of view %d", args.view())));
               }
             })
         .answers(
             DepositArgs.class,
-            (now, deposit, answer) -> {
-              Ignored its = all.ignored.get(now.node());
-              if (answer.ok() && its != null) {
-                explain(now, its, deposit, answer.balance());
+            (now, deposit, reply) -> {
+              Suspect suspect = check.suspects.get(now.node());
+              if (reply.ok() && suspect != null) {
+                explainResult(now, suspect, deposit, reply.balance());
               }
             });
   }
 
-  private void takes(Copy copy) {
-    String server = copy.since().node();
-    Copy had = own.get(server);
+  private void recordAcknowledgement(StateTransfer transfer) {
+    String server = transfer.moment().node();
+    StateTransfer oldState = highestVersions.get(server);
 
-    int view = copy.args().view();
-    if (had == null || copy.args().version() > had.args().version()) {
-      own.put(server, copy);
-      ignored.remove(server);
-    } else if (view > had.args().view()) {
-      ignored.put(server, new Ignored(had, copy));
+    int view = transfer.args().view();
+    if (oldState == null || transfer.args().version() > oldState.args().version()) {
+      highestVersions.put(server, transfer);
+      suspects.remove(server);
+    } else if (view > oldState.args().view()) {
+      suspects.put(server, new Suspect(oldState, transfer));
     }
   }
 
-  private static void explain(Moment now, Ignored its, DepositArgs deposit, int balance) {
-    Copy had = its.had();
-    Copy copy = its.copy();
-    if (balance != had.least(deposit)
+  private static void explainResult(Moment now, Suspect suspect, DepositArgs deposit, int balance) {
+    StateTransfer oldState = suspect.oldState();
+    StateTransfer transfer = suspect.transfer();
+    if (balance != oldState.minResult(deposit)
         || balance == deposit.amount() // A server without any state returns that, too.
-        || balance == copy.least(deposit)
-        || copy.least(deposit) == Integer.MIN_VALUE) {
+        || balance == transfer.minResult(deposit)
+        || transfer.minResult(deposit) == StateTransfer.NO_LOWER_BOUND) {
       return;
     }
 
-    copy.since()
-        .cause("{p} gets {other}'s state of view %d", copy.args().view())
+    transfer
+        .moment()
+        .cause("{p} gets {other}'s state of view %d", transfer.args().view())
         .label("gets the state")
         .at(".version()")
         .explains(
@@ -88,10 +92,10 @@ final class IgnoredStateTransfer {
                 .formatted(
                     now.node(),
                     balance,
-                    had.args().view(),
-                    copy.since().other(),
-                    copy.args().view(),
-                    copy.least(deposit)),
-            had.since());
+                    oldState.args().view(),
+                    transfer.moment().other(),
+                    transfer.args().view(),
+                    transfer.minResult(deposit)),
+            oldState.moment());
   }
 }

@@ -12,27 +12,29 @@ import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 
 /**
- * Detects a server that pings too rarely, so that the view service considers it dead. This only
- * explains why clients wait for a dead primary, and never fails a run by itself.
+ * Detects a live backup that pings too rarely, so that the view service removes it. If the primary
+ * then dies, no server can take over. This invariant only explains a run that has stalled in that
+ * way, and never fails a run by itself.
  */
 final class PingLaws {
-  private static final Duration SILENCE = Duration.ofSeconds(2);
+  /** The time without a ping after which the view service considers a server dead. */
+  private static final Duration PING_TIMEOUT = Duration.ofSeconds(2);
 
   /** A server should send eight pings in that time; fewer than this many may all be lost. */
-  private static final int ENOUGH = 6;
+  private static final int MIN_PINGS = 6;
 
   /** A view that removed the backup of the previous one. */
-  private record Removal(String backup, View view, Moment begun) {}
+  private record Removal(String backup, View view, Moment announcement) {}
 
-  private final Map<String, List<Moment>> pings = new HashMap<>();
+  private final Map<String, List<Moment>> pingsByServer = new HashMap<>();
 
-  /** Null unless the latest view is such a view. */
+  /** The latest view if it removed the backup, and otherwise null. */
   private @Nullable Removal removal;
 
   private PingLaws() {}
 
   static Law steadyPings() {
-    PingLaws all = new PingLaws();
+    PingLaws check = new PingLaws();
     Law law =
         Law.of(
                 "steady-pings",
@@ -43,44 +45,49 @@ final class PingLaws {
             .sends(
                 PingArgs.class,
                 (now, ping) ->
-                    all.pings.computeIfAbsent(now.node(), any -> new ArrayList<>()).add(now));
-    return BackupLaws.begins(law, (now, view, last) -> all.begins(now, view, last.view()))
-        .stalls(all::stalled);
+                    check
+                        .pingsByServer
+                        .computeIfAbsent(now.node(), server -> new ArrayList<>())
+                        .add(now));
+    return BackupLaws.onNewView(
+            law, (now, view, previous) -> check.recordView(now, view, previous.view()))
+        .stalls(check::explainStall);
   }
 
-  private void begins(Moment now, View view, View last) {
-    boolean removes = view.backup().isEmpty() && view.primary().equals(last.primary());
-    removal = removes ? new Removal(last.backup(), view, now) : null;
+  private void recordView(Moment now, View view, View previous) {
+    boolean removesBackup = view.backup().isEmpty() && view.primary().equals(previous.primary());
+    removal = removesBackup ? new Removal(previous.backup(), view, now) : null;
   }
 
-  private void stalled(Moment end) {
-    if (removal == null || !before(end, removal.view().primary()).isEmpty()) {
+  private void explainStall(Moment end) {
+    // A missing backup matters only if the primary has stopped pinging.
+    if (removal == null || !recentPings(end, removal.view().primary()).isEmpty()) {
       return;
     }
-    Moment begun = removal.begun();
-    List<Moment> sent = before(begun, removal.backup());
-    if (!sent.isEmpty()
-        && sent.size() < ENOUGH
-        && !sent.get(0).isDown()
-        && begun.time().compareTo(SILENCE) >= 0) {
-      sent.get(sent.size() - 1)
+    Moment announcement = removal.announcement();
+    List<Moment> backupPings = recentPings(announcement, removal.backup());
+    boolean aliveButRarelyPinging =
+        !backupPings.isEmpty() && backupPings.size() < MIN_PINGS && !backupPings.get(0).isDown();
+    if (aliveButRarelyPinging && announcement.time().compareTo(PING_TIMEOUT) >= 0) {
+      backupPings
+          .get(backupPings.size() - 1)
           .breaks(
               "%s sent only %d of its 8 pings in 2 s, and %s began view %d without a backup. The primary %s has sent no ping for 2 s."
                   .formatted(
                       removal.backup(),
-                      sent.size(),
-                      begun.node(),
+                      backupPings.size(),
+                      announcement.node(),
                       removal.view().number(),
                       removal.view().primary()),
-              begun);
+              announcement);
     }
   }
 
   /** The pings that a server sent in the two seconds before a moment. */
-  private List<Moment> before(Moment end, String server) {
-    return pings.getOrDefault(server, List.of()).stream()
+  private List<Moment> recentPings(Moment end, String server) {
+    return pingsByServer.getOrDefault(server, List.of()).stream()
         .filter(end::follows)
-        .filter(ping -> end.time().minus(ping.time()).compareTo(SILENCE) < 0)
+        .filter(ping -> end.time().minus(ping.time()).compareTo(PING_TIMEOUT) < 0)
         .toList();
   }
 }

@@ -22,22 +22,30 @@ import paxoslab.sim.Verdict;
  * view changes, but has no clock, so it may consider any server dead.
  */
 final class ScriptedViewService implements HonestServer {
-  private static final int MAX_AHEAD = 4;
+  private static final int MAX_PLANNED_CHANGES = 4;
 
+  /** The bank servers that are known so far. */
   private final List<String> servers = new ArrayList<>();
+
   private View view;
-  private boolean ready;
+  private boolean primaryIsReady;
+
+  private enum ViewRole {
+    PRIMARY,
+    BACKUP
+  }
 
   /**
    * A planned view change, in which one server is considered dead.
    *
-   * @param primary true if that is the primary, false for the backup
-   * @param next selects the next backup among the idle servers, or none
+   * @param dead the role of that server
+   * @param backupChoice selects the next backup: an index, with wraparound, into the idle servers
+   *     followed by "no backup"
    */
-  private record Silence(boolean primary, int next) {}
+  private record PlannedChange(ViewRole dead, int backupChoice) {}
 
   /** The planned view changes. Each happens as soon as the primary is ready. */
-  private final Deque<Silence> silences = new ArrayDeque<>();
+  private final Deque<PlannedChange> plannedChanges = new ArrayDeque<>();
 
   /** Continues from a view with a primary and no backup. */
   ScriptedViewService(int number, String primary) {
@@ -51,8 +59,8 @@ final class ScriptedViewService implements HonestServer {
       if (!servers.contains(ping.server())) {
         servers.add(ping.server());
       }
-      ready |= ping.server().equals(view.primary()) && ping.ready() == view.number();
-      change();
+      primaryIsReady |= ping.server().equals(view.primary()) && ping.ready() == view.number();
+      changeViewIfDue();
       return new PingReply(view);
     }
     return request instanceof ViewArgs ? new ViewReply(view) : null;
@@ -60,19 +68,20 @@ final class ScriptedViewService implements HonestServer {
 
   @Override
   public void act(Random random) {
-    if (silences.size() < MAX_AHEAD) {
-      silences.add(new Silence(random.nextInt(4) > 0, random.nextInt(Integer.MAX_VALUE)));
+    if (plannedChanges.size() < MAX_PLANNED_CHANGES) {
+      ViewRole dead = random.nextInt(4) > 0 ? ViewRole.PRIMARY : ViewRole.BACKUP;
+      plannedChanges.add(new PlannedChange(dead, random.nextInt(Integer.MAX_VALUE)));
     }
   }
 
   /** Plans a view change that makes an idle server the backup. */
   void replaceBackup() {
-    silences.add(new Silence(false, 0));
+    plannedChanges.add(new PlannedChange(ViewRole.BACKUP, /* backupChoice= */ 0));
   }
 
   /** Plans a view change that promotes the backup. */
   void replacePrimary() {
-    silences.add(new Silence(true, 0));
+    plannedChanges.add(new PlannedChange(ViewRole.PRIMARY, /* backupChoice= */ 0));
   }
 
   /**
@@ -80,29 +89,29 @@ final class ScriptedViewService implements HonestServer {
    * doesn't require a server to learn a view from a state transfer, so that must not cost points.
    */
   Verdict shieldBackup(Message message, Service<?> bank) {
-    boolean shielded =
+    boolean isDepositToBackup =
         !message.reply()
             && message.is(DepositArgs.class)
             && bank.name(message.to()).equals(view.backup());
-    return shielded ? Verdict.DROP : Verdict.PASS;
+    return isDepositToBackup ? Verdict.DROP : Verdict.PASS;
   }
 
-  private void change() {
+  private void changeViewIfDue() {
     List<String> idle = new ArrayList<>(servers);
     idle.removeAll(List.of(view.primary(), view.backup()));
-    if (ready && view.backup().isEmpty() && !idle.isEmpty()) {
-      begin(view.primary(), idle.get(view.number() % idle.size()));
-    } else if (ready && !view.backup().isEmpty() && !silences.isEmpty()) {
-      Silence silence = silences.remove();
-      idle.add("");
-      begin(
-          silence.primary() ? view.backup() : view.primary(),
-          idle.get(silence.next() % idle.size()));
+    if (primaryIsReady && view.backup().isEmpty() && !idle.isEmpty()) {
+      startView(view.primary(), idle.get(view.number() % idle.size()));
+    } else if (primaryIsReady && !view.backup().isEmpty() && !plannedChanges.isEmpty()) {
+      PlannedChange change = plannedChanges.remove();
+      idle.add(""); // In a view, this means "no backup".
+      startView(
+          change.dead() == ViewRole.PRIMARY ? view.backup() : view.primary(),
+          idle.get(change.backupChoice() % idle.size()));
     }
   }
 
-  private void begin(String primary, String backup) {
+  private void startView(String primary, String backup) {
     view = new View(view.number() + 1, primary, backup);
-    ready = false;
+    primaryIsReady = false;
   }
 }

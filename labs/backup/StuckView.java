@@ -10,135 +10,206 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 
-/** Attributes a stalled run to a view change that should have happened and didn't. */
+/**
+ * Explains a stalled run of the primary-backup lab by a view change that should have happened and
+ * didn't. This invariant never fails a run by itself.
+ *
+ * <p>During the run, it records the view service's replies to pings. If the run stalls, {@link
+ * #explainStall} looks for the reason in the last view, and reports for example "v0 keeps b0 as the
+ * primary of view 2, although it last answered a ping from that server 9000 ms ago."
+ *
+ * <p>A view may change only after its primary has reported in a ping that it is <i>ready</i> for
+ * that view. A server is <i>idle</i> if it pings but has no role. In the texts of a {@link Moment},
+ * {@code {p}} is the event's node and {@code {other}} the message's other end.
+ */
 final class StuckView {
   /** Milliseconds without a ping after which the handout considers a server dead. */
-  private static final int SILENCE = 2_000;
+  private static final int PING_TIMEOUT_MILLIS = 2_000;
 
   /** Milliseconds until a view change is overdue: twice the handout's timeout. */
-  private static final int OVERDUE = 2 * SILENCE;
+  private static final int OVERDUE_MILLIS = 2 * PING_TIMEOUT_MILLIS;
 
   /** Milliseconds after which an idle server should be the backup. */
-  private static final int IDLE = 2_000;
+  private static final int MAX_IDLE_MILLIS = 2_000;
 
+  /** The view in the latest reply to a ping. In a view, "" means that no server has that role. */
   private View view = new View(0, "", "");
 
   /** The view that the view service announced before the current one. */
-  private View before = view;
+  private View previousView = view;
 
-  /** When the view service first and last announced the current view. */
-  private @Nullable Moment begun;
+  /** The first reply with the current view. */
+  private @Nullable Moment firstAnnounced;
 
+  /** The latest reply with the current view. */
   private @Nullable Moment lastAnnounced;
 
-  /** The first answered ping in which the primary is ready for that view. */
-  private @Nullable Moment ready;
+  /** When the primary sent the first answered ping in which it is ready for the current view. */
+  private @Nullable Moment readyPing;
 
-  private final Map<String, Moment> heard = new HashMap<>();
+  /** By server: the view service's latest reply to one of its pings. */
+  private final Map<String, Moment> lastPingReplies = new HashMap<>();
 
-  /** The primary's latest ping in this view, if it knew the view by then. */
-  private @Nullable Moment unready;
+  /** When the primary sent its latest ping that was answered with the current view. */
+  private @Nullable Moment lastPrimaryPing;
 
-  /** The first ping of an idle server since the primary of this view is ready. */
-  private @Nullable Moment idle;
+  /** The first reply to an idle server after the primary was ready, if the view has no backup. */
+  private @Nullable Moment firstIdleReply;
 
-  /** The former backup's last ping before this view, if the view removed it too soon after. */
-  private @Nullable Moment removed;
+  /**
+   * If the current view removed the backup before its ping timeout, the last reply to that server
+   * before the removal. Otherwise null.
+   */
+  private @Nullable Moment earlyRemovedBackupReply;
 
-  /** The first of the latest replies to pings that all name no primary. */
-  private @Nullable Moment vacant;
+  /** The reply since which no reply has named a primary; null if the latest one names a primary. */
+  private @Nullable Moment noPrimarySince;
 
   private StuckView() {}
 
   static Law law() {
-    StuckView all = new StuckView();
+    StuckView check = new StuckView();
     return Law.of(
             "view-ends",
             "The first server that pings becomes the primary. A primary reports that it is ready for its view. After that, the view service starts a new view if the primary or the backup stops pinging, or if there is no backup and a server is idle.")
         .from("handout, \"Views\"")
         .asks(
             "What must happen before {p} puts the view's number into its pings, and which server must do that?")
-        .answers(PingArgs.class, (now, ping, answer) -> all.pinged(now, ping, answer.view()))
-        .stalls(end -> all.stalled());
+        .answers(
+            PingArgs.class, (now, ping, reply) -> check.recordPingReply(now, ping, reply.view()))
+        .stalls(end -> check.explainStall());
   }
 
-  private void pinged(Moment now, PingArgs ping, View answer) {
-    if (!answer.equals(view)) {
-      before = view;
-      view = answer;
-      begun = now;
-      ready = null;
-      unready = null;
-      idle = null;
-      Moment last = heard.get(before.backup());
-      boolean alone = view.primary().equals(before.primary()) && view.backup().isEmpty();
-      removed = alone && last != null && now.millisSince(last) < SILENCE ? last : null;
+  private void recordPingReply(Moment now, PingArgs ping, View announced) {
+    if (!announced.equals(view)) {
+      recordNewView(now, announced);
     }
     lastAnnounced = now;
-    if (!answer.primary().isEmpty()) {
-      vacant = null;
-    } else if (vacant == null) {
-      vacant = now;
+    if (!announced.primary().isEmpty()) {
+      noPrimarySince = null;
+    } else if (noPrimarySince == null) {
+      noPrimarySince = now;
     }
-    heard.put(ping.server(), now);
+    lastPingReplies.put(ping.server(), now);
     if (ping.server().equals(view.primary())) {
-      if (ready == null && ping.ready() == view.number()) {
-        ready = now.sent();
+      if (readyPing == null && ping.ready() == view.number()) {
+        readyPing = now.sent();
       }
-      unready = now.sent();
-    } else if (ready != null
-        && idle == null
+      lastPrimaryPing = now.sent();
+    } else if (readyPing != null
+        && firstIdleReply == null
         && view.backup().isEmpty()
         && ping.server().equals(now.other())) {
-      idle = now;
+      firstIdleReply = now;
     }
   }
 
-  private void stalled() {
-    if (vacant != null && lastAnnounced != null && lastAnnounced.millisSince(vacant) > OVERDUE) {
-      lacksPrimary(vacant, lastAnnounced);
-    } else if (begun == null || lastAnnounced == null) {
+  private void recordNewView(Moment now, View announced) {
+    previousView = view;
+    view = announced;
+    firstAnnounced = now;
+    readyPing = null;
+    lastPrimaryPing = null;
+    firstIdleReply = null;
+    Moment backupReply = lastPingReplies.get(previousView.backup());
+    boolean onlyPrimaryLeft =
+        view.primary().equals(previousView.primary()) && view.backup().isEmpty();
+    boolean removedEarly =
+        onlyPrimaryLeft
+            && backupReply != null
+            && now.millisSince(backupReply) < PING_TIMEOUT_MILLIS;
+    earlyRemovedBackupReply = removedEarly ? backupReply : null;
+  }
+
+  private void explainStall() {
+    if (noPrimarySince != null
+        && lastAnnounced != null
+        && lastAnnounced.millisSince(noPrimarySince) > OVERDUE_MILLIS) {
+      reportNoPrimary(noPrimarySince, lastAnnounced);
       return;
-    } else if (removed != null && lastAnnounced.millisSince(begun) <= IDLE) {
-      removedEarly(begun, removed);
-    } else if (ready == null) {
-      if (unready != null
-          && unready.millisSince(begun) > OVERDUE
-          && !isSilent(view.backup(), unready)) {
-        unready
-            .step(
-                "%d ms later, {p} still does not report that it is ready",
-                unready.millisSince(begun))
-            .breaks(
-                "%s has gone %d ms without reporting that it is ready for view %d, so the view must not change."
-                    .formatted(view.primary(), unready.millisSince(begun), view.number()),
-                begun.step("{p} announces view %d", view.number()));
-      } else if (isSilent(view.primary(), lastAnnounced)
-          || isSilent(view.backup(), lastAnnounced)) {
-        neverReady(begun, lastAnnounced);
-      }
-    } else if (idle != null) {
-      lacksBackup(begun, ready, idle);
-    } else if (isSilent(view.primary(), lastAnnounced) != isSilent(view.backup(), lastAnnounced)
-        && !view.backup().isEmpty()) {
-      boolean primary = isSilent(view.primary(), lastAnnounced);
-      Moment last = requireNonNull(heard.get(primary ? view.primary() : view.backup()));
-      lastAnnounced
-          .step("{p} still keeps view %d", view.number())
-          .asks("What should {p} do when the primary or the backup stops pinging?")
-          .breaks(
-              "%s keeps %s as the %s of view %d, although it last answered a ping from that server %d ms ago."
-                  .formatted(
-                      lastAnnounced.node(),
-                      last.other(),
-                      primary ? "primary" : "backup",
-                      view.number(),
-                      lastAnnounced.millisSince(last)),
-              last.step("{p} answers a ping from {other} for the last time"));
+    }
+    if (firstAnnounced == null || lastAnnounced == null) {
+      return;
+    }
+    if (earlyRemovedBackupReply != null
+        && lastAnnounced.millisSince(firstAnnounced) <= MAX_IDLE_MILLIS) {
+      // There has hardly been time to get a new backup, so the removal is to blame.
+      reportEarlyRemoval(firstAnnounced, earlyRemovedBackupReply);
+    } else if (readyPing == null) {
+      explainUnreadyPrimary(firstAnnounced, lastAnnounced);
+    } else if (firstIdleReply != null) {
+      explainMissingBackup(firstAnnounced, readyPing, firstIdleReply);
+    } else {
+      explainDeadServer(lastAnnounced);
     }
   }
 
-  private static void lacksPrimary(Moment first, Moment last) {
+  /** Blames the primary if both servers stayed alive long enough for it to become ready. */
+  private void explainUnreadyPrimary(Moment viewStart, Moment now) {
+    if (lastPrimaryPing != null
+        && lastPrimaryPing.millisSince(viewStart) > OVERDUE_MILLIS
+        && !isSilent(view.backup(), lastPrimaryPing)) {
+      reportReadyOverdue(viewStart, lastPrimaryPing);
+    } else if (isSilent(view.primary(), now) || isSilent(view.backup(), now)) {
+      reportNeverReady(viewStart, now);
+    }
+  }
+
+  /**
+   * Blames the view service if the idle server and the primary both kept pinging for long enough.
+   */
+  private void explainMissingBackup(Moment viewStart, Moment readyReport, Moment firstReply) {
+    Moment lastReply = lastReplyTo(firstReply.other());
+    if (lastReply.millisSince(firstReply) > MAX_IDLE_MILLIS
+        && lastReplyTo(view.primary()).millisSince(firstReply) > MAX_IDLE_MILLIS) {
+      reportIdleServer(viewStart, readyReport, firstReply, lastReply);
+    }
+  }
+
+  /** Blames the view service if exactly one of the view's two servers has stopped pinging. */
+  private void explainDeadServer(Moment now) {
+    boolean primaryIsSilent = isSilent(view.primary(), now);
+    boolean backupIsSilent = isSilent(view.backup(), now);
+    if (primaryIsSilent == backupIsSilent || view.backup().isEmpty()) {
+      return;
+    }
+    if (primaryIsSilent) {
+      reportDeadServerKept(now, "primary", lastReplyTo(view.primary()));
+    } else {
+      reportDeadServerKept(now, "backup", lastReplyTo(view.backup()));
+    }
+  }
+
+  /** Whether a server has pinged before, but not for so long that a view change is overdue. */
+  private boolean isSilent(String server, Moment now) {
+    return lastPingReplies.containsKey(server)
+        && now.millisSince(lastReplyTo(server)) > OVERDUE_MILLIS;
+  }
+
+  private Moment lastReplyTo(String server) {
+    return requireNonNull(lastPingReplies.get(server));
+  }
+
+  private void reportReadyOverdue(Moment viewStart, Moment ping) {
+    long waited = ping.millisSince(viewStart);
+    ping.step("%d ms later, {p} still does not report that it is ready", waited)
+        .breaks(
+            "%s has gone %d ms without reporting that it is ready for view %d, so the view must not change."
+                .formatted(view.primary(), waited, view.number()),
+            viewStart.step("{p} announces view %d", view.number()));
+  }
+
+  private void reportDeadServerKept(Moment now, String role, Moment lastReply) {
+    now.step("{p} still keeps view %d", view.number())
+        .asks("What should {p} do when the primary or the backup stops pinging?")
+        .breaks(
+            "%s keeps %s as the %s of view %d, although it last answered a ping from that server %d ms ago."
+                .formatted(
+                    now.node(), lastReply.other(), role, view.number(), now.millisSince(lastReply)),
+            lastReply.step("{p} answers a ping from {other} for the last time"));
+  }
+
+  private static void reportNoPrimary(Moment first, Moment last) {
     last.step("%d ms later, {p} still names no primary", last.millisSince(first))
         .label("still no primary")
         .asks("When does {p} start a view, and which server does it make the primary?")
@@ -148,27 +219,35 @@ final class StuckView {
             first.step("{p} answers a ping from {other} without a primary").label("no primary"));
   }
 
-  /** The primary has hardly had time to get a new backup, so it is not to blame. */
-  private void removedEarly(Moment began, Moment last) {
-    began
+  private void reportEarlyRemoval(Moment viewStart, Moment lastReply) {
+    viewStart
         .step("{p} announces view %d, without a backup", view.number())
         .asks("When does {p} consider a server dead, and how long had the backup been silent?")
         .breaks(
             "%s removed the backup %s, although it had answered a ping from %s only %d ms earlier. It announced %s after %s."
                 .formatted(
-                    began.node(),
-                    before.backup(),
-                    before.backup(),
-                    began.millisSince(last),
-                    ViewNumbers.words(view),
-                    ViewNumbers.words(before)),
-            last.step("{p} answers a ping from the backup %s", before.backup()));
+                    viewStart.node(),
+                    previousView.backup(),
+                    previousView.backup(),
+                    viewStart.millisSince(lastReply),
+                    ViewNumbers.describe(view),
+                    ViewNumbers.describe(previousView)),
+            lastReply.step("{p} answers a ping from the backup %s", previousView.backup()));
   }
 
-  /** The view service is right to keep such a view, so the question is how it came about. */
-  private void neverReady(Moment began, Moment now) {
+  /**
+   * Reports a view that lost a server before its primary was ready. The view service is right to
+   * keep it, so the report asks why it was started.
+   */
+  private void reportNeverReady(Moment viewStart, Moment now) {
     String silent = isSilent(view.primary(), now) ? view.primary() : view.backup();
-    Moment last = requireNonNull(heard.get(silent));
+    Moment lastReply = lastReplyTo(silent);
+    String viewChange =
+        previousView.number() == 0
+            ? ""
+            : " %s announced %s after %s."
+                .formatted(
+                    now.node(), ViewNumbers.describe(view), ViewNumbers.describe(previousView));
     now.step("{p} still keeps view %d", view.number())
         .asks("Why did {p} start this view, and when does its primary report that it is ready?")
         .breaks(
@@ -179,41 +258,31 @@ final class StuckView {
                     view.number(),
                     now.node(),
                     silent,
-                    now.millisSince(last),
-                    before.number() == 0
-                        ? ""
-                        : " %s announced %s after %s."
-                            .formatted(
-                                now.node(), ViewNumbers.words(view), ViewNumbers.words(before))),
-            began.step("{p} announces view %d", view.number()),
-            last.step("{p} answers a ping from {other} for the last time"));
+                    now.millisSince(lastReply),
+                    viewChange),
+            viewStart.step("{p} announces view %d", view.number()),
+            lastReply.step("{p} answers a ping from {other} for the last time"));
   }
 
-  private void lacksBackup(Moment began, Moment reported, Moment first) {
-    Moment last = requireNonNull(heard.get(first.other()));
-    long waited = last.millisSince(first);
-    if (waited > IDLE && requireNonNull(heard.get(view.primary())).millisSince(first) > IDLE) {
-      last.step("%d ms later, %s still has no backup", waited, view.primary())
-          .label("still no backup")
-          .asks(
-              "When does {p} consider the primary ready, and how does it then find an idle server?")
-          .breaks(
-              "{p} gave %s no backup, although %s was idle: %1$s had reported that it was ready for view %4$d, and {p} answered two pings from %2$s, %3$d ms apart, with that view."
-                  .formatted(view.primary(), first.other(), waited, view.number()),
-              began
-                  .step("{p} announces view %d: %s is the primary", view.number(), view.primary())
-                  .label("no backup yet"),
-              reported
-                  .step("{p} reports that it is ready for view %d", view.number())
-                  .label("is ready"),
-              first
-                  .cause("{other} is idle, but {p} doesn't make it the backup")
-                  .label("leaves {other} idle")
-                  .at(".backup()"));
-    }
-  }
-
-  private boolean isSilent(String server, Moment now) {
-    return heard.containsKey(server) && now.millisSince(heard.get(server)) > OVERDUE;
+  private void reportIdleServer(
+      Moment viewStart, Moment readyReport, Moment firstReply, Moment lastReply) {
+    long waited = lastReply.millisSince(firstReply);
+    lastReply
+        .step("%d ms later, %s still has no backup", waited, view.primary())
+        .label("still no backup")
+        .asks("When does {p} consider the primary ready, and how does it then find an idle server?")
+        .breaks(
+            "{p} gave %s no backup, although %s was idle: %1$s had reported that it was ready for view %4$d, and {p} answered two pings from %2$s, %3$d ms apart, with that view."
+                .formatted(view.primary(), firstReply.other(), waited, view.number()),
+            viewStart
+                .step("{p} announces view %d: %s is the primary", view.number(), view.primary())
+                .label("no backup yet"),
+            readyReport
+                .step("{p} reports that it is ready for view %d", view.number())
+                .label("is ready"),
+            firstReply
+                .cause("{other} is idle, but {p} doesn't make it the backup")
+                .label("leaves {other} idle")
+                .at(".backup()"));
   }
 }

@@ -7,58 +7,64 @@ import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 
 /**
- * Attributes a stalled run to a new view whose number isn't higher, which servers rightly ignore.
+ * Explains a stalled run by a new view whose number isn't higher than its predecessor's, so that
+ * servers rightly ignore it. Such a view is reported only if the run stalls.
  */
 final class ViewNumbers {
   /** The view that was announced last, and the first announcement of it. */
   private Views.@Nullable Known latest;
 
+  /** Reports the first wrongly numbered view when it is run; null if there has been none. */
   private @Nullable Runnable violation;
 
   private ViewNumbers() {}
 
   static Law law() {
-    ViewNumbers all = new ViewNumbers();
+    ViewNumbers check = new ViewNumbers();
     return Law.of(
             "view-number", "The first view has number 1, and each new view has the next number.")
         .from("handout, \"Views\"")
         .asks("Which number does {p} give a view when it changes the primary or the backup?")
-        .answers(PingArgs.class, (now, ping, answer) -> all.announced(now, answer.view()))
-        .stalls(end -> all.stalled());
+        .answers(PingArgs.class, (now, ping, reply) -> check.recordView(now, reply.view()))
+        .stalls(end -> check.explainStall());
   }
 
-  private void announced(Moment now, View view) {
-    Views.Known before = latest;
+  private void recordView(Moment now, View view) {
+    Views.Known previous = latest;
+    // Skip a scripted view service, a view without a primary, and a repeated or overtaken reply.
     if (now.isPlayed()
         || view.primary().isEmpty()
-        || (before != null && (before.view().equals(view) || !now.follows(before.since())))) {
+        || (previous != null && (previous.view().equals(view) || !now.follows(previous.since())))) {
       return;
     }
     latest = new Views.Known(view, now);
     if (violation != null) {
       return;
     }
-    Moment wrong =
-        now.cause("{p} announces %s", words(view))
+    Moment announcement =
+        now.cause("{p} announces %s", describe(view))
             .label("numbers it %d", view.number())
             .at("new View");
-    if (before == null && view.number() <= 0) {
+    if (previous == null && view.number() <= 0) {
       String text = "{p} announced its first primary in a view with the number %d.";
-      violation = () -> wrong.breaksByItself(text.formatted(view.number()));
-    } else if (before != null && view.number() <= before.view().number()) {
+      violation = () -> announcement.breaksByItself(text.formatted(view.number()));
+    } else if (previous != null && view.number() <= previous.view().number()) {
       String text = "{p} announced a new view without a higher number: first %s, and then %s.";
       violation =
-          () -> wrong.breaks(text.formatted(words(before.view()), words(view)), before.announced());
+          () ->
+              announcement.breaks(
+                  text.formatted(describe(previous.view()), describe(view)),
+                  previous.announcedStep());
     }
   }
 
-  private void stalled() {
+  private void explainStall() {
     if (violation != null) {
       violation.run();
     }
   }
 
-  static String words(View view) {
+  static String describe(View view) {
     String backup = view.backup().isEmpty() ? "no backup" : "backup " + view.backup();
     String primary = view.primary().isEmpty() ? "no primary" : "primary " + view.primary();
     return "view %d (%s, %s)".formatted(view.number(), primary, backup);

@@ -12,7 +12,10 @@ import java.util.function.Predicate;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 
-/** Tracks the views that each server has learned from the view service. */
+/**
+ * Tracks the views that each node knows: those that it has learned from the view service or, for
+ * the view service itself, those that it has announced.
+ */
 final class Views {
   /** A view, and the moment at which a server learned or announced it. */
   record Known(View view, Moment since) {
@@ -22,7 +25,7 @@ final class Views {
     }
 
     /** The report's step in which the view service announces the view. */
-    Moment announced() {
+    Moment announcedStep() {
       return step("announces");
     }
 
@@ -39,40 +42,51 @@ final class Views {
     }
   }
 
-  private final Map<String, List<Known>> all = new HashMap<>();
+  /** Each node's views, in ascending order of their numbers. */
+  private final Map<String, List<Known>> viewsByNode = new HashMap<>();
 
   /** By server: the view in the last reply that it got, if it already knew a later one. */
-  private final Map<String, Known> late = new HashMap<>();
+  private final Map<String, Known> staleViews = new HashMap<>();
 
-  /** Adds handlers to an invariant that record the views which servers learn. */
-  static Views learnedIn(Law law) {
+  /**
+   * Returns a new tracker, and adds handlers to an invariant that record the views which nodes
+   * learn.
+   */
+  static Views trackedBy(Law law) {
     Views views = new Views();
-    law.receivesAnswer(PingArgs.class, (now, ping, answer) -> views.add(now, answer.view()))
-        .receivesAnswer(ViewArgs.class, (now, asked, answer) -> views.add(now, answer.view()));
+    law.receivesAnswer(PingArgs.class, (now, ping, reply) -> views.add(now, reply.view()))
+        .receivesAnswer(ViewArgs.class, (now, query, reply) -> views.add(now, reply.view()));
     return views;
   }
 
   /** Records a view if it is later than any that the node knows, and returns whether it was. */
   boolean add(Moment now, View view) {
-    boolean later = latest(now.node(), its -> its.view().number() >= view.number()).isEmpty();
-    if (later) {
-      all.computeIfAbsent(now.node(), any -> new ArrayList<>()).add(new Known(view, now));
+    boolean isNew = latest(now.node(), known -> known.view().number() >= view.number()).isEmpty();
+    if (isNew) {
+      viewsByNode.computeIfAbsent(now.node(), node -> new ArrayList<>()).add(new Known(view, now));
     }
-    if (latest(now.node(), its -> its.view().number() > view.number()).isPresent()) {
-      late.put(now.node(), new Known(view, now));
+    if (latest(now.node(), known -> known.view().number() > view.number()).isPresent()) {
+      staleViews.put(now.node(), new Known(view, now));
     } else {
-      late.remove(now.node());
+      staleViews.remove(now.node());
     }
-    return later;
+    return isNew;
   }
 
   /** The stale view in the last reply that a node got, if any. */
-  Optional<Known> late(String node) {
-    return Optional.ofNullable(late.get(node));
+  Optional<Known> staleInLastReply(String node) {
+    return Optional.ofNullable(staleViews.get(node));
+  }
+
+  /** The view with the highest number that a node knows. */
+  Optional<Known> latest(String node) {
+    return latest(node, known -> true);
   }
 
   /** The latest of a node's views that matches a predicate. */
-  Optional<Known> latest(String node, Predicate<Known> test) {
-    return all.getOrDefault(node, List.of()).stream().filter(test).reduce((old, next) -> next);
+  Optional<Known> latest(String node, Predicate<Known> filter) {
+    return viewsByNode.getOrDefault(node, List.of()).stream()
+        .filter(filter)
+        .reduce((old, next) -> next);
   }
 }
