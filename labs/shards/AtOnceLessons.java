@@ -10,6 +10,7 @@ import paxoslab.junit.Topic;
 import paxoslab.sim.Channel;
 import shards.api.ShardedStore;
 
+/** Tests concurrent clients while shards move, and servers crash or the network is unreliable. */
 @Topic(value = "Everything at once", title = "Migration under faults", stage = 3)
 class AtOnceLessons {
   static final List<String> KEYS = List.of("a", "b", "c");
@@ -20,13 +21,13 @@ class AtOnceLessons {
       seeds = 3,
       title = "Clients work while shards move and servers crash")
   void serversDie(@Servers(value = 4, clients = 3) Service<ShardedStore> store) {
-    work(store, 4);
+    appendAndRead(store, 4);
     store.client(2).ask(c -> c.join(2));
     store.client(2).ask(c -> c.join(3));
     store.run(millis(600));
     List.of("m1", "g1a", "g2b", "g3c").forEach(server -> store.kill(store.node(server)));
     store.client(2).ask(c -> c.leave(1));
-    work(store, 4);
+    appendAndRead(store, 4);
     store.await();
     readAll(store);
   }
@@ -34,7 +35,7 @@ class AtOnceLessons {
   @Lesson(id = "W12", points = 6, seeds = 10, title = "Messages are lost, delayed and duplicated")
   void everythingAtOnce(@Servers(value = 4, clients = 3) Service<ShardedStore> store) {
     store.lossyChannel(Channel.hostile());
-    work(store, 4);
+    appendAndRead(store, 4);
     store.client(2).ask(c -> c.join(2));
     store.client(2).tell(c -> c.move(0, 2));
     store.client(2).ask(c -> c.join(3));
@@ -46,7 +47,7 @@ class AtOnceLessons {
   }
 
   /** All clients but the last append to a few keys, and read them. */
-  private static void work(Service<ShardedStore> store, int rounds) {
+  private static void appendAndRead(Service<ShardedStore> store, int rounds) {
     for (int client = 0; client < store.clients() - 1; client++) {
       for (int round = 0; round < rounds; round++) {
         String key = KEYS.get(store.random().nextInt(KEYS.size()));

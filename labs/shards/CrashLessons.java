@@ -36,9 +36,9 @@ class CrashLessons {
       seeds = 2,
       title = "All servers crash together, and no key is lost")
   void allAtOnce(@Servers(value = 2, clients = 2) Service<ShardedStore> store) {
-    for (int life = 0; life < 3; life++) {
+    for (int round = 0; round < 3; round++) {
       for (int number = 0; number < 6; number++) {
-        String text = "" + life + number;
+        String text = "" + round + number;
         store.client(0).tell(c -> c.append("a", text));
       }
       store.await();
@@ -67,12 +67,14 @@ class CrashLessons {
     }
   }
 
-  /** Random faults rarely put a get and its shard's departure into one step of a server. */
+  /**
+   * Makes a server apply a get and the loss of its shard together, which random faults rarely do.
+   */
   private static void readDuringMove(Service<ShardedStore> store) {
     store.client(0).ask(c -> c.join(1));
     store.client(0).ask(c -> c.join(2));
     store.client(0).tell(c -> c.move(Config.shardOf("a"), 1));
     store.await();
-    HandOverLessons.readDuringMove(store, "g1a", 2);
+    HandOverLessons.readDuringMove(store, "g1a", /* newOwner= */ 2);
   }
 }

@@ -22,16 +22,27 @@ import shards.api.FetchArgs;
 import shards.api.GiveArgs;
 import shards.api.ShardedStore;
 
+/**
+ * Tests that keys stay available and correct while their shards move between groups.
+ *
+ * <p>Each {@code @Lesson} is a graded test in virtual time. {@code @Servers} counts groups of three
+ * replicas: the master m0 to m2, then g1a to g1c, and so on. Group 1 initially owns all shards.
+ * {@code ask} and {@code tell} start a client's operation with and without a result, and {@code
+ * await} waits for all of them. The simulator checks linearizability and the lab's invariants, so
+ * the tests need no assertions. {@code added} runs steps that replays of older traces skip.
+ */
 @Topic(value = "Groups that hand over", title = "Shard migration", stage = 2)
 class HandOverLessons {
   /** Keys in five different shards. */
   private static final List<String> KEYS = List.of("a", "c", "e", "g", "i");
 
   /** The shard that the tests move explicitly. */
-  private static final int OF_A = Config.shardOf("a");
+  private static final int SHARD_OF_A = Config.shardOf("a");
 
   /** Long enough for a group to learn of a move, and shorter than a call's timeout. */
-  private static final Duration HOLD = millis(400);
+  private static final Duration HOLD_TIME = millis(400);
+
+  private static final long SLOW_REPLY_MICROS = 80_000;
 
   @Lesson(id = "W05", points = 2, seeds = 2, title = "One group owns all shards")
   void oneGroup(@Servers(value = 2, clients = 2) Service<ShardedStore> store) {
@@ -54,7 +65,7 @@ class HandOverLessons {
     KEYS.forEach(key -> store.client(0).tell(c -> c.append(key, "1")));
     store.client(0).ask(c -> c.leave(1));
     store.await();
-    store.run(seconds(2)); // Even a slow migration is complete, unknown to client 1.
+    store.run(seconds(2)); // Even a slow migration completes. Client 1 doesn't know of it yet.
     KEYS.forEach(key -> store.client(1).ask(c -> c.get(key)));
     store.await();
     store.expectSnapshotsRestore("g1a", "g1b", "g1c", "g2a", "g2b", "g2c");
@@ -64,14 +75,19 @@ class HandOverLessons {
 
   /** One server of each group is slow, so it applies a get and the next configuration together. */
   private static void readWhileShardsMove(Service<ShardedStore> store) {
-    for (String slow : List.of("g1a", "g2a")) {
-      int node = store.node(slow);
+    for (String slowServer : List.of("g1a", "g2a")) {
+      int node = store.node(slowServer);
       store.rule(
-          (m, choices) -> m.reply() && m.to() == node ? new Verdict.Delay(80_000) : Verdict.PASS);
+          (message, choices) ->
+              message.reply() && message.to() == node
+                  ? new Verdict.Delay(SLOW_REPLY_MICROS)
+                  : Verdict.PASS);
     }
+    // All shards move to group 1, and then back to group 2.
     for (int group : List.of(1, 2)) {
+      int otherGroup = group == 1 ? 2 : 1;
       store.client(0).ask(c -> c.join(group));
-      store.client(0).ask(c -> c.leave(3 - group));
+      store.client(0).ask(c -> c.leave(otherGroup));
     }
     for (int read = 0; read < 6; read++) {
       store.client(1).ask(c -> c.get("a"));
@@ -82,17 +98,18 @@ class HandOverLessons {
   }
 
   /**
-   * The same at servers that don't lead, because a leader may reply as soon as it applies a get.
+   * Reads during a move at servers that aren't leaders, because a leader may reply as soon as it
+   * applies a get. The partition makes other servers take over from g1a and g2a.
    */
   private static void readAtFollowers(Service<ShardedStore> store) {
     store.partition("g1a | g2a | m0 m1 m2 g1b g1c g2b g2c c0 c1");
     store.client(0).ask(c -> c.join(1));
-    store.client(0).tell(c -> c.move(OF_A, 2));
+    store.client(0).tell(c -> c.move(SHARD_OF_A, 2));
     store.run(millis(1_500));
     store.heal();
     store.await();
-    readDuringMove(store, "g2a", 1);
-    readDuringMove(store, "g1a", 2);
+    readDuringMove(store, "g2a", /* newOwner= */ 1);
+    readDuringMove(store, "g1a", /* newOwner= */ 2);
   }
 
   /** A shard moves while a server of its old group still waits to hear that a get is decided. */
@@ -102,34 +119,40 @@ class HandOverLessons {
     store.await();
     store.rule(holdDecisions(store, store.node(slowServer)));
     store.client(1).ask(c -> c.get("a"));
-    store.client(0).tell(c -> c.move(OF_A, newOwner));
-    store.run(HOLD);
+    store.client(0).tell(c -> c.move(SHARD_OF_A, newOwner));
+    store.run(HOLD_TIME);
     store.clearRules();
     store.await();
   }
 
-  /** A server can still propose, but the outcomes reach it all together, after {@link #HOLD}. */
+  /**
+   * Holds back the messages from which a server could learn a decision, and delivers them together
+   * after {@link #HOLD_TIME}. Promises still arrive, so that the server can propose.
+   */
   private static Rule holdDecisions(Service<ShardedStore> store, int server) {
-    Duration release = store.now().plus(HOLD);
-    return (m, choices) -> {
-      boolean isOutcome = m.reply() ? !m.is(PrepareArgs.class) : m.is(ChooseArgs.class);
-      long micros = release.minus(store.now()).toNanos() / 1_000;
-      return isOutcome && m.to() == server && micros > 0 ? new Verdict.Delay(micros) : Verdict.PASS;
+    Duration releaseTime = store.now().plus(HOLD_TIME);
+    return (message, choices) -> {
+      boolean isOutcome =
+          message.reply() ? !message.is(PrepareArgs.class) : message.is(ChooseArgs.class);
+      long delayMicros = releaseTime.minus(store.now()).toNanos() / 1_000;
+      return isOutcome && message.to() == server && delayMicros > 0
+          ? new Verdict.Delay(delayMicros)
+          : Verdict.PASS;
     };
   }
 
   @Lesson(id = "W07", points = 3, seeds = 2, title = "A reply is lost, and then the shard moves")
   void replyIsLost(@Servers(value = 3, clients = 2) Service<ShardedStore> store) {
     store.client(1).ask(c -> c.join(2));
-    store.client(1).tell(c -> c.move(OF_A, 1));
+    store.client(1).tell(c -> c.move(SHARD_OF_A, 1));
     store.await();
-    long before = store.remoteCalls();
+    long callsBefore = store.remoteCalls();
     store.run(seconds(3));
-    store.warnAboveRemoteCalls(before, 1_000);
+    store.warnAboveRemoteCalls(callsBefore, 1_000);
     store.rule(repliesTo(AppendArgs.class).lost());
     store.client(0).tell(c -> c.append("a", "1"));
     store.run(seconds(1));
-    store.client(1).tell(c -> c.move(OF_A, 2));
+    store.client(1).tell(c -> c.move(SHARD_OF_A, 2));
     store.run(seconds(3));
     store.clearRules();
     store.await();
@@ -148,7 +171,7 @@ class HandOverLessons {
     store.run(seconds(1));
     store.partition("m0 m1 m2 g1a g1b g2a g2b g2c c0 | g1c c1");
     store.client(0).ask(c -> c.join(2));
-    store.client(0).tell(c -> c.move(OF_A, 2));
+    store.client(0).tell(c -> c.move(SHARD_OF_A, 2));
     store.run(seconds(2));
     store.client(0).tell(c -> c.put("a", "new"));
     store.run(seconds(1));
@@ -168,9 +191,9 @@ class HandOverLessons {
     store.rule(requests(FetchArgs.class).twice(seconds(2)));
     store.client(0).ask(c -> c.join(2));
     for (int turn = 0; turn < 4; turn++) {
-      int to = 2 - turn % 2;
-      store.client(0).tell(c -> c.move(OF_A, to));
-      store.client(0).tell(c -> c.append("a", String.valueOf(to)));
+      int newOwner = 2 - turn % 2;
+      store.client(0).tell(c -> c.move(SHARD_OF_A, newOwner));
+      store.client(0).tell(c -> c.append("a", String.valueOf(newOwner)));
       store.await();
       store.run(millis(700));
     }
@@ -190,9 +213,9 @@ class HandOverLessons {
     store.client(0).ask(c -> c.join(2));
     store.await();
     store.run(seconds(2));
-    Config now = store.latest(ChangeReply.class).map(ChangeReply::config).orElse(Config.FIRST);
+    Config config = store.latest(ChangeReply.class).map(ChangeReply::config).orElse(Config.FIRST);
     KEYS.stream()
-        .filter(key -> now.ownerOf(key) == 1)
+        .filter(key -> config.ownerOf(key) == 1)
         .forEach(key -> store.client(0).tell(c -> c.append(key, "2")));
     store.await();
     KEYS.forEach(key -> store.client(1).ask(c -> c.get(key)));

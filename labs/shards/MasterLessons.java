@@ -41,37 +41,40 @@ class MasterLessons {
   @Lesson(id = "W02", points = 3, seeds = 2, title = "Shards are balanced with the fewest moves")
   void fewestMoves(@Servers(value = 4, clients = 1) Service<ShardedStore> store) {
     Config config = Config.FIRST;
-    config = changed(store, config, c -> c.join(2));
-    config = changed(store, config, c -> c.join(3));
-    config = changed(store, config, c -> c.join(2));
-    config = changed(store, config, c -> c.leave(1));
-    config = changed(store, config, c -> c.join(1));
-    config = changed(store, config, c -> c.leave(3));
-    config = changed(store, config, c -> c.leave(2));
-    config = move(store, config, 0, 2); // Group 2 is not a member now.
-    config = changed(store, config, c -> c.join(2));
+    config = expectRebalanced(store, config, c -> c.join(2));
+    config = expectRebalanced(store, config, c -> c.join(3));
+    config = expectRebalanced(store, config, c -> c.join(2));
+    config = expectRebalanced(store, config, c -> c.leave(1));
+    config = expectRebalanced(store, config, c -> c.join(1));
+    config = expectRebalanced(store, config, c -> c.leave(3));
+    config = expectRebalanced(store, config, c -> c.leave(2));
+    config = expectMoved(store, config, 0, 2); // Group 2 is not a member now.
+    config = expectRebalanced(store, config, c -> c.join(2));
     for (int shard = 0; shard < Config.SHARDS; shard++) {
-      config = move(store, config, shard, config.owners().get(shard) == 1 ? 2 : 1);
+      config = expectMoved(store, config, shard, config.owners().get(shard) == 1 ? 2 : 1);
     }
-    config = changed(store, config, c -> c.join(3));
+    config = expectRebalanced(store, config, c -> c.join(3));
     // Unbalance the shards before the next change.
     for (int shard = Config.SHARDS / 2; shard < Config.SHARDS; shard++) {
-      config = move(store, config, shard, 3);
+      config = expectMoved(store, config, shard, 3);
     }
-    config = changed(store, config, c -> c.leave(2));
+    config = expectRebalanced(store, config, c -> c.leave(2));
     // A join or leave that doesn't change the membership must not undo a move.
-    config = move(store, config, config.owners().indexOf(1), 3);
-    unchanged(store, config, "a join of a member", c -> c.join(3));
-    unchanged(store, config, "a leave of a group that isn't a member", c -> c.leave(2));
+    config = expectMoved(store, config, config.owners().indexOf(1), 3);
+    expectUnchanged(store, config, "a join of a member", c -> c.join(3));
+    expectUnchanged(store, config, "a leave of a group that isn't a member", c -> c.leave(2));
   }
 
-  private static void unchanged(
-      Service<ShardedStore> store, Config before, String what, Consumer<ShardedStore> request) {
+  private static void expectUnchanged(
+      Service<ShardedStore> store,
+      Config before,
+      String description,
+      Consumer<ShardedStore> request) {
     Config after = configAfter(store, before, request);
     store.expect(
         after.owners().equals(before.owners()),
         "%s changed the shards' owners from %s to %s"
-            .formatted(what, before.owners(), after.owners()));
+            .formatted(description, before.owners(), after.owners()));
   }
 
   @Lesson(id = "W03", points = 2, seeds = 2, title = "A reply from the master is lost")
@@ -105,43 +108,45 @@ class MasterLessons {
   }
 
   /** Makes a change, and checks that the new configuration is balanced with the fewest moves. */
-  private static Config changed(
+  private static Config expectRebalanced(
       Service<ShardedStore> store, Config before, Consumer<ShardedStore> change) {
     Config after = configAfter(store, before, change);
-    List<Integer> sizes = sizes(after.owners(), after.groups());
+    List<Integer> sizes = shardCounts(after.owners(), after.groups());
     store.expect(
         sizes.stream().mapToInt(Integer::intValue).sum() == Config.SHARDS
             && sizes.get(0) - sizes.get(sizes.size() - 1) <= 1,
         "the master's latest reply isn't balanced: it has the groups %s and the shards' owners %s. Each shard must belong to one of these groups, and their shard counts may differ by at most one"
             .formatted(after.groups(), after.owners()));
-    int moved = moved(before, after);
-    int enough = fewestMovesNeeded(before, after.groups());
+    int moved = countMoved(before, after);
+    int minMoves = fewestMovesNeeded(before, after.groups());
     store.expect(
-        moved <= enough,
+        moved <= minMoves,
         "%d shards moved, but moving %d would balance the groups: the owners were %s, and are now %s"
-            .formatted(moved, enough, before.owners(), after.owners()));
+            .formatted(moved, minMoves, before.owners(), after.owners()));
     return after;
   }
 
   /** Moves a shard, checks that no other owner changes, and returns the new configuration. */
-  private static Config move(Service<ShardedStore> store, Config before, int shard, int group) {
+  private static Config expectMoved(
+      Service<ShardedStore> store, Config before, int shard, int group) {
     Config after = configAfter(store, before, c -> c.move(shard, group));
-    List<Integer> owners = new ArrayList<>(before.owners());
+    List<Integer> expectedOwners = new ArrayList<>(before.owners());
     if (before.groups().contains(group)) {
-      owners.set(shard, group);
+      expectedOwners.set(shard, group);
     }
-    boolean right = after.owners().equals(owners);
+    boolean asExpected = after.owners().equals(expectedOwners);
+    // If the owners are wrong, first check whether the client is to blame, and then the master.
     store.expect(
-        right
+        asExpected
             || store
-                .latest(MoveArgs.class, m -> m.shard() == shard && m.group() == group)
+                .latest(MoveArgs.class, move -> move.shard() == shard && move.group() == group)
                 .isPresent(),
         "move(%d, %d) returned, but c0 sent no MoveArgs with that shard and group"
             .formatted(shard, group));
     store.expect(
-        right,
+        asExpected,
         "the owners after move(%d, %d) are not as expected: they should be %s, but the master's latest reply has %s (the groups are %s)"
-            .formatted(shard, group, owners, after.owners(), before.groups()));
+            .formatted(shard, group, expectedOwners, after.owners(), before.groups()));
     return after;
   }
 
@@ -152,7 +157,7 @@ class MasterLessons {
     return store.latest(ChangeReply.class, ChangeReply::ok).map(ChangeReply::config).orElse(before);
   }
 
-  private static int moved(Config before, Config after) {
+  private static int countMoved(Config before, Config after) {
     return (int)
         IntStream.range(0, Config.SHARDS)
             .filter(shard -> !before.owners().get(shard).equals(after.owners().get(shard)))
@@ -161,7 +166,7 @@ class MasterLessons {
 
   /** The fewest moves that balance the shards: the largest groups keep the extra ones. */
   private static int fewestMovesNeeded(Config before, List<Integer> groups) {
-    List<Integer> sizes = sizes(before.owners(), groups);
+    List<Integer> sizes = shardCounts(before.owners(), groups);
     int kept = 0;
     for (int i = 0; i < sizes.size(); i++) {
       int share = Config.SHARDS / sizes.size() + (i < Config.SHARDS % sizes.size() ? 1 : 0);
@@ -171,7 +176,7 @@ class MasterLessons {
   }
 
   /** The number of shards that each group owns, in descending order. */
-  private static List<Integer> sizes(List<Integer> owners, List<Integer> groups) {
+  private static List<Integer> shardCounts(List<Integer> owners, List<Integer> groups) {
     return groups.stream()
         .map(group -> Collections.frequency(owners, group))
         .sorted(Collections.reverseOrder())

@@ -14,14 +14,10 @@ import java.util.stream.Stream;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 import shards.api.AppendArgs;
-import shards.api.ChangeReply;
 import shards.api.Config;
 import shards.api.FetchArgs;
 import shards.api.GetArgs;
 import shards.api.GiveArgs;
-import shards.api.JoinArgs;
-import shards.api.LeaveArgs;
-import shards.api.MoveArgs;
 import shards.api.Operation;
 import shards.api.PutArgs;
 import shards.api.QueryArgs;
@@ -29,205 +25,255 @@ import shards.api.Shard;
 import shards.api.StoreReply;
 import shards.api.SwapArgs;
 
-/** Invariants on the group that hands over a shard, whether it is pushed or pulled. */
+/**
+ * The invariants on the group that gives a shard away: it must send the shard's latest values and
+ * its duplicate table, and must then stop serving the shard.
+ *
+ * <p>A <i>hand-over</i> is a message that carries a shard to its next owner. It is either pushed in
+ * a {@code GiveArgs} request, or pulled in the reply to a {@code FetchArgs}, and it names the
+ * configuration that moves the shard. This class records each client's last acknowledged write, and
+ * compares it with each hand-over. The invariants of one run share these records.
+ *
+ * <p>A {@link Law} is an invariant with handlers that observe the run's messages. A {@link Moment}
+ * is one event; in its texts, {@code {p}} is its node and {@code {other}} the message's other end.
+ */
 final class ShardLaws {
-  /** An operation that a group has acknowledged, and the configuration that gave it the shard. */
-  private record Answered(
-      int shard, int since, Operation asked, String value, String text, Moment moment) {
+  /** What a hand-over lacks of an acknowledged write. Each has its own invariant. */
+  private enum Omission {
+    /** The write's row in the duplicate table is missing, but its value may be there. */
+    TABLE_ROW,
+    /** Both the row and the written value are missing. */
+    WHOLE_WRITE
+  }
+
+  /**
+   * A put or append to which a server has replied ok.
+   *
+   * @param ownedSince the number of the configuration that gave the shard to that server's group
+   * @param description the write for a report, such as {@code c0's put(a, "1")}
+   * @param moment the reply
+   */
+  private record AcknowledgedWrite(
+      int shard,
+      int ownedSince,
+      Operation request,
+      String value,
+      String description,
+      Moment moment) {
     Moment step() {
-      return moment.step("{p} answers %s", text);
+      return moment.step("{p} answers %s", description);
     }
   }
 
   /** A configuration, and the moment at which a group's first server received it. */
   private record ReceivedConfig(Config config, Moment moment) {
-    boolean gives(int shard, int group) {
+    boolean assigns(int shard, int group) {
       return shard < config.owners().size() && config.owners().get(shard) == group;
     }
   }
 
-  /** The latest hand-over of a shard, and the server that gave it away. */
-  private record HandOver(int config, int to, String giver, Moment moment) {}
+  /**
+   * A hand-over from the server {@code giver}, for the configuration with the number {@code
+   * config}.
+   */
+  private record HandOver(int config, int toGroup, String giver, Moment moment) {}
 
-  private static final Pattern LETTERS = Pattern.compile("\\D");
+  private record ShardAtGroup(int shard, int group) {}
 
-  private final Map<Integer, Answered> writes = new HashMap<>();
-  private final Map<Integer, Integer> latest = new HashMap<>();
-  private final Map<List<Integer>, Moment> first = new HashMap<>();
+  private record ConfigAtGroup(int config, int group) {}
 
-  /** By shard and group: the latest configuration with which the shard went there. */
-  private final Map<List<Integer>, Integer> arrivals = new HashMap<>();
+  private static final Pattern NON_DIGITS = Pattern.compile("\\D");
 
-  private final Map<Integer, HandOver> owners = new HashMap<>();
+  /** By client: the write that was acknowledged last. */
+  private final Map<Integer, AcknowledgedWrite> lastWrites = new HashMap<>();
 
-  /** By group and the configuration's number. */
-  private final Map<List<Integer>, ReceivedConfig> told = new HashMap<>();
+  /** By client: the highest opId of its gets, puts and appends that have reached a server. */
+  private final Map<Integer, Integer> highestOpIds = new HashMap<>();
 
-  /** By key: the clients that have asked to put a value there. */
-  private final Map<String, Set<Integer>> replacers = new HashMap<>();
+  private final Map<ShardOperationId, Moment> firstArrivals = new HashMap<>();
 
-  private final Set<String> swapped = new HashSet<>();
+  /** The highest configuration number for which a shard has been sent to a group. */
+  private final Map<ShardAtGroup, Integer> incomingConfigs = new HashMap<>();
+
+  /** By shard: its latest hand-over. A pushed one counts only once it is acknowledged. */
+  private final Map<Integer, HandOver> lastHandOvers = new HashMap<>();
+
+  private final Map<ConfigAtGroup, ReceivedConfig> receivedConfigs = new HashMap<>();
+
+  /** The clients that have asked to put a value at each key. */
+  private final Map<String, Set<Integer>> putClientsByKey = new HashMap<>();
+
+  /** The keys that a client has asked to swap. */
+  private final Set<String> swappedKeys = new HashSet<>();
 
   List<Law> all() {
-    return Stream.of(configuration(), table(), latestCopy(), formerOwner())
+    return Stream.of(SameConfigurationLaw.law(), duplicateTable(), latestCopy(), formerOwner())
         .map(Law::declaresFacts)
         .toList();
   }
 
-  private Law configuration() {
-    return Law.of(
-            "same-configuration", "A configuration never changes, whichever server reports it.")
-        .from("handout, \"Suggested order\", step 2")
-        .asks(
-            "How can two configurations get the same number, at one server of the master or at two?")
-        .answers(QueryArgs.class, (now, query, answer) -> told(now, answer.config()))
-        .answers(JoinArgs.class, this::changed)
-        .answers(LeaveArgs.class, this::changed)
-        .answers(MoveArgs.class, this::changed);
-  }
-
-  private void changed(Moment now, Object change, ChangeReply answer) {
-    if (answer.ok()) {
-      told(now, answer.config());
-    }
-  }
-
-  private static void told(Moment now, Config config) {
-    now.mustStay(
-        "configuration " + config.number(),
-        config.owners(),
-        "{p} reports that the shards' owners in configuration %d are {new}, but an earlier reply said {old}."
-            .formatted(config.number()));
-  }
-
-  private Law table() {
-    return leaving(
-            Law.of("table-goes-along", "A shard is handed over with its duplicate table.")
-                .from("handout, \"Suggested order\", step 4")
-                .asks("How does the next owner learn which operations have been executed?"),
-            true)
-        .receives(GetArgs.class, this::received)
-        .receives(PutArgs.class, this::received)
-        .receives(AppendArgs.class, this::received)
-        .receives(PutArgs.class, this::replaces)
-        .receives(SwapArgs.class, (now, swap) -> swapped.addAll(List.of(swap.key(), swap.other())))
-        .answers(PutArgs.class, (now, put, answer) -> wrote(now, put, "put", put.value(), answer))
+  /** This invariant's handlers also record the clients' operations for the next two. */
+  private Law duplicateTable() {
+    Law law =
+        Law.of("table-goes-along", "A shard is handed over with its duplicate table.")
+            .from("handout, \"Suggested order\", step 4")
+            .asks("How does the next owner learn which operations have been executed?");
+    return addHandOverChecks(law, Omission.TABLE_ROW)
+        .receives(GetArgs.class, this::recordArrival)
+        .receives(PutArgs.class, this::recordArrival)
+        .receives(AppendArgs.class, this::recordArrival)
+        .receives(PutArgs.class, this::recordPut)
+        .receives(
+            SwapArgs.class, (now, swap) -> swappedKeys.addAll(List.of(swap.key(), swap.other())))
+        .answers(
+            PutArgs.class, (now, put, reply) -> recordWrite(now, put, "put", put.value(), reply))
         .answers(
             AppendArgs.class,
-            (now, append, answer) -> wrote(now, append, "append", append.value(), answer));
+            (now, append, reply) -> recordWrite(now, append, "append", append.value(), reply));
   }
 
   private Law latestCopy() {
-    return leaving(
+    Law law =
         Law.of(
                 "latest-copy",
                 "A shard is handed over with its latest values, whichever server sends it.")
             .from("handout, \"Suggested order\", step 4")
             .asks(
                 "Which of its group's writes has {p} applied when it hands over a shard, and can the"
-                    + " group still acknowledge others?"),
-        false);
+                    + " group still acknowledge others?");
+    return addHandOverChecks(law, Omission.WHOLE_WRITE);
   }
 
-  /**
-   * Checks each shard that leaves its group.
-   *
-   * @param kept true to check shards that may have the written values, false to check those that
-   *     lack some
-   */
-  private Law leaving(Law law, boolean kept) {
+  /** Makes an invariant check each pushed or pulled shard for one kind of omission. */
+  private Law addHandOverChecks(Law law, Omission sought) {
     return law.receivesAnswer(
-            QueryArgs.class,
-            (now, query, answer) -> {
-              if (now.node().startsWith("g")) { // Clients query the master, too.
-                told.putIfAbsent(
-                    List.of(groupOf(now), answer.config().number()),
-                    new ReceivedConfig(answer.config(), now));
-              }
-            })
+            QueryArgs.class, (now, query, reply) -> recordConfig(now, reply.config()))
         .sends(
             GiveArgs.class,
-            (now, give) ->
-                give.shards().forEach(s -> leaves(now, give.config(), give.to(), s, kept)))
+            (now, give) -> {
+              for (Shard shard : give.shards()) {
+                checkHandOver(now, give.config(), give.to(), shard, sought);
+              }
+            })
         .answers(
             FetchArgs.class,
-            (now, fetch, answer) ->
-                answer.shards().forEach(s -> leaves(now, fetch.config(), fetch.to(), s, kept)));
+            (now, fetch, reply) -> {
+              for (Shard shard : reply.shards()) {
+                checkHandOver(now, fetch.config(), fetch.to(), shard, sought);
+              }
+            });
   }
 
-  private void received(Moment now, Operation operation) {
-    latest.merge(operation.clientId(), operation.opId(), Math::max);
-    first.putIfAbsent(List.of(operation.clientId(), operation.opId()), now);
+  private void recordConfig(Moment now, Config config) {
+    if (isShardServer(now.node())) { // Clients query the master, too.
+      receivedConfigs.putIfAbsent(
+          new ConfigAtGroup(config.number(), groupOf(now)), new ReceivedConfig(config, now));
+    }
   }
 
-  private void replaces(Moment now, PutArgs put) {
-    replacers.computeIfAbsent(put.key(), any -> new HashSet<>()).add(put.clientId());
+  private void recordArrival(Moment now, Operation operation) {
+    highestOpIds.merge(operation.clientId(), operation.opId(), Math::max);
+    firstArrivals.putIfAbsent(ShardOperationId.of(operation), now);
   }
 
-  private void wrote(
-      Moment now, Operation operation, String kind, String value, StoreReply answer) {
-    if (answer.ok()) {
-      String text = "%s's %s(%s, \"%s\")".formatted(now.other(), kind, operation.key(), value);
+  private void recordPut(Moment now, PutArgs put) {
+    putClientsByKey.computeIfAbsent(put.key(), key -> new HashSet<>()).add(put.clientId());
+  }
+
+  private void recordWrite(
+      Moment now, Operation operation, String kind, String value, StoreReply reply) {
+    if (reply.ok()) {
+      String description =
+          "%s's %s(%s, \"%s\")".formatted(now.other(), kind, operation.key(), value);
       int shard = Config.shardOf(operation.key());
-      int since = arrivals.getOrDefault(List.of(shard, groupOf(now)), 0);
-      writes.put(operation.clientId(), new Answered(shard, since, operation, value, text, now));
+      int ownedSince = incomingConfig(shard, groupOf(now));
+      lastWrites.put(
+          operation.clientId(),
+          new AcknowledgedWrite(shard, ownedSince, operation, value, description, now));
+    }
+  }
+
+  /** The number of the latest configuration for which a shard was sent to a group; 0 if none. */
+  private int incomingConfig(int shard, int group) {
+    return incomingConfigs.getOrDefault(new ShardAtGroup(shard, group), 0);
+  }
+
+  private void checkHandOver(Moment now, int config, int toGroup, Shard shard, Omission sought) {
+    incomingConfigs.merge(new ShardAtGroup(shard.number(), toGroup), config, Math::max);
+    for (AcknowledgedWrite write : lastWrites.values()) {
+      if (!belongsInHandOver(write, shard, config) || isInDuplicateTable(write.request(), shard)) {
+        continue;
+      }
+      boolean valueMayBeThere = mayContain(shard, write);
+      if (sought == Omission.TABLE_ROW && valueMayBeThere) {
+        reportMissingTableRow(now, toGroup, write);
+      } else if (sought == Omission.WHOLE_WRITE && !valueMayBeThere) {
+        reportMissingWrite(now, config, toGroup, write);
+      }
     }
   }
 
   /**
-   * Checks only each client's latest operation, because a client retries no earlier one. A lagging
-   * server may repeat a hand-over, which then lacks the next owner's writes.
+   * Whether a hand-over must record a write. Writes at later owners are exempt, because a lagging
+   * server may repeat an old hand-over. So are all but a client's latest operation, because the
+   * client retries no earlier one.
    */
-  private void leaves(Moment now, int config, int to, Shard shard, boolean kept) {
-    arrivals.merge(List.of(shard.number(), to), config, Math::max);
-    writes.forEach(
-        (client, write) -> {
-          if (write.shard() == shard.number()
-              && write.since() < config
-              && write.asked().opId() == requireNonNull(latest.get(client))
-              && shard.finished().stream()
-                  .noneMatch(f -> f.clientId() == client && f.opId() >= write.asked().opId())
-              && kept == mayHave(shard, write)) {
-            if (kept) {
-              lacksRecord(now, to, write);
-            } else {
-              lacksWrite(now, config, to, write);
-            }
-          }
-        });
+  private boolean belongsInHandOver(AcknowledgedWrite write, Shard shard, int config) {
+    Operation request = write.request();
+    return write.shard() == shard.number()
+        && write.ownedSince() < config
+        && request.opId() == requireNonNull(highestOpIds.get(request.clientId()));
   }
 
-  /** True if the shard has what was written, or another operation may have replaced that. */
-  private boolean mayHave(Shard shard, Answered write) {
-    String key = write.asked().key();
+  private static boolean isInDuplicateTable(Operation request, Shard shard) {
+    return shard.finished().stream()
+        .anyMatch(row -> row.clientId() == request.clientId() && row.opId() >= request.opId());
+  }
+
+  /**
+   * Whether the shard has the written value, or a swap or another client's put may have replaced
+   * it.
+   */
+  private boolean mayContain(Shard shard, AcknowledgedWrite write) {
+    String key = write.request().key();
     return write.value().isEmpty()
-        || swapped.contains(key)
+        || swappedKeys.contains(key)
         || shard.entries().stream()
-            .anyMatch(e -> e.key().equals(key) && e.value().contains(write.value()))
-        || replacers.getOrDefault(key, Set.of()).stream()
-            .anyMatch(client -> client != write.asked().clientId());
+            .anyMatch(entry -> entry.key().equals(key) && entry.value().contains(write.value()))
+        || putClientsByKey.getOrDefault(key, Set.of()).stream()
+            .anyMatch(client -> client != write.request().clientId());
   }
 
-  private static void lacksRecord(Moment now, int to, Answered write) {
+  private static void reportMissingTableRow(Moment now, int toGroup, AcknowledgedWrite write) {
     now.step("{p} hands over shard %d with no record of that operation", write.shard())
         .breaks(
             "g%d handed over shard %d with an incomplete duplicate table: the copy for g%d has no record of %s, which %s had acknowledged."
-                .formatted(groupOf(now), write.shard(), to, write.text(), write.moment().node()),
+                .formatted(
+                    groupOf(now),
+                    write.shard(),
+                    toGroup,
+                    write.description(),
+                    write.moment().node()),
             write.step());
   }
 
-  private void lacksWrite(Moment now, int config, int to, Answered write) {
-    ReceivedConfig news = told.get(List.of(groupOf(now), config));
+  private void reportMissingWrite(Moment now, int config, int toGroup, AcknowledgedWrite write) {
+    ReceivedConfig received = receivedConfigs.get(new ConfigAtGroup(config, groupOf(now)));
     List<Moment> proof = new ArrayList<>(List.of(write.step()));
-    String when = "";
-    if (news != null && news.gives(write.shard(), to) && write.moment().follows(news.moment())) {
+    String timingText = "";
+    // If the group already knew of the move when the write arrived, the report says so.
+    if (received != null
+        && received.assigns(write.shard(), toGroup)
+        && write.moment().follows(received.moment())) {
       proof.add(
-          news.moment().step("{p} hears that configuration %d gives the shard to g%d", config, to));
-      when =
-          isAfter(write, news)
+          received
+              .moment()
+              .step("{p} hears that configuration %d gives the shard to g%d", config, toGroup));
+      timingText =
+          followsInLog(write, received)
               ? " although it follows configuration %d in the group's log, and that gives the shard to g%d"
-                  .formatted(config, to)
-              : " after configuration %d had assigned the shard to g%d".formatted(config, to);
+                  .formatted(config, toGroup)
+              : " after configuration %d had assigned the shard to g%d".formatted(config, toGroup);
     }
     now.step("{p} hands over shard %d without that write", write.shard())
         .breaks(
@@ -235,27 +281,34 @@ final class ShardLaws {
                 .formatted(
                     now.node(),
                     write.shard(),
-                    write.text(),
+                    write.description(),
                     write.moment().node(),
-                    when,
-                    latest(config, write.shard())),
+                    timingText,
+                    describeEarlierHandOver(config, write.shard())),
             proof);
   }
 
-  /** Compares log positions, because a server may finish writes that precede the configuration. */
-  private static boolean isAfter(Answered write, ReceivedConfig news) {
-    Moment answer = write.moment();
-    OptionalInt moved = answer.chosenAt(news.config());
-    OptionalInt written = answer.chosenAt((Record) write.asked());
-    return moved.isPresent() && written.isPresent() && moved.getAsInt() < written.getAsInt();
+  /**
+   * Whether the write is known to come after the configuration in the group's log. Time alone
+   * doesn't show that, because a server may still be finishing earlier writes.
+   */
+  private static boolean followsInLog(AcknowledgedWrite write, ReceivedConfig received) {
+    Moment reply = write.moment();
+    OptionalInt configPosition = reply.chosenAt(received.config());
+    OptionalInt writePosition = reply.chosenAt((Record) write.request());
+    return configPosition.isPresent()
+        && writePosition.isPresent()
+        && configPosition.getAsInt() < writePosition.getAsInt();
   }
 
-  /** Another server of the group may have handed over the same shard already. */
-  private String latest(int config, int shard) {
-    HandOver before = owners.get(shard);
-    return before == null || before.config() != config
+  /**
+   * A sentence to append to the report if the shard was already handed over for this configuration.
+   */
+  private String describeEarlierHandOver(int config, int shard) {
+    HandOver previous = lastHandOvers.get(shard);
+    return previous == null || previous.config() != config
         ? ""
-        : " %s had handed over that shard before.".formatted(before.giver());
+        : " %s had handed over that shard before.".formatted(previous.giver());
   }
 
   private Law formerOwner() {
@@ -267,58 +320,58 @@ final class ShardLaws {
             "When may {p} hand over a shard, and how does it know whether it may still serve one?")
         .answers(
             GiveArgs.class,
-            (now, give, answer) -> {
-              if (answer.ok()) {
-                give.shards()
-                    .forEach(s -> owns(now, give.config(), give.to(), now.other(), s.number()));
+            (now, give, reply) -> {
+              if (reply.ok()) {
+                for (Shard shard : give.shards()) {
+                  recordHandOver(now, give.config(), give.to(), now.other(), shard.number());
+                }
               }
             })
         .answers(
             FetchArgs.class,
-            (now, fetch, answer) ->
-                answer
-                    .shards()
-                    .forEach(s -> owns(now, fetch.config(), fetch.to(), now.node(), s.number())))
-        .answers(GetArgs.class, this::answered)
-        .answers(PutArgs.class, this::answered)
-        .answers(AppendArgs.class, this::answered);
+            (now, fetch, reply) -> {
+              for (Shard shard : reply.shards()) {
+                recordHandOver(now, fetch.config(), fetch.to(), now.node(), shard.number());
+              }
+            })
+        .answers(GetArgs.class, this::checkServedByOwner)
+        .answers(PutArgs.class, this::checkServedByOwner)
+        .answers(AppendArgs.class, this::checkServedByOwner);
   }
 
-  private void owns(Moment now, int config, int group, String giver, int shard) {
-    HandOver before = owners.get(shard);
-    if (before == null || config > before.config()) {
+  private void recordHandOver(Moment now, int config, int group, String giver, int shard) {
+    HandOver previous = lastHandOvers.get(shard);
+    if (previous == null || config > previous.config()) {
       Moment step =
           giver.equals(now.node())
               ? now.step("{p} hands shard %d over to g%d", shard, group)
               : now.step("{p} acknowledges shard %d from {other}", shard);
-      owners.put(shard, new HandOver(config, group, giver, step));
+      lastHandOvers.put(shard, new HandOver(config, group, giver, step));
     }
   }
 
-  /**
-   * A group may return a stored result for an operation that arrived while it owned the shard. And
-   * if the shard moves back, one server may serve it before another has acknowledged its arrival.
-   */
-  private void answered(Moment now, Operation operation, StoreReply answer) {
+  private void checkServedByOwner(Moment now, Operation operation, StoreReply reply) {
     int shard = Config.shardOf(operation.key());
-    HandOver handOver = owners.get(shard);
-    Moment asked = first.get(List.of(operation.clientId(), operation.opId()));
-    if (answer.ok()
-        && handOver != null
-        && handOver.to() != groupOf(now)
-        && arrivals.getOrDefault(List.of(shard, groupOf(now)), 0) <= handOver.config()
-        && asked != null
-        && asked.follows(handOver.moment())) {
+    HandOver handOver = lastHandOvers.get(shard);
+    if (!reply.ok() || handOver == null || handOver.toGroup() == groupOf(now)) {
+      return;
+    }
+    // If the shard moves back, one server may serve it before another has acknowledged its arrival.
+    boolean isMovingBack = incomingConfig(shard, groupOf(now)) > handOver.config();
+    // A group may return a stored result for an operation that arrived while it owned the shard.
+    Moment firstArrival = firstArrivals.get(ShardOperationId.of(operation));
+    boolean arrivedAfterHandOver = firstArrival != null && firstArrival.follows(handOver.moment());
+    if (arrivedAfterHandOver && !isMovingBack) {
       now.step("{p} serves that shard to {other}")
           .breaks(
               "%s served shard %d, although %s had handed it over to g%d."
-                  .formatted(now.node(), shard, handOver.giver(), handOver.to()),
+                  .formatted(now.node(), shard, handOver.giver(), handOver.toGroup()),
               handOver.moment());
     }
   }
 
-  /** What a hand-over says of a key, such as {@code with a = "1"} or {@code without a}. */
-  static String with(Shard shard, String key) {
+  /** Describes a key of a shard for a report, such as {@code with a = "1"} or {@code without a}. */
+  static String describeKey(Shard shard, String key) {
     return shard.entries().stream()
         .filter(entry -> entry.key().equals(key))
         .map(entry -> "with %s = \"%s\"".formatted(key, entry.value()))
@@ -326,7 +379,13 @@ final class ShardLaws {
         .orElse("without " + key);
   }
 
+  /** Whether a node is a server of a group, such as {@code g2a}, and not a master or a client. */
+  static boolean isShardServer(String node) {
+    return node.startsWith("g");
+  }
+
+  /** The group of the server at which an event happens: 2 for {@code g2a}. */
   static int groupOf(Moment now) {
-    return Integer.parseInt(LETTERS.matcher(now.node()).replaceAll(""));
+    return Integer.parseInt(NON_DIGITS.matcher(now.node()).replaceAll(""));
   }
 }

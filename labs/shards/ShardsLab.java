@@ -21,7 +21,12 @@ import shards.api.MasterService;
 import shards.api.ShardService;
 import shards.api.ShardedStore;
 
-/** Declares the lab of a sharded store, in which each group has its own replicated log. */
+/**
+ * Declares the lab of a sharded store, in which each group has its own replicated log.
+ *
+ * <p>The string templates label messages and state in diagrams and reports; {@code {name}} inserts
+ * a field.
+ */
 public final class ShardsLab implements Lab {
   /** The most groups that any test has. A group that doesn't exist can't join. */
   static final int MOST_GROUPS = 3;
@@ -123,8 +128,8 @@ public final class ShardsLab implements Lab {
     }
 
     After swap(String key, String other) {
-      Store half = (Store) put(key, value(other)).state();
-      return half.put(other, value(key));
+      Store afterFirstPut = (Store) put(key, value(other)).state();
+      return afterFirstPut.put(other, value(key));
     }
 
     After join(int group) {
@@ -132,7 +137,7 @@ public final class ShardsLab implements Lab {
       if (group > Config.MASTER && group <= MOST_GROUPS) {
         next.add(group);
       }
-      return changed(next);
+      return withMembers(next);
     }
 
     After leave(int group) {
@@ -140,7 +145,7 @@ public final class ShardsLab implements Lab {
       if (next.size() > 1) {
         next.remove(group);
       }
-      return changed(next);
+      return withMembers(next);
     }
 
     After move(int shard, int group) {
@@ -151,7 +156,7 @@ public final class ShardsLab implements Lab {
       return values.getOrDefault(key, "");
     }
 
-    private After changed(TreeSet<Integer> next) {
+    private After withMembers(TreeSet<Integer> next) {
       List<Integer> members = new ArrayList<>(next);
       return After.of(new Store(values, members), members);
     }

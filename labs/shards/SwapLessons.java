@@ -14,13 +14,17 @@ import shards.api.Config;
 import shards.api.PartArgs;
 import shards.api.ShardedStore;
 
+/**
+ * Tests that a swap of two keys in different groups is atomic, even if its client fails or a shard
+ * moves.
+ */
 @Topic(value = "Swap, for more", title = "Cross-shard swap", stage = 4)
 class SwapLessons {
-  private static final String WITHOUT_C0 = "m0 m1 m2 g1a g1b g1c g2a g2b g2c c1 c2 | c0";
+  private static final String ISOLATE_C0 = "m0 m1 m2 g1a g1b g1c g2a g2b g2c c1 c2 | c0";
 
   @Lesson(id = "W13", points = 3, seeds = 2, title = "A swap of two keys is atomic")
   void twoGroups(@Servers(value = 3, clients = 3) Service<ShardedStore> store) {
-    apart(store);
+    putKeysInDifferentGroups(store);
     for (int round = 0; round < 3; round++) {
       store.client(0).tell(c -> c.swap("a", "b"));
       store.client(1).tell(c -> c.swap("b", "a"));
@@ -51,10 +55,10 @@ class SwapLessons {
 
   @Lesson(id = "W14", points = 3, title = "A client crashes during its swap")
   void clientDies(@Servers(value = 3, clients = 3) Service<ShardedStore> store) {
-    apart(store);
+    putKeysInDifferentGroups(store);
     store.client(0).tell(c -> c.swap("a", "b"));
     store.run(millis(store.random().nextInt(30)));
-    store.partition(WITHOUT_C0);
+    store.partition(ISOLATE_C0);
     store.client(1).ask(c -> c.get("b"));
     store.client(2).tell(c -> c.append("a", "3"));
     store.client(1).ask(c -> c.get("a"));
@@ -64,11 +68,11 @@ class SwapLessons {
 
   @Lesson(id = "W15", points = 2, seeds = 2, title = "A shard moves in the middle of a swap")
   void halfDone(@Servers(value = 3, clients = 3) Service<ShardedStore> store) {
-    apart(store);
+    putKeysInDifferentGroups(store);
     store.rule(repliesTo(PartArgs.class).lost());
     store.client(0).tell(c -> c.swap("a", "b"));
     store.run(seconds(1));
-    store.partition(WITHOUT_C0);
+    store.partition(ISOLATE_C0);
     store.client(2).tell(c -> c.move(Config.shardOf("a"), 2));
     store.run(seconds(3));
     store.clearRules();
@@ -85,15 +89,15 @@ class SwapLessons {
       seeds = 10,
       title = "Swaps during migrations, with network faults")
   void whileShardsMove(@Servers(value = 3, clients = 4) Service<ShardedStore> store) {
-    apart(store);
+    putKeysInDifferentGroups(store);
     store.lossyChannel(Channel.hostile());
     for (int turn = 0; turn < 3; turn++) {
-      int to = 1 + turn % 2;
+      int newOwner = 1 + turn % 2;
       store.client(0).tell(c -> c.swap("a", "b"));
       store.client(1).tell(c -> c.swap("c", "b"));
       store.client(2).ask(c -> c.get("a"));
       store.client(2).tell(c -> c.append("c", "+"));
-      store.client(3).tell(c -> c.move(Config.shardOf("a"), to));
+      store.client(3).tell(c -> c.move(Config.shardOf("a"), newOwner));
       store.client(3).ask(c -> c.get("b"));
     }
     store.await();
@@ -104,7 +108,7 @@ class SwapLessons {
   }
 
   /** Assigns key a to group 1, and key b to group 2. */
-  private static void apart(Service<ShardedStore> store) {
+  private static void putKeysInDifferentGroups(Service<ShardedStore> store) {
     store.client(0).tell(c -> c.put("a", "1"));
     store.client(1).tell(c -> c.put("b", "2"));
     store.client(2).ask(c -> c.join(2));

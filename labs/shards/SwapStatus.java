@@ -7,12 +7,16 @@ import java.util.Optional;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 import paxoslab.lab.RejectionContext;
-import shards.api.Operation;
 import shards.api.PartArgs;
 import shards.api.StoreReply;
 import shards.api.SwapArgs;
 
-/** Describes a participant's progress for the report, when servers keep rejecting a swap. */
+/**
+ * Describes how far a swap has got, for the report on a swap that servers keep rejecting. It
+ * follows the {@code PartArgs} requests from the coordinating group to the participant, and yields
+ * a sentence such as "g2a acknowledged this swap's COMMIT for key b, and g1a sent the same request
+ * 500 ms later."
+ */
 final class SwapStatus {
   private record Rejected(SwapArgs swap, Moment moment) {}
 
@@ -21,66 +25,67 @@ final class SwapStatus {
   /** The latest rejected swap of each client. */
   private final Map<String, Rejected> rejected = new HashMap<>();
 
-  /** By swap, the first acknowledgement of the request that was acknowledged last. */
-  private final Map<List<Integer>, Acknowledged> acknowledged = new HashMap<>();
+  /**
+   * By swap: the request that the participant acknowledged last. A repeat keeps the first moment.
+   */
+  private final Map<ShardOperationId, Acknowledged> acknowledged = new HashMap<>();
 
-  /** The last time that a request was sent. */
-  private final Map<PartArgs, Moment> sent = new HashMap<>();
+  private final Map<PartArgs, Moment> lastSends = new HashMap<>();
 
   private SwapStatus() {}
 
   /** Adds handlers to an invariant that track the swaps during the run. */
-  static Law addedTo(Law law) {
+  static Law addTo(Law law) {
     SwapStatus status = new SwapStatus();
-    return law.sends(PartArgs.class, (now, part) -> status.sent.put(part, now))
-        .answers(PartArgs.class, status::answersPart)
-        .answers(SwapArgs.class, status::answersSwap)
-        .describesRejections(status::context);
+    return law.sends(PartArgs.class, (now, part) -> status.lastSends.put(part, now))
+        .answers(PartArgs.class, status::recordPartReply)
+        .answers(SwapArgs.class, status::recordSwapReply)
+        .describesRejections(status::describeRejection);
   }
 
-  private static List<Integer> id(Operation operation) {
-    return List.of(operation.clientId(), operation.opId());
-  }
-
-  private void answersPart(Moment now, PartArgs part, StoreReply reply) {
+  private void recordPartReply(Moment now, PartArgs part, StoreReply reply) {
     if (reply.ok()) {
       acknowledged.merge(
-          id(part),
+          ShardOperationId.of(part),
           new Acknowledged(part, now),
           (old, next) -> old.part().equals(part) ? old : next);
     }
   }
 
-  private void answersSwap(Moment now, SwapArgs swap, StoreReply reply) {
+  private void recordSwapReply(Moment now, SwapArgs swap, StoreReply reply) {
     if (!reply.ok() && now.isPending()) {
       rejected.put(now.other(), new Rejected(swap, now));
     }
   }
 
-  private Optional<RejectionContext> context(String client) {
+  private Optional<RejectionContext> describeRejection(String client) {
     return Optional.ofNullable(rejected.get(client))
         .filter(last -> last.moment().isPending())
-        .map(last -> context(last.swap()));
+        .map(last -> describeSwap(last.swap()));
   }
 
-  private RejectionContext context(SwapArgs swap) {
-    Acknowledged its = acknowledged.get(id(swap));
-    if (its == null) {
-      String none =
-          sent.keySet().stream().anyMatch(part -> id(part).equals(id(swap)))
+  private RejectionContext describeSwap(SwapArgs swap) {
+    Acknowledged acknowledgement = acknowledged.get(ShardOperationId.of(swap));
+    if (acknowledgement == null) {
+      String template =
+          lastSends.keySet().stream()
+                  .anyMatch(part -> ShardOperationId.of(part).equals(ShardOperationId.of(swap)))
               ? "No PartArgs request with clientId %d and opId %d was acknowledged."
               : "No server sent a PartArgs request with clientId %d and opId %d.";
-      return new RejectionContext(none.formatted(swap.clientId(), swap.opId()), List.of());
+      return new RejectionContext(template.formatted(swap.clientId(), swap.opId()), List.of());
     }
     String text =
         "%s acknowledged this swap's %s for key %s"
-            .formatted(its.moment().node(), its.part().step(), its.part().key());
-    Moment again = sent.get(its.part());
-    return again == null || !again.follows(its.moment())
-        ? new RejectionContext(text + ".", List.of(its.moment()))
+            .formatted(
+                acknowledgement.moment().node(),
+                acknowledgement.part().step(),
+                acknowledgement.part().key());
+    Moment lastSend = lastSends.get(acknowledgement.part());
+    return lastSend == null || !lastSend.follows(acknowledgement.moment())
+        ? new RejectionContext(text + ".", List.of(acknowledgement.moment()))
         : new RejectionContext(
             "%s, and %s sent the same request %d ms later."
-                .formatted(text, again.node(), again.millisSince(its.moment())),
-            List.of(its.moment(), again));
+                .formatted(text, lastSend.node(), lastSend.millisSince(acknowledgement.moment())),
+            List.of(acknowledgement.moment(), lastSend));
   }
 }

@@ -14,6 +14,7 @@ import shards.api.Config;
 import shards.api.FetchArgs;
 import shards.api.GetArgs;
 import shards.api.GiveArgs;
+import shards.api.GiveReply;
 import shards.api.Operation;
 import shards.api.PutArgs;
 import shards.api.Shard;
@@ -21,14 +22,23 @@ import shards.api.StoreReply;
 import shards.api.SwapArgs;
 
 /**
- * Invariants on the group that receives a shard. Its servers may share the shard in many ways, so a
- * bug is reported only once it affects a client.
+ * The invariants on the group that receives a shard: all of its servers must serve the shard,
+ * continue from the values that came with it, and ignore old copies of it.
+ *
+ * <p>A <i>hand-over</i> is a message that carries a shard to its next owner. This class records the
+ * pushed hand-overs ({@code GiveArgs}) that servers acknowledge, and compares later replies to
+ * clients with them. The three invariants of a run share these records.
+ *
+ * <p>Servers may share a shard within their group in many ways. So the methods named {@code
+ * explain...} only note a suspicion with {@link Moment#explains}. It is reported if the client's
+ * result turns out to be wrong, or if a rejected operation never completes.
  */
 final class TakeOverLaws {
   private static final String SOURCE = "handout, \"Suggested order\", step 4";
 
   /** A server's acknowledgement that its group has received a shard. */
-  private record Taken(GiveArgs give, Shard shard, Moment moment) {
+  private record Receipt(GiveArgs give, Shard shard, Moment moment) {
+    /** The value of a key in the received shard. A missing key reads as "". */
     String value(String key) {
       return shard.entries().stream()
           .filter(entry -> entry.key().equals(key))
@@ -37,88 +47,112 @@ final class TakeOverLaws {
           .orElse("");
     }
 
-    /** True if a server is in the group that the hand-over names, and that has acknowledged it. */
-    boolean isByGroupOf(Moment server) {
-      return isOf(give.to(), moment) && isOf(give.to(), server);
+    /**
+     * Whether this acknowledgement and another event both happened in the hand-over's target group.
+     */
+    boolean isByGroupOf(Moment event) {
+      return isInGroup(give.to(), moment) && isInGroup(give.to(), event);
     }
 
-    /** True if the log of a server's group has chosen anything of this hand-over. */
-    boolean isInLogOf(Moment server) {
+    /**
+     * Whether the event's server knows that its group's log contains any part of this hand-over.
+     */
+    boolean isInLogOf(Moment event) {
       return Stream.of(Stream.of(give, shard), shard.entries().stream(), shard.finished().stream())
           .flatMap(records -> records)
-          .anyMatch(record -> server.chosenAt((Record) record).isPresent());
+          .anyMatch(record -> event.chosenAt((Record) record).isPresent());
     }
   }
 
-  /** By shard: its latest hand-over, followed by repeated and older ones that arrived later. */
-  private final Map<Integer, List<Taken>> taken = new HashMap<>();
+  /**
+   * By shard: the first receipt for the highest configuration, followed by the receipts of the
+   * repeated and older hand-overs that arrived after it.
+   */
+  private final Map<Integer, List<Receipt>> receiptsByShard = new HashMap<>();
 
   /** By key: the latest acknowledgement of a write to it. */
-  private final Map<String, Moment> writes = new HashMap<>();
+  private final Map<String, Moment> lastWriteReplies = new HashMap<>();
 
   /** Shards that groups have fetched. No message shows when they install them. */
-  private final Set<Integer> fetched = new HashSet<>();
+  private final Set<Integer> fetchedShards = new HashSet<>();
 
-  /** Keys that a swap may have changed, or a put of "" deleted. No message shows when. */
-  private final Set<String> uncertain = new HashSet<>();
+  /**
+   * Keys that a swap may have changed, or that a put of "" may have deleted. Their values aren't
+   * checked, because no message shows when that takes effect.
+   */
+  private final Set<String> uncertainKeys = new HashSet<>();
 
   List<Law> all() {
-    return Stream.of(ShardStatus.addedTo(group()), keys(), again())
+    return Stream.of(ShardStatus.addTo(wholeGroupServes()), keysArrive(), oldCopyIsIgnored())
         .map(Law::declaresFacts)
         .toList();
   }
 
-  private Law group() {
+  private Law wholeGroupServes() {
     return Law.of(
             "group-takes-over",
             "Once a group has acknowledged a shard, each of its servers serves that shard until it moves again.")
         .from(SOURCE)
         .asks(
             "What does {p} do with a shard before it acknowledges it, and how do the other servers of its group get it?")
-        .answers(GiveArgs.class, (now, give, answer) -> takes(now, give, answer.ok()))
-        .answers(GetArgs.class, this::refused)
-        .answers(PutArgs.class, this::refused)
-        .answers(AppendArgs.class, this::refused);
+        .answers(GiveArgs.class, this::recordReceipts)
+        .answers(GetArgs.class, this::explainRejection)
+        .answers(PutArgs.class, this::explainRejection)
+        .answers(AppendArgs.class, this::explainRejection);
   }
 
-  private void takes(Moment now, GiveArgs give, boolean ok) {
-    for (Shard shard : ok ? give.shards() : List.<Shard>of()) {
-      List<Taken> all = taken.computeIfAbsent(shard.number(), any -> new ArrayList<>());
-      if (!all.isEmpty() && all.get(0).give().config() < give.config()) {
-        all.clear();
-      }
-      all.add(new Taken(give, shard, now));
-    }
-  }
-
-  private void refused(Moment now, Operation operation, StoreReply answer) {
-    List<Taken> all = taken.getOrDefault(Config.shardOf(operation.key()), List.of());
-    if (answer.ok()
-        || all.isEmpty()
-        || !all.get(0).isByGroupOf(now)
-        || all.stream().anyMatch(its -> its.isInLogOf(now) || its.isInLogOf(its.moment()))) {
+  private void recordReceipts(Moment now, GiveArgs give, GiveReply reply) {
+    if (!reply.ok()) {
       return;
     }
-    Moment took = all.get(0).moment();
-    if (!took.node().equals(now.node())) {
-      took.involves(now.node())
-          .explains(
-              now,
-              "%s acknowledged shard %d, but %s, in the same group, later rejected %s's %s."
-                  .formatted(
-                      took.node(),
-                      all.get(0).shard().number(),
-                      now.node(),
-                      now.other(),
-                      now.operation().replaceFirst("\"(\\w+)\"", "$1")));
+    for (Shard shard : give.shards()) {
+      List<Receipt> receipts =
+          receiptsByShard.computeIfAbsent(shard.number(), number -> new ArrayList<>());
+      if (!receipts.isEmpty() && receipts.get(0).give().config() < give.config()) {
+        receipts.clear();
+      }
+      receipts.add(new Receipt(give, shard, now));
     }
   }
 
-  private static boolean isOf(int group, Moment server) {
-    return server.node().startsWith("g") && ShardLaws.groupOf(server) == group;
+  /**
+   * Suspects a server that acknowledged a shard which isn't in its group's log, when another server
+   * of that group rejects an operation on the shard.
+   */
+  private void explainRejection(Moment now, Operation operation, StoreReply reply) {
+    List<Receipt> receipts =
+        receiptsByShard.getOrDefault(Config.shardOf(operation.key()), List.of());
+    if (reply.ok() || receipts.isEmpty() || !receipts.get(0).isByGroupOf(now)) {
+      return;
+    }
+    boolean isInLog =
+        receipts.stream()
+            .anyMatch(receipt -> receipt.isInLogOf(now) || receipt.isInLogOf(receipt.moment()));
+    Receipt first = receipts.get(0);
+    String acknowledger = first.moment().node();
+    if (!isInLog && !acknowledger.equals(now.node())) {
+      String sentence =
+          "%s acknowledged shard %d, but %s, in the same group, later rejected %s's %s."
+              .formatted(
+                  acknowledger,
+                  first.shard().number(),
+                  now.node(),
+                  now.other(),
+                  describeOperation(now));
+      first.moment().involves(now.node()).explains(now, sentence);
+    }
   }
 
-  private Law keys() {
+  /** The client's operation without quotes around its key, such as {@code put(a, "1")}. */
+  private static String describeOperation(Moment event) {
+    return event.operation().replaceFirst("\"(\\w+)\"", "$1");
+  }
+
+  private static boolean isInGroup(int group, Moment event) {
+    return ShardLaws.isShardServer(event.node()) && ShardLaws.groupOf(event) == group;
+  }
+
+  private Law keysArrive() {
     return Law.of(
             "keys-arrive",
             "A shard's new owner continues from the previous owner's values, in its replies and in later hand-overs.")
@@ -126,136 +160,157 @@ final class TakeOverLaws {
         .asks(
             "When does {p}'s group install a shard's values, and where do its replies and hand-overs get them from?")
         .receives(
-            SwapArgs.class, (now, swap) -> uncertain.addAll(List.of(swap.key(), swap.other())))
+            SwapArgs.class, (now, swap) -> uncertainKeys.addAll(List.of(swap.key(), swap.other())))
         .receives(
             PutArgs.class,
             (now, put) -> {
               if (put.value().isEmpty()) {
-                uncertain.add(put.key());
+                uncertainKeys.add(put.key());
               }
             })
-        .answers(PutArgs.class, this::wrote)
-        .answers(AppendArgs.class, this::wrote)
+        .answers(PutArgs.class, this::recordWrite)
+        .answers(AppendArgs.class, this::recordWrite)
         .sends(
             GiveArgs.class,
-            (now, give) -> give.shards().forEach(s -> leaves(now, give.config(), s)))
+            (now, give) ->
+                give.shards().forEach(shard -> checkKeysPassedOn(now, give.config(), shard)))
         .answers(
             FetchArgs.class,
-            (now, fetch, answer) -> {
-              fetched.addAll(fetch.shards());
-              answer.shards().forEach(shard -> leaves(now, fetch.config(), shard));
+            (now, fetch, reply) -> {
+              fetchedShards.addAll(fetch.shards());
+              reply.shards().forEach(shard -> checkKeysPassedOn(now, fetch.config(), shard));
             })
-        .answers(GetArgs.class, this::readWithoutKeys)
-        .answers(GetArgs.class, this::readTooEarly);
+        .answers(GetArgs.class, this::explainValueNotInstalled)
+        .answers(GetArgs.class, this::explainReadBeforeHandOver);
   }
 
   /**
-   * Only a swap or a put of "" can empty a key, so a group must hand over each key that it got with
-   * a value. A server that lags behind may repeat an earlier hand-over.
+   * Checks that a group which passes a shard on includes each key that it received with a value.
+   * Only a swap or a put of "" can remove a key.
    */
-  private void leaves(Moment now, int config, Shard shard) {
-    List<Taken> all = taken.getOrDefault(shard.number(), List.of());
-    if (all.isEmpty()
-        || !isOf(all.get(0).give().to(), now)
-        || config < all.get(0).give().config()) {
+  private void checkKeysPassedOn(Moment now, int config, Shard shard) {
+    List<Receipt> receipts = receiptsByShard.getOrDefault(shard.number(), List.of());
+    if (receipts.isEmpty()) {
       return;
     }
-    Taken its = all.get(0);
-    its.shard().entries().stream()
-        .filter(got -> !got.value().isEmpty() && !uncertain.contains(got.key()))
-        .filter(got -> shard.entries().stream().noneMatch(e -> e.key().equals(got.key())))
-        .findFirst()
-        .ifPresent(
-            got ->
-                now.breaks(
-                    "g%d handed over shard %d without a key that it had received: %s sent %s = \"%s\", and %s sent the shard on without %4$s."
-                        .formatted(
-                            its.give().to(),
-                            shard.number(),
-                            its.moment().other(),
-                            got.key(),
-                            got.value(),
-                            now.node()),
-                    its.moment()));
-  }
-
-  private void wrote(Moment now, Operation operation, StoreReply answer) {
-    if (answer.ok()) {
-      writes.put(operation.key(), now);
+    Receipt receipt = receipts.get(0);
+    // A lagging server may repeat a hand-over from before the receipt.
+    if (!isInGroup(receipt.give().to(), now) || config < receipt.give().config()) {
+      return;
+    }
+    for (Shard.Entry received : receipt.shard().entries()) {
+      boolean mustRemain = !received.value().isEmpty() && !uncertainKeys.contains(received.key());
+      if (mustRemain
+          && shard.entries().stream().noneMatch(sent -> sent.key().equals(received.key()))) {
+        reportLostKey(now, receipt, received);
+        return;
+      }
     }
   }
 
-  /** The hand-overs of a key's shard to the group that replied to a get; usually one. */
-  private List<Taken> takenBy(Moment server, GetArgs get, StoreReply answer) {
-    return taken.getOrDefault(Config.shardOf(get.key()), List.of()).stream()
-        .filter(its -> answer.ok() && !uncertain.contains(get.key()))
-        .filter(its -> its.isByGroupOf(server))
-        .toList();
+  private static void reportLostKey(Moment now, Receipt receipt, Shard.Entry lost) {
+    now.breaks(
+        "g%d handed over shard %d without a key that it had received: %s sent %s = \"%s\", and %s sent the shard on without %4$s."
+            .formatted(
+                receipt.give().to(),
+                receipt.shard().number(),
+                receipt.moment().other(),
+                lost.key(),
+                lost.value(),
+                now.node()),
+        receipt.moment());
   }
 
-  private void readWithoutKeys(Moment now, GetArgs get, StoreReply answer) {
-    List<Taken> all = takenBy(now, get, answer);
-    Moment written = writes.get(get.key());
-    if (!all.isEmpty()
-        && (written == null || all.get(0).moment().follows(written))
-        && !all.get(0).value(get.key()).equals(answer.value())) {
-      Taken its = all.get(0);
-      its.moment()
+  private void recordWrite(Moment now, Operation operation, StoreReply reply) {
+    if (reply.ok()) {
+      lastWriteReplies.put(operation.key(), now);
+    }
+  }
+
+  /**
+   * The replying group's receipts of the shard that a get reads; usually one. Returns none if there
+   * is nothing to check, because the get was rejected or its key is uncertain.
+   */
+  private List<Receipt> receiptsBehindRead(Moment now, GetArgs get, StoreReply reply) {
+    List<Receipt> receipts = receiptsByShard.getOrDefault(Config.shardOf(get.key()), List.of());
+    if (!reply.ok() || uncertainKeys.contains(get.key())) {
+      return List.of();
+    }
+    return receipts.stream().filter(receipt -> receipt.isByGroupOf(now)).toList();
+  }
+
+  /** Suspects a get that differs from the received shard, although no write has completed since. */
+  private void explainValueNotInstalled(Moment now, GetArgs get, StoreReply reply) {
+    List<Receipt> receipts = receiptsBehindRead(now, get, reply);
+    if (receipts.isEmpty()) {
+      return;
+    }
+    Receipt receipt = receipts.get(0);
+    Moment lastWrite = lastWriteReplies.get(get.key());
+    boolean unwrittenSinceReceipt = lastWrite == null || receipt.moment().follows(lastWrite);
+    if (unwrittenSinceReceipt && !receipt.value(get.key()).equals(reply.value())) {
+      receipt
+          .moment()
           .explains(
               now,
               "g%d acknowledged shard %d, but returned a value other than the one in that hand-over: %s sent it %s, and %s's get(%s) returned \"%s\"."
                   .formatted(
-                      its.give().to(),
-                      its.shard().number(),
-                      its.moment().other(),
-                      ShardLaws.with(its.shard(), get.key()),
+                      receipt.give().to(),
+                      receipt.shard().number(),
+                      receipt.moment().other(),
+                      ShardLaws.describeKey(receipt.shard(), get.key()),
                       now.other(),
                       get.key(),
-                      answer.value()));
+                      reply.value()));
     }
   }
 
-  private void readTooEarly(Moment now, GetArgs get, StoreReply answer) {
+  /** Suspects a get of a key that another group wrote, although its shard has never moved. */
+  private void explainReadBeforeHandOver(Moment now, GetArgs get, StoreReply reply) {
     int shard = Config.shardOf(get.key());
-    Moment written = writes.get(get.key());
-    if (answer.ok()
-        && written != null
-        && ShardLaws.groupOf(written) != ShardLaws.groupOf(now)
-        && !taken.containsKey(shard)
-        && !fetched.contains(shard)
-        && !uncertain.contains(get.key())) {
+    Moment lastWrite = lastWriteReplies.get(get.key());
+    boolean hasMoved = receiptsByShard.containsKey(shard) || fetchedShards.contains(shard);
+    if (reply.ok()
+        && lastWrite != null
+        && ShardLaws.groupOf(lastWrite) != ShardLaws.groupOf(now)
+        && !hasMoved
+        && !uncertainKeys.contains(get.key())) {
       now.explains(
           now,
           "Two groups served shard %d, and neither had acknowledged a hand-over of it: %s answered %s's %s, and then %s returned \"%s\" for %s's get(%s)."
               .formatted(
                   shard,
-                  written.node(),
-                  written.other(),
-                  written.operation().replaceFirst("\"(\\w+)\"", "$1"),
+                  lastWrite.node(),
+                  lastWrite.other(),
+                  describeOperation(lastWrite),
                   now.node(),
-                  answer.value(),
+                  reply.value(),
                   now.other(),
                   get.key()),
-          written);
+          lastWrite);
     }
   }
 
-  private Law again() {
+  private Law oldCopyIsIgnored() {
     return Law.of(
             "old-copy-is-ignored",
             "A get reflects all completed writes, even if an earlier hand-over of its shard arrives again.")
         .from(SOURCE)
         .asks(
             "Where does {p} apply a write, and what does it do with a hand-over that its group has had before?")
-        .answers(GetArgs.class, this::readOldCopy);
+        .answers(GetArgs.class, this::explainReinstalledShard);
   }
 
-  private void readOldCopy(Moment now, GetArgs get, StoreReply answer) {
-    List<Taken> all = takenBy(now, get, answer);
-    Moment written = writes.get(get.key());
-    if (all.size() > 1 && written != null && written.follows(all.get(0).moment())) {
-      Taken last = all.get(all.size() - 1);
-      if (last.moment().follows(written) && last.value(get.key()).equals(answer.value())) {
+  /**
+   * Suspects this sequence: a group receives a shard, completes a write, receives the shard again,
+   * and then returns the value from that repeated hand-over.
+   */
+  private void explainReinstalledShard(Moment now, GetArgs get, StoreReply reply) {
+    List<Receipt> receipts = receiptsBehindRead(now, get, reply);
+    Moment lastWrite = lastWriteReplies.get(get.key());
+    if (receipts.size() > 1 && lastWrite != null && lastWrite.follows(receipts.get(0).moment())) {
+      Receipt last = receipts.get(receipts.size() - 1);
+      if (last.moment().follows(lastWrite) && last.value(get.key()).equals(reply.value())) {
         last.moment()
             .explains(
                 now,
@@ -263,11 +318,11 @@ final class TakeOverLaws {
                     .formatted(
                         last.give().to(),
                         last.shard().number(),
-                        written.other(),
+                        lastWrite.other(),
                         get.key(),
                         now.other(),
-                        answer.value()),
-                written);
+                        reply.value()),
+                lastWrite);
       }
     }
   }

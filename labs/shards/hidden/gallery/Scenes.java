@@ -19,14 +19,13 @@ class Scenes {
       title = "A reply is lost, and then the shard moves",
       noted = "table-goes-along")
   void appendTwice(@Servers(value = 3, clients = 2) Service<ShardedStore> store) {
-    // Gives all of g2 time to get the shard before c0 retries. The script names a timer that fires
-    // meanwhile, because otherwise the shortened run would omit this wait.
+    // Gives all of g2 time to get the shard before c0 retries. The lecture's script must mention a
+    // timer that fires during this wait, or else shrinking the run would remove the wait.
     store.run(millis(200));
     store.rule(repliesTo(AppendArgs.class).from(store.node("g1a")).lost());
     store.client(0).tell(c -> c.append("a", "1"));
-    store
-        .client(1)
-        .ask(c -> c.join(2)); // g2 gets half of the shards, including the shard of key a.
+    // g2 gets half of the shards, including the shard of key a.
+    store.client(1).ask(c -> c.join(2));
     store.await();
     store.run(millis(1));
     store.client(1).ask(c -> c.get("a"));
