@@ -52,7 +52,10 @@ class CrashLessons {
     readAll(store);
   }
 
-  /** A retry would put the operation into the log again, behind the snapshots. */
+  /**
+   * Waits for c1's puts and the snapshots that they cause. Blocks c0 meanwhile, because its retry
+   * would put the append into the log again, after the snapshots.
+   */
   private static void awaitSnapshots(Service<Store> store) {
     store.rule(requests().from(store.node("c0")).lost());
     store.await(List.of(store.client(1)));
@@ -61,7 +64,7 @@ class CrashLessons {
 
   @Lesson(id = "J09", points = 5, title = "A lagging server is needed for a majority")
   void wasAway(@Servers(value = 1, clients = 2) Service<Store> store) {
-    // The first round writes these, and later ones replace them.
+    // The first round writes these values and later rounds replace them, so they should be freed.
     store.followValues(List.of("x1", "y1"));
     work(store, 1);
     store.await();
@@ -79,7 +82,7 @@ class CrashLessons {
     store.added("both-restored", () -> restartTheOtherServer(store));
   }
 
-  /** So far, the server that never crashed may have computed every result. */
+  /** Restarts s1, which has never crashed, so that all further results come from restored state. */
   private static void restartTheOtherServer(Service<Store> store) {
     store.crash(1);
     store.restart(1);

@@ -10,44 +10,50 @@ import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 
 /**
- * Ends a run in which a client retries an operation that the log has applied. Each retry adds an
- * entry, so waiting for the deadline would take minutes, and fail at a limit of the log instead.
+ * An invariant that ends a run in which a client endlessly retries an operation that has been
+ * applied. Either the client ignores ok replies, or the server rejects the operation after waiting
+ * for the log. Each retry adds a log entry, so the run would otherwise take minutes, and then fail
+ * at an unrelated limit of the log.
  */
 final class EndlessRetries {
-  /** A correct client may ask every server, or wait behind other commands: far fewer rounds. */
+  /** Far more than a correct client needs, even if it asks every server or waits behind others. */
   private static final int MAX_ROUNDS = 50;
 
-  /** Replies to one operation, each to a request that was sent after the reply before it. */
+  /**
+   * One reply for each round of an operation. A request begins a new round only if it was sent
+   * after the previous round's reply, so parallel requests count once.
+   */
   private record Rounds(Operation operation, List<Moment> replies) {}
 
   /** By client: the ok replies that it followed with a retry. */
-  private final Map<String, Rounds> acknowledged = new HashMap<>();
+  private final Map<String, Rounds> ignoredOkReplies = new HashMap<>();
 
-  private final Map<String, Rounds> rejected = new HashMap<>();
+  /** By client: the rejections that servers sent after they had waited for the log. */
+  private final Map<String, Rounds> rejections = new HashMap<>();
 
   /** By client and operation: the ok reply since its last request. */
-  private final Map<List<Object>, Moment> justAcknowledged = new HashMap<>();
+  private final Map<List<Object>, Moment> okSinceLastRequest = new HashMap<>();
 
   private EndlessRetries() {}
 
   static Law law() {
-    EndlessRetries all = new EndlessRetries();
+    EndlessRetries check = new EndlessRetries();
     return Law.of(
             "retries-end",
             "Once an operation has been applied, the server replies ok, and the client stops retrying.")
         .from("kv handout §1")
         .asks("What does {p} do with a reply whose ok is true?")
-        .sends(Operation.class, all::sends)
-        .receivesAnswer(Operation.class, all::receives)
-        .answers(Operation.class, all::replies);
+        .sends(Operation.class, check::checkRetry)
+        .receivesAnswer(Operation.class, check::recordOkReply)
+        .answers(Operation.class, check::checkRejection);
   }
 
   /** Only an immediate retry counts, because a client may ignore replies after its own timeout. */
-  private void sends(Moment now, Operation operation) {
-    List<Moment> replies = rounds(acknowledged, now.node(), operation, now);
-    Moment reply = justAcknowledged.remove(List.of(now.node(), operation));
+  private void checkRetry(Moment now, Operation operation) {
+    List<Moment> replies = countedReplies(ignoredOkReplies, now.node(), operation, now);
+    Moment reply = okSinceLastRequest.remove(List.of(now.node(), operation));
     if (reply != null && reply.time().equals(now.time()) && reply.isPending()) {
-      add(replies, reply);
+      addIfNewRound(replies, reply);
     }
     if (replies.size() >= MAX_ROUNDS) {
       now.cause("{p} sends %s again", now.operation())
@@ -60,18 +66,19 @@ final class EndlessRetries {
     }
   }
 
-  private void receives(Moment now, Operation operation, Answer answer) {
+  private void recordOkReply(Moment now, Operation operation, Answer answer) {
     if (answer.ok()) {
-      justAcknowledged.put(List.of(now.node(), operation), now);
+      okSinceLastRequest.put(List.of(now.node(), operation), now);
     }
   }
 
-  private void replies(Moment now, Operation operation, Answer answer) {
+  private void checkRejection(Moment now, Operation operation, Answer answer) {
+    // A server "reacts to its base" if a message of the consensus protocol has just woken it.
     if (answer.ok() || !now.reactsToBase()) {
       return;
     }
-    List<Moment> replies = rounds(rejected, now.other(), operation, now);
-    add(replies, now);
+    List<Moment> replies = countedReplies(rejections, now.other(), operation, now);
+    addIfNewRound(replies, now);
     if (replies.size() >= MAX_ROUNDS) {
       now.cause("{p} rejects it after waiting for the log")
           .label("still rejects")
@@ -83,20 +90,26 @@ final class EndlessRetries {
     }
   }
 
-  /** The count starts again with each other request, and whenever an operation returns. */
-  private static List<Moment> rounds(
-      Map<String, Rounds> all, String client, Operation operation, Moment now) {
-    Rounds known = all.get(client);
-    if (known == null
-        || !known.operation().equals(operation)
-        || !(known.replies().isEmpty() ? now : known.replies().get(0)).isPending()) {
-      known = new Rounds(operation, new ArrayList<>());
-      all.put(client, known);
+  /**
+   * Returns the client's mutable list of counted replies. The list starts empty again if the
+   * request is a different one, or if the client's call has returned.
+   */
+  private static List<Moment> countedReplies(
+      Map<String, Rounds> roundsByClient, String client, Operation operation, Moment now) {
+    Rounds rounds = roundsByClient.get(client);
+    if (rounds == null || !rounds.operation().equals(operation) || hasReturned(rounds, now)) {
+      rounds = new Rounds(operation, new ArrayList<>());
+      roundsByClient.put(client, rounds);
     }
-    return known.replies();
+    return rounds.replies();
   }
 
-  private static void add(List<Moment> replies, Moment reply) {
+  private static boolean hasReturned(Rounds rounds, Moment now) {
+    Moment firstMessage = rounds.replies().isEmpty() ? now : rounds.replies().get(0);
+    return !firstMessage.isPending();
+  }
+
+  private static void addIfNewRound(List<Moment> replies, Moment reply) {
     if (replies.isEmpty() || reply.sent().follows(replies.get(replies.size() - 1))) {
       replies.add(reply);
     }

@@ -4,90 +4,45 @@ import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import kv.api.Answer;
 import kv.api.Operation;
 import kv.api.Operation.Kind;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 
-/** Invariants on messages between clients and servers. The log's own lab checks the others. */
+/**
+ * The invariants on messages between clients and servers. The lab of the consensus protocol below
+ * checks the messages among servers.
+ *
+ * <p>A {@link Law} is an invariant with handlers that observe the run's messages. A {@link Moment}
+ * is one event; in its texts, {@code {p}} is its node and {@code {other}} the message's other end.
+ * {@code breaks} reports a violation immediately, and {@code explains} only if the client's result
+ * turns out to be wrong.
+ */
 final class KvLaws {
-  /** A client's latest operation, and the moment at which it was first sent. */
-  private record Latest(Operation operation, Moment sent) {}
-
   private KvLaws() {}
 
   static List<Law> all() {
-    return Stream.of(ownNumber(), sameAnswer(), ownMemory(), countsOnce(), EndlessRetries.law())
+    return Stream.of(
+            OperationNumberLaw.law(),
+            sameAnswer(),
+            noLocalReplies(),
+            countsOnce(),
+            EndlessRetries.law())
         .map(Law::declaresFacts)
         .toList();
   }
 
-  private static Law ownNumber() {
-    Map<String, Latest> latest = new HashMap<>();
-    Set<Operation> answered = new HashSet<>();
-    return Law.of(
-            "operation-number",
-            "Each put and append has its own opId, which stays the same in every retry.")
-        .from("kv handout §3")
-        .aboutDuplicates()
-        .asks("When must {p} use a new opId, and when the same one?")
-        .shows("opId")
-        .sends(
-            Operation.class,
-            (now, asked) -> {
-              if (asked.kind() == Kind.GET) {
-                return; // A get changes nothing, so servers needn't detect its retries.
-              }
-              Latest its = latest.get(now.node());
-              if (its == null || its.operation().opId() < asked.opId()) {
-                latest.put(now.node(), new Latest(asked, now));
-              }
-              if (its == null || its.operation().equals(asked)) {
-                return;
-              }
-              int number = its.operation().opId();
-              if (number == asked.opId()) {
-                now.cause(
-                        "{p} gives %s the same opId, so it looks like a duplicate", now.operation())
-                    .label("same number")
-                    .at("new Operation")
-                    .breaks(
-                        "%s gave %s the opId %d of an earlier operation, so it looks like a duplicate."
-                            .formatted(now.node(), now.operation(), number),
-                        its.sent()
-                            .step("{p} sends %s with opId %d", its.sent().operation(), number));
-              } else if (number < asked.opId() && !answered.contains(its.operation())) {
-                now.cause(
-                        "{p} has no ok reply yet, and sends %s with opId %d",
-                        now.operation(), asked.opId())
-                    .label("takes a new number")
-                    .at("new Operation")
-                    .breaks(
-                        "%s had no ok reply to its request with opId %d, and sent %s with opId %d."
-                            .formatted(now.node(), number, now.operation(), asked.opId()),
-                        its.sent()
-                            .step("{p} sends %s with opId %d", its.sent().operation(), number));
-              }
-            })
-        .receivesAnswer(
-            Operation.class,
-            (now, asked, answer) -> {
-              if (answer.ok()) {
-                answered.add(asked);
-              }
-            });
-  }
-
+  /** Checks only a client's latest operation, because nobody reads replies to earlier ones. */
   private static Law sameAnswer() {
-    Map<Integer, Integer> latest = new HashMap<>(); // by client
-    Map<Operation, String> answers = new HashMap<>();
-    Map<Operation, Moment> given = new HashMap<>();
+    Map<Integer, Integer> highestOpIds = new HashMap<>(); // by client
+    Map<Operation, String> firstResults = new HashMap<>();
+    Map<Operation, Moment> firstReplies = new HashMap<>();
     return Law.of("same-answer", "A retried append returns the same result.")
         .from("kv handout §3")
         .aboutDuplicates()
@@ -95,37 +50,41 @@ final class KvLaws {
             "Where does {p} get the result for an append that arrives again, before and after save and restore?")
         .receives(
             Operation.class,
-            (now, asked) -> latest.merge(asked.clientId(), asked.opId(), Math::max))
+            (now, request) -> highestOpIds.merge(request.clientId(), request.opId(), Math::max))
         .answers(
             Operation.class,
-            (now, asked, answer) -> {
-              if (!answer.ok()
-                  || asked.kind() != Kind.APPEND
-                  || asked.opId() < requireNonNull(latest.get(asked.clientId()))) {
+            (now, request, reply) -> {
+              if (!reply.ok()
+                  || request.kind() != Kind.APPEND
+                  || request.opId() < requireNonNull(highestOpIds.get(request.clientId()))) {
                 return;
               }
-              String before = answers.putIfAbsent(asked, answer.value());
-              Moment first = given.putIfAbsent(asked, now);
-              if (before != null && !before.equals(answer.value())) {
-                now.cause("{p} returns \"%s\" for the same operation", answer.value())
-                    .at(".opId()")
-                    .breaks(
-                        "%s returned \"%s\" for %s's %s, but %s had returned \"%s\" before."
-                            .formatted(
-                                now.node(),
-                                answer.value(),
-                                now.other(),
-                                now.operation(),
-                                first.node().equals(now.node()) ? "it" : first.node(),
-                                before),
-                        first.step("{p} returns \"%s\" for {other}'s %s", before, now.operation()));
+              String firstResult = firstResults.putIfAbsent(request, reply.value());
+              Moment firstReply = firstReplies.putIfAbsent(request, now);
+              if (firstResult != null && !firstResult.equals(reply.value())) {
+                reportDifferentResult(now, reply.value(), firstReply, firstResult);
               }
             });
   }
 
-  /** Values may be equal by chance, so this only explains a result that is known to be wrong. */
+  private static void reportDifferentResult(
+      Moment now, String result, Moment firstReply, String firstResult) {
+    String firstServer = firstReply.node().equals(now.node()) ? "it" : firstReply.node();
+    now.cause("{p} returns \"%s\" for the same operation", result)
+        .at(".opId()")
+        .breaks(
+            "%s returned \"%s\" for %s's %s, but %s had returned \"%s\" before."
+                .formatted(
+                    now.node(), result, now.other(), now.operation(), firstServer, firstResult),
+            firstReply.step("{p} returns \"%s\" for {other}'s %s", firstResult, now.operation()));
+  }
+
+  /**
+   * Looks for an append that arrived twice and appears twice in a result. Strings may repeat by
+   * chance, so this only explains a result that is known to be wrong.
+   */
   private static Law countsOnce() {
-    Map<Operation, List<Moment>> writes = new LinkedHashMap<>();
+    Map<Operation, List<Moment>> writeArrivals = new LinkedHashMap<>();
     return Law.of(
             "counts-once",
             "An append appears once in its key's value, however often its request arrives.")
@@ -136,52 +95,62 @@ final class KvLaws {
                 + " again, even after the client's next operation or after save and restore?")
         .receives(
             Operation.class,
-            (now, asked) -> {
-              if (asked.kind() != Kind.GET && !asked.value().isEmpty()) {
-                writes.computeIfAbsent(asked, any -> new ArrayList<>()).add(now);
+            (now, request) -> {
+              if (request.kind() != Kind.GET && !request.value().isEmpty()) {
+                writeArrivals.computeIfAbsent(request, key -> new ArrayList<>()).add(now);
               }
             })
         .answers(
             Operation.class,
-            (now, asked, answer) ->
-                writes.forEach(
-                    (append, arrivals) -> {
-                      if (arrivals.size() > 1
-                          && append.kind() == Kind.APPEND
-                          && append.key().equals(asked.key())
-                          && isTwiceIn(String.valueOf(answer.value()), append, writes.keySet())) {
-                        Moment first = arrivals.get(0);
-                        Moment again = arrivals.get(arrivals.size() - 1);
-                        now.cause(
-                                "{p} returns a value that has \"%s\" more than once",
-                                append.value())
-                            .at(".opId()")
-                            .explains(
-                                now,
-                                "{p} returned a value that contains %s's %s more than once: that request arrived at %s and later at %s, and {p} returned \"%s\"."
-                                    .formatted(
-                                        first.other(),
-                                        first.operation(),
-                                        first.node(),
-                                        again.node(),
-                                        answer.value()),
-                                first.step("{p} gets {other}'s %s", first.operation()),
-                                again.step("The same operation arrives again, at {p}"));
-                      }
-                    }));
+            (now, request, reply) ->
+                findRepeatedAppends(
+                    now, request.key(), String.valueOf(reply.value()), writeArrivals));
   }
 
-  private static boolean isTwiceIn(String value, Operation append, Set<Operation> all) {
-    return value.indexOf(append.value()) != value.lastIndexOf(append.value())
-        && all.stream()
-                .filter(other -> other.key().equals(append.key()))
-                .filter(other -> other.value().contains(append.value()))
-                .count()
-            == 1;
+  private static void findRepeatedAppends(
+      Moment now, String key, String result, Map<Operation, List<Moment>> writeArrivals) {
+    writeArrivals.forEach(
+        (write, arrivals) -> {
+          if (arrivals.size() > 1
+              && write.kind() == Kind.APPEND
+              && write.key().equals(key)
+              && containsTwice(result, write.value())
+              && isOnlySourceOfItsValue(write, writeArrivals.keySet())) {
+            reportRepeatedAppend(now, result, write, arrivals);
+          }
+        });
+  }
+
+  private static boolean containsTwice(String text, String part) {
+    return text.indexOf(part) != text.lastIndexOf(part);
+  }
+
+  /** Whether no other write to the same key contains the appended string. */
+  private static boolean isOnlySourceOfItsValue(Operation append, Set<Operation> writes) {
+    long sources =
+        writes.stream()
+            .filter(write -> write.key().equals(append.key()))
+            .filter(write -> write.value().contains(append.value()))
+            .count();
+    return sources == 1;
+  }
+
+  private static void reportRepeatedAppend(
+      Moment now, String result, Operation append, List<Moment> arrivals) {
+    Moment first = arrivals.get(0);
+    Moment last = arrivals.get(arrivals.size() - 1);
+    now.cause("{p} returns a value that has \"%s\" more than once", append.value())
+        .at(".opId()")
+        .explains(
+            now,
+            "{p} returned a value that contains %s's %s more than once: that request arrived at %s and later at %s, and {p} returned \"%s\"."
+                .formatted(first.other(), first.operation(), first.node(), last.node(), result),
+            first.step("{p} gets {other}'s %s", first.operation()),
+            last.step("The same operation arrives again, at {p}"));
   }
 
   /** Messages take time, so a reply at the moment of the request can't have used the log. */
-  private static Law ownMemory() {
+  private static Law noLocalReplies() {
     Map<Operation, List<Moment>> arrivals = new HashMap<>();
     return Law.of(
             "own-memory",
@@ -190,30 +159,39 @@ final class KvLaws {
         .asks("How can {p} know that its local state isn't stale?")
         .receives(
             Operation.class,
-            (now, asked) -> arrivals.computeIfAbsent(asked, any -> new ArrayList<>()).add(now))
+            (now, request) -> arrivals.computeIfAbsent(request, key -> new ArrayList<>()).add(now))
         .answers(
             Operation.class,
-            (now, asked, answer) -> {
-              List<Moment> so = requireNonNull(arrivals.get(asked));
-              // Any server may know the operation already from an earlier request.
-              if (!answer.ok() || so.size() > 1 || so.get(0).time().compareTo(now.time()) < 0) {
+            (now, request, reply) -> {
+              List<Moment> requestArrivals = requireNonNull(arrivals.get(request));
+              // After an earlier arrival, any server may already know the operation's result.
+              if (!reply.ok() || requestArrivals.size() > 1) {
                 return;
-              } else if (asked.kind() == Kind.GET) {
-                now.cause("{p} answers {other}'s %s immediately", now.operation())
-                    .label("replies locally")
-                    .at(".kind()")
-                    .explains(
-                        now,
-                        "{p} answered %s's %s without waiting for the replicated log: it immediately returned \"%s\"."
-                            .formatted(now.other(), now.operation(), answer.value()));
-              } else {
-                now.cause("{p} replies to {other} before the operation is replicated")
-                    .label("replies locally")
-                    .at("new Answer")
-                    .breaksByItself(
-                        "{p} acknowledged %s's %s before the operation was replicated."
-                            .formatted(now.other(), now.operation()));
+              }
+              boolean waited = requestArrivals.get(0).time().compareTo(now.time()) < 0;
+              if (!waited) {
+                reportLocalReply(now, request, reply);
               }
             });
+  }
+
+  /** A local write is always a violation, but a local read only if its result is wrong. */
+  private static void reportLocalReply(Moment now, Operation request, Answer reply) {
+    if (request.kind() == Kind.GET) {
+      now.cause("{p} answers {other}'s %s immediately", now.operation())
+          .label("replies locally")
+          .at(".kind()")
+          .explains(
+              now,
+              "{p} answered %s's %s without waiting for the replicated log: it immediately returned \"%s\"."
+                  .formatted(now.other(), now.operation(), reply.value()));
+    } else {
+      now.cause("{p} replies to {other} before the operation is replicated")
+          .label("replies locally")
+          .at("new Answer")
+          .breaksByItself(
+              "{p} acknowledged %s's %s before the operation was replicated."
+                  .formatted(now.other(), now.operation()));
+    }
   }
 }
