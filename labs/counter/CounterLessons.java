@@ -109,7 +109,7 @@ class CounterLessons {
   }
 
   /**
-   * c0's operation takes effect, and its retry arrives only after this time and c1's operations.
+   * c0's operation takes effect, but its retry arrives only after an outage and c1's operations.
    */
   private static void retryAfter(Service<Adder> counter, Duration outage, int operations) {
     counter.rule(repliesTo(AddArgs.class).lost());
@@ -130,7 +130,7 @@ class CounterLessons {
   private static void retryAfterOutage(Service<Adder> counter) {
     retryAfter(counter, seconds(600), 1);
     retryAfter(counter, seconds(1), 300);
-    // The sum becomes 0 and -1, which don't mean "no result", and then large.
+    // The sum becomes 0, -1 and then huge. A server must not use any of these to mean "no result".
     for (int by : new int[] {-21, -1, Integer.MAX_VALUE}) {
       counter.rule(repliesTo(AddArgs.class).lost());
       counter.client(1).ask(c -> c.add(by));

@@ -6,7 +6,10 @@ import paxoslab.junit.Servers;
 import paxoslab.junit.Service;
 import paxoslab.junit.Topic;
 
-/** Conflicting claims fail only a test without points, so this one repeats runs of I08. */
+/**
+ * Checks the claims, which are invariants that students state in their own code. A violated claim
+ * fails only a test without points, so this test repeats the scenario of I08 for no points.
+ */
 @Topic(value = "Your own invariants", stage = 4)
 class ClaimLessons {
   @Lesson(id = "I13", seeds = 20, title = "Your claims hold under random faults")

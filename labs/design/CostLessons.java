@@ -16,7 +16,10 @@ import paxoslab.junit.Topic;
 import paxoslab.sim.Channel;
 import paxoslab.sim.Latency;
 
-/** The limits admit a protocol that forwards each operation and then needs two rounds for it. */
+/**
+ * Tests the store's costs in messages, time and space. The limits are loose enough for a protocol
+ * that forwards each operation and then needs two rounds for it.
+ */
 @Topic(value = "Costs", stage = 3)
 class CostLessons {
   // The reference's figures. The project's DesignLabTest fails if they are out of date.
@@ -45,7 +48,7 @@ class CostLessons {
   void latency(@Servers(value = 5, clients = 1) Service<Store> store) {
     store.channel(TEN_MILLIS);
     warmUp(store);
-    double latency = millisOf(store, () -> putAndGet(store)) / OPERATIONS;
+    double latency = measureMillis(store, () -> putAndGet(store)) / OPERATIONS;
     store.measure("Latency per operation, in ms", latency, REFERENCE_LATENCY);
     expectAtMost(store, latency, 100, "ms per operation");
   }
@@ -57,10 +60,12 @@ class CostLessons {
     double longest = 0;
     for (int server = 0; server < store.servers(); server++) {
       store.run(seconds(2));
-      overwrite(store, 1, 3);
+      overwrite(store, /* keys= */ 1, /* times= */ 3);
       store.run(millis(store.random().nextInt(100))); // Anywhere between two heartbeats.
       store.crash(server);
-      longest = Math.max(longest, millisOf(store, () -> overwrite(store, 1, 1)));
+      longest =
+          Math.max(
+              longest, measureMillis(store, () -> overwrite(store, /* keys= */ 1, /* times= */ 1)));
       store.restart(server);
     }
     store.measure("Recovery from a leader's crash, in ms", longest, REFERENCE_RECOVERY);
@@ -72,7 +77,7 @@ class CostLessons {
   void space(@Servers(value = 3, clients = 1) Service<Store> store) {
     store.followValues(List.of("an old value"));
     store.client(0).tell(c -> c.put("k0", "an old value"));
-    overwrite(store, 2, 200);
+    overwrite(store, /* keys= */ 2, /* times= */ 200);
     store.run(seconds(2));
     for (int server = 0; server < store.servers(); server++) {
       expectAtMost(
@@ -96,20 +101,20 @@ class CostLessons {
     store.await();
   }
 
-  private static double millisOf(Service<Store> store, Runnable steps) {
+  private static double measureMillis(Service<Store> store, Runnable steps) {
     Duration start = store.now();
     steps.run();
     return store.now().minus(start).toNanos() / 1e6;
   }
 
-  private static void expectAtMost(Service<Store> store, double used, int limit, String what) {
+  private static void expectAtMost(Service<Store> store, double used, int limit, String unit) {
     store.expect(
         used <= limit,
         String.format(
             Locale.ROOT,
             "your store needs %,.0f %s; the limit is %,d",
             Math.ceil(used),
-            what,
+            unit,
             limit));
   }
 }

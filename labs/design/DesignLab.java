@@ -10,7 +10,10 @@ import paxoslab.lab.Lab;
 import paxoslab.lab.Role;
 import paxoslab.lab.SwarmExtra;
 
-/** A key-value store with any protocol. It has no invariants, because it knows no message. */
+/**
+ * Declares the lab in which students design their own protocol for a key-value store. It has no
+ * invariants on messages, because students define the messages.
+ */
 public final class DesignLab implements Lab {
   @Override
   public List<Role> servers() {
@@ -47,6 +50,7 @@ public final class DesignLab implements Lab {
     return List.of("term {term}", "values {values.value}", "leader {leader}");
   }
 
+  /** The sequential model of the store, for the linearizability check. */
   record Values(Map<String, String> all) {
     After get(String key) {
       return After.of(this, all.getOrDefault(key, ""));

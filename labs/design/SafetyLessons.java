@@ -17,7 +17,7 @@ import paxoslab.junit.Topic;
 import paxoslab.sim.Channel;
 import paxoslab.sim.Latency;
 
-/** Results are linearizable, and a majority makes progress. */
+/** Tests that results are linearizable, and that a majority makes progress. */
 @Topic(value = "Safety and progress", stage = 1)
 class SafetyLessons {
   @Lesson(id = "I01", points = 5, seeds = 1, title = "One client on a reliable network")
@@ -77,11 +77,14 @@ class SafetyLessons {
       store.heal();
       store.await();
     }
-    store.added("latest-server", () -> isolateTheLatestServer(store));
+    store.added("latest-server", () -> isolateServingServer(store));
   }
 
-  /** Isolates the server that has just served c0, because a leader may evade every fixed order. */
-  private static void isolateTheLatestServer(Service<Store> store) {
+  /**
+   * Isolates the server that has just served c0. Leadership may move between partitions, so
+   * isolating the servers in a fixed order can miss the leader.
+   */
+  private static void isolateServingServer(Service<Store> store) {
     int server = Steps.findServingServer(store);
     store.partition(
         store.name(server) + " c0 | c1 " + names(store, server + 1, store.servers() - 1));

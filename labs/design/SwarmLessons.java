@@ -12,7 +12,10 @@ import paxoslab.junit.Service;
 import paxoslab.junit.Swarm;
 import paxoslab.junit.Topic;
 
-/** Without invariants, a bug counts only if it reaches a client, so these tests have many seeds. */
+/**
+ * Tests the store under random operations and faults (a {@link Swarm}). This lab has no invariants
+ * on messages, so a bug is detected only if a client sees it, which takes many seeds.
+ */
 @Topic(value = "Random faults", stage = 2)
 class SwarmLessons {
   /** Enough for a few elections, or for a client to try each server. */
@@ -33,20 +36,21 @@ class SwarmLessons {
   void races(@Servers(value = 3, clients = 4) Service<Store> store) {
     Swarm.of(store, "get", "append").withCrashes().playRaces();
     readAll(store, 0);
-    // A scripted ending gains nothing from fifty repetitions.
+    // The scripted ending hardly varies, so only about one seed in eight runs it.
     if (store.random().nextInt(8) == 0) {
       store.added("two-stranded-appends", () -> strandTwoAppends(store));
     }
   }
 
   /**
-   * Two servers each hold an append that no other has, and then form a majority with the third in
-   * turn. This is Figure 8 of the Raft paper, for any protocol.
+   * Two isolated servers each get an append that no other server has. Then each in turn forms a
+   * majority with the third server. This is Figure 8 of the Raft paper, for any protocol.
    */
   private static void strandTwoAppends(Service<Store> store) {
     int first = Steps.findServingServer(store);
     store.partition("s%d c0 | %s".formatted(first, Steps.names(store, first + 1, 2)));
     store.client(0).ask(c -> c.append("stranded", "x"));
+    // The last other server that sends a request is probably the new leader.
     int successor =
         Steps.findLastSender(
             store,
@@ -57,7 +61,7 @@ class SwarmLessons {
     store.partition("s%d | s%d c1 | s%d | c0".formatted(first, second, third));
     store.client(1).ask(c -> c.append("stranded", "y"));
     store.run(TAKEOVER);
-    // c0 returns only after the takeover, because its retry would be a new entry.
+    // c0 reconnects only after the takeover, because its retry would be a new entry.
     store.partition("s%d s%d | s%d | c0 | c1".formatted(first, third, second));
     store.run(TAKEOVER);
     store.partition("s%d s%d c0 | s%d | c1".formatted(first, third, second));
