@@ -3,9 +3,11 @@ package paxoslab.graded;
 import static paxoslab.graded.Durations.millis;
 import static paxoslab.graded.Durations.seconds;
 
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.PrepareArgs;
 import paxoslab.junit.Cluster;
@@ -14,10 +16,18 @@ import paxoslab.junit.Peers;
 import paxoslab.sim.Rule;
 import paxoslab.sim.Verdict;
 
-/** Tests which value is proposed and chosen after peers have accepted different values. */
+/**
+ * Tests which value is proposed and chosen after peers have accepted different values.
+ *
+ * <p>Each {@code @Lesson} is a graded test in virtual time, in which all peers (p0, p1 and so on)
+ * run the student's code. A test adds network faults with {@code rule} to force an order of
+ * messages, and {@code start(seq, value)} makes a peer propose in instance {@code seq}. The
+ * simulator checks Paxos's invariants on every message, so the tests need no assertions.
+ */
 class AcceptedValuesLessons {
   @Lesson(id = "B23")
   void whoOutbidIsDead(@Peers(3) Cluster cluster) {
+    // A preempted proposer must retry, because the peer that preempted it may have died.
     // p1 prepares between p0's two phases, and is killed before any of its accepts arrives.
     cluster.rule(MessageFilter.requests(AcceptArgs.class).from(0).late(millis(40)));
     cluster.rule(MessageFilter.requests(AcceptArgs.class).from(1).lost());
@@ -31,30 +41,32 @@ class AcceptedValuesLessons {
 
   @Lesson(id = "B24")
   void ownVoteIsOlder(@Peers(5) Cluster cluster) {
+    // A proposer must adopt and learn the newer value, even if it has accepted an older one itself.
     acceptAnOlderAndANewer(cluster, 0);
     // p2 must propose the newer value, and the others must accept it. By then p2 has promised p4 a
     // higher ballot, so its own acceptor keeps the older value.
-    heardBy(cluster, PrepareArgs.class, 2, 1, 3);
-    heardBy(cluster, PrepareArgs.class, 4, 2);
+    deliverOnly(cluster, PrepareArgs.class, /* from= */ 2, Set.of(1, 3));
+    deliverOnly(cluster, PrepareArgs.class, /* from= */ 4, Set.of(2));
     cluster.rule(MessageFilter.repliesTo(PrepareArgs.class).to(2).late(millis(20)));
     cluster.peer(2).start(0, "too late");
     cluster.run(millis(10));
     cluster.peer(4).start(0, "far too late");
     cluster.run(millis(50));
-    decide(cluster, 0);
+    clearFaultsAndDecide(cluster, 0);
     // p4 has accepted neither value, and the promise with the older one arrives last.
     acceptAnOlderAndANewer(cluster, 1);
-    heardBy(cluster, PrepareArgs.class, 4, 0, 1);
+    deliverOnly(cluster, PrepareArgs.class, /* from= */ 4, Set.of(0, 1));
     cluster.rule(MessageFilter.repliesTo(PrepareArgs.class).from(0).to(4).late(millis(20)));
     cluster.peer(4).start(1, "too late");
     cluster.run(millis(50));
-    decide(cluster, 1);
+    clearFaultsAndDecide(cluster, 1);
   }
 
   @Lesson(id = "B25")
   void refusalAfterPromise(@Peers(5) Cluster cluster) {
+    // A rejection must not change the value that a proposer has adopted from a promise.
     acceptAnOlderAndANewer(cluster, 0);
-    heardBy(cluster, PrepareArgs.class, 4, 0);
+    deliverOnly(cluster, PrepareArgs.class, /* from= */ 4, Set.of(0));
     cluster.peer(4).start(0, "too late");
     cluster.run(millis(10));
     // p2 learns the newer value from p1's promise. Then p0, which has the older one, rejects it.
@@ -62,7 +74,7 @@ class AcceptedValuesLessons {
     cluster.rule(MessageFilter.repliesTo(PrepareArgs.class).from(3).late(millis(20)));
     cluster.peer(2).start(0, "far too late");
     cluster.run(millis(50));
-    decide(cluster, 0);
+    clearFaultsAndDecide(cluster, 0);
     rejectionBetweenTwoPromises(cluster);
   }
 
@@ -72,17 +84,17 @@ class AcceptedValuesLessons {
    * in instance 2.
    */
   private static void rejectionBetweenTwoPromises(Cluster cluster) {
-    heardBy(cluster, AcceptArgs.class, 2);
+    deliverOnly(cluster, AcceptArgs.class, /* from= */ 2, Set.of());
     cluster.peer(2).start(1, "older");
     cluster.peer(2).start(2, "older");
     cluster.run(seconds(3));
     // From now on p2 retries alone, so only its own acceptor sees its ballots rise.
-    heardBy(cluster, PrepareArgs.class, 2);
+    deliverOnly(cluster, PrepareArgs.class, /* from= */ 2, Set.of());
     cluster.rule(MessageFilter.requests().from(0).to(2).lost());
     // p4 first has to outbid p0. A rejection from p2 in those rounds would let it outbid p2 too.
-    cluster.rule(lostUntilAbove(0, 4, 2));
-    onlyAcceptedBy(cluster, 1, 0, 1);
-    onlyAcceptedBy(cluster, 2, 0, 3);
+    cluster.rule(lostUntilAbove(/* rival= */ 0, /* proposer= */ 4, /* acceptor= */ 2));
+    onlyAcceptedBy(cluster, /* seq= */ 1, /* proposer= */ 0, /* acceptor= */ 1);
+    onlyAcceptedBy(cluster, /* seq= */ 2, /* proposer= */ 0, /* acceptor= */ 3);
     cluster.peer(0).start(1, "newer");
     cluster.peer(0).start(2, "newer");
     cluster.run(seconds(6));
@@ -101,90 +113,102 @@ class AcceptedValuesLessons {
 
   /** Drops a proposer's requests to an acceptor, unless their ballot exceeds all of a rival's. */
   private static Rule lostUntilAbove(int rival, int proposer, int acceptor) {
-    Map<Integer, Integer> highest = new HashMap<>();
+    Map<Integer, Integer> rivalBallotBySeq = new HashMap<>();
     Rule lost = MessageFilter.requests().from(proposer).to(acceptor).lost();
-    return (m, choices) -> {
-      if (m.from() == rival && !m.reply()) {
-        highest.merge(m.seq(), m.ballot(), Math::max);
+    return (message, choices) -> {
+      if (message.from() == rival && !message.reply()) {
+        rivalBallotBySeq.merge(message.seq(), message.ballot(), Math::max);
       }
-      return m.ballot() > highest.getOrDefault(m.seq(), -1) ? Verdict.PASS : lost.judge(m, choices);
+      return message.ballot() > rivalBallotBySeq.getOrDefault(message.seq(), -1)
+          ? Verdict.PASS
+          : lost.judge(message, choices);
     };
   }
 
   /** p0 and p2 accept a value. Then p1, which hasn't seen that value, accepts another one. */
   private static void acceptAnOlderAndANewer(Cluster cluster, int seq) {
-    heardBy(cluster, PrepareArgs.class, 0, 2, 3, 4);
-    heardBy(cluster, AcceptArgs.class, 0, 2);
+    deliverOnly(cluster, PrepareArgs.class, /* from= */ 0, Set.of(2, 3, 4));
+    deliverOnly(cluster, AcceptArgs.class, /* from= */ 0, Set.of(2));
     cluster.peer(0).start(seq, "older");
     cluster.run(millis(10));
-    heardBy(cluster, PrepareArgs.class, 1, 3, 4);
-    heardBy(cluster, AcceptArgs.class, 1);
+    deliverOnly(cluster, PrepareArgs.class, /* from= */ 1, Set.of(3, 4));
+    deliverOnly(cluster, AcceptArgs.class, /* from= */ 1, Set.of());
     cluster.peer(1).start(seq, "newer");
     cluster.run(millis(10));
   }
 
+  /** An instance, and the peers that accept its older and its newer value. */
+  private record Placement(int seq, int olderAt, int newerAt) {}
+
   /**
-   * Two of p2, p3 and p4 accept an older and a newer value, in all six ways, and both proposers
-   * die. Then p4 needs all three promises. So the newer value comes first, last and from p4 itself,
-   * in whatever order p4 asks, and however long its rounds take.
+   * Tests that p4 adopts the newer value wherever it is. Two of p2, p3 and p4 accept an older and a
+   * newer value, with one instance for each of the six placements. Both proposers then die, so p4
+   * needs all three promises. In whatever order it asks, the newer value arrives first in one
+   * instance, last in another, and from p4 itself in a third.
    */
   static void highestAtEveryPeer(Cluster cluster, int firstSeq) {
-    int[] older = {2, 2, 3, 3, 4, 4};
-    int[] newer = {3, 4, 2, 4, 2, 3};
-    for (int i = 0; i < older.length; i++) {
-      onlyAcceptedBy(cluster, firstSeq + i, 0, older[i]);
-      onlyAcceptedBy(cluster, firstSeq + i, 1, newer[i]);
-      // p1 never hears of the older value.
-      cluster.rule(about(firstSeq + i, MessageFilter.requests().from(1).to(older[i]).lost()));
-    }
-    for (int proposer = 0; proposer < 2; proposer++) {
-      for (int i = 0; i < older.length; i++) {
-        cluster.peer(proposer).start(firstSeq + i, proposer == 0 ? "older" : "newer");
+    List<Placement> placements = new ArrayList<>();
+    for (int olderAt = 2; olderAt <= 4; olderAt++) {
+      for (int newerAt = 2; newerAt <= 4; newerAt++) {
+        if (olderAt != newerAt) {
+          placements.add(new Placement(firstSeq + placements.size(), olderAt, newerAt));
+        }
       }
-      // Calls to four peers may time out in turn, and p1 must first outbid p0.
-      cluster.run(proposer == 0 ? seconds(2) : seconds(6));
-      cluster.peer(proposer).kill();
     }
+    for (Placement placement : placements) {
+      int seq = placement.seq();
+      onlyAcceptedBy(cluster, seq, /* proposer= */ 0, placement.olderAt());
+      onlyAcceptedBy(cluster, seq, /* proposer= */ 1, placement.newerAt());
+      // p1 never hears of the older value.
+      cluster.rule(
+          onlyInInstance(seq, MessageFilter.requests().from(1).to(placement.olderAt()).lost()));
+    }
+    placements.forEach(placement -> cluster.peer(0).start(placement.seq(), "older"));
+    cluster.run(seconds(2)); // Calls to four peers may time out in turn.
+    cluster.peer(0).kill();
+    placements.forEach(placement -> cluster.peer(1).start(placement.seq(), "newer"));
+    cluster.run(seconds(6)); // p1 needs longer, because it must first outbid p0.
+    cluster.peer(1).kill();
     cluster.clearRules();
-    for (int i = 0; i < older.length; i++) {
-      cluster.peer(4).start(firstSeq + i, "newest");
-    }
-    for (int i = 0; i < older.length; i++) {
-      cluster.awaitDecided(firstSeq + i, 1);
-    }
+    placements.forEach(placement -> cluster.peer(4).start(placement.seq(), "newest"));
+    placements.forEach(placement -> cluster.awaitDecided(placement.seq(), 1));
   }
 
+  /** Drops a proposer's accepts in one instance, except those to this acceptor. */
   private static void onlyAcceptedBy(Cluster cluster, int seq, int proposer, int acceptor) {
-    Rule lost = about(seq, MessageFilter.requests(AcceptArgs.class).from(proposer).lost());
-    cluster.rule((m, choices) -> m.to() == acceptor ? Verdict.PASS : lost.judge(m, choices));
+    Rule lost = onlyInInstance(seq, MessageFilter.requests(AcceptArgs.class).from(proposer).lost());
+    cluster.rule(
+        (message, choices) ->
+            message.to() == acceptor ? Verdict.PASS : lost.judge(message, choices));
   }
 
-  private static Rule about(int seq, Rule rule) {
-    return (m, choices) -> m.seq() == seq ? rule.judge(m, choices) : Verdict.PASS;
+  private static Rule onlyInInstance(int seq, Rule rule) {
+    return (message, choices) -> message.seq() == seq ? rule.judge(message, choices) : Verdict.PASS;
   }
 
-  private static void decide(Cluster cluster, int seq) {
+  private static void clearFaultsAndDecide(Cluster cluster, int seq) {
     cluster.clearRules();
     // A peer that missed a message need not learn before it starts the instance.
     cluster.peer(3).start(seq, "last");
     cluster.awaitDecided(seq, 5);
   }
 
-  /** Drops a peer's requests of this type to all other peers except the listeners. */
-  private static void heardBy(Cluster cluster, Class<?> requests, int from, int... listeners) {
+  /** Drops a peer's requests of this type to all other peers except these receivers. */
+  private static void deliverOnly(
+      Cluster cluster, Class<?> type, int from, Set<Integer> receivers) {
     for (int peer = 0; peer < cluster.size(); peer++) {
-      int listener = peer;
-      if (peer != from && Arrays.stream(listeners).noneMatch(l -> l == listener)) {
-        cluster.rule(MessageFilter.requests(requests).from(from).to(peer).lost());
+      if (peer != from && !receivers.contains(peer)) {
+        cluster.rule(MessageFilter.requests(type).from(from).to(peer).lost());
       }
     }
   }
 
   @Lesson(id = "B26")
   void ballotsFarApart(@Peers(5) Cluster cluster) {
+    // A proposer must adopt the newer value, even if the two ballots differ by a large number.
     int instances = 5;
     // p2 accepts p0's value, and p0 is killed.
-    heardBy(cluster, AcceptArgs.class, 0, 2);
+    deliverOnly(cluster, AcceptArgs.class, /* from= */ 0, Set.of(2));
     for (int seq = 0; seq < instances; seq++) {
       cluster.peer(0).start(seq, "early" + seq);
     }
@@ -197,7 +221,7 @@ class AcceptedValuesLessons {
       cluster.run(seconds(5));
     }
     cluster.run(seconds(60));
-    heardBy(cluster, AcceptArgs.class, 1, 3);
+    deliverOnly(cluster, AcceptArgs.class, /* from= */ 1, Set.of(3));
     cluster.partition("1 3 4 | 2");
     cluster.run(seconds(3));
     cluster.peer(1).kill();
@@ -212,17 +236,18 @@ class AcceptedValuesLessons {
 
   @Lesson(id = "B27", splitFrom = "B24")
   void acceptAfterTheDecision(@Peers(5) Cluster cluster) {
+    // An old accept must not change a value that the peer knows to be chosen.
     // p2 promises p0's ballot, and p0's accept for it is delayed.
-    heardBy(cluster, PrepareArgs.class, 0, 1, 2);
-    heardBy(cluster, AcceptArgs.class, 0, 2);
+    deliverOnly(cluster, PrepareArgs.class, /* from= */ 0, Set.of(1, 2));
+    deliverOnly(cluster, AcceptArgs.class, /* from= */ 0, Set.of(2));
     cluster.rule(MessageFilter.requests(AcceptArgs.class).from(0).to(2).late(millis(300)));
     cluster.peer(0).start(0, "older");
     cluster.run(millis(10));
     // p4 decides without either of them. p2 learns that, but has seen no higher ballot.
-    heardBy(cluster, PrepareArgs.class, 4, 1, 3);
-    heardBy(cluster, AcceptArgs.class, 4, 1, 3);
+    deliverOnly(cluster, PrepareArgs.class, /* from= */ 4, Set.of(1, 3));
+    deliverOnly(cluster, AcceptArgs.class, /* from= */ 4, Set.of(1, 3));
     cluster.peer(4).start(0, "chosen");
     cluster.run(millis(400));
-    decide(cluster, 0);
+    clearFaultsAndDecide(cluster, 0);
   }
 }

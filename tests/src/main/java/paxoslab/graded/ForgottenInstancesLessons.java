@@ -18,11 +18,11 @@ class ForgottenInstancesLessons {
   @Lesson(id = "F08")
   @Attested
   void lateRequestsForTheForgotten(@Peers(3) Cluster cluster) {
-    // Everything that p0 sends to p2 for instance 0 arrives after all have forgotten it.
+    // p0's requests to p2 for instance 0, except done numbers, arrive after all have forgotten it.
     cluster.rule(
-        (m, choices) ->
-            m.seq() == 0 && !(m.request() instanceof SeqArgs)
-                ? MessageFilter.requests().from(0).to(2).late(seconds(20)).judge(m, choices)
+        (message, choices) ->
+            message.seq() == 0 && !(message.request() instanceof SeqArgs)
+                ? MessageFilter.requests().from(0).to(2).late(seconds(20)).judge(message, choices)
                 : paxoslab.sim.Verdict.PASS);
     cluster.followValues();
     cluster.peer(0).start(0, "long ago");
@@ -61,7 +61,7 @@ class ForgottenInstancesLessons {
   @Attested
   void proposalsEndOnceForgotten(@Peers(3) Cluster cluster) {
     int instances = 12;
-    int before = cluster.tasksAlive();
+    int tasksBefore = cluster.tasksAlive();
     cluster.followValues();
     cluster.rule(MessageFilter.requests(PrepareArgs.class).below(instances).lost());
     PeerGroup.startInTurns(cluster, instances, "never");
@@ -69,7 +69,7 @@ class ForgottenInstancesLessons {
     PeerGroup.forgetBelow(cluster, instances);
     cluster.clearRules();
     cluster.settle(Duration.ofMinutes(1));
-    cluster.expectNoTaskLeak(before, instances + 1); // forgetBelow decided one extra instance.
+    cluster.expectNoTaskLeak(tasksBefore, instances + 1); // forgetBelow decided one extra instance.
     cluster.expectValuesReleased();
   }
 

@@ -29,303 +29,390 @@ import paxoslab.sim.Verdict;
 
 /**
  * Scripted peers that run beside the student's peer in a randomized test. They follow Paxos, but
- * contact only some acceptors, abandon rounds halfway, and resend old requests.
+ * contact only some acceptors, abandon rounds halfway, and resend old requests. The simulator
+ * checks the student's reactions against its invariants.
+ *
+ * <p>Each scripted peer is an acceptor, which replies in {@link HonestServer#answer}, and a
+ * proposer, which takes a random step whenever the simulator calls {@link HonestServer#act}. After
+ * the random part, {@link #playRareOrders} drives the same peers through fixed message orders.
+ * Throughout, {@code seq} is the number of a Paxos instance.
  */
 public final class HonestPeers {
   /**
-   * The step between a scripted peer's ballots. A solution may derive a ballot's proposer from its
-   * remainder or its low bits. This step preserves both for five peers, and for ballots that have
-   * room for 8, 10, 16, 20, 32 or 100.
+   * The distance between the ballots of one scripted peer: p2 uses 2, 802, 1602 and so on. A
+   * solution may compute a ballot's proposer as the ballot modulo 5, 8, 10, 16, 20, 32 or 100. All
+   * of these divide 800, so it gets the right peer.
    */
-  private static final int BETWEEN_BALLOTS = 800;
+  private static final int BALLOT_STRIDE = 800;
 
-  /** The next scripted ballot of p2 is negative as a byte and as a short. */
-  private static final int FAR_BALLOT = 44 * BETWEEN_BALLOTS;
+  /**
+   * The next ballot of p2 above this one becomes negative if a solution casts it to byte or short.
+   */
+  private static final int FAR_BALLOT = 44 * BALLOT_STRIDE;
+
+  /** The index of the student's peer in {@link #playRareOrders}. */
+  private static final int STUDENT = 0;
+
+  /** Stands for "no ballot" in messages and in an acceptor's state. */
+  private static final int NO_BALLOT = -1;
+
+  /** The requests of a round, in order. {@code CHOOSE} announces the chosen value. */
+  private enum Phase {
+    PREPARE,
+    ACCEPT,
+    CHOOSE
+  }
+
+  private enum Owner {
+    STUDENT_PEER,
+    SCRIPTED_PEER
+  }
+
+  private record InstanceBallot(int seq, int ballot) {}
 
   private final Cluster cluster;
 
   /**
-   * By instance and ballot: true if a scripted peer used the ballot first. The student's peer may
-   * number its ballots in any way, so scripted peers avoid its ballots, and reject its prepares for
-   * theirs.
+   * Who used each ballot first. The student's peer may number its ballots in any way. To keep
+   * ballots unique, scripted peers skip the student's ballots, and reject the student's prepare if
+   * it has one of theirs.
    */
-  private final Map<List<Integer>, Boolean> ballots = new HashMap<>();
+  private final Map<InstanceBallot, Owner> ballotOwners = new HashMap<>();
 
   /**
    * The scripted peers' prepares, by identity, because the student's peer may send an equal one.
    */
   private final Set<Record> scriptedPrepares = Collections.newSetFromMap(new IdentityHashMap<>());
 
-  private final List<Peer> peers = new ArrayList<>();
+  private final List<ScriptedPeer> peers = new ArrayList<>();
 
-  /** The highest instance in which the student's peer has sent a prepare. */
-  private int latest;
+  /** The highest instance in which a prepare of the student's peer has reached a scripted peer. */
+  private int latestStudentInstance;
 
   /** Creates the scripted peers of one run. */
   public HonestPeers(Cluster cluster) {
     this.cluster = cluster;
-    cluster.added("unique-ballots", () -> cluster.rule((m, choices) -> reserveBallot(m)));
+    // Replays of traces that were recorded before a step was "added" skip that step.
+    cluster.added(
+        "unique-ballots", () -> cluster.rule((message, choices) -> reserveBallot(message)));
   }
 
-  /** A ballot is taken once it is sent, even if it reaches no scripted peer. */
-  private Verdict reserveBallot(Message m) {
-    if (m.is(PrepareArgs.class)) {
-      ballots.putIfAbsent(List.of(m.seq(), m.ballot()), false);
+  /** Observes the network, and reserves the student's ballots even if their prepares are lost. */
+  private Verdict reserveBallot(Message message) {
+    if (message.is(PrepareArgs.class)) {
+      ballotOwners.putIfAbsent(
+          new InstanceBallot(message.seq(), message.ballot()), Owner.STUDENT_PEER);
     }
     return Verdict.PASS;
   }
 
   /** Creates the scripted peer with this index. */
   public HonestServer peer(int index) {
-    Peer peer = new Peer(index);
+    ScriptedPeer peer = new ScriptedPeer(index);
     peers.add(peer);
     return peer;
   }
 
   /**
-   * Runs message orders that random schedules seldom produce. B24, B26 and B27 have the first two,
-   * but their timing is too fast for a proposer that calls one peer after another. The student's
-   * peer is p0.
+   * Runs three message orders that random schedules seldom produce, each in an unused instance. It
+   * needs five peers, with the student's as p0. The tests B24, B26 and B27 aim at the first two
+   * orders too, but their timing is too fast for a proposer that calls one peer after another.
    */
   void playRareOrders() {
     cluster.clearRules();
     cluster.heal();
     cluster.channel(Channel.reliable());
-    acceptArrivesAfterTheDecision(latest + 10);
-    ownAcceptorKeepsAnOlderValue(latest + 11);
-    cluster.added("missed-prepare", () -> olderAcceptFollowsANewerOne(latest + 12));
+    acceptArrivesAfterTheDecision(latestStudentInstance + 10);
+    ownAcceptorKeepsAnOlderValue(latestStudentInstance + 11);
+    cluster.added("missed-prepare", () -> olderAcceptFollowsANewerOne(latestStudentInstance + 12));
   }
 
-  /** p0 accepts a ballot whose prepare it has missed, so it must reject the older one. */
-  private void olderAcceptFollowsANewerOne(int seq) {
-    cluster.clearRules();
-    Round older = scripted(1).newRound(seq, 0);
-    scripted(1).send(older, 0, 0, 2);
-    Round newer = scripted(4).newRound(seq, 0);
-    scripted(4).send(newer, 0, 2, 3);
-    scripted(4).send(newer, 1, 0);
-    scripted(1).send(older, 1, 0);
-  }
-
+  /**
+   * p0 learns the chosen value, and then gets the accept of an older ballot that it had promised.
+   */
   private void acceptArrivesAfterTheDecision(int seq) {
-    Round older = scripted(1).newRound(seq, 0);
-    scripted(1).send(older, 0, 0, 2);
-    Round chosen = scripted(4).newRound(seq, 0);
-    scripted(4).send(chosen, 0, 2, 3);
-    scripted(4).send(chosen, 1, 2, 3);
-    scripted(4).send(chosen, 2, 0);
-    scripted(1).send(older, 1, 0);
+    Round older = scripted(1).newRound(seq);
+    older.prepareAt(STUDENT, 2);
+    Round chosen = scripted(4).newRound(seq);
+    chosen.prepareAt(2, 3);
+    chosen.acceptAt(2, 3);
+    chosen.chooseAt(STUDENT);
+    older.acceptAt(STUDENT);
   }
 
+  /** p0 must propose and learn the chosen value, while its own acceptor keeps an older one. */
   private void ownAcceptorKeepsAnOlderValue(int seq) {
-    Round older = scripted(1).newRound(seq, 0);
-    scripted(1).send(older, 0, 0, 2);
-    scripted(1).send(older, 1, 0);
-    Round newer = scripted(2).newRound(seq, FAR_BALLOT);
-    scripted(2).send(newer, 0, 3, 4);
-    scripted(2).send(newer, 1, 3, 4);
-    // A higher prepare reaches only p0, while p0 collects promises. So the others accept its
-    // proposal, and its own acceptor doesn't.
+    Round older = scripted(1).newRound(seq);
+    older.prepareAt(STUDENT, 2);
+    older.acceptAt(STUDENT);
+    Round newer = scripted(2).newRoundAbove(seq, FAR_BALLOT);
+    newer.prepareAt(3, 4);
+    newer.acceptAt(3, 4);
     cluster.rule(MessageFilter.repliesTo(PrepareArgs.class).late(millis(100)));
-    cluster.peer(0).start(seq, "too late");
+    cluster.peer(STUDENT).start(seq, "too late");
+    // Wait up to 3 s for p0 to outbid the newer round.
     for (int poll = 0; poll < 60 && highestPromise(seq) == newer.prepare.n(); poll++) {
       cluster.run(millis(50));
     }
-    scripted(4).send(scripted(4).newRound(seq, highestPromise(seq)), 0, 0);
+    // A still higher prepare reaches only p0, while p0 collects promises. So the others accept its
+    // proposal, and its own acceptor doesn't.
+    scripted(4).newRoundAbove(seq, highestPromise(seq)).prepareAt(STUDENT);
     cluster.run(seconds(2));
   }
 
-  private int highestPromise(int seq) {
-    return peers.stream().mapToInt(peer -> peer.votes(seq).promised).max().orElseThrow();
+  /** p0 accepts a ballot whose prepare it has missed, so it must then reject an older accept. */
+  private void olderAcceptFollowsANewerOne(int seq) {
+    cluster.clearRules();
+    Round older = scripted(1).newRound(seq);
+    older.prepareAt(STUDENT, 2);
+    Round newer = scripted(4).newRound(seq);
+    newer.prepareAt(2, 3);
+    newer.acceptAt(STUDENT);
+    older.acceptAt(STUDENT);
   }
 
-  private Peer scripted(int index) {
+  private int highestPromise(int seq) {
+    return peers.stream().mapToInt(peer -> peer.acceptorState(seq).promised).max().orElseThrow();
+  }
+
+  private ScriptedPeer scripted(int index) {
     return peers.stream().filter(peer -> peer.me == index).findFirst().orElseThrow();
   }
 
   /** What an acceptor has promised and accepted in one instance. */
-  private static final class Votes {
-    private int promised = -1;
-    private int accepted = -1;
+  private static final class AcceptorState {
+    private int promised = NO_BALLOT;
+    private int acceptedBallot = NO_BALLOT;
     private @Nullable Object value;
   }
 
-  /** One ballot of a scripted proposer. */
-  private static final class Round {
+  /** One ballot of a scripted proposer, with the replies that it has received. */
+  private final class Round {
+    private final ScriptedPeer proposer;
     private final PrepareArgs prepare;
-    private final Set<Integer> promises = new HashSet<>();
-    private final Set<Integer> accepts = new HashSet<>();
-    private int highest = -1;
+    private final Set<Integer> promisedBy = new HashSet<>();
+    private final Set<Integer> acceptedBy = new HashSet<>();
+
+    /** The highest accepted ballot that a promise has reported. */
+    private int highestAcceptedBallot = NO_BALLOT;
+
+    /** The value of that ballot, or the proposer's own value if there is none. */
     private Object value;
+
+    /** Whether the accept phase has begun, after which the value no longer changes. */
     private boolean proposed;
 
-    /** True if only the proposer itself accepts, false if it asks others. The checks allow both. */
-    private boolean alone;
+    /** Whether random steps send this round's accept only to the proposer itself. */
+    private boolean acceptsAlone;
 
-    Round(PrepareArgs prepare, Object value) {
+    Round(ScriptedPeer proposer, PrepareArgs prepare, Object value) {
+      this.proposer = proposer;
       this.prepare = prepare;
       this.value = value;
     }
+
+    void prepareAt(int... receivers) {
+      sendAndWait(Phase.PREPARE, receivers);
+    }
+
+    void acceptAt(int... receivers) {
+      sendAndWait(Phase.ACCEPT, receivers);
+    }
+
+    void chooseAt(int... receivers) {
+      sendAndWait(Phase.CHOOSE, receivers);
+    }
+
+    /** Does nothing if the round lacks the majority for this phase, as it may in a shrunk run. */
+    private void sendAndWait(Phase phase, int... receivers) {
+      if (allowedPhases().contains(phase) && (phase == Phase.PREPARE || tryAcceptLocally())) {
+        for (int receiver : receivers) {
+          send(phase, receiver);
+        }
+        cluster.run(millis(10));
+      }
+    }
+
+    /** The phases whose requests the replies so far allow, in order. */
+    List<Phase> allowedPhases() {
+      if (acceptedBy.size() >= cluster.majority()) {
+        return List.of(Phase.PREPARE, Phase.ACCEPT, Phase.CHOOSE);
+      }
+      return promisedBy.size() >= cluster.majority()
+          ? List.of(Phase.PREPARE, Phase.ACCEPT)
+          : List.of(Phase.PREPARE);
+    }
+
+    /**
+     * Offers the proposal to the proposer's own acceptor, once, and returns whether it accepted.
+     * Only then may others be asked, because a student's learner may count an accept request as its
+     * sender's vote.
+     */
+    boolean tryAcceptLocally() {
+      if (!proposed) {
+        proposed = true;
+        onReply(proposer.me, proposer.answer(request(Phase.ACCEPT)));
+      }
+      return acceptedBy.contains(proposer.me);
+    }
+
+    void send(Phase phase, int receiver) {
+      cluster.say(proposer.me, receiver, request(phase), reply -> onReply(receiver, reply));
+    }
+
+    private Record request(Phase phase) {
+      return switch (phase) {
+        case PREPARE -> prepare;
+        case ACCEPT -> new AcceptArgs(prepare.seq(), prepare.n(), value);
+        case CHOOSE -> new ChooseArgs(prepare.seq(), value);
+      };
+    }
+
+    void onReply(int from, Record reply) {
+      if (reply instanceof PrepareReply rejection && !rejection.ok()) {
+        proposer.rejectingBallots.merge(prepare.seq(), rejection.n(), Math::max);
+      } else if (reply instanceof PrepareReply promise && !proposed) {
+        promisedBy.add(from);
+        if (promise.na() > highestAcceptedBallot && promise.va() != null) {
+          highestAcceptedBallot = promise.na();
+          value = promise.va();
+        }
+      } else if (reply instanceof AcceptReply accept && accept.ok()) {
+        acceptedBy.add(from);
+      }
+    }
   }
 
-  private final class Peer implements HonestServer {
+  private final class ScriptedPeer implements HonestServer {
     private final int me;
-    private final Map<Integer, Votes> votes = new HashMap<>();
+    private final Map<Integer, AcceptorState> acceptorStates = new HashMap<>();
     private final List<Round> rounds = new ArrayList<>();
 
     /** By instance: the highest ballot that a rejection has reported. */
-    private final Map<Integer, Integer> outbid = new HashMap<>();
+    private final Map<Integer, Integer> rejectingBallots = new HashMap<>();
 
-    Peer(int me) {
+    ScriptedPeer(int me) {
       this.me = me;
     }
 
-    private Votes votes(int seq) {
-      return votes.computeIfAbsent(seq, any -> new Votes());
+    private AcceptorState acceptorState(int seq) {
+      return acceptorStates.computeIfAbsent(seq, key -> new AcceptorState());
     }
 
     @Override
     @SuppressWarnings("NullAway") // A promise has no value if nothing was accepted.
     public Record answer(Record request) {
       if (request instanceof PrepareArgs prepare) {
-        Votes its = votes(prepare.seq());
-        boolean ok = mayUse(prepare) && prepare.n() > its.promised;
-        its.promised = Math.max(its.promised, prepare.n());
-        return new PrepareReply(ok, its.promised, ok ? its.accepted : -1, ok ? its.value : null);
+        AcceptorState state = acceptorState(prepare.seq());
+        boolean ok = claimBallot(prepare) && prepare.n() > state.promised;
+        state.promised = Math.max(state.promised, prepare.n());
+        return new PrepareReply(
+            ok, state.promised, ok ? state.acceptedBallot : NO_BALLOT, ok ? state.value : null);
       } else if (request instanceof AcceptArgs accept) {
-        Votes its = votes(accept.seq());
-        boolean ok = accept.n() >= its.promised;
+        AcceptorState state = acceptorState(accept.seq());
+        boolean ok = accept.n() >= state.promised;
         if (ok) {
-          its.promised = accept.n();
-          its.accepted = accept.n();
-          its.value = accept.v();
+          state.promised = accept.n();
+          state.acceptedBallot = accept.n();
+          state.value = accept.v();
         }
-        return new AcceptReply(ok, its.promised);
+        return new AcceptReply(ok, state.promised);
       }
+      // Decisions and done numbers are only acknowledged.
       return request instanceof ChooseArgs ? new ChooseReply(true) : new SeqReply(true);
     }
 
-    private boolean mayUse(PrepareArgs prepare) {
+    /**
+     * Records a prepare of the student's peer. Returns false only if such a prepare has a ballot
+     * that a scripted peer owns.
+     */
+    private boolean claimBallot(PrepareArgs prepare) {
       if (scriptedPrepares.contains(prepare)) {
         return true;
       }
-      latest = Math.max(latest, prepare.seq());
-      return !ballots.computeIfAbsent(List.of(prepare.seq(), prepare.n()), any -> false);
+      latestStudentInstance = Math.max(latestStudentInstance, prepare.seq());
+      InstanceBallot ballot = new InstanceBallot(prepare.seq(), prepare.n());
+      return ballotOwners.computeIfAbsent(ballot, key -> Owner.STUDENT_PEER) == Owner.STUDENT_PEER;
     }
 
-    /** Also advances a random peer, so that acceptors end up with different values. */
+    /** Advances this peer and a random one, so that acceptors end up with different values. */
     @Override
     public void act(Random random) {
-      step(random);
-      peers.get(random.nextInt(peers.size())).step(random);
+      takeRandomStep(random);
+      peers.get(random.nextInt(peers.size())).takeRandomStep(random);
     }
 
-    /** Begins a round, or takes the next step of the latest round or of an earlier one. */
-    private void step(Random random) {
-      if (rounds.isEmpty() || random.nextInt(rounds.get(rounds.size() - 1).proposed ? 2 : 4) == 0) {
-        begin(random);
+    /**
+     * Sometimes begins a round. Then sends one phase's requests, usually for the furthest phase of
+     * the latest round.
+     */
+    private void takeRandomStep(Random random) {
+      if (rounds.isEmpty() || oneIn(last(rounds).proposed ? 2 : 4, random)) {
+        beginRandomRound(random);
       }
-      boolean old = random.nextInt(4) == 0;
-      Round round = rounds.get(old ? random.nextInt(rounds.size()) : rounds.size() - 1);
-      int step = furthestStep(round);
-      step = random.nextInt(4) == 0 ? random.nextInt(step + 1) : step;
-      if (step == 0 || acceptsOwn(round)) {
-        for (int to : receivers(round, step, random)) {
-          sendTo(round, step, to);
+      Round round = pickUsuallyLast(rounds, random);
+      Phase phase = pickUsuallyLast(round.allowedPhases(), random);
+      if (phase == Phase.PREPARE || round.tryAcceptLocally()) {
+        for (int receiver : pickReceivers(round, phase, random)) {
+          round.send(phase, receiver);
         }
-      }
-    }
-
-    // A student's learner may count an accept request as its sender's vote.
-    private boolean acceptsOwn(Round round) {
-      if (!round.proposed) {
-        round.proposed = true;
-        onReply(round, me, answer(request(round, 1)));
-      }
-      return round.accepts.contains(me);
-    }
-
-    private void sendTo(Round round, int step, int to) {
-      cluster.say(me, to, request(round, step), reply -> onReply(round, to, reply));
-    }
-
-    /** Takes a step if the round has a majority for it, which it may lack in a shrunk run. */
-    private void send(Round round, int step, int... receivers) {
-      if (furthestStep(round) >= step && (step == 0 || acceptsOwn(round))) {
-        for (int to : receivers) {
-          sendTo(round, step, to);
-        }
-        cluster.run(millis(10));
       }
     }
 
     /**
-     * Picks the receivers. A prepare reaches a bare majority, and an accept often no other peer, so
-     * that the votes diverge.
+     * A prepare reaches a bare majority, and an accept often no other peer, so that votes diverge.
      */
-    private List<Integer> receivers(Round round, int step, Random random) {
-      if (step == 1 && round.alone) {
+    private List<Integer> pickReceivers(Round round, Phase phase, Random random) {
+      if (phase == Phase.ACCEPT && round.acceptsAlone) {
         return List.of(me);
       }
       List<Integer> others = new ArrayList<>(IntStream.range(0, cluster.size()).boxed().toList());
       others.remove((Integer) me);
       Collections.shuffle(others, random);
-      return others.subList(
-          0, step == 0 ? cluster.majority() - 1 : 1 + random.nextInt(others.size()));
+      int count =
+          phase == Phase.PREPARE ? cluster.majority() - 1 : 1 + random.nextInt(others.size());
+      return others.subList(0, count);
     }
 
-    /** Begins a round in an instance that the student's peer is working on, or soon will. */
-    private void begin(Random random) {
-      int seq = Math.max(0, latest + (random.nextBoolean() ? 1 : random.nextInt(3) - 1));
-      Round round = newRound(seq, outbid.getOrDefault(seq, -1));
-      round.alone = random.nextBoolean();
+    /** Begins a round in the student's latest instance or a neighbouring one, usually the next. */
+    private void beginRandomRound(Random random) {
+      int offset = random.nextBoolean() ? 1 : random.nextInt(3) - 1;
+      int seq = Math.max(0, latestStudentInstance + offset);
+      Round round = newRoundAbove(seq, rejectingBallots.getOrDefault(seq, NO_BALLOT));
+      round.acceptsAlone = random.nextBoolean();
     }
 
-    /** Starts a round with a ballot above this one, and promises it. */
-    private Round newRound(int seq, int outbidBy) {
-      int above = Math.max(votes(seq).promised, outbidBy);
+    private Round newRound(int seq) {
+      return newRoundAbove(seq, /* ballotToExceed= */ 0);
+    }
+
+    /** Starts a round with an unused ballot, and has this peer's own acceptor promise it. */
+    private Round newRoundAbove(int seq, int ballotToExceed) {
+      int highestKnown = Math.max(acceptorState(seq).promised, ballotToExceed);
       int ballot = me;
-      while (ballot <= above || ballots.putIfAbsent(List.of(seq, ballot), true) != null) {
-        ballot += BETWEEN_BALLOTS;
+      while (ballot <= highestKnown || ballotOwners.containsKey(new InstanceBallot(seq, ballot))) {
+        ballot += BALLOT_STRIDE;
       }
-      Round round = new Round(new PrepareArgs(seq, ballot), "p%d's %d".formatted(me, ballot));
+      ballotOwners.put(new InstanceBallot(seq, ballot), Owner.SCRIPTED_PEER);
+      Round round = new Round(this, new PrepareArgs(seq, ballot), "p%d's %d".formatted(me, ballot));
+      // The invariants allow only values that were passed to start.
       cluster.peer(me).start(seq, round.value);
       scriptedPrepares.add(round.prepare);
       rounds.add(round);
-      onReply(round, me, answer(round.prepare));
+      round.onReply(me, answer(round.prepare));
       return round;
     }
+  }
 
-    /** The furthest step that the replies allow: 0 for prepare, 1 for accept, 2 for choose. */
-    private int furthestStep(Round round) {
-      int majority = cluster.majority();
-      if (round.accepts.size() >= majority) {
-        return 2;
-      }
-      return round.promises.size() >= majority ? 1 : 0;
-    }
+  private static <T> T pickUsuallyLast(List<T> items, Random random) {
+    return oneIn(4, random) ? items.get(random.nextInt(items.size())) : last(items);
+  }
 
-    private Record request(Round round, int step) {
-      int seq = round.prepare.seq();
-      return switch (step) {
-        case 0 -> round.prepare;
-        case 1 -> new AcceptArgs(seq, round.prepare.n(), round.value);
-        default -> new ChooseArgs(seq, round.value);
-      };
-    }
+  private static <T> T last(List<T> items) {
+    return items.get(items.size() - 1);
+  }
 
-    private void onReply(Round round, int from, Record reply) {
-      if (reply instanceof PrepareReply promise && !promise.ok()) {
-        outbid.merge(round.prepare.seq(), promise.n(), Math::max);
-      } else if (reply instanceof PrepareReply promise && !round.proposed) {
-        round.promises.add(from);
-        if (promise.na() > round.highest && promise.va() != null) {
-          round.highest = promise.na();
-          round.value = promise.va();
-        }
-      } else if (reply instanceof AcceptReply accept && accept.ok()) {
-        round.accepts.add(from);
-      }
-    }
+  private static boolean oneIn(int times, Random random) {
+    return random.nextInt(times) == 0;
   }
 }
