@@ -18,11 +18,12 @@ import paxoslab.sim.Verdict;
 /** Tests recovery from random crashes, which can follow any message. */
 @Topic(value = "At any moment", title = "Random crashes", stage = 4)
 class AnyMomentLessons {
-  private static final long SOON_MICROS = 100_000;
+  /** The usual upper bound on the time for which a crashed peer stays down. */
+  private static final long DOWNTIME_MICROS = 100_000;
 
   @Lesson(id = "S01")
   void afterAnAnswer(@Peers(3) Cluster cluster) {
-    Rule crash = Rule.crash(0.3, SOON_MICROS);
+    Rule crash = Rule.crash(0.3, DOWNTIME_MICROS);
     cluster.rule(
         (message, choices) ->
             message.reply()
@@ -30,8 +31,8 @@ class AnyMomentLessons {
                         || message.request() instanceof AcceptArgs)
                 ? crash.judge(message, choices)
                 : Verdict.PASS);
-    askAgainAndAgain(cluster, 1, 6);
-    settle(cluster, 0, 1);
+    proposeRepeatedly(cluster, /* instances= */ 1, /* rounds= */ 6);
+    stopFaultsAndDecide(cluster, /* fromSeq= */ 0, /* toSeq= */ 1);
     cluster.added("after-promise", () -> crashAfterAPromise(cluster));
   }
 
@@ -44,62 +45,65 @@ class AnyMomentLessons {
     cluster.run(millis(100));
     cluster.peer(2).start(1, "newer");
     cluster.run(millis(350));
-    settle(cluster, 1, 2);
+    stopFaultsAndDecide(cluster, /* fromSeq= */ 1, /* toSeq= */ 2);
   }
 
   @Lesson(id = "S02")
   void afterARequest(@Peers(3) Cluster cluster) {
-    Rule crash = Rule.crash(0.2, SOON_MICROS);
+    Rule crash = Rule.crash(0.2, DOWNTIME_MICROS);
     cluster.rule(
         (message, choices) -> message.reply() ? Verdict.PASS : crash.judge(message, choices));
 
-    askAgainAndAgain(cluster, 1, 6);
-    settle(cluster, 0, 1);
+    proposeRepeatedly(cluster, /* instances= */ 1, /* rounds= */ 6);
+    stopFaultsAndDecide(cluster, /* fromSeq= */ 0, /* toSeq= */ 1);
     cluster.added("one-proposer", () -> crashWithoutRivals(cluster));
   }
 
-  /** Among rivals, a ballot that is used again has usually been outbid, and so does no harm. */
+  /**
+   * The only proposer crashes, and proposes another value. This exposes a reused ballot, which does
+   * no harm if a rival has outbid it.
+   */
   private static void crashWithoutRivals(Cluster cluster) {
     cluster.rule(MessageFilter.requests(AcceptArgs.class).to(1).crash(millis(100)));
     // Only p1 gets the value, and the next round doesn't ask p1.
     cluster.rule(MessageFilter.requests(AcceptArgs.class).to(2).lost());
     cluster.rule(MessageFilter.requests(PrepareArgs.class).to(1).lost());
-    for (int life = 0; life < 2; life++) {
-      cluster.peer(0).start(1, "v" + life);
+    for (int attempt = 0; attempt < 2; attempt++) {
+      cluster.peer(0).start(1, "v" + attempt);
       cluster.run(millis(150));
     }
-    settle(cluster, 1, 2);
+    stopFaultsAndDecide(cluster, /* fromSeq= */ 1, /* toSeq= */ 2);
   }
 
   @Lesson(id = "S03")
   void badNetwork(@Peers(3) Cluster cluster) {
     cluster.lossyChannel(Channel.hostile());
-    cluster.rule(Rule.crash(0.05, 2 * SOON_MICROS));
-    askAgainAndAgain(cluster, 2, 6);
-    settle(cluster, 0, 2);
+    cluster.rule(Rule.crash(0.05, 2 * DOWNTIME_MICROS));
+    proposeRepeatedly(cluster, /* instances= */ 2, /* rounds= */ 6);
+    stopFaultsAndDecide(cluster, /* fromSeq= */ 0, /* toSeq= */ 2);
   }
 
   @Lesson(id = "S04")
   void partitions(@Peers(5) Cluster cluster) {
-    cluster.rule(Rule.crash(0.03, 2 * SOON_MICROS));
-    String[] cuts = {"0 1 2 | 3 4", "0 3 4 | 1 2", "1 3 | 0 2 4", "0 1 | 2 | 3 4"};
-    for (String cut : cuts) {
-      cluster.partition(cut);
-      askAgainAndAgain(cluster, 2, 2);
+    cluster.rule(Rule.crash(0.03, 2 * DOWNTIME_MICROS));
+    String[] partitions = {"0 1 2 | 3 4", "0 3 4 | 1 2", "1 3 | 0 2 4", "0 1 | 2 | 3 4"};
+    for (String partition : partitions) {
+      cluster.partition(partition);
+      proposeRepeatedly(cluster, /* instances= */ 2, /* rounds= */ 2);
     }
     cluster.heal();
-    settle(cluster, 0, 2);
+    stopFaultsAndDecide(cluster, /* fromSeq= */ 0, /* toSeq= */ 2);
   }
 
   @Lesson(id = "S05")
   void forgetting(@Peers(3) Cluster cluster) {
     cluster.lossyChannel(Channel.mitUnreliable());
-    cluster.rule(Rule.crash(0.03, SOON_MICROS));
+    cluster.rule(Rule.crash(0.03, DOWNTIME_MICROS));
     for (int seq = 0; seq < 8; seq++) {
-      askAgainAndAgain(cluster, seq, seq + 1, 2);
+      proposeRepeatedly(cluster, seq, seq + 1, 2);
       CrashGroup.doneEverywhere(cluster, seq - 2);
     }
-    settle(cluster, 6, 8);
+    stopFaultsAndDecide(cluster, /* fromSeq= */ 6, /* toSeq= */ 8);
     CrashGroup.doneEverywhere(cluster, 7);
     CrashGroup.startEverywhere(cluster, 8, "last");
     cluster.awaitDecided(8, 3);
@@ -118,12 +122,12 @@ class AnyMomentLessons {
   @Lesson(id = "S06")
   void everybodyAgainAndAgain(@Peers(5) Cluster cluster) {
     cluster.lossyChannel(Channel.hostile());
-    cluster.rule(Rule.crash(0.05, 5 * SOON_MICROS));
+    cluster.rule(Rule.crash(0.05, 5 * DOWNTIME_MICROS));
     for (int round = 0; round < 5; round++) {
-      askAgainAndAgain(cluster, 3, 2);
+      proposeRepeatedly(cluster, /* instances= */ 3, /* rounds= */ 2);
       CrashGroup.crash(cluster, 0, 1, 2, 3, 4);
     }
-    settle(cluster, 0, 3);
+    stopFaultsAndDecide(cluster, /* fromSeq= */ 0, /* toSeq= */ 3);
   }
 
   @Lesson(id = "S07", splitFrom = "S04")
@@ -135,14 +139,17 @@ class AnyMomentLessons {
     Swarm.of(cluster).withCrashes().play();
   }
 
-  private static void askAgainAndAgain(Cluster cluster, int instances, int rounds) {
-    askAgainAndAgain(cluster, 0, instances, rounds);
+  private static void proposeRepeatedly(Cluster cluster, int instances, int rounds) {
+    proposeRepeatedly(cluster, 0, instances, rounds);
   }
 
-  /** Starts the instances repeatedly, because a peer that crashes may lose the proposal. */
-  private static void askAgainAndAgain(Cluster cluster, int from, int to, int rounds) {
+  /**
+   * Starts the instances from {@code fromSeq} up to but excluding {@code toSeq} at all peers, once
+   * per round, because a peer that crashes may lose its proposal.
+   */
+  private static void proposeRepeatedly(Cluster cluster, int fromSeq, int toSeq, int rounds) {
     for (int round = 0; round < rounds; round++) {
-      for (int seq = from; seq < to; seq++) {
+      for (int seq = fromSeq; seq < toSeq; seq++) {
         CrashGroup.startEverywhere(cluster, seq, "v" + round + '.');
       }
       cluster.run(millis(600));
@@ -150,13 +157,13 @@ class AnyMomentLessons {
   }
 
   /** Stops the faults, starts each instance once more everywhere, and waits until all decide. */
-  private static void settle(Cluster cluster, int from, int to) {
+  private static void stopFaultsAndDecide(Cluster cluster, int fromSeq, int toSeq) {
     cluster.clearRules();
     cluster.channel(Channel.reliable());
     cluster.run(seconds(1));
-    for (int seq = from; seq < to; seq++) {
+    for (int seq = fromSeq; seq < toSeq; seq++) {
       CrashGroup.startEverywhere(cluster, seq, "w");
     }
-    cluster.awaitRangeDecided(from, to, cluster.size());
+    cluster.awaitRangeDecided(fromSeq, toSeq, cluster.size());
   }
 }

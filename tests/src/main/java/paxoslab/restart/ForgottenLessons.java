@@ -145,14 +145,18 @@ class ForgottenLessons {
 
   @Lesson(id = "Q06", splitFrom = "Q01")
   void forgettingAtEachWrite(@Peers(3) Cluster cluster) {
-    Iterator<Integer> pairs = CrashGroup.instances(3);
+    Iterator<Integer> firstInstances = CrashGroup.instances(3);
     // The last done number that p0 needs is its own, or arrives in a message.
-    for (int last : List.of(0, 1)) {
-      CrashPoint.each(cluster, point -> forgetTwo(cluster, point, pairs.next(), last));
+    for (int lastDonePeer : List.of(0, 1)) {
+      CrashPoint.each(
+          cluster,
+          point -> crashWhileForgettingTwo(cluster, point, firstInstances.next(), lastDonePeer));
     }
   }
 
-  private static void forgetTwo(Cluster cluster, CrashPoint point, int first, int last) {
+  /** p0 crashes while it forgets two instances. {@code lastDonePeer}, 0 or 1, calls done last. */
+  private static void crashWhileForgettingTwo(
+      Cluster cluster, CrashPoint point, int first, int lastDonePeer) {
     int second = first + 1;
     // Only p0 can forget, and p2 misses the decisions.
     cluster.rule(requests(SeqArgs.class).from(0).lost());
@@ -162,16 +166,18 @@ class ForgottenLessons {
     cluster.peer(1).start(second, "b");
     cluster.awaitRangeDecided(first, second + 1, 2);
     cluster.peer(2).done(second);
-    cluster.peer(1 - last).done(second);
+    int earlierDonePeer = 1 - lastDonePeer;
+    cluster.peer(earlierDonePeer).done(second);
     cluster.run(seconds(1));
-    point.crashDuring(0, seconds(1), () -> cluster.peer(last).done(second));
+    point.crashDuring(0, seconds(1), () -> cluster.peer(lastDonePeer).done(second));
     cluster.partition("0 2 | 1");
     cluster.peer(2).start(first, "c"); // the application lost its state
     cluster.peer(2).start(second, "d");
     cluster.run(millis(600));
     cluster.clearRules();
     cluster.heal();
-    cluster.peer(0).done(second + 1); // The handout only makes a peer send a new number.
+    // The handout requires a peer to send its done number only when that number is new.
+    cluster.peer(0).done(second + 1);
     cluster.awaitMin(second + 1);
   }
 }

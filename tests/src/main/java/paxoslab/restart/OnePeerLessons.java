@@ -25,14 +25,23 @@ import paxoslab.restart.ScriptedProposers.Round;
 import paxoslab.sim.Channel;
 import paxoslab.sim.Latency;
 
-/** Tests that a restarted peer honours the promises, votes and ballots that it sent before. */
+/**
+ * Tests that a restarted peer honours the promises, votes and ballots that it sent before.
+ *
+ * <p>Each {@code @Lesson} is a graded test in virtual time, on the peers p0, p1 and so on. {@code
+ * start(seq, value)} makes a peer propose in instance {@code seq}, and {@code awaitDecided(seq, n)}
+ * waits until n peers know the decision. {@link CrashGroup#crash} crashes peers and restarts them
+ * from their disks. The simulator checks Paxos's invariants on every message, so most tests need no
+ * assertion. {@code added} runs steps that replays of older traces skip.
+ */
 @Topic(value = "One peer comes back", title = "Acceptor and proposer recovery", stage = 1)
 class OnePeerLessons {
   /** More instances than a cache or ring of a usual size holds. */
-  private static final int MANY = 70;
+  private static final int MANY_INSTANCES = 70;
 
   @Lesson(id = "P01")
   void acceptance(@Peers(3) Cluster cluster) {
+    // An accepted value survives a crash of its acceptor.
     cluster.partition("0 1 | 2");
     cluster.peer(0).start(0, "a");
     cluster.awaitAccepted(0, 2); // "a" is chosen, even if no peer knows it
@@ -47,6 +56,7 @@ class OnePeerLessons {
 
   @Lesson(id = "P02")
   void promise(@Peers(3) Cluster cluster) {
+    // A promise survives a crash of its acceptor.
     // p1 gets the accept of p0 after its promise to p2, and after its crash.
     cluster.rule(requests(AcceptArgs.class).from(0).to(2).lost());
     cluster.rule(requests(AcceptArgs.class).from(0).to(1).late(millis(400)));
@@ -66,11 +76,11 @@ class OnePeerLessons {
 
   @Lesson(id = "P03")
   void replyAndCrash(@Peers(3) Cluster cluster) {
-    acceptorCrashesAfterItsAnswer(cluster);
+    crashAcceptorAfterItsReply(cluster);
   }
 
   /** The acceptor p1 crashes right after it sends the reply that makes "a" chosen. */
-  private static void acceptorCrashesAfterItsAnswer(Cluster cluster) {
+  private static void crashAcceptorAfterItsReply(Cluster cluster) {
     cluster.rule(repliesTo(AcceptArgs.class).from(1).crash(millis(5)));
     cluster.partition("0 1 | 2");
     cluster.peer(0).start(0, "a");
@@ -87,6 +97,7 @@ class OnePeerLessons {
 
   @Lesson(id = "P04")
   void newBallot(@Peers(3) Cluster cluster) {
+    // A restarted proposer doesn't reuse a ballot for another value.
     cluster.rule(requests(AcceptArgs.class).from(0).to(1).crash(millis(10)));
     cluster.peer(0).start(0, "a"); // p0 asks p1 to accept "a", and crashes
     cluster.partition("0 1 | 2");
@@ -103,6 +114,7 @@ class OnePeerLessons {
 
   @Lesson(id = "P05")
   void everybodyWhoKnew(@Peers(5) Cluster cluster) {
+    // A chosen value survives a crash of all peers, although the decision was never announced.
     cluster.rule(requests(ChooseArgs.class).lost());
     cluster.peer(0).start(0, "a");
     cluster.awaitDecided(0, 1);
@@ -117,6 +129,7 @@ class OnePeerLessons {
 
   @Lesson(id = "P06")
   void oneAfterAnother(@Peers(3) Cluster cluster) {
+    // Decisions survive when the peers crash one after another, and later all together.
     for (int seq = 0; seq < 6; seq++) {
       cluster.peer(seq % 3).start(seq, "v" + seq);
       cluster.awaitDecided(seq, 3);
@@ -131,10 +144,10 @@ class OnePeerLessons {
     }
 
     // Later instances must not displace the first ones from the disk.
-    for (int seq = 6; seq < MANY; seq++) {
+    for (int seq = 6; seq < MANY_INSTANCES; seq++) {
       cluster.peer(0).start(seq, "v" + seq);
     }
-    cluster.awaitRangeDecided(6, MANY, 3);
+    cluster.awaitRangeDecided(6, MANY_INSTANCES, 3);
     CrashGroup.crash(cluster, 0, 1, 2);
     CrashGroup.startEverywhere(cluster, 0, "x");
     cluster.awaitDecided(0, 3);
@@ -157,14 +170,17 @@ class OnePeerLessons {
   void copyDuringSync(@Peers(3) Cluster cluster) {
     // The duplicate arrives while p1 syncs, and p1 crashes right after it replies to either one.
     cluster.rule(requests(AcceptArgs.class).from(0).to(1).twice(millis(1)));
-    acceptorCrashesAfterItsAnswer(cluster);
+    crashAcceptorAfterItsReply(cluster);
     // A crash may keep an unsynced write, so one instance isn't enough.
     for (int seq = 1; seq <= 3; seq++) {
       duplicatePrepare(cluster, seq);
     }
   }
 
-  /** The same for the prepare of p2. After the crash, p1 gets the older accept of p0. */
+  /**
+   * p1 gets the prepare of p2 twice, and crashes right after it replies. Then it gets the older
+   * accept of p0.
+   */
   private static void duplicatePrepare(Cluster cluster, int seq) {
     cluster.partition("0 1 | 2");
     cluster.rule(requests(AcceptArgs.class).from(0).late(millis(100)));
@@ -185,6 +201,7 @@ class OnePeerLessons {
 
   @Lesson(id = "P07")
   void downForLong(@Peers(3) Cluster cluster) {
+    // A peer that was down for a minute learns the decisions that it has missed.
     cluster.peer(2).crash();
     for (int seq = 0; seq < 5; seq++) {
       cluster.peer(seq % 2).start(seq, "v" + seq);
@@ -217,7 +234,8 @@ class OnePeerLessons {
 
   @Lesson(id = "P10", splitFrom = "P05")
   void gapsAndValues(@Peers(3) Cluster cluster) {
-    // As names on a disk, these numbers sort differently, and some are prefixes of others.
+    // Instances with gaps between their numbers, and values of many types, survive crashes.
+    // As strings on a disk, these numbers sort differently, and some are prefixes of others.
     NavigableMap<Integer, Object> values = new TreeMap<>();
     values.put(1, "first");
     values.put(2, 7);
@@ -230,23 +248,24 @@ class OnePeerLessons {
     values.put(1_000, Fate.PENDING);
     values.put(65_538, new Status(Fate.PENDING, null));
     values.put(1_000_000, -0.5);
-    // A peer may recover with a loop up to its max().
+    // A correct peer may recover with a loop up to its max(), so a million is too high. Only
+    // replays of older traces still use that number.
     cluster.added("lower-instances", () -> values.put(10_000, values.remove(1_000_000)));
     cluster.partition("0 1 | 2");
     values.forEach(cluster.peer(0)::start);
     values.keySet().forEach(seq -> cluster.awaitDecided(seq, 2));
     CrashGroup.crash(cluster, 0, 1, 2);
     cluster.heal();
-    decideAgain(cluster, values);
+    expectSameDecisions(cluster, values);
     CrashGroup.doneEverywhere(cluster, 2);
     cluster.awaitMin(3);
     cluster.peer(0).start(5, "its syncs cover the deletions");
     cluster.awaitDecided(5, 3);
     CrashGroup.crash(cluster, 0, 1, 2);
-    decideAgain(cluster, values.tailMap(3));
+    expectSameDecisions(cluster, values.tailMap(3));
   }
 
-  private static void decideAgain(Cluster cluster, Map<Integer, Object> values) {
+  private static void expectSameDecisions(Cluster cluster, Map<Integer, Object> values) {
     values.forEach(
         (seq, value) -> {
           CrashGroup.startEverywhere(cluster, seq, "w");
@@ -257,57 +276,74 @@ class OnePeerLessons {
 
   @Lesson(id = "P11", splitFrom = "P02")
   void acceptorAtEachWrite(@Peers(5) Cluster cluster) {
-    // An acceptor that never votes would violate nothing below.
+    // The acceptor p0 recovers from a crash at each of its disk writes for a prepare or an accept.
+    // First require a normal decision, because an acceptor that never votes would pass the rest.
     Iterator<Integer> instances = CrashGroup.instances(1);
     cluster.peer(0).start(instances.next(), "first");
     cluster.awaitDecided(0, 5);
     cluster.run(seconds(1));
     ScriptedProposers others = new ScriptedProposers(cluster);
-    for (Function<Round, Record> phase :
-        List.<Function<Round, Record>>of(Round::prepare, Round::accept)) {
+    List<Function<Round, Record>> phases = List.of(Round::prepare, Round::accept);
+    for (Function<Round, Record> phase : phases) {
       for (AfterRestart next : AfterRestart.values()) {
         CrashPoint.each(
-            cluster,
-            point -> {
-              int seq = instances.next();
-              Round accepted = others.round(1, seq, "a");
-              others.deliver(accepted, accepted.prepare());
-              others.deliver(accepted, accepted.accept());
-              Round late = others.round(2, seq, "b");
-              Round current = others.round(3, seq, "c");
-              Record request = phase.apply(current);
-              point.crashDuring(
-                  0,
-                  millis(50),
-                  () -> {
-                    cluster.say(current.proposer(), 0, request);
-                    cluster.say(current.proposer(), 0, request);
-                  });
-              if (next == AfterRestart.RETRY) {
-                others.deliver(current, request);
-                CrashGroup.crash(cluster, 0);
-              }
-              if (next != AfterRestart.NEW_PREPARE) {
-                others.deliver(late, late.accept());
-              }
-              Round last = others.round(4, seq, "d");
-              others.deliver(last, last.prepare());
-            });
+            cluster, point -> crashAcceptor(cluster, others, instances.next(), phase, point, next));
       }
     }
   }
 
   /**
-   * The first request that a restarted acceptor gets. Each may repair what another would expose.
+   * p0 accepts a first round's value, and crashes while it handles a later round's request. Further
+   * requests then show what it remembers. The four rounds have ascending ballots.
+   *
+   * @param phase selects the request during which p0 crashes
+   */
+  private static void crashAcceptor(
+      Cluster cluster,
+      ScriptedProposers others,
+      int seq,
+      Function<Round, Record> phase,
+      CrashPoint point,
+      AfterRestart next) {
+    Round accepted = others.round(1, seq, "a");
+    others.deliver(accepted, accepted.prepare());
+    others.deliver(accepted, accepted.accept());
+    Round late = others.round(2, seq, "b");
+    Round interrupted = others.round(3, seq, "c");
+    Record request = phase.apply(interrupted);
+    Runnable sendTwice =
+        () -> {
+          cluster.say(interrupted.proposer(), 0, request);
+          cluster.say(interrupted.proposer(), 0, request);
+        };
+    point.crashDuring(0, millis(50), sendTwice);
+    if (next == AfterRestart.RETRY) {
+      others.deliver(interrupted, request);
+      CrashGroup.crash(cluster, 0);
+    }
+    if (next != AfterRestart.NEW_PREPARE) {
+      others.deliver(late, late.accept());
+    }
+    Round last = others.round(4, seq, "d");
+    others.deliver(last, last.prepare());
+  }
+
+  /**
+   * The first request that a restarted acceptor gets. All are tried, because handling one may
+   * repair the damage that another would expose.
    */
   private enum AfterRestart {
+    /** A prepare with the highest ballot so far. */
     NEW_PREPARE,
+    /** An accept with a lower ballot than the interrupted request's. */
     LATE_ACCEPT,
+    /** The interrupted request again, followed by a second crash. */
     RETRY
   }
 
   @Lesson(id = "P12", splitFrom = "P04")
   void proposerAtEachWrite(@Peers(3) Cluster cluster) {
+    // The proposer p0 crashes at each of its disk writes, and then proposes another value.
     Iterator<Integer> instances = CrashGroup.instances(1);
     CrashPoint.each(
         cluster,

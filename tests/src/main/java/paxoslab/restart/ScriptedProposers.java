@@ -10,13 +10,14 @@ import paxoslab.junit.Cluster;
 
 /**
  * Scripts p1 to p4 of five peers. They form majorities in phase 1, but their accepts reach only p0,
- * so no value is chosen and each ballot may have its own.
+ * which runs the student's code. So no value is chosen, and each ballot may propose a different
+ * one.
  */
 final class ScriptedProposers {
   private static final int PEERS = 5;
 
   private final Cluster cluster;
-  private @Nullable PrepareArgs latest;
+  private @Nullable PrepareArgs currentPrepare;
 
   ScriptedProposers(Cluster cluster) {
     this.cluster = cluster;
@@ -25,8 +26,9 @@ final class ScriptedProposers {
     }
   }
 
+  /** Promises the current scripted round, and ignores all other requests. */
   private @Nullable Record answer(Record request) {
-    return request instanceof PrepareArgs prepare && prepare.equals(latest)
+    return request instanceof PrepareArgs prepare && prepare.equals(currentPrepare)
         ? new PrepareReply(true, prepare.n(), -1, null)
         : null;
   }
@@ -34,11 +36,14 @@ final class ScriptedProposers {
   /** One round of a scripted proposer. */
   record Round(int proposer, PrepareArgs prepare, AcceptArgs accept) {}
 
-  /** Runs phase 1 without p0. Proposers take their turns in order, each with a higher ballot. */
+  /**
+   * Runs phase 1 without p0. A higher proposer has a higher ballot, so call this in ascending
+   * order.
+   */
   Round round(int proposer, int seq, String value) {
     int ballot = PEERS + proposer;
     PrepareArgs prepare = new PrepareArgs(seq, ballot);
-    latest = prepare;
+    currentPrepare = prepare;
     cluster.peer(proposer).start(seq, value);
     for (int peer = 1; peer <= cluster.majority(); peer++) {
       cluster.say(proposer, peer, prepare);

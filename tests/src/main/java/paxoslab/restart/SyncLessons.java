@@ -10,17 +10,20 @@ import paxoslab.junit.Topic;
 /** Tests limits on the number of syncs: persisting everything always is correct, but slow. */
 @Topic(value = "Few syncs", title = "Limits on syncs", stage = 3)
 class SyncLessons {
-  /** A peer that proposes and accepts needs three syncs: for its ballot and its two replies. */
-  private static final int MAX_FOR_A_PEER = 4;
+  /**
+   * The limit for one decision. A peer that proposes and accepts needs three syncs: for its ballot
+   * and its two replies.
+   */
+  private static final int MAX_SYNCS_PER_PEER = 4;
 
   @Lesson(id = "R01")
   void oneDecision(@Peers(3) Cluster cluster) {
     cluster.run(seconds(1));
-    int before = cluster.disks().syncs();
+    int syncsBefore = cluster.disks().syncs();
     cluster.peer(0).start(0, "a");
     cluster.awaitDecided(0, 3);
     cluster.run(seconds(1));
-    cluster.disks().expectSyncs(before, 3 * MAX_FOR_A_PEER);
+    cluster.disks().expectSyncs(syncsBefore, 3 * MAX_SYNCS_PER_PEER);
   }
 
   @Lesson(id = "R02")
@@ -31,7 +34,7 @@ class SyncLessons {
       cluster.awaitDecided(seq, 5);
     }
     cluster.run(seconds(1));
-    cluster.disks().expectSyncs(0, instances * 5 * MAX_FOR_A_PEER);
+    cluster.disks().expectSyncs(0, instances * 5 * MAX_SYNCS_PER_PEER);
     CrashGroup.crash(cluster, 0, 1, 2, 3, 4);
     cluster.peer(2).start(7, "other");
     cluster.awaitDecided(7, 1);
