@@ -24,30 +24,31 @@ public record ClientCalls(Class<?> type) {
   }
 
   /**
-   * A call that probably writes, with a new last argument for each number from 0. It uses the
-   * required method with the most parameters, and among those the one with the most strings.
+   * A sample call that probably writes, with a different last argument for each number from 0. It
+   * uses the non-default method with the most parameters, and among those the one with the most
+   * strings.
    */
   public String usual(int number) {
     Method method =
         methods().stream()
             .min(
                 Comparator.comparing(Method::isDefault)
-                    .thenComparingInt(one -> -one.getParameterCount())
-                    .thenComparingLong(one -> -strings(one)))
+                    .thenComparingInt(candidate -> -candidate.getParameterCount())
+                    .thenComparingLong(candidate -> -countStringParameters(candidate)))
             .orElseThrow();
     StringJoiner call = new StringJoiner(" ").add(method.getName());
     Class<?>[] types = method.getParameterTypes();
     for (int i = 0; i < types.length; i++) {
-      call.add(example(types[i], i == types.length - 1 ? value(number) : "k", number));
+      call.add(exampleArgument(types[i], i == types.length - 1 ? value(number) : "k", number));
     }
     return call.toString();
   }
 
-  private static long strings(Method method) {
+  private static long countStringParameters(Method method) {
     return Stream.of(method.getParameterTypes()).filter(String.class::equals).count();
   }
 
-  private static String example(Class<?> type, String text, int number) {
+  private static String exampleArgument(Class<?> type, String text, int number) {
     if (type == String.class) {
       return text;
     } else if (type.isEnum()) {
@@ -80,14 +81,14 @@ public record ClientCalls(Class<?> type) {
    *     user
    */
   public void check(String call) {
-    arguments(method(call), call);
+    parseArguments(findMethod(call), call);
   }
 
   /** Makes a call on a proxy of a client's interface. */
   static void invoke(Object client, String call) {
-    Method method = new ClientCalls(client.getClass().getInterfaces()[0]).method(call);
+    Method method = new ClientCalls(client.getClass().getInterfaces()[0]).findMethod(call);
     try {
-      method.invoke(client, arguments(method, call));
+      method.invoke(client, parseArguments(method, call));
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("can't call " + method, e);
     }
@@ -101,7 +102,7 @@ public record ClientCalls(Class<?> type) {
     return call.strip().split("\\s+", -1);
   }
 
-  private Method method(String call) {
+  private Method findMethod(String call) {
     String[] words = words(call);
     for (Method method : methods()) {
       if (method.getName().equals(words[0]) && method.getParameterCount() == words.length - 1) {
@@ -111,13 +112,13 @@ public record ClientCalls(Class<?> type) {
     throw new IllegalArgumentException("\"%s\" is no request; use %s".formatted(call, usage()));
   }
 
-  private static Object[] arguments(Method method, String call) {
+  private static Object[] parseArguments(Method method, String call) {
     String[] words = words(call);
     Class<?>[] types = method.getParameterTypes();
     Object[] arguments = new Object[types.length];
     try {
       for (int i = 0; i < types.length; i++) {
-        arguments[i] = argument(types[i], words[i + 1]);
+        arguments[i] = parseArgument(types[i], words[i + 1]);
       }
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
@@ -126,7 +127,7 @@ public record ClientCalls(Class<?> type) {
     return arguments;
   }
 
-  private static Object argument(Class<?> type, String word) {
+  private static Object parseArgument(Class<?> type, String word) {
     if (type == String.class) {
       return word.replaceFirst("^\"(.*)\"$", "$1");
     } else if (type == int.class) {

@@ -17,9 +17,9 @@ final class ClientGroup {
   }
 
   /** Each client appends this many {@linkplain #mark unique strings} to a key, in order. */
-  static void appendMarks(Store store, String key, int each) {
+  static void appendMarks(Store store, String key, int appendsPerClient) {
     for (int client = 0; client < store.clients(); client++) {
-      for (int number = 0; number < each; number++) {
+      for (int number = 0; number < appendsPerClient; number++) {
         store.client(client).append(key, mark(client, number));
       }
     }
@@ -31,15 +31,18 @@ final class ClientGroup {
     store.await(List.of(store.client(client)));
   }
 
-  /** Writes and reads at random: each client runs this many operations on a few keys. */
+  /**
+   * Each client starts this many random operations on a few keys: 50 % appends, 10 % puts and 40 %
+   * gets.
+   */
   static void mix(Store store, int operations, int keys) {
     for (int number = 1; number <= operations; number++) {
       for (int client = 0; client < store.clients(); client++) {
         String key = "k" + store.random().nextInt(keys);
-        int what = store.random().nextInt(10);
-        if (what < 5) {
+        int roll = store.random().nextInt(10);
+        if (roll < 5) {
           store.client(client).append(key, mark(client, number));
-        } else if (what < 6) {
+        } else if (roll < 6) {
           store.client(client).put(key, mark(client, number));
         } else {
           store.client(client).get(key);
@@ -54,10 +57,10 @@ final class ClientGroup {
   }
 
   /** A network fault that delays the other peers' messages to a server, but not its clients'. */
-  static Rule hearsLate(int server, Duration by) {
-    Verdict late = new Verdict.Delay(by.toNanos() / 1_000);
-    return (m, choices) ->
-        m.to() == server && m.from() != server && !Messages.isOfStore(m.request())
+  static Rule hearsLate(int server, Duration delay) {
+    Verdict late = new Verdict.Delay(delay.toNanos() / 1_000);
+    return (message, choices) ->
+        message.to() == server && message.from() != server && !Messages.isOfStore(message.request())
             ? late
             : Verdict.PASS;
   }
@@ -79,8 +82,8 @@ final class ClientGroup {
    * All clients append at the same time. Call this once each has found its server, because one
    * client may finish while another still searches.
    */
-  static void race(Store store, int each) {
-    appendMarks(store, "race", each);
+  static void race(Store store, int appendsPerClient) {
+    appendMarks(store, "race", appendsPerClient);
     store.await();
     read(store, 0, "race");
   }

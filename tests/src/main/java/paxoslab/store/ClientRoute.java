@@ -19,33 +19,34 @@ import paxoslab.wire.Messages;
 final class ClientRoute implements Rule {
   private final int client;
   private final int server;
-  private final int servers;
+  private final int serverCount;
 
   /** The receivers of the current request since it last went to the right server. */
   private final List<Integer> misses = new ArrayList<>();
 
-  private @Nullable Request<?> current;
+  private @Nullable Request<?> currentRequest;
 
-  ClientRoute(int client, int server, int servers) {
+  ClientRoute(int client, int server, int serverCount) {
     this.client = client;
     this.server = server;
-    this.servers = servers;
+    this.serverCount = serverCount;
   }
 
   @Override
-  public Verdict judge(Message m, Choices choices) {
-    if (m.reply() || m.from() != client || !Messages.isOfStore(m.request())) {
+  public Verdict judge(Message message, Choices choices) {
+    if (message.reply() || message.from() != client || !Messages.isOfStore(message.request())) {
       return Verdict.PASS;
     }
-    if (m.to() == server || !m.request().equals(current)) {
+    if (message.to() == server || !message.request().equals(currentRequest)) {
       misses.clear();
-      current = m.request();
+      currentRequest = message.request();
     }
-    if (m.to() == server) {
+    if (message.to() == server) {
       return Verdict.PASS;
     }
-    misses.add(m.to());
-    boolean unlucky = misses.size() >= servers && Set.copyOf(misses).size() > 1;
-    return choices.happensIf("detour", m, unlucky) ? Verdict.PASS : Verdict.DROP;
+    misses.add(message.to());
+    boolean missedWholeRound = misses.size() >= serverCount && Set.copyOf(misses).size() > 1;
+    // Recorded as a choice of the run, so that a replay makes the same decision.
+    return choices.happensIf("detour", message, missedWholeRound) ? Verdict.PASS : Verdict.DROP;
   }
 }

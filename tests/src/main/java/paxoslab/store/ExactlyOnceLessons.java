@@ -15,7 +15,15 @@ import paxoslab.junit.Store;
 import paxoslab.sim.Channel;
 import paxoslab.sim.Latency;
 
-/** Tests exactly-once execution when requests and replies are lost, delayed or duplicated. */
+/**
+ * Tests exactly-once execution when requests and replies are lost, delayed or duplicated.
+ *
+ * <p>Each {@code @Lesson} is a graded test in virtual time, with servers such as s0 and clients
+ * such as c0. A client's call only starts an operation, and {@code await} waits for all of them.
+ * Appends add unique strings (<i>marks</i>), so a later read shows whether one was lost or
+ * repeated. The simulator checks linearizability, so the tests need no assertions. {@code added}
+ * runs steps that replays of older traces skip.
+ */
 class ExactlyOnceLessons {
   @Lesson(id = "M01")
   void unreliable(@Servers(value = 3, clients = 5) Store store) {
@@ -87,7 +95,7 @@ class ExactlyOnceLessons {
     store.rule(MessageFilter.requests(PutArgs.class).twice(seconds(3)));
     store.client(0).put("k", "first");
     store.await();
-    // A duplicate of the second put would repair the damage of the first one's.
+    // Don't duplicate the second put, because that would hide a repeated first put.
     store.added("one-duplicate", store::clearRules);
     store.client(1).put("k", "second");
     store.await();
@@ -110,19 +118,19 @@ class ExactlyOnceLessons {
       store.await();
     }
     ClientGroup.read(store, 0, "k");
-    ClientGroup.readAtEach(store, 1, List.of(0, 1, 2), "k");
+    ClientGroup.readAtEach(store, /* client= */ 1, List.of(0, 1, 2), "k");
     store.added("lost-reply", () -> switchAfterLostReply(store));
   }
 
   /** This time s0 has applied the append when the client turns to another server. */
   private static void switchAfterLostReply(Store store) {
-    store.rule(ClientGroup.reachesOnly(store, 0, 0));
+    store.rule(ClientGroup.reachesOnly(store, /* client= */ 0, /* server= */ 0));
     ClientGroup.read(store, 0, "k");
     store.clearRules();
     store.rule(MessageFilter.repliesTo(AppendArgs.class).from(0).lost());
     store.client(0).append("k", "(switched)");
     store.await();
-    ClientGroup.readAtEach(store, 1, List.of(0, 1, 2), "k");
+    ClientGroup.readAtEach(store, /* client= */ 1, List.of(0, 1, 2), "k");
   }
 
   @Lesson(id = "M06")
@@ -138,32 +146,33 @@ class ExactlyOnceLessons {
     store.channel(Channel.reliable());
     store.await();
     ClientGroup.read(store, 0, "k");
-    store.added("read-all", () -> ClientGroup.readAtEach(store, 0, List.of(0, 1, 2), "k"));
+    store.added(
+        "read-all", () -> ClientGroup.readAtEach(store, /* client= */ 0, List.of(0, 1, 2), "k"));
   }
 
   @Lesson(id = "M07")
   void messagesOvertakeEachOther(@Servers(value = 5, clients = 4) Store store) {
     store.lossyChannel(Channel.labrpcLongReordering());
-    ClientGroup.mix(store, 8, 2);
+    ClientGroup.mix(store, /* operations= */ 8, /* keys= */ 2);
     store.await();
     store.added("overtaken-decision", () -> overtakeADecision(store));
   }
 
-  /** s0 hears of an instance before it hears of the previous one. */
+  /** s0 learns the decision of a Paxos instance before that of the previous instance. */
   private static void overtakeADecision(Store store) {
     appendUnknownToFirstServer(store);
-    store.rule(ClientGroup.reachesOnly(store, 0, 1));
+    store.rule(ClientGroup.reachesOnly(store, /* client= */ 0, /* server= */ 1));
     store.client(0).append("k", "(early)");
     store.await();
-    ClientGroup.readAtEach(store, 1, List.of(0), "k");
+    ClientGroup.readAtEach(store, /* client= */ 1, List.of(0), "k");
   }
 
   /** Completes an append at s1, whose messages reach s0 only seconds later. */
   private static void appendUnknownToFirstServer(Store store) {
     store.channel(Channel.reliable());
-    // Otherwise s0 may still be catching up, and come across the append by itself.
-    ClientGroup.readAtEach(store, 1, List.of(0), "k");
-    store.rule(ClientGroup.reachesOnly(store, 0, 1));
+    // Let s0 catch up first, or else it might learn the append while it is still catching up.
+    ClientGroup.readAtEach(store, /* client= */ 1, List.of(0), "k");
+    store.rule(ClientGroup.reachesOnly(store, /* client= */ 0, /* server= */ 1));
     store.rule(ClientGroup.hearsLate(0, seconds(5)));
     store.client(0).append("k", "(late)");
     store.await();
@@ -173,9 +182,9 @@ class ExactlyOnceLessons {
   @Lesson(id = "M08")
   void everythingAtOnce(@Servers(value = 3, clients = 4) Store store) {
     store.lossyChannel(Channel.hostile());
-    ClientGroup.mix(store, 8, 2);
+    ClientGroup.mix(store, /* operations= */ 8, /* keys= */ 2);
     store.await();
-    ClientGroup.readAtEach(store, 0, List.of(0, 1, 2), "k0");
+    ClientGroup.readAtEach(store, /* client= */ 0, List.of(0, 1, 2), "k0");
     store.added("old-duplicate", () -> duplicateAnOlderOperation(store));
   }
 
@@ -199,7 +208,8 @@ class ExactlyOnceLessons {
       store.await();
     }
     ClientGroup.read(store, 0, "k");
-    // Ids must not collide: "c1" + "12" equals "c11" + "2", and simple hashes collide after 31.
+    // Different operations must not get the same key in a duplicate table. For example, "c1" + "12"
+    // equals "c11" + "2", and 31 * client + opId collides once a client has over 31 operations.
     store.client(11).append("m", ClientGroup.mark(11, 0));
     store.client(11).append("m", ClientGroup.mark(11, 1));
     store.await();
@@ -225,7 +235,7 @@ class ExactlyOnceLessons {
         "stale-server",
         () -> {
           appendUnknownToFirstServer(store);
-          ClientGroup.readAtEach(store, 1, List.of(0), "k");
+          ClientGroup.readAtEach(store, /* client= */ 1, List.of(0), "k");
         });
   }
 

@@ -25,31 +25,48 @@ import paxoslab.solution.SolutionException;
 import paxoslab.solution.SolutionRole;
 
 /**
- * A simulated cluster that the user controls step by step. It decides which sizes and faults an
- * assignment allows. Its run is a test that follows a {@link LiveScript}, so invariants, replay and
- * the debugger work as for any other test.
+ * The setup of a simulated cluster that the user controls step by step in the visualizer. It says
+ * which sizes and faults an assignment allows.
+ *
+ * <p>The user's commands, such as a crash or a client's request, are stored as a {@link LiveScript}
+ * among the run's recorded choices. {@link #test()} returns a synthetic test that executes this
+ * script, so invariants, replay and the debugger work as for any other test. That test's id, such
+ * as {@code cluster-raft-5}, is saved in the trace, and {@link #withId} recreates the setup from
+ * it.
+ *
+ * <p>In the methods below, {@code lab} is null for the parts of the Paxos lab. A lab {@code
+ * needsPeers} if its servers are replicated by a consensus protocol from an earlier lab.
  *
  * @param servers the number of server nodes, counting each member of a group
  */
 public record LiveCluster(Assignment assignment, int servers) {
+  /** Matches the test's id, and captures the assignment's name and the number of servers. */
   private static final Pattern ID = Pattern.compile("cluster-(\\w+)-([1-9]\\d?)");
-  private static final int USUAL_SERVERS = 5;
+
+  private static final int DEFAULT_SERVERS = 5;
   private static final int CLIENTS = 2;
 
   /**
-   * A cluster of this size, or of the usual size for null.
+   * A cluster of five servers if the assignment allows that, or else the largest that can be drawn.
+   */
+  public static LiveCluster withDefaultSize(Assignment assignment) {
+    return of(assignment, /* servers= */ null);
+  }
+
+  /**
+   * A cluster of this size, or of the {@linkplain #withDefaultSize default size} for null.
    *
    * @throws SolutionException if the servers don't replicate, or there can't be so many
    */
   public static LiveCluster of(Assignment assignment, @Nullable Integer servers) {
-    List<Integer> sizes = sizes(assignment);
+    List<Integer> sizes = allowedSizes(assignment);
     if (!replicates(assignment)) {
       throw new SolutionException(
           "lab %s has only one server; choose a lab whose servers replicate"
               .formatted(assignment.name()));
     } else if (servers == null) {
-      boolean usual = sizes.contains(USUAL_SERVERS);
-      return new LiveCluster(assignment, usual ? USUAL_SERVERS : largestLegible(sizes));
+      int size = sizes.contains(DEFAULT_SERVERS) ? DEFAULT_SERVERS : largestDrawable(sizes);
+      return new LiveCluster(assignment, size);
     } else if (!sizes.contains(servers)) {
       String allowed = sizes.stream().map(String::valueOf).collect(Collectors.joining(", "));
       throw new SolutionException(
@@ -59,7 +76,7 @@ public record LiveCluster(Assignment assignment, int servers) {
     return new LiveCluster(assignment, servers);
   }
 
-  private static int largestLegible(List<Integer> sizes) {
+  private static int largestDrawable(List<Integer> sizes) {
     return sizes.stream()
         .filter(size -> size <= LiveRun.MOST_PEERS)
         .max(Integer::compare)
@@ -68,11 +85,14 @@ public record LiveCluster(Assignment assignment, int servers) {
 
   /** True if the assignment can have more than one server. */
   public static boolean replicates(Assignment assignment) {
-    return sizes(assignment).stream().anyMatch(size -> size > 1);
+    return allowedSizes(assignment).stream().anyMatch(size -> size > 1);
   }
 
-  /** A majority protocol works at any size. Others are only known to work at the sizes tested. */
-  private static List<Integer> sizes(Assignment assignment) {
+  /**
+   * The possible numbers of servers, in ascending order. A majority protocol works at any size, but
+   * other labs are only known to work at the sizes that their tests use.
+   */
+  private static List<Integer> allowedSizes(Assignment assignment) {
     InstalledLab lab = assignment.lab();
     if (lab == null || (lab.declaration().needsOnlyMajority() && !lab.kit().needsPeers())) {
       return IntStream.rangeClosed(1, LiveRun.MOST_PEERS).boxed().toList();
@@ -84,14 +104,16 @@ public record LiveCluster(Assignment assignment, int servers) {
         .toList();
   }
 
-  /** True for the scenario of a live cluster's trace, such as {@code cluster-raft-5}. */
+  /**
+   * Whether a trace's scenario name is the id of a live cluster, such as {@code cluster-raft-5}.
+   */
   public static boolean isId(String scenario) {
     return ID.matcher(scenario).matches();
   }
 
   /** The name of the assignment in an {@linkplain #isId id}. */
   public static String labOf(String id) {
-    return parts(id).group(1);
+    return matchId(id).group(1);
   }
 
   /**
@@ -100,27 +122,31 @@ public record LiveCluster(Assignment assignment, int servers) {
    * @param lab the lab that the trace names; null for Paxos
    */
   public static LiveCluster withId(String id, @Nullable InstalledLab lab) {
-    Part part = null;
-    for (Part candidate : Part.values()) {
-      if (lab == null && candidate.name().equals(labOf(id))) {
-        part = candidate;
+    Assignment assignment =
+        lab == null ? Assignment.of(partOf(id)) : new Assignment(/* part= */ null, lab);
+    return of(assignment, Integer.valueOf(matchId(id).group(2)));
+  }
+
+  private static Part partOf(String id) {
+    for (Part part : Part.values()) {
+      if (part.name().equals(labOf(id))) {
+        return part;
       }
     }
-    if (lab == null && part == null) {
-      throw new SolutionException("the scenario " + id + " names no part of Paxos");
-    }
-    return of(new Assignment(part, lab), Integer.valueOf(parts(id).group(2)));
+    throw new SolutionException("the scenario " + id + " names no part of Paxos");
   }
 
-  private static Matcher parts(String id) {
-    Matcher parts = ID.matcher(id);
-    if (!parts.matches()) {
+  private static Matcher matchId(String id) {
+    Matcher matcher = ID.matcher(id);
+    if (!matcher.matches()) {
       throw new IllegalArgumentException(id + " is not the id of a live cluster");
     }
-    return parts;
+    return matcher;
   }
 
-  /** The operations of its clients; empty if the application calls the peers themselves. */
+  /**
+   * The operations that the user can give to clients; empty for plain Paxos, which has no clients.
+   */
   public Optional<ClientCalls> calls() {
     InstalledLab lab = assignment.lab();
     if (lab != null) {
@@ -143,10 +169,11 @@ public record LiveCluster(Assignment assignment, int servers) {
       return true;
     }
     SolutionRole role = lab.kit().role(server, servers);
-    return role.count() != 1 || role.hasPeers();
+    boolean isSinglePointOfFailure = role.count() == 1 && !role.hasPeers();
+    return !isSinglePointOfFailure;
   }
 
-  /** False if a crashed server stays down, as a peer of part A does, which has no disk. */
+  /** False if a crashed server stays down, for example because it has no disk, as in part A. */
   public boolean mayRestart(int server) {
     InstalledLab lab = assignment.lab();
     if (lab == null) {
@@ -157,8 +184,8 @@ public record LiveCluster(Assignment assignment, int servers) {
   }
 
   /**
-   * True if a server may time out early, which moves its clock. Consensus tolerates that, but a
-   * failure detector such as a view service must be able to trust its clock.
+   * Whether the user may fire a server's timer early, which moves its clock. Consensus tolerates
+   * that, but a failure detector such as a view service must be able to trust its clock.
    */
   public boolean mayTimeOut() {
     InstalledLab lab = assignment.lab();
@@ -166,8 +193,9 @@ public record LiveCluster(Assignment assignment, int servers) {
   }
 
   /**
-   * True if a client's request may go to a server that the client didn't choose. That needs equal
-   * servers which replicate among themselves; other clients may count who replies.
+   * Whether the user may divert a client's request to another server. That is safe only if all
+   * servers have the same role and replicate among themselves. In other labs, the client may depend
+   * on which server replies.
    */
   public boolean mayRedirect() {
     InstalledLab lab = assignment.lab();
@@ -183,27 +211,30 @@ public record LiveCluster(Assignment assignment, int servers) {
     return test(Set.of());
   }
 
-  /** The same, but a violation of one of these rules is only a warning. */
+  /** As {@link #test()}, but a violation of one of these rules is only a warning. */
   public LessonMethod test(Set<String> tolerated) {
     InstalledLab lab = assignment.lab();
     String title = lab == null ? "Paxos, part " + assignment.name() : lab.title();
     return new LessonMethod(
         "cluster-%s-%d".formatted(assignment.name(), servers),
         "Live cluster: " + title,
-        title,
-        1,
-        0,
-        1,
-        false,
-        List.of(servers),
-        nodes() - servers,
+        /* topic= */ title,
+        /* stage= */ 1,
+        /* points= */ 0,
+        /* seeds= */ 1,
+        /* partial= */ false,
+        /* sizes= */ List.of(servers),
+        /* clients= */ nodes() - servers,
         Bounds.USUAL,
         tolerated,
         Scenario.method(),
         lab);
   }
 
-  /** The class of the test. The runner constructs it. */
+  /**
+   * The class of the synthetic test. The runner instantiates it, and calls {@link #run} by
+   * reflection.
+   */
   static final class Scenario {
     static Method method() {
       try {
@@ -215,22 +246,26 @@ public record LiveCluster(Assignment assignment, int servers) {
 
     void run(LessonNetwork network) {
       try {
-        LessonInvocation.control(network, world -> follow(network, world));
+        LessonInvocation.control(network, world -> runScript(network, world));
       } catch (IllegalArgumentException e) {
         throw new SolutionException("the trace is damaged: " + e.getMessage());
       }
+      // The user may add more steps, so a node that is still waiting has done nothing wrong. Check
+      // only the results so far, and leave without the usual checks at the end of a run.
       LessonInvocation.interrupt(network);
-      // The user may continue, so a node that is still waiting has done nothing wrong.
       throw new RunAbandoned();
     }
 
-    private static void follow(LessonNetwork network, World world) {
+    private static void runScript(LessonNetwork network, World world) {
       LiveScript.of(world.choices().given(), world.nodes())
           .play(world.choices(), new TestDriver(network));
     }
   }
 
-  /** A violation ends the test with an exception. */
+  /**
+   * Applies the script's steps to the test's network. A violation throws an exception, so {@code
+   * runUntil} can always return true for "continue".
+   */
   private record TestDriver(LessonNetwork network) implements LiveScript.Driver {
     @Override
     public boolean runUntil(long micros) {
@@ -240,6 +275,7 @@ public record LiveCluster(Assignment assignment, int servers) {
 
     @Override
     public void take(LiveStep step) {
+      // Clients are numbered after the servers.
       if (step.kind() == LiveStep.Kind.REQUEST
           && network instanceof Service<?> service
           && step.peer() >= service.servers()) {

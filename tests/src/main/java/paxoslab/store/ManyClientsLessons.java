@@ -12,8 +12,8 @@ import paxoslab.junit.Store;
 class ManyClientsLessons {
   @Lesson(id = "L01")
   void twoOperationsRace(@Servers(value = 3, clients = 2) Store store) {
-    store.rule(ClientGroup.reachesOnly(store, 0, 0));
-    store.rule(ClientGroup.reachesOnly(store, 1, 1));
+    store.rule(ClientGroup.reachesOnly(store, /* client= */ 0, /* server= */ 0));
+    store.rule(ClientGroup.reachesOnly(store, /* client= */ 1, /* server= */ 1));
     ClientGroup.appendMarks(store, "k", 15);
     store.await();
     ClientGroup.read(store, 0, "k");
@@ -29,9 +29,9 @@ class ManyClientsLessons {
 
   @Lesson(id = "L03")
   void twentyClientsPutAndGet(@Servers(value = 3, clients = 20) Store store) {
-    ClientGroup.mix(store, 6, 3);
+    ClientGroup.mix(store, /* operations= */ 6, /* keys= */ 3);
     store.await();
-    ClientGroup.readAtEach(store, 0, List.of(0, 1, 2), "k0");
+    ClientGroup.readAtEach(store, /* client= */ 0, List.of(0, 1, 2), "k0");
   }
 
   @Lesson(id = "L04")
@@ -52,8 +52,8 @@ class ManyClientsLessons {
   @Lesson(id = "L05")
   void whatWasReadIsNotUnread(@Servers(value = 3, clients = 3) Store store) {
     // As soon as one client has seen a value, no other may see an older one.
-    store.rule(ClientGroup.reachesOnly(store, 1, 1));
-    store.rule(ClientGroup.reachesOnly(store, 2, 2));
+    store.rule(ClientGroup.reachesOnly(store, /* client= */ 1, /* server= */ 1));
+    store.rule(ClientGroup.reachesOnly(store, /* client= */ 2, /* server= */ 2));
     for (int i = 0; i < 15; i++) {
       store.client(0).put("k", ClientGroup.mark(0, i));
       Reading first = store.client(1).get("k");
@@ -64,18 +64,18 @@ class ManyClientsLessons {
         store.note("c1 read " + first.value() + ", then c2 read " + second.value());
       }
     }
-    joinedReads(store);
+    overlapReadsAtOneServer(store);
   }
 
   /**
    * Starts a read while its server still waits for an older read. The older one may already be
    * ordered before a write that has since completed, so the two must not share a result.
    */
-  private static void joinedReads(Store store) {
+  private static void overlapReadsAtOneServer(Store store) {
     store.clearRules();
-    store.rule(ClientGroup.reachesOnly(store, 0, 0));
-    store.rule(ClientGroup.reachesOnly(store, 1, 1));
-    store.rule(ClientGroup.reachesOnly(store, 2, 1));
+    store.rule(ClientGroup.reachesOnly(store, /* client= */ 0, /* server= */ 0));
+    store.rule(ClientGroup.reachesOnly(store, /* client= */ 1, /* server= */ 1));
+    store.rule(ClientGroup.reachesOnly(store, /* client= */ 2, /* server= */ 1));
     store.rule(ClientGroup.hearsLate(1, millis(100)));
     for (int i = 15; i < 27; i++) {
       store.client(1).get("k");

@@ -72,8 +72,8 @@ class OneClientLessons {
 
   @Lesson(id = "K05")
   void serverThatNobodyAskedKnows(@Servers(value = 3, clients = 2) Store store) {
-    store.rule(ClientGroup.reachesOnly(store, 0, 0));
-    store.rule(ClientGroup.reachesOnly(store, 1, 2));
+    store.rule(ClientGroup.reachesOnly(store, /* client= */ 0, /* server= */ 0));
+    store.rule(ClientGroup.reachesOnly(store, /* client= */ 1, /* server= */ 2));
     for (int i = 0; i < 20; i++) {
       store.client(0).append("k", ClientGroup.mark(0, i));
       store.await();

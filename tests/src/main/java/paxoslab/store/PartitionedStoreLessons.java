@@ -18,24 +18,33 @@ import paxoslab.junit.Store;
 import paxoslab.junit.Swarm;
 import paxoslab.sim.Channel;
 
-/** Tests the store under network partitions and permanent server failures. */
+/**
+ * Tests the store under network partitions and permanent server failures.
+ *
+ * <p>Each {@code @Lesson} is a graded test in virtual time, with servers such as s0 and clients
+ * such as c0. The servers order operations in a log of Paxos instances; a <i>hole</i> is an
+ * instance whose decision a server lacks, below one that it knows. A client's call only starts an
+ * operation, and {@code await} waits for it. Appends add unique strings (<i>marks</i>). The
+ * simulator checks linearizability, so the tests need no assertions on results. {@code added} runs
+ * steps that replays of older traces skip.
+ */
 class PartitionedStoreLessons {
   @Lesson(id = "N01")
   void minorityStalls(@Servers(value = 5, clients = 3) Store store) {
     store.client(0).put("k", "13");
     store.await();
     store.partition("s2 s3 s4 c0 | s0 s1 c1 c2");
-    Client outside = store.client(1);
-    Client reader = store.client(2);
-    outside.put("k", "14");
-    reader.get("k");
+    Client minorityWriter = store.client(1);
+    Client minorityReader = store.client(2);
+    minorityWriter.put("k", "14");
+    minorityReader.get("k");
     store.run(seconds(4));
-    store.expectStalled(outside);
-    store.expectStalled(reader);
+    store.expectStalled(minorityWriter);
+    store.expectStalled(minorityReader);
     store.client(0).put("k", "15");
     store.await(List.of(store.client(0)));
     ClientGroup.read(store, 0, "k");
-    store.expectStalled(outside);
+    store.expectStalled(minorityWriter);
     store.heal();
     store.await();
     ClientGroup.read(store, 0, "k");
@@ -57,7 +66,8 @@ class PartitionedStoreLessons {
     store.await();
     ClientGroup.read(store, 0, "k");
     // The clients may have finished elsewhere, so check that s0 has recovered too.
-    store.added("stalled-server", () -> ClientGroup.readAtEach(store, 0, List.of(0), "k"));
+    store.added(
+        "stalled-server", () -> ClientGroup.readAtEach(store, /* client= */ 0, List.of(0), "k"));
   }
 
   @Lesson(id = "N03")
@@ -76,14 +86,17 @@ class PartitionedStoreLessons {
     store.added("long-outage", () -> outlastTimeouts(store));
   }
 
-  /** s0 waits for an instance in which the others decide, and c0 waits for s0. */
+  /**
+   * c0's append waits at the isolated s0 for 15 minutes, while the other servers fill its instance
+   * with another operation. The append must still take effect exactly once.
+   */
   private static void outlastTimeouts(Store store) {
-    store.rule(ClientGroup.reachesOnly(store, 0, 0));
+    store.rule(ClientGroup.reachesOnly(store, /* client= */ 0, /* server= */ 0));
     ClientGroup.read(store, 0, "k");
     store.partition("s0 c0 | s1 s2 c1");
     store.client(0).append("k", ClientGroup.mark(0, 0));
     store.run(seconds(2));
-    // Each further retry could leave a waiting handler, and so a thread, at s0.
+    // Cut c0 off, because each further retry could leave a waiting handler, and so a thread, at s0.
     store.partition("s0 | c0 | s1 s2 c1");
     for (int i = 0; i < 5; i++) {
       store.client(1).append("k", ClientGroup.mark(1, i));
@@ -95,7 +108,7 @@ class PartitionedStoreLessons {
     // A server that was away for so long may need a while to catch up.
     store.run(seconds(10));
     store.await();
-    ClientGroup.readAtEach(store, 0, List.of(0, 1, 2), "k");
+    ClientGroup.readAtEach(store, /* client= */ 0, List.of(0, 1, 2), "k");
   }
 
   @Lesson(id = "N04")
@@ -106,21 +119,23 @@ class PartitionedStoreLessons {
     }
     store.await(List.of(store.client(0)));
     store.heal();
-    store.rule(ClientGroup.reachesOnly(store, 1, 2));
+    store.rule(ClientGroup.reachesOnly(store, /* client= */ 1, /* server= */ 2));
     store.client(1).append("k", ClientGroup.mark(1, 0));
     store.await();
     store.clearRules();
-    ClientGroup.readAtEach(store, 1, List.of(0, 1, 2), "k");
+    ClientGroup.readAtEach(store, /* client= */ 1, List.of(0, 1, 2), "k");
     store.added("waiting-request", () -> catchUpWithAWaitingRequest(store));
   }
 
-  /** A request waits at s2 throughout a partition, so its pauses are long when s2 must catch up. */
+  /**
+   * A request waits at s2 throughout a partition, so s2's backoff is long when it must catch up.
+   */
   private static void catchUpWithAWaitingRequest(Store store) {
-    store.rule(ClientGroup.reachesOnly(store, 1, 2));
+    store.rule(ClientGroup.reachesOnly(store, /* client= */ 1, /* server= */ 2));
     store.partition("s2 c1 | s0 s1 c0");
     store.client(1).append("other", ClientGroup.mark(1, 1));
     store.run(seconds(2));
-    // Each further retry could leave a waiting handler, and so a thread, at s2.
+    // Cut c1 off, because each further retry could leave a waiting handler, and so a thread, at s2.
     store.partition("s2 | c1 | s0 s1 c0");
     for (int i = 40; i < 80; i++) {
       store.client(0).append("other", ClientGroup.mark(0, i));
@@ -142,7 +157,7 @@ class PartitionedStoreLessons {
       store.await(List.of(store.client(0)));
       store.run(seconds(2));
       store.heal();
-      store.rule(ClientGroup.reachesOnly(store, 1, 1));
+      store.rule(ClientGroup.reachesOnly(store, /* client= */ 1, /* server= */ 1));
       ClientGroup.read(store, 1, "k" + round);
       store.clearRules();
     }
@@ -176,21 +191,21 @@ class PartitionedStoreLessons {
     store.heal();
     store.client(2).append("k", "(heard)");
     store.await();
-    ClientGroup.readAtEach(store, 0, List.of(0), "k");
+    ClientGroup.readAtEach(store, /* client= */ 0, List.of(0), "k");
   }
 
   @Lesson(id = "N07")
   void repartitionsUnderLoad(@Servers(value = 5, clients = 5) Store store) {
-    ClientGroup.mix(store, 25, 2);
+    ClientGroup.mix(store, /* operations= */ 25, /* keys= */ 2);
     repartition(store, 25);
     store.await();
-    ClientGroup.readAtEach(store, 0, List.of(0, 1, 2, 3, 4), "k0");
+    ClientGroup.readAtEach(store, /* client= */ 0, List.of(0, 1, 2, 3, 4), "k0");
   }
 
   @Lesson(id = "N08")
   void repartitionsUnderLoadAndLoss(@Servers(value = 5, clients = 10) Store store) {
     store.lossyChannel(Channel.mitUnreliable());
-    ClientGroup.mix(store, 12, 3);
+    ClientGroup.mix(store, /* operations= */ 12, /* keys= */ 3);
     repartition(store, 25);
     store.await();
   }
@@ -227,11 +242,12 @@ class PartitionedStoreLessons {
     store.kill(3);
     store.await();
     ClientGroup.read(store, 0, "k");
-    ClientGroup.readAtEach(store, 1, List.of(1, 2, 4), "k");
+    ClientGroup.readAtEach(store, /* client= */ 1, List.of(1, 2, 4), "k");
   }
 
   @Lesson(id = "N10")
   void afterHealItIsSoon(@Servers(value = 5, clients = 3) Store store) {
+    // Operations complete soon after a long partition in which no side had a majority.
     for (int round = 0; round < 3; round++) {
       store.partition("s0 s1 c0 | s2 s3 c1 | s4 c2");
       for (int client = 0; client < 3; client++) {
@@ -254,25 +270,26 @@ class PartitionedStoreLessons {
     store.expectStalled(store.client(1));
     store.heal();
     store.await();
-    ClientGroup.readAtEach(store, 0, List.of(0, 1, 2, 3), "k");
+    ClientGroup.readAtEach(store, /* client= */ 0, List.of(0, 1, 2, 3), "k");
   }
 
   @Lesson(id = "N12")
   void swarm(@Servers(value = 5, clients = 4) Store store) {
+    // Combines network faults that depend on the seed with random partitions and a dead server.
     store.swarm();
-    ClientGroup.mix(store, 12, 2);
-    List<Integer> order = new ArrayList<>(List.of(0, 1, 2, 3, 4));
-    Collections.shuffle(order, store.random());
+    ClientGroup.mix(store, /* operations= */ 12, /* keys= */ 2);
+    List<Integer> shuffledServers = new ArrayList<>(List.of(0, 1, 2, 3, 4));
+    Collections.shuffle(shuffledServers, store.random());
     for (int i = 0; i < 4; i++) {
       store.partition(randomPartition(store));
       store.run(seconds(2));
       store.heal();
       store.run(seconds(1));
     }
-    store.kill(order.get(0));
+    store.kill(shuffledServers.get(0));
     store.await();
-    ClientGroup.readAtEach(store, 0, order.subList(1, 5), "k1");
-    store.added("abandoned-instance", () -> abandonAnInstance(store, order.get(4)));
+    ClientGroup.readAtEach(store, /* client= */ 0, shuffledServers.subList(1, 5), "k1");
+    store.added("abandoned-instance", () -> abandonAnInstance(store, shuffledServers.get(4)));
   }
 
   /** A server begins an instance and can't finish it, so the others must. */
@@ -294,6 +311,7 @@ class PartitionedStoreLessons {
               or = {4, 5},
               clients = 3)
           Store store) {
+    // Runs random operations and faults, under which a bare majority must make progress.
     Swarm.of(store).play();
     // The scripted ending needs only one size of group.
     if (store.servers() == 3) {
@@ -301,7 +319,11 @@ class PartitionedStoreLessons {
     }
   }
 
-  /** s0 gets a second write while its first is stalled, and a later get takes the first's place. */
+  /**
+   * s0's first write stalls in one instance, and s0 gets a second write, which it may put into the
+   * next. Then a later get at s1 takes the stalled instance, and so precedes both writes in the
+   * log.
+   */
   private static void writeAboveAHole(Store store) {
     // Each client finds its server first, so that the three requests arrive in quick succession.
     List<Integer> serverByClient = List.of(1, 0, 0);

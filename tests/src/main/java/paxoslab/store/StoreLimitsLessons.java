@@ -13,9 +13,10 @@ import paxoslab.sim.Channel;
 /** Tests the store's limits on memory, messages, tasks and latency. */
 class StoreLimitsLessons {
   /**
-   * Long enough to be tracked, but a test's values together fit into one message or disk record.
+   * Long enough for the simulator to track whether a server still holds the value, and short enough
+   * for all values of a test to fit into one message or disk record.
    */
-  private static final int LONG_VALUE = 20_000;
+  private static final int LONG_VALUE_LENGTH = 20_000;
 
   @Lesson(id = "O01")
   void whatIsDoneIsForgotten(@Servers(value = 3, clients = 1) Store store) {
@@ -40,7 +41,9 @@ class StoreLimitsLessons {
     // 20 long values on few keys, as in MIT's lab. Overwritten values must be freed.
     store.followTexts();
     for (int i = 0; i < 20; i++) {
-      store.client(i % 2).put("k" + i % 4, String.valueOf((char) ('a' + i)).repeat(LONG_VALUE));
+      store
+          .client(i % 2)
+          .put("k" + i % 4, String.valueOf((char) ('a' + i)).repeat(LONG_VALUE_LENGTH));
     }
     store.await();
     for (int i = 0; i < 8; i++) {
@@ -58,7 +61,7 @@ class StoreLimitsLessons {
     store.followTexts();
     Client client = store.client(0);
     for (int i = 0; i < 10; i++) {
-      client.put("k", String.valueOf((char) ('a' + i)).repeat(LONG_VALUE));
+      client.put("k", String.valueOf((char) ('a' + i)).repeat(LONG_VALUE_LENGTH));
       client.get("k");
     }
     client.put("k", "small");
@@ -74,12 +77,12 @@ class StoreLimitsLessons {
     store.client(0).put("k", "v");
     store.await();
     store.run(seconds(1));
-    long before = store.remoteCalls();
+    long callsBefore = store.remoteCalls();
     for (int i = 0; i < 20; i++) {
       store.client(0).append("k", ClientGroup.mark(0, i));
     }
     store.await();
-    store.expectCallsFor(before, 20);
+    store.expectCallsFor(callsBefore, 20);
   }
 
   @Lesson(id = "O05")
@@ -95,10 +98,10 @@ class StoreLimitsLessons {
 
   /** Part A allows three proposers 45 calls, and a server may add a no-op to each operation. */
   private static void raceWithinBudget(Store store) {
-    long before = store.remoteCalls();
+    long callsBefore = store.remoteCalls();
     ClientGroup.race(store, 3);
     int operations = 3 * store.clients() + 1;
-    store.expectRemoteCalls(before, 2L * 45 * operations);
+    store.expectRemoteCalls(callsBefore, 2L * 45 * operations);
   }
 
   @Lesson(id = "O06")
@@ -106,9 +109,9 @@ class StoreLimitsLessons {
     ClientGroup.appendMarks(store, "k", 10);
     store.await();
     store.run(seconds(15));
-    long before = store.remoteCalls();
+    long callsBefore = store.remoteCalls();
     store.run(seconds(60));
-    store.expectRemoteCalls(before, 30);
+    store.expectRemoteCalls(callsBefore, 30);
   }
 
   @Lesson(id = "O07")
@@ -116,13 +119,13 @@ class StoreLimitsLessons {
     ClientGroup.appendMarks(store, "k", 3);
     store.await();
     store.run(seconds(3));
-    int before = store.tasksAlive();
+    int tasksBefore = store.tasksAlive();
     store.lossyChannel(Channel.mitUnreliable());
     ClientGroup.appendMarks(store, "m", 20);
     store.await();
     store.channel(Channel.reliable());
     store.run(seconds(15));
-    store.expectNoTaskLeak(before, 40);
+    store.expectNoTaskLeak(tasksBefore, 40);
   }
 
   @Lesson(id = "O08")
@@ -134,7 +137,7 @@ class StoreLimitsLessons {
       store.run(millis(400));
       store.expectComplete(millis(400));
     }
-    ClientGroup.readAtEach(store, 0, List.of(0, 1, 2, 3, 4), "k");
+    ClientGroup.readAtEach(store, /* client= */ 0, List.of(0, 1, 2, 3, 4), "k");
   }
 
   @Lesson(id = "O09")
@@ -147,11 +150,11 @@ class StoreLimitsLessons {
     ClientGroup.appendMarks(store, "w", 2);
     store.await();
     store.run(seconds(5));
-    int before = store.tasksAlive();
+    int tasksBefore = store.tasksAlive();
     ClientGroup.appendMarks(store, "k", 20);
     store.await();
     store.run(seconds(15));
-    store.expectNobodyWaits(before);
+    store.expectNobodyWaits(tasksBefore);
     ClientGroup.read(store, 0, "k");
   }
 }
