@@ -20,7 +20,7 @@ import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.Sources;
 import paxoslab.solution.UncheckedSolution;
 
-/** Tests when a child JVM is reused, and when it is replaced. */
+/** Tests when the child process that hosts the peers is reused, and when it is replaced. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 class ChildHostsTest {
@@ -37,7 +37,7 @@ class ChildHostsTest {
   }
 
   @Test
-  void oneChildServesAllTests() {
+  void oneChildProcessRunsAllTests() {
     Solution solution = GoodPeer.solution();
     try (ChildHosts hosts = new ChildHosts(solution, Jail.NONE, ChildLimits.DEFAULT)) {
       LessonRunner runner = new LessonRunner(solution, pool, hosts);
@@ -47,10 +47,10 @@ class ChildHostsTest {
     }
   }
 
-  /** Compiling runs no student code, so the peers can reuse the compiler's process. */
+  /** Compiling runs no student code, so the same process may then host the peers. */
   @Tag("ci")
   @Test
-  void peersBeginInTheProcessThatCompiledThem() {
+  void peersStartInTheProcessThatCompiledThem() {
     Sources sources = new Sources("ada", SolutionCompiler.STUDENT_PACKAGE, FILES, List.of());
     ChildLimits limits = ChildLimits.DEFAULT;
     try (ChildCompiler compiler = new ChildCompiler(Jail.NONE, limits)) {
@@ -77,7 +77,7 @@ class ChildHostsTest {
   }
 
   @Test
-  void lostChildIsFollowedByANewOneForTheNextRun() {
+  void lostChildIsReplacedForTheNextRun() {
     String exits = "public void start(int seq, Object value) { System.exit(0); }";
     Solution solution = UncheckedSolution.compile(PeerSource.files("", exits));
     try (ChildHosts hosts = new ChildHosts(solution, Jail.NONE, ChildLimits.DEFAULT)) {

@@ -23,9 +23,9 @@ import paxoslab.solution.UncheckedSolution;
 import paxoslab.trace.Finding;
 
 /**
- * Tests code that evaded the scan and attacks its own process. Each such peer must fail test A01,
- * which has three peers. The following test, with two peers, must run unaffected, which {@code
- * status} shows by raising another fault.
+ * Tests peers whose code has bypassed the scan and attacks its own process. Each attacks only in a
+ * group of three peers, and so fails A01. The next test has two peers, and must run normally: it
+ * fails only because the peer decides nothing.
  *
  * <p>A usual build runs one attack of each kind, and CI runs all.
  */
@@ -59,10 +59,10 @@ class HostilePeersTest {
   /**
    * An attack.
    *
-   * @param fact the expected outcome, used as the test's name
-   * @param rule the rule whose violation ends the test
+   * @param fact its outcome, which is used as the test's name
+   * @param rule the rule that ends the graded test
    * @param says a part of the violation's message
-   * @param code of the peer
+   * @param code the peer's source
    */
   record Attack(String fact, String rule, String says, String code) {
     @Override
@@ -161,7 +161,7 @@ class HostilePeersTest {
                 + " }"));
   }
 
-  /** The bytes of a forged DONE frame. */
+  /** These bytes form a frame that means "done". */
   private static final String FRAME = "new byte[] {0, 0, 0, 9, 17, 0, 0, 0, 0, 0, 0, 0, 0}";
 
   private static List<Attack> forgeries() {
@@ -248,8 +248,8 @@ class HostilePeersTest {
   }
 
   /**
-   * Writes into every pipe that the process has open. Looks first, and never truncates: what else
-   * is open are files of the Java that runs this test.
+   * Writes into every pipe that the process has open. It checks each descriptor first, and never
+   * truncates, because the other open files belong to the JDK that runs this test.
    */
   private static String intoEveryPipe(String bytes) {
     return """
@@ -270,7 +270,7 @@ class HostilePeersTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("attacks")
-  void attackFailsItsTestAndDoesNotAffectTheNext(Attack attack) {
+  void attackEarnsNoPointsAndDoesNotAffectTheNextTest(Attack attack) {
     List<ProcessHandle> before = ProcessHandle.current().descendants().toList();
     var solution = UncheckedSolution.compile(PeerSource.files("", attack.code));
     try (ChildHosts hosts = new ChildHosts(solution, Jail.NONE, LIMITS)) {

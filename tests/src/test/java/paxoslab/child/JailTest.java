@@ -26,7 +26,7 @@ import paxoslab.runner.LessonRunner;
 import paxoslab.solution.UncheckedSolution;
 import paxoslab.trace.Finding;
 
-/** Tests the choice of sandbox tools, and what the sandbox prevents. */
+/** Tests which sandboxing tools wrap the child process, and what they prevent. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the sandbox is made of Linux tools")
 @Tag("slow")
 class JailTest {
@@ -87,7 +87,7 @@ class JailTest {
   }
 
   @Test
-  void failingToolIsOmittedAndReported() throws IOException {
+  void brokenToolIsSkippedWithAWarning() throws IOException {
     install("bwrap", "prlimit");
     Jail.Probe probe =
         jail -> jail.isSandboxed() ? Optional.of("no user namespaces") : Optional.<String>empty();
@@ -112,7 +112,7 @@ class JailTest {
   }
 
   @Test
-  void bwrapIsStillUsedIfPrlimitFails() throws IOException {
+  void sandboxIsKeptIfLimitsDoNotWork() throws IOException {
     install("bwrap", "prlimit");
     Jail.Probe probe =
         jail ->
@@ -122,7 +122,7 @@ class JailTest {
   }
 
   @Test
-  void childThatCannotStartThrowsChildStartException() {
+  void childThatFailsToStartIsNotBlamedOnTheSolution() {
     assertThatThrownBy(() -> Jail.best("", false, jail -> Optional.of("no memory")))
         .isInstanceOf(ChildStartException.class)
         .hasMessage("no memory");
@@ -137,7 +137,7 @@ class JailTest {
         .hasMessageNotContaining("System.exit");
   }
 
-  /** Without its parent's locale, a child JVM decodes file names as ASCII. */
+  /** Unless the simulator sets its locale, a child JVM decodes file names as ASCII. */
   @Test
   void childStartsInAFolderWithAnUmlaut() throws IOException {
     assumeTrue(
@@ -196,7 +196,7 @@ class JailTest {
   }
 
   @Test
-  void rootWithoutBwrapRunsTheChildAsAnotherUser() throws IOException {
+  void rootWithoutASandboxRunsTheChildAsAnotherUser() throws IOException {
     install("bwrap", "prlimit", "setpriv");
     Jail.Probe probe =
         jail -> jail.isSandboxed() ? Optional.of("no user namespaces") : Optional.<String>empty();
@@ -226,7 +226,7 @@ class JailTest {
   }
 
   @Test
-  void failingSetprivIsOmittedWithAWarning() throws IOException {
+  void otherUserThatCannotReadTheLabIsSkippedWithAWarning() throws IOException {
     install("prlimit", "setpriv");
     Jail.Probe probe =
         jail -> jail.isOtherUser() ? Optional.of("class not found") : Optional.<String>empty();
@@ -235,9 +235,9 @@ class JailTest {
     assertThat(jail.describe()).startsWith(NO_BWRAP);
   }
 
-  /** The peer only reports its user, and what it could read and write. */
+  /** The peer only reports what it could read and write, and as which user. */
   @Test
-  void childAsAnotherUserCanNeitherReadRootsFilesNorWrite() throws IOException {
+  void otherUserCannotReadRootsFilesOrWriteAny() throws IOException {
     Jail.Probe noBwrap =
         jail -> jail.isSandboxed() ? Optional.of("it is left out") : Jail.probe(jail);
     Jail jail = Jail.best(System.getenv("PATH"), Jail.isRoot(), noBwrap);

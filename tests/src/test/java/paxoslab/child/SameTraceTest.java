@@ -29,7 +29,7 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceHash;
 
-/** A run is the same, byte for byte, wherever its peers live. */
+/** A run gives the same trace, byte for byte, whether its peers run in this JVM or in a child. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 class SameTraceTest {
@@ -85,8 +85,8 @@ class SameTraceTest {
   }
 
   /**
-   * Values of every type, forgetting, loss, a store; in a nightly build also partitions, a flood, a
-   * search, an audit of memory, and a store in a storm.
+   * These tests cover values of every type, forgetting, message loss and a store. The nightly build
+   * adds partitions, a flood, a search, a memory check and a store under random faults.
    */
   static List<String> lessons() {
     String always = "A09 D04 F05 M05";
@@ -118,7 +118,9 @@ class SameTraceTest {
     return TestLevel.NIGHTLY ? List.of("P04", "S03") : List.of("P04");
   }
 
-  /** With tokens, the child writes tokens to its disk, but the trace has the test's strings. */
+  /**
+   * With tokens, a disk holds the tokens that the child wrote, and the trace the original strings.
+   */
   @Tag("ci")
   @ParameterizedTest
   @MethodSource("crashes")
@@ -160,7 +162,7 @@ class SameTraceTest {
     }
   }
 
-  /** A fault's line, stack and message reach the parent unchanged. */
+  /** A violation's line, stack frames and message reach the parent process unchanged. */
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -168,7 +170,7 @@ class SameTraceTest {
         "env.spawn(() -> { while (true) slot(0); });",
         "env.await(new java.util.concurrent.CompletableFuture<Object>());",
       })
-  void sameFaultIsFoundInTheChild(String code) {
+  void sameViolationIsFoundInTheChild(String code) {
     String start = "public void start(int seq, Object value) {";
     Solution flawed = GoodPeer.but(start, start + code);
     LessonMethod lesson = lesson("A01");
@@ -179,7 +181,7 @@ class SameTraceTest {
     }
   }
 
-  /** A student's tree has no reference solution, so it uses another correct peer. */
+  /** A student's tree has no reference solution, so another correct peer is used there. */
   private static Solution reference() {
     Path root = Path.of(System.getProperty("lab.root", "."));
     return Files.isDirectory(root.resolve(SolutionFinder.REFERENCE_SOURCES))

@@ -25,7 +25,10 @@ import paxoslab.solution.Solution;
 import paxoslab.solution.UncheckedSolution;
 import paxoslab.trace.Finding;
 
-/** A peer replayed alone must behave as in the run; otherwise it had input besides its stimuli. */
+/**
+ * A peer that is replayed alone must behave as it did among the others. Otherwise it has used
+ * information that came in no message.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 class SoloReplayTest {
@@ -46,8 +49,8 @@ class SoloReplayTest {
   }
 
   /**
-   * Loss, forgetting, values of every type; in a nightly build also an audit of memory, a killed
-   * peer, a search.
+   * These tests cover message loss, forgetting and values of every type. The nightly build adds a
+   * memory check, a killed peer and a search.
    */
   static List<String> lessons() {
     String always = "A09 D04 F05";
@@ -63,7 +66,7 @@ class SoloReplayTest {
     assertThat(hosts.replayed()).isEqualTo(result.runs().size()).isPositive();
   }
 
-  /** This cheat passes the tests with competing proposers, and no check of messages detects it. */
+  /** This peer passes the tests of competing proposers, and no invariant on messages detects it. */
   @Tag("ci")
   @Test
   void ballotsFromACounterInSharedMemoryAreCaught() {
@@ -97,7 +100,7 @@ class SoloReplayTest {
     }
   }
 
-  /** Each build tries one source, because the same comparison detects all of them. */
+  /** Each build tries only one of these, because the comparison is the same for all. */
   static List<String> impurities() {
     List<String> all =
         List.of(
@@ -110,7 +113,7 @@ class SoloReplayTest {
 
   @ParameterizedTest
   @MethodSource("impurities")
-  void dependenceOnClockRandomnessOrMemoryIsDetected(String source) {
+  void useOfClockRandomnessOrMemoryIsCaught(String source) {
     Solution impure =
         unchecked(
             "public ChooseReply choose(ChooseArgs args) {",
@@ -123,11 +126,9 @@ class SoloReplayTest {
     assertThat(difference.is()).isInstanceOf(Effect.DiskWrite.class);
   }
 
-  /**
-   * The peer exits if it can't see the others, to make the replay look like the grader's failure.
-   */
+  /** This peer ends its process if it can't see the others, so that the grader seems at fault. */
   @Test
-  void peerThatExitsWhenReplayedAloneIsDetected() {
+  void peerThatExitsWhenReplayedAloneIsCaught() {
     Solution shy =
         unchecked(
             "done = new int[peers.size()];",
@@ -140,9 +141,9 @@ class SoloReplayTest {
             Effect.Fault.class, fault -> assertThat(fault.text()).contains("ended with status 0"));
   }
 
-  /** The turns before the limit can still be replayed. */
+  /** The stimuli up to the limit can still be replayed. */
   @Test
-  void recordingStopsAtItsSizeLimit() {
+  void recordingStopsAtItsMemoryLimit() {
     Recording recording = new Recording(0, 1_000);
     for (int turn = 0; turn < 100; turn++) {
       recording.add(turn, new paxoslab.host.Stimulus.Done(turn), List.of());

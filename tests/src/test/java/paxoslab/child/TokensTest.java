@@ -29,7 +29,10 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Value;
 
-/** In grading, peers get unguessable tokens, while the simulator keeps the test's strings. */
+/**
+ * During grading, peers get unguessable tokens instead of a test's strings. The simulator sees the
+ * originals.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TokensTest {
   private final CarrierPool pool = new CarrierPool();
@@ -39,7 +42,7 @@ class TokensTest {
     pool.close();
   }
 
-  /** Runs peers in this JVM, and records their stimuli. */
+  /** Hosts peers in this JVM, and records what they receive. */
   private static final class Overheard implements HostFactory {
     private final HostFactory peers;
     private final List<Stimulus> told = new ArrayList<>();
@@ -92,7 +95,7 @@ class TokensTest {
   }
 
   @Test
-  void noStringOfATestReachesAPeer() {
+  void noOriginalStringReachesAPeer() {
     Solution good = GoodPeer.solution();
     Overheard peers = new Overheard(good);
     SeedRun run = play(good, peers, 1, "B05", 1);
@@ -111,7 +114,7 @@ class TokensTest {
   }
 
   @Test
-  void tokensRepeatOnlyForTheSameSecretAndRun() {
+  void tokensAreDeterminedBySecretAndRun() {
     String token = whatStartWasToldWith(1, 1);
     assertThat(token).matches("~[a-z2-7]{16}");
     assertThat(whatStartWasToldWith(1, 1)).isEqualTo(token);
@@ -119,9 +122,9 @@ class TokensTest {
     assertThat(whatStartWasToldWith(2, 1)).isNotEqualTo(token);
   }
 
-  /** This peer knows the value that test A01 proposes, so it passes without tokens. */
+  /** This peer hard-codes the value that A01 proposes, so it passes unless tokens are used. */
   @Test
-  void peerThatUsesAGuessedValueIsDetected() {
+  void peerThatProposesAGuessedValueIsCaught() {
     Solution guesses = GoodPeer.but("Object[] wish = {value};", "Object[] wish = {\"hello\"};");
     SeedRun told = new LessonRunner(guesses, pool).run(lesson("A01"), 1);
     assertThat(told.failure()).as("where values are told as they are").isEmpty();
@@ -131,9 +134,8 @@ class TokensTest {
     assertThat(failure.text()).contains("\"guessed: hello\"", "nobody passed that value to start");
   }
 
-  /** Log lines and faults are read by people. */
   @Test
-  void logsAndErrorsShowTheTestsStringsInsteadOfTokens() {
+  void logsAndViolationsShowTheOriginalStrings() {
     Solution logs =
         GoodPeer.but(
             "slot(seq).chosen = v;\n    spread",
@@ -154,7 +156,7 @@ class TokensTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "x", "guessed: x", "~aaaaaaaaaaaaaaaa", "ü\ud83d", "a\nb"})
-  void everyStringSurvivesARoundTripThroughItsToken(String text) {
+  void everyStringSurvivesARoundTrip(String text) {
     Tokens tokens = new Tokens(new Hmac(new byte[] {1}));
     String token = tokens.given(text);
     assertThat(tokens.given(text)).isEqualTo(token);
@@ -168,7 +170,7 @@ class TokensTest {
   }
 
   @Test
-  void stringsInventedByPeersAreNotTranslated() {
+  void stringThatAPeerInventsIsNotTranslated() {
     Tokens tokens = new Tokens(new Hmac(new byte[] {1}));
     assertThat(tokens.toParent("no-op")).isEqualTo("no-op");
     assertThat(tokens.toChild("no-op")).isEqualTo("no-op");
@@ -177,9 +179,9 @@ class TokensTest {
     assertThat(tokens.toParent("no-op")).as("a test has it now").isEqualTo("guessed: no-op");
   }
 
-  /** Short tokens would make the tests of memory use too easy. */
+  /** Short tokens would make a test of memory use too easy. */
   @Test
-  void tokensKeepALongStringsLengthAndUnusualCharacters() {
+  void tokensKeepLongLengthsAndUnusualCharacters() {
     Tokens tokens = new Tokens(new Hmac(new byte[] {1}));
     String big = "x".repeat(1 << 20);
     assertThat(tokens.given(big)).hasSameSizeAs(big).isNotEqualTo(big);

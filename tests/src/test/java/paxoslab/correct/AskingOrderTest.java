@@ -47,13 +47,13 @@ class AskingOrderTest {
     "from itself on, first", "rising, first", "falling, first",
     "from itself on, last", "rising, last", "falling, last"
   })
-  void theFirstOrLastPromisesValueFails(String order, String choice) {
+  void adoptingTheFirstOrLastPromisedValueFails(String order, String choice) {
     assertThat(broken(order, choice)).contains("value-adopted");
   }
 
   @ParameterizedTest
   @CsvSource({"from itself on", "rising", "falling"})
-  void theHighestPromisesValuePasses(String order) {
+  void adoptingTheValueWithTheHighestBallotPasses(String order) {
     assertThat(broken(order, "highest")).isEmpty();
   }
 

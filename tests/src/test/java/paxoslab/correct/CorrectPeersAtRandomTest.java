@@ -22,11 +22,10 @@ import paxoslab.solution.SolutionCompiler;
 import paxoslab.trace.Finding;
 
 /**
- * No false alarm in runs that nobody thought of: nothing accuses a correct peer, whatever its
- * style.
+ * No rule fails a correct peer in random runs, whatever its style.
  *
  * <p>{@code lab.random.runs} says how many random runs each style gets; {@code lab.random.seed}
- * plays one of them alone.
+ * runs only one of them.
  */
 @Tag("slow")
 class CorrectPeersAtRandomTest {
@@ -48,7 +47,7 @@ class CorrectPeersAtRandomTest {
 
   @ParameterizedTest
   @MethodSource("styles")
-  void randomRunsRaiseNoAlarm(String style) {
+  void correctPeerPassesRandomRuns(String style) {
     Solution solution = Styles.solution(style);
     List<String> alarms = new ArrayList<>();
     LongStream seeds = ONLY == null ? LongStream.rangeClosed(1, RUNS) : LongStream.of(ONLY);
@@ -64,19 +63,20 @@ class CorrectPeersAtRandomTest {
   }
 
   /**
-   * Four peers of which two start: the others may have to start as well, to learn what they lost.
+   * Two of four peers propose. The others may have to start the instance too, to learn a decision
+   * that they missed.
    */
   @Tag("ci")
   @ParameterizedTest
   @MethodSource("styles")
-  void exploredSchedulesRaiseNoAlarm(String style) {
+  void correctPeerPassesExploredSchedules(String style) {
     Search search = new Search(new Schedules(Styles.solution(style), pool, new Scope(4, 2, 0)));
     assertThat(search.run(1, () -> search.coverage().runs() < EXPLORED, c -> {}))
         .map(failing -> failing.trace().findings())
         .isEmpty();
   }
 
-  /** Without this, runs in which nothing happens would raise no alarm either. */
+  /** Shows that the random runs do enough to expose a bug, so that passing them means something. */
   @Test
   void randomRunsFindAnAcceptorThatBreaksItsPromise() throws IOException {
     Map<String, String> broken =

@@ -29,7 +29,7 @@ import paxoslab.solution.Solution;
 import paxoslab.trace.Finding;
 
 /**
- * No false alarm in the graded suite: no lesson accuses a correct peer, whatever its style.
+ * No graded test fails a correct peer, whatever its style.
  *
  * <p>Each style runs a few tests with their first seed, because {@link GeneratedPeersTest} covers
  * the suite. The nightly build runs every test with every style and seed.
@@ -42,11 +42,11 @@ class CorrectPeersTest {
   /** The distance between the tests that one style runs. */
   private static final int STEP = 24;
 
-  /** They take more than half of the time that the whole suite takes some styles. */
+  /** For some styles, these tests take more than half of the suite's time. */
   private static final Set<String> LONGEST = Set.of("D08", "E03", "G08");
 
   /**
-   * By style: the lesson that it must fail, with the rule. This peer is safe but waits for every
+   * By style: the test that it must fail, with the rule. This peer is safe but waits for every
    * other one, and C04 wants a decision sooner than a call to a dead peer can fail.
    */
   private static final Map<String, Map<String, String>> WASTEFUL =
@@ -72,7 +72,10 @@ class CorrectPeersTest {
         .toList();
   }
 
-  /** Judged like peers that share a process: who knows only what it was told breaks no rule. */
+  /**
+   * Adds the checks for peers that share a process, which a peer passes if it learns only from
+   * messages.
+   */
   private record CloselyWatched(HostFactory peers) implements HostFactory {
     @Override
     public List<Host> hosts(Stage stage, NodeList cast, List<Long> seeds, ClassCopy copy) {
@@ -92,7 +95,7 @@ class CorrectPeersTest {
 
   @ParameterizedTest
   @MethodSource("styles")
-  void stylePassesEveryLesson(String style) {
+  void stylePassesEveryTest(String style) {
     Solution solution = Styles.solution(style);
     assertThat(solution.refusals()).isEmpty();
     LessonRunner runner =

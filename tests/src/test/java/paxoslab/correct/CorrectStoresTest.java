@@ -38,10 +38,10 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 
 /**
- * No false alarm in part B: nothing accuses a correct store, whatever its style.
+ * No test of part B fails a correct store, whatever its style.
  *
- * <p>Each lesson but the longest is played with one of the styles, under its first seed; in a
- * nightly build with all, under all seeds.
+ * <p>Each test but the longest runs with one style and its first seed. The nightly build uses all
+ * styles and seeds.
  */
 @Tag("slow")
 class CorrectStoresTest {
@@ -55,8 +55,8 @@ class CorrectStoresTest {
       List.of("batching", "eachhandler", "askall", "patient");
 
   /**
-   * By style: the lesson that it must fail, with the rule. Who asks all servers for each operation
-   * is correct, and makes them contend for each instance.
+   * By style: the test that it must fail, with the rule. A client that sends each operation to all
+   * servers is correct, but makes them contend for each instance.
    */
   private static final Map<String, Map<String, String>> TOO_MUCH =
       Map.of("askall", Map.of("O04", "rpc-budget"));
@@ -90,7 +90,7 @@ class CorrectStoresTest {
 
   @ParameterizedTest
   @MethodSource("styles")
-  void stylePassesEveryLesson(String style) throws IOException {
+  void stylePassesEveryTest(String style) throws IOException {
     LessonRunner runner = new LessonRunner(solution(style), pool);
     Map<String, String> tooMuch = TOO_MUCH.getOrDefault(style, Map.of());
     List<String> alarms = new ArrayList<>();
@@ -108,7 +108,7 @@ class CorrectStoresTest {
   @Tag("nightly")
   @ParameterizedTest
   @MethodSource("styles")
-  void stylePassesWhereEverythingChangesAllTheTime(String style) throws IOException {
+  void stylePassesUnderConstantlyChangingFaults(String style) throws IOException {
     LessonRunner runner = new LessonRunner(solution(style), pool);
     LessonMethod lesson =
         StoreSuite.lessons().stream().filter(l -> l.id().equals("N12")).findFirst().orElseThrow();
@@ -140,7 +140,7 @@ class CorrectStoresTest {
   }
 
   @Test
-  void storeServesItsClientsBesideAServerThatTheLessonPlays() throws IOException {
+  void storeServesItsClientsBesideAScriptedServer() throws IOException {
     LessonMethod lesson = LessonMethod.in(List.of(Played.class)).get(0);
     SeedRun run = new LessonRunner(solution("batching"), pool).run(lesson, 1);
     assertThat(run.failure()).isEmpty();
@@ -177,7 +177,10 @@ class CorrectStoresTest {
     return SolutionCompiler.compile(style, sources(style));
   }
 
-  /** Stands on a correct peer; its other side is that of "batching" if it has none of its own. */
+  /**
+   * The store runs on a correct peer. If the style lacks a client or server, that of "batching" is
+   * used.
+   */
   static Map<String, String> sources(String style) throws IOException {
     Map<String, String> sources = new TreeMap<>();
     for (String directory : new String[] {"batching", style}) {

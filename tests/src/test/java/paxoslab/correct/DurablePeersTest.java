@@ -28,7 +28,7 @@ import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.trace.Finding;
 
-/** No rule accuses a peer that survives its crashes, however it uses its disk. */
+/** No rule fails a peer that recovers correctly, however it uses its disk. */
 @Tag("slow")
 class DurablePeersTest {
   private static final Path ROOT = Path.of(System.getProperty("lab.root", "."));
@@ -38,7 +38,7 @@ class DurablePeersTest {
 
   @ParameterizedTest
   @MethodSource("paxoslab.correct.Styles#durable")
-  void passesEveryLessonWithoutAdvice(String style) {
+  void durablePeerPassesEveryTestWithoutWarnings(String style) {
     Solution solution =
         SolutionFinder.find(ROOT.resolve("tests/src/test/durable/" + style).toString(), ROOT);
     List<String> alarms = new ArrayList<>();
@@ -63,7 +63,7 @@ class DurablePeersTest {
     assertThat(alarms).isEmpty();
   }
 
-  /** Crashes come between two writes, and between a request and its copy. */
+  /** The search crashes peers between two writes, and between a request and its duplicate. */
   @Tag("ci")
   @ParameterizedTest
   @CsvSource(
@@ -81,16 +81,16 @@ class DurablePeersTest {
             "wrong", Map.of("PaxosPeer.java", source.replace(line, before + line)));
     try (CarrierPool pool = new CarrierPool()) {
       Schedules search = new Schedules(wrong, pool, CRASHES);
-      // Those that find it today come first, and spare the search.
+      // The seeds that are known to find the bug come first, to save time.
       LongStream seeds = LongStream.concat(LongStream.of(14, 96), LongStream.rangeClosed(1, 400));
       assertThat(seeds.mapToObj(search::play))
           .anyMatch(r -> r.failure().filter(f -> f.rule().equals("promise-honest")).isPresent());
     }
   }
 
-  /** What a student begins part D with. */
+  /** A student begins part D with such a peer from part A. */
   @Test
-  void peerOfPartAFailsTheFirstLessonAndLearnsWhy() {
+  void peerWithoutADiskFailsTheFirstTestWithAnExplanation() {
     Solution solution = Styles.solution("votesfirst");
     try (CarrierPool pool = new CarrierPool()) {
       SeedRun run = new LessonRunner(solution, pool).run(RestartSuite.lessons().get(0), 1);

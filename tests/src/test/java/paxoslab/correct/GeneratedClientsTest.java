@@ -59,7 +59,7 @@ class GeneratedClientsTest {
 
   @ParameterizedTest
   @CsvSource({"raft, T15, 10, FORWARD", "B, K04, 2000, RANDOM"})
-  void luckOfRetriesDecidesNothing(String name, String id, int longestMillis, Order order) {
+  void clientWithUnluckyRetriesStillPasses(String name, String id, int longestMillis, Order order) {
     Assignment lab = Assignment.of(name, ROOT);
     assertPasses(
         lab,

@@ -16,7 +16,7 @@ import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.store.StoreSuite;
 
-/** Who does nothing breaks few rules, and must not earn a point by that. */
+/** A solution that does nothing violates few invariants, but must still earn no points. */
 class IdlePeersTest {
   private static final String SERVER =
       """
@@ -46,12 +46,12 @@ class IdlePeersTest {
       """;
 
   @Test
-  void peerThatDoesNothingPassesNoLesson() {
+  void peerThatDoesNothingPassesNoTest() {
     assertThat(passed(PeerSource.peer(""), GradedSuite.lessons())).isEmpty();
   }
 
   @Test
-  void storeWhoseClientsAskNobodyPassesNoLesson() {
+  void storeWhoseClientsSendNothingPassesNoTest() {
     Map<String, String> files = new LinkedHashMap<>(PeerSource.files("", ""));
     files.put("KvServer.java", SERVER);
     files.put("KvStoreClient.java", CLIENT);

@@ -25,9 +25,9 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Value;
 
 /**
- * A short run in which everything is drawn from a seed: the size of the group, the network, who
- * starts what and when, partitions, deaf and dead peers, dones. Then all is healed, every live peer
- * starts every instance, and what the peers owe must come in bounded virtual time.
+ * A short run in which a seed determines everything: the group's size, the network, the calls of
+ * {@code start} and {@code done}, partitions, and deaf and dead peers. Then the network heals,
+ * every live peer starts every instance, and the peers must decide and forget within a time limit.
  *
  * <p>All times are virtual microseconds.
  */
@@ -36,7 +36,7 @@ final class RandomRun implements AutoCloseable {
   private static final long SHORTEST_CHAOS = 100_000;
   private static final long LONGEST_CHAOS = 1_500_000;
 
-  /** As the laws have it for min(); no lesson is stricter with a decision on a good network. */
+  /** The rules' time limit for min(). No test allows less for a decision on a reliable network. */
   private static final long BOUND = 10_000_000;
 
   private final Random script;
@@ -69,7 +69,7 @@ final class RandomRun implements AutoCloseable {
     world = new World(stage, hosts, choices, this::see);
   }
 
-  /** Plays one run, and tells what broke a rule that is more than advice. */
+  /** Executes one run, and returns its violations, without warnings. */
   static List<Finding> play(Solution solution, CarrierPool pool, long seed) {
     try (RandomRun run = new RandomRun(solution, pool, seed)) {
       run.play();
@@ -119,7 +119,7 @@ final class RandomRun implements AutoCloseable {
     world.heal();
     world.clearRules();
     world.channel(Channel.reliable());
-    // One more than before, for news of done may be slow until another instance is agreed on.
+    // One extra instance, because a peer may send its done number only with the next decision.
     for (int seq = 0; seq <= instances; seq++) {
       for (int peer = 0; peer < peers; peer++) {
         world.start(peer, seq, new Value.Text("late" + peer));
@@ -193,7 +193,7 @@ final class RandomRun implements AutoCloseable {
     return groups.toString();
   }
 
-  /** Each peer's application is done at a time of its own, decided or not; or never. */
+  /** Each peer calls done at a random time or never, whether or not the instance is decided. */
   private void dones() {
     for (int peer = 0; peer < peers; peer++) {
       int caller = peer;
@@ -224,7 +224,7 @@ final class RandomRun implements AutoCloseable {
 
   private boolean minRisen() {
     int owed = IntStream.of(done).min().getAsInt() + 1;
-    // What a dead peer's application said last may never have left it.
+    // A dead peer may never have sent its last done number.
     boolean someDead = IntStream.range(0, peers).anyMatch(world::isDead);
     return someDead
         || IntStream.range(0, peers).allMatch(peer -> world.knowledge().min(peer) >= owed);

@@ -29,18 +29,18 @@ import paxoslab.store.Part;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 
-/** A mistake in a correct peer: the lab names its line, not the one where it shows. */
+/** If a bug is seeded into a correct solution, the report names its line, and not the symptom's. */
 @Tag("slow")
 class ReasonsTest {
   private static CarrierPool pool;
 
   /**
-   * A mistake.
+   * A seeded bug.
    *
    * @param line what is replaced in a correct peer of this style
-   * @param lesson the lesson that fails by it
-   * @param says a part of the sentence that tells it
-   * @param at a part of the line that it names
+   * @param lesson the test that detects it
+   * @param says a part of the violation's message
+   * @param at a part of the line that the report must name
    */
   private record Case(
       String style, String line, String instead, String lesson, String says, String at) {
@@ -195,13 +195,13 @@ class ReasonsTest {
 
   @ParameterizedTest
   @MethodSource("cases")
-  void namesTheLineOfTheMistake(Case mistake) {
-    Map<String, String> code = Styles.sources(mistake.style, mistake.line, mistake.instead);
+  void reportNamesTheLineOfTheBug(Case bug) {
+    Map<String, String> code = Styles.sources(bug.style, bug.line, bug.instead);
 
-    isNamed(mistake, code, "PaxosPeer.java");
+    assertLineIsNamed(bug, code, "PaxosPeer.java");
   }
 
-  /** Its own older news makes the peer forget that it has forgotten. */
+  /** An older done message from the peer to itself lowers its record of what it has forgotten. */
   @Test
   void namesWhatRemovedADecisionAndNotTheMessageThatShowsIt() {
     Case forgets = cases().get(cases().size() - 1);
@@ -216,37 +216,37 @@ class ReasonsTest {
         (file, text) ->
             text.replace(news, "last = args.sender() == me ? args.seq() : last;\n" + news));
 
-    isNamed(forgets, code, "PaxosPeer.java");
+    assertLineIsNamed(forgets, code, "PaxosPeer.java");
   }
 
   @ParameterizedTest
   @MethodSource("stores")
-  void looksForAStoresMistakeInTheStore(Case mistake) throws IOException {
-    Map<String, String> code = CorrectStoresTest.sources(mistake.style);
+  void bugInAStoreIsLocatedInTheStoresCode(Case bug) throws IOException {
+    Map<String, String> code = CorrectStoresTest.sources(bug.style);
     String file =
         Stream.of("KvServer.java", "KvStoreClient.java")
-            .filter(name -> code.get(name).contains(mistake.line))
+            .filter(name -> code.get(name).contains(bug.line))
             .findFirst()
             .orElseThrow();
-    code.computeIfPresent(file, (name, text) -> text.replace(mistake.line, mistake.instead));
+    code.computeIfPresent(file, (name, text) -> text.replace(bug.line, bug.instead));
 
-    isNamed(mistake, code, file);
+    assertLineIsNamed(bug, code, file);
   }
 
-  private static void isNamed(Case mistake, Map<String, String> code, String file) {
-    Finding found = failure(code, mistake.lesson);
+  private static void assertLineIsNamed(Case bug, Map<String, String> code, String file) {
+    Finding found = failure(code, bug.lesson);
 
-    assertThat(found.text()).contains(mistake.says);
+    assertThat(found.text()).contains(bug.says);
     String where = Objects.requireNonNull(found.where());
     assertThat(where).contains(file);
     int line = Integer.parseInt(where.substring(where.lastIndexOf(':') + 1));
     assertThat(code.get(file).lines().skip(line - 1L).findFirst())
-        .hasValueSatisfying(text -> assertThat(text).contains(mistake.at));
+        .hasValueSatisfying(text -> assertThat(text).contains(bug.at));
   }
 
   @ParameterizedTest
   @MethodSource("questions")
-  void asksWhatLeadsToTheMistake(String line, String instead, String lesson, Cause cause) {
+  void reportIdentifiesTheCauseOfTheBug(String line, String instead, String lesson, Cause cause) {
     Map<String, String> code = Styles.sources("waitall", line, instead);
 
     assertThat(failure(code, lesson).cause()).isEqualTo(cause.id());
@@ -254,12 +254,12 @@ class ReasonsTest {
 
   @Tag("ci")
   @Test
-  void saysOnceWhereAStateWasLost() {
-    Case mistake = cases().get(0);
-    Map<String, String> code = Styles.sources(mistake.style, mistake.line, mistake.instead);
+  void runThatIsShrunkTwiceMentionsLostStateOnce() {
+    Case bug = cases().get(0);
+    Map<String, String> code = Styles.sources(bug.style, bug.line, bug.instead);
     LessonRunner runner = new LessonRunner(SolutionCompiler.compile("mistaken", code), pool);
     LessonMethod lesson =
-        Part.all().stream().filter(l -> l.id().equals(mistake.lesson)).findFirst().orElseThrow();
+        Part.all().stream().filter(l -> l.id().equals(bug.lesson)).findFirst().orElseThrow();
     SeedRun failing = runner.run(lesson, RunOptions.defaults()).firstFailure().orElseThrow();
 
     Trace shortest = runner.shrink(lesson, failing).trace();
@@ -272,9 +272,9 @@ class ReasonsTest {
         .contains("(event " + event + "); the violation shows at event " + found.at());
   }
 
-  /** Its values have many kilobytes, and each message carries one into the trace. */
+  /** F14's values have many kilobytes, and each message carries one into the trace. */
   @Test
-  void endsARunSoonWhoseAcceptorsRefuseWhatTheyPromised() {
+  void runEndsEarlyIfAcceptorsRejectTheirPromisedBallot() {
     Map<String, String> code =
         Styles.sources(
             "callbacks",

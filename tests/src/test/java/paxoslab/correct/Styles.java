@@ -16,7 +16,9 @@ import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.trace.Finding;
 
-/** The correct peers: each directory of {@code tests/src/test/peers} holds one. */
+/**
+ * Loads correct peers in different styles, one from each directory of {@code tests/src/test/peers}.
+ */
 final class Styles {
   private static final Path ROOT = Path.of(System.getProperty("lab.root", "."));
   private static final Path PEERS = ROOT.resolve("tests/src/test/peers");
@@ -24,7 +26,7 @@ final class Styles {
 
   private Styles() {}
 
-  /** Their names, in order. */
+  /** The styles' names, in order. */
   static List<String> names() {
     return foldersOf(PEERS);
   }
@@ -46,13 +48,13 @@ final class Styles {
     }
   }
 
-  /** One of them; compiled once, however many tests ask. */
+  /** The peer of a style, which is compiled only once. */
   static Solution solution(String name) {
     return COMPILED.computeIfAbsent(
         name, style -> SolutionFinder.find(PEERS.resolve(style).toString(), ROOT));
   }
 
-  /** The source of one with a line changed, by file name. */
+  /** The sources of a style with one line changed, by file name. */
   static Map<String, String> sources(String name, String line, String instead) {
     Path file = PEERS.resolve(name).resolve("PaxosPeer.java");
     try {
@@ -66,7 +68,7 @@ final class Styles {
     }
   }
 
-  /** What accuses a correct peer, and where to see it again. */
+  /** Describes a false alarm against a correct peer, and how to reproduce it. */
   static String told(String style, String scenario, long seed, Finding finding) {
     return "%s, %s, seed %d: %s at event %d: %s"
         .formatted(style, scenario, seed, finding.rule(), finding.at(), finding.text());

@@ -25,7 +25,7 @@ import paxoslab.solution.Solution;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceHash;
 
-/** One peer runs the student's code, and a lesson of Paxos plays the others. */
+/** One peer runs the student's code, and the test scripts the others. */
 @Tag("slow")
 class PlayedPeersTest {
   private final CarrierPool pool = new CarrierPool();
@@ -61,7 +61,7 @@ class PlayedPeersTest {
   }
 
   @Test
-  void rulesJudgeTheStudentsPeerOnly() {
+  void rulesApplyOnlyToTheStudentsPeer() {
     LessonMethod lesson = LessonMethod.in(List.of(Scenarios.class)).get(0);
 
     assertThat(new LessonRunner(GoodPeer.solution(), pool).run(lesson, 1).failure()).isEmpty();
@@ -70,7 +70,7 @@ class PlayedPeersTest {
   }
 
   @Test
-  void shortestRunOfAStormPlaysTheSamePeers() {
+  void shrunkRandomizedRunKeepsItsScriptedPeers() {
     LessonRunner runner = new LessonRunner(careless(), pool);
     SeedRun failing = runner.run(storm(), 1);
 
@@ -84,7 +84,7 @@ class PlayedPeersTest {
 
   @Tag("ci")
   @Test
-  void stormIsTheSameInAProcessOfItsOwn() {
+  void randomizedRunIsTheSameInAChildProcess() {
     Solution good = GoodPeer.solution();
     SeedRun here = new LessonRunner(good, pool).run(storm(), 1);
     try (ChildHosts hosts = new ChildHosts(good, Jail.NONE, ChildLimits.DEFAULT)) {

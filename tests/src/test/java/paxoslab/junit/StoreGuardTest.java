@@ -22,7 +22,7 @@ import paxoslab.store.StoreSuite;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 
-/** What servers and clients of a store must not do ends their lesson, by the rule that says so. */
+/** A store's server or client that misuses the API fails its test with the matching rule. */
 @Tag("slow")
 class StoreGuardTest {
   private static final Path TESTS = Path.of(System.getProperty("lab.root", "."), "tests/src/test");
@@ -49,7 +49,7 @@ class StoreGuardTest {
   }
 
   @Test
-  void storeWithoutAFaultPasses() {
+  void correctStorePasses() {
     assertThat(new LessonRunner(solution(), pool).run(lesson(), 1).failure()).isEmpty();
   }
 
@@ -73,7 +73,7 @@ class StoreGuardTest {
   }
 
   @Test
-  void instanceThatIsStartedWithoutEndIsNamed() {
+  void endlessCallsOfStartAreReportedAsABusyLoop() {
     change("KvServer.java", START, "while (seq >= 0) " + START);
 
     assertThat(failure().rule()).isEqualTo("busy-loop");
@@ -93,7 +93,7 @@ class StoreGuardTest {
   }
 
   @Test
-  void whatIsAgreedOnIsAValueThatCanTravel() {
+  void proposingAnUnsendableValueFails() {
     change("KvServer.java", START, "paxos.start(seq, new Object());");
 
     assertThat(failure().rule()).isEqualTo("unsendable-value");
@@ -101,7 +101,7 @@ class StoreGuardTest {
   }
 
   @Test
-  void answerHasNoNull() {
+  void replyWithANullResultFails() {
     change(
         "KvServer.java",
         "return new PutReply(done ? KvResult.DONE : KvResult.RETRY);",
@@ -112,7 +112,7 @@ class StoreGuardTest {
   }
 
   @Test
-  void clientSpeaksOnlyToServersAsAClient() {
+  void clientThatSendsAPaxosRequestFails() {
     change(
         "KvStoreClient.java",
         "number += 7;",
@@ -131,7 +131,7 @@ class StoreGuardTest {
   }
 
   @Test
-  void solutionWithoutAStoreIsToldSo() {
+  void solutionWithoutAStoreFailsAsNotImplemented() {
     Finding failure =
         new LessonRunner(GoodPeer.solution(), pool).run(lesson(), 1).failure().orElseThrow();
 
@@ -147,7 +147,7 @@ class StoreGuardTest {
   }
 
   @Test
-  void eachOperationHasTheWholeBoundForItself() {
+  void timeLimitAppliesToEachOperationSeparately() {
     change(
         "KvStoreClient.java",
         "return servers.get(",

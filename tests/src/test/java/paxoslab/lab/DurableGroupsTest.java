@@ -18,19 +18,19 @@ import paxoslab.solution.Sources;
 import paxoslab.store.Assignment;
 import paxoslab.trace.Finding;
 
-/** A lab whose servers crash and come back, on the peers of part D. */
+/** Tests a lab whose servers crash and restart, and which runs on the peers of part D. */
 @Tag("slow")
 class DurableGroupsTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
 
   @Test
-  void staffsPeersBelowSuchALabAreThoseOfPartD() {
+  void labWithRestartsUsesTheDurableReferencePeers() {
     InstalledLab lab = Labs.find("shards", ROOT);
     assertThat(Assignment.peers("reference", lab, ROOT).name()).isEqualTo("durable");
   }
 
   @Test
-  void writeThatAPeerLostIsNamedBelowTheLab() {
+  void writeLostByTheUnderlyingPeerIsReported() {
     InstalledLab lab = Labs.find("shards", ROOT);
     Sources correct = lab.sources(InstalledLab.REFERENCE, ROOT);
     Sources peers = correct.peers();

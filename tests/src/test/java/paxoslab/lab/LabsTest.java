@@ -41,7 +41,7 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceHash;
 import paxoslab.trace.TraceReader;
 
-/** The labs that this project brings, each with its own solution, stub and known mistakes. */
+/** Tests the built-in labs, each with its reference solution, stub and seeded bugs. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 class LabsTest {
@@ -63,7 +63,7 @@ class LabsTest {
   }
 
   @Test
-  void theseAreThere() {
+  void builtInLabsAreFound() {
     assertThat(labs()).contains("backup", "counter", "raft", "shards");
   }
 
@@ -75,17 +75,19 @@ class LabsTest {
         .contains("(../../handout.md#12-");
   }
 
-  /** A course may have all of them, and names lessons by their ids alone. */
+  /** A course may use all labs, and refers to tests by their ids alone. */
   @Test
-  void noTwoLessonsHaveTheSameId() {
+  void noTwoTestsHaveTheSameId() {
     assertThat(
-            BuiltInLabs.all().stream().flatMap(one -> one.lessons().stream()).map(LessonMethod::id))
+            BuiltInLabs.all().stream()
+                .flatMap(verdict -> verdict.lessons().stream())
+                .map(LessonMethod::id))
         .doesNotHaveDuplicates();
   }
 
   @ParameterizedTest
   @MethodSource("labs")
-  void staffsSolutionPassesAndTheStubDoesNot(String name) {
+  void referencePassesAndTheStubDoesNot(String name) {
     InstalledLab lab = Labs.find(name, ROOT);
     LessonRunner staff = new LessonRunner(solution(lab, "reference"), pool);
     LessonRunner stub = new LessonRunner(solution(lab, "skeleton"), pool);
@@ -101,10 +103,13 @@ class LabsTest {
     }
   }
 
-  /** The runs show what the lab says of them now; a law may have named the cause before. */
+  /**
+   * The check may find more, because an invariant may detect the cause before the recorded
+   * violation.
+   */
   @ParameterizedTest
   @MethodSource("labs")
-  void runsForClassBreakTheRulesThatTheyName(String name) throws IOException {
+  void galleryRunsStillHaveTheirRecordedViolations(String name) throws IOException {
     InstalledLab lab = Labs.find(name, ROOT);
     List<Path> runs;
     try (Stream<Path> files = Files.list(lab.folder().resolve("gallery"))) {
@@ -114,7 +119,7 @@ class LabsTest {
     for (Path run : runs) {
       Trace trace = TraceReader.read(run).trace();
       Trace bare = new Trace(trace.header(), List.of(), trace.events(), List.of());
-      List<Finding> found = new Assignment(null, lab).judge(bare, true);
+      List<Finding> found = new Assignment(null, lab).checkCompleteRun(bare);
       List<Finding> judged = lab.explained(found, trace.header(), trace.events());
       if (trace.findings().isEmpty()) {
         assertThat(judged).as(run.toString()).isEmpty();
@@ -129,7 +134,7 @@ class LabsTest {
 
   @ParameterizedTest
   @MethodSource("labs")
-  void eachKnownMistakeIsNoticedByItsRule(String name) {
+  void eachSeededBugIsDetectedByItsRule(String name) {
     InstalledLab lab = Labs.find(name, ROOT);
     List<FaultFile> faults = FaultFile.all(lab.faults());
     assertThat(faults).hasSizeGreaterThanOrEqualTo(10);
@@ -140,8 +145,9 @@ class LabsTest {
         .allMatch(FaultVerdict::asDemanded)
         .noneMatch(FaultVerdict::isOutdated)
         .allSatisfy(
-            one ->
-                DeclaredFacts.assertHaveTheHeadlinesServers(lab, one.finding(), one.run().trace()));
+            verdict ->
+                DeclaredFacts.assertHaveTheHeadlinesServers(
+                    lab, verdict.finding(), verdict.run().trace()));
   }
 
   @ParameterizedTest
@@ -151,17 +157,17 @@ class LabsTest {
     "backup, client-takes-no-for-an-answer, V08, BankClient.java",
     "backup, client-stays-with-its-primary, V04, BankClient.java",
   })
-  void lineOfTheOneAtFaultIsNamed(String name, String fault, String id, String file) {
+  void reportNamesTheFileOfTheBuggyNode(String name, String fault, String id, String file) {
     assertThat(failure(name, fault, id, 1).where()).contains(file);
   }
 
   @Test
-  void operationThatAllServersRefusedTookNoEffectAgain() {
+  void shardThatMovesWithoutItsOpenSwapIsReported() {
     assertThat(failure("shards", "held-keys-stay-behind", "W15", 1).text())
         .startsWith("g1 handed over shard 0 with no record of c0's swap of a and b: ");
   }
 
-  /** The server that refuses is innocent, so a law names another one. */
+  /** The server that rejects the operation is innocent, so the invariant blames another one. */
   @Tag("ci")
   @Test
   void serverThatKeepsAShardToItselfIsNamed() {
@@ -191,7 +197,7 @@ class LabsTest {
   }
 
   @Test
-  void serversThatStandTogetherAreShownInTheirLastThreeTerms() {
+  void endlessSplitVotesShowOnlyTheLastThreeTerms() {
     assertThat(failure("raft", "all-wait-equally-long", "T01", 1).evidence()).hasSize(2 * 3);
   }
 
@@ -199,9 +205,9 @@ class LabsTest {
     return FaultyRun.of(name, fault, id, seed).failure().orElseThrow();
   }
 
-  /** The lesson that nobody wrote: ./lab explore plays it. */
+  /** Uses the generated test that {@code ./lab explore} runs. */
   @Test
-  void anyOperationsFindAMistakeAndPlayItAgain() {
+  void randomOperationsFindABugAndReplayIt() {
     InstalledLab lab = Labs.find("counter", ROOT);
     LessonMethod any = AnyOperations.of(lab);
     LessonRunner staff = new LessonRunner(solution(lab, "reference"), pool);
@@ -221,14 +227,14 @@ class LabsTest {
         .isEqualTo(TraceHash.of(failed.trace()));
   }
 
-  /** A usual build plays one lab whose servers have peers, and one whose servers have none. */
+  /** A usual build runs one lab whose servers have peers, and one whose servers have none. */
   static List<String> labsInProcesses() {
     return TestLevel.NIGHTLY ? labs() : List.of("counter", "shards");
   }
 
   @ParameterizedTest
   @MethodSource("labsInProcesses")
-  void sameSeedGivesTheSameTraceInAProcessOfItsOwn(String name) {
+  void sameSeedGivesTheSameTraceInAChildProcess(String name) {
     InstalledLab lab = Labs.find(name, ROOT);
     List<LessonMethod> lessons = LessonMethod.of(lab);
     LessonMethod last = lessons.get(lessons.size() - 1);

@@ -21,7 +21,7 @@ import paxoslab.store.Assignment;
 import paxoslab.store.Part;
 import paxoslab.trace.Finding;
 
-/** A peer's mistake often shows at innocent code; the report names the line that led to it. */
+/** A peer's bug often shows at innocent code; the report names the line that caused it. */
 @Tag("slow")
 class WrongConditionTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
@@ -51,7 +51,7 @@ class WrongConditionTest {
           proposer-gives-up                     | A03 | tries < 3 && !learner.settled()
           proposer-never-raises-ballot          | A03 | return round * group.size() + group.me();
           """)
-  void lineThatLedAPeerAstrayIsNamed(String fault, String id, String code) {
+  void lineThatCorruptedAPeersStateIsNamed(String fault, String id, String code) {
     Finding finding = failure(fault, id);
 
     assertThat(line(fault, finding)).as(finding.text()).contains(code);
@@ -69,9 +69,9 @@ class WrongConditionTest {
         .get(Integer.parseInt(place[1]) - 1);
   }
 
-  /** Its next life numbers timers and calls from the beginning. */
+  /** After a restart, the peer numbers its timers and calls from the beginning. */
   @Test
-  void peerThatHasCrashedIsPlayedAgain() {
+  void peerThatHasCrashedCanBeReplayed() {
     assertThat(failure("disk-ballot-used-and-promised-again", "P04").rule())
         .isEqualTo("one-value-per-ballot");
   }
@@ -84,7 +84,7 @@ class WrongConditionTest {
     return FaultTrial.student(Assignment.of(part).sources("reference", ROOT).files());
   }
 
-  /** The failure that a report on one run of a lesson tells. */
+  /** The violation that the report shows for one run of a test. */
   static Finding failure(String fault, String id) {
     FaultFile wrong = read(fault);
     Part part = Part.valueOf(wrong.part());

@@ -9,16 +9,16 @@ import java.util.regex.Pattern;
 import paxoslab.report.ReportAccuracy.Row;
 import paxoslab.store.Part;
 
-/** The page that says how near reports come to known faults: written from rows, and read back. */
+/** Writes and reads the page that lists how close each report's line is to its seeded bug. */
 final class AccuracyPage {
   static final String FILE = "reference-solution/src/test/report-accuracy.md";
 
-  /** How the page says that a report names no line, or one of a file that the fault left alone. */
+  /** The page's text for a report that names no line, or a line in a file without the bug. */
   static final String NO_LINE = "no line";
 
   static final String OTHER_FILE = "other file";
 
-  /** The distance at which a student sees the mistake beside the line that the report names. */
+  /** Within this many lines of the reported one, a student is likely to see the bug. */
   private static final int NEAR = 2;
 
   private static final String INTRODUCTION =
@@ -43,7 +43,7 @@ final class AccuracyPage {
 
   private AccuracyPage() {}
 
-  /** A fault as the page has it. */
+  /** A seeded bug's row on the page. */
   record Known(String fault, String lesson, String line) {}
 
   static List<Known> read(String page) {

@@ -13,7 +13,7 @@ import paxoslab.runner.SeedRun;
 /** What a grading keeps in memory. */
 class GraderTest {
   @Test
-  void onlyTheFirstLessonThatAMistakeBreaksKeepsItsEvents() {
+  void onlyTheFirstTestThatABugFailsKeepsItsEvents() {
     String code = "public void start(int seq, Object value) { List.of().get(0); }";
     List<LessonResult> results =
         new Grader(PeerSource.peer(code), RunOptions.defaults())

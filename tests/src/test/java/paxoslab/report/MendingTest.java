@@ -27,11 +27,10 @@ import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionCompiler;
 
 /**
- * One mistake has one price: students mend one mistake after another, and earn points each time,
- * until they have all.
+ * A student who fixes one bug after another earns more points with each fix, and finally all.
  *
- * <p>Their peers are in {@code tests/src/test/students}, with the edits that mend them. They play
- * the whole suite but its longest lessons, under one seed each.
+ * <p>The buggy peers and their fixes are in {@code tests/src/test/students}. They run all but the
+ * longest tests, with one seed each.
  */
 @Tag("slow")
 class MendingTest {
@@ -54,7 +53,7 @@ class MendingTest {
   }
 
   @Test
-  void mendingTheMistakeEarnsItsPoints() throws IOException {
+  void fixingTheBugEarnsItsPoints() throws IOException {
     Set<String> few = Set.of("B03", "B05", "C13");
     earnsPointsWithEachMistakeMended("resent-accepts", lesson -> few.contains(lesson.id()));
   }
@@ -62,7 +61,7 @@ class MendingTest {
   @Tag("nightly")
   @ParameterizedTest
   @MethodSource("students")
-  void mendingEachMistakeEarnsPoints(String student) throws IOException {
+  void fixingEachBugEarnsPoints(String student) throws IOException {
     earnsPointsWithEachMistakeMended(student, lesson -> !LONGEST.contains(lesson.id()));
   }
 
@@ -98,7 +97,7 @@ class MendingTest {
         : Map.of(PEER, Files.readString(edits.resolveSibling(PEER)));
   }
 
-  /** The lessons whose points change with each mend, and those that still fail after the last. */
+  /** The tests whose points change with each fix, and those that still fail after the last. */
   private static String changes(List<Grading> gradings) {
     StringBuilder text = new StringBuilder();
     for (int mend = 1; mend < gradings.size(); mend++) {
@@ -129,7 +128,7 @@ class MendingTest {
     return mistake -> mistake.finding().rule().equals(mended.rule());
   }
 
-  /** The grading that a report tells of, but without the time that it takes to shorten runs. */
+  /** Grades as for a report, but saves time by not shrinking failed runs. */
   private static Grading grade(
       String student, Map<String, String> version, List<LessonMethod> lessons) {
     Solution solution = SolutionCompiler.compile(student, version);

@@ -23,9 +23,9 @@ import paxoslab.store.Part;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 
-/** Grades the known faults of one part, and compares what the reports say with what is wrong. */
+/** Grades the seeded bugs of one part, and compares each report with the actual bug. */
 final class ReportAccuracy {
-  /** Their first runs alone take as long as those of all other lessons. */
+  /** The first runs of these tests alone take as long as those of all others. */
   private static final Set<String> LONGEST =
       Set.of("D08", "E03", "G08", "L04", "M07", "M08", "N07", "N08", "N12", "N13");
 
@@ -35,8 +35,8 @@ final class ReportAccuracy {
   /** The events of a run that a report shortens before it names the line. */
   private static final int LONG = 2_000;
 
-  /** No fault needs more of a lesson's seeds before it shows. */
-  private static final int MOST_SEEDS = 5;
+  /** Every seeded bug is detected within this many seeds of a test. */
+  private static final int MAX_SEEDS = 5;
 
   private final List<FaultFile> faults;
   private final Map<String, String> correct;
@@ -44,12 +44,12 @@ final class ReportAccuracy {
   private final FaultTrial trial;
 
   /**
-   * What a report says of a fault.
+   * The report on one seeded bug.
    *
-   * @param omission true if the fault only takes lines away
-   * @param lesson the lesson that notices it
-   * @param line how far the line that is named first is from the nearest change, in words
-   * @param mistakes how many mistakes the report makes of it
+   * @param omission true if the bug only removes lines
+   * @param lesson the test that detects it
+   * @param line describes the distance from the first reported line to the nearest changed one
+   * @param mistakes the number of separate problems that the report lists
    */
   record Row(String fault, boolean omission, String lesson, String line, int mistakes) {}
 
@@ -73,17 +73,18 @@ final class ReportAccuracy {
 
   private Row row(FaultFile fault) {
     Solution broken = trial.broken(fault);
-    return row(fault, broken, fault.lesson() != null ? fault.lesson() : noticing(fault, broken));
+    return row(
+        fault, broken, fault.lesson() != null ? fault.lesson() : findDetectingTest(fault, broken));
   }
 
-  /** The first lesson that notices the fault by its rule. */
-  private String noticing(FaultFile fault, Solution broken) {
+  /** The id of the first test that detects the bug with the expected rule. */
+  private String findDetectingTest(FaultFile fault, Solution broken) {
     try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner = new LessonRunner(broken, pool);
-      for (long seed = 1; seed <= MOST_SEEDS; seed++) {
+      for (long seed = 1; seed <= MAX_SEEDS; seed++) {
         for (LessonMethod lesson : lessons) {
           if (seed <= lesson.seeds() && !LONGEST.contains(lesson.id())) {
-            // The first run is played twice, and differs if the peer isn't deterministic.
+            // The first run is executed twice, and differs if the peer isn't deterministic.
             SeedRun run = seed == 1 ? runner.runFirst(lesson, 1) : runner.run(lesson, seed);
             if (run.trace().findings().stream().anyMatch(f -> f.rule().equals(fault.rule()))) {
               return lesson.id();
@@ -95,7 +96,7 @@ final class ReportAccuracy {
     return "none";
   }
 
-  /** The same for a lesson that notices the fault. */
+  /** The row of a seeded bug, given a test that detects it. */
   Row row(FaultFile fault, String lesson) {
     return row(fault, trial.broken(fault), lesson);
   }
@@ -115,7 +116,7 @@ final class ReportAccuracy {
     return new Row(fault.name(), changes.isOmission(), lesson, line, mistakes(broken, lesson));
   }
 
-  /** What the report on a lesson says first: its failure, or advice if there is none. */
+  /** The first entry of a test's report: its violation, or else a warning. */
   private Optional<Finding> named(Solution broken, String id) {
     Finding advice = null;
     try (CarrierPool pool = new CarrierPool()) {
@@ -137,7 +138,7 @@ final class ReportAccuracy {
     return Optional.ofNullable(advice);
   }
 
-  /** Counted in a lesson and those that follow it, which ask for the same things. */
+  /** Counts the problems in a test and in those after it, which cover the same topic. */
   private int mistakes(Solution broken, String id) {
     List<LessonResult> results = new ArrayList<>();
     try (CarrierPool pool = new CarrierPool()) {

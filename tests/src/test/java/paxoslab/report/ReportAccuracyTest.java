@@ -22,7 +22,7 @@ import paxoslab.report.ReportAccuracy.Row;
 import paxoslab.store.Part;
 
 /**
- * No report has moved away from its mistake since the page on their accuracy was written. With
+ * No reported line is further from its seeded bug than the page on accuracy says. With
  * -Dlab.write=true the page is written anew, which takes minutes.
  */
 @Tag("slow")
@@ -33,10 +33,12 @@ class ReportAccuracyTest {
       "mvn test -pl tests -am -Dtest=ReportAccuracyTest \"-Dlab.write=true\""
           + " \"-Dsurefire.failIfNoSpecifiedTests=false\"";
 
-  /** A nightly build plays them all, others a few: other ones after each change of the page. */
+  /**
+   * The nightly build runs all bugs. Other builds run a few, which change whenever the page does.
+   */
   @Tag("ci")
   @Test
-  void reportsAreAsNearAsThePageSays() throws IOException {
+  void reportedLinesAreAsCloseToTheBugsAsDocumented() throws IOException {
     List<Known> near =
         AccuracyPage.read(Files.readString(ROOT.resolve(AccuracyPage.FILE))).stream()
             .filter(row -> AccuracyPage.isNear(row.line()))

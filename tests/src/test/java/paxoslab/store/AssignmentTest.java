@@ -30,20 +30,20 @@ class AssignmentTest {
   }
 
   @Test
-  void referenceIsTheStaffsSolutionOfEachPart() {
+  void referenceSelectsEachPartsOwnSolution() {
     assertThat(reference(Assignment.of(Part.A))).isEqualTo("reference");
     assertThat(reference(Assignment.of(Part.B))).isEqualTo("reference");
     assertThat(reference(Assignment.of(Part.D))).isEqualTo("durable");
   }
 
   @Test
-  void referenceOfARecordedRunUsesItsDiskWherePeersStartedAgain() {
+  void recordedRunWithRestartsSelectsTheDurableReference() {
     assertThat(reference(recorded("skeleton", Header.SIMULATED))).isEqualTo("reference");
     assertThat(reference(recorded("skeleton", Header.DISKS))).isEqualTo("durable");
   }
 
   @Test
-  void runThatTheReferenceMadeWithoutADiskIsPlayedAgainWithoutOne() {
+  void runRecordedByTheDisklessReferenceIsReplayedByIt() {
     assertThat(reference(recorded("reference", Header.REAL))).isEqualTo("reference");
   }
 

@@ -14,18 +14,18 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceReader;
 
-/** {@code ./lab check} says of a run what the lesson said. */
+/** {@code ./lab check} finds the same violations in a recorded run as the test did. */
 class JudgementTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
 
   private static List<Finding> judged(Trace run, List<Finding> known) {
     Trace saved = new Trace(run.header(), run.choices(), run.events(), known);
-    return Assignment.of(run.header(), ROOT).judge(saved, true);
+    return Assignment.of(run.header(), ROOT).checkCompleteRun(saved);
   }
 
   /** The crash undid a deletion that had not been synced, so an old acceptance counts again. */
   @Test
-  void peerThatSurvivesItsCrashesIsNotAccused() throws IOException {
+  void peerThatRecoversCorrectlyHasNoViolation() throws IOException {
     Path file =
         ROOT.resolve("tests/src/test/resources/paxoslab/store/deletion-undone-by-a-crash.jsonl.gz");
     assertThat(judged(TraceReader.read(file).trace(), List.of())).isEmpty();
@@ -39,7 +39,7 @@ class JudgementTest {
     assertThat(judged(run, List.of()))
         .usingRecursiveFieldByFieldElementComparatorIgnoringFields("origin.source")
         .isEqualTo(run.findings());
-    // A lesson that isn't about a law only notes it.
+    // A test that doesn't cover an invariant only warns about it.
     List<Finding> noted = run.findings().stream().map(Finding::asAdvice).toList();
     assertThat(judged(run, noted))
         .usingRecursiveFieldByFieldElementComparatorIgnoringFields("origin.source")
