@@ -51,39 +51,44 @@ record LineMutant(String file, int line, String before, String after) {
           new Operator(" (&&|\\|\\|) " + OPERAND + "(?= &&| \\|\\|| \\?|[);,]|$)", ""),
           new Operator("(?<=if \\(|while \\(|return )" + OPERAND + " (&&|\\|\\|) ", ""),
           // A statement is left out.
-          new Operator("^\\s+(break|continue|return|[\\w.\\[\\]]+( [+-]?= |\\(|\\+\\+|--).*);$", ""));
+          new Operator(
+              "^\\s+(break|continue|return|[\\w.\\[\\]]+( [+-]?= |\\(|\\+\\+|--).*);$", ""));
 
   private static final Pattern NO_CODE = Pattern.compile("\\s*(//|/\\*|\\*|@|import |package ).*");
 
   private static final Pattern STRING_OR_COMMENT = Pattern.compile("\"(\\\\.|[^\"\\\\])*\"|//.*");
 
   /** All mutants of some files, by file, line and operator. */
-  static List<LineMutant> in(Map<String, String> files) {
-    List<LineMutant> all = new ArrayList<>();
+  static List<LineMutant> allIn(Map<String, String> files) {
+    List<LineMutant> mutants = new ArrayList<>();
     new TreeMap<>(files)
         .forEach(
             (file, source) -> {
               List<String> lines = source.lines().toList();
               for (int i = 0; i < lines.size(); i++) {
-                for (String changed : changes(lines.get(i))) {
-                  all.add(new LineMutant(file, i + 1, lines.get(i), changed));
+                for (String changed : mutatedVersions(lines.get(i))) {
+                  mutants.add(new LineMutant(file, i + 1, lines.get(i), changed));
                 }
               }
             });
-    return all;
+    return mutants;
   }
 
-  private static List<String> changes(String line) {
+  private static List<String> mutatedVersions(String line) {
     List<String> changes = new ArrayList<>();
     if (NO_CODE.matcher(line).matches()) {
       return changes;
     }
-    String code = STRING_OR_COMMENT.matcher(line).replaceAll(it -> "#".repeat(it.group().length()));
+    // Mask strings and comments without changing any position, so that only code is mutated.
+    String code =
+        STRING_OR_COMMENT.matcher(line).replaceAll(match -> "#".repeat(match.group().length()));
     for (Operator operator : OPERATORS) {
-      Matcher found = operator.pattern.matcher(code);
-      while (found.find()) {
+      Matcher matcher = operator.pattern.matcher(code);
+      while (matcher.find()) {
         changes.add(
-            line.substring(0, found.start()) + operator.replacement + line.substring(found.end()));
+            line.substring(0, matcher.start())
+                + operator.replacement
+                + line.substring(matcher.end()));
       }
     }
     return changes.stream().distinct().toList();

@@ -25,7 +25,7 @@ class MutantCostTest {
   private static final long SEED = Long.getLong("mutants.seed", 1);
 
   /** A mutant that takes this many times as long as the reference is stopped. */
-  private static final int GIVE_UP = 6;
+  private static final int MAX_COST_RATIO = 6;
 
   private static final int STOPPED = -1;
   private static final int ALL_PASSED = 0;
@@ -40,38 +40,44 @@ class MutantCostTest {
 
   @Test
   void measure() throws IOException, InterruptedException {
-    // Builds the command line, which must not count.
+    // The first command builds the tool, and that time must not be measured.
     run(List.of("--version"), Double.MAX_VALUE);
     for (String name : MutantSampleTest.labs()) {
       MutatedSolution lab = MutatedSolution.reference(Assignment.of(name, ROOT), ROOT);
       Map<String, String> files = lab.sources().files();
-      Cost reference = test(name, lab.write(edited(files), directory, ROOT), Double.MAX_VALUE);
+      Cost reference =
+          measureTests(name, lab.write(withNewComment(files), directory, ROOT), Double.MAX_VALUE);
       assertThat(reference.status).as("the reference of " + name).isEqualTo(ALL_PASSED);
-      note(name, reference, reference, "reference");
+      logCost(name, reference, reference, "reference");
       List<LineMutant> sample =
-          lab.mutants(SEED).stream().filter(one -> lab.with(one).isPresent()).limit(COUNT).toList();
+          lab.mutants(SEED).stream()
+              .filter(mutant -> lab.with(mutant).isPresent())
+              .limit(COUNT)
+              .toList();
       for (LineMutant mutant : sample) {
         Path solution = lab.write(mutant.apply(files), directory, ROOT);
-        Cost cost = test(name, solution, GIVE_UP * reference.seconds);
+        Cost cost = measureTests(name, solution, MAX_COST_RATIO * reference.seconds);
         assertThat(cost.status).as(mutant.toString()).isLessThanOrEqualTo(SOME_FAILED);
-        note(name, cost, reference, mutant.toString());
+        logCost(name, cost, reference, mutant.toString());
       }
     }
   }
 
-  /** With a new comment, so that the reference is compiled anew, as each mutant is. */
-  private Map<String, String> edited(Map<String, String> files) {
+  /**
+   * Appends a new comment to each file, so that the reference is compiled anew, as each mutant is.
+   */
+  private Map<String, String> withNewComment(Map<String, String> files) {
     Map<String, String> edited = new TreeMap<>(files);
     edited.replaceAll((file, text) -> text + "// " + directory.getFileName() + "\n");
     return edited;
   }
 
-  private Cost test(String lab, Path solution, double mostSeconds)
+  private Cost measureTests(String lab, Path solution, double maxSeconds)
       throws IOException, InterruptedException {
-    return run(List.of("test", "--lab", lab, "--solution", solution.toString()), mostSeconds);
+    return run(List.of("test", "--lab", lab, "--solution", solution.toString()), maxSeconds);
   }
 
-  private Cost run(List<String> arguments, double mostSeconds)
+  private Cost run(List<String> arguments, double maxSeconds)
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of(ROOT.resolve("lab").toString()));
     command.addAll(arguments);
@@ -84,7 +90,7 @@ class MutantCostTest {
     double seconds = 0;
     while (!process.waitFor(50, TimeUnit.MILLISECONDS)) {
       seconds = process.info().totalCpuDuration().map(t -> t.toMillis() / 1e3).orElse(seconds);
-      if (seconds > mostSeconds) {
+      if (seconds > maxSeconds) {
         process.destroyForcibly().waitFor();
         return new Cost(seconds, STOPPED);
       }
@@ -92,8 +98,9 @@ class MutantCostTest {
     return new Cost(seconds, process.exitValue());
   }
 
-  /** Maven shows a test's output as it comes. */
-  private void note(String lab, Cost cost, Cost reference, String what) throws IOException {
+  /** Prints and saves one result immediately, so that a long run shows its progress. */
+  private void logCost(String lab, Cost cost, Cost reference, String description)
+      throws IOException {
     String outcome =
         switch (cost.status) {
           case STOPPED -> "stopped";
@@ -103,7 +110,13 @@ class MutantCostTest {
     double ratio = cost.seconds / reference.seconds;
     String line =
         String.format(
-            Locale.ROOT, "%-9s %5.1f s %4.1fx %-7s %s", lab, cost.seconds, ratio, outcome, what);
+            Locale.ROOT,
+            "%-9s %5.1f s %4.1fx %-7s %s",
+            lab,
+            cost.seconds,
+            ratio,
+            outcome,
+            description);
     System.out.println(line);
     log.add(line);
     Files.write(ROOT.resolve("target/lab/mutant-costs.txt"), log);

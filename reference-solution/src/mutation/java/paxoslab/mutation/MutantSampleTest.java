@@ -35,7 +35,7 @@ class MutantSampleTest {
   private static final Path OUTPUT = ROOT.resolve("target/lab/mutants");
   private static final int COUNT = Integer.getInteger("mutants.count", 20);
   private static final long SEED = Long.getLong("mutants.seed", 1);
-  private static final String ONLY = System.getProperty("mutants.only", "");
+  private static final String ONLY_LABEL = System.getProperty("mutants.only", "");
   private static final boolean QUICK = Boolean.getBoolean("mutants.quick");
 
   private final SampleTable table = new SampleTable();
@@ -52,17 +52,17 @@ class MutantSampleTest {
 
   @Test
   void measure() throws IOException {
-    assertThat(ONLY).as("mutants.only").isIn("", "harmful", "harmless");
+    assertThat(ONLY_LABEL).as("mutants.only").isIn("", "harmful", "harmless");
     List<Assignment> labs = labs().stream().map(name -> Assignment.of(name, ROOT)).toList();
     SurvivorLabels labels = new SurvivorLabels(LABELS);
     Files.createDirectories(OUTPUT);
     for (Assignment lab : labs) {
       MutatedSolution reference = MutatedSolution.reference(lab, ROOT);
-      FaultTrial order = new FaultTrial(reference.sources(), lab.lessons());
-      sample(lab, reference, order, labels);
-      Optional<MutatedSolution> other = MutatedSolution.otherStyle(lab, ROOT);
-      if (other.isPresent()) {
-        sample(lab, other.get(), order, labels);
+      FaultTrial referenceTrial = new FaultTrial(reference.sources(), lab.lessons());
+      sample(lab, reference, referenceTrial, labels);
+      Optional<MutatedSolution> otherStyle = MutatedSolution.otherStyle(lab, ROOT);
+      if (otherStyle.isPresent()) {
+        sample(lab, otherStyle.get(), referenceTrial, labels);
       } else {
         System.out.println(lab.name() + " has no solution in another style");
       }
@@ -70,27 +70,32 @@ class MutantSampleTest {
     System.out.printf("%n%s%nThe results are in %s%n", summary(), OUTPUT.normalize());
   }
 
+  /**
+   * Tests up to {@link #COUNT} mutants that compile. The reference's trial orders the runs by cost.
+   */
   private void sample(
-      Assignment lab, MutatedSolution solution, FaultTrial order, SurvivorLabels labels)
+      Assignment lab, MutatedSolution solution, FaultTrial referenceTrial, SurvivorLabels labels)
       throws IOException {
     Iterator<LineMutant> mutants =
         solution.mutants(SEED).stream()
-            .filter(one -> ONLY.isEmpty() || labels.of(solution, one).toString().equals(ONLY))
+            .filter(
+                mutant ->
+                    ONLY_LABEL.isEmpty()
+                        || labels.labelOf(solution, mutant).toString().equals(ONLY_LABEL))
             .iterator();
     if (!mutants.hasNext()) {
       return;
     }
-    List<Turn> turns = order.cheapFirst();
-    MutantTrial trial =
-        new MutantTrial(solution, QUICK ? turns.subList(0, turns.size() / 2) : turns);
+    List<Turn> runs = referenceTrial.cheapFirst();
+    MutantTrial trial = new MutantTrial(solution, QUICK ? runs.subList(0, runs.size() / 2) : runs);
     for (int done = 0; done < COUNT && mutants.hasNext(); ) {
       Duration before = cpuTime();
       LineMutant mutant = mutants.next();
       Optional<Solution> compiled = solution.with(mutant);
       if (compiled.isPresent()) {
-        Label label = labels.of(solution, mutant);
+        Label label = labels.labelOf(solution, mutant);
         // A harmless mutant costs the whole suite, and the rate doesn't depend on it.
-        boolean skip = label == Label.HARMLESS && ONLY.isEmpty();
+        boolean skip = label == Label.HARMLESS && ONLY_LABEL.isEmpty();
         Outcome outcome = skip ? Outcome.NOT_RUN : trial.run(compiled.get());
         record(solution, new Entry(lab.name(), mutant, outcome, label), cpuTime().minus(before));
         done++;
@@ -108,7 +113,7 @@ class MutantSampleTest {
             solution.name(),
             entry.mutant(),
             cost.toMillis() / 1e3,
-            result(entry));
+            describeResult(entry));
     System.out.println(line);
     log.add(line);
     if (entry.survivedAs(Label.UNEXAMINED)) {
@@ -123,7 +128,7 @@ class MutantSampleTest {
     return table.text() + (QUICK ? "Only the cheaper half of the runs was made.\n" : "");
   }
 
-  private static String result(Entry entry) {
+  private static String describeResult(Entry entry) {
     Outcome outcome = entry.outcome();
     Finding failure = outcome.failure();
     if (failure == null) {

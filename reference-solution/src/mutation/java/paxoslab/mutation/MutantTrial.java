@@ -18,25 +18,32 @@ import paxoslab.solution.Solution;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 
-/** Runs a lab's tests on the mutants of one solution, each until it loses points. */
+/**
+ * Runs a lab's tests on the mutants of one solution, and stops at a mutant's first failure. A
+ * {@link Turn} is one test with one seed.
+ */
 final class MutantTrial {
   /**
    * The result for one mutant.
    *
-   * @param run the test and seed that detected it; empty if it survived
-   * @param failure as the report shows it; null if it survived
+   * @param run the test and seed that detected it; null if it survived
+   * @param failure the violation as the report shows it; null if it survived
    * @param warnings the rules that warned about the mutant, but not about the correct solution
    */
-  record Outcome(String run, @Nullable Finding failure, Set<String> warnings) {
-    static final Outcome NOT_RUN = new Outcome("", null, Set.of());
+  record Outcome(@Nullable String run, @Nullable Finding failure, Set<String> warnings) {
+    static final Outcome NOT_RUN = survived(Set.of());
+
+    static Outcome survived(Set<String> warnings) {
+      return new Outcome(null, null, warnings);
+    }
   }
 
   private final MutatedSolution correct;
   private final Solution original;
   private final List<Turn> turns;
 
-  /** The warnings of the runs that the correct solution is known to pass. */
-  private final Map<Turn, List<String>> passed = new HashMap<>();
+  /** The correct solution's warnings, for each run that it has passed so far. */
+  private final Map<Turn, List<String>> correctWarnings = new HashMap<>();
 
   MutantTrial(MutatedSolution correct, List<Turn> cheapFirst) {
     this.correct = correct;
@@ -51,23 +58,28 @@ final class MutantTrial {
       for (Turn turn : turns) {
         SeedRun run = runner.run(turn.lesson(), turn.seed());
         if (!run.passed()) {
-          passed.computeIfAbsent(turn, this::requirePass);
+          correctWarnings.computeIfAbsent(turn, this::requirePass);
           LessonResult result = new LessonResult(turn.lesson(), List.of(run));
           Trace shown = new Shortener().shorten(runner, result).told().orElseThrow();
           return new Outcome(name(turn), shown.failure().orElseThrow(), warnings);
         }
         for (Finding warning : run.advice()) {
           if (!warnings.contains(warning.rule())
-              && !passed.computeIfAbsent(turn, this::requirePass).contains(warning.rule())) {
+              && !correctWarnings
+                  .computeIfAbsent(turn, this::requirePass)
+                  .contains(warning.rule())) {
             warnings.add(warning.rule());
           }
         }
       }
     }
-    return new Outcome("", null, warnings);
+    return Outcome.survived(warnings);
   }
 
-  /** A run that fails the correct solution too says nothing about a mutant. */
+  /**
+   * Asserts that the correct solution passes a run, which otherwise says nothing about a mutant.
+   * Returns the rules that warn about the correct solution.
+   */
   private List<String> requirePass(Turn turn) {
     try (CarrierPool pool = new CarrierPool()) {
       SeedRun run = new LessonRunner(original, pool).run(turn.lesson(), turn.seed());

@@ -21,23 +21,23 @@ import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionFinder;
 
 /**
- * All mutants of the reference peer, part A, that PIT's default mutators make; as by PIT, what the
- * compiler writes for records is left as it is.
+ * Generates the bytecode mutants of part A's reference peer with PIT's default mutators. Like PIT,
+ * it skips the methods that the compiler generates for records.
  */
 final class Mutants {
   private static final String PACKAGE = "paxoslab.reference.";
   private static final String SUFFIX = ".class";
-  private static final List<String> GROUP = List.of("DEFAULTS");
+  private static final List<String> MUTATOR_GROUPS = List.of("DEFAULTS");
 
-  /** The store on the peer: part A's lessons don't play it. */
+  /** The classes of the store, which part A's tests don't run. */
   private static final Pattern PART_B = Pattern.compile(".*\\.(Kv\\w+|Op|StateMachine)(\\$.*)?");
 
-  private static final Set<String> OF_RECORDS = Set.of("toString", "hashCode", "equals");
+  private static final Set<String> GENERATED_METHODS = Set.of("toString", "hashCode", "equals");
 
   private final Map<String, byte[]> classes = new TreeMap<>();
   private final GregorMutater mutater;
 
-  /** Reads the classes of this directory, which is that of the package. */
+  /** Reads the class files in the directory of the reference's package. */
   Mutants(Path directory) throws IOException {
     List<Path> files;
     try (Stream<Path> all = Files.list(directory)) {
@@ -47,14 +47,18 @@ final class Mutants {
       String name = file.getFileName().toString().replace(SUFFIX, "");
       classes.put(PACKAGE + name, Files.readAllBytes(file));
     }
-    this.mutater = new GregorMutater(this::bytes, method -> !OF_RECORDS.contains(method.getName()), Mutator.fromStrings(GROUP));
+    this.mutater =
+        new GregorMutater(
+            this::bytes,
+            method -> !GENERATED_METHODS.contains(method.getName()),
+            Mutator.fromStrings(MUTATOR_GROUPS));
   }
 
   private Optional<byte[]> bytes(String name) {
     return Optional.ofNullable(classes.get(name.replace('/', '.')));
   }
 
-  /** In the order of classes, methods and instructions. */
+  /** All mutants, ordered by class, method and instruction. */
   List<MutationDetails> all() {
     List<MutationDetails> all = new ArrayList<>();
     classes.keySet().stream()
@@ -70,10 +74,10 @@ final class Mutants {
    */
   Solution solution(MutationDetails mutant, Path directory) throws IOException {
     Path folder = Files.createDirectories(directory.resolve(PACKAGE.replace('.', '/')));
-    for (Map.Entry<String, byte[]> one : classes.entrySet()) {
-      boolean mutated = one.getKey().equals(mutant.getClassName().asJavaName());
-      byte[] bytes = mutated ? mutater.getMutation(mutant.getId()).getBytes() : one.getValue();
-      Files.write(folder.resolve(one.getKey().substring(PACKAGE.length()) + ".class"), bytes);
+    for (Map.Entry<String, byte[]> entry : classes.entrySet()) {
+      boolean mutated = entry.getKey().equals(mutant.getClassName().asJavaName());
+      byte[] bytes = mutated ? mutater.getMutation(mutant.getId()).getBytes() : entry.getValue();
+      Files.write(folder.resolve(entry.getKey().substring(PACKAGE.length()) + ".class"), bytes);
     }
     try (URLClassLoader loader = new URLClassLoader(new URL[] {directory.toUri().toURL()}, null)) {
       return SolutionFinder.fromClassPath(PACKAGE + "PaxosPeer", loader);

@@ -24,9 +24,17 @@ import paxoslab.solution.Sources;
 import paxoslab.store.Assignment;
 import paxoslab.store.Part;
 
-/** A correct solution of a lab, as a student would submit it, and its mutants. */
+/**
+ * A correct solution of an assignment, in the form in which a student would submit it, together
+ * with its one-line mutants. It can compile a mutant, or write it to a folder.
+ *
+ * <p>The solution is either the reference, or one in another <i>style</i>: a differently designed
+ * solution from the project's tests. Only the code that the assignment asks for is mutated. Some
+ * assignments <i>continue</i> the files of an earlier one, as part D continues part A, and their
+ * inherited lines are left alone. Sets of files are maps from a file's name to its text.
+ */
 final class MutatedSolution {
-  private static final String PART_B = "(Kv\\w+|Op|StateMachine)\\.java";
+  private static final String PART_B_FILES = "(Kv\\w+|Op|StateMachine)\\.java";
   private static final String STYLES_OF_LABS = "engine/src/test/labs";
   private static final Map<Part, String> STYLES_OF_PAXOS =
       Map.of(
@@ -47,75 +55,91 @@ final class MutatedSolution {
   /**
    * Makes the mutants of the lines that this lab asks for.
    *
-   * @param own the files to mutate
-   * @param earlier the solution that this one continues; an earlier lab tests its lines
+   * @param filesToMutate the files to mutate
+   * @param inheritedFiles the solution that this one continues, whose lines aren't mutated
    */
   private MutatedSolution(
       Assignment assignment,
       Sources sources,
-      Map<String, String> own,
-      Map<String, String> earlier) {
+      Map<String, String> filesToMutate,
+      Map<String, String> inheritedFiles) {
     this.assignment = assignment;
     this.sources = sources;
-    Set<String> old =
-        earlier.values().stream()
+    Set<String> inheritedLines =
+        inheritedFiles.values().stream()
             .flatMap(String::lines)
             .map(String::strip)
             .collect(Collectors.toSet());
     this.mutants =
-        LineMutant.in(own).stream().filter(one -> !old.contains(one.before().strip())).toList();
+        LineMutant.allIn(filesToMutate).stream()
+            .filter(mutant -> !inheritedLines.contains(mutant.before().strip()))
+            .toList();
   }
 
   static MutatedSolution reference(Assignment assignment, Path root) {
     Sources sources = referenceSources(assignment, root);
-    Map<String, String> own = new TreeMap<>(sources.files());
+    Map<String, String> filesToMutate = new TreeMap<>(sources.files());
     InstalledLab lab = assignment.lab();
-    Map<String, String> earlier = Map.of();
+    Map<String, String> inheritedFiles = Map.of();
     if (lab == null) {
-      own.keySet().removeIf(file -> file.matches(PART_B) != (assignment.part() == Part.B));
+      // Parts A and B share a folder. Part B mutates only the store, and the others only the peer.
+      filesToMutate
+          .keySet()
+          .removeIf(file -> file.matches(PART_B_FILES) != (assignment.part() == Part.B));
       if (assignment.part() == Part.D) {
-        earlier = referenceSources(Assignment.of(Part.A), root).files();
+        inheritedFiles = referenceSources(Assignment.of(Part.A), root).files();
       }
-    } else if (!lab.origin().equals(lab.folder())) {
-      earlier = read(lab.origin().resolve(InstalledLab.REFERENCE));
+    } else if (continuesEarlierLab(lab)) {
+      inheritedFiles = readJavaFiles(lab.origin().resolve(InstalledLab.REFERENCE));
     }
-    return new MutatedSolution(assignment, sources, own, earlier);
+    return new MutatedSolution(assignment, sources, filesToMutate, inheritedFiles);
+  }
+
+  private static boolean continuesEarlierLab(InstalledLab lab) {
+    return !lab.origin().equals(lab.folder());
   }
 
   /** A solution in another style, from the project's tests; empty if the lab has none. */
   static Optional<MutatedSolution> otherStyle(Assignment assignment, Path root) {
     InstalledLab lab = assignment.lab();
     if (lab == null) {
-      return Optional.of(
-          inFolder(
-              assignment,
-              root.resolve(STYLES_OF_PAXOS.get(assignment.part())),
-              assignment.part() == Part.D ? read(root.resolve(BEFORE_PART_D)) : Map.of(),
-              root));
+      Path folder = root.resolve(STYLES_OF_PAXOS.get(assignment.part()));
+      Map<String, String> inheritedFiles =
+          assignment.part() == Part.D ? readJavaFiles(root.resolve(BEFORE_PART_D)) : Map.of();
+      return Optional.of(inFolder(assignment, folder, inheritedFiles, root));
     }
     Path styles = root.resolve(STYLES_OF_LABS);
-    boolean continues = !lab.origin().equals(lab.folder());
-    for (Path folder : list(styles.resolve(lab.name()))) {
-      if (!read(folder).isEmpty()) {
-        Path before = styles.resolve(lab.kit().origin()).resolve(folder.getFileName());
-        return Optional.of(inFolder(assignment, folder, continues ? read(before) : Map.of(), root));
+    // Use the first style that has sources. It continues the earlier lab's style of the same name.
+    for (Path folder : listSorted(styles.resolve(lab.name()))) {
+      if (!readJavaFiles(folder).isEmpty()) {
+        Path earlierStyle = styles.resolve(lab.kit().origin()).resolve(folder.getFileName());
+        Map<String, String> inheritedFiles =
+            continuesEarlierLab(lab) ? readJavaFiles(earlierStyle) : Map.of();
+        return Optional.of(inFolder(assignment, folder, inheritedFiles, root));
       }
     }
     return Optional.empty();
   }
 
-  /** The folder holds the classes that differ from the reference. */
+  /**
+   * Reads a style's folder. For parts A and D it holds a complete solution, and otherwise only the
+   * files that replace the reference's.
+   */
   private static MutatedSolution inFolder(
-      Assignment assignment, Path folder, Map<String, String> earlier, Path root) {
+      Assignment assignment, Path folder, Map<String, String> inheritedFiles, Path root) {
     Sources reference = referenceSources(assignment, root);
-    Map<String, String> own = read(folder);
-    boolean isWhole = assignment.lab() == null && assignment.part() != Part.B;
-    Map<String, String> files = new TreeMap<>(isWhole ? Map.of() : reference.files());
-    files.putAll(own);
+    Map<String, String> filesToMutate = readJavaFiles(folder);
+    boolean isCompleteSolution = assignment.lab() == null && assignment.part() != Part.B;
+    Map<String, String> files = new TreeMap<>(isCompleteSolution ? Map.of() : reference.files());
+    files.putAll(filesToMutate);
     return new MutatedSolution(
-        assignment, reference.with(folder.getFileName().toString(), files), own, earlier);
+        assignment,
+        reference.with(folder.getFileName().toString(), files),
+        filesToMutate,
+        inheritedFiles);
   }
 
+  /** The reference's sources, moved into the students' package. */
   private static Sources referenceSources(Assignment assignment, Path root) {
     if (assignment.lab() != null) {
       return assignment.lab().referenceAsStudents(root);
@@ -127,7 +151,7 @@ final class MutatedSolution {
         List.of());
   }
 
-  /** Such as {@code raft/reference}. */
+  /** The names of the assignment and the solution, such as {@code raft/reference}. */
   String name() {
     return assignment.name() + "/" + sources.name();
   }
@@ -159,7 +183,14 @@ final class MutatedSolution {
   private Solution compile(Sources changed) {
     return changed.onPeers(
         SolutionCompiler.solution(changed, SolutionCompiler.classes(changed)),
-        below -> base = base == null ? SolutionCompiler.compile(below) : base);
+        this::compileBaseOnce);
+  }
+
+  private Solution compileBaseOnce(Sources baseSources) {
+    if (base == null) {
+      base = SolutionCompiler.compile(baseSources);
+    }
+    return base;
   }
 
   /** Writes a submission with these files into a new folder. */
@@ -168,7 +199,8 @@ final class MutatedSolution {
     writeAll(files, folder);
     InstalledLab lab = assignment.lab();
     if (lab != null && sources.peers() != null) {
-      // In its own folder, because the lab may have files of the same names.
+      // Add the consensus protocol that the lab builds on: Paxos, or else the lab below. It gets
+      // its own folder, because the lab may have files of the same names.
       writeAll(
           lab.below() == null
               ? FaultTrial.student(sources.peers().files())
@@ -184,10 +216,10 @@ final class MutatedSolution {
     }
   }
 
-  private static Map<String, String> read(Path folder) {
+  private static Map<String, String> readJavaFiles(Path folder) {
     Map<String, String> files = new TreeMap<>();
     try {
-      for (Path file : list(folder)) {
+      for (Path file : listSorted(folder)) {
         if (file.toString().endsWith(".java")) {
           files.put(file.getFileName().toString(), Files.readString(file));
         }
@@ -198,7 +230,7 @@ final class MutatedSolution {
     return files;
   }
 
-  private static List<Path> list(Path folder) {
+  private static List<Path> listSorted(Path folder) {
     if (!Files.isDirectory(folder)) {
       return List.of();
     }

@@ -19,8 +19,8 @@ import paxoslab.solution.SolutionException;
 import paxoslab.trace.Finding;
 
 /**
- * The graded suite, or else the reference's own tests, notice nearly every mutant of the reference;
- * a page justifies the others.
+ * Checks that the graded tests or the reference's unit tests kill nearly every bytecode mutant of
+ * part A's reference, and that the manual lists and justifies exactly the survivors.
  */
 class MutationScoreTest {
   private static final Path ROOT = Path.of(System.getProperty("lab.root", ".."));
@@ -30,7 +30,7 @@ class MutationScoreTest {
   private static final Path CLASSES =
       ROOT.resolve("reference-solution/target/classes/paxoslab/reference");
   private static final Path TEST_CLASSES = ROOT.resolve("reference-solution/target/test-classes");
-  private static final double LEAST = 0.95;
+  private static final double MIN_KILL_RATE = 0.95;
 
   private final FaultTrial trial = trial();
   private final UnitTests unitTests = new UnitTests(TEST_CLASSES);
@@ -38,26 +38,26 @@ class MutationScoreTest {
   @TempDir Path directory;
 
   @Test
-  void theSuiteKillsAllMutantsButThoseThatThePageJustifies() throws IOException {
+  void onlyTheDocumentedMutantsSurvive() throws IOException {
     Mutants mutants = new Mutants(CLASSES);
     List<MutationDetails> all = mutants.all();
     List<Survivor> survivors = new ArrayList<>();
     List<String> log = new ArrayList<>();
     for (MutationDetails mutant : all) {
-      String killedBy = killer(mutants, mutant, log.size());
+      Optional<String> killedBy = findKiller(mutants, mutant, log.size());
       if (killedBy.isEmpty()) {
         survivors.add(Survivor.of(mutant));
       }
-      String outcome = killedBy.isEmpty() ? "SURVIVED" : "killed by " + killedBy;
+      String outcome = killedBy.map(killer -> "killed by " + killer).orElse("SURVIVED");
       log.add("%s:%d | %s".formatted(Survivor.of(mutant), mutant.getLineNumber(), outcome));
-      progress(log, all.size(), survivors.size());
+      printProgress(log, all.size(), survivors.size());
     }
     Path report = ROOT.resolve("target/lab/mutants.txt");
     Files.createDirectories(report.getParent());
     Files.write(report, log);
 
     assertThat(survivors).containsExactlyInAnyOrderElementsOf(Survivor.listedIn(PAGE));
-    assertThat(1 - survivors.size() / (double) all.size()).isGreaterThanOrEqualTo(LEAST);
+    assertThat(1 - survivors.size() / (double) all.size()).isGreaterThanOrEqualTo(MIN_KILL_RATE);
   }
 
   private static FaultTrial trial() {
@@ -68,24 +68,30 @@ class MutationScoreTest {
     }
   }
 
-  /** The rule, which may be advice, or the unit test that notices a mutant; empty if none does. */
-  private String killer(Mutants mutants, MutationDetails mutant, int number) throws IOException {
-    Path own = directory.resolve(String.valueOf(number));
+  /**
+   * Names what detects a mutant: a rule (even a warning), a unit test, or the scan for forbidden
+   * code.
+   */
+  private Optional<String> findKiller(Mutants mutants, MutationDetails mutant, int number)
+      throws IOException {
+    Path mutantClasses = directory.resolve(String.valueOf(number));
     try {
-      Optional<Finding> finding = trial.firstFinding(mutants.solution(mutant, own));
-      return finding.isPresent() ? finding.get().rule() : unitTests.killer(own).orElse("");
+      Optional<Finding> finding = trial.firstFinding(mutants.solution(mutant, mutantClasses));
+      return finding.isPresent()
+          ? finding.map(Finding::rule)
+          : unitTests.findFailingTest(mutantClasses);
     } catch (SolutionException e) {
-      return "the scan";
+      return Optional.of("the scan");
     }
   }
 
-  /** Maven shows a test's output as it comes; a run takes minutes. */
-  private static void progress(List<String> log, int of, int survived) {
+  /** Prints each result immediately, because the whole test takes minutes. */
+  private static void printProgress(List<String> log, int total, int survived) {
     System.out.printf(
         Locale.ROOT,
         "%d of %d mutants, %d survived: %s%n",
         log.size(),
-        of,
+        total,
         survived,
         log.get(log.size() - 1));
   }

@@ -9,10 +9,13 @@ import java.util.regex.Pattern;
 import paxoslab.mutation.SurvivorLabels.Label;
 import paxoslab.trace.Finding;
 
-/** The results of a sample, as a Markdown table with a row for each lab. */
+/**
+ * The results of a sample of mutants, as a Markdown table with a row for each lab. It shows how
+ * many mutants the tests detected, and how often the failure report named the mutated line.
+ */
 final class SampleTable {
-  private static final Pattern PLACE = Pattern.compile("([\\w$]+\\.java):(\\d+)");
-  private static final int NEAR = 2;
+  private static final Pattern FILE_AND_LINE = Pattern.compile("([\\w$]+\\.java):(\\d+)");
+  private static final int MAX_NEAR_LINES = 2;
 
   /** One mutant of the sample. */
   record Entry(String lab, LineMutant mutant, MutantTrial.Outcome outcome, Label label) {
@@ -27,7 +30,7 @@ final class SampleTable {
     /** True if the report names a line at most this far from the mutated one. */
     boolean isWithin(int lines) {
       Finding failure = outcome.failure();
-      Matcher place = PLACE.matcher(failure == null ? "" : String.valueOf(failure.line()));
+      Matcher place = FILE_AND_LINE.matcher(failure == null ? "" : String.valueOf(failure.line()));
       return place.find()
           && place.group(1).equals(mutant.file())
           && Math.abs(Integer.parseInt(place.group(2)) - mutant.line()) <= lines;
@@ -60,27 +63,27 @@ final class SampleTable {
         + "%d reports call their line the cause; %d of these are within 2 lines.\n"
             .formatted(
                 count(entries, Entry::claimsCause),
-                count(entries, entry -> entry.claimsCause() && entry.isWithin(NEAR)));
+                count(entries, entry -> entry.claimsCause() && entry.isWithin(MAX_NEAR_LINES)));
   }
 
-  private static String row(String lab, List<Entry> some) {
-    long detected = count(some, Entry::isDetected);
-    long harmless = count(some, entry -> entry.survivedAs(Label.HARMLESS));
-    long harmful = some.size() - harmless;
+  private static String row(String lab, List<Entry> sample) {
+    long detected = count(sample, Entry::isDetected);
+    long harmless = count(sample, entry -> entry.survivedAs(Label.HARMLESS));
+    long harmful = sample.size() - harmless;
     return "| %s | %d | %d | %d | %d | %s | %s | %s |\n"
         .formatted(
             lab,
-            some.size(),
+            sample.size(),
             detected,
             harmless,
             harmful - detected,
             percent(detected, harmful),
-            percent(count(some, entry -> entry.isWithin(0)), detected),
-            percent(count(some, entry -> entry.isWithin(NEAR)), detected));
+            percent(count(sample, entry -> entry.isWithin(0)), detected),
+            percent(count(sample, entry -> entry.isWithin(MAX_NEAR_LINES)), detected));
   }
 
-  private static long count(List<Entry> some, Predicate<Entry> test) {
-    return some.stream().filter(test).count();
+  private static long count(List<Entry> sample, Predicate<Entry> filter) {
+    return sample.stream().filter(filter).count();
   }
 
   /** Rounded down, so that 100 % means all. */

@@ -11,13 +11,14 @@ import java.util.regex.Pattern;
 import org.pitest.mutationtest.engine.MutationDetails;
 
 /**
- * A mutant that no lesson fails with.
+ * A bytecode mutant that no test detects.
  *
  * @param place class and method, such as {@code Proposer.nextBallot}
  * @param change what PIT changed, in its words
  */
 record Survivor(String place, String change) {
-  private static final Pattern ROW = Pattern.compile("\\| `([A-Z][^`]+)` \\| ([^|]+) \\| [^|]+ \\|");
+  private static final Pattern ROW =
+      Pattern.compile("\\| `([A-Z][^`]+)` \\| ([^|]+) \\| [^|]+ \\|");
 
   static Survivor of(MutationDetails mutant) {
     String type = mutant.getClassName().getNameWithoutPackage().asJavaName();
@@ -29,7 +30,7 @@ record Survivor(String place, String change) {
     return change.substring(0, 1).toLowerCase(Locale.ROOT) + change.substring(1);
   }
 
-  /** Those that a page lists and justifies: the rows of its table. */
+  /** Reads the survivors from the table in a Markdown page. */
   static List<Survivor> listedIn(Path page) throws IOException {
     List<Survivor> listed = new ArrayList<>();
     for (String line : Files.readAllLines(page)) {

@@ -10,7 +10,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The labels of the survivors that have been examined. Each paragraph of the file has four lines:
+ * Reads the file that labels surviving mutants as harmless or harmful. Each paragraph has four
+ * lines:
  *
  * <pre>
  * counter/reference CounterServer.java
@@ -19,8 +20,8 @@ import java.util.stream.Stream;
  * harmless: the reason
  * </pre>
  *
- * <p>There are no line numbers, so a label outlasts edits to other lines. A file's second line with
- * the same text is {@code CounterServer.java #2}.
+ * <p>There are no line numbers, so a label outlasts edits to other lines. If several lines of a
+ * source file have the same text, {@code CounterServer.java #2} means the second of them.
  */
 final class SurvivorLabels {
   enum Label {
@@ -41,12 +42,12 @@ final class SurvivorLabels {
     for (String paragraph : Files.readString(file).strip().split("\\R\\R+")) {
       List<String> lines = paragraph.lines().map(String::strip).toList();
       if (!paragraph.startsWith("#")) {
-        labels.put(String.join("\n", lines.subList(0, lines.size() - 1)), label(lines, file));
+        labels.put(String.join("\n", lines.subList(0, lines.size() - 1)), parseLabel(lines, file));
       }
     }
   }
 
-  private static Label label(List<String> lines, Path file) {
+  private static Label parseLabel(List<String> lines, Path file) {
     return Stream.of(Label.HARMLESS, Label.HARMFUL)
         .filter(label -> lines.size() == 4 && lines.get(3).startsWith(label + ": "))
         .findFirst()
@@ -57,7 +58,7 @@ final class SurvivorLabels {
                         .formatted(file, lines)));
   }
 
-  Label of(MutatedSolution solution, LineMutant mutant) {
+  Label labelOf(MutatedSolution solution, LineMutant mutant) {
     return labels.getOrDefault(key(solution, mutant), Label.UNEXAMINED);
   }
 
@@ -65,8 +66,8 @@ final class SurvivorLabels {
   static String key(MutatedSolution solution, LineMutant mutant) {
     String before = mutant.before().strip();
     Stream<String> lines = solution.sources().files().get(mutant.file()).lines();
-    long nth = lines.limit(mutant.line()).map(String::strip).filter(before::equals).count();
-    String file = mutant.file() + (nth > 1 ? " #" + nth : "");
+    long occurrence = lines.limit(mutant.line()).map(String::strip).filter(before::equals).count();
+    String file = mutant.file() + (occurrence > 1 ? " #" + occurrence : "");
     return "%s %s\n- %s\n+ %s"
         .formatted(solution.name(), file, before, mutant.after().strip())
         .strip();

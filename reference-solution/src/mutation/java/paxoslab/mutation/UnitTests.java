@@ -23,19 +23,21 @@ final class UnitTests {
 
   private final Path testClasses;
 
-  /** Tests that were compiled to this directory. */
+  /** Uses the compiled tests in this directory. */
   UnitTests(Path testClasses) {
     this.testClasses = testClasses;
   }
 
   /** The name of a test that fails with the mutant's classes; empty if all pass. */
-  Optional<String> killer(Path classes) throws IOException {
+  Optional<String> findFailingTest(Path classes) throws IOException {
     try (Loader loader = new Loader(classes, testClasses)) {
       LauncherDiscoveryRequestBuilder request = LauncherDiscoveryRequestBuilder.request();
       for (String test : TESTS) {
         request.selectors(selectClass(loader.loadClass(PACKAGE + test)));
       }
-      return run(request.build()).stream().map(f -> f.getTestIdentifier().getDisplayName()).findAny();
+      return run(request.build()).stream()
+          .map(failure -> failure.getTestIdentifier().getDisplayName())
+          .findAny();
     } catch (ClassNotFoundException e) {
       throw new IllegalStateException("the profile compiles the tests first", e);
     }
@@ -50,7 +52,9 @@ final class UnitTests {
     return summary.getSummary().getFailures();
   }
 
-  /** Takes the reference and its tests from these directories, though the class path has both. */
+  /**
+   * Loads the reference and its tests from these directories, instead of the unmutated class path.
+   */
   private static final class Loader extends URLClassLoader {
     Loader(Path classes, Path tests) throws MalformedURLException {
       super(
