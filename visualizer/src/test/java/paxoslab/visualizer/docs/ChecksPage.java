@@ -42,8 +42,6 @@ final class ChecksPage {
       passed an instance, the simulator checks only that it stays forgotten.
 
       In a diagram, a triangle marks the violation, and numbered rings mark the events that prove it.
-      Each code example is followed by the message that it causes.
-
       """;
 
   private ChecksPage() {}
@@ -58,8 +56,8 @@ final class ChecksPage {
                 LearnEntries.all(),
                 ForgetEntries.all(),
                 StoreEntries.all(),
-                TaskEntries.law(),
-                TaskEntries.lessons())
+                TaskEntries.apiRequirements(),
+                TaskEntries.testExpectations())
             .flatMap(List::stream)
             .collect(Collectors.toMap(Entry::rule, entry -> entry));
     return Rules.ALL.stream()
@@ -74,8 +72,7 @@ final class ChecksPage {
   static Map<String, String> files(CarrierPool pool) {
     Map<String, String> files = new LinkedHashMap<>();
     StringBuilder page = new StringBuilder(INTRODUCTION);
-    page.append("| id | in short |\n|---|---|\n");
-    Rules.ALL.forEach(rule -> page.append(row(rule)));
+
     for (Entry entry : entries()) {
       page.append(section(entry, pool));
       picture(entry)
@@ -100,10 +97,6 @@ final class ChecksPage {
     return PICTURES + entry.rule().id() + ".svg";
   }
 
-  private static String row(RuleEntry rule) {
-    return "| [`%s`](#%s) | %s |\n".formatted(rule.id(), rule.id(), rule.title());
-  }
-
   private static String severity(RuleEntry rule) {
     return rule.severity().name().toLowerCase(Locale.ROOT);
   }
@@ -119,27 +112,19 @@ final class ChecksPage {
                 rule.source(),
                 rule.handout(),
                 entry.meaning());
-    return head + entry.example().map(example -> shown(entry, example, pool)).orElse("");
+    return head + entry.example().map(example -> renderExample(entry, example, pool)).orElse("");
   }
 
-  private static String shown(Entry entry, Entry.Example example, CarrierPool pool) {
+  private static String renderExample(Entry entry, Entry.Example example, CarrierPool pool) {
     if (example instanceof Entry.Picture picture) {
       String file = "../" + pictureOf(entry).substring("docs/".length());
-      return "\n![Example run](%s)\n\n%s\n".formatted(file, picture.look());
+      return "\n![Example run](%s)\n\n%s\n".formatted(file, picture.caption());
     }
     Entry.Code code = (Entry.Code) example;
     Finding finding = Misbehaviour.of(code, pool);
     if (!finding.rule().equals(entry.rule().id())) {
       throw new AssertionError("%s: the code breaks %s".formatted(entry.rule().id(), finding));
     }
-    return "\n```java\n%s```\n\n```text\n%s\n```\n".formatted(code.java(), said(finding));
-  }
-
-  /** The sentence, and the line where it doesn't tell it. */
-  private static String said(Finding finding) {
-    String line = String.valueOf(finding.where()).replaceFirst(".*, ", "");
-    return finding.where() == null || finding.text().contains(line)
-        ? finding.text()
-        : finding.text() + "\n" + line;
+    return "\n```java\n%s```\n".formatted(code.java());
   }
 }

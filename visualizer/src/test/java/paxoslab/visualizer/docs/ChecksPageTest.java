@@ -33,11 +33,11 @@ import paxoslab.visualizer.playback.narration.EventLabels;
 import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.sample.HandRun;
 
-/** The page on the checks says what the code says; with -Dlab.write=true it is written anew. */
+/** Checks that rules.md matches its sources. With -Dlab.write=true, regenerates the page. */
 @Tag("slow")
 class ChecksPageTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
-  private static final String AGAIN =
+  private static final String REGENERATE_COMMAND =
       "mvn test -pl visualizer -am -Dtest=ChecksPageTest \"-Dlab.write=true\""
           + " \"-Dsurefire.failIfNoSpecifiedTests=false\"";
 
@@ -51,7 +51,7 @@ class ChecksPageTest {
   }
 
   @Test
-  void pageAndItsPicturesAreWhatTheRulesSay() throws IOException {
+  void committedPageAndDiagramsMatchTheGeneratedOnes() throws IOException {
     Map<String, String> files;
     try (CarrierPool pool = new CarrierPool()) {
       files = ChecksPage.files(pool);
@@ -61,11 +61,11 @@ class ChecksPageTest {
     }
     for (Map.Entry<String, String> file : files.entrySet()) {
       assertThat(ROOT.resolve(file.getKey()))
-          .as("%s isn't what the code says; to write it:\n%s", file.getKey(), AGAIN)
+          .as("%s isn't what the code says; to write it:\n%s", file.getKey(), REGENERATE_COMMAND)
           .content()
           .isEqualTo(file.getValue());
     }
-    assertThat(pictures()).as(AGAIN).isSubsetOf(files.keySet());
+    assertThat(pictures()).as(REGENERATE_COMMAND).isSubsetOf(files.keySet());
   }
 
   private static void write(Map<String, String> files) throws IOException {
@@ -90,7 +90,7 @@ class ChecksPageTest {
   }
 
   @Test
-  void everyRuleOverATraceHasItsPicture() {
+  void everyRuleCheckedOnTracesHasADiagram() {
     List<String> checked =
         new Checks(new HandRun(3).trace().header(), finding -> {})
             .rules().stream().map(rule -> rule.id()).toList();
@@ -106,7 +106,7 @@ class ChecksPageTest {
 
   @ParameterizedTest
   @MethodSource("pictured")
-  void runInAPictureBreaksThatRuleFirst(Entry entry) {
+  void exampleRunViolatesItsOwnRuleFirst(Entry entry) {
     List<Finding> findings = Checks.run(run(entry).trace());
     Optional<Finding> first =
         findings.stream()
@@ -130,7 +130,7 @@ class ChecksPageTest {
 
   @ParameterizedTest
   @MethodSource("pictured")
-  void noTextInAPictureCoversAnotherAndAllCanBeRead(Entry entry) {
+  void diagramLabelsAreLegibleAndDoNotOverlap(Entry entry) {
     Drawing drawing = ChecksPage.picture(entry).orElseThrow();
     Rectangle2D all = new Rectangle2D.Double(0, 0, drawing.width(), drawing.height());
     List<Mark.Words> texts = drawing.marks(Mark.Words.class);

@@ -5,7 +5,7 @@ import paxoslab.rules.RuleEntry;
 import paxoslab.visualizer.sample.HandRun;
 
 /**
- * What the page on the checks says of a rule beside the rule itself.
+ * The explanation and example that rules.md adds to a rule.
  *
  * @param meaning what the rule's own sentence leaves out: why it holds, or which bugs to look for
  * @param example how it is broken; empty where neither a picture nor a few lines can show it
@@ -18,9 +18,9 @@ record Entry(RuleEntry rule, String meaning, Optional<Example> example) {
   /**
    * A run.
    *
-   * @param look what to see in it, one line
+   * @param caption one line that says what the diagram shows
    */
-  record Picture(HandRun run, String look) implements Example {}
+  record Picture(HandRun run, String caption) implements Example {}
 
   /**
    * Code of a peer. Where it doesn't handle a message or a call, it says yes and does nothing.
@@ -29,8 +29,8 @@ record Entry(RuleEntry rule, String meaning, Optional<Example> example) {
    */
   record Code(String java) implements Example {}
 
-  static Entry drawn(RuleEntry rule, String meaning, String look, HandRun run) {
-    return new Entry(rule, meaning, Optional.of(new Picture(run, look)));
+  static Entry drawn(RuleEntry rule, String meaning, String caption, HandRun run) {
+    return new Entry(rule, meaning, Optional.of(new Picture(run, caption)));
   }
 
   static Entry coded(RuleEntry rule, String meaning, String java) {

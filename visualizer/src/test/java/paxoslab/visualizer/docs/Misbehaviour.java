@@ -13,11 +13,11 @@ import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.trace.Finding;
 
-/** What the lab says of a peer that holds a few lines of code. */
+/** Runs a code example as part of a peer, to find out which rule it violates. */
 final class Misbehaviour {
   private static final LessonMethod LESSON = LessonMethod.in(List.of(OneStart.class)).get(0);
 
-  /** What the lines take for granted, so that only they are at fault. */
+  /** Defaults for the members that an example omits, so that only the example is at fault. */
   private static final String BASE =
       """
       package paxoslab.student;
@@ -49,7 +49,7 @@ final class Misbehaviour {
       }
       """;
 
-  /** Stands on the first line of the code, so that its lines count from 1. */
+  /** Shares a line with the start of the example, so that its lines count from 1. */
   private static final String HEAD =
       "package paxoslab.student; import java.time.*; import java.util.*;"
           + " import java.util.concurrent.*; import paxoslab.api.*;"
@@ -63,7 +63,7 @@ final class Misbehaviour {
 
   private Misbehaviour() {}
 
-  /** The smallest lesson that a peer without proposer fails. */
+  /** The smallest test that a peer without a proposer fails. */
   @Topic(value = "Small", stage = 1)
   static class OneStart {
     @Lesson(id = "T01", points = 1, seeds = 1, title = "One peer starts one instance")
@@ -73,7 +73,7 @@ final class Misbehaviour {
     }
   }
 
-  /** What ends the lesson for a peer with these members. */
+  /** Returns the violation that ends the test for a peer with these members. */
   static Finding of(Entry.Code code, CarrierPool pool) {
     Solution solution =
         SolutionCompiler.compile(

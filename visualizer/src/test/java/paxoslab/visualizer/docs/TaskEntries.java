@@ -7,11 +7,11 @@ import java.util.List;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.Rules;
 
-/** A peer as a program. */
+/** The entries for the API requirements, and for a test's own expectations. */
 final class TaskEntries {
   private TaskEntries() {}
 
-  static List<Entry> law() {
+  static List<Entry> apiRequirements() {
     return List.of(
         coded(
             HostRules.NOT_IMPLEMENTED,
@@ -161,7 +161,7 @@ final class TaskEntries {
             "Grading runs the peers in a separate process. If it exits, runs out of memory, hangs or sends an invalid reply, this test fails, and the next gets a new process."));
   }
 
-  static List<Entry> lessons() {
+  static List<Entry> testExpectations() {
     return List.of(
         said(
             Rules.LESSON,
