@@ -55,7 +55,7 @@ class CourseFilesTest {
         .load(Files.readString(COURSE.resolve(name)));
   }
 
-  /** GitHub's key "on" is no truth value. */
+  /** Reads every scalar as a string, because YAML would take the key "on" for a boolean. */
   private static final class OnlyText extends Resolver {
     @Override
     protected void addImplicitResolvers() {}
@@ -76,9 +76,9 @@ class CourseFilesTest {
     return steps;
   }
 
-  /** Such as a plan for twelve weeks, which a course can save as it is. */
+  /** Each plan in the syllabus must be usable as course.json. */
   @Test
-  void labsOfAPlannedTermCountAHundredPoints(@TempDir Path folder) throws IOException {
+  void weightsOfEachCoursePlanAddUpToAHundred(@TempDir Path folder) throws IOException {
     List<Markdown.Block> plans = Markdown.read(COURSE.resolve("syllabus.md")).blocks("json");
     assertThat(plans).hasSize(6);
     for (Markdown.Block plan : plans) {
@@ -151,7 +151,7 @@ class CourseFilesTest {
   @ParameterizedTest
   @ValueSource(strings = {"{\"lab\": \"A\"}", "{\"lab\": \"A\"}, {\"lab\": \"B\"}"})
   @DisabledOnOs({OS.WINDOWS, OS.MAC})
-  void workflowOfStudentsPrintsAndKeepsFilesThatGradingWrites(String labs, @TempDir Path work)
+  void studentsWorkflowPrintsScoresAndKeepsFeedbackPages(String labs, @TempDir Path work)
       throws Exception {
     Path root = Files.createDirectories(work.resolve("lab"));
     Files.writeString(root.resolve("course.json"), "{\"labs\": [" + labs + "]}");
@@ -183,7 +183,7 @@ class CourseFilesTest {
   }
 
   @Test
-  void workflowOfStudentsKnowsNoSecret() throws IOException {
+  void studentsWorkflowDoesNotUseTheSecretSeed() throws IOException {
     assertThat(Files.readString(COURSE.resolve("github-students.yml")))
         .as("a student's workflow can print it")
         .doesNotContain("LAB_SECRET_SEED");
@@ -206,7 +206,7 @@ class CourseFilesTest {
   }
 
   @Test
-  void firstPageNamesEveryFile() throws IOException {
+  void instructorIndexLinksToEveryFileInItsFolder() throws IOException {
     Markdown page = Markdown.read(COURSE.resolve("README.md"));
 
     assertThat(page.links()).containsAll(files().filter(f -> !f.equals("README.md")).toList());

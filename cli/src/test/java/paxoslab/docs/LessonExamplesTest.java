@@ -32,7 +32,7 @@ import paxoslab.sim.Message;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionFinder;
 
-/** The lessons that pages show can be played as they are printed. */
+/** The example tests in the manual run as printed. */
 @Tag("slow")
 class LessonExamplesTest {
   private static final Path MINE = Path.of(OwnLessons.SOURCES, "MyLessons.java");
@@ -72,7 +72,7 @@ class LessonExamplesTest {
 
   @Tag("ci")
   @Test
-  void staffsRaftPassesTheLessonsThatItsStudentsGet() throws IOException {
+  void referenceRaftPassesTheStudentsExampleTests() throws IOException {
     Files.createSymbolicLink(root.resolve(Labs.FOLDER), PagesTest.ROOT.resolve(Labs.FOLDER));
     InstalledLab raft = Labs.find("raft", root);
     Files.createDirectories(root.resolve(MINE).getParent());
@@ -84,12 +84,12 @@ class LessonExamplesTest {
   }
 
   @Test
-  void pageOnLessonsHasAnExampleOfEachPart() throws IOException {
-    for (Markdown.Block one :
+  void testGuideHasAStoreExampleAndAPassingPaxosExample() throws IOException {
+    for (Markdown.Block example :
         Markdown.read(PagesTest.ROOT.resolve("docs/student/writing-tests.md")).blocks("java")) {
       // PagesTest compiles the example that needs a lab's API.
-      if (!one.text().contains("import counter.")) {
-        write(one);
+      if (!example.text().contains("import counter.")) {
+        write(example);
       }
     }
     List<LessonMethod> lessons = OwnLessons.of(root);
@@ -106,7 +106,7 @@ class LessonExamplesTest {
 
   @ParameterizedTest
   @ValueSource(classes = {Store.class, Client.class, Message.class})
-  void thePageOnLessonsNamesEveryCall(Class<?> type) throws IOException {
+  void testGuideNamesEveryPublicMethod(Class<?> type) throws IOException {
     String page = Files.readString(PagesTest.ROOT.resolve("docs/student/writing-tests.md"));
     Set<String> ofEveryObject =
         Stream.of(Object.class.getMethods()).map(Method::getName).collect(Collectors.toSet());
