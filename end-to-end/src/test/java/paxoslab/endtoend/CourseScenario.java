@@ -84,7 +84,7 @@ abstract class CourseScenario {
 
   @Test
   @Order(1)
-  void theStubGetsNoPointsInTwoScreens() throws Exception {
+  void theStubGetsNoPointsAndItsReportFitsTwoScreens() throws Exception {
     Screen maven = student.run("mvn test").exitsWith(1);
 
     assertThat(maven.total()).isEqualTo(new Score(0, pointsOfFirstLab()));
@@ -128,7 +128,7 @@ abstract class CourseScenario {
 
   @Test
   @Order(4)
-  void theGraderGivesTheZipAndTheWholeFolderWhatTheStudentSaw() throws Exception {
+  void gradingTheZipOrTheWholeFolderGivesTheStudentsLocalScore() throws Exception {
     home.write(
         "roster.csv",
         """

@@ -46,7 +46,7 @@ class MavenOptionsIT {
 
   @Test
   @Order(2)
-  void neitherAnEditedTestNorAnOwnOneChangesTheGrade() throws Exception {
+  void editingOrAddingATestDoesNotChangeTheGrade() throws Exception {
     student.succeed(
         "sed 's/void oneProposer(.*{/& if (System.out.printf(\"edited%n\") != null) return;/' "
             + (GRADED_TEST + " >edited && mv edited " + GRADED_TEST));
@@ -74,7 +74,7 @@ class MavenOptionsIT {
 
   @Test
   @Order(3)
-  void aNamedClassRunsAsItWasEditedUntilAnUpdateRestoresIt() throws Exception {
+  void anEditedTestClassSelectedByNameRunsUntilAnUpdateRestoresIt() throws Exception {
     Screen screen = student.run("mvn test '-Dtest=OneProposerLessons#oneProposer'");
 
     assertThat(screen.text()).containsPattern("(?m)^edited$").doesNotContain(" / 5");
@@ -138,14 +138,14 @@ class MavenOptionsIT {
   @Tag("nightly")
   @Test
   @Order(8)
-  void aWrongOptionEndsOnItsRemedy() throws Exception {
+  void anInvalidOptionIsExplainedAfterMavensOutput() throws Exception {
     assertThat(afterMaven("mvn test -Dtest=A99")).contains("no test A99");
     assertThat(afterMaven("mvn test -Dtest=A01 -Dlab.seeds=many")).contains("-Dlab.seeds=many");
   }
 
   @Test
   @Order(9)
-  void codeThatTheGraderRejectsEndsOnTheGradersError() throws Exception {
+  void rejectedCodeShowsTheGradersErrorAfterMavensOutput() throws Exception {
     // Maven compiles this, because its class path has JUnit.
     student.edit(PEER, "value.toString();", "org.junit.jupiter.api.Assertions.fail();");
     assertThat(afterMaven("mvn test -Dtest=A01"))

@@ -44,7 +44,7 @@ class OwnTestCourseIT extends CourseScenario {
   @Test
   @Order(5)
   @EnabledOnOs(OS.LINUX)
-  void gradescopeRunsTheOwnTest() throws Exception {
+  void gradescopeRunsTheTestThatTheCourseAdded() throws Exception {
     assertThat(gradescopeScore(UPLOAD_CORRECT_ZIP)).isEqualTo(draft.points());
   }
 }

@@ -50,14 +50,14 @@ class TwoLabsCourseIT extends CourseScenario {
   @Test
   @Order(5)
   @EnabledOnOs(OS.LINUX)
-  void gradescopeGivesWhatTheStudentSaw() throws Exception {
+  void gradescopeGivesTheStudentsLocalScore() throws Exception {
     assertThat(gradescopeScore(UPLOAD_CORRECT_ZIP)).isEqualTo(draft.points());
   }
 
   @Test
   @Order(6)
   @EnabledOnOs(OS.LINUX)
-  void theGitHubWorkflowShowsWhatTheStudentSaw() throws Exception {
+  void theGitHubWorkflowShowsTheStudentsLocalScore() throws Exception {
     home.succeed("mkdir github && cd github && unzip -q ../paxos-lab.zip && mv paxos-lab-* lab");
     Terminal runner = home.in("github");
 

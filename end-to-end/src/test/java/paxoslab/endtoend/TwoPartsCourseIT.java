@@ -32,7 +32,7 @@ class TwoPartsCourseIT extends CourseScenario {
   /** Zoe submits part A on time, and a month later part B, whose zip has part A again. */
   @Test
   @Order(5)
-  void aTermInShardsKeepsTheEarlierPartAndTakesAnAppeal() throws Exception {
+  void gradingInShardsKeepsTheEarlierPartsGradeAndAllowsAnAppeal() throws Exception {
     home.write(
         "term.json",
         """
