@@ -15,10 +15,14 @@ import paxoslab.trace.Header;
 import paxoslab.trace.files.Folders;
 import paxoslab.visualizer.playback.file.TraceFile;
 
-/** Runs a gallery's scripts for a bundle, so that students see no protocol that they don't have. */
+/**
+ * Records a lab's lecture runs again for the students' bundle. A lab such as kv runs on a consensus
+ * protocol, its base, which each course may choose. Runs that were recorded on another base are
+ * replaced, so that students don't see a protocol that their course doesn't have.
+ */
 public final class BundleGalleryRecorder implements GalleryRecorder {
   @Override
-  public Map<String, byte[]> onBase(InstalledLab lab, Path root, Consumer<String> failed)
+  public Map<String, byte[]> onBase(InstalledLab lab, Path root, Consumer<String> onError)
       throws IOException {
     ConsensusProtocol base = ConsensusProtocol.below(lab);
     GalleryFolders gallery = GalleryFolders.of(lab, root);
@@ -35,7 +39,7 @@ public final class BundleGalleryRecorder implements GalleryRecorder {
           files.putAll(record(script, run, lab, root));
         } catch (UserError | LinkageError e) {
           // A LinkageError means that this Java can't draw, as on a server without fonts.
-          failed.accept(
+          onError.accept(
               "%s stays as it is, because it can't be recorded on %s: %s"
                   .formatted(root.relativize(run), base.title(), e.getMessage()));
         }

@@ -24,27 +24,27 @@ record CourseGallery(Path root, Consumer<String> warnings) {
   /**
    * Adds a run with its notes.
    *
-   * @param text a caption, shown at the violation or else at the end; may be empty
-   * @param ask a question for the class, asked there after the caption; may be empty
+   * @param caption a caption, shown at the violation or else at the end; may be empty
+   * @param question a question for the class, asked there after the caption; may be empty
    * @return the new trace
    * @throws UserError if the run's notes have a question there, or another run has the title
    */
-  Path add(Path trace, String title, String text, String ask) throws IOException {
+  Path add(Path trace, String title, String caption, String question) throws IOException {
     TraceFile file = TraceFile.open(trace);
     file.problems().forEach(warnings);
     Trace recorded = file.trace();
     if (recorded.events().isEmpty()) {
       throw new UserError(trace + " holds no events; there is nothing to show");
     }
-    Notes given = Notes.of(trace, recorded);
-    given.doubts(recorded).forEach(warnings);
-    Map<Integer, Note> byEvent = mergedNotes(given, recorded, text, ask);
+    Notes existingNotes = Notes.of(trace, recorded);
+    existingNotes.doubts(recorded).forEach(warnings);
+    Map<Integer, Note> byEvent = mergedNotes(existingNotes, recorded, caption, question);
     GalleryFolders folders = GalleryFolders.of(null, root);
     String name = folders.newName(title, root);
     Path added = folders.run(name);
     Notes notes = Notes.of(added);
-    for (Map.Entry<Integer, Note> one : byEvent.entrySet()) {
-      notes.put(one.getKey(), one.getValue());
+    for (Map.Entry<Integer, Note> entry : byEvent.entrySet()) {
+      notes.put(entry.getKey(), entry.getValue());
     }
     Exhibit exhibit = Exhibit.correct(name, title);
     // The image needs the lab's declarations about its servers.
@@ -57,19 +57,20 @@ record CourseGallery(Path root, Consumer<String> warnings) {
 
   /** The run's notes, merged with the caption and the question from the command line. */
   private static Map<Integer, Note> mergedNotes(
-      Notes given, Trace recorded, String text, String ask) {
-    Map<Integer, Note> byEvent = given.all();
-    int last = recorded.events().get(recorded.events().size() - 1).id();
-    int at = recorded.failure().map(finding -> finding.at()).orElse(last);
-    if (ask.isEmpty() && !text.isEmpty()) {
-      byEvent.merge(at, new Note(text), (there, more) -> more.and(there));
-    } else if (!ask.isEmpty()) {
-      Note there = byEvent.getOrDefault(at, new Note(""));
-      if (!there.ask().isEmpty() || !there.choices().isEmpty()) {
+      Notes existingNotes, Trace recorded, String caption, String question) {
+    Map<Integer, Note> byEvent = existingNotes.all();
+    int lastEventId = recorded.events().get(recorded.events().size() - 1).id();
+    int eventId = recorded.failure().map(finding -> finding.at()).orElse(lastEventId);
+    if (question.isEmpty() && !caption.isEmpty()) {
+      byEvent.merge(eventId, new Note(caption), (existing, added) -> added.and(existing));
+    } else if (!question.isEmpty()) {
+      Note existing = byEvent.getOrDefault(eventId, new Note(""));
+      if (!existing.ask().isEmpty() || !existing.choices().isEmpty()) {
         String clash = "--ask puts its question at event %d, where the run's notes have one;";
-        throw new UserError(clash.formatted(at) + " leave out --ask, or change theirs");
+        throw new UserError(clash.formatted(eventId) + " leave out --ask, or change theirs");
       }
-      byEvent.put(at, there.edited(there.text(), (text + " " + ask).strip(), ""));
+      byEvent.put(
+          eventId, existing.edited(existing.text(), (caption + " " + question).strip(), ""));
     }
     return byEvent;
   }
@@ -82,19 +83,19 @@ record CourseGallery(Path root, Consumer<String> warnings) {
     GalleryFolders folders = GalleryFolders.of(null, root);
     StringBuilder page = new StringBuilder("# Runs of this course\n");
     for (Path file : folders.runFiles()) {
-      String text = "";
-      String ask = "";
+      String caption = "";
+      String question = "";
       for (Note note : Notes.of(file).all().values()) {
-        text = text.isEmpty() ? note.text() : text;
-        ask = note.ask().isEmpty() ? ask : note.ask();
+        caption = caption.isEmpty() ? note.text() : caption;
+        question = note.ask().isEmpty() ? question : note.ask();
       }
       String title = TraceFile.header(file).title();
       String name = GalleryFolders.name(file);
       page.append("\n## %d. %s\n\n".formatted(GalleryFolders.number(file), title));
       // The question comes first, because the image shows the answer.
-      page.append(ask.isEmpty() ? "" : "**Ask:** " + ask + "\n\n");
+      page.append(question.isEmpty() ? "" : "**Ask:** " + question + "\n\n");
       page.append("![%s](%s.png)\n\n".formatted(title, name));
-      page.append(text.isEmpty() ? "" : text + "\n\n");
+      page.append(caption.isEmpty() ? "" : caption + "\n\n");
       page.append("```sh\n./lab view %s/%s.jsonl\n```\n".formatted(FOLDER, name));
     }
     WholeFile.write(folders.runs().resolve("README.md"), page.toString());

@@ -19,25 +19,25 @@ import paxoslab.wire.Value;
 
 /**
  * Finds events by their data, such as {@code kind=deliver from=s0 to=s2 request=VoteArgs
- * request.term=2}. Unlike the words of an event's sentence, a selector survives a change of
- * wording.
+ * request.term=2}. Such a string is a selector, and each {@code name=value} in it is a term. Unlike
+ * a quotation from an event's caption, a selector still matches after captions are reworded.
  */
 final class EventSelector {
-  private static final Pattern FORM = Pattern.compile("kind=\\S+( +[\\w.]+=\\S*)*");
+  private static final Pattern SELECTOR_SYNTAX = Pattern.compile("kind=\\S+( +[\\w.]+=\\S*)*");
 
   /** The terms that a new selector always has. */
-  private static final Pattern BASIC =
+  private static final Pattern REQUIRED_TERM =
       Pattern.compile("(kind|node|from|to|request|op|why|reply\\.ok)=.*");
 
-  /** By index, all terms that are true of an event. */
-  private final List<Set<String>> terms;
+  /** For each event index, all terms that are true of that event. */
+  private final List<Set<String>> termsByEvent;
 
   EventSelector(Timeline run) {
-    terms = IntStream.range(0, run.size()).mapToObj(index -> terms(run, index)).toList();
+    termsByEvent = IntStream.range(0, run.size()).mapToObj(index -> terms(run, index)).toList();
   }
 
   static boolean isSelector(String text) {
-    return FORM.matcher(text).matches();
+    return SELECTOR_SYNTAX.matcher(text).matches();
   }
 
   /** The indexes of the events of which all terms of a selector are true. */
@@ -47,42 +47,45 @@ final class EventSelector {
 
   private BitSet matches(List<String> wanted) {
     BitSet found = new BitSet();
-    IntStream.range(0, terms.size())
-        .filter(i -> terms.get(i).containsAll(wanted))
+    IntStream.range(0, termsByEvent.size())
+        .filter(i -> termsByEvent.get(i).containsAll(wanted))
         .forEach(found::set);
     return found;
   }
 
   /** A selector with all terms of an event. */
   String whole(int index) {
-    return String.join(" ", terms.get(index));
+    return String.join(" ", termsByEvent.get(index));
   }
 
   /**
    * A short selector for an event that matches only events in {@code allowed}; null if there is
    * none.
    *
-   * @param named values to keep even if this run doesn't need them, because another run may
+   * @param valuesToKeep values to keep even if this run doesn't need them, because another run may
    */
-  @Nullable String within(int index, BitSet allowed, List<String> named) {
-    List<String> kept = new ArrayList<>(terms.get(index));
-    if (!isWithin(kept, allowed)) {
+  @Nullable String within(int index, BitSet allowed, List<String> valuesToKeep) {
+    List<String> kept = new ArrayList<>(termsByEvent.get(index));
+    if (!matchesOnly(kept, allowed)) {
       return null;
     }
-    List<String> wanted =
-        named.stream()
+    List<String> termsToKeep =
+        valuesToKeep.stream()
             .flatMap(value -> kept.stream().filter(term -> term.endsWith("=" + value)).limit(1))
             .toList();
+    // Drop each term, last first, unless it is needed.
     for (int i = kept.size() - 1; i >= 0; i--) {
       String term = kept.remove(i);
-      if (BASIC.matcher(term).matches() || wanted.contains(term) || !isWithin(kept, allowed)) {
+      if (REQUIRED_TERM.matcher(term).matches()
+          || termsToKeep.contains(term)
+          || !matchesOnly(kept, allowed)) {
         kept.add(i, term);
       }
     }
     return String.join(" ", kept);
   }
 
-  private boolean isWithin(List<String> selector, BitSet allowed) {
+  private boolean matchesOnly(List<String> selector, BitSet allowed) {
     return matches(selector).stream().allMatch(allowed::get);
   }
 
@@ -90,43 +93,43 @@ final class EventSelector {
     TraceEvent event = run.event(index);
     Set<String> terms = new LinkedHashSet<>();
     String kind = event.getClass().getSimpleName().replaceAll("(?<=[a-z])(?=[A-Z])", "-");
-    add(terms, "kind", kind.toLowerCase(Locale.ROOT));
+    addTerms(terms, "kind", kind.toLowerCase(Locale.ROOT));
     int sent = run.carries(index) != null ? index : run.sent(index);
     var message = run.arrows().leaving(sent).findFirst().orElse(null);
     if (message != null) {
-      add(terms, "from", run.laneName(message.from()));
-      add(terms, "to", run.laneName(message.to()));
+      addTerms(terms, "from", run.laneName(message.from()));
+      addTerms(terms, "to", run.laneName(message.to()));
     } else if (run.lane(index) >= 0) {
-      add(terms, "node", run.laneName(run.lane(index)));
+      addTerms(terms, "node", run.laneName(run.lane(index)));
     }
     if (run.matter().asked(index) instanceof Record request) {
-      add(terms, "request", Messages.name(request));
-      add(terms, "request", request instanceof LabRequest lab ? lab.body() : request);
+      addTerms(terms, "request", Messages.name(request));
+      addTerms(terms, "request", request instanceof LabRequest lab ? lab.body() : request);
     }
     Record reply = run.matter().answer(index);
     if (reply != null) {
-      add(terms, "reply", reply instanceof LabReply lab ? lab.body() : reply);
+      addTerms(terms, "reply", reply instanceof LabReply lab ? lab.body() : reply);
     }
-    for (RecordComponent part : event.getClass().getRecordComponents()) {
+    for (RecordComponent component : event.getClass().getRecordComponents()) {
       if (List.of("op", "key", "value", "seq", "fate", "why", "groups", "name")
-          .contains(part.getName())) {
-        add(terms, part.getName(), read(part, event));
+          .contains(component.getName())) {
+        addTerms(terms, component.getName(), read(component, event));
       }
     }
     return terms;
   }
 
   /** Adds a term for each value nested in {@code value}. A list's items share the list's name. */
-  private static void add(Set<String> terms, String name, @Nullable Object value) {
+  private static void addTerms(Set<String> terms, String name, @Nullable Object value) {
     String prefix = name + ".";
     if (value instanceof Value.Struct record) {
-      record.fields().forEach(field -> add(terms, prefix + field.name(), field.value()));
+      record.fields().forEach(field -> addTerms(terms, prefix + field.name(), field.value()));
     } else if (value instanceof Value.Sequence list) {
-      list.items().forEach(item -> add(terms, name, item));
-      add(terms, prefix + "size", list.items().size());
+      list.items().forEach(item -> addTerms(terms, name, item));
+      addTerms(terms, prefix + "size", list.items().size());
     } else if (value instanceof Record record && !(value instanceof Value)) {
-      for (RecordComponent part : record.getClass().getRecordComponents()) {
-        add(terms, prefix + part.getName(), read(part, record));
+      for (RecordComponent component : record.getClass().getRecordComponents()) {
+        addTerms(terms, prefix + component.getName(), read(component, record));
       }
     } else if (value != null) {
       String text = value instanceof Value.Text string ? string.text() : value.toString();
@@ -134,9 +137,9 @@ final class EventSelector {
     }
   }
 
-  private static @Nullable Object read(RecordComponent part, Object record) {
+  private static @Nullable Object read(RecordComponent component, Object record) {
     try {
-      return part.getAccessor().invoke(record);
+      return component.getAccessor().invoke(record);
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("the events and messages of a trace are public records", e);
     }

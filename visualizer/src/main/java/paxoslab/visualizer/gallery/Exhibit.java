@@ -9,14 +9,15 @@ import paxoslab.rules.StoreRules;
 import paxoslab.solution.SolutionFinder;
 
 /**
- * One run of the gallery. The page in the gallery's folder, which isn't generated, explains it.
+ * Describes one of the built-in Paxos runs for lectures. The README in {@link #FOLDER} explains
+ * each.
  *
  * @param name the base name of its files, starting with its number
- * @param duel the scope of a search in which proposers compete until two peers disagree; null if a
- *     scene scripts the run
+ * @param duel the size of the search that found this run, in which buggy proposers compete until
+ *     two peers disagree; null if a scenario in {@link Scenes} produces the run
  * @param violatedRule the id of the rule that a seeded bug violates; empty for none
- * @param peers the correct solution that runs it, or that the bug is seeded into; else the folder
- *     of a protocol that leads up to Paxos
+ * @param peers the name of the solution that the peers run, before any bug is seeded. It is a
+ *     reference solution, or the folder of a simpler protocol that leads up to Paxos
  */
 record Exhibit(String name, String title, @Nullable Scope duel, String violatedRule, String peers) {
   /** The gallery's folder, relative to the project root. */
@@ -29,8 +30,8 @@ record Exhibit(String name, String title, @Nullable Scope duel, String violatedR
     return new Exhibit(name, title, null, "", REFERENCE);
   }
 
-  private static Exhibit buggy(String name, String title, RuleEntry breaks, String peers) {
-    return new Exhibit(name, title, null, breaks.id(), peers);
+  private static Exhibit buggy(String name, String title, RuleEntry violatedRule, String peers) {
+    return new Exhibit(name, title, null, violatedRule.id(), peers);
   }
 
   private static Exhibit duel(String name, String title, int peers, int proposers) {

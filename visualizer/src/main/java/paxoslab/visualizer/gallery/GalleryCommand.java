@@ -21,7 +21,18 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code lab gallery}: records the gallery's runs again, or adds one. */
+/**
+ * The command {@code lab gallery}. The gallery is a collection of recorded runs that an instructor
+ * presents as lectures. A lecture pauses at certain events, its stops, to show a caption or ask a
+ * question.
+ *
+ * <ul>
+ *   <li>Without options, the command records the gallery again from the current code.
+ *   <li>With {@code --add FILE}, it copies an existing trace into the course's gallery.
+ *   <li>With {@code --add TEST}, it searches for a seed whose run has the events named by {@code
+ *       --show}. It saves that run, and a {@link Script} from which the run can be recorded again.
+ * </ul>
+ */
 @Command(
     name = "gallery",
     description = "Record the runs for class again, or add one of your own.",
@@ -53,6 +64,9 @@ import picocli.CommandLine.Spec;
       "run."
     })
 public final class GalleryCommand implements Callable<Integer> {
+  /** A question from the command line isn't multiple choice. */
+  private static final int NO_CORRECT_CHOICE = 0;
+
   private final Path root;
 
   @Spec private CommandSpec spec;
@@ -63,14 +77,14 @@ public final class GalleryCommand implements Callable<Integer> {
       description =
           "Add this run to the gallery: a trace, a page (.html) that was exported, or a run of the"
               + " test with this id.")
-  private @Nullable String added;
+  private @Nullable String runToAdd;
 
   @Option(
       names = "--fault",
       paramLabel = "NAME",
       description =
           "Run the test on servers with this seeded bug; \"./lab faults --list\" names them.")
-  private String fault = "";
+  private String seededBug = "";
 
   @Option(names = "--title", paramLabel = "TEXT", description = "The title of the run to add.")
   private String title = "";
@@ -105,12 +119,13 @@ public final class GalleryCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     PrintWriter out = spec.commandLine().getOut();
-    if (added == null && !(stopOptions.isEmpty() && (title + fault).isEmpty())) {
+    boolean describesRun = !stopOptions.isEmpty() || !title.isEmpty() || !seededBug.isEmpty();
+    if (runToAdd == null && describesRun) {
       throw new UserError("these options describe a run to add; name it with --add");
-    } else if (added != null && title.isBlank()) {
+    } else if (runToAdd != null && title.isBlank()) {
       throw new UserError("give the run a title: --title \"A forgotten promise\"");
-    } else if (added != null && Files.exists(Path.of(added))) {
-      return add(Path.of(added), out);
+    } else if (runToAdd != null && Files.exists(Path.of(runToAdd))) {
+      return addTraceFile(Path.of(runToAdd), out);
     }
     if (!Recorder.isPossible(root)) {
       throw new UserError("there is no reference solution here; only the staff's tree has it");
@@ -121,97 +136,116 @@ public final class GalleryCommand implements Callable<Integer> {
     PrintWriter err = spec.commandLine().getErr();
     try (Progress progress = new Progress(err, System.console() != null)) {
       ScriptedRuns scripted = new ScriptedRuns(root, progress::now);
-      if (added != null) {
-        return add(scripted, added, out);
+      if (runToAdd != null) {
+        return addTestRun(scripted, runToAdd, out);
       }
-      for (Exhibit exhibit : Exhibit.ALL) {
-        Path file = root.resolve(Exhibit.FOLDER).resolve(exhibit.name() + ".jsonl");
-        Trace run = new Recorder(root).record(exhibit, file);
-        GalleryFolders.write(file, run);
-        report(file, run, out);
-      }
-      List<String> failed = new ArrayList<>();
-      scripted.recordAll(
-          written -> report(written.file(), written.moments().trace(), out), failed::add);
-      progress.now("recording the what-ifs");
-      int lectures = new WhatIfRecorder(root, failed::add).recordAll();
-      progress.clear();
-      out.printf("recorded the what-ifs of %d lectures%n", lectures);
-      failed.forEach(why -> err.println("lab gallery: " + why));
-      return failed.isEmpty() ? 0 : 1;
+      return recordAll(scripted, progress, out, err);
     } catch (IOException e) {
       throw new UserError("can't write the runs (" + e + ")");
     }
   }
 
-  private void report(Path file, Trace run, PrintWriter out) {
+  /**
+   * Records the built-in Paxos runs, then the runs that have scripts, and then the what-ifs, which
+   * are variants of a run in which one message is lost, late or duplicated. Returns the exit
+   * status.
+   */
+  private int recordAll(ScriptedRuns scripted, Progress progress, PrintWriter out, PrintWriter err)
+      throws IOException {
+    for (Exhibit exhibit : Exhibit.ALL) {
+      Path file = root.resolve(Exhibit.FOLDER).resolve(exhibit.name() + ".jsonl");
+      Trace run = new Recorder(root).record(exhibit, file);
+      GalleryFolders.write(file, run);
+      printRecorded(file, run, out);
+    }
+    List<String> errors = new ArrayList<>();
+    scripted.recordAll(run -> printRecorded(run.file(), run.moments().trace(), out), errors::add);
+    progress.now("recording the what-ifs");
+    int lectures = new WhatIfRecorder(root, errors::add).recordAll();
+    progress.clear();
+    out.printf("recorded the what-ifs of %d lectures%n", lectures);
+    errors.forEach(error -> err.println("lab gallery: " + error));
+    return errors.isEmpty() ? 0 : 1;
+  }
+
+  private void printRecorded(Path file, Trace run, PrintWriter out) {
     out.printf("%-50s %4d events%n", root.relativize(file), run.events().size());
   }
 
-  /** Adds a run of a test. */
-  private int add(ScriptedRuns scripted, String lesson, PrintWriter out) throws IOException {
-    Written written = scripted.add(new Script(lesson, fault, title.strip(), stops()));
-    ScriptMatch moments = written.moments();
-    out.println("seed      " + moments.trace().header().seed());
-    for (int event : moments.notes().keySet()) {
-      out.printf("event %-3d %s%n", event, moments.sentence(event));
+  private int addTestRun(ScriptedRuns scripted, String testId, PrintWriter out) throws IOException {
+    Written written = scripted.add(new Script(testId, seededBug, title.strip(), stops()));
+    ScriptMatch match = written.moments();
+    out.println("seed      " + match.trace().header().seed());
+    for (int event : match.notes().keySet()) {
+      out.printf("event %-3d %s%n", event, match.sentence(event));
     }
     Path script = root.relativize(written.script());
     out.println("change it " + script + ", then ./lab gallery");
-    return report(written.file(), Shell.ofProcess().path(script) + " ", out);
+    printAdded(written.file(), script, out);
+    return 0;
   }
 
   /**
-   * The lecture's stops. There is always a last one, which is at the violation if a bug is seeded.
+   * Builds the lecture's stops from the options. The events of {@code --show} accumulate until a
+   * caption or question follows, which makes a stop at the last of them.
+   *
+   * <p>A stop that names no event is at the violation, or else at the end of the run. There is
+   * always at least one stop, and a run with a seeded bug always ends with a stop at its violation.
    */
   private List<Stop> stops() {
     List<Stop> stops = new ArrayList<>();
-    List<String> event = new ArrayList<>();
-    for (StopOptions one : stopOptions) {
-      if (one.ask.isBlank() && !one.answer.isBlank()) {
-        throw new UserError("--answer \"%s\" has no question; add --ask".formatted(one.answer));
+    List<String> pendingEvents = new ArrayList<>();
+    for (StopOptions options : stopOptions) {
+      if (options.ask.isBlank() && !options.answer.isBlank()) {
+        throw new UserError("--answer \"%s\" has no question; add --ask".formatted(options.answer));
       }
-      if (!one.show.isBlank()) {
-        event.add(one.show);
+      if (!options.show.isBlank()) {
+        pendingEvents.add(options.show);
       }
-      if (!(one.text + one.ask).isBlank()) {
-        Note note = new Note(one.text, one.ask, List.of(), 0, one.answer);
-        stops.add(new Stop(event, note, List.of()));
-        event = new ArrayList<>();
+      if (!(options.text + options.ask).isBlank()) {
+        Note note =
+            new Note(options.text, options.ask, List.of(), NO_CORRECT_CHOICE, options.answer);
+        stops.add(new Stop(pendingEvents, note, List.of()));
+        pendingEvents = new ArrayList<>();
       }
     }
-    if (stops.isEmpty() || !event.isEmpty()) {
-      stops.add(new Stop(event, new Note(""), List.of()));
+    if (stops.isEmpty() || !pendingEvents.isEmpty()) {
+      stops.add(stopWithoutCaption(pendingEvents));
     }
-    if (!fault.isEmpty() && !stops.get(stops.size() - 1).event().isEmpty()) {
-      stops.add(new Stop(List.of(), new Note(""), List.of()));
+    if (!seededBug.isEmpty() && !stops.get(stops.size() - 1).event().isEmpty()) {
+      stops.add(stopWithoutCaption(List.of()));
     }
     return stops;
   }
 
-  /** Adds a recorded run. */
-  private int add(Path trace, PrintWriter out) throws IOException {
-    StopOptions all = stopOptions.isEmpty() ? new StopOptions() : stopOptions.get(0);
-    if (stopOptions.size() > 1 || !(fault + all.show + all.answer).isEmpty()) {
+  private static Stop stopWithoutCaption(List<String> events) {
+    return new Stop(events, new Note(""), List.of());
+  }
+
+  private int addTraceFile(Path trace, PrintWriter out) throws IOException {
+    StopOptions options = stopOptions.isEmpty() ? new StopOptions() : stopOptions.get(0);
+    if (stopOptions.size() > 1 || !(seededBug + options.show + options.answer).isEmpty()) {
       throw new UserError(
           "--show, --answer and --fault are for tests; write notes on this run in the visualizer, with M");
     }
     PrintWriter err = spec.commandLine().getErr();
     Path added =
         new CourseGallery(root, line -> err.println("lab gallery: " + line))
-            .add(trace, title.strip(), all.text.strip(), all.ask.strip());
-    return report(added, "", out);
+            .add(trace, title.strip(), options.text.strip(), options.ask.strip());
+    printAdded(added, /* script= */ null, out);
+    return 0;
   }
 
-  private int report(Path added, String script, PrintWriter out) {
+  /** Prints where the new run is, and the commands to present it and to share it. */
+  private void printAdded(Path added, @Nullable Path script, PrintWriter out) {
     Path run = root.relativize(added);
     out.println("added     " + run);
     out.println("show it   ./lab view " + Shell.ofProcess().path(run) + " --present");
     if (Files.exists(root.resolve(".git"))) {
+      String scriptArgument = script == null ? "" : Shell.ofProcess().path(script) + " ";
       out.printf(
           "share it  git add %s%s   (a bundle has what git tracks)%n",
-          script, Shell.ofProcess().path(run.resolveSibling("")));
+          scriptArgument, Shell.ofProcess().path(run.resolveSibling("")));
     }
-    return 0;
   }
 }

@@ -23,20 +23,19 @@ import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.playback.source.RunSources;
 
 /**
- * The folders of a lab's gallery.
+ * The folders of a lab's gallery, which holds its recorded runs for lectures.
  *
  * @param runs the folder of its traces, with their notes and images
  * @param scripts the folder of the scripts that record them, which students don't get
  */
 record GalleryFolders(Path runs, Path scripts) {
-  private static final String TRACE = ".jsonl";
-  private static final String SCRIPT = ".json";
-  private static final String LAST = "yours-";
+  private static final String TRACE_EXTENSION = ".jsonl";
+  private static final String SCRIPT_EXTENSION = ".json";
+  private static final String SORT_LAST_PREFIX = "yours-";
 
-  /** More lanes than this need a larger image. */
-  private static final int MANY_LANES = 5;
+  private static final int MAX_NODES_IN_SMALL_IMAGE = 5;
 
-  /** The folders of a lab. Null stands for Paxos, whose scripted runs are the course's own. */
+  /** The folders of a lab, or, if it is null, those for the runs that a course adds itself. */
   static GalleryFolders of(@Nullable InstalledLab lab, Path root) {
     return lab == null
         ? new GalleryFolders(
@@ -47,29 +46,29 @@ record GalleryFolders(Path runs, Path scripts) {
 
   /** The script files, sorted by name. */
   List<Path> scriptFiles() throws IOException {
-    return files(scripts, SCRIPT);
+    return files(scripts, SCRIPT_EXTENSION);
   }
 
   /** The trace files, sorted by name. */
   List<Path> runFiles() throws IOException {
-    return files(runs, TRACE);
+    return files(runs, TRACE_EXTENSION);
   }
 
-  private static List<Path> files(Path folder, String ending) throws IOException {
+  private static List<Path> files(Path folder, String extension) throws IOException {
     if (!Files.isDirectory(folder)) {
       return List.of();
     }
     try (Stream<Path> files = Files.list(folder)) {
-      return files.filter(file -> file.toString().endsWith(ending)).sorted().toList();
+      return files.filter(file -> file.toString().endsWith(extension)).sorted().toList();
     }
   }
 
   Path run(String name) {
-    return runs.resolve(name + TRACE);
+    return runs.resolve(name + TRACE_EXTENSION);
   }
 
   Path script(String name) {
-    return scripts.resolve(name + SCRIPT);
+    return scripts.resolve(name + SCRIPT_EXTENSION);
   }
 
   /** A file's name without its extension. */
@@ -92,19 +91,21 @@ record GalleryFolders(Path runs, Path scripts) {
       }
     }
     int number = 1 + runFiles().stream().mapToInt(GalleryFolders::number).max().orElse(0);
-    // Lectures are ordered by name, and unnumbered ones come after all numbered ones.
-    boolean unnumbered = runFiles().stream().anyMatch(run -> number(run) == 0);
-    return (unnumbered ? LAST : "") + "%02d-%s".formatted(number, inFileNames(title));
+    // Lectures are sorted by name, so a new run needs a prefix to come after unnumbered ones.
+    boolean hasUnnumberedRuns = runFiles().stream().anyMatch(run -> number(run) == 0);
+    return (hasUnnumberedRuns ? SORT_LAST_PREFIX : "") + "%02d-%s".formatted(number, slug(title));
   }
 
   /** The number in a file's name; 0 if it has none. */
   static int number(Path file) {
     String digits =
-        file.getFileName().toString().replaceFirst("^(?:" + LAST + ")?(\\d{0,6}).*", "$1");
+        file.getFileName()
+            .toString()
+            .replaceFirst("^(?:" + SORT_LAST_PREFIX + ")?(\\d{0,6}).*", "$1");
     return digits.isEmpty() ? 0 : Integer.parseInt(digits);
   }
 
-  private static String inFileNames(String title) {
+  private static String slug(String title) {
     String plain = Normalizer.normalize(title, Normalizer.Form.NFD).replaceAll("\\p{M}", "");
     String words = plain.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
     return words.replaceAll("^-|-$", "");
@@ -113,9 +114,10 @@ record GalleryFolders(Path runs, Path scripts) {
   /** Writes a run, and an image of its lecture's last stop. Each file is replaced atomically. */
   static void write(Path file, Trace run) throws IOException {
     TraceWriter.write(file, run);
-    int scale = run.header().nodes().size() > MANY_LANES ? 120 : 80;
-    SnapshotOptions end = new SnapshotOptions(TraceEvent.NONE, 16 * scale, 9 * scale, Theme.LIGHT);
-    new RunExporter(new Timeline(run, Notes.of(file, run)), end)
+    int scale = run.header().nodes().size() > MAX_NODES_IN_SMALL_IMAGE ? 120 : 80;
+    SnapshotOptions options =
+        new SnapshotOptions(TraceEvent.NONE, 16 * scale, 9 * scale, Theme.LIGHT);
+    new RunExporter(new Timeline(run, Notes.of(file, run)), options)
         .write(
             RunSources.NONE,
             ExportKind.PNG,

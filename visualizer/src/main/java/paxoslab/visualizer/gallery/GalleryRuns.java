@@ -33,11 +33,19 @@ import paxoslab.visualizer.cluster.live.LiveSession;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
 
-/** Finds the solution and scenario behind a gallery run, whose trace doesn't name its solution. */
+/**
+ * Finds the code behind a lecture, which is a recorded run from the gallery. A lecture's trace
+ * doesn't name its solution, but changing or debugging the run requires executing it again. So this
+ * class matches the trace's header against the built-in {@link Exhibit}s and the runs of the labs'
+ * {@link Script}s.
+ */
 public final class GalleryRuns {
   private GalleryRuns() {}
 
-  /** Prepares a run for branching, with its lecture's code unless the user names a solution. */
+  /**
+   * Prepares to rerun a trace with changes, such as a lost message. A lecture runs on its own code
+   * unless the user names a solution.
+   */
   public static WhatIf whatIf(Trace trace, @Nullable String solution, Path root)
       throws NoWhatIfException {
     Header header = trace.header();
@@ -81,26 +89,26 @@ public final class GalleryRuns {
     try {
       if (!run.lab().isEmpty()) {
         return Labs.names(root).contains(run.lab())
-            ? scripted(run, Labs.find(run, root), root)
+            ? scriptCode(run, Labs.find(run, root), root)
             : Optional.empty();
       }
       for (Exhibit exhibit : Exhibit.ALL) {
-        if (isOf(run, exhibit.number(), exhibit.title()) && Recorder.isPossible(root)) {
-          return Optional.of(exhibited(exhibit, root));
+        if (belongsToLecture(run, exhibit.number(), exhibit.title()) && Recorder.isPossible(root)) {
+          return Optional.of(exhibitCode(exhibit, root));
         }
       }
-      return scripted(run, null, root);
+      return scriptCode(run, null, root);
     } catch (IOException e) {
       throw new SolutionException("can't read the lecture's code: " + FileErrors.inWords(e));
     }
   }
 
-  private static boolean isOf(Header run, String scenario, String title) {
+  private static boolean belongsToLecture(Header run, String scenario, String title) {
     return title.equals(run.params().get(LectureCode.PARAMETER))
         || (title.equals(run.title()) && scenario.equals(run.scenario()));
   }
 
-  private static LectureCode exhibited(Exhibit exhibit, Path root) throws IOException {
+  private static LectureCode exhibitCode(Exhibit exhibit, Path root) throws IOException {
     Sources sources = new Recorder(root).sources(exhibit);
     Solution peers = SolutionFinder.compile(sources, root);
     Scope duel = exhibit.duel();
@@ -109,11 +117,15 @@ public final class GalleryRuns {
             ? Scenario.of(Scenes.of(exhibit), peers)
             : recorded -> Recorder.replayDuel(peers, duel, recorded);
     Map<String, String> params = exhibit.isPaxos() ? Map.of() : Timeline.NO_BALLOTS;
-    return new LectureCode(exhibit.title(), sources, peers, scenario, tolerated(exhibit), params);
+    return new LectureCode(
+        exhibit.title(), sources, peers, scenario, toleratedRules(exhibit), params);
   }
 
-  /** A duel, or a protocol before Paxos, runs until two peers disagree. */
-  private static Set<String> tolerated(Exhibit exhibit) {
+  /**
+   * The rules whose violation doesn't end the run. An exhibit that a search found, or that runs a
+   * simpler protocol than Paxos, continues until two peers disagree.
+   */
+  private static Set<String> toleratedRules(Exhibit exhibit) {
     if (exhibit.duel() == null && exhibit.isPaxos()) {
       return Scenes.of(exhibit).noted();
     }
@@ -123,8 +135,10 @@ public final class GalleryRuns {
         .collect(Collectors.toSet());
   }
 
-  /** Finds the test and the seeded bug among a lab's scripts, or for null among the course's. */
-  private static Optional<LectureCode> scripted(Header run, @Nullable InstalledLab lab, Path root)
+  /**
+   * Finds the run's test and seeded bug in a lab's scripts, or in the course's if the lab is null.
+   */
+  private static Optional<LectureCode> scriptCode(Header run, @Nullable InstalledLab lab, Path root)
       throws IOException {
     GalleryFolders folders = GalleryFolders.of(lab, root);
     ScriptedRuns scripted = new ScriptedRuns(root, any -> {});
@@ -134,14 +148,16 @@ public final class GalleryRuns {
       if (lecture == null) {
         continue;
       }
-      boolean named = isOf(run, lecture.scenario(), lecture.title());
-      if (!named && !(run.scenario().equals(lecture.scenario()) && run.seed() == lecture.seed())) {
+      boolean matchesLecture = belongsToLecture(run, lecture.scenario(), lecture.title());
+      boolean sameTestAndSeed =
+          run.scenario().equals(lecture.scenario()) && run.seed() == lecture.seed();
+      if (!matchesLecture && !sameTestAndSeed) {
         continue;
       }
       Script script = Script.read(file);
       LessonMethod test = scripted.lesson(script.lesson(), lab);
-      // A copy that was saved before the script had a title has the test's.
-      if (named || run.title().equals(test.title())) {
+      // A copy that was saved before the script had a title carries the test's title.
+      if (matchesLecture || run.title().equals(test.title())) {
         Sources sources = scripted.sources(script.fault(), test);
         Solution servers = SolutionFinder.compile(sources, root);
         return Optional.of(

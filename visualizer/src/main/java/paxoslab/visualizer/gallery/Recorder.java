@@ -36,26 +36,33 @@ import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.TraceReader;
 import paxoslab.visualizer.playback.Timeline;
 
-/** Records the exhibits. Needs the staff's tree, for the reference solution and the seeded bugs. */
+/**
+ * Runs the built-in Paxos lectures ({@link Exhibit}s), and removes the solution's name and source
+ * lines from traces, so that students may have them. Running needs the staff's checkout, which has
+ * the reference solution and the seeded bugs.
+ *
+ * <p>Most exhibits run a scenario from {@link Scenes}. The others are duels: runs found by a
+ * search, in which competing proposers with a seeded bug end up disagreeing.
+ */
 record Recorder(Path root) {
   /**
    * The file that names each exhibit's seeded bug. It is kept with the bugs, which students must
    * not see.
    */
-  private static final String CHOSEN = "gallery.txt";
+  private static final String BUG_INDEX_FILE = "gallery.txt";
 
   static final String FAULTS = "reference-solution/src/faults";
 
   /** The folder of the protocols that lead up to Paxos, and the file that they share. */
-  private static final String SIMPLER = "reference-solution/src/gallery/";
+  private static final String SIMPLER_PROTOCOLS_FOLDER = "reference-solution/src/gallery/";
 
-  private static final String FIRST_VALUE = "FirstValuePeer.java";
+  private static final String SHARED_PEER_FILE = "FirstValuePeer.java";
   static final Set<String> AGREEMENT = Set.of(Rules.AGREEMENT.id(), Rules.STABLE.id());
   private static final long SEED = 1;
 
   /** True if this tree has what the exhibits need. */
   static boolean isPossible(Path root) {
-    return Files.isRegularFile(root.resolve(FAULTS).resolve(CHOSEN));
+    return Files.isRegularFile(root.resolve(FAULTS).resolve(BUG_INDEX_FILE));
   }
 
   /**
@@ -77,29 +84,35 @@ record Recorder(Path root) {
   /** The code that runs an exhibit. */
   Sources sources(Exhibit exhibit) throws IOException {
     if (!exhibit.isPaxos()) {
-      Sources own =
-          SolutionFinder.sources(root.resolve(SIMPLER + exhibit.peers()).toString(), root);
-      Map<String, String> files = new TreeMap<>(own.files());
-      files.put(FIRST_VALUE, Files.readString(root.resolve(SIMPLER + FIRST_VALUE)));
-      return own.with(exhibit.peers(), files);
+      Sources protocol =
+          SolutionFinder.sources(
+              root.resolve(SIMPLER_PROTOCOLS_FOLDER + exhibit.peers()).toString(), root);
+      Map<String, String> files = new TreeMap<>(protocol.files());
+      files.put(
+          SHARED_PEER_FILE,
+          Files.readString(root.resolve(SIMPLER_PROTOCOLS_FOLDER + SHARED_PEER_FILE)));
+      return protocol.with(exhibit.peers(), files);
     } else if (!exhibit.buggy()) {
       return SolutionFinder.sources(exhibit.peers(), root);
     }
     Map<String, String> sources = SolutionFinder.sources(exhibit.peers(), root).files();
-    Properties chosen = new Properties();
-    chosen.load(new StringReader(Files.readString(root.resolve(FAULTS).resolve(CHOSEN))));
-    Path fault = root.resolve(FAULTS).resolve(chosen.getProperty(exhibit.name()) + ".fault");
+    Properties bugByExhibit = new Properties();
+    bugByExhibit.load(
+        new StringReader(Files.readString(root.resolve(FAULTS).resolve(BUG_INDEX_FILE))));
+    Path bugFile =
+        root.resolve(FAULTS).resolve(bugByExhibit.getProperty(exhibit.name()) + ".fault");
     return new FaultTrial(FaultTrial.student(sources), List.of())
-        .brokenSources(FaultFile.read(fault));
+        .brokenSources(FaultFile.read(bugFile));
   }
 
   /**
-   * Replays a duel with a trace's choices and title. The search looked only for two reported
-   * values, but a run that goes differently is checked against all rules.
+   * Replays a duel with a trace's choices and title. Like the search, the replay checks only that
+   * decisions agree and never change. If it finds no such violation, the run is checked against all
+   * rules.
    */
-  static Trace replayDuel(Solution broken, Scope duel, Trace recorded) {
+  static Trace replayDuel(Solution buggySolution, Scope duel, Trace recorded) {
     try (CarrierPool pool = new CarrierPool()) {
-      Schedules schedules = new Schedules(broken, pool, duel, AGREEMENT::contains);
+      Schedules schedules = new Schedules(buggySolution, pool, duel, AGREEMENT::contains);
       long seed = recorded.header().seed();
       Trace original = schedules.replay(seed, recorded.choiceValues(), Integer.MAX_VALUE).trace();
       Header header =
@@ -114,20 +127,22 @@ record Recorder(Path root) {
   }
 
   /**
-   * Sorts two chosen values first, because a class asks about that before it asks for the cause.
+   * Moves the violation "two values are chosen" to the front, because a lecture shows this effect
+   * before its cause.
    */
   private static List<Finding> twoValuesFirst(List<Finding> findings) {
     return findings.stream()
-        .sorted(Comparator.comparing(one -> !one.rule().equals(Rules.ONE_CHOICE.id())))
+        .sorted(Comparator.comparing(finding -> !finding.rule().equals(Rules.ONE_CHOICE.id())))
         .toList();
   }
 
   /** An exhibit's trace for publication, without any reference to the code that produced it. */
   static Trace anonymized(Exhibit exhibit, Trace trace) {
     // A bug may violate more rules than the one that the exhibit is about.
-    Predicate<Finding> meant =
-        f -> exhibit.buggy() ? f.rule().equals(exhibit.violatedRule()) : exhibit.isPaxos();
-    List<Finding> findings = trace.findings().stream().filter(meant).toList();
+    Predicate<Finding> isRelevant =
+        finding ->
+            exhibit.buggy() ? finding.rule().equals(exhibit.violatedRule()) : exhibit.isPaxos();
+    List<Finding> findings = trace.findings().stream().filter(isRelevant).toList();
     Header original = trace.header();
     // Another lab's parameters hold its name and its groups.
     Map<String, String> params = original.lab().isEmpty() ? Map.of() : original.params();
@@ -137,15 +152,20 @@ record Recorder(Path root) {
     Header header = header(original, exhibit.number(), exhibit.title(), params);
     // A scene regenerates its choices, but a search's run can only be replayed from them.
     List<Choice> choices = exhibit.duel() == null ? List.of() : trace.choices();
-    return anonymized(new Trace(header, choices, trace.events(), findings), "");
+    return anonymized(new Trace(header, choices, trace.events(), findings));
   }
 
-  /** A test's trace for publication, without any reference to the code that produced it. */
+  /** A trace for publication, without any reference to the code that produced it. */
+  static Trace anonymized(Trace run) {
+    return anonymized(run, run.header().title());
+  }
+
+  /** Like {@link #anonymized(Trace)}, but also sets the title unless the given one is empty. */
   static Trace anonymized(Trace run, String title) {
     Header original = run.header();
-    String named = title.isEmpty() ? original.title() : title;
+    String newTitle = title.isEmpty() ? original.title() : title;
     return new Trace(
-        header(original, original.scenario(), named, original.params()),
+        header(original, original.scenario(), newTitle, original.params()),
         run.choices(),
         run.events().stream().map(Recorder::withoutLine).toList(),
         run.findings().stream().map(Finding::withoutLines).toList());

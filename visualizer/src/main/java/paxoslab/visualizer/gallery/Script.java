@@ -29,17 +29,18 @@ import paxoslab.visualizer.playback.file.Note;
  */
 record Script(String lesson, String fault, String title, List<Stop> notes) {
 
-  private static final String WORDS =
+  private static final String SELECTOR_HINT =
       "use a selector such as \"kind=kill node=s0\", or words of the event's sentence";
 
   /**
-   * A stop of the lecture.
+   * An event at which the lecture pauses to show a note.
    *
-   * @param event its event's selector, preceded by those of any earlier events needed to identify
-   *     it; empty for the violation, or else the end
-   * @param said the note that the class reads there, without its {@link Note#marks}
-   * @param marks the selectors of the events that an answer points to
-   * @param whatIf the selector of the message whose other fates are recorded; empty for none
+   * @param event selectors that are matched one after another; the stop is at the last one's event.
+   *     If the list is empty, the stop is at the violation, or else at the end of the run
+   * @param said the note that the audience reads there, without its {@link Note#marks}
+   * @param marks the selectors of the events that the answer to the note's question points to
+   * @param whatIf the selector of a message for which runs are also recorded in which it is lost,
+   *     late or duplicated; empty for none
    */
   record Stop(List<String> event, Note said, List<String> marks, String whatIf) {
     Stop(List<String> event, Note said, List<String> marks) {
@@ -61,37 +62,45 @@ record Script(String lesson, String fault, String title, List<Stop> notes) {
     }
   }
 
-  private static Script of(Fields all) {
-    all.with("lesson", "notes").only(Set.of("lesson", "fault", "title", "notes"));
+  private static Script of(Fields fields) {
+    fields.with("lesson", "notes").only(Set.of("lesson", "fault", "title", "notes"));
     return new Script(
-        text(all, "lesson"),
-        text(all, "fault"),
-        text(all, "title"),
-        all.items("notes", "a note").stream().map(Script::stop).toList());
+        textOrEmpty(fields, "lesson"),
+        textOrEmpty(fields, "fault"),
+        textOrEmpty(fields, "title"),
+        fields.items("notes", "a note").stream().map(Script::stop).toList());
   }
 
-  private static Stop stop(Fields note) {
-    Note said = Note.of(note);
-    return new Stop(words(note, "event"), said, words(note, "marks"), text(note, "whatIf"));
+  private static Stop stop(Fields fields) {
+    Note note = Note.of(fields);
+    return new Stop(
+        selectors(fields, "event"),
+        note,
+        selectors(fields, "marks"),
+        textOrEmpty(fields, "whatIf"));
   }
 
-  private static List<String> words(Fields note, String name) {
-    return note.values(name, WORDS, text -> Optional.of(text).filter(words -> !words.isEmpty()));
+  private static List<String> selectors(Fields fields, String name) {
+    return fields.values(
+        name, SELECTOR_HINT, text -> Optional.of(text).filter(words -> !words.isEmpty()));
   }
 
-  private static String text(Fields fields, String name) {
+  private static String textOrEmpty(Fields fields, String name) {
     return Objects.requireNonNullElse(fields.text(name), "");
   }
 
-  /** Writes a script from the command line, which has no answer choices and points to no events. */
+  /**
+   * Saves a script that was built from command-line options. Those can't specify marks or what-ifs,
+   * so neither is written.
+   */
   void write(Path file) throws IOException {
     record Saved(String lesson, @Nullable String fault, @Nullable String title, JsonArray notes) {}
-    JsonArray stops = new JsonArray();
+    JsonArray json = new JsonArray();
     for (Stop stop : notes) {
-      stops.add(stop.said.json(stop.event.size() == 1 ? stop.event.get(0) : stop.event));
+      json.add(stop.said.json(stop.event.size() == 1 ? stop.event.get(0) : stop.event));
     }
-    Saved all =
-        new Saved(lesson, fault.isEmpty() ? null : fault, title.isEmpty() ? null : title, stops);
-    WholeFile.write(file, ResultsFile.GSON.toJson(all) + "\n");
+    Saved saved =
+        new Saved(lesson, fault.isEmpty() ? null : fault, title.isEmpty() ? null : title, json);
+    WholeFile.write(file, ResultsFile.GSON.toJson(saved) + "\n");
   }
 }

@@ -19,13 +19,16 @@ import paxoslab.visualizer.playback.file.Note;
 import paxoslab.visualizer.playback.narration.Captions;
 
 /**
- * Locates a script's {@link Stop}s in one run, and their marks: the events that an answer points
- * to. A script names each event by an {@link EventSelector}. Part of an event's caption is accepted
- * too, from a command line and from older scripts.
+ * Locates the events of a lecture's {@link Script} in one run. These are the {@link Stop}s, at
+ * which the lecture pauses, and each stop's marks, which are the events that its answer points to.
+ *
+ * <p>The script names each event by a query, which is either an {@link EventSelector} string or a
+ * part of the event's caption. Matching ends at the first query that has no event, and {@link
+ * #missing()} returns that query.
  */
 final class ScriptMatch {
   /** Wording that saved scripts and traces may still have, and its current form. */
-  private static final List<Map.Entry<String, String>> RENAMED =
+  private static final List<Map.Entry<String, String>> REWORDED_PHRASES =
       List.of(
           Map.entry("'s answer", "'s reply"),
           Map.entry("answer to", "reply to"),
@@ -55,8 +58,8 @@ final class ScriptMatch {
   private @Nullable String missing;
 
   /**
-   * Searches for each stop after the previous one, and from there backwards for its marks, which
-   * may also follow it.
+   * Searches for each stop after the previous one. A mark is searched for backwards from its stop,
+   * and then forwards.
    *
    * @param trace a run with at least one event
    */
@@ -64,25 +67,26 @@ final class ScriptMatch {
     run = new Timeline(trace);
     selector = new EventSelector(run);
     List<Stop> stops = new ArrayList<>();
-    int last = -1;
+    int position = -1;
     for (Stop stop : script.notes()) {
-      List<String> event = new ArrayList<>();
-      for (String words : stop.event()) {
-        last = after(last, words);
-        event.add(asSelector(words, last));
+      List<String> eventSelectors = new ArrayList<>();
+      for (String query : stop.event()) {
+        position = findAfter(position, query);
+        eventSelectors.add(asSelector(query, position));
       }
-      last = stop.event().isEmpty() ? conclusion() : last;
-      int stopped = last;
+      position = stop.event().isEmpty() ? violationOrLastIndex() : position;
+      int stopIndex = position;
       List<Integer> marks =
-          stop.marks().stream().map(words -> run.event(near(stopped, words)).id()).toList();
-      Integer message =
-          stop.whatIf().isEmpty() ? null : run.event(near(stopped, stop.whatIf())).id();
+          stop.marks().stream().map(query -> run.event(findNear(stopIndex, query)).id()).toList();
+      Integer whatIfEventId =
+          stop.whatIf().isEmpty() ? null : run.event(findNear(stopIndex, stop.whatIf())).id();
       if (missing != null) {
         break;
       }
-      notes.put(run.event(last).id(), stop.said().pointingTo(marks, message));
-      var marked = stop.marks().stream().map(words -> asSelector(words, near(stopped, words)));
-      stops.add(new Stop(event, stop.said(), marked.toList(), stop.whatIf()));
+      notes.put(run.event(position).id(), stop.said().pointingTo(marks, whatIfEventId));
+      var markSelectors =
+          stop.marks().stream().map(query -> asSelector(query, findNear(stopIndex, query)));
+      stops.add(new Stop(eventSelectors, stop.said(), markSelectors.toList(), stop.whatIf()));
     }
     resolved = new Script(script.lesson(), script.fault(), script.title(), stops);
   }
@@ -92,19 +96,20 @@ final class ScriptMatch {
     return resolved;
   }
 
-  private String asSelector(String words, int index) {
-    return missing != null || EventSelector.isSelector(words)
-        ? words
+  /** Converts caption text to a selector for the event that it matched, if that is possible. */
+  private String asSelector(String query, int index) {
+    return missing != null || EventSelector.isSelector(query)
+        ? query
         : Objects.requireNonNullElse(
-            selector.within(index, having(words), List.of(words.split("\\W+"))), words);
+            selector.within(index, matchingEvents(query), List.of(query.split("\\W+"))), query);
   }
 
   /** The normalized captions of all events, in order. */
-  private List<String> sentences() {
+  private List<String> normalizedCaptions() {
     Captions captions = new Captions(run);
     return run.cached(
         ScriptMatch.class,
-        () -> IntStream.range(0, run.size()).mapToObj(i -> plain(captions.at(i))).toList());
+        () -> IntStream.range(0, run.size()).mapToObj(i -> normalize(captions.at(i))).toList());
   }
 
   Map<Integer, Note> notes() {
@@ -120,19 +125,22 @@ final class ScriptMatch {
   }
 
   /** The captions, or for a selector the event terms, that are closest to the missing event's. */
-  List<String> nearest(int most) {
-    String lacking = Objects.requireNonNullElse(missing, "");
-    boolean terms = EventSelector.isSelector(lacking);
-    String between = terms ? " +" : "\\W+";
-    List<String> wanted = List.of((terms ? lacking : plain(lacking)).split(between));
-    Comparator<String> byWords =
+  List<String> nearest(int maxResults) {
+    String missingQuery = Objects.requireNonNullElse(missing, "");
+    boolean isSelector = EventSelector.isSelector(missingQuery);
+    String separator = isSelector ? " +" : "\\W+";
+    List<String> wanted =
+        List.of((isSelector ? missingQuery : normalize(missingQuery)).split(separator));
+    Comparator<String> bySharedWords =
         Comparator.comparingLong(
             sentence ->
-                Stream.of(sentence.split(between)).distinct().filter(wanted::contains).count());
-    Comparator<String> bestFirst = byWords.reversed().thenComparingInt(String::length);
+                Stream.of(sentence.split(separator)).distinct().filter(wanted::contains).count());
+    Comparator<String> bestFirst = bySharedWords.reversed().thenComparingInt(String::length);
     Stream<String> all =
-        terms ? IntStream.range(0, run.size()).mapToObj(selector::whole) : sentences().stream();
-    Stream<String> best = all.distinct().sorted(bestFirst).limit(most);
+        isSelector
+            ? IntStream.range(0, run.size()).mapToObj(selector::whole)
+            : normalizedCaptions().stream();
+    Stream<String> best = all.distinct().sorted(bestFirst).limit(maxResults);
     return best.map(sentence -> Sentence.of(sentence).words()).toList();
   }
 
@@ -142,29 +150,35 @@ final class ScriptMatch {
   }
 
   /** The last matching event up to an index, or else the first after it. */
-  private int near(int index, String words) {
-    int before = having(words).previousSetBit(index);
-    return before >= 0 ? before : Math.max(0, after(index, words));
+  private int findNear(int index, String query) {
+    int before = matchingEvents(query).previousSetBit(index);
+    return before >= 0 ? before : Math.max(0, findAfter(index, query));
   }
 
-  private int after(int index, String words) {
-    int next = having(words).nextSetBit(index + 1);
-    missing = missing == null && next < 0 ? words : missing;
+  /**
+   * The first matching event after an index. If there is none, this records the query as missing.
+   * Once any query is missing, it returns the given index.
+   */
+  private int findAfter(int index, String query) {
+    int next = matchingEvents(query).nextSetBit(index + 1);
+    if (missing == null && next < 0) {
+      missing = query;
+    }
     return missing == null ? next : index;
   }
 
   /** The indexes of the events that match a selector, or whose captions contain a text. */
-  private BitSet having(String words) {
-    if (EventSelector.isSelector(words)) {
-      return selector.matches(words);
+  private BitSet matchingEvents(String query) {
+    if (EventSelector.isSelector(query)) {
+      return selector.matches(query);
     }
-    List<String> sentences = sentences();
-    String wanted = plain(words);
-    return run.where(event -> sentences.get(run.indexOf(event.id())).contains(wanted));
+    List<String> captions = normalizedCaptions();
+    String wanted = normalize(query);
+    return run.where(event -> captions.get(run.indexOf(event.id())).contains(wanted));
   }
 
   /** The index of the violation, or else of the last event. */
-  private int conclusion() {
+  private int violationOrLastIndex() {
     return run.trace().failure().map(run::indexOf).orElse(run.size() - 1);
   }
 
@@ -172,11 +186,11 @@ final class ScriptMatch {
    * Normalizes a caption. Quotes are removed, because they are hard to write in JSON and in a
    * shell.
    */
-  private static String plain(String sentence) {
-    String plain = sentence.replace("\"", "").toLowerCase(Locale.ROOT);
-    for (Map.Entry<String, String> phrase : RENAMED) {
-      plain = plain.replace(phrase.getKey(), phrase.getValue());
+  private static String normalize(String sentence) {
+    String normalized = sentence.replace("\"", "").toLowerCase(Locale.ROOT);
+    for (Map.Entry<String, String> phrase : REWORDED_PHRASES) {
+      normalized = normalized.replace(phrase.getKey(), phrase.getValue());
     }
-    return plain;
+    return normalized;
   }
 }

@@ -34,18 +34,31 @@ import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.file.TraceFile;
 
 /**
- * Records the scripted gallery runs of all labs, and a course's own.
+ * Records the gallery runs that are described by a {@link Script}. A script names a test,
+ * optionally a seeded bug, and the events at which a lecture pauses to show a note.
  *
+ * <p>The events of a run depend on its seed. So this class runs the test on the reference solution,
+ * with the bug if there is one, and tries seeds until a run has all of the script's events in
+ * order. It then writes that run's trace, notes and image.
+ *
+ * <p>Throughout this class, a null lab stands for Paxos and the course's own tests, which have no
+ * folder in {@code labs}.
+ *
+ * @param root the project root
  * @param progress receives the name of the test and seed being run
  */
 record ScriptedRuns(Path root, Consumer<String> progress) {
-  /** The search for a seed gives up after this many short runs, or fewer long ones. */
+  /** The search for a seed gives up after this many runs. */
   private static final long MAX_SEEDS = 1_000;
 
+  /** The search also gives up once its runs have this many events in total. */
   private static final long MAX_EVENTS = 200_000;
 
+  /** Each run counts as at least this many events, which enforces {@link #MAX_SEEDS}. */
+  private static final long MIN_EVENTS_PER_RUN = MAX_EVENTS / MAX_SEEDS;
+
   /** The number of captions suggested for a text that no run contains. */
-  private static final int NEAREST = 5;
+  private static final int MAX_SUGGESTIONS = 5;
 
   /**
    * A run that was written.
@@ -59,20 +72,20 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
   /**
    * Records all scripts again. Each keeps its seed if that still produces all of its events.
    *
-   * @param written receives each run as soon as it is written
-   * @param failed receives the reason for each script that can't be recorded
+   * @param onRecorded receives each run as soon as it is written
+   * @param onError receives the reason for each script that can't be recorded
    */
-  void recordAll(Consumer<Written> written, Consumer<String> failed) throws IOException {
+  void recordAll(Consumer<Written> onRecorded, Consumer<String> onError) throws IOException {
     List<@Nullable InstalledLab> labs = new ArrayList<>();
     Labs.names(root).forEach(name -> labs.add(Labs.find(name, root)));
-    labs.add(null);
+    labs.add(null); // Paxos and the course's own tests
     for (InstalledLab lab : labs) {
       GalleryFolders folders = GalleryFolders.of(lab, root);
       for (Path script : folders.scriptFiles()) {
         try {
-          written.accept(record(Script.read(script), script, lab));
+          onRecorded.accept(recordInGallery(Script.read(script), script, lab));
         } catch (UserError e) {
-          failed.accept(e.getMessage());
+          onError.accept(e.getMessage());
         }
       }
     }
@@ -80,53 +93,58 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
 
   /** Records a new script's run, and saves the script for later recordings. */
   Written add(Script script) throws IOException {
-    LessonMethod first = lesson(script.lesson(), null);
-    // If several labs have this id, it means the same test as in "./lab test".
-    LessonMethod lesson =
-        first.isScene() ? first : LessonChoice.of(root, List.of(first.id())).get(0);
-    GalleryFolders folders = GalleryFolders.of(lesson.lab(), root);
-    String name = folders.newName(script.title().isEmpty() ? lesson.title() : script.title(), root);
-    Path file = folders.script(name);
-    Written written = record(script, file, lesson.lab());
-    written.moments().resolved().write(file);
+    LessonMethod firstWithId = lesson(script.lesson(), null);
+    // If several labs have this id, choose the same test as "./lab test" would. That command
+    // doesn't know scenes, which are tests written only for the gallery.
+    LessonMethod test =
+        firstWithId.isScene()
+            ? firstWithId
+            : LessonChoice.of(root, List.of(firstWithId.id())).get(0);
+    GalleryFolders folders = GalleryFolders.of(test.lab(), root);
+    String name = folders.newName(script.title().isEmpty() ? test.title() : script.title(), root);
+    Path scriptFile = folders.script(name);
+    Written written = recordInGallery(script, scriptFile, test.lab());
+    written.moments().resolved().write(scriptFile);
     return written;
   }
 
-  private Written record(Script script, Path file, @Nullable InstalledLab lab) throws IOException {
-    Path trace = GalleryFolders.of(lab, root).run(GalleryFolders.name(file));
-    ScriptMatch moments = record(script, lab, trace);
+  private Written recordInGallery(Script script, Path scriptFile, @Nullable InstalledLab lab)
+      throws IOException {
+    Path trace = GalleryFolders.of(lab, root).run(GalleryFolders.name(scriptFile));
+    ScriptMatch match = record(script, lab, trace);
     if (lab == null) {
       new CourseGallery(root, progress).writePage();
     }
-    return new Written(trace, file, moments);
+    return new Written(trace, scriptFile, match);
   }
 
   /** Writes a script's run to a file, with its notes and its image beside it. */
   ScriptMatch record(Script script, @Nullable InstalledLab lab, Path trace) throws IOException {
     long seed = Files.exists(trace) ? TraceFile.header(trace).seed() : 1;
-    ScriptMatch moments = findRun(script, lesson(script.lesson(), lab), seed);
-    Notes.write(trace.resolveSibling(trace.getFileName() + ".notes.json"), moments.notes(), true);
-    GalleryFolders.write(trace, Recorder.anonymized(moments.trace(), script.title()));
-    return moments;
+    ScriptMatch match = findRun(script, lesson(script.lesson(), lab), seed);
+    Notes.write(trace.resolveSibling(trace.getFileName() + ".notes.json"), match.notes(), true);
+    GalleryFolders.write(trace, Recorder.anonymized(match.trace(), script.title()));
+    return match;
   }
 
   /**
-   * The test with this id in a lab. For a null lab, the first among the course's tests, Paxos and
-   * all labs.
+   * Finds the test with this id in a lab. If the lab is null, it searches the course's own tests,
+   * then those of Paxos, then the other labs, and returns the first match.
    */
   LessonMethod lesson(String id, @Nullable InstalledLab lab) {
-    List<LessonMethod> all =
+    List<LessonMethod> candidates =
         new ArrayList<>(lab == null ? Part.all() : LessonMethod.withScenes(lab));
     if (lab == null) {
-      all.addAll(0, OwnLessons.of(root));
+      candidates.addAll(0, OwnLessons.of(root));
       LessonChoice.labs(root)
-          .forEach(name -> all.addAll(LessonMethod.withScenes(Labs.find(name, root))));
+          .forEach(name -> candidates.addAll(LessonMethod.withScenes(Labs.find(name, root))));
     }
     List<LessonMethod> found =
-        all.stream().filter(lesson -> lesson.id().equalsIgnoreCase(id)).toList();
+        candidates.stream().filter(test -> test.id().equalsIgnoreCase(id)).toList();
     if (found.isEmpty()) {
-      String near = Nearest.of(id, all.stream().map(LessonMethod::id).toList());
-      throw new UserError("no file and no test %s; did you mean the test %s?".formatted(id, near));
+      String suggestion = Nearest.of(id, candidates.stream().map(LessonMethod::id).toList());
+      throw new UserError(
+          "no file and no test %s; did you mean the test %s?".formatted(id, suggestion));
     }
     return found.get(0);
   }
@@ -134,84 +152,92 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
   /**
    * Runs a script's test with one seed after another, until a run has all of the script's events.
    *
-   * @param first the seed to try first, so that the run stays the same if it still fits
+   * @param preferredSeed the seed to try before 1, 2, 3 and so on, so that an existing recording
+   *     stays the same if it still matches
    * @throws UserError if no run has all events
    */
-  ScriptMatch findRun(Script script, LessonMethod lesson, long first) throws IOException {
-    String fault = script.fault();
-    Solution solution = SolutionFinder.compile(sources(fault, lesson), root);
-    @Nullable ScriptMatch nearest = null;
-    long seeds = 0;
+  ScriptMatch findRun(Script script, LessonMethod test, long preferredSeed) throws IOException {
+    boolean shouldPass = script.fault().isEmpty();
+    Solution solution = SolutionFinder.compile(sources(script.fault(), test), root);
+    @Nullable ScriptMatch bestMatch = null;
+    long attempt = 0;
     try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner = new LessonRunner(solution, pool);
-      for (long events = 0; events < MAX_EVENTS; seeds++) {
-        progress.accept("%s, seed %d".formatted(lesson.id(), seeds));
-        SeedRun run = runner.run(lesson, seeds == 0 ? first : seeds);
-        events += Math.max(MAX_EVENTS / MAX_SEEDS, run.events());
-        if (run.passed() == fault.isEmpty() && run.events() > 0) {
-          ScriptMatch moments = new ScriptMatch(script, run.trace());
-          if (moments.missing() == null) {
-            return fault.isEmpty() ? moments : shortenedRun(script, runner, lesson, run);
-          } else if (nearest == null || moments.notes().size() > nearest.notes().size()) {
-            nearest = moments;
+      long totalEvents = 0;
+      while (totalEvents < MAX_EVENTS) {
+        progress.accept("%s, seed %d".formatted(test.id(), attempt));
+        SeedRun run = runner.run(test, attempt == 0 ? preferredSeed : attempt);
+        attempt++;
+        totalEvents += Math.max(MIN_EVENTS_PER_RUN, run.events());
+        if (run.passed() == shouldPass && run.events() > 0) {
+          ScriptMatch match = new ScriptMatch(script, run.trace());
+          if (match.missing() == null) {
+            return shouldPass ? match : shortenedRun(script, runner, test, run);
+          } else if (bestMatch == null || match.notes().size() > bestMatch.notes().size()) {
+            bestMatch = match;
           }
         }
       }
     }
-    throw none(script, lesson, seeds - 1, nearest);
+    throw noMatchingRunError(script, test, attempt - 1, bestMatch);
   }
 
   /**
-   * The shortened failing run that a report would show, unless shortening loses one of the script's
-   * events.
+   * Shortens a failing run as a test report would. If the shorter run lacks one of the script's
+   * events, the full run is used instead.
    */
   private static ScriptMatch shortenedRun(
-      Script script, LessonRunner runner, LessonMethod lesson, SeedRun failing) {
-    LessonResult whole = runner.run(lesson, new RunOptions(0, failing.seed(), true));
-    LessonResult shortest = new Shortener().shorten(runner, whole);
-    ScriptMatch moments = new ScriptMatch(script, shortest.told().orElseThrow());
-    return moments.missing() == null
-        ? moments
-        : new ScriptMatch(script, whole.firstFailure().orElseThrow().trace());
+      Script script, LessonRunner runner, LessonMethod test, SeedRun failing) {
+    LessonResult fullRun = runner.run(test, new RunOptions(0, failing.seed(), true));
+    LessonResult shortest = new Shortener().shorten(runner, fullRun);
+    ScriptMatch match = new ScriptMatch(script, shortest.told().orElseThrow());
+    return match.missing() == null
+        ? match
+        : new ScriptMatch(script, fullRun.firstFailure().orElseThrow().trace());
   }
 
-  private UserError none(
-      Script script, LessonMethod lesson, long seeds, @Nullable ScriptMatch nearest)
+  /**
+   * Explains why the search failed, and saves the closest run so that the user can inspect it.
+   *
+   * @param bestMatch the run that matched the most notes; null if no run passed or failed as
+   *     expected
+   */
+  private UserError noMatchingRunError(
+      Script script, LessonMethod test, long seeds, @Nullable ScriptMatch bestMatch)
       throws IOException {
-    if (nearest == null) {
+    if (bestMatch == null) {
       String why = script.fault().isEmpty() ? "fails" : "passes in spite of " + script.fault();
-      return new UserError("%s %s under each of %d seeds".formatted(lesson.id(), why, seeds));
+      return new UserError("%s %s under each of %d seeds".formatted(test.id(), why, seeds));
     }
-    Path file = OutputFolder.of(root).resolve(lesson.id() + "-nearest.jsonl");
-    TraceWriter.write(file, nearest.trace());
-    String after = nearest.notes().isEmpty() ? "" : " after the moments before it";
-    String sentences = String.join("\n  ", nearest.nearest(NEAREST));
-    Path all = file.startsWith(root) ? root.relativize(file) : file;
+    Path file = OutputFolder.of(root).resolve(test.id() + "-nearest.jsonl");
+    TraceWriter.write(file, bestMatch.trace());
+    String after = bestMatch.notes().isEmpty() ? "" : " after the moments before it";
+    String sentences = String.join("\n  ", bestMatch.nearest(MAX_SUGGESTIONS));
+    Path displayedPath = file.startsWith(root) ? root.relativize(file) : file;
     return new UserError(
         "no run of %s under %d seeds shows \"%s\"%s. The nearest sentences are\n  %s\nSee all of them: ./lab view %s"
             .formatted(
-                lesson.id(),
+                test.id(),
                 seeds,
-                nearest.missing(),
+                bestMatch.missing(),
                 after,
                 sentences,
-                Shell.ofProcess().path(all)));
+                Shell.ofProcess().path(displayedPath)));
   }
 
   /** The reference solution, with the named seeded bug unless the name is empty. */
-  Sources sources(String fault, LessonMethod lesson) {
-    InstalledLab lab = lesson.lab();
-    Assignment assignment =
-        lab == null ? Assignment.of(Part.of(lesson)) : new Assignment(null, lab);
-    if (fault.isEmpty()) {
+  Sources sources(String seededBug, LessonMethod test) {
+    InstalledLab lab = test.lab();
+    Assignment assignment = lab == null ? Assignment.of(Part.of(test)) : new Assignment(null, lab);
+    if (seededBug.isEmpty()) {
       return assignment.sources(InstalledLab.REFERENCE, root);
     }
     Path faults = lab == null ? root.resolve(Recorder.FAULTS) : lab.faults();
-    Path file = faults.resolve(fault + ".fault");
+    Path file = faults.resolve(seededBug + ".fault");
     if (!Files.isRegularFile(file)) {
       throw new UserError(
           "no seeded bug %s; \"./lab faults %s--list\" names all"
-              .formatted(fault, lab == null ? "" : "--lab " + lab.name() + " "));
+              .formatted(seededBug, lab == null ? "" : "--lab " + lab.name() + " "));
     }
     FaultTrial trial =
         lab == null

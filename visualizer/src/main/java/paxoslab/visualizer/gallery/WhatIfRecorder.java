@@ -17,9 +17,10 @@ import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.file.TraceFile;
 
 /**
- * Records the what-ifs that lectures' notes name.
+ * Records what-ifs, so that students can explore them without the code. A lecture's note may name a
+ * message, and its what-ifs are the runs in which that message is lost, late or duplicated.
  *
- * @param failed receives the reason for each that can't be recorded
+ * @param failed receives the reason whenever a what-if can't be recorded
  */
 record WhatIfRecorder(Path root, Consumer<String> failed) {
   /** Returns the number of lectures whose what-ifs were recorded. */
@@ -36,9 +37,11 @@ record WhatIfRecorder(Path root, Consumer<String> failed) {
   }
 
   /**
-   * Records those of one lecture; false if it has none, or no code.
+   * Records the what-ifs of one lecture. Returns false if it has none, or if they can't be
+   * reproduced.
    *
-   * @param source the trace that it was made from, which may still name its test and its code
+   * @param source the trace that the lecture was made from, which may still name its test and
+   *     solution
    */
   boolean record(Path file, Path source) throws IOException {
     Timeline lecture = open(file);
@@ -61,7 +64,7 @@ record WhatIfRecorder(Path root, Consumer<String> failed) {
       }
       tree = earlier.tree().orElseThrow();
     }
-    RecordedWhatIfs.write(lecture, tree, run -> Recorder.anonymized(run, ""));
+    RecordedWhatIfs.write(lecture, tree, Recorder::anonymized);
     RecordedWhatIfs.of(lecture).problems().forEach(failed);
     return true;
   }

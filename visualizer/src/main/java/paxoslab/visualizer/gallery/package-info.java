@@ -14,7 +14,7 @@
  *
  * <pre>{@code
  * Path file = root.resolve(Exhibit.FOLDER).resolve(exhibit.name() + ".jsonl");
- * Shelf.write(file, new Recorder(root).record(exhibit, file));
+ * GalleryFolders.write(file, new ExhibitRecorder(root).record(exhibit, file));
  * }</pre>
  */
 package paxoslab.visualizer.gallery;

@@ -34,14 +34,15 @@ class BundleGalleryRecorderTest {
   }
 
   @Test
-  void courseOnThatBaseKeepsIt() throws IOException {
+  void aCourseOnRaftRecordsNothingAgain() throws IOException {
     assertThat(recordedOn("raft")).isEmpty();
   }
 
   @Tag("ci")
   @ParameterizedTest
   @CsvSource({"multipaxos, ballot", "paxos, ''"})
-  void anotherCourseGetsEveryFileAgainWithoutRaft(String base, String leaders) throws IOException {
+  void aCourseOnAnotherProtocolRecordsEveryFileAgainWithoutRaft(String base, String leaders)
+      throws IOException {
     Map<String, byte[]> files = recordedOn(base);
 
     assertThat(files)

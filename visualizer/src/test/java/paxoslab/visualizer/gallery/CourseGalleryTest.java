@@ -53,7 +53,7 @@ class CourseGalleryTest {
   }
 
   @Test
-  void anAddedRunOfGroupsKeepsThem() throws IOException {
+  void anAddedRunKeepsItsServerGroups() throws IOException {
     Path trace = ProjectRoot.ofProcess().resolve("labs/shards/gallery/append-twice.jsonl");
     Path added = own().add(trace, "Twice", "", "");
     assertThat(TraceReader.read(added).trace().header().groups())
@@ -62,7 +62,7 @@ class CourseGalleryTest {
   }
 
   @Test
-  void whatIsSaidOfAnAddedRunComesBesideItsNotesAndReplacesNone() throws IOException {
+  void aCaptionOrQuestionIsMergedWithTheAddedRunsNotes() throws IOException {
     Path trace = Files.copy(GALLERY.resolve("01-one-proposer.jsonl"), root.resolve("run.jsonl"));
     List<TraceEvent> events = TraceReader.read(trace).trace().events();
     int first = events.get(0).id();
@@ -101,7 +101,7 @@ class CourseGalleryTest {
   }
 
   @Test
-  void whatTheWindowOpensCanBeAdded() throws IOException {
+  void anExportedPageOrAPartlyReadableTraceCanBeAdded() throws IOException {
     Path trace = GALLERY.resolve("01-one-proposer.jsonl");
     Trace run = TraceReader.read(trace).trace();
     Path page = root.resolve("run.html");

@@ -58,7 +58,7 @@ class GalleryRunsTest {
   }
 
   @Test
-  void aLabsLectureOnAMistakeGoesOnWithTheFaultOfItsScript() throws Exception {
+  void branchingALabsLectureUsesTheSeededBugOfItsScript() throws Exception {
     Trace shown = TraceReader.read(ROOT.resolve("labs/counter/gallery/late-copy.jsonl")).trace();
     assertThat(GalleryRuns.whatIf(shown, null, ROOT).original().trace().failure()).isPresent();
   }

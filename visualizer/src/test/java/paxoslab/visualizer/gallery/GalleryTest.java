@@ -44,7 +44,7 @@ class GalleryTest {
   }
 
   @Test
-  void tracesAreThoseThatTheExhibitsGive() throws IOException {
+  void committedTracesMatchFreshRecordings() throws IOException {
     for (Map.Entry<Exhibit, Trace> one : recorded.entrySet()) {
       Path written = directory.resolve("trace.jsonl");
       TraceWriter.write(written, one.getValue());
@@ -54,7 +54,7 @@ class GalleryTest {
   }
 
   @Test
-  void pageTellsOfEachExhibit() throws IOException {
+  void theReadmeDescribesEachExhibit() throws IOException {
     String page = Files.readString(FOLDER.resolve("README.md"));
     for (Exhibit exhibit : Exhibit.ALL) {
       assertThat(page)
@@ -88,7 +88,7 @@ class GalleryTest {
   }
 
   @Test
-  void theReferenceBreaksNoRuleAndTheOthersDo() {
+  void onlyBuggyExhibitsViolateARule() {
     recorded.forEach(
         (exhibit, trace) -> {
           List<String> rules = trace.findings().stream().map(Finding::rule).toList();
@@ -101,7 +101,7 @@ class GalleryTest {
   }
 
   @Test
-  void tracesTellNothingOfTheCodeThatPlayedThem() throws IOException {
+  void tracesDoNotRevealTheCodeThatProducedThem() throws IOException {
     for (Exhibit exhibit : Exhibit.ALL) {
       assertThat(Files.readString(FOLDER.resolve(exhibit.name() + ".jsonl")))
           .doesNotContain(".java", "\"solution", "\"at\":\"");
@@ -117,12 +117,12 @@ class GalleryTest {
   }
 
   @Test
-  void aTreeWithoutTheReferenceSaysSo() {
+  void recordingWithoutTheReferenceSolutionIsRejected() {
     assertThat(refusal()).contains("only the staff's tree has it");
   }
 
   @Test
-  void wordsOnARunToAddDoNotRecordTheGalleryAgain() {
+  void aTitleWithoutTheAddOptionIsRejected() {
     assertThat(refusal("--title", "x")).endsWith("name it with --add");
   }
 

@@ -75,7 +75,7 @@ class LecturesTest {
   }
 
   @Test
-  void theRightChoiceHasNoUsualPositionAndNoCycle() throws IOException {
+  void thePositionsOfCorrectChoicesFollowNoPattern() throws IOException {
     List<Integer> right = new ArrayList<>();
     for (Path lecture : lectures()) {
       questions(lecture).forEach(question -> right.add(question.right()));

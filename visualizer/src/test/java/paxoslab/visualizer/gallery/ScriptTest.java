@@ -14,7 +14,7 @@ class ScriptTest {
   @TempDir private Path directory;
 
   @Test
-  void aMomentMayNeedEarlierOnesToBeFound() throws IOException {
+  void aStopWithSeveralSelectorsSurvivesWritingAndReading() throws IOException {
     Path file = directory.resolve("script.json");
     Stop stop = new Stop(List.of("s0 is killed", "s1's timer"), new Note("Now."), List.of());
     Script written = new Script("T03", "", "", List.of(stop));

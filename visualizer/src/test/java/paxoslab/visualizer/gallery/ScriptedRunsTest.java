@@ -28,7 +28,7 @@ import paxoslab.visualizer.playback.file.Note;
 import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.file.TraceFile;
 
-/** The runs for class in the folders of labs are what {@code ./lab gallery} makes of scripts. */
+/** The labs' lecture runs match what {@code ./lab gallery} records from their scripts. */
 @Tag("slow")
 class ScriptedRunsTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
@@ -54,7 +54,7 @@ class ScriptedRunsTest {
 
   @ParameterizedTest
   @MethodSource("scripts")
-  void eachRunHasTheMomentsOfItsScript(Path file) throws IOException {
+  void eachRunHasTheEventsOfItsScript(Path file) throws IOException {
     Path run = run(file);
     Trace trace = TraceFile.open(run).trace();
     Labs.use(trace.header().lab(), ROOT);
@@ -74,10 +74,10 @@ class ScriptedRunsTest {
     assertThat(Files.readString(run)).doesNotContain(".java", "\"at\":\"");
   }
 
-  /** Else a class can't ask what would happen if a message were lost. */
+  /** Branching lets a lecturer show what would happen if a message were lost. */
   @ParameterizedTest
   @MethodSource("lectures")
-  void eachLectureOfALabCanBePlayedOn(Path file) throws Exception {
+  void eachLectureOfALabCanBeReplayedAndBranched(Path file) throws Exception {
     Trace trace = TraceFile.open(file).trace();
     WhatIf whatIf = GalleryRuns.whatIf(trace, null, ROOT);
     Branch original = whatIf.original();
@@ -93,7 +93,7 @@ class ScriptedRunsTest {
   }
 
   @Test
-  void aSceneGoesOnAfterALawThatItOnlyNotes() throws Exception {
+  void aSceneContinuesAfterViolatingANotedInvariant() throws Exception {
     Trace shown = TraceFile.open(ROOT.resolve("labs/backup/gallery/split-brain.jsonl")).trace();
     Trace played = GalleryRuns.whatIf(shown, null, ROOT).original().trace();
     assertThat(played.findings())
@@ -123,7 +123,7 @@ class ScriptedRunsTest {
   }
 
   @Test
-  void aSeedIsFoundThatShowsAllMomentsInTheirOrder() throws IOException {
+  void theSearchFindsASeedWithAllEventsInOrder() throws IOException {
     LessonMethod lesson = scene("split-vote");
     ScriptMatch moments =
         new ScriptedRuns(ROOT, progress -> {}).findRun(split("yes in term 3"), lesson, 1);
@@ -140,7 +140,7 @@ class ScriptedRunsTest {
   }
 
   @Test
-  void wordsThatARunLacksAreAnsweredWithItsNearestSentences() throws IOException {
+  void unmatchedTextGetsTheClosestCaptionsAsSuggestions() throws IOException {
     Labs.use("raft", ROOT);
     Trace election = TraceFile.open(ROOT.resolve("labs/raft/gallery/01-election.jsonl")).trace();
     Stop wanted = new Stop(List.of("s1 asks s2 for a vote"), new Note(""), List.of());
@@ -158,7 +158,7 @@ class ScriptedRunsTest {
   }
 
   @Test
-  void mistakesInAScriptAreNamedWithTheirLines() throws IOException {
+  void errorsInAScriptAreReportedWithTheirLines() throws IOException {
     Path file = directory.resolve("script.json");
     Files.writeString(
         file,
@@ -177,7 +177,7 @@ class ScriptedRunsTest {
   }
 
   @Test
-  void aScriptFromTheCommandLineIsReadAgain() throws IOException {
+  void aScriptFromTheCommandLineSurvivesWritingAndReading() throws IOException {
     Path file = directory.resolve("script.json");
     Script written =
         new Script(

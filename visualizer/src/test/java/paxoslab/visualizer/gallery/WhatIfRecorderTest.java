@@ -66,7 +66,7 @@ class WhatIfRecorderTest {
 
   @ParameterizedTest
   @MethodSource("lectures")
-  void theShippedRecordingsAreTheSimulatorsAndNameNoCode(String name) throws IOException {
+  void shippedRecordingsMatchTheSimulatorAndRevealNoCode(String name) throws IOException {
     record(copy(name));
     assertThat(failed).isEmpty();
     Path shipped = GALLERY.resolve(name + ".what-if");
@@ -85,7 +85,7 @@ class WhatIfRecorderTest {
 
   @ParameterizedTest
   @MethodSource("lectures")
-  void aFateMattersAndOnlyBuggyPeersViolateARule(String name) throws IOException {
+  void someWhatIfChangesTheOutcomeAndOnlyBuggyPeersViolateARule(String name) throws IOException {
     Timeline lecture = open(GALLERY.resolve(name));
     WhatIf tree = RecordedWhatIfs.of(lecture).tree().orElseThrow();
     List<WhatIfOutcome> outcomes = new ArrayList<>();
@@ -105,7 +105,7 @@ class WhatIfRecorderTest {
   }
 
   @Test
-  void anyEventInALecturersOwnNotesIsOfferedOrReported() throws IOException {
+  void aWhatIfAtAnyEventIsEitherOfferedOrReportedAsAnError() throws IOException {
     Path file = copy("02-adoption.jsonl");
     Set<Integer> counts = new HashSet<>();
     for (int event : new Random(1).ints(12, 0, 75).toArray()) {
@@ -135,7 +135,7 @@ class WhatIfRecorderTest {
   }
 
   @Test
-  void aFileThatItDidNotWriteStays() throws IOException {
+  void recordingKeepsFilesThatTheRecorderDidNotWrite() throws IOException {
     Path file = copy("05-duel.jsonl");
     Path own =
         Files.copy(
