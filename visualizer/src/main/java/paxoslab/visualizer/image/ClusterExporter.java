@@ -19,7 +19,10 @@ import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.playback.Timeline;
 
-/** Exports the cluster view of a run as an image or an animation. It needs no display. */
+/**
+ * Exports the cluster view of a run, which shows the nodes in a ring with messages moving between
+ * them, as an image or an animation. It needs no display.
+ */
 public record ClusterExporter(
     Timeline run, @Nullable ViolationText violation, SnapshotOptions options) {
   public static final Set<ExportKind> KINDS =
@@ -27,10 +30,10 @@ public record ClusterExporter(
 
   private static final int FRAME_MILLIS = 80;
   private static final int LAST_FRAME_MILLIS = 2_500;
-  private static final int LONGEST_SECONDS = 90;
+  private static final int MAX_SECONDS = 90;
 
   /** The palette comes from this many frames, spread over the animation. */
-  private static final int SAMPLES = 12;
+  private static final int PALETTE_SAMPLES = 12;
 
   /**
    * Atomically writes a file of one of the {@link #KINDS}.
@@ -39,7 +42,7 @@ public record ClusterExporter(
    * @throws IllegalArgumentException if the options select no events, or too many
    */
   public void write(ExportKind kind, Path file, IntConsumer percent) throws IOException {
-    Moment still = Motion.of(run).atEvent(index(options.at(), end()));
+    Moment still = Motion.of(run).atEvent(indexOrDefault(options.at(), violationOrLastIndex()));
     switch (kind) {
       case PNG -> WholeFile.write(file, out -> ImageIO.write(image(still), "png", out));
       case SVG ->
@@ -49,37 +52,39 @@ public record ClusterExporter(
     }
   }
 
-  private int end() {
+  private int violationOrLastIndex() {
     return run.trace().failure().map(run::indexOf).orElse(run.size() - 1);
   }
 
-  private int index(int event, int otherwise) {
-    return event == TraceEvent.NONE ? otherwise : run.indexAtOrBefore(event);
+  private int indexOrDefault(int eventId, int defaultIndex) {
+    return eventId == TraceEvent.NONE ? defaultIndex : run.indexAtOrBefore(eventId);
   }
 
   private void animate(OutputStream out, IntConsumer percent) throws IOException {
     Motion motion = Motion.of(run);
-    int last = index(options.range().until(), end());
-    double from = motion.secondsAt(index(options.range().from(), 0));
-    double length = motion.secondsAt(last) - from;
-    double seconds = length * options.frameMillis() / SnapshotOptions.FRAME_MILLIS;
-    if (seconds > LONGEST_SECONDS) {
+    int last = indexOrDefault(options.range().until(), violationOrLastIndex());
+    double startSecond = motion.secondsAt(indexOrDefault(options.range().from(), 0));
+    double secondsAtNormalSpeed = motion.secondsAt(last) - startSecond;
+    double seconds = secondsAtNormalSpeed * options.frameMillis() / SnapshotOptions.FRAME_MILLIS;
+    if (seconds > MAX_SECONDS) {
       throw new IllegalArgumentException(
           "the animation would last %.0f s; choose at most %d s with --from and --until"
-              .formatted(seconds, LONGEST_SECONDS));
+              .formatted(seconds, MAX_SECONDS));
     }
-    BufferedImage[] samples = new BufferedImage[SAMPLES];
-    for (int i = 0; i < SAMPLES; i++) {
-      samples[i] = image(motion.atSecond(from + length * i / (SAMPLES - 1)));
+    BufferedImage[] samples = new BufferedImage[PALETTE_SAMPLES];
+    for (int i = 0; i < PALETTE_SAMPLES; i++) {
+      samples[i] =
+          image(motion.atSecond(startSecond + secondsAtNormalSpeed * i / (PALETTE_SAMPLES - 1)));
     }
-    samples[SAMPLES - 1] = image(motion.atEvent(last));
+    samples[PALETTE_SAMPLES - 1] = image(motion.atEvent(last));
     int frames = (int) (seconds * 1_000 / FRAME_MILLIS);
     try (GifWriter gif = new GifWriter(out, samples)) {
       for (int i = 0; i < frames; i++) {
-        gif.changes(image(motion.atSecond(from + length * i / frames)), FRAME_MILLIS);
+        gif.changes(
+            image(motion.atSecond(startSecond + secondsAtNormalSpeed * i / frames)), FRAME_MILLIS);
         percent.accept(100 * i / frames);
       }
-      gif.changes(samples[SAMPLES - 1], LAST_FRAME_MILLIS);
+      gif.changes(samples[PALETTE_SAMPLES - 1], LAST_FRAME_MILLIS);
     }
   }
 

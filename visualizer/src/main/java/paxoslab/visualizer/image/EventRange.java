@@ -26,71 +26,78 @@ public record EventRange(int from, int until) {
    * Selects the events of this range for an export with a size limit. If there are too many, it
    * keeps those around the focus event, with as much of a violation's proof as fits.
    *
-   * @param most the maximum number of events
-   * @param at the id of the focus event; {@link TraceEvent#NONE} for the range's first violation
-   *     or, without one, its start (its end if that was given)
-   * @param what the export's name for the truncation notice, such as {@code a page}
+   * @param maxEvents the maximum number of events
+   * @param focusId the id of the focus event; {@link TraceEvent#NONE} for the range's first
+   *     violation or, without one, its start (its end if that was given)
+   * @param exportName the export's name for the truncation notice, such as {@code a page}
    * @throws IllegalArgumentException if the range is empty
    */
-  Excerpt excerpt(Timeline timeline, int most, int at, String what) {
+  Excerpt excerpt(Timeline timeline, int maxEvents, int focusId, String exportName) {
     int first = from == TraceEvent.NONE ? 0 : timeline.run().atOrBefore(from - 1) + 1;
     int end = until == TraceEvent.NONE ? timeline.size() : timeline.run().atOrBefore(until) + 1;
     if (first >= end) {
-      String asked =
+      String requested =
           "from " + idOrDefault(from, "the first") + " until " + idOrDefault(until, "the last");
-      String all = timeline.event(0).id() + " to " + timeline.event(timeline.size() - 1).id();
-      throw new IllegalArgumentException("no event is " + asked + "; events are " + all);
+      String available = timeline.event(0).id() + " to " + timeline.event(timeline.size() - 1).id();
+      throw new IllegalArgumentException("no event is " + requested + "; events are " + available);
     }
-    if (end - first <= most) {
+    if (end - first <= maxEvents) {
       return new Excerpt(first, end, first, Optional.empty());
     }
-    Place place = place(timeline, first, end, at);
+    Focus focus = chooseFocus(timeline, first, end, focusId);
     // Centre the focus. If it is too long, keep its end and a little of what follows.
-    int spare = most - (place.last - place.first + 1);
-    int centred = place.first - spare / 2;
-    int cut = place.last + 1 + (int) (most * FRACTION_AFTER_FOCUS) - most;
-    int begin = Math.max(first, Math.min(spare >= 0 ? centred : cut, end - most));
-    String ids = timeline.event(begin).id() + " to " + timeline.event(begin + most - 1).id();
-    String form = "events %s of %,d are shown, %s: %s takes %,d; --from and --until choose others";
-    String note = String.format(Locale.ROOT, form, ids, timeline.size(), place.why, what, most);
-    return new Excerpt(begin, begin + most, place.last, Optional.of(note));
+    int spare = maxEvents - (focus.last - focus.first + 1);
+    int centredStart = focus.first - spare / 2;
+    int startKeepingEnd = focus.last + 1 + (int) (maxEvents * FRACTION_AFTER_FOCUS) - maxEvents;
+    int begin =
+        Math.max(first, Math.min(spare >= 0 ? centredStart : startKeepingEnd, end - maxEvents));
+    String ids = timeline.event(begin).id() + " to " + timeline.event(begin + maxEvents - 1).id();
+    String format =
+        "events %s of %,d are shown, %s: %s takes %,d; --from and --until choose others";
+    String note =
+        String.format(Locale.ROOT, format, ids, timeline.size(), focus.why, exportName, maxEvents);
+    return new Excerpt(begin, begin + maxEvents, focus.last, Optional.of(note));
   }
 
   /** The index range that an excerpt should show, and the reason for choosing it. */
-  private record Place(int first, int last, String why) {}
+  private record Focus(int first, int last, String why) {}
 
-  private Place place(Timeline timeline, int first, int end, int at) {
+  private Focus chooseFocus(Timeline timeline, int first, int end, int focusId) {
     Optional<Finding> finding =
         Stream.concat(
                 Findings.main(timeline.trace()).stream(), timeline.trace().findings().stream())
-            .filter(f -> at == TraceEvent.NONE || f.at() == at)
-            .filter(f -> shows(timeline, f) >= first && shows(timeline, f) < end)
+            .filter(candidate -> focusId == TraceEvent.NONE || candidate.at() == focusId)
+            .filter(
+                candidate ->
+                    violationIndex(timeline, candidate) >= first
+                        && violationIndex(timeline, candidate) < end)
             .findFirst();
     if (finding.isPresent()) {
-      int last = shows(timeline, finding.get());
+      int last = violationIndex(timeline, finding.get());
       String why = "around the violation at event " + timeline.event(last).id();
       IntStream proof = finding.get().evidence().stream().mapToInt(timeline::indexOf);
-      return new Place(proof.filter(i -> i >= 0).reduce(last, Math::min), last, why);
+      return new Focus(proof.filter(i -> i >= 0).reduce(last, Math::min), last, why);
     }
-    int asked = at == TraceEvent.NONE ? -1 : timeline.indexAtOrBefore(at);
-    if (asked >= first && asked < end) {
-      return new Place(asked, asked, "around event " + at);
+    int focusIndex = focusId == TraceEvent.NONE ? -1 : timeline.indexAtOrBefore(focusId);
+    if (focusIndex >= first && focusIndex < end) {
+      return new Focus(focusIndex, focusIndex, "around event " + focusId);
     }
     boolean atEnd = until != TraceEvent.NONE;
-    return atEnd ? new Place(end - 1, end - 1, "the last") : new Place(first, first, "the first");
+    return atEnd ? new Focus(end - 1, end - 1, "the last") : new Focus(first, first, "the first");
   }
 
   /**
-   * The index of the event at which a violation occurs. A missed deadline is detected at the end of
-   * the run, but the end doesn't show its cause.
+   * The index of the event that a violation refers to, or else of the event at which it was
+   * detected. The former is preferred, because a missed deadline is detected at the end of the run,
+   * far from its cause.
    */
-  private static int shows(Timeline timeline, Finding finding) {
-    int at = timeline.indexOf(finding.at());
-    return at >= 0 ? at : timeline.indexOf(finding);
+  private static int violationIndex(Timeline timeline, Finding finding) {
+    int index = timeline.indexOf(finding.at());
+    return index >= 0 ? index : timeline.indexOf(finding);
   }
 
-  private static String idOrDefault(int id, String none) {
-    return id == TraceEvent.NONE ? none : String.valueOf(id);
+  private static String idOrDefault(int id, String fallback) {
+    return id == TraceEvent.NONE ? fallback : String.valueOf(id);
   }
 
   /**

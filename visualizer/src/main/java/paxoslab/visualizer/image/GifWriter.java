@@ -27,7 +27,7 @@ import javax.imageio.stream.MemoryCacheImageOutputStream;
  */
 final class GifWriter implements AutoCloseable {
   private static final String FORMAT = "javax_imageio_gif_image_1.0";
-  private static final int SIZE = 255;
+  private static final int MAX_COLOURS = 255;
 
   /**
    * The significant bits of each channel. Similar colours are merged, because antialiased text has
@@ -35,10 +35,10 @@ final class GifWriter implements AutoCloseable {
    */
   private static final int COLOUR_MASK = 0xf8f8f8;
 
-  private final IndexColorModel colours;
+  private final IndexColorModel palette;
 
   /** Caches the nearest palette index of each colour. */
-  private final Map<Integer, Byte> nearest = new HashMap<>();
+  private final Map<Integer, Byte> paletteIndexByColour = new HashMap<>();
 
   private final ImageWriter writer = ImageIO.getImageWritersByFormatName("gif").next();
   private final ImageOutputStream out;
@@ -55,72 +55,85 @@ final class GifWriter implements AutoCloseable {
     this.out = new MemoryCacheImageOutputStream(out);
     writer.setOutput(this.out);
     writer.prepareWriteSequence(null);
-    int[] rgb = mostSeen(examples);
+    int[] rgb = mostFrequentColours(examples);
     // One more colour is transparent.
     int[] all = Arrays.copyOf(rgb, rgb.length + 1);
-    colours = new IndexColorModel(8, all.length, all, 0, false, rgb.length, DataBuffer.TYPE_BYTE);
+    palette = new IndexColorModel(8, all.length, all, 0, false, rgb.length, DataBuffer.TYPE_BYTE);
   }
 
   /**
    * The most frequent colours in the images. Similar colours are represented by the first one seen.
    */
-  private static int[] mostSeen(BufferedImage... images) {
-    Map<Integer, int[]> counts = new LinkedHashMap<>();
+  private static int[] mostFrequentColours(BufferedImage... images) {
+    Map<Integer, ColourCount> counts = new LinkedHashMap<>();
     for (BufferedImage image : images) {
       for (int rgb : pixels(image)) {
-        counts.computeIfAbsent(rgb & COLOUR_MASK, any -> new int[] {rgb, 0})[1]++;
+        counts.computeIfAbsent(rgb & COLOUR_MASK, any -> new ColourCount(rgb)).pixels++;
       }
     }
-    Comparator<int[]> commonFirst = Comparator.comparingInt(count -> -count[1]);
-    return counts.values().stream().sorted(commonFirst).limit(SIZE).mapToInt(c -> c[0]).toArray();
+    Comparator<ColourCount> commonFirst = Comparator.comparingInt(count -> -count.pixels);
+    return counts.values().stream()
+        .sorted(commonFirst)
+        .limit(MAX_COLOURS)
+        .mapToInt(count -> count.rgb)
+        .toArray();
+  }
+
+  private static final class ColourCount {
+    final int rgb;
+    int pixels;
+
+    ColourCount(int rgb) {
+      this.rgb = rgb;
+    }
   }
 
   private static int[] pixels(BufferedImage image) {
     return ((DataBufferInt) image.getRaster().getDataBuffer()).getData();
   }
 
-  private BufferedImage inTheseColours(BufferedImage image) {
+  private BufferedImage toIndexedImage(BufferedImage image) {
     int type = BufferedImage.TYPE_BYTE_INDEXED;
-    BufferedImage painted = new BufferedImage(image.getWidth(), image.getHeight(), type, colours);
+    BufferedImage painted = new BufferedImage(image.getWidth(), image.getHeight(), type, palette);
     int[] from = pixels(image);
     byte[] to = ((DataBufferByte) painted.getRaster().getDataBuffer()).getData();
     for (int i = 0; i < to.length; i++) {
       // Most pixels equal the previous one.
-      to[i] = i > 0 && from[i] == from[i - 1] ? to[i - 1] : nearest(from[i]);
+      to[i] = i > 0 && from[i] == from[i - 1] ? to[i - 1] : nearestPaletteIndex(from[i]);
     }
     return painted;
   }
 
-  private byte nearest(int rgb) {
-    return nearest.computeIfAbsent(
-        rgb, any -> ((byte[]) colours.getDataElements(0xff000000 | rgb, null))[0]);
+  private byte nearestPaletteIndex(int rgb) {
+    return paletteIndexByColour.computeIfAbsent(
+        rgb, any -> ((byte[]) palette.getDataElements(0xff000000 | rgb, null))[0]);
   }
 
   /** Adds a frame that is shown for the given time. */
   void frame(BufferedImage picture, int millis) throws IOException {
     previous = new byte[0];
-    write(inTheseColours(picture), millis);
+    write(toIndexedImage(picture), millis);
   }
 
   /**
    * Like {@link #frame}, but stores only the changed pixels, which is smaller for smooth motion.
    */
   void changes(BufferedImage picture, int millis) throws IOException {
-    BufferedImage image = inTheseColours(picture);
+    BufferedImage image = toIndexedImage(picture);
     byte[] pixels = ((DataBufferByte) image.getRaster().getDataBuffer()).getData();
-    byte[] whole = pixels.clone();
+    byte[] fullFrame = pixels.clone();
     for (int i = 0; i < previous.length; i++) {
       if (pixels[i] == previous[i]) {
-        pixels[i] = (byte) colours.getTransparentPixel();
+        pixels[i] = (byte) palette.getTransparentPixel();
       }
     }
-    previous = whole;
+    previous = fullFrame;
     write(image, millis);
   }
 
   private void write(BufferedImage image, int millis) throws IOException {
-    IIOMetadata about = writer.getDefaultImageMetadata(new ImageTypeSpecifier(image), null);
-    IIOMetadataNode root = (IIOMetadataNode) about.getAsTree(FORMAT);
+    IIOMetadata metadata = writer.getDefaultImageMetadata(new ImageTypeSpecifier(image), null);
+    IIOMetadataNode root = (IIOMetadataNode) metadata.getAsTree(FORMAT);
     IIOMetadataNode control =
         (IIOMetadataNode) root.getElementsByTagName("GraphicControlExtension").item(0);
     control.setAttribute("delayTime", String.valueOf(millis / 10));
@@ -136,8 +149,8 @@ final class GifWriter implements AutoCloseable {
     IIOMetadataNode extensions = new IIOMetadataNode("ApplicationExtensions");
     extensions.appendChild(loop);
     root.appendChild(extensions);
-    about.setFromTree(FORMAT, root);
-    writer.writeToSequence(new IIOImage(image, null, about), null);
+    metadata.setFromTree(FORMAT, root);
+    writer.writeToSequence(new IIOImage(image, null, metadata), null);
   }
 
   /** Ends the animation, and leaves the stream open. */

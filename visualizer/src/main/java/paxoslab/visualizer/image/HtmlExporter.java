@@ -3,18 +3,12 @@ package paxoslab.visualizer.image;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntConsumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
@@ -28,8 +22,20 @@ import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.playback.state.ShardHistory;
 
 /**
- * Writes a self-contained page that replays a run in a browser, by its steps or by single events.
+ * Builds a self-contained HTML page that replays a run in a browser.
  *
+ * <p>The reader moves through the run by single events or by steps. A step is what one key press
+ * shows, and may cover several events. A lecture is a run with an instructor's notes, and its steps
+ * are slides.
+ *
+ * <p>The browser computes no diagrams. {@link PageFrames} renders every screen, or frame, in
+ * advance, in a wide size for laptops and a narrow size for phones. This class chooses those sizes,
+ * and fills the template {@code replay.html} with the frames as JSON and with {@code replay.js},
+ * which switches between them.
+ *
+ * @param timeline the run
+ * @param code the source code that the page may quote
+ * @param steps the steps to include
  * @param shown the single events to include
  * @param options the page's proportions, and the event and theme at which it opens
  */
@@ -40,110 +46,135 @@ record HtmlExporter(
     Excerpt shown,
     SnapshotOptions options) {
   /** A page with more steps or events takes a browser tens of megabytes. */
-  private static final int LIMIT = 1_000;
-
-  private static final Pattern PLACE = Pattern.compile("@[A-Z]+@");
+  private static final int MAX_STEPS_OR_EVENTS = 1_000;
 
   private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
 
-  private static final double WIDE = 840;
-  private static final double LEAST = 540;
+  // The size of the wide diagram in pixels, with and without a column of code beside it.
+  private static final double WIDTH_BESIDE_CODE = 840;
+  private static final double MIN_HEIGHT_BESIDE_CODE = 540;
+  private static final double FULL_WIDTH = 1200;
+  private static final double MIN_HEIGHT_AT_FULL_WIDTH = 470;
 
-  /** A lecture has its text above the diagram, which takes the whole width. */
-  private static final double LECTURE = 1200;
+  private static final double NARROW_WIDTH = 358;
+  private static final double NARROW_HEIGHT = 620;
 
-  private static final double LECTURE_HEIGHT = 470;
+  /** A slide's diagram is shorter, so that its question and choices fit on a small phone too. */
+  private static final double NARROW_SLIDE_HEIGHT = 400;
 
-  private static final double NARROW = 358;
-  private static final double TALL = 620;
+  /** The number of lanes, one per node, that fit the wide diagram without enlarging it. */
+  private static final double DEFAULT_LANES = 6;
 
-  /** A small phone also has room for a slide's question and its choices. */
-  private static final double SLIDE = 400;
-
-  /** The number of lanes that fit the default diagram. More get a larger one, with smaller text. */
-  private static final double LANES = 6;
-
-  private static final double MOST = 1.2;
-  private static final double LARGE_LABELS = 1.25;
+  private static final double MAX_ENLARGEMENT = 1.2;
+  private static final double LARGE_LABEL_SCALE = 1.25;
 
   static HtmlExporter of(Timeline run, RunSources sources, SnapshotOptions options) {
     RunSources code = sources.withoutReference();
     return new HtmlExporter(
         run,
         code,
-        ExportedSteps.of(run, code, options, LIMIT, "a page"),
-        options.range().excerpt(run, LIMIT, options.at(), "a page"),
+        ExportedSteps.of(run, code, options, MAX_STEPS_OR_EVENTS, "a page"),
+        options.range().excerpt(run, MAX_STEPS_OR_EVENTS, options.at(), "a page"),
         options);
   }
 
-  /** A notice on the steps or events that the page has no room for. */
+  /** A notice for the user if the run has more steps or events than fit on a page. */
   Optional<String> leftOut() {
     return steps.leftOut().or(() -> shown.leftOut().map(notice -> notice + "; no step is missing"));
   }
 
   /** The page's HTML. {@code percent} receives the progress. */
   String page(LectureLinks links, IntConsumer percent) throws IOException {
-    boolean lecture = steps.steps().isLecture();
-    // The size of the diagram beside the text. A narrow page uses a separate diagram.
-    boolean grouped = lecture && ShardHistory.of(timeline).isPresent();
-    double more = grouped ? 1 : Math.max(1, Math.min(MOST, timeline.laneNames().size() / LANES));
-    // Only a student's lines need a column beside the diagram.
-    boolean fullWidth = lecture || !code.isStudents();
-    double width = (fullWidth ? LECTURE : WIDE) * more;
-    double height =
-        Math.max(fullWidth ? LECTURE_HEIGHT : LEAST, WIDE * options.height() / options.width())
-            * more;
-    double scale = fullWidth && !lecture && timeline.laneNames().size() < LANES ? LARGE_LABELS : 1;
-    String runKind = fullWidth ? "run" : "run with-code";
-
-    DrawingOptions wide = new DrawingOptions(width, height, Theme.DARK, scale);
-    DrawingOptions narrow = new DrawingOptions(NARROW, lecture ? SLIDE : TALL, Theme.DARK, 1);
+    boolean lecture = isLecture();
+    DrawingOptions wide = wideDiagramOptions();
+    DrawingOptions narrow =
+        new DrawingOptions(
+            NARROW_WIDTH, lecture ? NARROW_SLIDE_HEIGHT : NARROW_HEIGHT, Theme.DARK, 1);
     PageParts parts = new PageParts(wide, narrow);
     PageFrames frames = new PageFrames(timeline, steps.steps(), code, parts);
     frames.add(steps.numbers(), shown.indexes(), percent);
+    // A what-if shows how the run would continue if one message were lost, late or duplicated.
     List<PageWhatIfs.Offer> whatIfs = lecture ? PageWhatIfs.of(timeline, parts) : List.of();
-    Header header = timeline.trace().header();
-    // The id and the seed let a student repeat a test, and mean nothing to a class.
-    boolean titled = lecture && !header.title().isBlank();
-    String title = titled ? header.title() : timeline.title() + ", seed " + header.seed();
     Map<String, String> texts =
         Map.ofEntries(
-            Map.entry("@TITLE@", SvgPainter.escaped(title)),
+            Map.entry("@TITLE@", SvgPainter.escaped(title())),
             Map.entry("@THEME@", options.theme().name()),
-            Map.entry("@WIDE@", Math.round(width) + " " + Math.round(height)),
-            Map.entry("@NARROW@", Math.round(NARROW) + " " + Math.round(narrow.height())),
+            Map.entry("@WIDE@", Math.round(wide.width()) + " " + Math.round(wide.height())),
+            Map.entry("@NARROW@", Math.round(NARROW_WIDTH) + " " + Math.round(narrow.height())),
             Map.entry("@MENU@", lecture ? "Contents" : "Help"),
             Map.entry("@CONTENTS@", links.contents()),
-            Map.entry("@STYLE@", resource("replay.css")),
-            Map.entry("@SCRIPT@", resource("replay.js")),
-            Map.entry("@KIND@", lecture ? "lecture" : runKind),
+            Map.entry("@STYLE@", PageTemplates.read("replay.css")),
+            Map.entry("@SCRIPT@", PageTemplates.read("replay.js")),
+            Map.entry("@KIND@", layoutCssClasses()),
             Map.entry("@FACES@", SvgPainter.FACES),
             Map.entry("@INKS@", parts.inks.style(".dark{%s}.light{%s}\n")),
-            // No student's text may close the script element.
+            // Escape "<", so that a student's text can't close the script element.
             Map.entry(
-                "@PAGE@", GSON.toJson(data(parts, frames, whatIfs, links)).replace("<", "\\u003c")),
+                "@PAGE@",
+                GSON.toJson(scriptData(parts, frames, whatIfs, links)).replace("<", "\\u003c")),
             Map.entry("@TRACE@", SavedPage.element(timeline.trace(), code.isStudents())));
-    return filled("replay.html", texts);
+    return PageTemplates.fill("replay.html", texts);
   }
 
-  /** The data for the page's script. */
-  private Map<String, Object> data(
+  private boolean isLecture() {
+    return steps.steps().isLecture();
+  }
+
+  /** True if the page shows the student's code in a column beside the diagram. */
+  private boolean hasCodeColumn() {
+    return !isLecture() && code.isStudents();
+  }
+
+  private String layoutCssClasses() {
+    if (isLecture()) {
+      return "lecture";
+    }
+    return hasCodeColumn() ? "run with-code" : "run";
+  }
+
+  private String title() {
+    Header header = timeline.trace().header();
+    if (isLecture() && !header.title().isBlank()) {
+      return header.title();
+    }
+    // A student needs the test's id and the seed to repeat the run.
+    return timeline.title() + ", seed " + header.seed();
+  }
+
+  private DrawingOptions wideDiagramOptions() {
+    int lanes = timeline.laneNames().size();
+    // Many lanes get a larger diagram, which the browser scales down to fit the page.
+    boolean isShardLecture = isLecture() && ShardHistory.of(timeline).isPresent();
+    double enlargement =
+        isShardLecture ? 1 : Math.max(1, Math.min(MAX_ENLARGEMENT, lanes / DEFAULT_LANES));
+    double width = hasCodeColumn() ? WIDTH_BESIDE_CODE : FULL_WIDTH;
+    double minHeight = hasCodeColumn() ? MIN_HEIGHT_BESIDE_CODE : MIN_HEIGHT_AT_FULL_WIDTH;
+    double height = Math.max(minHeight, WIDTH_BESIDE_CODE * options.height() / options.width());
+    boolean hasLargeLabels = !hasCodeColumn() && !isLecture() && lanes < DEFAULT_LANES;
+    return new DrawingOptions(
+        width * enlargement,
+        height * enlargement,
+        Theme.DARK,
+        hasLargeLabels ? LARGE_LABEL_SCALE : 1);
+  }
+
+  /**
+   * The object that {@code replay.js} reads as {@code page}. Its entry {@code steps} lists all
+   * frames, and other entries refer to a frame by its position in that list.
+   */
+  private Map<String, Object> scriptData(
       PageParts parts, PageFrames frames, List<PageWhatIfs.Offer> whatIfs, LectureLinks links) {
-    List<Integer> indexes = frames.all.stream().map(step -> timeline.indexOf(step.id())).toList();
+    List<Integer> eventIndexByFrame =
+        frames.all.stream().map(frame -> timeline.indexOf(frame.id())).toList();
     Map<String, Object> page = new LinkedHashMap<>();
     page.put("marks", parts.marks.keySet());
     page.put("words", parts.words.keySet());
     page.put("steps", frames.all);
     page.put("whatIfs", whatIfs);
     page.put("slides", frames.slides);
-    page.put("proof", frames.slides.isEmpty() ? proof(frames) : Map.of());
-    page.put(
-        "findings",
-        timeline.findingIndexes().stream()
-            .map(index -> landing(index, frames).orElse(indexes.indexOf(index)))
-            .filter(i -> i >= 0)
-            .toList());
-    page.put("first", first(frames, indexes));
+    page.put("proof", frames.slides.isEmpty() ? framesByProofPoint(frames) : Map.of());
+    page.put("findings", violationFrames(frames, eventIndexByFrame));
+    page.put("first", openingFrame(frames, eventIndexByFrame));
     page.put("stops", frames.stops.values());
     page.put("stepCount", steps.steps().size());
     page.put("previous", links.previous());
@@ -152,29 +183,43 @@ record HtmlExporter(
     return page;
   }
 
+  /** The frames at which a rule is violated, except for violations outside the exported range. */
+  private List<Integer> violationFrames(PageFrames frames, List<Integer> eventIndexByFrame) {
+    return timeline.findingIndexes().stream()
+        .map(index -> stepFrameAt(index, frames).orElse(eventIndexByFrame.indexOf(index)))
+        .filter(frame -> frame >= 0)
+        .toList();
+  }
+
   /**
-   * The frame at which the page opens: the chosen event's, else a story's violation, else the first
+   * The frame at which the page opens. It shows the event that the user asked for, if any.
+   * Otherwise a failed run opens at its violation, and a lecture or a passing run at its first
    * step.
    */
-  private int first(PageFrames frames, List<Integer> indexes) {
+  private int openingFrame(PageFrames frames, List<Integer> eventIndexByFrame) {
     if (options.at() != TraceEvent.NONE) {
       int index = timeline.indexAtOrBefore(options.at());
-      return landing(index, frames).orElse(Math.max(0, indexes.indexOf(index)));
+      return stepFrameAt(index, frames).orElse(Math.max(0, eventIndexByFrame.indexOf(index)));
     }
-    Optional<Integer> violation =
-        steps.steps().isLecture()
-            ? Optional.empty()
-            : Findings.main(timeline.trace())
-                .flatMap(found -> landing(timeline.indexOf(found), frames));
-    return violation.orElse(frames.stops.isEmpty() ? 0 : frames.stops.firstEntry().getValue());
+    int firstStepFrame = frames.stops.isEmpty() ? 0 : frames.stops.firstEntry().getValue();
+    if (isLecture()) {
+      return firstStepFrame;
+    }
+    return Findings.main(timeline.trace())
+        .flatMap(violation -> stepFrameAt(timeline.indexOf(violation), frames))
+        .orElse(firstStepFrame);
   }
 
-  private Optional<Integer> landing(int index, PageFrames frames) {
-    return Optional.ofNullable(frames.stops.get(steps.steps().landing(index).orElse(-1)));
+  /** The frame of the step that a jump to an event leads to; empty if the page has no such step. */
+  private Optional<Integer> stepFrameAt(int eventIndex, PageFrames frames) {
+    return Optional.ofNullable(frames.stops.get(steps.steps().landing(eventIndex).orElse(-1)));
   }
 
-  /** The frame of the step that shows each numbered point of the run's main violation. */
-  private Map<Integer, Integer> proof(PageFrames frames) {
+  /**
+   * The diagram numbers the events that prove the run's main violation. This maps each number to
+   * the frame of the step that shows its event, so that the page can mark it on the slider.
+   */
+  private Map<Integer, Integer> framesByProofPoint(PageFrames frames) {
     Map<Integer, Integer> proof = new TreeMap<>();
     Evidence.of(timeline)
         .steps()
@@ -186,24 +231,5 @@ record HtmlExporter(
               }
             });
     return proof;
-  }
-
-  /** Fills a template in a single pass, because a run's text may contain a placeholder's name. */
-  static String filled(String template, Map<String, String> texts) {
-    String source = resource(template);
-    StringBuilder page = new StringBuilder();
-    int end = 0;
-    for (Matcher place = PLACE.matcher(source); place.find(); end = place.end()) {
-      page.append(source, end, place.start()).append(texts.getOrDefault(place.group(), ""));
-    }
-    return page.append(source, end, source.length()).toString();
-  }
-
-  static String resource(String name) {
-    try (InputStream in = HtmlExporter.class.getResourceAsStream(name)) {
-      return new String(Objects.requireNonNull(in, name).readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

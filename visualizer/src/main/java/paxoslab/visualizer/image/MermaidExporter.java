@@ -22,7 +22,7 @@ record MermaidExporter(Timeline timeline) {
   /**
    * Mermaid reads a semicolon as the end of a line, and a hash as the start of a character code.
    */
-  private static final Pattern SIGNS = Pattern.compile("[#;<>]");
+  private static final Pattern SPECIAL_CHARACTERS = Pattern.compile("[#;<>]");
 
   /**
    * The diagram's source.
@@ -32,8 +32,8 @@ record MermaidExporter(Timeline timeline) {
   String text(Excerpt shown) {
     StringJoiner lines = new StringJoiner("\n  ", "", "\n").add("sequenceDiagram");
     for (int node = 0; node < timeline.laneNames().size(); node++) {
-      String who = timeline.isClient(node) ? "actor" : "participant";
-      lines.add("%s n%d as %s".formatted(who, node, safe(timeline.laneName(node))));
+      String keyword = timeline.isClient(node) ? "actor" : "participant";
+      lines.add("%s n%d as %s".formatted(keyword, node, escape(timeline.laneName(node))));
     }
     for (int i = shown.first(); i < shown.end(); i++) {
       TraceEvent event = timeline.event(i);
@@ -43,7 +43,7 @@ record MermaidExporter(Timeline timeline) {
         lines.add(note(timeline.lane(i), new Captions(timeline).at(i)));
       }
       Stream<Finding> findings = timeline.trace().findings().stream();
-      findings.filter(one -> one.at() == event.id()).map(this::finding).forEach(lines::add);
+      findings.filter(finding -> finding.at() == event.id()).map(this::finding).forEach(lines::add);
     }
     return lines.toString();
   }
@@ -54,9 +54,10 @@ record MermaidExporter(Timeline timeline) {
   }
 
   private String message(Arrow arrow) {
-    String sign = (arrow.kind() == Arrow.Kind.REPLY ? "--" : "-") + (arrow.isHeard() ? ">>" : "x");
-    String label = safe(MessageLabel.of(arrow, timeline).text());
-    return "n%d%sn%d: %s".formatted(arrow.from(), sign, arrow.to(), label);
+    String arrowSyntax =
+        (arrow.kind() == Arrow.Kind.REPLY ? "--" : "-") + (arrow.isHeard() ? ">>" : "x");
+    String label = escape(MessageLabel.of(arrow, timeline).text());
+    return "n%d%sn%d: %s".formatted(arrow.from(), arrowSyntax, arrow.to(), label);
   }
 
   private String finding(Finding finding) {
@@ -68,12 +69,12 @@ record MermaidExporter(Timeline timeline) {
     int last = timeline.laneNames().size() - 1;
     String allLanes = last == 0 ? "n0" : "n0,n" + last;
     String over = lane >= 0 ? "n" + lane : allLanes;
-    return "Note over %s: %s".formatted(over, safe(text));
+    return "Note over %s: %s".formatted(over, escape(text));
   }
 
-  private static String safe(String text) {
-    return SIGNS
+  private static String escape(String text) {
+    return SPECIAL_CHARACTERS
         .matcher(text.replaceAll("\\p{Cc}", " "))
-        .replaceAll(sign -> "#" + sign.group().codePointAt(0) + ";");
+        .replaceAll(match -> "#" + match.group().codePointAt(0) + ";");
   }
 }

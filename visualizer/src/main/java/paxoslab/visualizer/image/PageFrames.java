@@ -25,30 +25,47 @@ import paxoslab.visualizer.steps.Step;
 import paxoslab.visualizer.steps.Steps;
 
 /**
- * Draws and describes the frames of a page: one for each step, and for each event between steps.
+ * Renders the frames of an exported replay page. A frame is one screen, with its text and its
+ * drawing.
+ *
+ * <p>Each {@link Step}, which is what one key press shows, gets a frame. So does each event between
+ * steps, because the reader can also move by single events. The drawing is usually the space-time
+ * diagram.
+ *
+ * <p>A lecture is a run with an instructor's notes, and its steps are called slides. A note may
+ * replace the diagram by the ring, which shows the nodes in a circle with messages moving between
+ * them. A slide may also have an animation that leads to it from the previous slide.
+ *
+ * <p>Most texts and shapes recur, so {@link PageParts} stores each once, and frames hold only their
+ * ids.
  */
 final class PageFrames {
-  /** Frames a second on the ring. Each frame adds about two kilobytes to the page. */
-  private static final int RING_RATE = 12;
+  /** Each frame of a ring's animation adds about two kilobytes to the page. */
+  private static final int RING_FRAMES_PER_SECOND = 12;
 
-  /** A diagram's layout may jump, so it changes too slowly to flicker. */
-  private static final int DIAGRAM_RATE = 3;
+  /** This rate is low, because a diagram's layout may jump between frames, which would flicker. */
+  private static final int DIAGRAM_FRAMES_PER_SECOND = 3;
 
-  private static final int DIAGRAM_FRAMES = 6;
+  private static final int MAX_DIAGRAM_ANIMATION_FRAMES = 6;
 
   /**
-   * A frame as {@code replay.js} reads it. Texts are positions in {@link PageParts#words}, and each
-   * list has an entry for the wide and for the narrow picture.
+   * A frame as {@code replay.js} reads it; the components' names are its JSON keys. A text id
+   * refers to {@link PageParts#words}, and an absent text has the id of the empty string.
    *
    * @param id the event's id
-   * @param slide the number of the lecture's slide, from 1; 0 between two slides
-   * @param number the number of the step, or of the next one for a single event
+   * @param slide the number of the lecture's slide, from 1; 0 if the frame isn't a slide
+   * @param number the number of the step, or of the next step for a single event
    * @param instance the Paxos instance that the step follows, or -1
-   * @param code the source lines that replace the picture, or ""
-   * @param question the question that the slide answers, or ""
-   * @param description the picture's text alternative
-   * @param messages the buttons that cover the messages; empty in a diagram
-   * @param film the animation from the slide before
+   * @param kind whether the text is a statement, a question or an answer
+   * @param code the text id of the source lines that replace the drawing
+   * @param question the text id of the question that the slide answers
+   * @param head the text id of the heading
+   * @param side the text id of the side panel
+   * @param description the text id of the drawing's description for screen readers
+   * @param drawings the shape ids of the wide drawing, then those of the narrow one for phones
+   * @param messages the text ids of the buttons over the messages of the wide and the narrow ring;
+   *     empty for a diagram
+   * @param film the animation from the previous slide, if any
    */
   record Frame(
       int id,
@@ -65,14 +82,27 @@ final class PageFrames {
       List<Integer> messages,
       @Nullable Film film) {}
 
+  /**
+   * An animation between two slides.
+   *
+   * @param rate frames per second
+   * @param frames the images in order, each in the format of {@link Frame#drawings}
+   */
   record Film(int rate, List<List<List<Integer>>> frames) {}
 
+  /** Whether a frame shows a step, or a single event between two steps. */
+  private enum FrameType {
+    STEP,
+    SINGLE_EVENT
+  }
+
+  /** The frames, in the order of their events. */
   final List<Frame> all = new ArrayList<>();
 
-  /** By the number of a step, the position of its frame. */
+  /** Maps a step's number to the position of its frame in {@link #all}. */
   final NavigableMap<Integer, Integer> stops = new TreeMap<>();
 
-  /** The sentence or question of each slide. */
+  /** The sentence or question of each slide. An answer counts as part of its question's slide. */
   final List<String> slides = new ArrayList<>();
 
   private final PageParts parts;
@@ -84,8 +114,8 @@ final class PageFrames {
   private final Diagram diagram;
   private final Steps steps;
 
-  /** The last event that the latest slide showed; -1 before the first slide. */
-  private int lastShown = -1;
+  /** The index of the last event that the previous slide showed; -1 before the first slide. */
+  private int previousSlideEnd = -1;
 
   PageFrames(Timeline timeline, Steps steps, RunSources code, PageParts parts) {
     this.timeline = timeline;
@@ -96,29 +126,34 @@ final class PageFrames {
     this.steps = steps;
   }
 
-  /** Adds the frames of steps and of single events, in the order of the events. */
-  void add(List<Integer> numbers, List<Integer> events, IntConsumer percent) {
-    Map<Integer, List<Integer>> byEvent = new TreeMap<>();
-    events.forEach(index -> byEvent.put(index, new ArrayList<>()));
-    numbers.forEach(
+  /** Adds the frames of steps and of single events, and reports the progress to {@code percent}. */
+  void add(List<Integer> stepNumbers, List<Integer> eventIndexes, IntConsumer percent) {
+    Map<Integer, List<Integer>> stepsByEvent = new TreeMap<>();
+    eventIndexes.forEach(index -> stepsByEvent.put(index, new ArrayList<>()));
+    stepNumbers.forEach(
         number ->
-            byEvent.computeIfAbsent(steps.index(number), any -> new ArrayList<>()).add(number));
+            stepsByEvent
+                .computeIfAbsent(steps.index(number), any -> new ArrayList<>())
+                .add(number));
     int done = 0;
-    for (Map.Entry<Integer, List<Integer>> event : byEvent.entrySet()) {
+    for (Map.Entry<Integer, List<Integer>> event : stepsByEvent.entrySet()) {
       int index = event.getKey();
       if (event.getValue().isEmpty()) {
-        add(single(index), steps.following(index), false);
+        addFrame(singleEventStep(index), steps.following(index), FrameType.SINGLE_EVENT);
       }
       for (int number : event.getValue()) {
         stops.put(number, all.size());
-        add(steps.get(number), number, true);
+        addFrame(steps.get(number), number, FrameType.STEP);
       }
-      percent.accept(100 * ++done / byEvent.size());
+      percent.accept(100 * ++done / stepsByEvent.size());
     }
   }
 
-  /** A lecture keeps its diagram between two slides, because those frames make its animations. */
-  private Step single(int index) {
+  /**
+   * The content to show at an event between steps. In a lecture it uses the same kind of diagram as
+   * the slides, because {@link #diagramAnimation} reuses these frames.
+   */
+  private Step singleEventStep(int index) {
     if (!steps.isLecture()) {
       return steps.atEvent(index);
     }
@@ -126,30 +161,28 @@ final class PageFrames {
         index,
         index,
         List.of(index),
-        Slide.at(timeline, index, null, false),
-        Content.Lecture.at(null, false, notes, timeline),
-        null);
+        Slide.at(timeline, index, /* note= */ null, false),
+        Content.Lecture.at(/* note= */ null, false, notes, timeline),
+        /* code= */ null);
   }
 
-  private void add(Step step, int number, boolean isStop) {
+  private void addFrame(Step step, int stepNumber, FrameType type) {
     int index = step.index();
     Slide text = step.text();
-    boolean lecture = steps.isLecture();
-    boolean slide = lecture && isStop;
     RingSlide ring = new RingSlide(timeline, notes, index, step.asks());
-    boolean onRing = lecture && notes.view(index) == Note.View.CLUSTER;
-    String description = isStop ? text.sentence() : new Captions(timeline).at(index);
-    Snippet lines = step.code();
-    Film film = null;
-    if (slide) {
+    boolean onRing = steps.isLecture() && notes.view(index) == Note.View.CLUSTER;
+    String description =
+        type == FrameType.STEP ? text.sentence() : new Captions(timeline).at(index);
+    Film animation = null;
+    if (isSlide(type)) {
       description =
           onRing
               ? ring.description()
               : diagram.layOut(parts.wide, step.shown(), step.diagram()).description();
-      if (lastShown >= 0) {
-        film = onRing ? ringFilm(ring) : diagramFilm();
+      if (previousSlideEnd >= 0) {
+        animation = onRing ? ringAnimation(ring) : diagramAnimation();
       }
-      lastShown = step.shown();
+      previousSlideEnd = step.shown();
       if (text.kind() != Slide.Kind.ANSWER) {
         slides.add(text.sentence());
       }
@@ -157,75 +190,109 @@ final class PageFrames {
     all.add(
         new Frame(
             timeline.event(index).id(),
-            slide ? slides.size() : 0,
-            number,
-            steps.instance(number),
+            isSlide(type) ? slides.size() : 0,
+            stepNumber,
+            steps.instance(stepNumber),
             text.kind(),
-            parts.word(lines == null ? "" : PageText.code(lines, "ran")),
+            parts.word(codeHtml(step)),
             parts.word(text.question()),
-            parts.word(
-                lecture
-                    ? PageText.sentence(text)
-                    : "<div>"
-                        + PageText.sentence(text)
-                        + "</div>"
-                        + PageText.boxes(text, timeline)),
-            parts.word(side(step, slide)),
+            parts.word(headingHtml(text)),
+            parts.word(sidePanelHtml(step, type)),
             parts.word(description),
-            onRing ? parts.drawBoth(frame -> ring.draw(frame, measure)) : diagrams(step, isStop),
-            onRing ? List.of(messages(ring, parts.wide), messages(ring, parts.narrow)) : List.of(),
-            film == null || film.frames.isEmpty() ? null : film));
+            onRing ? parts.drawBoth(size -> ring.draw(size, measure)) : drawDiagrams(step, type),
+            onRing
+                ? List.of(messageButtons(ring, parts.wide), messageButtons(ring, parts.narrow))
+                : List.of(),
+            animation == null || animation.frames.isEmpty() ? null : animation));
   }
 
-  /** A lecture asks its own questions, and its slides explain the rule. */
-  private String side(Step step, boolean slide) {
-    String side =
+  private boolean isSlide(FrameType type) {
+    return steps.isLecture() && type == FrameType.STEP;
+  }
+
+  private static String codeHtml(Step step) {
+    Snippet lines = step.code();
+    return lines == null ? "" : PageText.code(lines, "ran");
+  }
+
+  private String headingHtml(Slide text) {
+    String sentence = PageText.sentence(text);
+    return steps.isLecture()
+        ? sentence
+        : "<div>" + sentence + "</div>" + PageText.boxes(text, timeline);
+  }
+
+  /**
+   * The side panel begins with a lecture's points or answer choices, or else with a question about
+   * the violation. The violated rule, the event's source line and a link follow, where they apply.
+   */
+  private String sidePanelHtml(Step step, FrameType type) {
+    String html =
         steps.isLecture()
             ? PageText.boxes(step.text(), timeline)
             : PageText.question(timeline, step.index());
-    if (!slide) {
-      side += PageText.rule(timeline, step.index());
+    // A slide explains the rule in its own words.
+    if (!isSlide(type)) {
+      html += PageText.rule(timeline, step.index());
     }
     if (step.text().kind() == Slide.Kind.STATEMENT && step.code() == null) {
-      side += PageText.line(timeline, code, step.index());
+      html += PageText.line(timeline, code, step.index());
     }
-    return side + step.text().link().map(PageText::link).orElse("");
+    return html + step.text().link().map(PageText::link).orElse("");
   }
 
-  private List<List<Integer>> diagrams(Step step, boolean isStop) {
+  /** Draws the wide and the narrow diagram. Both are empty if the step shows code instead. */
+  private List<List<Integer>> drawDiagrams(Step step, FrameType type) {
     if (step.code() != null) {
       return List.of(List.of(), List.of());
     }
-    boolean between = !all.isEmpty() && !isStop && !notes.notes().containsKey(step.index() - 1);
-    if (between && diagram.isUnchanged(parts.wide, step.index(), step.diagram())) {
+    // A diagram that was drawn for a note is specific to it, so the next event can't reuse it.
+    boolean mayReusePrevious =
+        !all.isEmpty()
+            && type == FrameType.SINGLE_EVENT
+            && !notes.notes().containsKey(step.index() - 1);
+    if (mayReusePrevious && diagram.isUnchanged(parts.wide, step.index(), step.diagram())) {
       return all.get(all.size() - 1).drawings;
     }
     return parts.drawBoth(diagram, step.shown(), step.diagram());
   }
 
-  private Film ringFilm(RingSlide ring) {
+  private Film ringAnimation(RingSlide ring) {
     List<List<List<Integer>>> frames = new ArrayList<>();
-    for (int i = 0; i < ring.secondsFrom(lastShown) * RING_RATE; i++) {
-      double second = (double) i / RING_RATE;
-      frames.add(parts.drawBoth(frame -> ring.drawOnTheWay(frame, measure, lastShown, second)));
+    for (int i = 0; i < ring.secondsFrom(previousSlideEnd) * RING_FRAMES_PER_SECOND; i++) {
+      double second = (double) i / RING_FRAMES_PER_SECOND;
+      frames.add(
+          parts.drawBoth(size -> ring.drawOnTheWay(size, measure, previousSlideEnd, second)));
     }
-    return new Film(RING_RATE, frames);
+    return new Film(RING_FRAMES_PER_SECOND, frames);
   }
 
-  /** An even sample of the pictures since the last slide, however many events lie between. */
-  private Film diagramFilm() {
-    int from = timeline.event(lastShown).id();
-    List<List<List<Integer>>> since =
-        all.stream().filter(step -> step.id > from).map(Frame::drawings).distinct().toList();
-    int count = Math.min(DIAGRAM_FRAMES, since.size());
+  /**
+   * Makes an animation from a few evenly spaced drawings of the frames since the previous slide.
+   */
+  private Film diagramAnimation() {
+    int previousEventId = timeline.event(previousSlideEnd).id();
+    List<List<List<Integer>>> drawings =
+        all.stream()
+            .filter(frame -> frame.id > previousEventId)
+            .map(Frame::drawings)
+            .distinct()
+            .toList();
+    int count = Math.min(MAX_DIAGRAM_ANIMATION_FRAMES, drawings.size());
     return new Film(
-        DIAGRAM_RATE,
-        IntStream.range(0, count).mapToObj(i -> since.get(i * since.size() / count)).toList());
+        DIAGRAM_FRAMES_PER_SECOND,
+        IntStream.range(0, count)
+            .mapToObj(i -> drawings.get(i * drawings.size() / count))
+            .toList());
   }
 
-  private int messages(RingSlide ring, DrawingOptions frame) {
+  /**
+   * Stores a button for each message on the ring, which shows the message's fields when pressed.
+   * Returns one text id for all buttons.
+   */
+  private int messageButtons(RingSlide ring, DrawingOptions size) {
     StringBuilder buttons = new StringBuilder();
-    for (MessageTarget message : ring.messages(frame, measure)) {
+    for (MessageTarget message : ring.messages(size, measure)) {
       buttons.append(PageText.button(message, parts.word(PageText.fields(message))));
     }
     return parts.word(buttons.toString());

@@ -11,12 +11,23 @@ import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.Content;
 
-/** A page's texts and shapes. Most recur, so each is written once, and frames have its number. */
+/**
+ * Stores the texts and shapes of an exported replay page. Most recur on many of the page's frames,
+ * so each is stored once and gets an id, which counts up from 0.
+ */
 final class PageParts {
+  /** The id of each plain or HTML text, in the order of the ids. */
   final Map<String, Integer> words = new LinkedHashMap<>();
+
+  /** The id of each shape, which is an SVG element, in the order of the ids. */
   final Map<String, Integer> marks = new LinkedHashMap<>();
+
   final PageColours inks = new PageColours();
+
+  /** The size of a drawing on a laptop. */
   final DrawingOptions wide;
+
+  /** The size of a drawing on a phone. */
   final DrawingOptions narrow;
 
   PageParts(DrawingOptions wide, DrawingOptions narrow) {
@@ -24,28 +35,33 @@ final class PageParts {
     this.narrow = narrow;
   }
 
+  /** Returns a text's id, and stores the text if it is new. */
   int word(String text) {
     return words.computeIfAbsent(text, any -> words.size());
   }
 
-  /** The wide and the narrow picture. */
+  /** Returns the shape ids of the wide drawing, then those of the narrow one. */
   List<List<Integer>> drawBoth(Function<DrawingOptions, Drawing> painter) {
     return List.of(draw(wide, painter), draw(narrow, painter));
   }
 
-  /** The same for a diagram, in whose narrow picture time runs down. */
-  List<List<Integer>> drawBoth(Diagram diagram, int present, Content content) {
+  /**
+   * Draws a space-time diagram in both sizes. Time runs right in the wide one, and down in the
+   * narrow one.
+   */
+  List<List<Integer>> drawBoth(Diagram diagram, int lastEventIndex, Content content) {
     return List.of(
-        draw(wide, frame -> diagram.drawLanes(frame, present, content)),
-        draw(narrow, frame -> diagram.drawColumns(frame, present, content)));
+        draw(wide, size -> diagram.drawLanes(size, lastEventIndex, content)),
+        draw(narrow, size -> diagram.drawColumns(size, lastEventIndex, content)));
   }
 
-  List<Integer> draw(DrawingOptions frame, Function<DrawingOptions, Drawing> painter) {
+  /** Stores the shapes of one drawing, and returns their ids. */
+  List<Integer> draw(DrawingOptions size, Function<DrawingOptions, Drawing> painter) {
     Supplier<Drawing> light =
         () ->
             painter.apply(
-                new DrawingOptions(frame.width(), frame.height(), Theme.LIGHT, frame.scale()));
-    return inks.elements(painter.apply(frame), light).stream()
+                new DrawingOptions(size.width(), size.height(), Theme.LIGHT, size.scale()));
+    return inks.elements(painter.apply(size), light).stream()
         .map(element -> marks.computeIfAbsent(element, any -> marks.size()))
         .toList();
   }

@@ -18,7 +18,10 @@ import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.playback.source.Snippet;
 import paxoslab.wire.Place;
 
-/** Renders the text around a page's diagram as HTML. */
+/**
+ * Renders the text around an exported page's diagram as HTML. A method with nothing to show returns
+ * an empty string, so callers can concatenate the results.
+ */
 final class PageText {
   private PageText() {}
 
@@ -36,14 +39,17 @@ final class PageText {
         .formatted(escaped(link.url()), escaped(link.title()));
   }
 
-  /** The numbered steps of a what-if's run. */
+  /** A numbered list of the key events in a what-if, which is an alternative version of a run. */
   static String points(RunSummary summary) {
     return summary.steps().stream()
         .map(step -> point(step, summary.wrong().contains(step.index())))
         .collect(Collectors.joining("", "<ol class=\"points\">", "</ol>"));
   }
 
-  /** A slide's numbered points, or its choices: first as buttons, then marked as right or wrong. */
+  /**
+   * The list under a slide's sentence. A statement has numbered points, a question has a button for
+   * each choice, and an answer marks those choices as right or wrong.
+   */
   static String boxes(Slide slide, Timeline run) {
     Finding violation = slide.violation();
     StringBuilder html = new StringBuilder();
@@ -54,7 +60,7 @@ final class PageText {
                 point(box, violation != null && ProofPoint.wrong(violation, run).test(box.index()));
             case QUESTION ->
                 "<button><kbd>%d</kbd> %s</button>".formatted(box.number(), escaped(box.caption()));
-            case ANSWER -> answered(slide, box);
+            case ANSWER -> revealedChoice(slide, box);
           });
     }
     if (slide.kind() != Slide.Kind.STATEMENT || html.isEmpty()) {
@@ -71,7 +77,7 @@ final class PageText {
         + "</li>";
   }
 
-  private static String answered(Slide slide, ProofPoint choice) {
+  private static String revealedChoice(Slide slide, ProofPoint choice) {
     boolean right = slide.right() == choice.number();
     String verdict = right ? "<b>Right:</b> " : "<b>Wrong:</b> ";
     return "<p class=\"choice%s\"><span>%s%s</span>%s</p>"
@@ -82,17 +88,20 @@ final class PageText {
             element("small", slide.why(choice)));
   }
 
-  /** An invisible SVG button over a message, which shows the page's text number {@code fields}. */
-  static String button(MessageTarget message, int fields) {
+  /**
+   * An invisible SVG button over a message. Pressing it shows the text that has the given id in
+   * {@link PageParts}.
+   */
+  static String button(MessageTarget message, int fieldsTextId) {
     Box box = message.box();
-    String form =
+    String format =
         "<rect role=\"button\" tabindex=\"0\" aria-label=\"%s\" data-fields=\"%d\""
             + " x=\"%.0f\" y=\"%.0f\" width=\"%.0f\" height=\"%.0f\"/>";
     return String.format(
         Locale.ROOT,
-        form,
+        format,
         escaped(message.title()),
-        fields,
+        fieldsTextId,
         box.x(),
         box.y(),
         box.width(),
@@ -107,13 +116,14 @@ final class PageText {
     return html + "</dl>";
   }
 
-  /** The question on the violation that an event belongs to, if any. */
+  /** A question that guides the student to the bug, if the event belongs to a violation. */
   static String question(Timeline timeline, int index) {
     return Evidence.focus(timeline, index)
         .map(violation -> element("h2", FindingCaptions.question(violation, timeline)))
         .orElse("");
   }
 
+  /** The text of the violated rule, if the event belongs to a violation. */
   static String rule(Timeline timeline, int index) {
     return Evidence.focus(timeline, index)
         .map(violation -> element("p", FindingCaptions.rule(violation, timeline.trace())))
@@ -123,9 +133,9 @@ final class PageText {
   /** An event's source line, if it is known. */
   static String line(Timeline timeline, RunSources code, int index) {
     Finding violation = Evidence.focus(timeline, index).orElse(null);
-    String blamed =
+    String violationLine =
         violation != null && timeline.indexOf(violation) == index ? violation.line() : null;
-    Place line = Place.of(blamed).or(() -> new EventLines(timeline).at(index)).orElse(null);
+    Place line = Place.of(violationLine).or(() -> new EventLines(timeline).at(index)).orElse(null);
     if (line == null || code.text(line).isEmpty()) {
       return "";
     }
@@ -133,17 +143,17 @@ final class PageText {
   }
 
   /**
-   * Renders a snippet of the student's code, for both kinds of page.
+   * Renders a snippet of source code with line numbers.
    *
-   * @param marked the CSS class of the lines that the step refers to
+   * @param markedClass the CSS class of the lines that the step refers to
    */
-  static String code(Snippet snippet, String marked) {
+  static String code(Snippet snippet, String markedClass) {
     StringBuilder html = new StringBuilder("<ol class=\"code\" tabindex=\"0\">");
     for (Snippet.Row row : snippet.rows()) {
       html.append(row.gap() ? "<li><b>…</b></li>" : "");
-      String style = row.marked() ? marked : "";
-      String form = "<li class=\"%s\"><b>%d</b><code style=\"--in:%dch\">%s</code></li>";
-      html.append(form.formatted(style, row.number(), row.indent(), escaped(row.text())));
+      String style = row.marked() ? markedClass : "";
+      String format = "<li class=\"%s\"><b>%d</b><code style=\"--in:%dch\">%s</code></li>";
+      html.append(format.formatted(style, row.number(), row.indent(), escaped(row.text())));
     }
     return html + "</ol>";
   }

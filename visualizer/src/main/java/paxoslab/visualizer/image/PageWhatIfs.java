@@ -15,21 +15,32 @@ import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.source.RunSources;
 
-/** Draws and describes a lecture's recorded what-ifs for its page. */
+/**
+ * Renders a lecture's recorded what-ifs for its exported page. A what-if lets the reader choose
+ * another fate for a message, such as lost, late or duplicated, and shows how the run then
+ * continues.
+ *
+ * @param tree the original run and the recorded runs that branch from it
+ * @param parts stores the page's texts and shapes
+ */
 record PageWhatIfs(Timeline lecture, WhatIf tree, PageParts parts) {
   /** A what-if has few events, so its wide diagram has room for larger letters. */
   private static final double SCALE = 1.3;
 
   /**
-   * A message as {@code replay.js} reads it.
+   * A message whose fate the reader may choose, as {@code replay.js} reads it.
    *
-   * @param note the id of the event whose note names it
+   * @param note the id of the event whose lecture note names the message
    */
   record Offer(int note, Screen question, List<Fate> fates) {}
 
+  /** One choice for a message, with the screen that it leads to. */
   record Fate(String key, String label, Screen outcome) {}
 
-  /** The components are those of a {@link PageFrames.Frame}. */
+  /**
+   * The ids of a screen's heading, side panel, description and shapes, as in {@link
+   * PageFrames.Frame}.
+   */
   record Screen(int head, int side, int description, List<List<Integer>> drawings) {}
 
   static List<Offer> of(Timeline lecture, PageParts parts) {
@@ -60,15 +71,19 @@ record PageWhatIfs(Timeline lecture, WhatIf tree, PageParts parts) {
     return offers;
   }
 
+  /**
+   * The screen for one fate. An outcome always compares two runs, so the original fate is compared
+   * with a contrasting one, and only the original's side is shown.
+   */
   private Screen outcome(InFlight message, Change fate) {
-    boolean before = fate.isUnchanged();
-    Change change = before ? message.contrast() : fate;
+    boolean isOriginal = fate.isUnchanged();
+    Change change = isOriginal ? message.contrast() : fate;
     Branch branch = tree.branchFrom(tree.original(), change);
     WhatIfOutcome outcome = WhatIfOutcome.of(branch, lecture, RunSources.NONE);
     WhatIfDiagram diagram =
-        WhatIfDiagram.outcome(lecture, branch.timeline(), change, outcome, before);
-    String steps = PageText.points(outcome.summary(before));
-    return before
+        WhatIfDiagram.outcome(lecture, branch.timeline(), change, outcome, isOriginal);
+    String steps = PageText.points(outcome.summary(isOriginal));
+    return isOriginal
         ? screen(outcome.without(), steps, lecture, diagram)
         : screen(
             outcome.heading(),
@@ -85,8 +100,8 @@ record PageWhatIfs(Timeline lecture, WhatIf tree, PageParts parts) {
         parts.word(side),
         parts.word(diagram.layOut(wide, shown.last(), shown.content()).description()),
         List.of(
-            parts.draw(wide, frame -> diagram.drawLanes(frame, shown.last(), shown.content())),
+            parts.draw(wide, size -> diagram.drawLanes(size, shown.last(), shown.content())),
             parts.draw(
-                parts.narrow, frame -> diagram.drawColumns(frame, shown.last(), shown.content()))));
+                parts.narrow, size -> diagram.drawColumns(size, shown.last(), shown.content()))));
   }
 }

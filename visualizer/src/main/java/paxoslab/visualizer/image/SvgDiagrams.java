@@ -14,19 +14,19 @@ import paxoslab.visualizer.playback.source.RunSources;
 
 /** Draws runs for the grade pages. */
 public final class SvgDiagrams implements DiagramMaker {
-  private static final int NARROWEST = 1100;
-  private static final int WIDEST = 2200;
+  private static final int MIN_WIDTH = 1100;
+  private static final int MAX_WIDTH = 2200;
   private static final int PIXELS_PER_EVENT = 36;
-  private static final int TALLEST = 900;
+  private static final int MAX_HEIGHT = 900;
   private static final int LANE_HEIGHT = 90;
   private static final int MARGINS = 240;
 
   @Override
   public String svg(Trace trace) {
     int width =
-        Math.max(NARROWEST, Math.min(WIDEST, 400 + trace.events().size() * PIXELS_PER_EVENT));
-    int needed = MARGINS + trace.header().nodes().size() * LANE_HEIGHT;
-    int height = Math.max(DrawingOptions.MIN_HEIGHT, Math.min(TALLEST, needed));
+        Math.max(MIN_WIDTH, Math.min(MAX_WIDTH, 400 + trace.events().size() * PIXELS_PER_EVENT));
+    int neededHeight = MARGINS + trace.header().nodes().size() * LANE_HEIGHT;
+    int height = Math.max(DrawingOptions.MIN_HEIGHT, Math.min(MAX_HEIGHT, neededHeight));
     SnapshotOptions options = new SnapshotOptions(TraceEvent.NONE, width, height, Theme.LIGHT);
     return new RunExporter(new Timeline(trace), options).svg();
   }

@@ -24,13 +24,13 @@ public final class SvgPainter {
   /** The font families to request, widest first. */
   static final String FACES = "Verdana, DejaVu Sans, sans-serif";
 
-  private static final double BOLD = 1.14;
+  private static final double BOLD_WIDTH_FACTOR = 1.14;
 
   /** The width of a character at size 1 in the usual monospaced fonts, rounded up. */
-  private static final double MONOSPACED = 0.61;
+  private static final double MONOSPACED_WIDTH = 0.61;
 
   /** Character widths at size 1 in Verdana and DejaVu Sans, rounded up. */
-  private static final Map<String, Double> GROUPS =
+  private static final Map<String, Double> WIDTH_BY_CHARACTER_GROUP =
       Map.of(
           "ijl'", 0.3,
           " ,.IJ/:;\\|", 0.35,
@@ -43,36 +43,38 @@ public final class SvgPainter {
           "&DGMOQ#+<=>^w~·", 0.87);
 
   /**
-   * Widths by character, because a page looks up millions. Other characters count as the widest.
+   * The same widths as an array, because a page looks up millions. Unlisted characters have width
+   * 1.
    */
   private static final double[] WIDTHS = new double['–' + 1];
 
   static {
     Arrays.fill(WIDTHS, 1);
-    GROUPS.forEach((characters, width) -> characters.chars().forEach(c -> WIDTHS[c] = width));
+    WIDTH_BY_CHARACTER_GROUP.forEach(
+        (characters, width) -> characters.chars().forEach(c -> WIDTHS[c] = width));
   }
 
   /** Control characters, and those that reverse the direction of the text after them. */
-  private static final Pattern NO_TEXT =
+  private static final Pattern UNSAFE_CHARACTERS =
       Pattern.compile("[\\p{Cc}\\p{Cs}\\u202a-\\u202e\\u2066-\\u2069\\ufffe\\uffff]");
 
   private SvgPainter() {}
 
   /**
-   * Measures text as this painter writes it. The viewer chooses the font, so the widest counts. No
-   * installed font is consulted, so an image is the same on every machine.
+   * Estimates the width of text. The browser chooses the font, so the estimate assumes the widest.
+   * No installed font is consulted, so an image is the same on every machine.
    */
   public static TextMeasure measure() {
     return (text, font) -> {
       if (font.monospaced()) {
-        return text.length() * font.size() * MONOSPACED;
+        return text.length() * font.size() * MONOSPACED_WIDTH;
       }
       double width = 0;
       for (int at = 0; at < text.length(); at = text.offsetByCodePoints(at, 1)) {
         int character = text.codePointAt(at);
         width += character < WIDTHS.length ? WIDTHS[character] : 1;
       }
-      return width * font.size() * (font.bold() ? BOLD : 1);
+      return width * font.size() * (font.bold() ? BOLD_WIDTH_FACTOR : 1);
     };
   }
 
@@ -84,57 +86,80 @@ public final class SvgPainter {
   public static String paint(Drawing drawing, String title) {
     String width = number(drawing.width());
     String height = number(drawing.height());
-    Mark ground = new Mark.Box(0, 0, drawing.width(), drawing.height(), 0, drawing.ground());
+    Mark background = new Mark.Box(0, 0, drawing.width(), drawing.height(), 0, drawing.ground());
     return "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"%s\" height=\"%s\""
             .formatted(width, height)
         + " viewBox=\"0 0 %s %s\" font-family=\"%s\"".formatted(width, height, FACES)
         + " stroke-linecap=\"round\" stroke-linejoin=\"round\">\n"
         + "<title>%s</title>\n".formatted(escaped(title))
-        + Stream.concat(Stream.of(ground), drawing.marks().stream())
+        + Stream.concat(Stream.of(background), drawing.marks().stream())
             .map(mark -> element(mark, SvgPainter::colour))
             .collect(Collectors.joining("\n", "", "\n</svg>\n"));
   }
 
   /**
-   * A {@link Mark} as an SVG element; {@code inks} writes its fill or stroke as an attribute with a
-   * space before it.
+   * Converts one shape to an SVG element.
+   *
+   * @param colourAttribute turns "fill" or "stroke" and an ARGB colour into an attribute with a
+   *     leading space
    */
-  static String element(Mark mark, BiFunction<String, Integer, String> inks) {
-    if (mark instanceof Mark.Box b) {
-      String place = sized("x", b.x()) + sized("y", b.y());
-      String size = sized("width", b.width()) + sized("height", b.height());
-      String corners = b.arc() > 0 ? sized("rx", b.arc()) : "";
-      return "<rect" + place + size + corners + inks.apply(FILL, b.ink()) + "/>";
-    } else if (mark instanceof Mark.Line l) {
-      return element(new Mark.Path(List.of(l.from(), l.to()), l.width(), l.dash(), l.ink()), inks);
-    } else if (mark instanceof Mark.Path p) {
+  static String element(Mark mark, BiFunction<String, Integer, String> colourAttribute) {
+    if (mark instanceof Mark.Box box) {
+      String position = attribute("x", box.x()) + attribute("y", box.y());
+      String size = attribute("width", box.width()) + attribute("height", box.height());
+      String corners = box.arc() > 0 ? attribute("rx", box.arc()) : "";
+      return "<rect" + position + size + corners + colourAttribute.apply(FILL, box.ink()) + "/>";
+    } else if (mark instanceof Mark.Line line) {
+      return element(
+          new Mark.Path(List.of(line.from(), line.to()), line.width(), line.dash(), line.ink()),
+          colourAttribute);
+    } else if (mark instanceof Mark.Path path) {
       String dashes =
-          p.dash() > 0 ? sized("stroke-dasharray", p.dash()) + " stroke-linecap=\"butt\"" : "";
-      String pen = pen(p.width(), p.ink(), inks);
-      return "<path d=\"" + pathData(p.points()) + "\" fill=\"none\"" + pen + dashes + "/>";
-    } else if (mark instanceof Mark.Area a) {
-      return "<path d=\"" + pathData(a.points()) + "z\"" + inks.apply(FILL, a.ink()) + "/>";
-    } else if (mark instanceof Mark.Words w) {
-      String place = sized("x", w.left().x()) + sized("y", w.left().y());
-      String font = sized("font-size", w.font().size());
-      String weight = w.font().bold() ? " font-weight=\"bold\"" : "";
-      String face = w.font().monospaced() ? " font-family=\"monospace\"" : "";
-      String ink = inks.apply(FILL, w.ink());
-      return "<text" + place + font + face + weight + ink + ">" + escaped(w.text()) + "</text>";
-    } else if (mark instanceof Mark.Disc d) {
-      return circle(d.centre(), d.radius()) + inks.apply(FILL, d.ink()) + "/>";
-    } else if (mark instanceof Mark.Ring r) {
-      String pen = pen(r.width(), r.ink(), inks);
-      return circle(r.centre(), r.radius()) + " fill=\"none\"" + pen + "/>";
+          path.dash() > 0
+              ? attribute("stroke-dasharray", path.dash()) + " stroke-linecap=\"butt\""
+              : "";
+      String pen = strokeAttributes(path.width(), path.ink(), colourAttribute);
+      return "<path d=\"" + pathData(path.points()) + "\" fill=\"none\"" + pen + dashes + "/>";
+    } else if (mark instanceof Mark.Area area) {
+      return "<path d=\""
+          + pathData(area.points())
+          + "z\""
+          + colourAttribute.apply(FILL, area.ink())
+          + "/>";
+    } else if (mark instanceof Mark.Words words) {
+      String position = attribute("x", words.left().x()) + attribute("y", words.left().y());
+      String font = attribute("font-size", words.font().size());
+      String weight = words.font().bold() ? " font-weight=\"bold\"" : "";
+      String face = words.font().monospaced() ? " font-family=\"monospace\"" : "";
+      String ink = colourAttribute.apply(FILL, words.ink());
+      return "<text"
+          + position
+          + font
+          + face
+          + weight
+          + ink
+          + ">"
+          + escaped(words.text())
+          + "</text>";
+    } else if (mark instanceof Mark.Disc disc) {
+      return circle(disc.centre(), disc.radius()) + colourAttribute.apply(FILL, disc.ink()) + "/>";
+    } else if (mark instanceof Mark.Ring ring) {
+      String pen = strokeAttributes(ring.width(), ring.ink(), colourAttribute);
+      return circle(ring.centre(), ring.radius()) + " fill=\"none\"" + pen + "/>";
     }
     Mark.Cross cross = (Mark.Cross) mark;
     String strokes =
         cross.strokes().stream().map(SvgPainter::pathData).collect(Collectors.joining());
-    return "<path d=\"" + strokes + "\"" + pen(cross.width(), cross.ink(), inks) + "/>";
+    return "<path d=\""
+        + strokes
+        + "\""
+        + strokeAttributes(cross.width(), cross.ink(), colourAttribute)
+        + "/>";
   }
 
-  private static String pen(double width, int ink, BiFunction<String, Integer, String> inks) {
-    return inks.apply("stroke", ink) + sized("stroke-width", width);
+  private static String strokeAttributes(
+      double width, int ink, BiFunction<String, Integer, String> colourAttribute) {
+    return colourAttribute.apply("stroke", ink) + attribute("stroke-width", width);
   }
 
   private static String pathData(List<Point> points) {
@@ -144,10 +169,13 @@ public final class SvgPainter {
   }
 
   private static String circle(Point centre, double radius) {
-    return "<circle" + sized("cx", centre.x()) + sized("cy", centre.y()) + sized("r", radius);
+    return "<circle"
+        + attribute("cx", centre.x())
+        + attribute("cy", centre.y())
+        + attribute("r", radius);
   }
 
-  private static String sized(String attribute, double value) {
+  private static String attribute(String attribute, double value) {
     return " " + attribute + "=\"" + number(value) + "\"";
   }
 
@@ -171,6 +199,6 @@ public final class SvgPainter {
 
   /** Replaces each invisible or XML-illegal character with the replacement character. */
   static String legal(String text) {
-    return NO_TEXT.matcher(text).replaceAll("\ufffd");
+    return UNSAFE_CHARACTERS.matcher(text).replaceAll("\ufffd");
   }
 }

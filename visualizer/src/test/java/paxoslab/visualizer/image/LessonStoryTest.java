@@ -34,7 +34,7 @@ class LessonStoryTest {
   }
 
   @Test
-  void aCandidateStandsForElection() throws IOException {
+  void aCandidateIsDescribedAsStartingAnElection() throws IOException {
     assertThat(told(failed("no leader was elected")))
         .contains("starts an election")
         .doesNotContain("voted for itself");

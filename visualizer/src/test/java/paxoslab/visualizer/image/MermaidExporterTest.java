@@ -26,14 +26,14 @@ class MermaidExporterTest {
   }
 
   @Test
-  void aRequestStandsWhereItArrivesAndItsReplyDashed() {
+  void aRequestAppearsWhereItArrivesAndItsReplyIsDashed() {
     List<String> lines = lines(Samples.brokenPromise());
     assertThat(lines).startsWith("sequenceDiagram", "participant n0 as p0");
     assertThat(lines).contains("n0->>n1: prepare 3", "n1-->>n0: promise 3");
   }
 
   @Test
-  void whatIsLostEndsInACross() {
+  void aLostMessageEndsInACross() {
     assertThat(lines(Samples.busy())).anyMatch(line -> line.matches("n\\d--?xn\\d: .+"));
   }
 
@@ -44,7 +44,7 @@ class MermaidExporterTest {
   }
 
   @Test
-  void clientsAreActorsAndWhatTheyAskForIsNotedFromCallToResult() {
+  void clientsAreActorsWithNotesForCallsAndResults() {
     assertThat(lines(StoreSample.staleRead()))
         .contains(
             "actor n2 as c0",
@@ -54,7 +54,7 @@ class MermaidExporterTest {
   }
 
   @Test
-  void aLongRunIsCutToWhatMermaidTakesAndSaysSo(@TempDir Path directory) throws IOException {
+  void aLongRunIsTruncatedToMermaidsLimitWithANotice(@TempDir Path directory) throws IOException {
     Path file = directory.resolve("long.mmd");
     Optional<String> told =
         new RunExporter(new Timeline(LongSample.of(6_000)), SnapshotOptions.DEFAULT)
@@ -64,7 +64,7 @@ class MermaidExporterTest {
   }
 
   @Test
-  void noTextCanEndItsLine() {
+  void charactersThatWouldEndAMermaidLineAreEscaped() {
     Trace run = Samples.brokenPromise();
     TraceEvent note = new TraceEvent.Note(1_000, 9_000_000, "a;b #1 <i>\nn0->>n1: forged");
     List<TraceEvent> events = new java.util.ArrayList<>(run.events());

@@ -10,7 +10,7 @@ import paxoslab.visualizer.drawing.canvas.Point;
 
 class PageColoursTest {
   @Test
-  void lettersAndShapesThatShareADarkInkKeepTheirOwnLightOnes() {
+  void textAndShapesWithTheSameDarkColourKeepSeparateLightColours() {
     PageColours inks = new PageColours();
 
     List<String> white = inks.elements(box(0xff000000), () -> box(0xffffffff));

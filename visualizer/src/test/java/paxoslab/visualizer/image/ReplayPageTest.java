@@ -77,7 +77,7 @@ class ReplayPageTest {
   }
 
   @Test
-  void textOfAStudentEndsNoScript() throws IOException {
+  void studentTextCannotCloseTheScriptElement() throws IOException {
     List<TraceEvent> events = new java.util.ArrayList<>(run.events());
     events.add(new TraceEvent.Log(1_000, 9_000_000, 0, "</script><b>", TraceEvent.NONE, null));
     Trace evil = new Trace(run.header(), List.of(), events, List.of());
@@ -89,7 +89,7 @@ class ReplayPageTest {
   }
 
   @Test
-  void textOfAStudentThatNamesAPlaceOfThePageStaysText() throws IOException {
+  void aPlaceholderInStudentTextIsNotReplaced() throws IOException {
     String text = "@PAGE@ and @INKS@";
     List<Finding> findings =
         List.of(new Finding("promise-kept", Severity.HARD, 0, 0, text, List.of(), null));
@@ -116,7 +116,7 @@ class ReplayPageTest {
   }
 
   @Test
-  void browserOpensItWhereTheRuleBreaks() throws Exception {
+  void thePageOpensAtTheViolation() throws Exception {
     assertThat(caption(seen(0))).isEqualTo(Evidence.of(timeline).verdict());
   }
 
@@ -137,7 +137,7 @@ class ReplayPageTest {
   }
 
   @Test
-  void theSentenceHasTheNumbersOfItsProofAndTheQuestionStandsBelow() throws Exception {
+  void theHeadingHasNumberedProofPointsAndTheQuestionAppearsBelow() throws Exception {
     String question = "<h2>What is the highest ballot";
     assertThat(seen(3))
         .containsSubsequence(
@@ -201,7 +201,7 @@ class ReplayPageTest {
   }
 
   @Test
-  void aSinglePageGoesBySlidesAndExplainsAWrongAnswer() throws Exception {
+  void aStandaloneLectureAdvancesBySlidesAndExplainsAWrongAnswer() throws Exception {
     writeLecture(Note.View.DIAGRAM);
     List<String> doms =
         domsAfter(
@@ -245,7 +245,7 @@ class ReplayPageTest {
   }
 
   @Test
-  void aQuestionWithoutAnAnswerIsAnsweredByWhatBroke() throws IOException {
+  void aQuestionWithoutAnAnswerShowsTheViolationAsItsAnswer() throws IOException {
     lecture = Notes.of(directory.resolve("run.jsonl"));
     int broken = timeline.indexOf(run.findings().get(0));
     Note question = new Note("", "Who errs?", List.of(), 0, "");

@@ -17,7 +17,7 @@ class SvgDiagramsTest {
   private final DiagramMaker diagrams = DiagramMaker.find().orElseThrow();
 
   @Test
-  void graderFindsTheOneThatDrawsSvg() {
+  void theGraderFindsTheSvgDiagramMaker() {
     String svg = diagrams.svg(Samples.brokenPromise());
 
     assertThat(diagrams).isInstanceOf(SvgDiagrams.class);
@@ -26,7 +26,7 @@ class SvgDiagramsTest {
   }
 
   @Test
-  void storyForAPageOfGradesHoldsTheStudentsLinesAsText() {
+  void aStoryOnAGradePageEscapesTheStudentsCode() {
     String peer = "class PaxosPeer {\n  void <b>prepare</b> () {\t// \u202E\u0007\n".repeat(60);
     String story =
         diagrams.story(Samples.brokenPromise(), Map.of("PaxosPeer.java", peer)).orElseThrow();

@@ -18,7 +18,7 @@ class SvgPainterTest {
   }
 
   @Test
-  void pictureHasItsSizeItsTitleAndItsOwnGround() {
+  void anImageHasItsSizeTitleAndBackground() {
     assertThat(svg())
         .startsWith("<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"200\" height=\"100\"")
         .contains("<title>a &lt; b</title>")
@@ -42,7 +42,7 @@ class SvgPainterTest {
   }
 
   @Test
-  void textOfAStudentIsTextAndNeverMarkup() {
+  void markupInStudentTextIsEscaped() {
     String text = "<script>&\u0000\ud800 é 😀";
     assertThat(svg(new Mark.Words(new Point(1, 2), text, FONT, 0xff000000)))
         .contains(">&lt;script&gt;&amp;\ufffd\ufffd é 😀</text>");

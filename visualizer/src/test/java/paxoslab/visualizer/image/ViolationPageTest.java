@@ -64,7 +64,7 @@ class ViolationPageTest {
   }
 
   @Test
-  void whatALecturersNoteSaysOfItsMarksLeadsThePage() throws IOException {
+  void thePageOpensWithTheLecturersCaptionsForMarkedEvents() throws IOException {
     assertThat(lead("docs/gallery/10-why-a-majority.jsonl"))
         .contains("1 p1 and p2 promise ballot 5\n", "p0 and p3 still accept");
     assertThat(lead("docs/gallery/03-why-promises.jsonl"))
@@ -99,7 +99,7 @@ class ViolationPageTest {
   }
 
   @Test
-  void theLineThatRanIsShownWithWhatLedToIt() throws Exception {
+  void theExecutedLineIsShownWithContextAndAQuestion() throws Exception {
     RunSources code = new RunSources(Map.of("PaxosPeer.java", PEER), false, false);
     String page = ViolationPage.text(new Timeline(atLineEight()), code);
     assertThat(page)
@@ -124,7 +124,7 @@ class ViolationPageTest {
   }
 
   @Test
-  void theStaffsCodeIsInNoPage() throws Exception {
+  void noPageContainsTheReferenceCode() throws Exception {
     RunSources code = new RunSources(Map.of("PaxosPeer.java", PEER), false, true);
     assertThat(ViolationPage.text(new Timeline(atLineEight()), code)).doesNotContain("AcceptReply");
     Path replay = directory.resolve("replay.html");
@@ -169,7 +169,7 @@ class ViolationPageTest {
   }
 
   @Test
-  void textOfTheRunStaysText() throws Exception {
+  void markupInTheRunsTextIsEscaped() throws Exception {
     Trace trace = Samples.brokenPromise();
     Header h = trace.header();
     Header named =
@@ -182,7 +182,7 @@ class ViolationPageTest {
   }
 
   @Test
-  void aRunWithoutAMistakeHasNoStory() {
+  void aRunWithoutAViolationHasNoStory() {
     assertThatThrownBy(() -> ViolationPage.text(new Timeline(Samples.healthy()), RunSources.NONE))
         .hasMessageContaining("no rule is violated");
   }
