@@ -31,7 +31,8 @@ final class AllLabsCourse {
     if (Labs.names(root).contains(name)) {
       InstalledLab lab = Labs.find(name, root);
       if (lab.kit().needsPeers()) {
-        // The list of labs would change the base, but the staff's package grades on the default.
+        // Pin the consensus protocol that this lab runs on. Listing all labs would change it, but
+        // the staff's package grades with the default one.
         settings.addProperty("on", ConsensusProtocol.below(lab).name());
       }
     }

@@ -57,28 +57,28 @@ record DownloadPage(
 
   String html() throws IOException {
     byte[] zip = Files.readAllBytes(students.file());
-    StringBuilder sections = new StringBuilder();
-    StringBuilder paxos = new StringBuilder();
+    StringBuilder otherSections = new StringBuilder();
+    StringBuilder paxosSection = new StringBuilder();
     for (Chapter chapter : chapters) {
-      (chapter.isPaxos() ? paxos : sections).append(section(chapter));
+      (chapter.isPaxos() ? paxosSection : otherSections).append(section(chapter));
     }
     String body =
         BODY.formatted(
             Html.escaped(title),
-            start(),
-            paxos,
+            startButton(),
+            paxosSection,
             Html.url(students.name()),
             Math.round(zip.length / 1e6),
             Html.link(MarkdownPages.pageOf(Site.README), "The README"),
             Html.link(MarkdownPages.pageOf(Site.HANDOUT), "the main handout"),
-            sections,
-            Html.escaped(solutions()),
+            otherSections,
+            Html.escaped(solutionsNotice()),
             Html.escaped(students.name()),
             ZipFile.sha256(zip));
     return Html.page(title, "", body);
   }
 
-  private String solutions() {
+  private String solutionsNotice() {
     return references.isEmpty()
         ? "This site has no solutions."
         : "The zip includes the reference %s as compiled classes, for other labs to run on."
@@ -86,13 +86,14 @@ record DownloadPage(
   }
 
   /** The button that starts the Paxos lectures, or else the first ones. */
-  private String start() {
-    List<Chapter> taught =
+  private String startButton() {
+    List<Chapter> withLectures =
         chapters.stream().filter(chapter -> !chapter.lectures().isEmpty()).toList();
-    if (taught.isEmpty()) {
+    if (withLectures.isEmpty()) {
       return "";
     }
-    Chapter first = taught.stream().filter(Chapter::isPaxos).findFirst().orElse(taught.get(0));
+    Chapter first =
+        withLectures.stream().filter(Chapter::isPaxos).findFirst().orElse(withLectures.get(0));
     return "<a class=\"button\" href=\"%s\">%s</a>"
         .formatted(
             Html.url(first.lectures().get(0).page()),

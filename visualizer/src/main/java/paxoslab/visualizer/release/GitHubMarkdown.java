@@ -25,7 +25,10 @@ import org.commonmark.parser.IncludeSourceSpans;
 import org.commonmark.parser.Parser;
 import org.commonmark.renderer.html.HtmlRenderer;
 
-/** GitHub's dialect of Markdown, except that it keeps the text which GitHub silently drops. */
+/**
+ * Parses and renders GitHub's dialect of Markdown. Unlike GitHub, it keeps uncited footnotes, and
+ * table cells beyond the last column.
+ */
 final class GitHubMarkdown {
   private static final List<Extension> EXTENSIONS =
       List.of(
@@ -72,7 +75,8 @@ final class GitHubMarkdown {
   }
 
   /**
-   * Renders a document. Its HTML is copied as it is, so pass that through {@link InlineHtml} first.
+   * Renders a document. Embedded HTML is copied unchanged, so filter it with {@link InlineHtml}
+   * first.
    */
   static String render(Node document) {
     return RENDERER.render(document);

@@ -26,10 +26,10 @@ final class Html {
   /**
    * A whole page.
    *
-   * @param top the way from the page to the site's folder, such as {@code ../../}
+   * @param pathToRoot the relative path from the page to the site's folder, such as {@code ../../}
    */
-  static String page(String title, String top, String body) {
-    return PAGE.formatted(escaped(title), top + Site.STYLE, body);
+  static String page(String title, String pathToRoot, String body) {
+    return PAGE.formatted(escaped(title), pathToRoot + Site.STYLE, body);
   }
 
   static String link(String url, String text) {

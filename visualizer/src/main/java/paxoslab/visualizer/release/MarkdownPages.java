@@ -28,8 +28,8 @@ import paxoslab.bundle.FileTexts;
 final class MarkdownPages {
   private static final String MARKDOWN = ".md";
 
-  private final Path from;
-  private final Path to;
+  private final Path studentsFolder;
+  private final Path siteFolder;
   private final String siteTitle;
   private final List<Site.Lecture> lectures;
   private final Set<Path> published = new HashSet<>();
@@ -37,16 +37,17 @@ final class MarkdownPages {
   /**
    * Prepares the pages.
    *
-   * @param from the students' tree; no other file is read
-   * @param to the site's folder
-   * @param lectures a link to the trace of one of these, or to its section of a gallery, leads to
-   *     its page
+   * @param studentsFolder the students' tree; no other file is read
+   * @param siteFolder the site's folder
+   * @param lectures the lectures that have a page. A link to a lecture's trace, or to its section
+   *     in a gallery's README, is redirected to that page
    */
-  MarkdownPages(Path from, Path to, List<Site.Lecture> lectures) throws IOException {
+  MarkdownPages(Path studentsFolder, Path siteFolder, List<Site.Lecture> lectures)
+      throws IOException {
     this.lectures = lectures;
-    this.from = from.normalize();
-    this.to = to;
-    this.siteTitle = title(parse(from.resolve(Site.README)), "Paxos Lab");
+    this.studentsFolder = studentsFolder.normalize();
+    this.siteFolder = siteFolder;
+    this.siteTitle = title(parse(studentsFolder.resolve(Site.README)), "Paxos Lab");
   }
 
   /** The title of the students' README. */
@@ -69,14 +70,14 @@ final class MarkdownPages {
         .orElse("");
   }
 
-  /** Publishes a file unless that is done, and returns its path in the site. */
+  /** Publishes a file unless it is already published, and returns its path in the site. */
   String publish(String path) throws IOException {
-    Path file = from.resolve(path);
+    Path file = studentsFolder.resolve(path);
     if (published.add(file)) {
-      Path target = to.resolve(pageOf(path));
+      Path target = siteFolder.resolve(pageOf(path));
       Files.createDirectories(target.getParent());
       if (path.endsWith(MARKDOWN)) {
-        Files.writeString(target, page(file));
+        Files.writeString(target, renderPage(file));
       } else {
         Files.copy(file, target);
       }
@@ -84,17 +85,17 @@ final class MarkdownPages {
     return pageOf(path);
   }
 
-  private String page(Path file) throws IOException {
+  private String renderPage(Path file) throws IOException {
     Node document = parse(file);
     String title = title(document, siteTitle);
-    InlineHtml html = new InlineHtml(destination -> follow(file, destination));
+    InlineHtml html = new InlineHtml(destination -> publishLinkTarget(file, destination));
     for (Node node : descendants(document)) {
       if (node instanceof Link link) {
-        String destination = follow(file, link.getDestination());
+        String destination = publishLinkTarget(file, link.getDestination());
         link.setDestination(destination);
         unwrapIfDead(link, destination);
       } else if (node instanceof Image image) {
-        String destination = follow(file, image.getDestination());
+        String destination = publishLinkTarget(file, image.getDestination());
         image.setDestination(destination);
         unwrapIfDead(image, destination);
       } else if (node instanceof HtmlInline inline) {
@@ -104,20 +105,21 @@ final class MarkdownPages {
         block.setLiteral(safe.isEmpty() || safe.startsWith("<") ? safe : "<p>" + safe + "</p>");
       }
     }
-    String top = top(file);
+    String pathToRoot = pathToRoot(file);
     String body =
         "<nav>%s</nav>\n<main>\n%s</main>\n"
-            .formatted(Html.link(top + Site.INDEX, siteTitle), GitHubMarkdown.render(document));
-    return Html.page(title, top, body);
+            .formatted(
+                Html.link(pathToRoot + Site.INDEX, siteTitle), GitHubMarkdown.render(document));
+    return Html.page(title, pathToRoot, body);
   }
 
-  /** The way from a page to the site's folder. */
-  private String top(Path page) {
-    return "../".repeat(from.relativize(page).getNameCount() - 1);
+  /** The relative path from a page to the site's folder. */
+  private String pathToRoot(Path page) {
+    return "../".repeat(studentsFolder.relativize(page).getNameCount() - 1);
   }
 
   /** Publishes a link's target, and returns the link for the site; null if students lack it. */
-  private @Nullable String follow(Path page, String destination) throws IOException {
+  private @Nullable String publishLinkTarget(Path page, String destination) throws IOException {
     URI uri;
     try {
       uri = new URI(destination.replace(" ", "%20"));
@@ -130,27 +132,30 @@ final class MarkdownPages {
     }
     if (uri.getPath().startsWith("/")) {
       // As on GitHub, such a link starts at the repository's root.
-      return follow(page, "./" + top(page) + destination.substring(1));
+      return publishLinkTarget(page, "./" + pathToRoot(page) + destination.substring(1));
     }
     Path target = page.resolveSibling(uri.getPath()).normalize();
-    if (!target.startsWith(from) || !Files.isRegularFile(target)) {
+    if (!target.startsWith(studentsFolder) || !Files.isRegularFile(target)) {
       return null;
     }
     String fragment = uri.getRawFragment() == null ? "" : "#" + uri.getRawFragment();
-    Path pictured = picturedRun(target, uri.getFragment());
+    Path sectionTrace = traceOfGallerySection(target, uri.getFragment());
     for (Site.Lecture lecture : lectures) {
-      if (lecture.file().equals(pictured)) {
-        return top(page) + Html.url(lecture.page());
+      if (lecture.file().equals(sectionTrace)) {
+        return pathToRoot(page) + Html.url(lecture.page());
       } else if (lecture.file().equals(target)) {
-        return top(page) + Html.url(lecture.page()) + fragment;
+        return pathToRoot(page) + Html.url(lecture.page()) + fragment;
       }
     }
-    publish(from.relativize(target).toString().replace('\\', '/'));
+    publish(studentsFolder.relativize(target).toString().replace('\\', '/'));
     return pageOf(uri.getRawPath()) + fragment;
   }
 
-  /** The trace beside the picture in a section of a gallery's page; null for any other target. */
-  private static @Nullable Path picturedRun(Path page, @Nullable String section)
+  /**
+   * If a link leads to a section of a gallery's README, returns the trace whose image that section
+   * shows. Otherwise returns null.
+   */
+  private static @Nullable Path traceOfGallerySection(Path page, @Nullable String section)
       throws IOException {
     if (section == null || !page.endsWith("gallery/README.md")) {
       return null;
@@ -178,12 +183,12 @@ final class MarkdownPages {
     return GitHubMarkdown.parse(FileTexts.read(file));
   }
 
-  private static String title(Node document, String otherwise) {
+  private static String title(Node document, String fallback) {
     return descendants(document).stream()
         .filter(Heading.class::isInstance)
         .findFirst()
         .map(MarkdownPages::text)
-        .orElse(otherwise);
+        .orElse(fallback);
   }
 
   private static String text(Node heading) {

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import paxoslab.bundle.Problem;
 import paxoslab.bundle.ProjectCopy;
 import paxoslab.bundle.StaffMaterial;
@@ -24,7 +25,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code lab release}: builds everything that is published. */
+/**
+ * The command {@code lab release}, which builds a website with the students' zip, and a separate
+ * package for the staff. The site is built in a temporary folder, and is copied to the output
+ * folder only if a check finds no staff material, such as solutions, in it.
+ */
 @Command(
     name = "release",
     description = "Build a website with the students' zip, and the staff's package.",
@@ -44,7 +49,7 @@ import picocli.CommandLine.Parameters;
     })
 public final class ReleaseCommand extends LabCommand {
   @Parameters(paramLabel = "FOLDER", description = "The folder to write.")
-  private Path named;
+  private Path outputFolder;
 
   @Option(
       names = "--force",
@@ -62,32 +67,33 @@ public final class ReleaseCommand extends LabCommand {
       throw new UserError(
           "a release is built from the project's sources; run this in a checkout of its repository");
     }
-    ReleaseFolder folder = ReleaseFolder.writable(file(named), force);
-    Path work = Files.createTempDirectory("lab-release-");
+    ReleaseFolder folder = ReleaseFolder.writable(file(outputFolder), force);
+    Path tempFolder = Files.createTempDirectory("lab-release-");
     try {
-      return release(folder, work);
+      return release(folder, tempFolder);
     } finally {
       folder.userFiles().warnings(surroundings()::named).forEach(line -> tell("warning: " + line));
-      Folders.delete(work);
+      Folders.delete(tempFolder);
     }
   }
 
-  private int release(ReleaseFolder folder, Path work) throws IOException, InterruptedException {
+  private int release(ReleaseFolder folder, Path tempFolder)
+      throws IOException, InterruptedException {
     Path toolkit = toolkit();
     Path project = root();
     if (!Files.exists(root().resolve(CourseFile.NAME))) {
-      project = work.resolve("project");
+      project = tempFolder.resolve("project");
       ProjectCopy.write(root(), toolkit, project);
       Files.writeString(project.resolve(CourseFile.NAME), AllLabsCourse.json(project));
     }
-    Path zip = work.resolve("students.zip");
+    Path zip = tempFolder.resolve("students.zip");
     int status = bundle(project, zip);
     if (status != ExitStatus.PASSED) {
       return status;
     }
-    StudentsZip students = StudentsZip.unpack(zip, work.resolve("students"));
-    Path site = work.resolve(ReleaseFolder.SITE);
-    String staffZip = "";
+    StudentsZip students = StudentsZip.unpack(zip, tempFolder.resolve("students"));
+    Path site = tempFolder.resolve(ReleaseFolder.SITE);
+    String staffZip = null;
     BundledCourse course = BundledCourse.in(project);
     List<String> warnings = new ArrayList<>();
     try (Progress progress = progress()) {
@@ -101,7 +107,7 @@ public final class ReleaseCommand extends LabCommand {
         problems.forEach(problem -> err().println("  " + problem));
         return ExitStatus.FAILED;
       }
-      // The bundle's own check has searched the zip.
+      // The zip is added after that check, because "lab bundle" has already checked it.
       Files.copy(zip, site.resolve(students.name()));
       if (!siteOnly) {
         progress.now("packing the staff's package");
@@ -119,23 +125,26 @@ public final class ReleaseCommand extends LabCommand {
 
   /** Runs {@code lab bundle} in a project. Only its warnings and errors are shown. */
   private int bundle(Path project, Path zip) {
-    Surroundings here = surroundings();
-    Surroundings there =
+    Surroundings current = surroundings();
+    Surroundings inProject =
         new Surroundings(
             project,
-            here.directory(),
+            current.directory(),
             new PrintWriter(Writer.nullWriter()),
-            here.err(),
+            current.err(),
             false,
-            here.errTerminal(),
-            here.environment(),
-            here.classPath());
-    return new Main(there).run("bundle", zip.toString());
+            current.errTerminal(),
+            current.environment(),
+            current.classPath());
+    return new Main(inProject).run("bundle", zip.toString());
   }
 
   private void printSummary(
-      BundledCourse course, List<Site.Chapter> chapters, String studentsZip, String staffZip) {
-    Path site = named.resolve(ReleaseFolder.SITE);
+      BundledCourse course,
+      List<Site.Chapter> chapters,
+      String studentsZip,
+      @Nullable String staffZip) {
+    Path site = outputFolder.resolve(ReleaseFolder.SITE);
     int lectures = chapters.stream().mapToInt(chapter -> chapter.lectures().size()).sum();
     course.summary().forEach(out()::println);
     out().println("site      " + site.resolve(Site.INDEX));
@@ -146,8 +155,8 @@ public final class ReleaseCommand extends LabCommand {
             lectures,
             course.references().isEmpty() ? ", no solution" : "");
     out().println("students  " + site.resolve(studentsZip));
-    if (!staffZip.isEmpty()) {
-      out().println("staff     " + named.resolve(staffZip));
+    if (staffZip != null) {
+      out().println("staff     " + outputFolder.resolve(staffZip));
       out().println("          WITH THE SOLUTIONS: publish only the folder " + ReleaseFolder.SITE);
     }
   }

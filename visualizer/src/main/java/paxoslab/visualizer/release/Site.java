@@ -112,9 +112,9 @@ record Site(StudentsZip students, BundledCourse course, Path folder, Consumer<St
         chapters.add(new Chapter(lab, handout, course.deadlines(lab.name()), lectures(lab)));
       }
     }
-    List<Lecture> own = lectures(OWN_RUNS);
-    if (!own.isEmpty()) {
-      chapters.add(new Chapter(OWN_RUNS, null, List.of(), own));
+    List<Lecture> courseLectures = lectures(OWN_RUNS);
+    if (!courseLectures.isEmpty()) {
+      chapters.add(new Chapter(OWN_RUNS, null, List.of(), courseLectures));
     }
     return chapters;
   }
@@ -163,9 +163,10 @@ record Site(StudentsZip students, BundledCourse course, Path folder, Consumer<St
     Labs.useToShow(trace.header(), course.root());
     Notes notes = Notes.of(file, trace);
     Timeline run = new Timeline(trace, notes);
-    // The instructor has these files in the project, not in this temporary folder.
+    // Make the paths relative, because the instructor edits these files in the project.
     Stream.concat(notes.doubts(trace).stream(), RecordedWhatIfs.of(run).problems().stream())
-        .forEach(doubt -> warnings.accept(doubt.replace(students.folder() + File.separator, "")));
+        .forEach(
+            warning -> warnings.accept(warning.replace(students.folder() + File.separator, "")));
     return run;
   }
 }

@@ -6,10 +6,13 @@ import paxoslab.visualizer.image.LectureLinks;
 import paxoslab.visualizer.release.Site.Chapter;
 import paxoslab.visualizer.release.Site.Lecture;
 
-/** Joins the site's lectures into one course, in the order of the labs. */
+/**
+ * Builds the navigation between the site's lectures: a table of contents, and links to the previous
+ * and next lecture, in the order of the labs.
+ */
 record SiteContents(List<Chapter> chapters) {
-  /** The way from a lecture's page to the site's folder. */
-  private static final String TOP = "../../";
+  /** The relative path from a lecture's page to the site's folder. */
+  private static final String PATH_TO_ROOT = "../../";
 
   List<Lecture> lectures() {
     return chapters.stream().flatMap(chapter -> chapter.lectures().stream()).toList();
@@ -17,30 +20,33 @@ record SiteContents(List<Chapter> chapters) {
 
   LectureLinks links(Lecture lecture) {
     List<Lecture> all = lectures();
-    int at = all.indexOf(lecture);
-    String previous = at == 0 ? "" : TOP + Html.url(all.get(at - 1).page());
-    if (at == all.size() - 1) {
-      return new LectureLinks(table(lecture), previous, TOP + Site.INDEX, "Finish");
+    int position = all.indexOf(lecture);
+    String previous = position == 0 ? "" : PATH_TO_ROOT + Html.url(all.get(position - 1).page());
+    if (position == all.size() - 1) {
+      return new LectureLinks(
+          tableOfContents(lecture), previous, PATH_TO_ROOT + Site.INDEX, "Finish");
     }
-    Lecture next = all.get(at + 1);
+    Lecture next = all.get(position + 1);
     boolean beginsLab =
         chapters.stream().anyMatch(chapter -> chapter.lectures().indexOf(next) == 0);
     return new LectureLinks(
-        table(lecture),
+        tableOfContents(lecture),
         previous,
-        TOP + Html.url(next.page()),
+        PATH_TO_ROOT + Html.url(next.page()),
         beginsLab ? "Next lab" : "Next lecture");
   }
 
-  private String table(Lecture current) {
+  private String tableOfContents(Lecture current) {
     StringBuilder html =
-        new StringBuilder("<p>" + Html.link(TOP + Site.INDEX, "Front page") + "</p>\n");
+        new StringBuilder("<p>" + Html.link(PATH_TO_ROOT + Site.INDEX, "Front page") + "</p>\n");
     for (Chapter chapter : chapters) {
       String open = chapter.lectures().contains(current) ? " open" : "";
       html.append(
           "<details%s><summary>%s</summary>\n%s</details>\n"
               .formatted(
-                  open, Html.escaped(chapter.lab().title()), entries(chapter, TOP, current)));
+                  open,
+                  Html.escaped(chapter.lab().title()),
+                  entries(chapter, PATH_TO_ROOT, current)));
     }
     return html.toString();
   }
@@ -48,19 +54,20 @@ record SiteContents(List<Chapter> chapters) {
   /**
    * The links to a chapter's handout and lectures.
    *
-   * @param top the way from the page that shows them to the site's folder
+   * @param pathToRoot the relative path from the page that shows the links to the site's folder
    */
-  static String entries(Chapter chapter, String top, @Nullable Lecture current) {
+  static String entries(Chapter chapter, String pathToRoot, @Nullable Lecture current) {
     StringBuilder html = new StringBuilder();
     if (chapter.handout() != null) {
       html.append("<p>")
-          .append(Html.link(top + chapter.handout(), "Read the handout"))
+          .append(Html.link(pathToRoot + chapter.handout(), "Read the handout"))
           .append("</p>\n");
     }
     html.append("<ol aria-label=\"Lectures\">\n");
     for (Lecture lecture : chapter.lectures()) {
       html.append(lecture.equals(current) ? "<li aria-current=\"page\">" : "<li>");
-      html.append(Html.link(top + Html.url(lecture.page()), lecture.title())).append("</li>\n");
+      html.append(Html.link(pathToRoot + Html.url(lecture.page()), lecture.title()))
+          .append("</li>\n");
     }
     return html + "</ol>\n";
   }

@@ -49,7 +49,7 @@ class ForeignFilesTest {
   }
 
   @Test
-  void release() throws IOException {
+  void releaseCommandKeepsUserFiles() throws IOException {
     ReleaseFolder folder = ReleaseFolder.writable(root.resolve("out"), false);
     folder.replaceSite(site("old"));
     folder.replaceStaffZip("paxos-lab-staff-1.zip", zip("paxos-lab-staff-1/lab"));
@@ -69,7 +69,7 @@ class ForeignFilesTest {
   }
 
   @Test
-  void releaseWithoutARecord() throws IOException {
+  void releaseWithoutAManifestSetsAConflictingFileAside() throws IOException {
     ReleaseFolder folder = ReleaseFolder.writable(root.resolve("out"), false);
     folder.replaceSite(site("old"));
     Folders.delete(root.resolve("out/.written"));
@@ -98,7 +98,7 @@ class ForeignFilesTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void grade(boolean withManifest) throws IOException {
+  void gradeCommandKeepsUserFiles(boolean withManifest) throws IOException {
     Files.write(root.resolve("all.zip"), zip("Ada King_1_assignsubmission_file/PaxosPeer.java"));
     String command = "grade --in all.zip --out results --only A01 --format html,junit";
     lab(command);
@@ -121,7 +121,7 @@ class ForeignFilesTest {
   }
 
   @Test
-  void test() throws IOException {
+  void testCommandKeepsUserFiles() throws IOException {
     copyReference();
     lab("test --solution reference --only A01 --seed 1 --trace-all");
     assertThat(root.resolve("target/lab/A01-1.jsonl")).as(output::toString).exists();
@@ -133,7 +133,7 @@ class ForeignFilesTest {
   }
 
   @Test
-  void testOfASeededBug() throws IOException {
+  void testingASeededBugKeepsUserFiles() throws IOException {
     copyReference();
     String bug = "acceptor-accept-ignores-promise";
     String file = "reference-solution/src/faults/" + bug + ".fault";
@@ -152,7 +152,7 @@ class ForeignFilesTest {
   }
 
   @Test
-  void run() throws IOException {
+  void runCommandKeepsUserFiles() throws IOException {
     for (String file : List.of("1/run.jsonl", "2/run.jsonl", "2/solution", "2/0.turns")) {
       write(file, "");
     }
@@ -166,7 +166,7 @@ class ForeignFilesTest {
   }
 
   @Test
-  void update() throws IOException {
+  void updateCommandKeepsUserFiles() throws IOException {
     for (String version : List.of("1", "2")) {
       String list = "";
       for (String path :

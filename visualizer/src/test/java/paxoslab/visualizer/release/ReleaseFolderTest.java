@@ -30,7 +30,7 @@ class ReleaseFolderTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"out", "out/notes.txt", "out/site/index.html"})
-  void placeThatIsTakenIsRejectedWithoutForce(String path) throws IOException {
+  void anOccupiedPathIsRejectedWithoutForce(String path) throws IOException {
     put(path);
 
     assertThatThrownBy(() -> ReleaseFolder.writable(folder.resolve("out"), false))
