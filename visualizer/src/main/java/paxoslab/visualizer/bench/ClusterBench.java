@@ -27,8 +27,10 @@ import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.image.ImagePainter;
 
 /**
- * Measures the cluster view with five Raft servers, in the first minute of a class and after ten. A
- * frame has three open cards. It is built and then painted in software, without a screen.
+ * Benchmarks the live cluster view with five Raft servers, one minute and ten minutes into a
+ * lecture. It times recomputing the run after a command, reading the servers' fields, and painting
+ * a frame without a screen. Each frame has three open cards, the panels that show a server's
+ * fields.
  */
 public final class ClusterBench implements Workload {
   private static final int SERVERS = 5;
@@ -37,10 +39,10 @@ public final class ClusterBench implements Workload {
   /**
    * The lecturer gives a command every half virtual second, which is about ten seconds on screen.
    */
-  private static final long BETWEEN_COMMANDS = 500_000;
+  private static final long COMMAND_INTERVAL_MICROS = 500_000;
 
   /** In virtual microseconds; more than ten minutes on the screen. */
-  private static final long WHOLE_CLASS = 50_000_000;
+  private static final long LECTURE_MICROS = 50_000_000;
 
   /** The frames are spread over this many screen seconds. */
   private static final double MEASURED_SECONDS = 30;
@@ -54,32 +56,36 @@ public final class ClusterBench implements Workload {
   public List<Figure> measure(boolean quick) {
     Path root = ProjectRoot.ofProcess();
     LiveSession session = lecture(root);
-    PreparedRun whole = PreparedRun.of(session.run(WHOLE_CLASS), root);
-    if (whole.violation() != null) {
-      throw new IllegalStateException("the reference failed: " + whole.violation().headline());
+    PreparedRun fullRun = PreparedRun.of(session.run(LECTURE_MICROS), root);
+    if (fullRun.violation() != null) {
+      throw new IllegalStateException("the reference failed: " + fullRun.violation().headline());
     }
     List<Figure> figures = new ArrayList<>();
     for (int minutes : new int[] {1, 10}) {
-      long until = (long) whole.motion().atSecond(60.0 * minutes).micros();
-      Stopwatch command = new Stopwatch();
+      long until = (long) fullRun.motion().atSecond(60.0 * minutes).micros();
+      Stopwatch commandWatch = new Stopwatch();
       PreparedRun run = PreparedRun.of(session.run(until), root);
-      double recomputing = command.cpuSeconds();
+      double commandSeconds = commandWatch.cpuSeconds();
       String when = " in minute " + minutes;
-      figures.add(command.figure("a cluster command" + when, recomputing, "CPU-s", "2"));
-      Stopwatch reading = new Stopwatch();
-      RunFields fields = fields(run, root);
-      figures.add(reading.figure("the cards' fields" + when, reading.cpuSeconds(), "CPU-s", "4"));
-      figures.add(frames(run, fields, 60.0 * minutes, quick ? 60 : 300, "a cluster frame" + when));
+      figures.add(commandWatch.figure("a cluster command" + when, commandSeconds, "CPU-s", "2"));
+      Stopwatch fieldsWatch = new Stopwatch();
+      RunFields fields = readFields(run, root);
+      figures.add(
+          fieldsWatch.figure("the cards' fields" + when, fieldsWatch.cpuSeconds(), "CPU-s", "4"));
+      figures.add(
+          measureFrames(run, fields, 60.0 * minutes, quick ? 60 : 300, "a cluster frame" + when));
     }
     return figures;
   }
 
-  /** Requests, and now and then a crash and a restart of each server in turn. */
+  /**
+   * Builds a session of client requests, during which the servers take turns to crash and restart.
+   */
   private static LiveSession lecture(Path root) {
     LiveSession start =
         LiveSession.start(new LiveSession.Setup("raft", SERVERS, "reference", null), root);
     Map<String, Long> choices = new HashMap<>();
-    for (int i = 1; i * BETWEEN_COMMANDS < WHOLE_CLASS; i++) {
+    for (int i = 1; i * COMMAND_INTERVAL_MICROS < LECTURE_MICROS; i++) {
       int server = i / 6 % SERVERS;
       LiveStep step =
           switch (i % 6) {
@@ -88,13 +94,13 @@ public final class ClusterBench implements Workload {
             default -> LiveStep.request(SERVERS + i % 2, "write w" + i);
           };
       Choice choice =
-          LiveScript.of(choices, start.cluster().nodes()).next(step, i * BETWEEN_COMMANDS);
+          LiveScript.of(choices, start.cluster().nodes()).next(step, i * COMMAND_INTERVAL_MICROS);
       choices.put(choice.key(), choice.value());
     }
     return new LiveSession(start.cluster(), start.solution(), choices);
   }
 
-  private static RunFields fields(PreparedRun run, Path root) {
+  private static RunFields readFields(PreparedRun run, Path root) {
     try {
       return RunFields.read(run.timeline(), Debuggers.open(run.timeline().trace(), null, root));
     } catch (DebugException e) {
@@ -108,8 +114,8 @@ public final class ClusterBench implements Workload {
   }
 
   /** Times the second round only, because a real window is warmed up. */
-  private static Figure frames(
-      PreparedRun run, RunFields fields, double lastSecond, int count, String what) {
+  private static Figure measureFrames(
+      PreparedRun run, RunFields fields, double lastSecond, int count, String label) {
     TextMeasure measure = ImagePainter.measure().remembering();
     List<Card> cards = List.of(card(0), card(1), card(2));
     Stopwatch watch = new Stopwatch();
@@ -122,6 +128,6 @@ public final class ClusterBench implements Workload {
             frame.inspect(fields, cards, null).draw(ClusterDrawing.Overlay.of(null)));
       }
     }
-    return watch.figure(what, watch.cpuSeconds() * 1e3 / count, "CPU-ms", "16");
+    return watch.figure(label, watch.cpuSeconds() * 1e3 / count, "CPU-ms", "16");
   }
 }

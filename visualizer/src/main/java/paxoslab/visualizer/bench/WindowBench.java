@@ -37,9 +37,9 @@ public final class WindowBench implements Workload {
       Path.of("labs", "snapshots", "gallery", "late-snapshot.jsonl");
   private static final int EVENTS = 200_000;
   private static final int EVENTS_QUICK = 50_000;
-  private static final int PLACES = 40;
+  private static final int SAMPLED_STEPS = 40;
 
-  private static final DrawingOptions NEAR = new DrawingOptions(1280, 720, Theme.DARK, 1);
+  private static final DrawingOptions DEFAULT_ZOOM = new DrawingOptions(1280, 720, Theme.DARK, 1);
 
   @Override
   public String name() {
@@ -52,24 +52,26 @@ public final class WindowBench implements Workload {
     try {
       Path trace = Files.createTempFile("long", ".jsonl");
       trace.toFile().deleteOnExit();
-      Files.write(trace, repeated(ProjectRoot.ofProcess().resolve(RUN), events));
+      Files.write(trace, repeatRun(ProjectRoot.ofProcess().resolve(RUN), events));
       Stopwatch opening = new Stopwatch();
       Timeline run = new Timeline(TraceFile.open(trace).trace());
       Diagram diagram = new Diagram(run, ImagePainter.measure());
       Steps steps = Steps.of(run, LectureStops.NONE, RunSources.NONE);
-      String what = String.format("opening %,d events", events);
+      String label = String.format("opening %,d events", events);
       return List.of(
-          opening.figure(what, opening.cpuSeconds(), "CPU-s", "2"),
-          frames(steps, diagram, NEAR, "a frame"),
-          frames(steps, diagram, NEAR.zoomed(0), "a frame with the whole run"),
-          export());
+          opening.figure(label, opening.cpuSeconds(), "CPU-s", "2"),
+          measureFrames(steps, diagram, DEFAULT_ZOOM, "a frame"),
+          measureFrames(steps, diagram, DEFAULT_ZOOM.zoomed(0), "a frame with the whole run"),
+          measureExport());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  /** The lab of the run is loaded beforehand, because it is compiled only once. */
-  private static Figure export() throws IOException {
+  /**
+   * Times an HTML export. Loading the run's lab isn't timed, because a lab is compiled only once.
+   */
+  private static Figure measureExport() throws IOException {
     Path file = ProjectRoot.ofProcess().resolve(SLOWEST_PAGE);
     RunSources code = RunSources.find(TraceFile.header(file));
     Path page = Files.createTempFile("run", ".html");
@@ -81,43 +83,46 @@ public final class WindowBench implements Workload {
   }
 
   /** The lines of a trace that repeats a recorded run, each time with new instances. */
-  private static List<String> repeated(Path run, int events) throws IOException {
+  private static List<String> repeatRun(Path run, int events) throws IOException {
     List<String> lines = Files.readAllLines(run);
-    Stream<JsonObject> json = lines.stream().map(l -> JsonParser.parseString(l).getAsJsonObject());
+    Stream<JsonObject> json =
+        lines.stream().map(line -> JsonParser.parseString(line).getAsJsonObject());
     List<JsonObject> recorded = json.filter(event -> event.has("id")).toList();
-    long lasts = recorded.get(recorded.size() - 1).get("t").getAsLong() + 1;
+    long durationMicros = recorded.get(recorded.size() - 1).get("t").getAsLong() + 1;
     List<String> all = new ArrayList<>(List.of(lines.get(0)));
     for (int i = 0; i < events; i++) {
       JsonObject event = recorded.get(i % recorded.size()).deepCopy();
       int round = i / recorded.size();
       List.of("id", "cause", "send", "rpc")
-          .forEach(id -> raise(event, id, round * recorded.size()));
-      raise(event, "seq", round);
-      raise(event, "t", round * lasts);
+          .forEach(id -> addToField(event, id, round * recorded.size()));
+      addToField(event, "seq", round);
+      addToField(event, "t", round * durationMicros);
       all.add(event.toString());
     }
     return all;
   }
 
-  private static void raise(JsonObject event, String part, long by) {
-    if (event.has(part)) {
-      event.addProperty(part, event.get(part).getAsLong() + by);
+  private static void addToField(JsonObject event, String field, long amount) {
+    if (event.has(field)) {
+      event.addProperty(field, event.get(field).getAsLong() + amount);
     }
   }
 
   /** Times the second round only, because a real window is warmed up. */
-  private static Figure frames(Steps steps, Diagram diagram, DrawingOptions frame, String what) {
+  private static Figure measureFrames(
+      Steps steps, Diagram diagram, DrawingOptions frame, String label) {
     Stopwatch watch = new Stopwatch();
     for (int round = 0; round < 2; round++) {
       watch = new Stopwatch();
-      for (int i = 0; i < PLACES; i++) {
-        Step step = steps.get(steps.size() * i / PLACES);
+      for (int i = 0; i < SAMPLED_STEPS; i++) {
+        Step step = steps.get(steps.size() * i / SAMPLED_STEPS);
         int at = step.index();
         Drawing lanes =
-            diagram.drawLanes(frame, at, frame.equals(NEAR) ? step.diagram() : Content.Run.WHOLE);
+            diagram.drawLanes(
+                frame, at, frame.equals(DEFAULT_ZOOM) ? step.diagram() : Content.Run.WHOLE);
         ImagePainter.paint(lanes);
       }
     }
-    return watch.figure(what, watch.cpuSeconds() * 1e3 / PLACES, "CPU-ms", "20");
+    return watch.figure(label, watch.cpuSeconds() * 1e3 / SAMPLED_STEPS, "CPU-ms", "20");
   }
 }
