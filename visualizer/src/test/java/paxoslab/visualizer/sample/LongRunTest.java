@@ -30,7 +30,7 @@ class LongRunTest {
   }
 
   @Test
-  void readerTakesItAndItHasTheLengthThatWasAskedFor() {
+  void theGeneratedRunIsReadableAndHasTheRequestedLength() {
 
     assertThat(read.warnings()).isEmpty();
     assertThat(read.trace().events()).hasSize(EVENTS);
@@ -38,7 +38,7 @@ class LongRunTest {
   }
 
   @Test
-  void sameLengthGivesTheSameRunAndAShorterOneItsBeginning() throws IOException {
+  void theSameLengthGivesTheSameRunAndAShorterLengthGivesAPrefix() throws IOException {
     Trace run = read.trace();
 
     assertThat(TraceReader.read(written("b.jsonl.gz", EVENTS)).trace()).isEqualTo(run);
@@ -47,7 +47,7 @@ class LongRunTest {
   }
 
   @Test
-  void itHoldsWhatRunsHold() {
+  void theGeneratedRunHasTheEventKindsOfRealRuns() {
     Timeline timeline = new Timeline(read.trace());
 
     Map<Class<?>, Long> kinds =

@@ -30,7 +30,8 @@ class WordingDecidesNothingTest {
     "A, forgetting-done-not-told, F01 F02 F03",
     "counter, server-adds-each-time, Z01 Z04 Z05 Z09"
   })
-  void ofASeededBug(String lab, String fault, String tests) throws ReflectiveOperationException {
+  void scrambledWordingChangesNoDecisionForASeededBug(String lab, String fault, String tests)
+      throws ReflectiveOperationException {
     compare(Decisions.ofBug(lab, fault, tests), scrambled("ofBug", lab, fault, tests));
   }
 
@@ -47,9 +48,9 @@ class WordingDecidesNothingTest {
     "kv, client-stays-with-one-server, J06",
     "shards, master-repeats-a-change, W03"
   })
-  void ofFurtherSeededBugs(String lab, String fault, String tests)
+  void scrambledWordingChangesNoDecisionForFurtherSeededBugs(String lab, String fault, String tests)
       throws ReflectiveOperationException {
-    ofASeededBug(lab, fault, tests);
+    scrambledWordingChangesNoDecisionForASeededBug(lab, fault, tests);
   }
 
   static List<Path> galleries() throws IOException {
@@ -64,7 +65,8 @@ class WordingDecidesNothingTest {
 
   @ParameterizedTest
   @MethodSource("galleries")
-  void ofASavedRun(Path file) throws IOException, ReflectiveOperationException {
+  void scrambledWordingChangesNoDecisionForASavedRun(Path file)
+      throws IOException, ReflectiveOperationException {
     compare(Decisions.ofFile(file, false), scrambled("ofFile", file, true));
   }
 
