@@ -18,13 +18,14 @@ enum ArchiveFormat {
   }
 
   static Optional<ArchiveFormat> of(String fileName) {
-    String lower = fileName.toLowerCase(Locale.ROOT);
-    return Stream.of(values()).filter(format -> format.isSuffixOf(lower)).findFirst();
+    String lowerCaseName = fileName.toLowerCase(Locale.ROOT);
+    return Stream.of(values()).filter(format -> format.isSuffixOf(lowerCaseName)).findFirst();
   }
 
   /** A name that consists only of a suffix is a hidden file, not an archive. */
   private boolean isSuffixOf(String name) {
-    return suffixes.stream().anyMatch(end -> name.length() > end.length() && name.endsWith(end));
+    return suffixes.stream()
+        .anyMatch(suffix -> name.length() > suffix.length() && name.endsWith(suffix));
   }
 
   String displayName() {

@@ -18,41 +18,45 @@ import paxoslab.intake.Collector.EntryType;
 
 /** Reads a submission that is a directory. Links aren't followed, and only files are opened. */
 final class DirectoryEntries {
-  private record Found(String path, Path file, EntryType type) {}
+  private record Entry(String path, Path file, EntryType type) {}
 
   private DirectoryEntries() {}
 
   static void read(Path directory, Collector collector) throws IOException {
-    List<Found> all = new ArrayList<>();
-    list(directory, "", all);
+    List<Entry> entries = new ArrayList<>();
+    list(directory, "", entries);
     // Sort by name, because directory order differs between file systems.
-    all.sort(Comparator.comparing(Found::path));
-    for (Found found : all) {
-      offer(found.path, found.file, found.type, collector);
+    entries.sort(Comparator.comparing(Entry::path));
+    for (Entry entry : entries) {
+      offer(entry.path, entry.file, entry.type, collector);
     }
   }
 
-  /** Offers a file or directory. The "./" makes {@code C:x} a plain name, not a drive path. */
+  /**
+   * Passes a file or directory to the collector. The prefix "./" keeps a name such as {@code C:x}
+   * from being taken for a Windows drive.
+   */
   static void offer(String path, Path file, EntryType type, Collector collector)
       throws IOException {
-    collector.offer("./" + path, type, most -> content(file, path, most));
+    collector.offer("./" + path, type, maxBytes -> readContent(file, path, maxBytes));
   }
 
   /**
-   * Lists a directory recursively, without entering hidden ones. Stops once it exceeds the limit.
+   * Lists a directory recursively, without entering hidden ones. Stops once there are too many
+   * entries, which the collector then reports.
    */
-  private static void list(Path directory, String path, List<Found> all) {
+  private static void list(Path directory, String path, List<Entry> entries) {
     try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
       for (Path file : files) {
         String name = String.valueOf(file.getFileName());
         EntryType type =
             type(Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS));
-        all.add(new Found(path + name, file, type));
-        if (all.size() > Limits.MAX_ENTRIES) {
+        entries.add(new Entry(path + name, file, type));
+        if (entries.size() > Limits.MAX_ENTRIES) {
           return;
         }
         if (type == EntryType.DIRECTORY && EntryPath.hidden(name, true).isEmpty()) {
-          list(file, path + name + "/", all);
+          list(file, path + name + "/", entries);
         }
       }
     } catch (DirectoryIteratorException e) {
@@ -76,19 +80,19 @@ final class DirectoryEntries {
    *
    * @param path its path in the submission, for error messages
    */
-  private static byte[] content(Path file, String path, int most) {
+  private static byte[] readContent(Path file, String path, int maxBytes) {
     // If a link has replaced the file meanwhile, opening it fails.
     try (InputStream in =
         Files.newInputStream(file, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS)) {
-      return in.readNBytes(most);
+      return in.readNBytes(maxBytes);
     } catch (IOException e) {
       throw unreadable(path, e);
     }
   }
 
   private static RefusedException unreadable(String path, IOException e) {
-    String why = e instanceof AccessDeniedException ? "access denied" : e.getMessage();
-    String what = path.isEmpty() ? "can't" : Printable.of(path) + " can't";
-    return new RefusedException(what + " be read (" + why + "); fix its permissions");
+    String reason = e instanceof AccessDeniedException ? "access denied" : e.getMessage();
+    String subject = path.isEmpty() ? "can't" : Printable.of(path) + " can't";
+    return new RefusedException(subject + " be read (" + reason + "); fix its permissions");
   }
 }

@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 final class EntryPath {
   private static final Pattern DRIVE = Pattern.compile("[A-Za-z]:.*", Pattern.DOTALL);
 
+  /** Matches a part of a path that begins with a dot, or is {@code __MACOSX}. */
   private static final Pattern HIDDEN = Pattern.compile("(?<![^/])(?:\\.[^/]*|__MACOSX)(?:/|\\z)");
 
   private EntryPath() {}
@@ -23,12 +24,12 @@ final class EntryPath {
   static String of(String raw) {
     String slashed = raw.replace('\\', '/');
     if (slashed.startsWith("/") || DRIVE.matcher(raw).matches()) {
-      throw refused(raw, "is an absolute path");
+      throw rejection(raw, "is an absolute path");
     }
     List<String> parts = new ArrayList<>();
     for (String part : slashed.split("/", -1)) {
       if (part.equals("..")) {
-        throw refused(raw, "climbs out of the submission");
+        throw rejection(raw, "climbs out of the submission");
       }
       if (!part.isEmpty() && !part.equals(".")) {
         parts.add(part);
@@ -37,8 +38,8 @@ final class EntryPath {
     return String.join("/", parts);
   }
 
-  private static RefusedException refused(String raw, String what) {
-    return new RefusedException(Printable.of(raw) + " " + what + "; pack it with ./lab submit");
+  private static RefusedException rejection(String raw, String problem) {
+    return new RefusedException(Printable.of(raw) + " " + problem + "; pack it with ./lab submit");
   }
 
   static String fileName(String path) {
@@ -46,12 +47,13 @@ final class EntryPath {
   }
 
   /**
-   * The path up to its first hidden part, which ends in a slash unless it is the last; empty if no
-   * part is hidden. The files that macOS adds to archives count as hidden.
+   * Returns the path up to and including its first hidden part, such as {@code lab/.git/} for
+   * {@code lab/.git/config}; empty if no part is hidden. The folder that macOS adds to archives
+   * counts as hidden.
    */
   static Optional<String> hidden(String path, boolean isDirectory) {
-    String whole = isDirectory ? path + "/" : path;
-    Matcher hidden = HIDDEN.matcher(whole);
-    return hidden.find() ? Optional.of(whole.substring(0, hidden.end())) : Optional.empty();
+    String fullPath = isDirectory ? path + "/" : path;
+    Matcher hidden = HIDDEN.matcher(fullPath);
+    return hidden.find() ? Optional.of(fullPath.substring(0, hidden.end())) : Optional.empty();
   }
 }

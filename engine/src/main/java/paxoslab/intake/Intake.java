@@ -16,8 +16,8 @@ public sealed interface Intake {
    *
    * @param sources its files in the solution's package, by file name; no two names differ only in
    *     case
-   * @param leftOut notes on files: first on sources that were adjusted, then on skipped files, Java
-   *     files first because their author may miss them
+   * @param leftOut notes for the student. Those on adjusted sources come first, then those on
+   *     skipped Java files, and then those on other skipped files.
    */
   record Accepted(List<SourceFile> sources, List<LeftOut> leftOut) implements Intake {}
 
@@ -26,7 +26,7 @@ public sealed interface Intake {
    *
    * @param reason one sentence, without the submission's name: the file, what is wrong with it, and
    *     the remedy
-   * @param isMissing true if it has no sign of a solution, not even a file with a wrong name
+   * @param isMissing true if the submission contains nothing that looks like a solution
    */
   record Refused(String reason, boolean isMissing) implements Intake {}
 
@@ -42,8 +42,8 @@ public sealed interface Intake {
   }
 
   /** Reads a submission for any lab. */
-  static Intake of(Path path, SourceSpec wanted) {
-    Collector collector = new Collector(wanted);
+  static Intake of(Path path, SourceSpec spec) {
+    Collector collector = new Collector(spec);
     try {
       SubmissionEntries.read(path, collector);
       collector.openArchive();
@@ -65,7 +65,10 @@ public sealed interface Intake {
     return Candidate.isJava(path);
   }
 
-  /** The tokens of a Java source, each between spaces, without comments, literals and imports. */
+  /**
+   * Returns the tokens of a Java source with a space on either side of each. Comments, quoted
+   * literals and imports are left out.
+   */
   static String tokens(String source) {
     return JavaOutline.tokens(source);
   }
@@ -75,7 +78,10 @@ public sealed interface Intake {
     return NonSourceFiles.isArchive(path);
   }
 
-  /** Normalizes a name as file systems may. Two names with equal results may be the same file. */
+  /**
+   * Normalizes a name's case and Unicode form, as some file systems do. Two names with equal
+   * results may be the same file.
+   */
   static String folded(String name) {
     return Normalizer.normalize(name, Normalizer.Form.NFC)
         .toUpperCase(Locale.ROOT)

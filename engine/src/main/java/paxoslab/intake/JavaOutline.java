@@ -2,62 +2,57 @@ package paxoslab.intake;
 
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Extracts the types, imports and identifiers of a Java source in one pass, without a compiler. It
- * only decides which sources are compiled; their class files are checked again.
+ * The package, imports, top-level types and identifiers of a Java source, which are extracted in
+ * one pass without a compiler.
+ *
+ * <p>The outline may be inexact for a malformed source. That is safe, because it only decides which
+ * sources are compiled, and their class files are checked again.
  */
 final class JavaOutline {
-  private static final Set<String> KINDS = Set.of("class", "interface", "enum", "record");
+  private static final Set<String> TYPE_KEYWORDS = Set.of("class", "interface", "enum", "record");
 
-  /** A backslash consumes the next character, so that a double backslash begins no escape. */
-  private static final Pattern ESCAPE =
-      Pattern.compile("\\\\(?:u+([0-9a-fA-F]{4})|.)", Pattern.DOTALL);
+  private final JavaTokenizer tokenizer;
 
-  private final String code;
-  private int at;
-  private int line = 1;
-
+  /**
+   * The declared package. If the declaration is missing or malformed, it is "", the name of Java's
+   * unnamed package.
+   */
   final String packageName;
-  final List<Import> imports = new ArrayList<>();
-  private final Map<String, Boolean> types = new LinkedHashMap<>();
-  private final Set<String> words = new HashSet<>();
-  private boolean program;
 
-  /** An import of a type or package, without {@code static}. */
+  final List<Import> imports = new ArrayList<>();
+
+  /** Whether each top-level type is public, by simple name, in the order of declaration. */
+  private final Map<String, Boolean> isPublicByType = new LinkedHashMap<>();
+
+  /** The source's distinct tokens, which show whether it mentions a type. */
+  private final Set<String> seenTokens = new HashSet<>();
+
+  private boolean hasMainMethod;
+
+  /**
+   * An import declaration.
+   *
+   * @param name such as {@code java.util.*}, without {@code static}; empty if it is malformed
+   */
   record Import(String name, int line) {}
 
   private JavaOutline(String text) {
-    code = withoutEscapes(text);
-    String first = next();
-    packageName = first.equals("package") ? name() : "";
-    read(first);
-  }
-
-  /**
-   * Replaces Unicode escapes first, as a compiler does (Java Language Specification, 3.3), because
-   * they can hide a line break or the keyword {@code package}.
-   */
-  private static String withoutEscapes(String text) {
-    if (!text.contains("\\u")) {
-      return text;
-    }
-    return ESCAPE
-        .matcher(text)
-        .replaceAll(
-            found ->
-                Matcher.quoteReplacement(
-                    found.group(1) == null
-                        ? found.group()
-                        : Character.toString(HexFormat.fromHexDigits(found.group(1)))));
+    tokenizer = new JavaTokenizer(text);
+    String firstToken = tokenizer.next();
+    packageName =
+        "package".equals(firstToken)
+            ? readQualifiedName(tokenizer, seenTokens::add).orElse("")
+            : "";
+    readDeclarations(firstToken);
   }
 
   /** Reads a source, which need not compile. */
@@ -65,14 +60,16 @@ final class JavaOutline {
     return new JavaOutline(text);
   }
 
-  /** The tokens of a source, each between spaces, without comments, literals and imports. */
+  /**
+   * Returns the tokens of a source with a space on either side of each. Comments, quoted literals
+   * and imports are left out.
+   */
   static String tokens(String text) {
-    JavaOutline source = new JavaOutline(text);
-    source.at = 0;
+    JavaTokenizer tokenizer = new JavaTokenizer(text);
     StringBuilder tokens = new StringBuilder(" ");
-    for (String token = source.next(); !token.isEmpty(); token = source.next()) {
+    for (String token = tokenizer.next(); token != null; token = tokenizer.next()) {
       if (token.equals("import")) {
-        var unused = source.name();
+        var unused = readQualifiedName(tokenizer, part -> {});
       } else {
         tokens.append(token).append(' ');
       }
@@ -80,129 +77,91 @@ final class JavaOutline {
     return tokens.toString();
   }
 
-  /** True if it mentions a type that the other source declares. */
+  /** True if this source mentions a type that the other source declares. */
   boolean mentions(JavaOutline other) {
-    return other.types.keySet().stream().anyMatch(words::contains);
+    return other.isPublicByType.keySet().stream().anyMatch(seenTokens::contains);
   }
 
-  /** True if it has a {@code main} method. */
+  /** True if the source has a {@code main} method. */
   boolean isProgram() {
-    return program;
+    return hasMainMethod;
   }
 
-  /** The type after which the file must be named, if it declares a public one. */
+  /** The public type, after which the file must be named. */
   Optional<String> publicType() {
-    return types.entrySet().stream().filter(Map.Entry::getValue).map(Map.Entry::getKey).findFirst();
+    return isPublicByType.entrySet().stream()
+        .filter(Map.Entry::getValue)
+        .map(Map.Entry::getKey)
+        .findFirst();
+  }
+
+  boolean declaresPackage() {
+    return !packageName.isEmpty();
   }
 
   boolean declares(String type) {
-    return types.containsKey(type);
+    return isPublicByType.containsKey(type);
   }
 
   Optional<String> firstType() {
-    return types.keySet().stream().findFirst();
+    return isPublicByType.keySet().stream().findFirst();
   }
 
-  private void read(String first) {
-    int depth = 0;
+  private void readDeclarations(@Nullable String firstToken) {
+    int braceDepth = 0;
     boolean isPublic = false;
-    String before = "";
-    for (String token = first; !token.isEmpty(); token = next()) {
-      words.add(token);
+    String previous = null;
+    for (String token = firstToken; token != null; token = tokenizer.next()) {
+      seenTokens.add(token);
       if (token.equals("{")) {
-        depth++;
+        braceDepth++;
       } else if (token.equals("}")) {
-        depth--;
-      } else if (token.equals("main") && before.equals("void")) {
-        program = true;
-      } else if (depth == 0 && token.equals("import")) {
-        int where = line;
-        imports.add(new Import(name(), where));
-      } else if (depth == 0 && KINDS.contains(before) && isWord(token)) {
-        types.putIfAbsent(token, isPublic);
+        braceDepth--;
+      } else if (token.equals("main") && "void".equals(previous)) {
+        hasMainMethod = true;
+      } else if (braceDepth == 0 && token.equals("import")) {
+        int line = tokenizer.line();
+        imports.add(new Import(readQualifiedName(tokenizer, seenTokens::add).orElse(""), line));
+      } else if (braceDepth == 0 && isTypeDeclaration(previous, token)) {
+        isPublicByType.putIfAbsent(token, isPublic);
       }
-      if (depth == 0) {
-        isPublic = token.equals("public") || (isPublic && !token.equals(";") && !token.equals("}"));
+      if (braceDepth == 0) {
+        boolean endsDeclaration = token.equals(";") || token.equals("}");
+        isPublic = token.equals("public") || (isPublic && !endsDeclaration);
       }
-      before = token;
+      previous = token;
     }
   }
 
-  /** Reads a qualified name up to its semicolon; empty if it is malformed. */
-  private String name() {
+  private static boolean isTypeDeclaration(@Nullable String keyword, String name) {
+    return keyword != null && TYPE_KEYWORDS.contains(keyword) && JavaTokenizer.isWord(name);
+  }
+
+  /**
+   * Reads a name such as {@code java.util.*} and its semicolon. Returns empty unless identifiers
+   * and dots alternate.
+   *
+   * @param onPart receives each token of the name
+   */
+  private static Optional<String> readQualifiedName(
+      JavaTokenizer tokenizer, Consumer<String> onPart) {
     StringBuilder name = new StringBuilder();
-    boolean dot = true;
-    for (String token = next(); !token.equals(";"); token = next()) {
-      boolean isName = isWord(token) || token.equals("*");
-      if (token.isEmpty() || isName != dot || !(isName || token.equals("."))) {
-        return "";
+    boolean expectsIdentifier = true;
+    for (String token = tokenizer.next(); token != null; token = tokenizer.next()) {
+      if (token.equals(";") && !expectsIdentifier) {
+        return Optional.of(name.toString());
       }
-      if (token.equals("static")) {
-        continue;
+      boolean isIdentifier = JavaTokenizer.isWord(token) || token.equals("*");
+      boolean isExpected = expectsIdentifier ? isIdentifier : token.equals(".");
+      if (!isExpected) {
+        return Optional.empty();
       }
-      words.add(token);
-      name.append(token);
-      dot = !dot;
-    }
-    return dot ? "" : name.toString();
-  }
-
-  private static boolean isWord(String token) {
-    return !token.isEmpty() && Character.isJavaIdentifierPart(token.charAt(0));
-  }
-
-  /** The next word or symbol, skipping comments and quoted literals; empty at the end. */
-  private String next() {
-    while (at < code.length()) {
-      char c = code.charAt(at);
-      if (Character.isWhitespace(c) || c == '\uFEFF') {
-        step();
-      } else if (code.startsWith("//", at)) {
-        skipLine();
-      } else if (code.startsWith("/*", at)) {
-        skipTo("*/", at + 2, false);
-      } else if (code.startsWith("\"\"\"", at)) {
-        skipTo("\"\"\"", at + 3, true);
-      } else if (c == '"' || c == '\'') {
-        skipTo(String.valueOf(c), at + 1, true);
-      } else {
-        int from = at++;
-        while (Character.isJavaIdentifierPart(c)
-            && at < code.length()
-            && Character.isJavaIdentifierPart(code.charAt(at))) {
-          at++;
-        }
-        return code.substring(from, at);
+      if (!token.equals("static")) {
+        onPart.accept(token);
+        name.append(token);
+        expectsIdentifier = !expectsIdentifier;
       }
     }
-    return "";
-  }
-
-  private void skipLine() {
-    while (at < code.length() && code.charAt(at) != '\n' && code.charAt(at) != '\r') {
-      at++;
-    }
-  }
-
-  private void skipTo(String end, int from, boolean escapes) {
-    while (at < from) {
-      step();
-    }
-    while (at < code.length() && !code.startsWith(end, at)) {
-      if (escapes && code.charAt(at) == '\\' && at + 1 < code.length()) {
-        step();
-      } else if (end.length() == 1 && code.charAt(at) == '\n') {
-        // An unterminated literal ends with its line.
-        return;
-      }
-      step();
-    }
-    at = Math.min(code.length(), at + end.length());
-  }
-
-  private void step() {
-    if (code.charAt(at++) == '\n') {
-      line++;
-    }
+    return Optional.empty();
   }
 }

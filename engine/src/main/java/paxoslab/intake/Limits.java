@@ -11,7 +11,7 @@ public final class Limits {
   /** The number of the solution's sources. */
   public static final int MAX_FILES = 200;
 
-  /** The number of entries of any kind, which only need to be listed. */
+  /** The number of files and directories of any kind. Most of them are listed but not read. */
   static final int MAX_ENTRIES = 50_000;
 
   /** The total bytes of Java files and nested archives, which are read into memory. */

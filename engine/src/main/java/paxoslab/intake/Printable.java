@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 
 /** Makes text from a submission safe to show, even on a terminal. */
 final class Printable {
-  private static final int LONGEST = 160;
+  private static final int MAX_LENGTH = 160;
 
   private static final Pattern CONTROL =
       Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}\\p{Cn}\\p{Co}&&[\\x{0}-\\x{ffff}]]");
@@ -17,17 +17,18 @@ final class Printable {
    * direction are escaped, and the middle of a very long text is cut.
    */
   static String of(String text) {
-    String shown =
+    String escaped =
         CONTROL
             .matcher(text)
             .replaceAll(c -> String.format(Locale.ROOT, "\\\\u%04x", (int) c.group().charAt(0)));
-    if (shown.length() <= LONGEST) {
-      return shown;
+    if (escaped.length() <= MAX_LENGTH) {
+      return escaped;
     }
-    int kept = LONGEST / 2;
-    return shown.substring(0, kept) + "..." + shown.substring(shown.length() - kept);
+    int half = MAX_LENGTH / 2;
+    return escaped.substring(0, half) + "..." + escaped.substring(escaped.length() - half);
   }
 
+  /** True if the text needs neither escaping nor shortening. */
   static boolean is(String text) {
     return of(text).equals(text);
   }

@@ -10,12 +10,17 @@ final class RefusedException extends RuntimeException {
     this(reason, false);
   }
 
-  RefusedException(String reason, boolean isMissing) {
+  private RefusedException(String reason, boolean isMissing) {
     super(reason);
     this.isMissing = isMissing;
   }
 
-  /** True if there is no sign of a solution. */
+  /** Rejects a submission that contains nothing that looks like a solution. */
+  static RefusedException noSolution(String reason) {
+    return new RefusedException(reason, true);
+  }
+
+  /** True if the exception was created by {@link #noSolution}. */
   boolean isMissing() {
     return isMissing;
   }

@@ -5,19 +5,28 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Decides which of a submission's sources form the solution. A doubtful one, such as the student's
- * own test or program, is included only if an included source needs it.
+ * Decides which of a submission's sources form the solution. A source that has an {@linkplain
+ * Candidate#exclusionReason exclusion reason}, such as the student's own test, is included only if
+ * the lab asks for its file name, or an included source mentions one of its types.
  */
 final class Selection {
-  private final SourceSpec wanted;
+  private final SourceSpec spec;
 
   /** The skipped sources by path, with the reasons. */
   final Map<String, String> leftOut = new TreeMap<>();
 
+  /** The sources that haven't been included so far, sorted by path. */
+  private final List<Candidate> remaining;
+
+  /** The sources included so far, by file name in lower case. */
+  private final Map<String, Candidate> includedByName = new LinkedHashMap<>();
+
+  /** The final choice, sorted by file name. */
   private final List<Candidate> chosen = new ArrayList<>();
 
   /**
@@ -25,80 +34,88 @@ final class Selection {
    *
    * @throws RefusedException if the choice is ambiguous, or a source imports a missing library
    */
-  Selection(List<Candidate> candidates, SourceSpec wanted) {
-    this.wanted = wanted;
-    List<Candidate> open = new ArrayList<>(candidates);
-    open.sort(Comparator.comparing(Candidate::path));
-    Map<String, Candidate> byName = new LinkedHashMap<>();
-    move(
-        open,
-        byName,
-        each -> each.exclusionReason().isEmpty() || wanted.files().contains(each.fileName()));
-    boolean more = true;
-    while (more) {
-      List<Candidate> in = List.copyOf(byName.values());
-      Predicate<Candidate> isNeeded =
-          each -> in.stream().anyMatch(one -> one.outline().mentions(each.outline()));
-      more = move(open, byName, isNeeded);
+  Selection(List<Candidate> candidates, SourceSpec spec) {
+    this.spec = spec;
+    remaining = new ArrayList<>(candidates);
+    remaining.sort(Comparator.comparing(Candidate::path));
+    includeIf(
+        source -> source.exclusionReason() == null || spec.files().contains(source.fileName()));
+    boolean includedMore = true;
+    while (includedMore) {
+      includedMore = includeIf(this::isMentionedByIncludedSource);
     }
-    open.forEach(each -> leftOut.put(each.path(), each.exclusionReason()));
-    byName.values().stream().sorted(Comparator.comparing(Candidate::fileName)).forEach(chosen::add);
-    chosen.forEach(this::requireNoLibrary);
+    for (Candidate source : remaining) {
+      leftOut.put(source.path(), Objects.requireNonNull(source.exclusionReason()));
+    }
+    includedByName.values().stream()
+        .sorted(Comparator.comparing(Candidate::fileName))
+        .forEach(chosen::add);
+    chosen.forEach(this::requireAvailableImports);
   }
 
-  private boolean move(List<Candidate> from, Map<String, Candidate> to, Predicate<Candidate> rule) {
-    List<Candidate> taken = from.stream().filter(rule).toList();
-    from.removeAll(taken);
-    taken.forEach(each -> put(each, to));
-    return !taken.isEmpty();
+  private boolean isMentionedByIncludedSource(Candidate source) {
+    return includedByName.values().stream()
+        .anyMatch(included -> included.outline().mentions(source.outline()));
   }
 
-  private void put(Candidate candidate, Map<String, Candidate> byName) {
-    Candidate other = byName.putIfAbsent(Intake.folded(candidate.fileName()), candidate);
+  /** Includes the remaining sources that meet a condition, and returns true if there were any. */
+  private boolean includeIf(Predicate<Candidate> condition) {
+    List<Candidate> matching = remaining.stream().filter(condition).toList();
+    remaining.removeAll(matching);
+    matching.forEach(this::include);
+    return !matching.isEmpty();
+  }
+
+  /** Includes a source. If its file name is taken, it must be an identical copy, and is skipped. */
+  private void include(Candidate candidate) {
+    Candidate other = includedByName.putIfAbsent(Intake.folded(candidate.fileName()), candidate);
     if (other == null) {
       return;
     }
-    String both = Printable.of(other.path()) + ", " + Printable.of(candidate.path());
+    String bothPaths = Printable.of(other.path()) + ", " + Printable.of(candidate.path());
     if (!other.fileName().equals(candidate.fileName())) {
       throw new RefusedException(
-          "two files whose names differ only in case: " + both + "; rename one");
+          "two files whose names differ only in case: " + bothPaths + "; rename one");
     } else if (!sameLines(other.text(), candidate.text())) {
       throw new RefusedException(
           "two files %s of package %s: %s; leave one out"
-              .formatted(candidate.fileName(), wanted.packageName(), both));
+              .formatted(candidate.fileName(), spec.packageName(), bothPaths));
     }
     leftOut.put(candidate.path(), "the same as " + Printable.of(other.path()));
   }
 
-  private static boolean sameLines(String one, String other) {
-    return one.replace("\r\n", "\n").equals(other.replace("\r\n", "\n"));
+  private static boolean sameLines(String text, String other) {
+    return text.replace("\r\n", "\n").equals(other.replace("\r\n", "\n"));
   }
 
-  private void requireNoLibrary(Candidate candidate) {
-    if (candidate.library().isPresent()) {
-      JavaOutline.Import missing = candidate.library().get();
+  private void requireAvailableImports(Candidate candidate) {
+    if (candidate.unavailableImport().isPresent()) {
+      JavaOutline.Import missing = candidate.unavailableImport().get();
       throw new RefusedException(
           "%s:%d imports %s, which the grader doesn't have; %sremove the import and what uses it; if the class is yours, move it to package %s"
               .formatted(
                   Printable.of(candidate.path()),
                   missing.line(),
                   Printable.of(missing.name()),
-                  wanted.files().contains(candidate.fileName()) ? "" : "leave the file out, or ",
-                  wanted.packageName()));
+                  spec.files().contains(candidate.fileName()) ? "" : "leave the file out, or ",
+                  spec.packageName()));
     }
   }
 
   List<SourceFile> sources() {
     return chosen.stream()
-        .map(each -> new SourceFile(each.path(), each.fileName(), each.text()))
+        .map(source -> new SourceFile(source.path(), source.fileName(), source.text()))
         .toList();
   }
 
   /** Notes on included sources that were adjusted. */
   List<LeftOut> notes() {
     return chosen.stream()
-        .filter(each -> !each.note().isEmpty())
-        .map(each -> new LeftOut(Printable.of(each.path()), each.note(), true))
+        .filter(source -> !source.adjustments().isEmpty())
+        .map(
+            source ->
+                LeftOut.adjusted(
+                    Printable.of(source.path()), String.join("; ", source.adjustments())))
         .toList();
   }
 }

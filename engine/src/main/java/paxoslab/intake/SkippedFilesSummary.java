@@ -5,35 +5,36 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Shortens a list of skipped files: a folder with many of them and no used source gets one line.
+ * Shortens a list of skipped files. A folder that has many skipped files, and none of the
+ * solution's sources, is collapsed into one entry.
  */
 final class SkippedFilesSummary {
-  private static final int MANY = 10;
+  private static final int MIN_FILES_TO_COLLAPSE = 10;
 
   private SkippedFilesSummary() {}
 
   /**
-   * Returns the list by path, with those folders in place of their files.
+   * Returns the reasons for skipping by path, with each collapsed folder in place of its files.
    *
    * @param chosen the solution's sources
    */
-  static Map<String, String> of(Map<String, String> files, List<SourceFile> chosen) {
-    Map<String, Integer> inFolder = new TreeMap<>();
-    for (String path : files.keySet()) {
+  static Map<String, String> of(Map<String, String> reasonByPath, List<SourceFile> chosen) {
+    Map<String, Integer> countByFolder = new TreeMap<>();
+    for (String path : reasonByPath.keySet()) {
       for (int slash = path.indexOf('/'); slash >= 0; slash = path.indexOf('/', slash + 1)) {
-        inFolder.merge(path.substring(0, slash + 1), 1, Integer::sum);
+        countByFolder.merge(path.substring(0, slash + 1), 1, Integer::sum);
       }
     }
-    inFolder.values().removeIf(count -> count < MANY);
-    chosen.forEach(source -> inFolder.keySet().removeIf(source.path()::startsWith));
-    Map<String, String> folded = new TreeMap<>(files);
-    inFolder.forEach(
+    countByFolder.values().removeIf(count -> count < MIN_FILES_TO_COLLAPSE);
+    chosen.forEach(source -> countByFolder.keySet().removeIf(source.path()::startsWith));
+    Map<String, String> collapsed = new TreeMap<>(reasonByPath);
+    countByFolder.forEach(
         (folder, count) -> {
           // A folder inside one that is already collapsed has no files left.
-          if (folded.keySet().removeIf(path -> path.startsWith(folder))) {
-            folded.put(folder, count + " files that don't count");
+          if (collapsed.keySet().removeIf(path -> path.startsWith(folder))) {
+            collapsed.put(folder, count + " files that don't count");
           }
         });
-    return folded;
+    return collapsed;
   }
 }

@@ -33,9 +33,9 @@ public record SourceSpec(String packageName, List<String> files, String api) {
     return "hand in only " + main() + " and the files that it needs";
   }
 
-  /** True for a type that the lab provides, or the student's own package. */
+  /** True if an imported name is in the API or in the solution's own package. */
   boolean has(String imported) {
     return List.of("paxoslab.api", api, packageName).stream()
-        .anyMatch(known -> imported.startsWith(known + "."));
+        .anyMatch(available -> imported.startsWith(available + "."));
   }
 }

@@ -20,51 +20,52 @@ final class TarEntries {
   }
 
   static void read(InputStream tar, Collector collector) throws IOException {
-    Tail tail = new Tail(tar);
-    TarArchiveInputStream in = new TarArchiveInputStream(tail, StandardCharsets.UTF_8.name());
+    CheckedTarStream checkedStream = new CheckedTarStream(tar);
+    TarArchiveInputStream in =
+        new TarArchiveInputStream(checkedStream, StandardCharsets.UTF_8.name());
     for (TarArchiveEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
       if (!entry.isCheckSumOK()) {
         throw new IOException("an entry's checksum is wrong");
       }
       if (entry.isSparse()) {
-        // The entry declares its own number of zeros, and skipping them could take forever.
+        // A sparse entry can declare any number of zeros, and skipping them could take forever.
         throw new RefusedException(
             Printable.of(entry.getName()) + " is a sparse file; pack it with ./lab submit");
       }
       collector.offer(entry.getName(), type(entry), in::readNBytes);
     }
-    tail.requireEnd();
+    checkedStream.requireEndMarker();
   }
 
   /**
    * Checks a tar's size and ending while it is read. A tar ends in blocks of zeros; without that
    * check, truncation between two files would go unnoticed.
    */
-  private static final class Tail extends FilterInputStream {
-    private long bytes;
-    private long lastNonZero = -1;
-    private final byte[] skipped = new byte[8192];
+  private static final class CheckedTarStream extends FilterInputStream {
+    private long bytesRead;
+    private long lastNonZeroOffset = -1;
+    private final byte[] skipBuffer = new byte[8192];
 
-    Tail(InputStream in) {
+    CheckedTarStream(InputStream in) {
       super(in);
     }
 
     @Override
     public int read() throws IOException {
-      byte[] one = new byte[1];
-      return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+      byte[] singleByte = new byte[1];
+      return read(singleByte, 0, 1) < 0 ? -1 : singleByte[0] & 0xff;
     }
 
     @Override
-    public int read(byte[] to, int from, int most) throws IOException {
-      int count = in.read(to, from, most);
+    public int read(byte[] buffer, int offset, int maxBytes) throws IOException {
+      int count = in.read(buffer, offset, maxBytes);
       for (int i = 0; i < count; i++) {
-        if (to[from + i] != 0) {
-          lastNonZero = bytes + i;
+        if (buffer[offset + i] != 0) {
+          lastNonZeroOffset = bytesRead + i;
         }
       }
-      bytes += Math.max(0, count);
-      if (bytes > Limits.MAX_TAR_BYTES) {
+      bytesRead += Math.max(0, count);
+      if (bytesRead > Limits.MAX_TAR_BYTES) {
         throw new RefusedException(
             "more than %d MB, unpacked; hand in only the sources"
                 .formatted(Limits.MAX_TAR_BYTES / 1_000_000));
@@ -74,14 +75,15 @@ final class TarEntries {
 
     /** Reads the skipped bytes, so that they are checked too. */
     @Override
-    public long skip(long most) throws IOException {
-      return Math.max(0, read(skipped, 0, (int) Math.min(most, skipped.length)));
+    public long skip(long maxBytes) throws IOException {
+      return Math.max(0, read(skipBuffer, 0, (int) Math.min(maxBytes, skipBuffer.length)));
     }
 
-    void requireEnd() throws IOException {
+    void requireEndMarker() throws IOException {
       // Read to the very end, where a compressed tar has its checksum.
       transferTo(OutputStream.nullOutputStream());
-      if (bytes - lastNonZero - 1 < TarConstants.DEFAULT_RCDSIZE) {
+      long trailingZeros = bytesRead - lastNonZeroOffset - 1;
+      if (trailingZeros < TarConstants.DEFAULT_RCDSIZE) {
         throw new IOException("no end");
       }
     }

@@ -21,12 +21,16 @@ final class ZipEntries {
   static void read(SeekableByteChannel packed, Collector collector) throws IOException {
     try (ZipFile zip = ZipFile.builder().setSeekableByteChannel(packed).get()) {
       for (ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
-        collector.offer(entry.getName(), type(entry), most -> content(zip, entry, most));
+        collector.offer(
+            entry.getName(), type(entry), maxBytes -> readContent(zip, entry, maxBytes));
       }
     }
   }
 
-  /** Honors Unix modes whatever system the zip names as its origin, because that can be forged. */
+  /**
+   * Reads an entry's type from its Unix mode, even if the zip claims to come from another system,
+   * because that claim can be forged.
+   */
   private static EntryType type(ZipArchiveEntry entry) {
     int mode = (int) (entry.getExternalAttributes() >>> 16) & UnixStat.FILE_TYPE_FLAG;
     if (mode == UnixStat.LINK_FLAG) {
@@ -38,7 +42,8 @@ final class ZipEntries {
     return mode == 0 || mode == UnixStat.FILE_FLAG ? EntryType.FILE : EntryType.SPECIAL;
   }
 
-  private static byte[] content(ZipFile zip, ZipArchiveEntry entry, int most) throws IOException {
+  private static byte[] readContent(ZipFile zip, ZipArchiveEntry entry, int maxBytes)
+      throws IOException {
     String name = Printable.of(entry.getName());
     if (entry.getGeneralPurposeBit().usesEncryption()) {
       throw new RefusedException(name + " is encrypted; pack it without a password");
@@ -49,11 +54,11 @@ final class ZipEntries {
               .formatted(name, entry.getMethod()));
     }
     try (InputStream in = zip.getInputStream(entry)) {
-      byte[] content = in.readNBytes(most);
+      byte[] content = in.readNBytes(maxBytes);
       CRC32 crc = new CRC32();
       crc.update(content);
-      boolean whole = content.length < most;
-      if (whole && (entry.getSize() != content.length || entry.getCrc() != crc.getValue())) {
+      boolean isComplete = content.length < maxBytes;
+      if (isComplete && (entry.getSize() != content.length || entry.getCrc() != crc.getValue())) {
         throw new RefusedException(
             "%s has %d bytes that don't match the size or checksum in the zip; pack it again with ./lab submit"
                 .formatted(name, content.length));

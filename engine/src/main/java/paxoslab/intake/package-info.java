@@ -8,7 +8,7 @@
  * <p>Imports no other package.
  *
  * <pre>{@code
- * Intake intake = Intake.of(Path.of("submissions/ada.zip"), "paxoslab.student");
+ * Intake intake = Intake.read(Path.of("submissions/ada.zip"), "paxoslab.student");
  * if (intake instanceof Intake.Accepted ada) {
  *   ada.leftOut().forEach(file -> System.out.println(file.path() + ": " + file.reason()));
  * }

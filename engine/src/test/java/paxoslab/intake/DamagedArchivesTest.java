@@ -18,8 +18,8 @@ import paxoslab.intake.Packed.Form;
 import paxoslab.junit.TestLevel;
 
 /**
- * Whatever an archive holds, there is a verdict. What is accepted was packed so: all but plain tars
- * have checksums of their contents.
+ * A corrupted archive is accepted or rejected, and never causes an exception. Accepted sources are
+ * intact, except in a plain tar, which has no checksums of its contents.
  */
 @Tag("slow")
 class DamagedArchivesTest {
@@ -30,7 +30,7 @@ class DamagedArchivesTest {
 
   @ParameterizedTest
   @EnumSource(names = "DIRECTORY", mode = EnumSource.Mode.EXCLUDE)
-  void changedBytesGiveAVerdict(Form form) throws IOException {
+  void corruptedArchiveIsRejectedOrYieldsOnlyIntactSources(Form form) throws IOException {
     Map<String, byte[]> files = new LinkedHashMap<>();
     files.put("x/PaxosPeer.java", bytes(PEER));
     files.put("x/" + "long/".repeat(40) + "Helper.java", bytes(HELPER));

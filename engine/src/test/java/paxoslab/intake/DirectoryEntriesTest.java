@@ -37,7 +37,7 @@ class DirectoryEntriesTest {
   }
 
   @Test
-  void aPeerThatIsALinkIsRefused() throws IOException {
+  void mainSourceThatIsALinkIsRejected() throws IOException {
     Path solution = Files.writeString(parent.resolve("PaxosPeer.java"), PEER);
     Files.createSymbolicLink(dir.resolve("PaxosPeer.java"), solution);
     assertThat(refusal(dir))
@@ -60,22 +60,22 @@ class DirectoryEntriesTest {
   }
 
   @Test
-  void aSubmissionThatIsALinkIsRefused() throws IOException {
+  void aSubmissionThatIsALinkIsRejected() throws IOException {
     write("PaxosPeer.java");
     Path link = Files.createSymbolicLink(parent.resolve("eve"), dir);
     assertThat(refusal(link)).isEqualTo("is a link; give the file or directory that it leads to");
   }
 
   @Test
-  void linksThatAreHiddenAreNotLookedAt() throws IOException {
+  void hiddenLinksAreIgnored() throws IOException {
     write("PaxosPeer.java");
-    // Emacs marks an open file so.
+    // Emacs creates such a link to lock an open file.
     Files.createSymbolicLink(dir.resolve(".#PaxosPeer.java"), Path.of("ada@host.1:2"));
     assertThat(leftOut(dir)).containsExactly(".#PaxosPeer.java: hidden");
   }
 
   @Test
-  void whatIsNoRegularFileIsNotOpened() throws IOException {
+  void specialFileIsNotOpened() throws IOException {
     write("PaxosPeer.java");
     try (ServerSocketChannel socket = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
       socket.bind(UnixDomainSocketAddress.of(dir.resolve("Socket.java")));
@@ -84,14 +84,14 @@ class DirectoryEntriesTest {
   }
 
   @Test
-  void aDirectoryNamedLikeASourceIsOneDirectory() throws IOException {
+  void directoryNamedLikeASourceIsTreatedAsADirectory() throws IOException {
     write("x/PaxosPeer.java");
     Files.createDirectories(dir.resolve("Helper.java"));
     assertThat(leftOut(dir)).isEmpty();
   }
 
   @Test
-  void unreadableFilesAndDirectoriesAreNamed() throws IOException {
+  void rejectionNamesTheUnreadableFileOrDirectory() throws IOException {
     Path file = write("x/PaxosPeer.java");
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("---------"));
     assumeFalse(Files.isReadable(file), "this user may read all");
@@ -120,7 +120,7 @@ class DirectoryEntriesTest {
   }
 
   @Test
-  void whatIsNotThereOrNeitherDirectoryNorArchiveIsRefused() throws IOException {
+  void missingPathOrUnsupportedFileIsRejected() throws IOException {
     assertThat(refusal(parent.resolve("nowhere"))).isEqualTo("no such file or directory");
     assertThat(refusal(write("notes.txt")))
         .isEqualTo(
@@ -131,7 +131,7 @@ class DirectoryEntriesTest {
   }
 
   @Test
-  void aNameMayBeginLikeADrive() throws IOException {
+  void fileNameThatLooksLikeAWindowsDriveIsAllowed() throws IOException {
     write("PaxosPeer.java");
     write("A:B notes.txt");
 

@@ -46,7 +46,7 @@ class EveryFormTest {
 
   @ParameterizedTest
   @EnumSource
-  void sourcesCountByTheirPackageWhereverTheyLie(Form form) throws IOException {
+  void sourcesOfTheSolutionsPackageAreAcceptedInAnyFolder(Form form) throws IOException {
     put("deep/down/PaxosPeer.java", PEER);
     put("Helper.java", "package paxoslab.student; class Helper {}");
     put("other/Other.java", "package other; class Other {}");
@@ -61,7 +61,7 @@ class EveryFormTest {
 
   @ParameterizedTest
   @EnumSource
-  void whatDoesNotCountIsListedWithItsReason(Form form) throws IOException {
+  void skippedFilesAreListedWithTheirReasons(Form form) throws IOException {
     put("PaxosPeer.java", PEER);
     put("other/Other.java", "package other; class Other {}");
     put("api/Env.java", "package paxoslab.api; interface Env {}");
@@ -88,7 +88,7 @@ class EveryFormTest {
 
   @ParameterizedTest
   @EnumSource
-  void hiddenFilesNeitherCountNorAreLookedAt(Form form) throws IOException {
+  void hiddenFilesAreSkippedWithoutBeingRead(Form form) throws IOException {
     put("PaxosPeer.java", PEER);
     put(".DS_Store", "\0");
     put("__MACOSX/._PaxosPeer.java", "\0\5\26\7");
@@ -110,7 +110,7 @@ class EveryFormTest {
 
   @ParameterizedTest
   @EnumSource
-  void aWholeProjectAroundThePeerDoesNoHarm(Form form) throws IOException {
+  void solutionInsideAWholeProjectIsAccepted(Form form) throws IOException {
     put("lab/lab-skeleton/src/main/java/paxoslab/student/PaxosPeer.java", PEER);
     for (int i = 0; i < 3_000; i++) {
       put("lab/tests/src/main/java/paxoslab/sim/C" + i + ".java", "package paxoslab.sim;");
@@ -137,7 +137,7 @@ class EveryFormTest {
 
   @ParameterizedTest
   @EnumSource
-  void moreThanTwoHundredSourcesAreRefused(Form form) throws IOException {
+  void moreThanTwoHundredSourcesAreRejected(Form form) throws IOException {
     put("PaxosPeer.java", PEER);
     for (int i = 1; i < 201; i++) {
       put("F" + i + ".java", "package paxoslab.student;");
@@ -157,7 +157,7 @@ class EveryFormTest {
 
   @ParameterizedTest
   @EnumSource
-  void moreThanTwoMegabytesAreRefused(Form form) throws IOException {
+  void moreThanTwoMegabytesAreRejected(Form form) throws IOException {
     put("PaxosPeer.java", PEER);
     put("Long.java", HEAD + " ".repeat(2_000_001 - PEER.length() - HEAD.length()));
     assertThat(refusal(form.pack(dir, files)))
@@ -167,7 +167,7 @@ class EveryFormTest {
 
   @ParameterizedTest
   @EnumSource
-  void bombsAreRefused(Form form) throws IOException {
+  void decompressionBombsAreRejected(Form form) throws IOException {
     put("PaxosPeer.java", PEER);
     put("Bomb.java", HEAD + " ".repeat(50_000_000));
     assertThat(refusal(form.pack(dir, files))).startsWith("more than 2 MB of sources; ");
@@ -175,7 +175,7 @@ class EveryFormTest {
 
   @ParameterizedTest
   @EnumSource
-  void anOldCopyBesideTheNewOneIsRefused(Form form) throws IOException {
+  void twoDifferentVersionsOfASourceAreRejected(Form form) throws IOException {
     put("new/PaxosPeer.java", PEER);
     put("old/PaxosPeer.java", PEER + "// old");
     assertThat(refusal(form.pack(dir, files)))
@@ -186,7 +186,7 @@ class EveryFormTest {
 
   @ParameterizedTest
   @EnumSource
-  void namesThatDifferByCaseAloneAreRefused(Form form) throws IOException {
+  void namesThatDifferByCaseAloneAreRejected(Form form) throws IOException {
     put("a/PaxosPeer.java", PEER);
     put("b/Helper.java", "package paxoslab.student; class Helper {}");
     put("c/HELPER.java", "package paxoslab.student; class HELPER {}");
@@ -206,7 +206,7 @@ class EveryFormTest {
 
   @ParameterizedTest
   @EnumSource
-  void sourcesCountInWhateverEncodingTheyWereSaved(Form form) throws IOException {
+  void sourcesInOtherEncodingsAreAccepted(Form form) throws IOException {
     String umlaut = PEER + "// gr\u00fc\u00dfe";
     put("PaxosPeer.java", "\uFEFF" + umlaut);
     files.put("Old.java", umlaut.replace("PaxosPeer", "Old").getBytes(Charset.forName("cp1252")));
@@ -235,7 +235,7 @@ class EveryFormTest {
         "PaxosPeer - Kopie.JAVA",
         "\u0130\u0130\u0130\u0130\u0130\u0130.java"
       })
-  void theClassTellsTheNameOfAFile(String name) throws IOException {
+  void misnamedFileIsRenamedAfterItsClass(String name) throws IOException {
     put("x/" + name, PEER);
 
     assertThat(accepted(Form.ZIP.pack(dir, files)).sources())
@@ -246,7 +246,7 @@ class EveryFormTest {
   }
 
   @Test
-  void aForgottenPackageLineIsPutBeforeTheFirstLine() throws IOException {
+  void missingPackageDeclarationIsAddedToTheFirstLine() throws IOException {
     put("PaxosPeer.java", "// mine\npublic class PaxosPeer { Helper helper; }");
     put("Helper.java", "class Helper {}");
     put("Scratch.java", "class Scratch {}");
@@ -266,7 +266,7 @@ class EveryFormTest {
   }
 
   @Test
-  void testsAndProgramsBesideThePeerCountOnlyIfItNeedsThem() throws IOException {
+  void testsAndProgramsAreIncludedOnlyIfTheSolutionUsesThem() throws IOException {
     put("PaxosPeer.java", HEAD + "public class PaxosPeer { Tool tool; }");
     put("MyTest.java", HEAD + "import org.junit.jupiter.api.Test; class MyTest { Main main; }");
     put("Main.java", HEAD + "class Main { public static void main(String[] a) {} }");
@@ -286,7 +286,7 @@ class EveryFormTest {
   }
 
   @Test
-  void aLibraryThatIsNeededIsNamedWithTheLine() throws IOException {
+  void importOfAnUnavailableLibraryIsRejectedWithItsLine() throws IOException {
     put("PaxosPeer.java", HEAD + "\nimport org.apache.Lists;\npublic class PaxosPeer {}");
     assertThat(refusal(Form.ZIP.pack(dir, files)))
         .isEqualTo(
@@ -304,7 +304,7 @@ class EveryFormTest {
 
   @ParameterizedTest
   @EnumSource
-  void withoutAPeerItIsRefused(Form form) throws IOException {
+  void submissionWithoutTheMainSourceIsRejected(Form form) throws IOException {
     put("Helper.java", "package paxoslab.student; class Helper {}");
     put("ada/Peer.java", "package ada; public class Peer {}");
     assertThat(refusal(form.pack(dir, files)))
@@ -315,7 +315,7 @@ class EveryFormTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"public class Acceptor", "final class Acceptor"})
-  void aRenamedClassIsNamed(String declaration) throws IOException {
+  void rejectionPointsOutARenamedMainClass(String declaration) throws IOException {
     put("src/PaxosPeer.java", HEAD + declaration + " implements Paxos {}");
     put("src/Log.java", HEAD + "class Log {}");
     assertThat(refusal(Form.ZIP.pack(dir, files)))
@@ -326,7 +326,7 @@ class EveryFormTest {
 
   @ParameterizedTest
   @EnumSource
-  void aPeerThatWasLeftOutIsNamed(Form form) throws IOException {
+  void rejectionPointsOutASkippedMainSource(Form form) throws IOException {
     put("src/PaxosPeer.java", "package paxos; public class PaxosPeer {}");
     assertThat(refusal(form.pack(dir, files)))
         .isEqualTo(
@@ -337,7 +337,7 @@ class EveryFormTest {
 
   @ParameterizedTest
   @EnumSource
-  void oneArchiveInsideIsOpened(Form form) throws IOException {
+  void nestedArchiveWithTheMainSourceIsOpened(Form form) throws IOException {
     byte[] project =
         Packed.zip(zip -> Packed.add(zip, new ZipArchiveEntry("src/PaxosPeer.java"), bytes(PEER)));
     files.put("report.zip", Packed.zip(zip -> {}));
@@ -349,7 +349,7 @@ class EveryFormTest {
   }
 
   @Test
-  void anArchiveInThatOneStaysClosed() throws IOException {
+  void doublyNestedArchiveIsNotOpened() throws IOException {
     byte[] project =
         Packed.zip(zip -> Packed.add(zip, new ZipArchiveEntry("PaxosPeer.java"), bytes(PEER)));
     files.put(
@@ -362,7 +362,7 @@ class EveryFormTest {
   }
 
   @Test
-  void anArchiveThatCantBeOpenedIsNamed() throws IOException {
+  void rejectionNamesANestedArchiveThatCannotBeOpened() throws IOException {
     put("submission.zip", "PK");
     assertThat(refusal(Form.ZIP.pack(dir, files)))
         .isEqualTo(
@@ -376,7 +376,7 @@ class EveryFormTest {
   @ParameterizedTest
   @EnumSource
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows allows no such names")
-  void namesThatSteerATerminalAreShownByNumber(Form form) throws IOException {
+  void controlCharactersInFileNamesAreEscaped(Form form) throws IOException {
     put("PaxosPeer.java", PEER);
     put("x\u001b[2J\u202e.txt", "");
     put("A\nB.java", "package paxoslab.student; class B {}");

@@ -41,12 +41,12 @@ class JavaOutlineTest {
         "package paxoslab.student",
         "import x; package paxoslab.student;"
       })
-  void whatIsNoPackageLineDeclaresNone(String source) {
+  void missingOrMalformedDeclarationGivesNoPackage(String source) {
     assertThat(JavaOutline.of(source).packageName).isEmpty();
   }
 
   @Test
-  void sourceMadeToTakeLongIsReadAllTheSame() {
+  void pathologicalSourceIsStillRead() {
     String comments = "/**/ //\n".repeat(200_000);
     assertThat(JavaOutline.of(comments + "package x;").packageName).isEqualTo("x");
     assertThat(JavaOutline.of("/*" + "*".repeat(2_000_000)).packageName).isEmpty();
@@ -54,7 +54,7 @@ class JavaOutlineTest {
   }
 
   @Test
-  void typesImportsAndProgramsAreFoundButNotInCommentsAndTexts() {
+  void typesImportsAndMainMethodsAreFoundOutsideCommentsAndStrings() {
     JavaOutline outline =
         JavaOutline.of(
             """

@@ -16,11 +16,11 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
 
-/** Makes submissions, well-behaved ones and others. */
+/** Builds valid and malformed submissions for tests. */
 final class Packed {
   static final String STUDENT = "paxoslab.student";
 
-  /** Enough for the door, which doesn't compile. */
+  /** A minimal main source. It suffices because reading a submission compiles nothing. */
   static final String PEER = "package paxoslab.student;\npublic class PaxosPeer {}\n";
 
   private Packed() {}
@@ -138,7 +138,7 @@ final class Packed {
     throw new AssertionError("accepted: " + intake);
   }
 
-  /** What was left out, as it is shown. */
+  /** The notes on skipped files, as the student sees them. */
   static List<String> leftOut(Path path) {
     return accepted(path).leftOut().stream().map(LeftOut::toString).toList();
   }

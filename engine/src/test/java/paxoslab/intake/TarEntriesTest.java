@@ -49,7 +49,7 @@ class TarEntriesTest {
 
   @ParameterizedTest
   @ValueSource(bytes = {TarConstants.LF_SYMLINK, TarConstants.LF_LINK})
-  void symbolicAndHardLinksAreRefused(byte type) throws IOException {
+  void symbolicAndHardLinksAreRejected(byte type) throws IOException {
     assertThat(refusal(special(type)))
         .isEqualTo("x/Special.java is a link; hand in the file that it leads to");
   }
@@ -68,7 +68,7 @@ class TarEntriesTest {
     "C:/x, is an absolute path",
     "a\\..\\x, climbs out of the submission",
   })
-  void pathsThatLeadOutAreRefused(String path, String why) throws IOException {
+  void pathsOutsideTheSubmissionAreRejected(String path, String why) throws IOException {
     Path tar =
         tar(
             out -> {
@@ -101,7 +101,7 @@ class TarEntriesTest {
   }
 
   @Test
-  void entriesOfTheSamePathAreRefused() throws IOException {
+  void entriesOfTheSamePathAreRejected() throws IOException {
     Path tar =
         tar(
             out -> {
@@ -113,7 +113,7 @@ class TarEntriesTest {
   }
 
   @Test
-  void sparseFilesAreRefusedBeforeTheirZerosAreRead() throws IOException {
+  void sparseFilesAreRejectedBeforeTheirZerosAreRead() throws IOException {
     Path tar =
         tar(
             out -> {
@@ -141,8 +141,8 @@ class TarEntriesTest {
 
   @Tag("ci") // EveryFormTest packs a smaller one in each build.
   @Test
-  void aBombIsStoppedWhileItUnpacks() throws IOException {
-    // Gigabytes in a few megabytes: a part that is compressed once, many times.
+  void decompressionBombIsRejectedDuringUnpacking() throws IOException {
+    // Repeating one compressed block packs gigabytes into a few megabytes.
     byte[] part = gzip(new byte[50_000_000]);
     ByteArrayOutputStream bomb = new ByteArrayOutputStream();
     TarArchiveEntry huge = new TarArchiveEntry("huge.bin");
@@ -159,7 +159,7 @@ class TarEntriesTest {
 
   @ParameterizedTest
   @ValueSource(doubles = {0, 0.1, 0.5, 0.9, 0.99})
-  void truncatedCompressedTarsAreRefused(double part) throws IOException {
+  void truncatedCompressedTarsAreRejected(double part) throws IOException {
     byte[] bytes = gzip(Packed.tar(TarEntriesTest::peer));
     Path tar = dir.resolve("ada.tgz");
     Files.write(tar, Arrays.copyOf(bytes, (int) (bytes.length * part)));
@@ -169,14 +169,14 @@ class TarEntriesTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 100, 512, 540, 1024, 1536, 1600})
-  void truncatedTarsAreRefused(int length) throws IOException {
+  void truncatedTarsAreRejected(int length) throws IOException {
     byte[] bytes =
         Packed.tar(
             out -> {
               peer(out);
               add(out, new TarArchiveEntry("Helper.java"), bytes("package paxoslab.student;"));
             });
-    // What is cut off after a whole file is a tar without an end.
+    // A tar that is cut off between two files lacks its end marker.
     byte[] cut = Arrays.copyOf(bytes, length);
     Path tar = Files.write(dir.resolve("ada.tar"), cut);
     assertThat(refusal(tar)).startsWith("not a tar, or damaged or cut off; ");
@@ -191,7 +191,7 @@ class TarEntriesTest {
   }
 
   @Test
-  void whatIsNoTarIsRefused() throws IOException {
+  void fileThatIsNotATarIsRejected() throws IOException {
     Path tar = Files.writeString(dir.resolve("ada.tar"), "package x;\n".repeat(1_000));
     assertThat(refusal(tar)).startsWith("not a tar, or damaged or cut off; ");
     Path tgz = Files.writeString(dir.resolve("ada.tgz"), "package x;\n");
@@ -199,7 +199,7 @@ class TarEntriesTest {
   }
 
   @Test
-  void aZipUnderTheNameOfATarIsRefused() throws IOException {
+  void aZipUnderTheNameOfATarIsRejected() throws IOException {
     byte[] zip = Packed.zip(out -> add(out, new ZipArchiveEntry("PaxosPeer.java"), bytes(PEER)));
     Path tar = Files.write(dir.resolve("ada.tar"), Arrays.copyOf(zip, zip.length + 1024));
     assertThat(refusal(tar)).startsWith("not a tar, or damaged or cut off; ");

@@ -79,7 +79,7 @@ class ZipEntriesTest {
     "a\\..\\x, climbs out of the submission",
     "C:\\x, is an absolute path",
   })
-  void pathsThatLeadOutAreRefused(String path, String why) throws IOException {
+  void pathsOutsideTheSubmissionAreRejected(String path, String why) throws IOException {
     Path zip =
         zip(
             out -> {
@@ -90,7 +90,7 @@ class ZipEntriesTest {
   }
 
   @Test
-  void dotsAndEmptyPartsOfAPathDoNoHarm() throws IOException {
+  void dotsAndEmptyPartsOfAPathAreIgnored() throws IOException {
     Path zip = zip(out -> add(out, new ZipArchiveEntry("./a//PaxosPeer.java"), bytes(PEER)));
     assertThat(accepted(zip).sources())
         .extracting(SourceFile::path)
@@ -99,7 +99,7 @@ class ZipEntriesTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 3, 19})
-  void linksAreRefusedWhateverSystemMadeThem(int madeBy) throws IOException {
+  void linksAreRejectedWhateverSystemMadeThem(int madeBy) throws IOException {
     ZipArchiveEntry link = new ZipArchiveEntry("x/PaxosPeer.java");
     link.setUnixMode(0120777);
     Path zip =
@@ -124,7 +124,7 @@ class ZipEntriesTest {
   }
 
   @Test
-  void entriesOfTheSamePathAreRefused() throws IOException {
+  void entriesOfTheSamePathAreRejected() throws IOException {
     Path zip =
         zip(
             out -> {
@@ -143,28 +143,28 @@ class ZipEntriesTest {
   }
 
   @Test
-  void encryptedEntriesAreRefused() throws IOException {
+  void encryptedEntriesAreRejected() throws IOException {
     Path zip = changed(ZipEntriesTest::peer, entry -> entry.put(FLAGS, (byte) 1));
     assertThat(refusal(zip)).isEqualTo("PaxosPeer.java is encrypted; pack it without a password");
   }
 
   @ParameterizedTest
   @ValueSource(ints = {1, 6, 9, 12, 14, 93, 95, 99})
-  void unusualCompressionIsRefused(int method) throws IOException {
+  void unusualCompressionIsRejected(int method) throws IOException {
     Path zip = changed(ZipEntriesTest::peer, entry -> entry.put(METHOD, (byte) method));
     assertThat(refusal(zip)).startsWith("PaxosPeer.java is compressed by method " + method + ", ");
   }
 
   @ParameterizedTest
   @ValueSource(ints = {SIZE, CHECKSUM})
-  void sizesAndChecksumsThatLieAreRefused(int field) throws IOException {
+  void wrongSizesAndChecksumsAreRejected(int field) throws IOException {
     Path zip = changed(ZipEntriesTest::peer, entry -> entry.putInt(field, 7));
     assertThat(refusal(zip))
         .startsWith("PaxosPeer.java has 52 bytes that don't match the size or checksum");
   }
 
   @Test
-  void aBombIsCountedAsItUnpacksNotAsItSays() throws IOException {
+  void sizeLimitAppliesToUnpackedBytesRatherThanTheDeclaredSize() throws IOException {
     Path zip =
         changed(
             out -> {
@@ -176,7 +176,7 @@ class ZipEntriesTest {
   }
 
   @Test
-  void aBombOfManyEntriesIsStoppedByTheirSum() throws IOException {
+  void manyEntriesThatTogetherExceedTheLimitAreRejected() throws IOException {
     byte[] part = source(1_500_000);
     Path zip =
         zip(
@@ -189,7 +189,7 @@ class ZipEntriesTest {
   }
 
   @Test
-  void aBombInsideAnArchiveInsideIsNotOpened() throws IOException {
+  void decompressionBombInANestedArchiveIsNotOpened() throws IOException {
     byte[] inner =
         Packed.zip(out -> add(out, new ZipArchiveEntry("Bomb.java"), new byte[50_000_000]));
     Path zip =
@@ -220,7 +220,7 @@ class ZipEntriesTest {
 
   @ParameterizedTest
   @ValueSource(doubles = {0, 0.1, 0.5, 0.9, 0.99})
-  void truncatedZipsAreRefused(double part) throws IOException {
+  void truncatedZipsAreRejected(double part) throws IOException {
     byte[] bytes = Packed.zip(ZipEntriesTest::peer);
     Path zip = dir.resolve("ada.zip");
     Files.write(zip, Arrays.copyOf(bytes, (int) (bytes.length * part)));
@@ -229,13 +229,13 @@ class ZipEntriesTest {
   }
 
   @Test
-  void whatIsNoZipIsRefused() throws IOException {
+  void fileThatIsNotAZipIsRejected() throws IOException {
     Path zip = Files.writeString(dir.resolve("ada.zip"), "package paxoslab.student;");
     assertThat(refusal(zip)).startsWith("not a zip, or damaged or cut off; ");
   }
 
   @Test
-  void anEmptyZipHoldsNoPeer() throws IOException {
+  void emptyZipIsRejectedForLackingTheMainSource() throws IOException {
     assertThat(refusal(zip(out -> {}))).startsWith("no PaxosPeer.java of package ");
   }
 }
