@@ -12,10 +12,13 @@ import org.jspecify.annotations.Nullable;
  * object is new, so two peers never share one, not even a string.
  */
 public final class Decoder {
-  private static final List<@Nullable Object> NONE = Stream.<@Nullable Object>empty().toList();
+  private static final List<@Nullable Object> EMPTY_LIST =
+      Stream.<@Nullable Object>empty().toList();
 
   private final ClassLoader loader;
-  private final String usual;
+
+  /** Precedes each type name that has no package. It is empty, or ends with a dot. */
+  private final String defaultPackagePrefix;
 
   /** Cached by name, because asking the loader costs more than creating the record. */
   private final Map<String, RecordClass> records = new ConcurrentHashMap<>();
@@ -27,38 +30,37 @@ public final class Decoder {
   }
 
   /**
-   * Finds also the types that a trace names without their package.
-   *
-   * @param packageName where they are
+   * Creates a decoder that looks for types without a package, as trace files name them, in the
+   * given package.
    */
   public Decoder(ClassLoader loader, String packageName) {
     this.loader = loader;
-    this.usual = packageName.isEmpty() ? "" : packageName + ".";
+    this.defaultPackagePrefix = packageName.isEmpty() ? "" : packageName + ".";
   }
 
   /** The value as an object; null for {@link Value.Nil}. */
   public @Nullable Object toObject(Value value) {
-    if (value instanceof Value.Text t) {
-      return new String(t.text());
-    } else if (value instanceof Value.Scalar s) {
-      return s.boxed();
-    } else if (value instanceof Value.Constant c) {
-      return constant(c);
-    } else if (value instanceof Value.Struct s) {
-      return record(s);
-    } else if (value instanceof Value.Sequence s) {
-      return list(s.items());
+    if (value instanceof Value.Text text) {
+      return new String(text.text());
+    } else if (value instanceof Value.Scalar scalar) {
+      return scalar.boxed();
+    } else if (value instanceof Value.Constant constant) {
+      return toEnumConstant(constant);
+    } else if (value instanceof Value.Struct struct) {
+      return record(struct);
+    } else if (value instanceof Value.Sequence sequence) {
+      return toList(sequence.items());
     }
     return null;
   }
 
-  private List<@Nullable Object> list(List<Value> items) {
+  private List<@Nullable Object> toList(List<Value> items) {
     @Nullable Object[] objects = new Object[items.size()];
     for (int i = 0; i < objects.length; i++) {
       objects[i] = toObject(items.get(i));
     }
-    // Unlike List.of, this list may hold null, and may be asked whether it does.
-    return objects.length == 0 ? NONE : Arrays.stream(objects).toList();
+    // Unlike List.of, this list allows null elements and contains(null).
+    return objects.length == 0 ? EMPTY_LIST : Arrays.stream(objects).toList();
   }
 
   /** The value as a record. */
@@ -79,13 +81,13 @@ public final class Decoder {
     }
   }
 
-  private Object constant(Value.Constant constant) {
-    Object[] all = enums.get(constant.type());
-    if (all == null) {
-      all = load(constant.type()).getEnumConstants();
-      enums.put(constant.type(), all);
+  private Object toEnumConstant(Value.Constant constant) {
+    Object[] constants = enums.get(constant.type());
+    if (constants == null) {
+      constants = load(constant.type()).getEnumConstants();
+      enums.put(constant.type(), constants);
     }
-    for (Object candidate : all) {
+    for (Object candidate : constants) {
       if (((Enum<?>) candidate).name().equals(constant.constant())) {
         return candidate;
       }
@@ -95,7 +97,7 @@ public final class Decoder {
 
   private Class<?> load(String name) {
     try {
-      return Class.forName(name.contains(".") ? name : usual + name, true, loader);
+      return Class.forName(name.contains(".") ? name : defaultPackagePrefix + name, true, loader);
     } catch (ClassNotFoundException e) {
       throw new IllegalStateException(name + " is not a class that peers can see", e);
     }

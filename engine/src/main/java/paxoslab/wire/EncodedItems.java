@@ -10,12 +10,16 @@ import org.jspecify.annotations.Nullable;
  * their whole log for each new entry, and reflection on every old entry is slow.
  */
 public final class EncodedItems {
+  /** A record's encoding, with its size as {@link Value#letters} measures it. */
   record Item(Value value, long letters) {}
 
   /** Weak, because a test may check that a peer has released a value. */
   private WeakReference<@Nullable Map<Object, Item>> cache = new WeakReference<>(null);
 
-  /** The items by their objects. A garbage collection may empty it between two calls. */
+  /**
+   * Returns the cache, whose keys are the original records. A garbage collection may empty it
+   * between two calls.
+   */
   Map<Object, Item> byIdentity() {
     Map<Object, Item> items = cache.get();
     if (items == null) {

@@ -5,15 +5,16 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The label of a message that a student declared: {@code vote(term=3, last=9)}. No lab explains its
- * fields, so the label names them.
+ * The label of a message whose type a student declared, such as {@code vote(term=3, last=9)}. The
+ * lab has no label template for such a type, so the label lists the fields by name.
  *
  * @param name the message's type, or {@code rejected} for a reply whose {@code ok} is false
  * @param fields such as {@code term=3}
- * @param number such as {@code " #3"} for a request with an {@code opId}; else ""
+ * @param number the label's suffix, such as {@code " #3"} for a request with an {@code opId};
+ *     otherwise empty
  */
 public record FieldLabel(String name, List<String> fields, String number) {
-  /** Empty for a message that its lab declares. */
+  /** Returns a message's label; empty unless the student declared the message. */
   public static Optional<FieldLabel> of(Object message) {
     if (message instanceof LabRequest request && request.own()) {
       Value.Struct body = request.body();
@@ -23,44 +24,47 @@ public record FieldLabel(String name, List<String> fields, String number) {
               .map(field -> " #" + Brief.ofField(field.value()))
               .findFirst()
               .orElse("");
-      // The arrow already shows which client sends its operation.
-      List<String> hidden = number.isEmpty() ? List.of() : List.of("opId", "clientId");
-      return Optional.of(new FieldLabel(name(body), fields(body, hidden), number));
+      // The message's arrow in a diagram already shows which client sent it.
+      List<String> hiddenFields = number.isEmpty() ? List.of() : List.of("opId", "clientId");
+      return Optional.of(
+          new FieldLabel(displayName(body), formatFields(body, hiddenFields), number));
     } else if (message instanceof LabReply reply && reply.own()) {
-      String name = reply.isRefusal() ? "rejected" : name(reply.body());
-      return Optional.of(new FieldLabel(name, fields(reply.body(), List.of("ok")), ""));
+      String name = reply.isRefusal() ? "rejected" : displayName(reply.body());
+      return Optional.of(new FieldLabel(name, formatFields(reply.body(), List.of("ok")), ""));
     }
     return Optional.empty();
   }
 
-  private static String name(Value.Struct body) {
+  /** Turns a type such as {@code VoteArgs} into {@code vote}. */
+  private static String displayName(Value.Struct body) {
     String type = Messages.simpleName(body).replaceFirst("(?<=.)Args$", "");
-    int first = Math.min(1, type.length());
-    return type.substring(0, first).toLowerCase(Locale.ROOT) + type.substring(first);
+    int initialLength = Math.min(1, type.length());
+    return type.substring(0, initialLength).toLowerCase(Locale.ROOT)
+        + type.substring(initialLength);
   }
 
-  private static List<String> fields(Value.Struct body, List<String> hidden) {
+  private static List<String> formatFields(Value.Struct body, List<String> hiddenFields) {
     return body.fields().stream()
-        .filter(field -> !hidden.contains(field.name()))
+        .filter(field -> !hiddenFields.contains(field.name()))
         .map(field -> field.name() + "=" + Brief.ofField(field.value()))
         .toList();
   }
 
   /** The label with all fields. */
   public String text() {
-    return withFirst(fields.size());
+    return textWithFields(fields.size());
   }
 
   /** The label with as many whole fields as fit into this length. */
-  public String text(int length) {
-    int shown = fields.size();
-    while (shown > 0 && withFirst(shown).length() > length) {
-      shown--;
+  public String text(int maxLength) {
+    int fieldCount = fields.size();
+    while (fieldCount > 0 && textWithFields(fieldCount).length() > maxLength) {
+      fieldCount--;
     }
-    return Brief.fit(withFirst(shown), length);
+    return Brief.fit(textWithFields(fieldCount), maxLength);
   }
 
-  private String withFirst(int count) {
+  private String textWithFields(int count) {
     if (count == 0) {
       return name + (fields.isEmpty() ? "" : "(…)") + number;
     }

@@ -3,13 +3,14 @@ package paxoslab.wire;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer to a {@link LabRequest}, in neutral form.
+ * The reply to a {@link LabRequest}. It holds the message as a {@link Value}, so the engine can
+ * read it without the lab's classes.
  *
- * @param body the type is the binary name of the message's class
- * @param own true if it answers a request that the student declared
+ * @param body the message, whose type is the binary name of its class
+ * @param own true if the student, rather than the lab, declared the request's class
  */
 public record LabReply(Value.Struct body, boolean own) {
-  private static final Value.Field REFUSED = new Value.Field("ok", new Value.Scalar(false));
+  private static final Value.Field NOT_OK = new Value.Field("ok", new Value.Scalar(false));
 
   /** The reply to a request that the lab declares. */
   public LabReply(Value.Struct body) {
@@ -23,18 +24,21 @@ public record LabReply(Value.Struct body, boolean own) {
 
   /** True if its field {@code ok} is false. */
   public boolean isRefusal() {
-    return body.fields().contains(REFUSED);
+    return body.fields().contains(NOT_OK);
   }
 
-  /** True if it has a field {@code ok} that is true. A reply without that field is neither. */
+  /**
+   * True if it has a field {@code ok} that is true. A reply without that field is neither ok nor a
+   * rejection.
+   */
   public boolean isOk() {
     return body.fields().contains(new Value.Field("ok", new Value.Scalar(true)));
   }
 
-  // Written out for speed, as in Value.
+  // A record's generated equals and hashCode are slow until the JIT has optimized them.
   @Override
   public boolean equals(@Nullable Object other) {
-    return other instanceof LabReply its && own == its.own && body.equals(its.body);
+    return other instanceof LabReply that && own == that.own && body.equals(that.body);
   }
 
   @Override

@@ -4,9 +4,10 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.api.Request;
 
 /**
- * A request of a lab other than Paxos, in neutral form: so the engine needs no class of that lab.
+ * A request in a lab other than Paxos. It holds the message as a {@link Value}, so the engine can
+ * read it without the lab's classes.
  *
- * @param body the type is the binary name of the message's class
+ * @param body the message, whose type is the binary name of its class
  * @param own true if the student declared that class, which only their nodes may load
  */
 public record LabRequest(Value.Struct body, boolean own) implements Request<LabReply> {
@@ -20,10 +21,10 @@ public record LabRequest(Value.Struct body, boolean own) implements Request<LabR
     return new LabRequest(other, own);
   }
 
-  // Written out for speed, as in Value.
+  // A record's generated equals and hashCode are slow until the JIT has optimized them.
   @Override
   public boolean equals(@Nullable Object other) {
-    return other instanceof LabRequest its && own == its.own && body.equals(its.body);
+    return other instanceof LabRequest that && own == that.own && body.equals(that.body);
   }
 
   @Override

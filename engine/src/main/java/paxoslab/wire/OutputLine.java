@@ -8,8 +8,9 @@ public final class OutputLine {
   private OutputLine() {}
 
   /**
-   * Such as {@code 12.5 ms p0: text}, right-aligned. Each line of the text gets its own prefix and
-   * loses its control characters, so that a node can't imitate the rest of a report.
+   * Returns lines such as {@code 12.5 ms p0: text}, with the time right-aligned. Each line of the
+   * text gets its own prefix and loses its control characters, so that a node can't imitate the
+   * rest of a report.
    */
   public static List<String> of(long micros, String node, String text) {
     String prefix = String.format(Locale.ROOT, "%,9.1f ms  %s: ", micros / 1_000.0, node);

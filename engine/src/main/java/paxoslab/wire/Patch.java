@@ -5,117 +5,148 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The difference between two versions of a value. A node may write its whole state to disk for each
- * small change, and a run keeps every write. With patches, the versions share their unchanged
- * parts, and only the changes cross a pipe.
+ * Computes and applies the difference between two versions of a {@link Value}.
  *
- * <p>A patch is itself a {@link Value}: either the new version, or a record of steps that walk once
- * through the old version's fields or items.
+ * <p>A node may write its whole state to disk for each small change, and a run keeps every write.
+ * With patches, the versions share their unchanged parts in memory, and a node in a child process
+ * sends only the changes to the simulator.
+ *
+ * <p>A patch is itself a {@link Value}. If nothing of the old version can be reused, the patch is
+ * simply the new version. Otherwise it is a record whose fields are steps. The steps consume the
+ * old version's <em>parts</em> (the fields of a record or the items of a list) from left to right,
+ * and any parts that remain are dropped. For example, the patch from {@code [a, b, c]} to {@code
+ * [b, c, d]} is {@code skip=1, keep=2, add=d}.
+ *
+ * <p>An instance of this class holds the state of comparing one pair of lists or records.
  */
 public final class Patch {
   /** The type of a record of steps; no class can have this name. */
-  private static final String STEPS = "[patch]";
+  private static final String STEPS_TYPE = "[patch]";
 
-  /** Takes over a number of parts. */
+  /** The step that copies a number of old parts. */
   private static final String KEEP = "keep";
 
-  /** Leaves out a number of parts. */
+  /** The step that drops a number of old parts. */
   private static final String SKIP = "skip";
 
-  /** Applies a patch to the next part. */
+  /** The step that applies a nested patch to the next old part. */
   private static final String CHANGE = "change";
 
-  /** Inserts a part. */
+  /** The step that inserts a new part. */
   private static final String ADD = "add";
 
-  /** How often the search for moved items may pass over a list, so that its time is linear. */
-  private static final int SEARCHES = 8;
+  /**
+   * All searches of {@link #skipToMatch} together may scan the old list this many times, which
+   * keeps the comparison linear.
+   */
+  private static final int MAX_SEARCH_PASSES = 8;
 
-  private final List<Value> old;
-  private final List<Value> now;
+  private final List<Value> oldParts;
+  private final List<Value> newParts;
   private final List<Value.Field> steps = new ArrayList<>();
 
   /** The index of the first old part that no step has used. */
-  private int next;
+  private int nextOld;
 
-  private int kept;
-  private boolean shares;
+  /** The number of consecutive unchanged parts that will become one {@link #KEEP} step. */
+  private int pendingKeeps;
+
+  /** True once a step reuses something of the old version, at any depth. */
+  private boolean reusesOldParts;
+
+  /** The remaining budget of {@link #skipToMatch}. */
   private long comparisonsLeft;
 
-  private Patch(List<Value> old, List<Value> now) {
-    this.old = old;
-    this.now = now;
-    this.comparisonsLeft = (long) SEARCHES * old.size();
+  private Patch(List<Value> oldParts, List<Value> newParts) {
+    this.oldParts = oldParts;
+    this.newParts = newParts;
+    this.comparisonsLeft = (long) MAX_SEARCH_PASSES * oldParts.size();
   }
 
-  /** The new version, in which the parts that the old one has too are the old one's objects. */
+  /**
+   * Returns a value that equals {@code after}, but reuses the objects of {@code before} for
+   * unchanged parts.
+   */
   public static Value shared(@Nullable Value before, Value after) {
     return apply(before, between(before, after));
   }
 
-  /** The patch that turns one version into the next; null stands for no earlier version. */
+  /**
+   * Returns the patch that turns {@code before}, which is null if there is no earlier version, into
+   * {@code after}.
+   */
   public static Value between(@Nullable Value before, Value after) {
-    if (before instanceof Value.Sequence old && after instanceof Value.Sequence now) {
-      return new Patch(old.items(), now.items()).ofList(after);
-    } else if (before instanceof Value.Struct old
-        && after instanceof Value.Struct now
-        && haveSameShape(old, now)) {
-      return new Patch(parts(old), parts(now)).ofRecord(after);
+    if (before instanceof Value.Sequence oldList && after instanceof Value.Sequence newList) {
+      return new Patch(oldList.items(), newList.items()).diffList(after);
+    } else if (before instanceof Value.Struct oldRecord
+        && after instanceof Value.Struct newRecord
+        && haveSameShape(oldRecord, newRecord)) {
+      return new Patch(fieldValues(oldRecord), fieldValues(newRecord)).diffRecord(after);
     }
     return after;
   }
 
-  private static boolean haveSameShape(Value.Struct old, Value.Struct now) {
-    boolean same = old.type().equals(now.type()) && old.fields().size() == now.fields().size();
-    for (int i = 0; same && i < old.fields().size(); i++) {
-      same = old.fields().get(i).name().equals(now.fields().get(i).name());
+  private static boolean haveSameShape(Value.Struct oldRecord, Value.Struct newRecord) {
+    boolean same =
+        oldRecord.type().equals(newRecord.type())
+            && oldRecord.fields().size() == newRecord.fields().size();
+    for (int i = 0; same && i < oldRecord.fields().size(); i++) {
+      same = oldRecord.fields().get(i).name().equals(newRecord.fields().get(i).name());
     }
     return same;
   }
 
-  private Value ofRecord(Value after) {
-    for (int i = 0; i < now.size(); i++) {
-      if (matches(i, next)) {
+  private Value diffRecord(Value after) {
+    for (int i = 0; i < newParts.size(); i++) {
+      if (matches(i, nextOld)) {
         keep();
       } else {
         change(i);
       }
     }
-    return result(after);
+    return finish(after);
   }
 
-  private Value ofList(Value after) {
-    for (int i = 0; i < now.size(); i++) {
-      if (matches(i, next)) {
+  /**
+   * Chooses a step for each new item greedily, so the patch is usually small but not always
+   * minimal.
+   */
+  private Value diffList(Value after) {
+    for (int i = 0; i < newParts.size(); i++) {
+      if (matches(i, nextOld)) {
         keep();
-      } else if (matches(i + 1, next + 1)) {
+      } else if (matches(i + 1, nextOld + 1)) {
+        // The following items line up, so this one was edited in place.
         change(i);
-      } else if (skipTo(i)) {
+      } else if (skipToMatch(i)) {
         keep();
-      } else if (now.size() - i <= old.size() - next) {
+      } else if (newParts.size() - i <= oldParts.size() - nextOld) {
+        // At least as many old items as new ones remain, so this is probably no insertion.
         change(i);
       } else {
-        step(ADD, now.get(i));
+        addStep(ADD, newParts.get(i));
       }
     }
-    return result(after);
+    return finish(after);
   }
 
-  private boolean matches(int inNew, int inOld) {
-    if (inNew >= now.size() || inOld >= old.size()) {
+  private boolean matches(int newIndex, int oldIndex) {
+    if (newIndex >= newParts.size() || oldIndex >= oldParts.size()) {
       return false;
     }
-    Value part = now.get(inNew);
-    Value was = old.get(inOld);
-    return part == was || part.equals(was);
+    Value newPart = newParts.get(newIndex);
+    Value oldPart = oldParts.get(oldIndex);
+    return newPart == oldPart || newPart.equals(oldPart);
   }
 
   /** Skips to a later old item that equals this new one; false if none is found. */
-  private boolean skipTo(int item) {
-    for (int at = next + 1; at < old.size() && comparisonsLeft-- > 0; at++) {
-      if (matches(item, at)) {
-        step(SKIP, new Value.Scalar(at - next));
-        next = at;
+  private boolean skipToMatch(int newIndex) {
+    for (int oldIndex = nextOld + 1;
+        oldIndex < oldParts.size() && comparisonsLeft-- > 0;
+        oldIndex++) {
+      if (matches(newIndex, oldIndex)) {
+        addStep(SKIP, new Value.Scalar(oldIndex - nextOld));
+        nextOld = oldIndex;
         return true;
       }
     }
@@ -123,41 +154,41 @@ public final class Patch {
   }
 
   private void keep() {
-    kept++;
-    next++;
-    shares = true;
+    pendingKeeps++;
+    nextOld++;
+    reusesOldParts = true;
   }
 
-  private void change(int part) {
-    Value patch = between(old.get(next++), now.get(part));
-    shares |= isSteps(patch);
-    step(CHANGE, patch);
+  private void change(int newIndex) {
+    Value patch = between(oldParts.get(nextOld++), newParts.get(newIndex));
+    reusesOldParts |= isSteps(patch);
+    addStep(CHANGE, patch);
   }
 
-  private void step(String kind, Value argument) {
-    endKeeping();
+  private void addStep(String kind, Value argument) {
+    flushKeeps();
     steps.add(new Value.Field(kind, argument));
   }
 
-  private void endKeeping() {
-    if (kept > 0) {
-      steps.add(new Value.Field(KEEP, new Value.Scalar(kept)));
-      kept = 0;
+  private void flushKeeps() {
+    if (pendingKeeps > 0) {
+      steps.add(new Value.Field(KEEP, new Value.Scalar(pendingKeeps)));
+      pendingKeeps = 0;
     }
   }
 
-  private Value result(Value after) {
-    endKeeping();
-    return shares ? new Value.Struct(STEPS, steps) : after;
+  private Value finish(Value after) {
+    flushKeeps();
+    return reusesOldParts ? new Value.Struct(STEPS_TYPE, steps) : after;
   }
 
   private static boolean isSteps(Value patch) {
-    return patch instanceof Value.Struct struct && struct.type().equals(STEPS);
+    return patch instanceof Value.Struct struct && struct.type().equals(STEPS_TYPE);
   }
 
   /**
-   * The version that a patch describes. It uses each old part at most once, so it is no longer than
-   * the old version and the patch together.
+   * Returns the new version that a patch describes. A patch can use each old part only once, so the
+   * result is no larger than the old version and the patch together.
    *
    * @throws IllegalArgumentException if the patch doesn't fit the old version
    */
@@ -167,9 +198,9 @@ public final class Patch {
     }
     List<Value.Field> steps = ((Value.Struct) patch).fields();
     if (before instanceof Value.Sequence list) {
-      return new Value.Sequence(walk(list.items(), steps));
+      return new Value.Sequence(applySteps(list.items(), steps));
     } else if (before instanceof Value.Struct struct) {
-      List<Value> parts = walk(parts(struct), steps);
+      List<Value> parts = applySteps(fieldValues(struct), steps);
       require(parts.size() == struct.fields().size());
       List<Value.Field> fields = new ArrayList<>(parts.size());
       for (Value part : parts) {
@@ -177,40 +208,40 @@ public final class Patch {
       }
       return new Value.Struct(struct.type(), fields);
     }
-    throw misfit();
+    throw mismatch();
   }
 
-  private static List<Value> walk(List<Value> old, List<Value.Field> steps) {
-    List<Value> parts = new ArrayList<>(old.size() + 1);
-    int next = 0;
+  private static List<Value> applySteps(List<Value> oldParts, List<Value.Field> steps) {
+    List<Value> parts = new ArrayList<>(oldParts.size() + 1);
+    int nextOld = 0;
     for (Value.Field step : steps) {
       switch (step.name()) {
         case KEEP -> {
-          int end = next + count(step, old.size() - next);
-          parts.addAll(old.subList(next, end));
-          next = end;
+          int end = nextOld + readCount(step, oldParts.size() - nextOld);
+          parts.addAll(oldParts.subList(nextOld, end));
+          nextOld = end;
         }
-        case SKIP -> next += count(step, old.size() - next);
+        case SKIP -> nextOld += readCount(step, oldParts.size() - nextOld);
         case CHANGE -> {
-          require(next < old.size());
-          parts.add(apply(old.get(next++), step.value()));
+          require(nextOld < oldParts.size());
+          parts.add(apply(oldParts.get(nextOld++), step.value()));
         }
         case ADD -> parts.add(step.value());
-        default -> throw misfit();
+        default -> throw mismatch();
       }
     }
     return parts;
   }
 
-  private static int count(Value.Field step, int most) {
+  private static int readCount(Value.Field step, int max) {
     if (step.value() instanceof Value.Scalar scalar && scalar.boxed() instanceof Integer count) {
-      require(count >= 0 && count <= most);
+      require(count >= 0 && count <= max);
       return count;
     }
-    throw misfit();
+    throw mismatch();
   }
 
-  private static List<Value> parts(Value.Struct struct) {
+  private static List<Value> fieldValues(Value.Struct struct) {
     List<Value> parts = new ArrayList<>(struct.fields().size());
     struct.fields().forEach(field -> parts.add(field.value()));
     return parts;
@@ -218,11 +249,11 @@ public final class Patch {
 
   private static void require(boolean fits) {
     if (!fits) {
-      throw misfit();
+      throw mismatch();
     }
   }
 
-  private static IllegalArgumentException misfit() {
+  private static IllegalArgumentException mismatch() {
     return new IllegalArgumentException("a patch that doesn't fit the earlier value");
   }
 }

@@ -9,11 +9,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes records of any class apart, and makes them. It reads the fields, as a record's {@code
- * equals} does: to call accessors, the JVM would generate a class for each one, in each peer.
+ * Reads the components of a record class's instances, and creates new instances, by reflection. It
+ * reads the fields directly, because calling the accessors would make the JVM generate a class for
+ * each accessor in each peer's class loader.
  */
 public final class RecordClass {
-  private static final ClassValue<RecordClass> ALL =
+  private static final ClassValue<RecordClass> CACHE =
       new ClassValue<>() {
         @Override
         protected RecordClass computeValue(Class<?> type) {
@@ -24,14 +25,14 @@ public final class RecordClass {
   final String[] names;
   private final Field[] fields;
   private final Constructor<?> constructor;
-  private final boolean fixed;
+  private final boolean isFlat;
 
   private RecordClass(Class<?> type) {
     List<RecordComponent> components = List.of(type.getRecordComponents());
     Class<?>[] types = components.stream().map(RecordComponent::getType).toArray(Class<?>[]::new);
     names = components.stream().map(RecordComponent::getName).toArray(String[]::new);
     fields = new Field[names.length];
-    fixed = Stream.of(types).allMatch(RecordClass::isFixed);
+    isFlat = Stream.of(types).allMatch(RecordClass::isFixed);
     try {
       constructor = type.getDeclaredConstructor(types);
       for (int i = 0; i < fields.length; i++) {
@@ -45,13 +46,15 @@ public final class RecordClass {
   }
 
   public static RecordClass of(Class<?> type) {
-    return ALL.get(type);
+    return CACHE.get(type);
   }
 
+  /** Returns a record's component at this index. */
   public @Nullable Object get(Object record, int component) throws IllegalAccessException {
     return fields[component].get(record);
   }
 
+  /** Like {@link #get}, but without the checked exception. */
   public @Nullable Object part(Object record, int component) {
     try {
       return get(record, component);
@@ -64,14 +67,14 @@ public final class RecordClass {
     return constructor.newInstance(components);
   }
 
-  /** True if all components are of immutable types, and so none is a list or record. */
+  /** True if every component is a string, an enum, a primitive or a primitive's wrapper. */
   boolean isFlat() {
-    return fixed;
+    return isFlat;
   }
 
   /** True if no component of a record can change. */
   boolean isFixed(Record record) {
-    for (int i = 0; i < fields.length && !fixed; i++) {
+    for (int i = 0; i < fields.length && !isFlat; i++) {
       if (!Encoder.isFixed(part(record, i))) {
         return false;
       }

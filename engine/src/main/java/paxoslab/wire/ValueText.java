@@ -8,47 +8,56 @@ import java.util.regex.Pattern;
  * Encodes values as one-line strings and back, for consensus protocols whose commands are strings.
  * The strings appear in diagrams, so they resemble Java code: {@code Operation(2, 1,
  * Operation$Kind.GET, "a", "")}.
+ *
+ * <p>An instance of this class is the parser for one such string.
  */
 public final class ValueText {
   /** The characters that end a name or number. */
-  private static final String ENDS = "(), ]";
+  private static final String DELIMITERS = "(), ]";
 
   private static final Pattern RECORD = Pattern.compile("[\\w.$]+\\(.*\\)");
 
-  /** A quoted text or character, which stays as it is, or the type before an enum constant. */
+  /**
+   * Matches a quoted string or character as group 1, or else the nested type before an enum
+   * constant. Replacing each match by group 1 removes such types outside quotes.
+   */
   private static final Pattern QUOTED_OR_ENUM =
       Pattern.compile(
           "(\"(?:[^\"\\\\]++|\\\\.)*+\"|'\\\\?.')"
               + "|(?<=[(\\[ ])[\\w.]++\\$[\\w$]++\\.(?=\\w++[,)\\]])");
 
   private final String text;
-  private final String usual;
-  private int at;
 
-  private ValueText(String text, String usual) {
+  /** The package of the types that the text names without one, followed by a dot. */
+  private final String packagePrefix;
+
+  private int position;
+
+  private ValueText(String text, String packagePrefix) {
     this.text = text;
-    this.usual = usual;
+    this.packagePrefix = packagePrefix;
   }
 
   /**
    * Encodes a value.
    *
-   * @param usual the package whose types are written without their package name
+   * @param defaultPackage the package whose types are written without their package name
    */
-  public static String of(Value value, String usual) {
+  public static String of(Value value, String defaultPackage) {
     StringBuilder out = new StringBuilder();
-    write(value, usual + ".", out);
+    write(value, defaultPackage + ".", out);
     return out.toString();
   }
 
   /** Decodes a string that {@link #of} has made; the names of record fields are lost. */
-  public static Value read(String text, String usual) {
-    return new ValueText(text, usual + ".").next();
+  public static Value read(String text, String defaultPackage) {
+    return new ValueText(text, defaultPackage + ".").readValue();
   }
 
   /**
-   * A message for display only: in the texts of records that {@link #of} has made, {@code
-   * Operation$Kind.GET} reads {@code GET}. Such a text can't be {@link #read} any more.
+   * Returns a copy of a request in which each string that encodes a record has {@code GET} instead
+   * of {@code Operation$Kind.GET}. The copy is only for display, because its strings can no longer
+   * be decoded.
    */
   public static LabRequest forDisplay(LabRequest request) {
     return request.with((Value.Struct) request.body().withTexts(ValueText::withoutEnumTypes));
@@ -59,41 +68,44 @@ public final class ValueText {
     return RECORD.matcher(text).matches() ? QUOTED_OR_ENUM.matcher(text).replaceAll("$1") : text;
   }
 
-  private static void write(Value value, String usual, StringBuilder out) {
-    if (value instanceof Value.Text its) {
-      out.append('"').append(escaped(its.text())).append('"');
-    } else if (value instanceof Value.Scalar its) {
-      out.append(its.boxed() instanceof Character c ? "'" + escaped(c.toString()) : its.boxed());
-      out.append(suffix(its.boxed()));
-    } else if (value instanceof Value.Constant its) {
-      out.append(shortened(its.type(), usual)).append('.').append(its.constant());
-    } else if (value instanceof Value.Struct its) {
-      out.append(shortened(its.type(), usual)).append('(');
-      writeAll(its.fields().stream().map(Value.Field::value).toList(), usual, out);
+  private static void write(Value value, String packagePrefix, StringBuilder out) {
+    if (value instanceof Value.Text string) {
+      out.append('"').append(escape(string.text())).append('"');
+    } else if (value instanceof Value.Scalar scalar) {
+      out.append(
+          scalar.boxed() instanceof Character c ? "'" + escape(c.toString()) : scalar.boxed());
+      out.append(suffix(scalar.boxed()));
+    } else if (value instanceof Value.Constant constant) {
+      out.append(stripPackage(constant.type(), packagePrefix))
+          .append('.')
+          .append(constant.constant());
+    } else if (value instanceof Value.Struct record) {
+      out.append(stripPackage(record.type(), packagePrefix)).append('(');
+      writeAll(record.fields().stream().map(Value.Field::value).toList(), packagePrefix, out);
       out.append(')');
-    } else if (value instanceof Value.Sequence its) {
+    } else if (value instanceof Value.Sequence list) {
       out.append('[');
-      writeAll(its.items(), usual, out);
+      writeAll(list.items(), packagePrefix, out);
       out.append(']');
     } else {
       out.append("null");
     }
   }
 
-  private static void writeAll(List<Value> values, String usual, StringBuilder out) {
+  private static void writeAll(List<Value> values, String packagePrefix, StringBuilder out) {
     for (int i = 0; i < values.size(); i++) {
       out.append(i == 0 ? "" : ", ");
-      write(values.get(i), usual, out);
+      write(values.get(i), packagePrefix, out);
     }
   }
 
-  private static String shortened(String type, String usual) {
-    return type.startsWith(usual) && type.lastIndexOf('.') < usual.length()
-        ? type.substring(usual.length())
+  private static String stripPackage(String type, String packagePrefix) {
+    return type.startsWith(packagePrefix) && type.lastIndexOf('.') < packagePrefix.length()
+        ? type.substring(packagePrefix.length())
         : type;
   }
 
-  private static String escaped(String text) {
+  private static String escape(String text) {
     return text.replace("\\", "\\\\")
         .replace("\"", "\\\"")
         .replace("'", "\\'")
@@ -101,7 +113,10 @@ public final class ValueText {
         .replace("\r", "\\r");
   }
 
-  /** The suffix that identifies a scalar's type, as in Java literals where they have one. */
+  /**
+   * Returns what follows a scalar to identify its type: a character's closing quote, or an initial
+   * such as {@code L} for a long.
+   */
   private static String suffix(Object boxed) {
     if (boxed instanceof Character) {
       return "'";
@@ -111,23 +126,23 @@ public final class ValueText {
     return boxed.getClass().getSimpleName().substring(0, 1);
   }
 
-  private Value next() {
-    char first = text.charAt(at);
+  private Value readValue() {
+    char first = text.charAt(position);
     if (first == '"' || first == '\'') {
-      String quoted = quoted(first);
+      String quoted = readQuoted(first);
       return first == '"' ? new Value.Text(quoted) : new Value.Scalar(quoted.charAt(0));
     } else if (first == '[') {
-      return new Value.Sequence(all(']'));
+      return new Value.Sequence(readValues(']'));
     }
-    int begin = at;
-    while (at < text.length() && ENDS.indexOf(text.charAt(at)) < 0) {
-      at++;
+    int start = position;
+    while (position < text.length() && DELIMITERS.indexOf(text.charAt(position)) < 0) {
+      position++;
     }
-    String word = text.substring(begin, at);
-    if (at < text.length() && text.charAt(at) == '(') {
+    String word = text.substring(start, position);
+    if (position < text.length() && text.charAt(position) == '(') {
       List<Value.Field> fields = new ArrayList<>();
-      all(')').forEach(value -> fields.add(new Value.Field("", value)));
-      return new Value.Struct(full(word), fields);
+      readValues(')').forEach(value -> fields.add(new Value.Field("", value)));
+      return new Value.Struct(qualify(word), fields);
     } else if (word.equals("null")) {
       return new Value.Nil();
     } else if (word.equals("true") || word.equals("false")) {
@@ -136,37 +151,40 @@ public final class ValueText {
     boolean isNumber =
         Character.isDigit(first) || first == '-' || word.matches("(NaN|Infinity)[FD]");
     return isNumber
-        ? new Value.Scalar(number(word))
+        ? new Value.Scalar(parseNumber(word))
         : new Value.Constant(
-            full(word.substring(0, word.lastIndexOf('.'))),
+            qualify(word.substring(0, word.lastIndexOf('.'))),
             word.substring(word.lastIndexOf('.') + 1));
   }
 
-  /** The values between brackets; {@code end} is the second one. */
-  private List<Value> all(char end) {
+  /**
+   * Reads comma-separated values, from the opening bracket at the current position to the closing
+   * one.
+   */
+  private List<Value> readValues(char closingBracket) {
     List<Value> values = new ArrayList<>();
-    at++;
-    while (text.charAt(at) != end) {
-      values.add(next());
-      at += text.charAt(at) == ',' ? 2 : 0;
+    position++;
+    while (text.charAt(position) != closingBracket) {
+      values.add(readValue());
+      position += text.charAt(position) == ',' ? ", ".length() : 0;
     }
-    at++;
+    position++;
     return values;
   }
 
-  private String quoted(char quote) {
-    int begin = ++at;
-    while (text.charAt(at) != quote) {
-      at += text.charAt(at) == '\\' ? 2 : 1;
+  private String readQuoted(char quote) {
+    int start = ++position;
+    while (text.charAt(position) != quote) {
+      position += text.charAt(position) == '\\' ? 2 : 1;
     }
-    return text.substring(begin, at++).translateEscapes();
+    return text.substring(start, position++).translateEscapes();
   }
 
-  private String full(String type) {
-    return type.contains(".") ? type : usual + type;
+  private String qualify(String type) {
+    return type.contains(".") ? type : packagePrefix + type;
   }
 
-  private static Object number(String word) {
+  private static Object parseNumber(String word) {
     String digits = word.substring(0, word.length() - 1);
     return switch (word.charAt(word.length() - 1)) {
       case 'L' -> Long.valueOf(digits);

@@ -28,7 +28,7 @@ class FieldLabelTest {
   }
 
   @Test
-  void anOperationHasItsNumberInsteadOfItsIds() {
+  void clientRequestShowsItsOperationNumberInsteadOfItsIdFields() {
     assertThat(request(new Submit(0, 7, "a")).text()).isEqualTo("submit(key=\"a\") #7");
   }
 

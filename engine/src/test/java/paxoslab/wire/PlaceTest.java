@@ -19,7 +19,7 @@ class PlaceTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "Peer.java", "Peer.java:-1", "Peer.java:99999999999"})
-  void locationWithoutAValidLineIsNoPlaceButKeepsItsParts(String file) {
+  void locationWithoutAValidLineHasNoPlaceButCanStillBeSplit(String file) {
     assertThat(Place.of("Peer.start, " + file)).isEmpty();
     assertThat(Place.withoutMethod("Peer.start, " + file)).isEqualTo(file);
     assertThat(Place.methodOf("Peer.start, " + file)).isEqualTo("Peer.start");

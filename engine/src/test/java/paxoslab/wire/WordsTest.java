@@ -13,7 +13,7 @@ import paxoslab.diagnose.StoreText;
 class WordsTest {
   @ParameterizedTest
   @CsvSource({"0, nobody leads", "3, s3 leads"})
-  void zeroHasWordsOfItsOwnWhateverItsType(int leader, String words) {
+  void zeroSelectsTheSecondAlternativeWhateverItsType(int leader, String words) {
     Words.add("WordsTestNews", "s{leader} leads | nobody leads");
     for (Object number : List.of(leader, (long) leader, (short) leader)) {
       Value.Field part = new Value.Field("leader", new Value.Scalar(number));
@@ -83,7 +83,7 @@ class WordsTest {
   }
 
   @Test
-  void emptyTextHasWordsOfItsOwn() {
+  void emptyStringSelectsTheSecondAlternative() {
     Words.add("WordsTestWrite", "write {word} | read");
     Value.Field word = new Value.Field("word", new Value.Text(""));
 
@@ -101,7 +101,7 @@ class WordsTest {
           commit trip {trip} | abort trip {trip};  commit; false; abort trip 0
           commit trip {trip}: {commit};            commit; false; commit trip 0: false
           """)
-  void wordsForNoStandWhereTheOnlyBooleanIsFalse(
+  void secondAlternativeIsUsedIfTheOnlyBooleanIsFalse(
       String sentence, String name, boolean yes, String words) {
     Words.add("WordsTestVote", sentence);
     List<Value.Field> parts =
@@ -115,7 +115,7 @@ class WordsTest {
   }
 
   @Test
-  void longTextIsCutBetweenItsCharacters() {
+  void longStringIsShortenedWithoutSplittingACharacter() {
     String smiles = "\ud83d\ude00".repeat(40);
 
     assertThat(Brief.of(new Value.Text(smiles))).isEqualTo('"' + smiles.substring(0, 22) + "…\"");
