@@ -3,12 +3,13 @@ package paxoslab.trace;
 import java.util.Locale;
 
 /**
- * The way in which a client's wrong result contradicts the history. It describes what clients saw,
- * not its cause. A duplicate is a rule of its own ({@link Finding.Kind#REPEATED}).
+ * Classifies a wrong result that a client received. An anomaly describes what clients observed, not
+ * the bug that caused it. An operation that was executed twice isn't listed here, because it
+ * violates a separate rule ({@link Finding.Kind#REPEATED}).
  */
 public enum Anomaly {
   NONE(""),
-  /** An operation that changes nothing returned what was correct only before it began. */
+  /** A read-only operation returned a result that was already out of date when it began. */
   STALE_READ("Stale read"),
   /** A result lacks the effect of a completed write, and is not a stale read. */
   LOST_WRITE("Lost write");
@@ -29,7 +30,10 @@ public enum Anomaly {
     return title.toLowerCase(Locale.ROOT).replace(' ', '-');
   }
 
-  /** The anomaly with this id; {@link #NONE} for one that only a later version knows. */
+  /**
+   * Returns the anomaly with this id, or {@link #NONE} if the id is unknown, as it may be in a
+   * newer version's trace.
+   */
   static Anomaly withId(String id) {
     for (Anomaly anomaly : values()) {
       if (anomaly.id().equals(id)) {

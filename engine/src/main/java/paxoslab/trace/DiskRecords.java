@@ -16,21 +16,25 @@ import paxoslab.trace.TraceEvent.Disk;
 import paxoslab.trace.TraceEvent.DiskOp;
 import paxoslab.wire.Value;
 
-/** Tracks the records on each node's disk, synced or not, as a run's events arrive. */
+/**
+ * Finds the Java records of a given type, such as log entries, that a node has on its simulated
+ * disk, whether or not they are synced. A disk maps names to values. This class reconstructs it
+ * from a run's disk events, and catches up with new events at each query.
+ */
 public final class DiskRecords {
-  private final List<TraceEvent> run;
+  private final List<TraceEvent> events;
 
-  /** By node and name: the writes and deletions that no crash has undone, the latest first. */
+  /** The writes and deletions that no crash has undone, by node and name, with the latest first. */
   private final Map<Integer, Map<String, Deque<Disk>>> writes = new HashMap<>();
 
-  /** By node: the latest event at which a crash undid a write. */
-  private final Map<Integer, Integer> lastLoss = new HashMap<>();
+  /** For each node, the id of the latest event at which a crash undid one of its writes. */
+  private final Map<Integer, Integer> lastLossId = new HashMap<>();
 
-  private int read;
+  private int processedEvents;
 
   /** Follows a run's event list, which may still grow. */
-  public DiskRecords(List<TraceEvent> run) {
-    this.run = run;
+  public DiskRecords(List<TraceEvent> events) {
+    this.events = events;
   }
 
   /** The records of a type on a node's disk, including nested ones. */
@@ -43,8 +47,8 @@ public final class DiskRecords {
   /** The current value of each name on a node's disk. */
   public List<Value> values(int node) {
     List<Value> values = new ArrayList<>();
-    for (Deque<Disk> name : disk(node).values()) {
-      Disk latest = name.peek();
+    for (Deque<Disk> history : writesByName(node).values()) {
+      Disk latest = history.peek();
       if (latest != null && latest.value() != null) {
         values.add(latest.value());
       }
@@ -52,11 +56,14 @@ public final class DiskRecords {
     return values;
   }
 
-  /** The records of a type that the run's latest write holds, and the value before it didn't. */
+  /**
+   * Returns the records of a type that a write contains and the overwritten value didn't. The write
+   * must be the latest one to its name.
+   */
   public List<Value.Struct> added(Disk write, Class<?> type) {
     Value old = valueBefore(write);
     List<Value.Struct> found = new ArrayList<>();
-    collect(write.value(), old, type, found);
+    collectUnshared(write.value(), old, type, found);
     if (!found.isEmpty()) {
       List<Value.Struct> before = new ArrayList<>();
       collect(old, type, before);
@@ -66,7 +73,7 @@ public final class DiskRecords {
   }
 
   private @Nullable Value valueBefore(Disk latest) {
-    for (Disk write : disk(latest.peer()).getOrDefault(latest.name(), new ArrayDeque<>())) {
+    for (Disk write : writesByName(latest.peer()).getOrDefault(latest.name(), new ArrayDeque<>())) {
       if (write.id() != latest.id()) {
         return write.value();
       }
@@ -79,10 +86,10 @@ public final class DiskRecords {
    * or if a crash has undone any of the node's writes since.
    */
   public Optional<Disk> lastChange(int node, Class<?> type) {
-    return disk(node).values().stream()
-        .flatMap(name -> lastChange(List.copyOf(name), type).stream())
+    return writesByName(node).values().stream()
+        .flatMap(history -> lastChange(List.copyOf(history), type).stream())
         .max(Comparator.comparingInt(Disk::id))
-        .filter(write -> write.id() > lastLoss.getOrDefault(node, TraceEvent.NONE));
+        .filter(write -> write.id() > lastLossId.getOrDefault(node, TraceEvent.NONE));
   }
 
   private static Optional<Disk> lastChange(List<Disk> latestFirst, Class<?> type) {
@@ -98,59 +105,73 @@ public final class DiskRecords {
     return Optional.empty();
   }
 
-  private Map<String, Deque<Disk>> disk(int node) {
-    for (; read < run.size(); read++) {
-      if (run.get(read) instanceof Disk its && its.name() != null) {
-        Deque<Disk> name =
+  private Map<String, Deque<Disk>> writesByName(int node) {
+    for (; processedEvents < events.size(); processedEvents++) {
+      if (events.get(processedEvents) instanceof Disk event && event.name() != null) {
+        Deque<Disk> history =
             writes
-                .computeIfAbsent(its.peer(), any -> new TreeMap<>())
-                .computeIfAbsent(its.name(), any -> new ArrayDeque<>());
-        if (its.op() == DiskOp.LOST) {
-          name.removeIf(write -> write.id() == its.cause());
-          lastLoss.put(its.peer(), its.id());
+                .computeIfAbsent(event.peer(), unused -> new TreeMap<>())
+                .computeIfAbsent(event.name(), unused -> new ArrayDeque<>());
+        if (event.op() == DiskOp.LOST) {
+          history.removeIf(write -> write.id() == event.cause());
+          lastLossId.put(event.peer(), event.id());
         } else {
-          name.push(its);
+          history.push(event);
         }
       }
     }
     return writes.getOrDefault(node, Map.of());
   }
 
+  /** Adds to {@code found} the records of a type that a value contains at any depth. */
   private static void collect(@Nullable Value value, Class<?> type, List<Value.Struct> found) {
-    collect(value, null, type, found);
+    collectUnshared(value, /* old= */ null, type, found);
   }
 
-  /** Skips the parts that an earlier version shares at the same position, such as old entries. */
+  /**
+   * Like {@link #collect}, but skips each part that is the same object at the same position in
+   * {@code old}, such as the old entries of a log.
+   */
   @SuppressWarnings("ReferenceEquality")
-  private static void collect(
+  private static void collectUnshared(
       @Nullable Value value, @Nullable Value old, Class<?> type, List<Value.Struct> found) {
     if (value == old) {
       return;
     }
     if (value instanceof Value.Sequence list) {
-      List<Value> items = old instanceof Value.Sequence was ? was.items() : List.of();
+      List<Value> oldItems = old instanceof Value.Sequence oldList ? oldList.items() : List.of();
       for (int i = 0; i < list.items().size(); i++) {
-        collect(list.items().get(i), i < items.size() ? items.get(i) : null, type, found);
+        Value oldItem = i < oldItems.size() ? oldItems.get(i) : null;
+        collectUnshared(list.items().get(i), oldItem, type, found);
       }
-    } else if (value instanceof Value.Struct its) {
-      if (its.type().equals(type.getName()) || hasSameNameAndFields(its, type)) {
-        found.add(its);
+    } else if (value instanceof Value.Struct record) {
+      if (record.type().equals(type.getName()) || hasSameNameAndFields(record, type)) {
+        found.add(record);
       } else {
-        List<Value.Field> fields =
-            old instanceof Value.Struct was && was.type().equals(its.type())
-                ? was.fields()
-                : List.of();
-        for (int i = 0; i < its.fields().size(); i++) {
-          Value part = its.fields().get(i).value();
-          if (part instanceof Value.Struct || part instanceof Value.Sequence) {
-            collect(part, i < fields.size() ? fields.get(i).value() : null, type, found);
-          }
-        }
+        collectFromFields(record, old, type, found);
       }
     }
   }
 
-  /** Also compares fields, because trace files omit packages and a student may reuse a name. */
+  private static void collectFromFields(
+      Value.Struct record, @Nullable Value old, Class<?> type, List<Value.Struct> found) {
+    List<Value.Field> oldFields =
+        old instanceof Value.Struct oldRecord && oldRecord.type().equals(record.type())
+            ? oldRecord.fields()
+            : List.of();
+    for (int i = 0; i < record.fields().size(); i++) {
+      Value part = record.fields().get(i).value();
+      if (part instanceof Value.Struct || part instanceof Value.Sequence) {
+        Value oldPart = i < oldFields.size() ? oldFields.get(i).value() : null;
+        collectUnshared(part, oldPart, type, found);
+      }
+    }
+  }
+
+  /**
+   * Recognizes a record from a trace file, which omits packages. The fields must match too, because
+   * a student's record may have the same simple name.
+   */
   private static boolean hasSameNameAndFields(Value.Struct record, Class<?> type) {
     return record.type().equals(type.getSimpleName())
         && record.fields().stream()

@@ -3,21 +3,25 @@ package paxoslab.trace;
 import java.util.List;
 
 /**
- * Structured data about a violation ({@link Finding}), for the code that groups and draws it.
+ * Structured data about a violation ({@link Finding}), so that the code that groups and draws
+ * violations doesn't have to parse their text.
  *
- * @param key equal for violations that are one bug although their lines differ; "" if the rule, the
- *     line and the cause decide alone
- * @param nodes the nodes that it names, in ascending order; may omit the nodes of its events
- * @param values the strings and log entries that it names, its subject first
+ * @param key violations with the same key are reported as one bug, even if their source lines
+ *     differ. If it is empty, violations are grouped by rule, line and cause.
+ * @param nodes the nodes that the violation names, in ascending order. The nodes at which its
+ *     events happened may be missing.
+ * @param values the strings and log entries that the violation names, beginning with the one that
+ *     it is about
  * @param expected results that a correct service could have returned, as reports print them
- * @param fields the names of the message fields that the proof depends on
- * @param logIndex the index of the log entry that it is about; 0 if there is none
- * @param waited the microseconds after which a deadline was missed; 0 if none was
- * @param countsVotes true if the proof depends on how many servers did something
- * @param duplicate true if a lab's invariant is about a repeated operation or a reused id
- * @param anomaly what the history shows about a wrong result
- * @param tasks for a stall, what each task waits for, as reports print it; further lines are its
- *     calls
+ * @param fields the names of the message fields that a reader must see to understand the violation
+ * @param logIndex the index of the log entry that the violation is about; 0 if there is none
+ * @param waited for a missed deadline, how many microseconds the test waited; otherwise 0
+ * @param countsVotes true if the violation depends on how many servers did something, such as
+ *     voting
+ * @param duplicate true if the violated invariant is about a repeated operation or a reused id
+ * @param anomaly the kind of wrong result that a client received
+ * @param tasks for a run that made no progress, one description for each waiting task. Its first
+ *     line says what the task waits for, and any further lines list its calls.
  */
 public record Facts(
     String key,
@@ -42,7 +46,7 @@ public record Facts(
     tasks = List.copyOf(tasks);
   }
 
-  /** The facts of a violation that is no anomaly of the history. */
+  /** Creates facts without an anomaly and without waiting tasks. */
   public Facts(
       String key,
       List<Integer> nodes,
@@ -67,9 +71,9 @@ public record Facts(
         List.of());
   }
 
-  public Facts withKey(String id) {
+  public Facts withKey(String newKey) {
     return new Facts(
-        id,
+        newKey,
         nodes,
         values,
         expected,
@@ -82,18 +86,28 @@ public record Facts(
         tasks);
   }
 
-  public Facts withValues(List<String> named, List<String> right) {
+  public Facts withValues(List<String> newValues, List<String> newExpected) {
     return new Facts(
-        key, nodes, named, right, fields, logIndex, waited, countsVotes, duplicate, anomaly, tasks);
+        key,
+        nodes,
+        newValues,
+        newExpected,
+        fields,
+        logIndex,
+        waited,
+        countsVotes,
+        duplicate,
+        anomaly,
+        tasks);
   }
 
-  public Facts withFields(List<String> names) {
+  public Facts withFields(List<String> newFields) {
     return new Facts(
         key,
         nodes,
         values,
         expected,
-        names,
+        newFields,
         logIndex,
         waited,
         countsVotes,
@@ -117,7 +131,7 @@ public record Facts(
         tasks);
   }
 
-  public Facts withAnomaly(Anomaly named) {
+  public Facts withAnomaly(Anomaly newAnomaly) {
     return new Facts(
         key,
         nodes,
@@ -128,11 +142,11 @@ public record Facts(
         waited,
         countsVotes,
         duplicate,
-        named,
+        newAnomaly,
         tasks);
   }
 
-  public Facts withTasks(List<String> described) {
+  public Facts withTasks(List<String> newTasks) {
     return new Facts(
         key,
         nodes,
@@ -144,6 +158,6 @@ public record Facts(
         countsVotes,
         duplicate,
         anomaly,
-        described);
+        newTasks);
   }
 }

@@ -14,37 +14,45 @@ import java.io.Reader;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 
 /**
- * Reads a file of JSON Lines, such as a trace: one object a line. Errors name the file, line and
- * column. A file is opened once, so it may be a pipe. Not thread-safe.
+ * Reads a file in the JSON Lines format, such as a trace, in which each line is one JSON object.
+ * Errors name the file, line and column, and distinguish a truncated file from a malformed one. The
+ * file is opened only once, so it may be a pipe. This class is not thread-safe.
  *
  * <pre>{@code
  * try (JsonLines lines = JsonLines.open(file)) {
  *   while (lines.next()) {
- *     sum += lines.line().whole("count");
+ *     sum += lines.line().longValue("count");
  *   }
  * }
  * }</pre>
  */
 public final class JsonLines implements Closeable {
-  private static final int DEEPEST = 1000;
+  private static final int MAX_NESTING = 1000;
 
   private final String file;
   private final InputStream in;
   private final Lines lines;
+
+  /** The current line, or an empty object before the first one is read. */
   private JsonValue line;
-  private boolean again;
-  private boolean cut;
+
+  /**
+   * True if {@link #format} has read ahead, so that {@link #next} must stay on the current line
+   * once.
+   */
+  private boolean repeatsLine;
+
+  private boolean isTruncated;
 
   JsonLines(String file, InputStream in) throws IOException {
     this.file = file;
     this.in = in;
     lines = new Lines(file, in);
-    line = new JsonValue(new TextLine(file, 1, ""), "", 0, JsonToken.BEGIN_OBJECT, List.of());
+    line = JsonValue.emptyObject(new TextLine(file, 1, ""));
   }
 
   public static JsonLines open(Path file) throws IOException {
@@ -52,15 +60,15 @@ public final class JsonLines implements Closeable {
   }
 
   /** Opens a file, and periodically reports how many bytes of the file have been read. */
-  static JsonLines open(Path file, LongConsumer listener) throws IOException {
+  static JsonLines open(Path file, LongConsumer progressListener) throws IOException {
     if (Files.isDirectory(file)) {
       throw new IOException(file + " is a directory; name a file in it");
     }
     if (!Files.exists(file)) {
       throw new FileNotFoundException("no such file: " + file);
     }
-    // The stream of Files.newInputStream fails on pipes, where it asks for its position.
-    InputStream in = new CountingStream(new FileInputStream(file.toFile()), listener);
+    // Files.newInputStream won't do, because its stream queries the position, which a pipe lacks.
+    InputStream in = new CountingStream(new FileInputStream(file.toFile()), progressListener);
     try {
       return new JsonLines(file.toString(), in);
     } catch (IOException e) {
@@ -69,37 +77,36 @@ public final class JsonLines implements Closeable {
     }
   }
 
+  /** Reports the total number of bytes after each read. */
   private static final class CountingStream extends FilterInputStream {
-    private final LongConsumer listener;
-    private long count;
+    private final LongConsumer progressListener;
+    private long totalBytes;
 
-    CountingStream(InputStream in, LongConsumer listener) {
+    CountingStream(InputStream in, LongConsumer progressListener) {
       super(in);
-      this.listener = listener;
+      this.progressListener = progressListener;
     }
 
     @Override
     public int read(byte[] bytes, int offset, int length) throws IOException {
-      int read = super.read(bytes, offset, length);
-      count += Math.max(0, read);
-      listener.accept(count);
-      return read;
+      int count = super.read(bytes, offset, length);
+      totalBytes += Math.max(0, count);
+      progressListener.accept(totalBytes);
+      return count;
     }
   }
 
   /**
-   * The format that the file names: the string {@code format} of its first line, which {@link
-   * #next} then yields again.
-   *
-   * @return empty if the first line is an object without that string
+   * Returns the string field {@code format} of the first line, if it has one. Call this before
+   * {@link #next}, which then still begins with the first line.
    */
   public Optional<String> format() throws IOException {
     first();
-    again = true;
+    repeatsLine = true;
     return line.isString("format") ? Optional.of(line.string("format")) : Optional.empty();
   }
 
-  /** Goes to the first line, which must be there. */
+  /** Reads the first line, and throws if the file is empty. */
   JsonValue first() throws IOException {
     if (!next()) {
       throw new TraceFormatException(file, Math.max(1, lines.number()), 1, "the file is empty");
@@ -108,20 +115,20 @@ public final class JsonLines implements Closeable {
   }
 
   /**
-   * Goes to the next line that isn't blank.
+   * Advances to the next line that isn't blank, and returns false at the end of the file.
    *
    * @throws TraceFormatException if the line is not a complete object, or the file is truncated
    */
   public boolean next() throws IOException {
-    if (again) {
-      again = false;
+    if (repeatsLine) {
+      repeatsLine = false;
       return true;
     }
     TextLine text = lines.next();
     if (text != null) {
       line = parse(text);
     } else if (lines.isCompressedCut()) {
-      cut = true;
+      isTruncated = true;
       throw new TraceFormatException(
           file, lines.number() + 1, 1, "the file is cut short: its compressed data ends too soon");
     }
@@ -132,73 +139,85 @@ public final class JsonLines implements Closeable {
     try {
       return parse(text, new StringReader(text.text()));
     } catch (MalformedJsonException | EOFException e) {
-      throw malformed(text);
+      throw locateSyntaxError(text);
     }
   }
 
   private static JsonValue parse(TextLine text, Reader characters) throws IOException {
     JsonReader json = new JsonReader(characters);
-    json.setNestingLimit(DEEPEST);
-    JsonValue value = JsonValue.read(text, "", 0, json);
-    // If something follows, the parser fails here.
-    boolean ended = json.peek() == JsonToken.END_DOCUMENT;
-    if (ended && value.type() == JsonToken.BEGIN_OBJECT) {
+    json.setNestingLimit(MAX_NESTING);
+    JsonValue value = JsonValue.readLine(text, json);
+    // peek() throws if more text follows the value.
+    boolean isFullyParsed = json.peek() == JsonToken.END_DOCUMENT;
+    if (isFullyParsed && value.type() == JsonToken.BEGIN_OBJECT) {
       return value;
     }
     throw text.error(text.column(0), "expected an object, found " + JsonValue.words(value.type()));
   }
 
   /** Parses a line again, one character at a time, to find the column of the error. */
-  private TraceFormatException malformed(TextLine text) throws IOException {
-    OneByOne characters = new OneByOne(text.text());
-    String problem = "";
+  private TraceFormatException locateSyntaxError(TextLine text) throws IOException {
+    SingleCharacterReader characters = new SingleCharacterReader(text.text());
+    Optional<String> detail = Optional.empty();
     try {
       parse(text, characters);
     } catch (MalformedJsonException | EOFException e) {
-      problem = problem(String.valueOf(e.getMessage()));
+      detail = detailForUser(String.valueOf(e.getMessage()));
     }
-    if (characters.ended) {
-      cut = isLast();
+    if (characters.reachedEnd) {
+      isTruncated = isLastLine();
       return text.error(
           text.text().length() + 1,
-          (cut ? "the file is cut short: " : "") + "the line ends before its object does");
+          (isTruncated ? "the file is cut short: " : "") + "the line ends before its object does");
     }
-    char last = text.text().charAt(characters.count - 1);
-    String found =
-        last > ' ' && last < 0x7f ? "'" + last + "'" : String.format("U+%04x", (int) last);
-    return text.error(characters.count, "expected JSON, found " + found + problem);
+    int column = characters.charactersRead;
+    String problem = "expected JSON, found " + describe(text.text().charAt(column - 1));
+    return text.error(column, detail.isPresent() ? problem + " (" + detail.get() + ')' : problem);
   }
 
-  /** The parser's message, without its location and its advice to programmers. */
-  private static String problem(String message) {
+  private static String describe(char c) {
+    boolean isVisibleAscii = c > ' ' && c <= '~';
+    return isVisibleAscii ? "'" + c + "'" : String.format("U+%04x", (int) c);
+  }
+
+  /**
+   * Returns Gson's message up to the location at its end; empty if it has no location, or only
+   * advises programmers to use another setting.
+   */
+  private static Optional<String> detailForUser(String message) {
     int end = message.indexOf(" at line ");
-    return end < 0 || message.startsWith("Use ") ? "" : " (" + message.substring(0, end) + ')';
+    return end < 0 || message.startsWith("Use ")
+        ? Optional.empty()
+        : Optional.of(message.substring(0, end));
   }
 
-  private boolean isLast() throws IOException {
+  private boolean isLastLine() throws IOException {
     try {
       return lines.next() == null;
     } catch (TraceFormatException e) {
-      // What follows is damaged too, but it is there.
+      // Another line follows, although it can't be read.
       return false;
     }
   }
 
-  /** Gives a parser no more characters than it needs. */
-  private static final class OneByOne extends StringReader {
-    private int count;
-    private boolean ended;
+  /**
+   * Supplies one character per read. The parser then can't buffer ahead, so the number of
+   * characters read shows where it failed.
+   */
+  private static final class SingleCharacterReader extends StringReader {
+    private int charactersRead;
+    private boolean reachedEnd;
 
-    OneByOne(String text) {
+    SingleCharacterReader(String text) {
       super(text);
     }
 
     @Override
     public int read(char[] buffer, int offset, int length) throws IOException {
-      int read = super.read(buffer, offset, 1);
-      ended |= read < 0;
-      count += Math.max(0, read);
-      return read;
+      int count = super.read(buffer, offset, 1);
+      reachedEnd |= count < 0;
+      charactersRead += Math.max(0, count);
+      return count;
     }
   }
 
@@ -206,6 +225,7 @@ public final class JsonLines implements Closeable {
     return file;
   }
 
+  /** The line to which {@link #next} has advanced. */
   public JsonValue line() {
     return line;
   }
@@ -214,7 +234,7 @@ public final class JsonLines implements Closeable {
    * True if {@link #next} failed because the file is truncated; all earlier lines were complete.
    */
   boolean isCutShort() {
-    return cut;
+    return isTruncated;
   }
 
   @Override

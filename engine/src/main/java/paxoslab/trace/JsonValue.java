@@ -14,23 +14,40 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.wire.Value;
 
 /**
- * A JSON value with its position in the file, for error messages. An object may have unknown
- * fields. If a name repeats, the last field counts, and a null field counts as absent.
+ * A parsed JSON value that remembers its position in a {@link JsonLines} file. Its accessors check
+ * the type that the caller expects, and throw a {@link TraceFormatException} with the file, line
+ * and column if the value has another type or a required field is missing.
  *
- * @param name the field that holds it; empty for the whole line
- * @param offset how many characters were read before it
- * @param content a list of JsonValues (the fields or items), a String (of a number its digits), a
- *     Boolean or null
+ * <p>Methods that take a field name are for objects. If an object repeats a name, the last field
+ * counts, and a field whose value is null counts as absent.
+ *
+ * @param line the line that contains the value
+ * @param name the name of the field that holds the value, or holds the array that it is in; empty
+ *     for the line's top-level value
+ * @param offset the number of the line's characters that the parser had consumed before the value
+ * @param type the value's first token, such as {@code BEGIN_OBJECT}
+ * @param content a list of JsonValues for an object or array, a String for a string or number, a
+ *     Boolean for a boolean, and null for null
  */
 public record JsonValue(
     TextLine line, String name, int offset, JsonToken type, @Nullable Object content) {
 
-  static JsonValue read(TextLine line, String name, int offset, JsonReader in) throws IOException {
+  static JsonValue emptyObject(TextLine line) {
+    return new JsonValue(line, /* name= */ "", /* offset= */ 0, JsonToken.BEGIN_OBJECT, List.of());
+  }
+
+  /** Parses the top-level value of a line. */
+  static JsonValue readLine(TextLine line, JsonReader in) throws IOException {
+    return read(line, /* name= */ "", /* offset= */ 0, in);
+  }
+
+  private static JsonValue read(TextLine line, String name, int offset, JsonReader in)
+      throws IOException {
     JsonToken type = in.peek();
     Object content =
         switch (type) {
-          case BEGIN_OBJECT -> fields(line, in);
-          case BEGIN_ARRAY -> items(line, name, in);
+          case BEGIN_OBJECT -> readFields(line, in);
+          case BEGIN_ARRAY -> readItems(line, name, in);
           case STRING, NUMBER -> in.nextString();
           case BOOLEAN -> in.nextBoolean();
           default -> {
@@ -41,7 +58,7 @@ public record JsonValue(
     return new JsonValue(line, name, offset, type, content);
   }
 
-  private static List<JsonValue> fields(TextLine line, JsonReader in) throws IOException {
+  private static List<JsonValue> readFields(TextLine line, JsonReader in) throws IOException {
     List<JsonValue> fields = new ArrayList<>();
     in.beginObject();
     while (in.hasNext()) {
@@ -52,7 +69,7 @@ public record JsonValue(
     return fields;
   }
 
-  private static List<JsonValue> items(TextLine line, String name, JsonReader in)
+  private static List<JsonValue> readItems(TextLine line, String name, JsonReader in)
       throws IOException {
     List<JsonValue> items = new ArrayList<>();
     in.beginArray();
@@ -69,24 +86,25 @@ public record JsonValue(
     return Math.toIntExact(in.getCharacterOffset());
   }
 
-  /** This value, which must be an object. */
+  /** Checks that this value is an object, and returns it. */
   JsonValue object() throws TraceFormatException {
-    content(JsonToken.BEGIN_OBJECT);
+    requireType(JsonToken.BEGIN_OBJECT);
     return this;
   }
 
+  /** Returns the items of this value, which must be an array. */
   public List<JsonValue> items() throws TraceFormatException {
-    content(JsonToken.BEGIN_ARRAY);
+    requireType(JsonToken.BEGIN_ARRAY);
     return parts();
   }
 
-  /** The fields of an object or the items of a list, in their order. */
-  @SuppressWarnings("unchecked") // as it was read
+  /** Returns the fields of an object or the items of an array, in order. */
+  @SuppressWarnings("unchecked") // read() stores such a list for every object and array.
   List<JsonValue> parts() {
     return (List<JsonValue>) Objects.requireNonNull(content);
   }
 
-  /** An object's field with this name, or null. */
+  /** Returns the field with this name, or null if it is absent. */
   @Nullable JsonValue find(String field) {
     List<JsonValue> fields = parts();
     for (int i = fields.size() - 1; i >= 0; i--) {
@@ -98,36 +116,47 @@ public record JsonValue(
     return null;
   }
 
-  /** An object's field with this name, which must be there. */
+  /** Returns the field with this name, and throws if it is absent. */
   public JsonValue get(String field) throws TraceFormatException {
     JsonValue found = find(field);
     if (found == null) {
-      boolean whole = name.isEmpty();
-      throw line.error(
-          whole ? line.lastColumn() : line.column(offset),
-          (whole ? "the line needs \"" : "the object needs \"") + field + '"' + about());
+      throw missingField(field);
     }
     return found;
   }
 
-  /**
-   * A value of a type: a string, whole number or boolean as JSON has it, any other as in a trace.
-   *
-   * @param wanted {@code int}, {@code String} and so on
-   */
-  public Value value(Class<?> wanted) throws TraceFormatException {
-    if (wanted == int.class) {
-      return new Value.Scalar(integer());
-    } else if (wanted == long.class) {
-      return new Value.Scalar(whole());
-    } else if (wanted == boolean.class) {
-      return new Value.Scalar(flag());
-    }
-    return wanted == String.class ? new Value.Text(string()) : ValueDecoder.value(this);
+  private TraceFormatException missingField(String field) {
+    String problem = "needs \"" + field + '"' + describeKind();
+    return isTopLevel()
+        ? line.error(line.lastColumn(), "the line " + problem)
+        : line.error(line.column(offset), "the object " + problem);
   }
 
-  /** The kind of a trace's line, as far as the line names it. */
-  private String about() {
+  private boolean isTopLevel() {
+    return name.isEmpty();
+  }
+
+  /**
+   * Converts this JSON to the simulator's {@link Value}. An {@code int}, {@code long}, {@code
+   * boolean} or {@code String} must be plain JSON. Any other type must be encoded as in a trace,
+   * such as {@code {"type":"char","value":"a"}}.
+   */
+  public Value value(Class<?> expectedType) throws TraceFormatException {
+    if (expectedType == int.class) {
+      return new Value.Scalar(integer());
+    } else if (expectedType == long.class) {
+      return new Value.Scalar(whole());
+    } else if (expectedType == boolean.class) {
+      return new Value.Scalar(flag());
+    }
+    return expectedType == String.class ? new Value.Text(string()) : ValueDecoder.value(this);
+  }
+
+  /**
+   * Returns a suffix for errors that identifies a trace's line, such as {@code " (kind call, op
+   * start)"}. The suffix is empty if this object has no {@code kind}.
+   */
+  private String describeKind() {
     if (!isString("kind")) {
       return "";
     }
@@ -156,21 +185,57 @@ public record JsonValue(
     return has(field) ? string(field) : null;
   }
 
+  String stringOrEmpty(String field) throws TraceFormatException {
+    return has(field) ? string(field) : "";
+  }
+
+  int intOrDefault(String field, int defaultValue) throws TraceFormatException {
+    return has(field) ? get(field).integer() : defaultValue;
+  }
+
+  /** Returns a boolean field, or false if it is absent. */
+  boolean isTrue(String field) throws TraceFormatException {
+    return has(field) && get(field).flag();
+  }
+
+  /** Returns an array of strings, or an empty list if the field is absent. */
+  List<String> strings(String field) throws TraceFormatException {
+    List<String> strings = new ArrayList<>();
+    if (has(field)) {
+      for (JsonValue item : get(field).items()) {
+        strings.add(item.string());
+      }
+    }
+    return strings;
+  }
+
+  /** Returns an array of integers, or an empty list if the field is absent. */
+  List<Integer> integers(String field) throws TraceFormatException {
+    List<Integer> integers = new ArrayList<>();
+    if (has(field)) {
+      for (JsonValue item : get(field).items()) {
+        integers.add(item.integer());
+      }
+    }
+    return integers;
+  }
+
+  /** Returns a required field that is an integer of at most 64 bits. */
   public long whole(String field) throws TraceFormatException {
     return get(field).whole();
   }
 
   String string() throws TraceFormatException {
-    return (String) content(JsonToken.STRING);
+    return (String) requireType(JsonToken.STRING);
   }
 
-  /** A string, or a number exactly as it is written. */
+  /** Returns the content of a string, or the text of a number exactly as it is written. */
   String digitsOrString() throws TraceFormatException {
-    return type == JsonToken.NUMBER ? (String) content(JsonToken.NUMBER) : string();
+    return type == JsonToken.NUMBER ? (String) requireType(JsonToken.NUMBER) : string();
   }
 
   boolean flag() throws TraceFormatException {
-    return (Boolean) content(JsonToken.BOOLEAN);
+    return (Boolean) requireType(JsonToken.BOOLEAN);
   }
 
   long whole() throws TraceFormatException {
@@ -184,7 +249,6 @@ public record JsonValue(
     }
   }
 
-  /** A whole number of 32 bits. */
   int integer() throws TraceFormatException {
     long number = whole();
     if (number != (int) number) {
@@ -193,7 +257,7 @@ public record JsonValue(
     return (int) number;
   }
 
-  /** One of these constants, in lower case. */
+  /** Returns the enum constant that this string names, in the spelling of {@link #key}. */
   <E extends Enum<?>> E constant(E[] constants) throws TraceFormatException {
     String found = string();
     for (E constant : constants) {
@@ -204,16 +268,21 @@ public record JsonValue(
     throw noneOf(Stream.of(constants).map(JsonValue::key).toList());
   }
 
-  /** The spelling of an enum constant in a file. */
+  /**
+   * Returns the spelling of an enum constant in a file, such as {@code stale-read} for {@code
+   * STALE_READ}.
+   */
   static String key(Enum<?> constant) {
     return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  TraceFormatException noneOf(Collection<String> known) {
-    return error("expected " + String.join(", ", known) + ", found \"" + content + '"');
+  /** Creates the error for a string that isn't among the allowed ones. */
+  TraceFormatException noneOf(Collection<String> allowed) {
+    return error("expected " + String.join(", ", allowed) + ", found \"" + content + '"');
   }
 
-  private Object content(JsonToken expected) throws TraceFormatException {
+  /** Checks this value's type, and returns its content. */
+  private Object requireType(JsonToken expected) throws TraceFormatException {
     if (type != expected || content == null) {
       throw error("expected " + words(expected) + ", found " + words(type));
     }
@@ -226,9 +295,10 @@ public record JsonValue(
     return (found == null ? this : found).error(problem);
   }
 
+  /** Creates an error located at this value. */
   public TraceFormatException error(String problem) {
-    String where = name.isEmpty() ? "" : '"' + name + "\": ";
-    return line.error(line.column(offset), where + problem);
+    String prefix = isTopLevel() ? "" : '"' + name + "\": ";
+    return line.error(line.column(offset), prefix + problem);
   }
 
   static String words(JsonToken type) {

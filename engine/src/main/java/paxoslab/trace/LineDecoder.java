@@ -17,34 +17,43 @@ import paxoslab.wire.LabRequest;
 import paxoslab.wire.Value;
 
 /**
- * Reads the lines of a trace, which {@link LineEncoder} writes. Peers must be in the header, and an
- * event refers only to earlier ones.
+ * Converts the JSON lines of a trace file into a header, events and violations ({@link Finding}).
+ * It is the inverse of {@link LineEncoder}, and {@code docs/formats/trace.md} specifies the format.
+ * An event looks like this:
+ *
+ * <pre>{@code
+ * {"id":2,"t":2100,"kind":"deliver","rpc":7,"from":0,"to":1,"send":1}
+ * }</pre>
+ *
+ * <p>Most events are built by reflection, because their JSON fields have the names of their
+ * record's components. Calls, results and notes have their own methods, because the fields that
+ * they need vary. The decoder checks that each event's nodes are in the header, and that it refers
+ * only to earlier events.
  */
 final class LineDecoder {
-  private final int nodes;
-  private final boolean isOfLab;
+  private static final int MIN_VERSION = Header.SIMULATED;
+  private static final int MAX_VERSION = Header.DISKS;
+
+  private final int nodeCount;
+
+  /**
+   * True for a trace of Paxos or its key-value store. Their operations are known, so an operation's
+   * name determines which fields are required. Other labs define their own operations, so the
+   * decoder reads whichever fields are present.
+   */
+  private final boolean isPaxos;
 
   LineDecoder(Header header) {
-    nodes = header.nodes().size();
-    isOfLab = !header.lab().isEmpty();
+    nodeCount = header.nodes().size();
+    isPaxos = header.lab().isEmpty();
   }
 
-  /** The header; another format or version is reported before any other error. */
+  /**
+   * Decodes a trace's first line. An unsupported format or version is reported before any other
+   * error.
+   */
   static Header header(JsonValue line) throws TraceFormatException {
-    if (!line.isString("format") || !line.string("format").equals(LineEncoder.FORMAT)) {
-      throw line.error(
-          "format",
-          "expected the header of a trace: {\"format\":\"%s\",\"version\":%d,…}"
-              .formatted(LineEncoder.FORMAT, Header.SIMULATED));
-    }
-    long version = line.whole("version");
-    if (version < Header.SIMULATED || version > Header.DISKS) {
-      String remedy = version > Header.DISKS ? "update Paxos Lab" : "record the run again";
-      throw line.error(
-          "version",
-          "%d; this lab reads versions %d to %d: %s"
-              .formatted(version, Header.SIMULATED, Header.DISKS, remedy));
-    }
+    int version = readSupportedVersion(line);
     Map<String, String> params = new LinkedHashMap<>();
     for (JsonValue param : line.get("params").object().parts()) {
       params.put(param.name(), param.string());
@@ -62,85 +71,86 @@ final class LineDecoder {
         line.stringOrNull("solution"),
         line.stringOrNull("solutionSha256"),
         line.whole("rpcTimeoutMicros"),
-        (int) version,
-        line.has("omitted") ? omitted(line.get("omitted").object()) : Header.Omitted.NOTHING);
+        version,
+        line.has("omitted") ? readOmitted(line.get("omitted").object()) : Header.Omitted.NOTHING);
   }
 
-  private static Header.Omitted omitted(JsonValue omitted) throws TraceFormatException {
+  private static int readSupportedVersion(JsonValue line) throws TraceFormatException {
+    if (!line.isString("format") || !line.string("format").equals(LineEncoder.FORMAT)) {
+      throw line.error(
+          "format",
+          "expected the header of a trace: {\"format\":\"%s\",\"version\":%d,…}"
+              .formatted(LineEncoder.FORMAT, MIN_VERSION));
+    }
+    long version = line.whole("version");
+    if (version < MIN_VERSION || version > MAX_VERSION) {
+      String remedy = version > MAX_VERSION ? "update Paxos Lab" : "record the run again";
+      throw line.error(
+          "version",
+          "%d; this lab reads versions %d to %d: %s"
+              .formatted(version, MIN_VERSION, MAX_VERSION, remedy));
+    }
+    return (int) version;
+  }
+
+  /** Reads the header's account of what was left out to keep the file within its size limit. */
+  private static Header.Omitted readOmitted(JsonValue omitted) throws TraceFormatException {
     return new Header.Omitted(
-        omitted.whole("limit"),
-        isSet(omitted, "diskValues"),
-        omitted.has("events") ? omitted.get("events").integer() : 0);
+        omitted.whole("limit"), omitted.isTrue("diskValues"), omitted.intOrDefault("events", 0));
   }
 
+  /** Decodes a violation or warning. Only its rule and its text are required. */
   Finding finding(JsonValue line) throws TraceFormatException {
     return new Finding(
         line.string("rule"),
-        severity(line),
-        line.has("at") ? line.get("at").integer() : TraceEvent.NONE,
-        line.has("peer") ? node(line, "peer") : TraceEvent.NONE,
+        readSeverity(line),
+        line.intOrDefault("at", TraceEvent.NONE),
+        line.has("peer") ? readNodeIndex(line, "peer") : TraceEvent.NONE,
         line.string("text"),
-        ids(line, "evidence"),
+        line.integers("evidence"),
         line.stringOrNull("where"),
         line.stringOrNull("cause"),
-        ids(line, "marks"),
-        line.has("law") ? law(line) : null,
-        steps(line, "steps"),
-        line.has("facts") ? facts(line.get("facts")) : Facts.NONE,
-        line.has("summary") ? summary(line.get("summary")) : Summary.NONE,
-        line.has("origin") ? origin(line.get("origin")) : Origin.DETECTED);
+        line.integers("marks"),
+        line.has("law") ? readLabInvariant(line) : null,
+        readSteps(line, "steps"),
+        line.has("facts") ? readFacts(line.get("facts")) : Facts.NONE,
+        line.has("summary") ? readSummary(line.get("summary")) : Summary.NONE,
+        line.has("origin") ? readOrigin(line.get("origin")) : Origin.DETECTED);
   }
 
-  private static Facts facts(JsonValue facts) throws TraceFormatException {
+  private static Facts readFacts(JsonValue facts) throws TraceFormatException {
     return new Facts(
-        stringOrEmpty(facts, "key"),
-        ids(facts, "nodes"),
-        strings(facts, "values"),
-        strings(facts, "expected"),
-        strings(facts, "fields"),
-        facts.has("logIndex") ? facts.get("logIndex").integer() : 0,
+        facts.stringOrEmpty("key"),
+        facts.integers("nodes"),
+        facts.strings("values"),
+        facts.strings("expected"),
+        facts.strings("fields"),
+        facts.intOrDefault("logIndex", 0),
         facts.has("waited") ? facts.whole("waited") : 0,
-        isSet(facts, "countsVotes"),
-        isSet(facts, "duplicate"),
-        Anomaly.withId(stringOrEmpty(facts, "anomaly")),
-        strings(facts, "tasks"));
+        facts.isTrue("countsVotes"),
+        facts.isTrue("duplicate"),
+        Anomaly.withId(facts.stringOrEmpty("anomaly")),
+        facts.strings("tasks"));
   }
 
-  private static Summary summary(JsonValue summary) throws TraceFormatException {
+  private static Summary readSummary(JsonValue summary) throws TraceFormatException {
     return new Summary(
-        stringOrEmpty(summary, "headline"),
-        stringOrEmpty(summary, "brief"),
-        stringOrEmpty(summary, "symptom"),
-        strings(summary, "asides"),
-        steps(summary, "captions"));
+        summary.stringOrEmpty("headline"),
+        summary.stringOrEmpty("brief"),
+        summary.stringOrEmpty("symptom"),
+        summary.strings("asides"),
+        readSteps(summary, "captions"));
   }
 
-  private static Origin origin(JsonValue origin) throws TraceFormatException {
+  private static Origin readOrigin(JsonValue origin) throws TraceFormatException {
     return new Origin(
-        isSet(origin, "proved"),
-        origin.has("event") ? origin.get("event").integer() : TraceEvent.NONE,
+        origin.isTrue("proved"),
+        origin.intOrDefault("event", TraceEvent.NONE),
         origin.stringOrNull("source"));
   }
 
-  private static String stringOrEmpty(JsonValue object, String field) throws TraceFormatException {
-    return object.has(field) ? object.string(field) : "";
-  }
-
-  private static boolean isSet(JsonValue object, String field) throws TraceFormatException {
-    return object.has(field) && object.get(field).flag();
-  }
-
-  private static List<String> strings(JsonValue object, String field) throws TraceFormatException {
-    List<String> strings = new ArrayList<>();
-    if (object.has(field)) {
-      for (JsonValue item : object.get(field).items()) {
-        strings.add(item.string());
-      }
-    }
-    return strings;
-  }
-
-  private static List<Finding.Step> steps(JsonValue line, String field)
+  /** Reads the steps of a violation's explanation, each of which describes one event. */
+  private static List<Finding.Step> readSteps(JsonValue line, String field)
       throws TraceFormatException {
     List<Finding.Step> steps = new ArrayList<>();
     if (line.has(field)) {
@@ -149,8 +159,8 @@ final class LineDecoder {
             new Finding.Step(
                 step.get("event").integer(),
                 step.string("text"),
-                stringOrEmpty(step, "label"),
-                isSet(step, "blamed"),
+                step.stringOrEmpty("label"),
+                step.isTrue("blamed"),
                 Finding.Clue.NONE,
                 step.stringOrNull("line")));
       }
@@ -158,36 +168,31 @@ final class LineDecoder {
     return steps;
   }
 
-  private static Severity severity(JsonValue line) throws TraceFormatException {
+  private static Severity readSeverity(JsonValue line) throws TraceFormatException {
     return line.has("severity") ? line.get("severity").constant(Severity.values()) : Severity.HARD;
   }
 
-  private static RuleEntry law(JsonValue line) throws TraceFormatException {
+  /**
+   * Reads the description of an invariant that a lab declared, which the trace carries because the
+   * engine doesn't know it.
+   */
+  private static RuleEntry readLabInvariant(JsonValue line) throws TraceFormatException {
     return RuleEntry.ofLab(
-        severity(line),
+        readSeverity(line),
         line.string("rule"),
         line.string("law"),
-        stringOrEmpty(line, "source"),
-        stringOrEmpty(line, "question"));
+        line.stringOrEmpty("source"),
+        line.stringOrEmpty("question"));
   }
 
-  private static List<Integer> ids(JsonValue line, String field) throws TraceFormatException {
-    List<Integer> ids = new ArrayList<>();
-    if (line.has(field)) {
-      for (JsonValue id : line.get(field).items()) {
-        ids.add(id.integer());
-      }
-    }
-    return ids;
-  }
-
-  TraceEvent event(JsonValue line, RecordType kind, int id, long t) throws TraceFormatException {
+  /** Decodes an event, whose kind, id and time the caller has already read. */
+  TraceEvent event(JsonValue line, RecordType kind, int id, long time) throws TraceFormatException {
     if (kind.type() == Call.class) {
-      return call(line, id, t);
+      return readCall(line, id, time);
     } else if (kind.type() == Result.class) {
-      return result(line, id, t);
+      return readResult(line, id, time);
     } else if (kind.type() == TraceEvent.Note.class) {
-      return note(line, id, t);
+      return readNote(line, id, time);
     }
     List<@Nullable Object> values = new ArrayList<>();
     for (RecordComponent component : kind.components()) {
@@ -195,86 +200,137 @@ final class LineDecoder {
       values.add(
           switch (name) {
             case "id" -> id;
-            case "t" -> t;
-            case "peer", "from", "to" -> node(line, name);
-            case "send" -> earlier(line.get(name), id);
-            case "cause" -> cause(line, id);
-            case "at" -> at(line);
-            case "msg" -> message(line, component.getType() == Request.class);
-            case "name", "value" -> plain(line, component, false);
-            default -> plain(line, component, true);
+            case "t" -> time;
+            case "peer", "from", "to" -> readNodeIndex(line, name);
+            case "send" -> readEarlierId(line.get(name), id);
+            case "cause" -> readCause(line, id);
+            case "at" -> readSourceLine(line);
+            case "msg" ->
+                component.getType() == Request.class ? readRequest(line) : readReply(line);
+            case "name", "value" -> readNullableComponent(line, component);
+            default -> readComponent(line, component);
           });
     }
     return (TraceEvent) kind.create(values);
   }
 
-  private TraceEvent note(JsonValue line, int id, long t) throws TraceFormatException {
+  private TraceEvent readNote(JsonValue line, int id, long time) throws TraceFormatException {
     if (!line.has("peer")) {
-      return new TraceEvent.Note(id, t, line.string("text"));
+      return new TraceEvent.Note(id, time, line.string("text"));
     }
-    boolean timing = !line.has("timing") || isSet(line, "timing");
-    return new TraceEvent.Note(id, t, node(line, "peer"), line.string("text"), timing);
+    boolean affectsTiming = !line.has("timing") || line.isTrue("timing");
+    return new TraceEvent.Note(
+        id, time, readNodeIndex(line, "peer"), line.string("text"), affectsTiming);
   }
 
-  private TraceEvent call(JsonValue line, int id, long t) throws TraceFormatException {
-    int peer = node(line, "peer");
-    String op = op(line, "start", "done", "get", "put", "append");
+  /** Reads the application's call of a Paxos peer or of a client. */
+  private TraceEvent readCall(JsonValue line, int id, long time) throws TraceFormatException {
+    int peer = readNodeIndex(line, "peer");
+    String op = readOperation(line, "start", "done", "get", "put", "append");
     int seq = line.get("seq").integer();
-    boolean bare = isOfLab ? !line.has("value") : op.equals("done") || op.equals("get");
-    Value value = bare ? null : ValueDecoder.value(line.get("value"));
-    boolean toClient = isOfLab ? line.has("key") : !(op.equals("done") || op.equals("start"));
-    String key = toClient ? line.string("key") : null;
-    return new Call(id, t, peer, op, seq, value, key, cause(line, id), at(line));
+    Value value =
+        expectsField(line, "value", List.of("start", "put", "append")) ? readValue(line) : null;
+    String key =
+        expectsField(line, "key", List.of("get", "put", "append")) ? line.string("key") : null;
+    return new Call(id, time, peer, op, seq, value, key, readCause(line, id), readSourceLine(line));
   }
 
-  private TraceEvent result(JsonValue line, int id, long t) throws TraceFormatException {
-    int peer = node(line, "peer");
-    String op = op(line, "status", "min", "max", "get", "put", "append");
-    if (isOfLab ? line.has("number") : op.equals("min") || op.equals("max")) {
-      return Result.number(id, t, peer, op, line.get("number").integer(), cause(line, id))
-          .answeredAt(at(line));
+  /**
+   * Reads the result of a peer's {@code min()}, {@code max()} or {@code status()}, or of a client's
+   * operation.
+   */
+  private TraceEvent readResult(JsonValue line, int id, long time) throws TraceFormatException {
+    int peer = readNodeIndex(line, "peer");
+    String op = readOperation(line, "status", "min", "max", "get", "put", "append");
+    if (expectsField(line, "number", List.of("min", "max"))) {
+      return Result.number(id, time, peer, op, line.get("number").integer(), readCause(line, id))
+          .answeredAt(readSourceLine(line));
     }
     int seq = line.get("seq").integer();
-    if (isOfLab ? line.has("fate") : op.equals("status")) {
+    if (expectsField(line, "fate", List.of("status"))) {
       Fate fate = line.get("fate").constant(Fate.values());
-      return Result.status(
-              id,
-              t,
-              peer,
-              seq,
-              fate,
-              line.has("value") ? ValueDecoder.value(line.get("value")) : null,
-              cause(line, id))
-          .answeredAt(at(line));
+      Value chosen = line.has("value") ? readValue(line) : null;
+      return Result.status(id, time, peer, seq, fate, chosen, readCause(line, id))
+          .answeredAt(readSourceLine(line));
     }
-    boolean answers = isOfLab ? line.has("value") : op.equals("get");
-    Value value = answers ? ValueDecoder.value(line.get("value")) : null;
-    return Result.ofStore(id, t, peer, op, seq, value, cause(line, id));
+    Value value = expectsField(line, "value", List.of("get")) ? readValue(line) : null;
+    return Result.ofStore(id, time, peer, op, seq, value, readCause(line, id));
   }
 
-  private static Object message(JsonValue line, boolean request) throws TraceFormatException {
-    Map<String, RecordType> known = request ? RecordType.REQUESTS : RecordType.REPLIES;
-    JsonValue name = line.get("msg");
+  /**
+   * Decides whether to read a field of a call or result. In a Paxos trace, exactly the given
+   * operations have it. In other traces, it is read if it is present.
+   */
+  private boolean expectsField(JsonValue line, String field, List<String> paxosOperations)
+      throws TraceFormatException {
+    return isPaxos ? paxosOperations.contains(line.string("op")) : line.has(field);
+  }
+
+  private static Value readValue(JsonValue line) throws TraceFormatException {
+    return ValueDecoder.value(line.get("value"));
+  }
+
+  /**
+   * Reads a request. For Paxos and its store, {@code msg} names the type, and the components are
+   * further fields of the line. For other labs, {@code msg} is the whole message.
+   */
+  private static Object readRequest(JsonValue line) throws TraceFormatException {
     if (!line.isString("msg")) {
-      if (ValueDecoder.value(name) instanceof Value.Struct body) {
-        boolean own = isSet(line, "own");
-        return request ? new LabRequest(body, own) : new LabReply(body, own);
-      }
-      throw name.error("expected a message, which is a record");
+      return new LabRequest(readLabMessage(line), line.isTrue("own"));
     }
-    RecordType type = known.get(name.string());
-    if (type == null) {
-      throw name.noneOf(known.keySet());
-    }
+    RecordType type = readMessageType(line, RecordType.REQUESTS);
     List<@Nullable Object> values = new ArrayList<>();
     for (RecordComponent component : type.components()) {
-      values.add(plain(line, component, request));
+      values.add(readComponent(line, component));
     }
     return type.create(values);
   }
 
-  /** A component by its type; only replies leave out values that are absent. */
-  private static @Nullable Object plain(JsonValue line, RecordComponent component, boolean required)
+  /** Reads a reply, which is stored like a request, but may have null components. */
+  private static Object readReply(JsonValue line) throws TraceFormatException {
+    if (!line.isString("msg")) {
+      return new LabReply(readLabMessage(line), line.isTrue("own"));
+    }
+    RecordType type = readMessageType(line, RecordType.REPLIES);
+    List<@Nullable Object> values = new ArrayList<>();
+    for (RecordComponent component : type.components()) {
+      values.add(readNullableComponent(line, component));
+    }
+    return type.create(values);
+  }
+
+  private static Value.Struct readLabMessage(JsonValue line) throws TraceFormatException {
+    JsonValue message = line.get("msg");
+    if (ValueDecoder.value(message) instanceof Value.Struct body) {
+      return body;
+    }
+    throw message.error("expected a message, which is a record");
+  }
+
+  private static RecordType readMessageType(JsonValue line, Map<String, RecordType> typesByName)
+      throws TraceFormatException {
+    JsonValue name = line.get("msg");
+    RecordType type = typesByName.get(name.string());
+    if (type == null) {
+      throw name.noneOf(typesByName.keySet());
+    }
+    return type;
+  }
+
+  /**
+   * Like {@link #readComponent}, but returns null for a missing field, unless its type is a
+   * primitive or an enum.
+   */
+  private static @Nullable Object readNullableComponent(JsonValue line, RecordComponent component)
+      throws TraceFormatException {
+    boolean isRequired = component.getType().isPrimitive() || component.getType().isEnum();
+    return isRequired || line.has(component.getName()) ? readComponent(line, component) : null;
+  }
+
+  /**
+   * Reads the field that has a record component's name, and converts it to the component's type.
+   */
+  private static Object readComponent(JsonValue line, RecordComponent component)
       throws TraceFormatException {
     String name = component.getName();
     Class<?> type = component.getType();
@@ -286,45 +342,47 @@ final class LineDecoder {
       return line.get(name).flag();
     } else if (type.isEnum()) {
       return line.get(name).constant((Enum<?>[]) type.getEnumConstants());
-    } else if (!required && !line.has(name)) {
-      return null;
     }
     return type == String.class ? line.string(name) : ValueDecoder.value(line.get(name));
   }
 
-  private int node(JsonValue line, String name) throws TraceFormatException {
+  private int readNodeIndex(JsonValue line, String name) throws TraceFormatException {
     JsonValue field = line.get(name);
     int node = field.integer();
-    if (node < 0 || node >= nodes) {
-      throw field.error("the header has " + nodes + " nodes, counted from 0; found " + node);
+    if (node < 0 || node >= nodeCount) {
+      throw field.error("the header has " + nodeCount + " nodes, counted from 0; found " + node);
     }
     return node;
   }
 
-  private static int cause(JsonValue line, int id) throws TraceFormatException {
+  private static int readCause(JsonValue line, int id) throws TraceFormatException {
     JsonValue cause = line.find("cause");
-    return cause == null ? TraceEvent.NONE : earlier(cause, id);
+    return cause == null ? TraceEvent.NONE : readEarlierId(cause, id);
   }
 
-  private static int earlier(JsonValue field, int id) throws TraceFormatException {
-    int earlier = field.integer();
-    if (earlier < 0 || earlier >= id) {
-      throw field.error("expected the id of an earlier event, found " + earlier);
+  private static int readEarlierId(JsonValue field, int id) throws TraceFormatException {
+    int earlierId = field.integer();
+    if (earlierId < 0 || earlierId >= id) {
+      throw field.error("expected the id of an earlier event, found " + earlierId);
     }
-    return earlier;
+    return earlierId;
   }
 
-  /** The student's line, or null; interned, because most events share a few lines. */
-  private static @Nullable String at(JsonValue line) throws TraceFormatException {
-    String at = line.stringOrNull("at");
-    return at == null ? null : at.intern();
+  /**
+   * Reads the event's line in the student's code, or returns null. The string is interned, because
+   * most events share a few lines.
+   */
+  private static @Nullable String readSourceLine(JsonValue line) throws TraceFormatException {
+    String sourceLine = line.stringOrNull("at");
+    return sourceLine == null ? null : sourceLine.intern();
   }
 
-  /** An operation; other labs have their own. */
-  private String op(JsonValue line, String... known) throws TraceFormatException {
+  /** Reads the name of an operation. In a Paxos trace, it must be one of the given names. */
+  private String readOperation(JsonValue line, String... paxosOperations)
+      throws TraceFormatException {
     JsonValue op = line.get("op");
-    if (!isOfLab && !List.of(known).contains(op.string())) {
-      throw op.noneOf(List.of(known));
+    if (isPaxos && !List.of(paxosOperations).contains(op.string())) {
+      throw op.noneOf(List.of(paxosOperations));
     }
     return op.string().intern();
   }

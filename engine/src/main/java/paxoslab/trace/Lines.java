@@ -20,42 +20,50 @@ import org.jspecify.annotations.Nullable;
  * mark. It detects the format from the content, not from the file name.
  */
 final class Lines {
-  /** Far above ten values of 1 MB; a file without line ends must not fill the memory. */
+  /**
+   * The limit on a line's bytes, so that a file without line ends can't fill the memory. It leaves
+   * ample room for ten values of 1 MB.
+   */
   static final int LONGEST = 64 << 20;
 
-  private static final int GZIP = 0x1f8b;
+  private static final int GZIP_MAGIC = 0x1f8b;
 
   private final String file;
   private final InputStream in;
   private final byte[] buffer = new byte[1 << 16];
-  private int from;
-  private int to;
-  private boolean ended;
-  private boolean afterReturn;
-  private boolean compressedCut;
-  private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-  private int number;
+
+  // The buffer's unread bytes are those from position up to limit.
+  private int position;
+  private int limit;
+
+  private boolean reachedEnd;
+  private boolean afterCarriageReturn;
+  private boolean isGzipTruncated;
+  private final ByteArrayOutputStream lineBytes = new ByteArrayOutputStream();
+  private int lineNumber;
 
   Lines(String file, InputStream raw) throws IOException {
     this.file = file;
-    this.in = plain(new BufferedInputStream(raw));
+    this.in = openAsUtf8(new BufferedInputStream(raw));
   }
 
-  private InputStream plain(BufferedInputStream start) throws IOException {
+  /** Wraps the file's bytes in a stream that decompresses gzip and converts UTF-16, as needed. */
+  private InputStream openAsUtf8(BufferedInputStream raw) throws IOException {
     try {
       BufferedInputStream text =
-          firstTwo(start) == GZIP
-              ? new BufferedInputStream(new Unpacked(new GZIPInputStream(start, buffer.length)))
-              : start;
-      // JSON begins with a bracket, so UTF-16 shows without a byte-order mark too.
-      return switch (firstTwo(text)) {
+          peekTwoBytes(raw) == GZIP_MAGIC
+              ? new BufferedInputStream(
+                  new TruncationTolerantStream(new GZIPInputStream(raw, buffer.length)))
+              : raw;
+      // The text begins with a byte-order mark or a brace, and either reveals UTF-16.
+      return switch (peekTwoBytes(text)) {
         case 0xfeff, 0xfffe -> toUtf8(text, StandardCharsets.UTF_16);
         case '{' << 8 -> toUtf8(text, StandardCharsets.UTF_16LE);
         case '{' -> toUtf8(text, StandardCharsets.UTF_16BE);
         default -> text;
       };
     } catch (EOFException e) {
-      compressedCut = true;
+      isGzipTruncated = true;
       return InputStream.nullInputStream();
     } catch (ZipException e) {
       throw damaged(e);
@@ -66,27 +74,27 @@ final class Lines {
    * Treats truncated compressed data as the end of the stream. An exception would discard the
    * buffered data, which is the whole of a small file.
    */
-  private final class Unpacked extends FilterInputStream {
-    Unpacked(InputStream in) {
+  private final class TruncationTolerantStream extends FilterInputStream {
+    TruncationTolerantStream(InputStream in) {
       super(in);
     }
 
     @Override
     public int read(byte[] into, int offset, int length) throws IOException {
       try {
-        return compressedCut ? -1 : super.read(into, offset, length);
+        return isGzipTruncated ? -1 : super.read(into, offset, length);
       } catch (EOFException e) {
-        compressedCut = true;
+        isGzipTruncated = true;
         return -1;
       }
     }
   }
 
-  private static int firstTwo(BufferedInputStream in) throws IOException {
+  private static int peekTwoBytes(BufferedInputStream in) throws IOException {
     in.mark(2);
-    int two = in.read() << 8 | in.read();
+    int twoBytes = in.read() << 8 | in.read();
     in.reset();
-    return two;
+    return twoBytes;
   }
 
   private static InputStream toUtf8(InputStream in, Charset charset) throws IOException {
@@ -99,84 +107,88 @@ final class Lines {
   }
 
   private TraceFormatException error(int column, String problem) {
-    return new TraceFormatException(file, Math.max(1, number), column, problem);
+    return new TraceFormatException(file, Math.max(1, lineNumber), column, problem);
   }
 
   /** The next line that isn't blank; null at the end. */
   @Nullable TextLine next() throws IOException {
-    while (from < to || fill()) {
-      if (afterReturn && buffer[from] == '\n') {
+    while (position < limit || fillBuffer()) {
+      if (afterCarriageReturn && buffer[position] == '\n') {
         // CR LF is one line end.
-        afterReturn = false;
-        from++;
+        afterCarriageReturn = false;
+        position++;
         continue;
       }
-      number++;
-      String text = line();
+      lineNumber++;
+      String text = readLine();
       if (!text.isBlank()) {
-        return new TextLine(file, number, text);
+        return new TextLine(file, lineNumber, text);
       }
     }
     return null;
   }
 
   int number() {
-    return number;
+    return lineNumber;
   }
 
-  /** True if compressed data ended before its end mark. */
+  /** True if the file is gzipped, and its compressed data ended prematurely. */
   boolean isCompressedCut() {
-    return compressedCut;
+    return isGzipTruncated;
   }
 
-  private String line() throws IOException {
-    bytes.reset();
+  private String readLine() throws IOException {
+    lineBytes.reset();
     do {
-      int end = from;
-      while (end < to && buffer[end] != '\n' && buffer[end] != '\r') {
+      int end = position;
+      while (end < limit && buffer[end] != '\n' && buffer[end] != '\r') {
         end++;
       }
-      bytes.write(buffer, from, end - from);
-      from = end + 1;
-      afterReturn = end < to && buffer[end] == '\r';
-      if (end < to) {
-        return text();
-      } else if (bytes.size() > LONGEST) {
+      lineBytes.write(buffer, position, end - position);
+      position = end + 1;
+      afterCarriageReturn = end < limit && buffer[end] == '\r';
+      if (end < limit) {
+        return decodeLine();
+      } else if (lineBytes.size() > LONGEST) {
         throw error(1, "the line is longer than 64 MB: this is no file of JSON Lines");
       }
-    } while (fill());
-    return text();
+    } while (fillBuffer());
+    return decodeLine();
   }
 
-  private boolean fill() throws IOException {
-    if (ended) {
+  /** Reads the next bytes into the buffer, and returns false at the end of the file. */
+  private boolean fillBuffer() throws IOException {
+    if (reachedEnd) {
       return false;
     }
-    from = 0;
-    to = 0;
+    position = 0;
+    limit = 0;
     try {
-      to = in.read(buffer);
+      limit = in.read(buffer);
     } catch (ZipException e) {
       throw damaged(e);
     }
-    ended = to <= 0;
-    return !ended;
+    reachedEnd = limit <= 0;
+    return !reachedEnd;
   }
 
-  private String text() throws TraceFormatException {
-    String text = bytes.toString(StandardCharsets.UTF_8);
+  private String decodeLine() throws TraceFormatException {
+    String text = lineBytes.toString(StandardCharsets.UTF_8);
     if (text.indexOf('\ufffd') >= 0) {
       requireUtf8();
     }
-    return number == 1 && text.startsWith("\ufeff") ? text.substring(1) : text;
+    return lineNumber == 1 && text.startsWith("\ufeff") ? text.substring(1) : text;
   }
 
+  /**
+   * Throws if the line has invalid bytes, rather than a correctly encoded replacement character.
+   */
   private void requireUtf8() throws TraceFormatException {
-    ByteBuffer read = ByteBuffer.wrap(bytes.toByteArray());
-    CharBuffer text = CharBuffer.allocate(read.remaining());
+    ByteBuffer encoded = ByteBuffer.wrap(lineBytes.toByteArray());
+    CharBuffer text = CharBuffer.allocate(encoded.remaining());
     // A character that the end of the file cuts in two isn't an encoding error.
-    if (StandardCharsets.UTF_8.newDecoder().decode(read, text, !ended).isError()) {
-      String found = Integer.toHexString(read.get() & 0xff);
+    if (StandardCharsets.UTF_8.newDecoder().decode(encoded, text, !reachedEnd).isError()) {
+      String found = Integer.toHexString(encoded.get() & 0xff);
       throw error(
           text.position() + 1,
           "expected UTF-8, found the byte 0x" + found + "; save the file as UTF-8");

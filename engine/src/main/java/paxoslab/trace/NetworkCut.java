@@ -6,9 +6,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The links that a {@link TraceEvent.Partition} cuts. */
+/** The parsed text of a {@link TraceEvent.Partition}, which says which network links are cut. */
 public sealed interface NetworkCut {
-  /** The nonempty groups of nodes within which messages pass; none unless it is {@link Sides}. */
+  /** The nonempty groups of nodes within which messages pass. Only {@link Sides} has any. */
   default List<List<Integer>> groups() {
     return List.of();
   }
@@ -25,20 +25,22 @@ public sealed interface NetworkCut {
 
   /**
    * A partition such as {@code 0 2 | 1 3}, which replaces all earlier cuts. A server that it
-   * doesn't name is alone, and such a client reaches every node.
+   * doesn't name is isolated, whereas a client that it doesn't name reaches every node.
    */
   record Sides(List<List<Integer>> groups) implements NetworkCut {
     private static final Pattern NODE = Pattern.compile("\\d{1,6}");
 
-    /** This partition with one more group for each of these servers that it doesn't name. */
+    /**
+     * Returns this partition with a group of one added for each given server that it doesn't name.
+     */
     public Sides withLone(List<Integer> servers) {
-      List<List<Integer>> all = new ArrayList<>(groups);
+      List<List<Integer>> allGroups = new ArrayList<>(groups);
       for (int server : servers) {
         if (groupOf(server) < 0) {
-          all.add(List.of(server));
+          allGroups.add(List.of(server));
         }
       }
-      return new Sides(List.copyOf(all));
+      return new Sides(List.copyOf(allGroups));
     }
   }
 

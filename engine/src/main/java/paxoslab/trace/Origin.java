@@ -3,14 +3,21 @@ package paxoslab.trace;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes how the source line of a violation ({@link Finding}) was found.
+ * Describes how the source line that is blamed for a violation ({@link Finding}) was found.
  *
- * @param proved true if a replay with that line's step changed or cut off gave the right result;
- *     otherwise the violation was only detected there
- * @param event the id of the event at which the line ran, or {@link TraceEvent#NONE} if the
- *     finding's own events show that
- * @param source the line's text when the test ran, stripped; null unless it is the student's
+ * @param proved true if a replay showed that the line is the cause, because changing or cutting off
+ *     the code there gave the correct result; false if the violation was merely detected at that
+ *     line
+ * @param event the id of the event at which the line ran; {@link TraceEvent#NONE} if that can be
+ *     derived from the violation's events
+ * @param source the line's text when the test ran, without indentation; null unless the line is in
+ *     the student's code
  */
 public record Origin(boolean proved, int event, @Nullable String source) {
+  /** The default, for a line at which the violation was merely detected. */
   public static final Origin DETECTED = new Origin(false, TraceEvent.NONE, null);
+
+  Origin withoutEvent() {
+    return new Origin(proved, TraceEvent.NONE, source);
+  }
 }

@@ -19,8 +19,9 @@ import paxoslab.api.SeqArgs;
 import paxoslab.wire.RecordClass;
 
 /**
- * A type of event or message. In a trace's line, each component of the record is a field of the
- * same name, in the same order.
+ * Describes the record class of an event or message, so that traces can be written and read by
+ * reflection. Each component of the record becomes a JSON field of the same name, in the same
+ * order.
  *
  * @param name the type's name in traces, such as {@code deliver-reply} or {@code PrepareArgs}
  */
@@ -29,7 +30,7 @@ record RecordType(String name, Class<?> type, List<RecordComponent> components) 
   static final Map<String, RecordType> EVENTS = byName(TraceEvent.class.getPermittedSubclasses());
 
   /** The requests of Paxos and its store; other labs' messages are written as values. */
-  private static final List<Class<? extends Request<?>>> MESSAGES =
+  private static final List<Class<? extends Request<?>>> REQUEST_CLASSES =
       List.of(
           PrepareArgs.class,
           AcceptArgs.class,
@@ -39,10 +40,10 @@ record RecordType(String name, Class<?> type, List<RecordComponent> components) 
           PutArgs.class,
           AppendArgs.class);
 
-  static final Map<String, RecordType> REQUESTS = byName(MESSAGES.toArray(Class<?>[]::new));
+  static final Map<String, RecordType> REQUESTS = byName(REQUEST_CLASSES.toArray(Class<?>[]::new));
 
   static final Map<String, RecordType> REPLIES =
-      byName(MESSAGES.stream().map(RecordType::reply).toArray(Class<?>[]::new));
+      byName(REQUEST_CLASSES.stream().map(RecordType::replyClass).toArray(Class<?>[]::new));
 
   private static final Map<Class<?>, RecordType> BY_CLASS = new HashMap<>();
 
@@ -55,7 +56,7 @@ record RecordType(String name, Class<?> type, List<RecordComponent> components) 
   /**
    * The reply type that a request declares: {@code PrepareArgs implements Request<PrepareReply>}.
    */
-  private static Class<?> reply(Class<?> request) {
+  private static Class<?> replyClass(Class<?> request) {
     ParameterizedType declared = (ParameterizedType) request.getGenericInterfaces()[0];
     return (Class<?>) declared.getActualTypeArguments()[0];
   }
@@ -63,20 +64,21 @@ record RecordType(String name, Class<?> type, List<RecordComponent> components) 
   private static Map<String, RecordType> byName(Class<?>... types) {
     Map<String, RecordType> byName = new LinkedHashMap<>();
     for (Class<?> type : types) {
-      String simple = type.getSimpleName();
+      String simpleName = type.getSimpleName();
       String name =
           TraceEvent.class.isAssignableFrom(type)
-              ? simple.replaceAll("(?<=[a-z])(?=[A-Z])", "-").toLowerCase(Locale.ROOT)
-              : simple;
+              ? simpleName.replaceAll("(?<=[a-z])(?=[A-Z])", "-").toLowerCase(Locale.ROOT)
+              : simpleName;
       byName.put(name, new RecordType(name, type, List.of(type.getRecordComponents())));
     }
     return byName;
   }
 
-  static RecordType of(Object event) {
-    RecordType type = BY_CLASS.get(event.getClass());
+  static RecordType of(Object eventOrMessage) {
+    RecordType type = BY_CLASS.get(eventOrMessage.getClass());
     if (type == null) {
-      throw new IllegalArgumentException(event.getClass().getName() + " has no place in a trace");
+      throw new IllegalArgumentException(
+          eventOrMessage.getClass().getName() + " has no place in a trace");
     }
     return type;
   }

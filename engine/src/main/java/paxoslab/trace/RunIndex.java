@@ -20,29 +20,35 @@ import paxoslab.trace.TraceEvent.Send;
  * was, and who received it. Invariants, explanations and diagrams all use this index, so they
  * agree.
  *
- * <p>It reads the run's own list, in which ids ascend, so it also works while the run continues.
+ * <p>The index doesn't copy the list of events, so it also works while the run appends to it. The
+ * events' ids must ascend.
  *
  * <pre>{@code
  * RunIndex run = new RunIndex(trace.events());
- * Optional<Send> asked = run.request(reply);
- * boolean heard = run.about(asked.get(), DeliverReply.class).findAny().isPresent();
+ * Send request = run.request(reply).orElseThrow();
+ * boolean replyArrived = run.eventsOfRequest(request, DeliverReply.class).findAny().isPresent();
  * }</pre>
  */
 public class RunIndex {
   private final List<TraceEvent> events;
 
-  /** By the id of a Send: the later events about its request, indexed lazily. */
-  private final Map<Integer, List<TraceEvent>> followers = new HashMap<>();
+  /**
+   * The deliveries, replies and other later events of each request, by the id of its Send. It is
+   * filled lazily.
+   */
+  private final Map<Integer, List<TraceEvent>> eventsByRequest = new HashMap<>();
 
-  /** The number of events that {@link #followers} knows. */
-  private int followed;
+  /** The number of events that have been entered into {@link #eventsByRequest}. */
+  private int indexedEvents;
 
   /** Indexes these events; more may be appended later. */
   public RunIndex(List<TraceEvent> events) {
     this.events = events;
   }
 
-  /** The position of the last event whose id is not above this one; -1 if there is none. */
+  /**
+   * Returns the position of the last event whose id is at most {@code id}, or -1 if there is none.
+   */
   public final int atOrBefore(int id) {
     if (id < 0) {
       return -1;
@@ -52,10 +58,10 @@ public class RunIndex {
     while (low <= high) {
       // In a trace from the simulator, ids equal positions, so the first probe succeeds.
       int middle = low <= id && id <= high ? id : (low + high) >>> 1;
-      int there = events.get(middle).id();
-      if (there == id) {
+      int middleId = events.get(middle).id();
+      if (middleId == id) {
         return middle;
-      } else if (there < id) {
+      } else if (middleId < id) {
         low = middle + 1;
       } else {
         high = middle - 1;
@@ -65,25 +71,36 @@ public class RunIndex {
   }
 
   /**
-   * The id of the event at which a finding's line ran. That may be long before the violation shows,
-   * as with a reply that wasn't saved before a crash.
+   * Returns the id of the event at which the source line that is blamed for a violation ran. That
+   * may be long before the violation is detected, as when a node replies without saving its state
+   * and crashes later.
    */
   public final int eventOfLine(Finding finding) {
     if (finding.blamed().isPresent()) {
       return finding.blamed().get().event();
     }
-    // Older traces guess that event from the text, which is reliable only for lost state.
-    boolean replayed = finding.origin().proved() || Cause.STATE_LOST.id().equals(finding.cause());
-    if (replayed && finding.origin().event() != TraceEvent.NONE) {
+    // In older traces the origin's event is guessed from the text, which works only for lost state.
+    boolean isOriginReliable =
+        finding.origin().proved() || Cause.STATE_LOST.id().equals(finding.cause());
+    if (isOriginReliable && finding.origin().event() != TraceEvent.NONE) {
       return finding.origin().event();
     }
+    return lastEvidenceAtBlamedLine(finding);
+  }
+
+  /**
+   * Returns the id of the last event in a violation's evidence at which the violating node ran the
+   * blamed line, or else the id of the violating event.
+   */
+  private int lastEvidenceAtBlamedLine(Finding finding) {
     int node = event(finding.at()).map(TraceEvent::peer).orElse(TraceEvent.NONE);
-    // The line of an unsaved reply may run again in the reply that contradicts it.
-    int last = Cause.UNWRITTEN.id().equals(finding.cause()) ? finding.at() - 1 : finding.at();
+    // If a node replied without saving its state, that earlier reply is to blame. The violating
+    // reply may come from the same line, so it is excluded.
+    int maxId = Cause.UNWRITTEN.id().equals(finding.cause()) ? finding.at() - 1 : finding.at();
     return Stream.concat(finding.evidence().stream(), Stream.of(finding.at()))
         .flatMap(id -> event(id).stream())
-        .filter(ran -> ran.id() <= last && ran.peer() == node)
-        .filter(ran -> ran.at() != null && ran.at().equals(finding.line()))
+        .filter(event -> event.id() <= maxId && event.peer() == node)
+        .filter(event -> event.at() != null && event.at().equals(finding.line()))
         .mapToInt(TraceEvent::id)
         .max()
         .orElse(finding.at());
@@ -91,14 +108,15 @@ public class RunIndex {
 
   /** The event with this id. */
   public final Optional<TraceEvent> event(int id) {
-    int place = atOrBefore(id);
-    return place >= 0 && events.get(place).id() == id
-        ? Optional.of(events.get(place))
+    int position = atOrBefore(id);
+    return position >= 0 && events.get(position).id() == id
+        ? Optional.of(events.get(position))
         : Optional.empty();
   }
 
   /**
-   * The request that a message event is about; empty if it is about none, or its Send is missing.
+   * Returns the request to which an event belongs, such as the request that a reply answers. The
+   * result is empty if the event concerns no message, or the request's Send is missing.
    */
   public final Optional<Send> request(TraceEvent event) {
     if (event instanceof Send send) {
@@ -114,16 +132,19 @@ public class RunIndex {
     return sent instanceof Reply reply ? Optional.of(reply) : Optional.empty();
   }
 
-  /** A request's later events of one type so far, in order. */
+  /**
+   * Returns the events of one type that belong to a request, such as its deliveries or replies, in
+   * order.
+   */
   public final <T extends TraceEvent> Stream<T> about(Send request, Class<T> type) {
-    for (; followed < events.size(); followed++) {
-      TraceEvent event = events.get(followed);
-      Send its = event instanceof Send ? null : request(event).orElse(null);
-      if (its != null) {
-        followers.computeIfAbsent(its.id(), any -> new ArrayList<>(3)).add(event);
+    for (; indexedEvents < events.size(); indexedEvents++) {
+      TraceEvent event = events.get(indexedEvents);
+      Send send = event instanceof Send ? null : request(event).orElse(null);
+      if (send != null) {
+        eventsByRequest.computeIfAbsent(send.id(), unused -> new ArrayList<>(3)).add(event);
       }
     }
-    return all(followers.getOrDefault(request.id(), List.of()), type);
+    return all(eventsByRequest.getOrDefault(request.id(), List.of()), type);
   }
 
   /** The events of one type that come before this one, in order. */
@@ -131,18 +152,20 @@ public class RunIndex {
     return all(events.subList(0, atOrBefore(id - 1) + 1), type);
   }
 
-  /** The reply to a request that arrived at this event; empty if it has none yet. */
-  public final Optional<Reply> answer(int arrival) {
-    return event(arrival).flatMap(this::request).stream()
+  /**
+   * Returns the reply to the request that was delivered at this event; empty if there is none yet.
+   */
+  public final Optional<Reply> answer(int deliveryId) {
+    return event(deliveryId).flatMap(this::request).stream()
         .flatMap(send -> about(send, Reply.class))
-        .filter(reply -> reply.cause() == arrival)
+        .filter(reply -> reply.cause() == deliveryId)
         .findFirst();
   }
 
-  /** True if a peer that stops here starts again later: it has crashed, and wasn't killed. */
-  public final boolean comesBack(TraceEvent stop) {
-    return all(events.subList(atOrBefore(stop.id()) + 1, events.size()), Restart.class)
-        .anyMatch(back -> back.peer() == stop.peer());
+  /** True if the peer that stops at this event restarts later in the run. */
+  public final boolean comesBack(TraceEvent crash) {
+    return all(events.subList(atOrBefore(crash.id()) + 1, events.size()), Restart.class)
+        .anyMatch(restart -> restart.peer() == crash.peer());
   }
 
   /** The events of one type, in order. */
@@ -150,7 +173,7 @@ public class RunIndex {
     return events.stream().filter(type::isInstance).map(type::cast);
   }
 
-  /** The line at which the largest number of these events happened; null if none has a line. */
+  /** Returns the source line at which most of these events happened, or null if none has a line. */
   public static @Nullable String mostCommonLine(List<? extends TraceEvent> events) {
     return events.stream()
         .map(TraceEvent::at)

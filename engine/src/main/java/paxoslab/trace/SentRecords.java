@@ -10,36 +10,42 @@ import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
 import paxoslab.wire.Value;
 
-/** Decodes a run's requests or replies of one lab message type, as the run's events arrive. */
+/**
+ * Searches the requests or replies of one type that were sent in a run of a lab other than Paxos.
+ * Each search first decodes the messages that are new since the previous one.
+ */
 public final class SentRecords<M extends Record> {
-  private final List<TraceEvent> run;
+  private final List<TraceEvent> events;
   private final Class<M> type;
   private final Decoder decoder;
 
-  /** A message that repeats the one before, as heartbeats do, is left out. */
+  /**
+   * The decoded messages, in order. A message that equals the previous one, as heartbeats do, is
+   * left out.
+   */
   private final List<M> records = new ArrayList<>();
 
-  private Value.@Nullable Struct last;
-  private int read;
+  private Value.@Nullable Struct lastBody;
+  private int processedEvents;
 
   /** Follows a run as it grows. */
-  public SentRecords(List<TraceEvent> run, Class<M> type) {
-    this.run = run;
+  public SentRecords(List<TraceEvent> events, Class<M> type) {
+    this.events = events;
     this.type = type;
     this.decoder = new Decoder(type.getClassLoader());
   }
 
   /** The latest message that matches the predicate. */
-  public Optional<M> latest(Predicate<M> test) {
-    for (; read < run.size(); read++) {
-      Value.Struct body = body(run.get(read));
-      if (body != null && body.type().equals(type.getName()) && !body.equals(last)) {
+  public Optional<M> latest(Predicate<M> predicate) {
+    for (; processedEvents < events.size(); processedEvents++) {
+      Value.Struct body = body(events.get(processedEvents));
+      if (body != null && body.type().equals(type.getName()) && !body.equals(lastBody)) {
         records.add(type.cast(decoder.record(body)));
-        last = body;
+        lastBody = body;
       }
     }
     for (int i = records.size() - 1; i >= 0; i--) {
-      if (test.test(records.get(i))) {
+      if (predicate.test(records.get(i))) {
         return Optional.of(records.get(i));
       }
     }
@@ -50,8 +56,8 @@ public final class SentRecords<M extends Record> {
     if (event instanceof TraceEvent.Send send && send.msg() instanceof LabRequest request) {
       return request.body();
     }
-    return event instanceof TraceEvent.Reply reply && reply.msg() instanceof LabReply answer
-        ? answer.body()
+    return event instanceof TraceEvent.Reply reply && reply.msg() instanceof LabReply labReply
+        ? labReply.body()
         : null;
   }
 }

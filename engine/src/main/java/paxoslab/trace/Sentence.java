@@ -1,11 +1,14 @@
 package paxoslab.trace;
 
 /**
- * Prose that is held without its last full stop. A report adds the stop, and a headline or a step
- * doesn't.
+ * One or more sentences, stored without the final full stop, because reports print that stop and
+ * headlines and captions don't.
  */
 public record Sentence(String words) {
-  /** Reads a text with or without a full stop, as labs and older traces have both. */
+  /**
+   * Accepts a text with or without a final full stop, because labs and older traces supply both
+   * kinds.
+   */
   public static Sentence of(String text) {
     boolean hasStop = text.endsWith(".") && !text.endsWith("..");
     return new Sentence(hasStop ? text.substring(0, text.length() - 1) : text);
@@ -16,7 +19,7 @@ public record Sentence(String words) {
     return next.isEmpty() ? this : new Sentence(closed() + " " + next);
   }
 
-  /** The words with their full stop. An ellipsis needs none. */
+  /** Returns the text with a final full stop, unless it ends in an ellipsis. */
   public String closed() {
     return words.endsWith(".") ? words : words + ".";
   }

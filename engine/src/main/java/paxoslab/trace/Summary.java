@@ -5,15 +5,21 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The parts of a {@link Finding}'s text that are also shown alone. The code that writes the text
- * supplies them, so that nothing has to parse it.
+ * Short versions and excerpts of the text of a violation ({@link Finding}), for places that don't
+ * show the whole text, such as a diagram's title. For the text "s1 voted twice in term 3 (event
+ * 12): it forgot its vote.", the headline could be "s1 voted twice in term 3", and " (event 12)"
+ * would be an aside.
  *
- * @param headline what is wrong, without reasons and full stop; "" if the rule or cause says that
- * @param brief the same in at most {@link #BRIEF} characters, or ""
- * @param symptom the text before a cause was added to it; "" if none was
- * @param asides the parts of the text that only a terminal needs, such as {@code " (event 12)"}
- * @param captions the clauses of the text, by event, if it describes its key events ({@link
- *     Finding#marks}) one by one
+ * @param headline says what is wrong, without the reasons and without a full stop; empty if the
+ *     standard headline of the rule or cause applies
+ * @param brief a headline of at most {@link #BRIEF} characters for narrow places; empty if there is
+ *     none
+ * @param symptom the original text, if a diagnosis of the cause has since extended or replaced it;
+ *     otherwise empty
+ * @param asides the substrings of the text that are useful only in a terminal, and that diagrams
+ *     omit
+ * @param captions if the text has one clause for each key event ({@link Finding#marks}), those
+ *     clauses with their events
  */
 public record Summary(
     String headline,
@@ -21,7 +27,7 @@ public record Summary(
     String symptom,
     List<String> asides,
     List<Finding.Step> captions) {
-  /** The most characters that the back row of a classroom can read at a glance. */
+  /** The maximum length of a brief headline, which must be legible from the back of a classroom. */
   public static final int BRIEF = 60;
 
   public static final Summary NONE = new Summary("", "", "", List.of(), List.of());
@@ -35,25 +41,32 @@ public record Summary(
     return new Summary(headline, brief, text, asides, captions);
   }
 
-  Summary withAside(String part) {
-    List<String> all = Stream.concat(asides.stream(), Stream.of(part)).distinct().toList();
-    return new Summary(headline, brief, symptom, all, captions);
+  Summary withoutCaptions() {
+    return new Summary(headline, brief, symptom, asides, List.of());
   }
 
-  /** The finding's text, or that of a step, without the asides. */
+  Summary withAside(String aside) {
+    List<String> allAsides = Stream.concat(asides.stream(), Stream.of(aside)).distinct().toList();
+    return new Summary(headline, brief, symptom, allAsides, captions);
+  }
+
+  /** Removes the asides from the violation's text, or from an excerpt of it. */
   public String withoutAsides(String text) {
     return asides.stream().reduce(text, (rest, aside) -> rest.replace(aside, ""));
   }
 
   /**
-   * The finding's text without the asides, and without a part that is already shown, if that is its
-   * first clause or sentence.
+   * Returns the rest of the violation's text, to show below a heading. This removes the asides, and
+   * also the first clause or sentence if it equals {@code alreadyShown}.
    */
-  public String after(String shown, String text) {
-    return withoutAsides(text).replaceFirst("^" + Pattern.quote(shown) + "([:;.] |\\.?$)", "");
+  public String after(String alreadyShown, String text) {
+    return withoutAsides(text)
+        .replaceFirst("^" + Pattern.quote(alreadyShown) + "([:;.] |\\.?$)", "");
   }
 
-  Summary headed(String full, String shorter) {
-    return new Summary(full, shorter.length() <= BRIEF ? shorter : "", symptom, asides, captions);
+  /** Returns a copy with these headlines. The brief one is dropped if it is too long. */
+  Summary headed(String newHeadline, String newBrief) {
+    return new Summary(
+        newHeadline, newBrief.length() <= BRIEF ? newBrief : "", symptom, asides, captions);
   }
 }

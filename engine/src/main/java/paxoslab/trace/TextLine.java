@@ -2,7 +2,7 @@ package paxoslab.trace;
 
 /** A line of a file, with its file name and number for error messages. */
 record TextLine(String file, int number, String text) {
-  private static final String BETWEEN = " \t\r,:";
+  private static final String JSON_SEPARATORS = " \t\r,:";
 
   /** Creates an error at a column, counted from 1. */
   TraceFormatException error(int column, String problem) {
@@ -12,7 +12,7 @@ record TextLine(String file, int number, String text) {
   /** The column of the first value at or after this offset. */
   int column(int offset) {
     int i = offset;
-    while (i < text.length() && BETWEEN.indexOf(text.charAt(i)) >= 0) {
+    while (i < text.length() && JSON_SEPARATORS.indexOf(text.charAt(i)) >= 0) {
       i++;
     }
     return i + 1;

@@ -15,61 +15,83 @@ import paxoslab.trace.Finding.Kind;
 import paxoslab.trace.Finding.Step;
 
 /**
- * The adapter for violations that arrive as a sentence: from a {@code Law} that doesn't declare its
- * facts, a test's own expectation, or a trace file without {@code facts}. No other class may read a
- * violation's text.
+ * Infers the structured {@link Facts} and the {@link Summary} of a violation from its English text,
+ * using regular expressions.
+ *
+ * <p>Most checks supply both themselves. Only the text is available for a lab's invariant ({@code
+ * Law}) that doesn't declare its facts, for a test's own failed expectation, and in an older trace
+ * file. No other class may parse a violation's text.
  */
 public final class TextOnlyFindings {
-  /** Matches only outside the quotes of a value. */
-  private static final String OUTSIDE = "(?=[^\"]*(\"[^\"]*\"[^\"]*)*$)";
+  /** A lookahead that succeeds outside quoted values, where an even number of quotes follows. */
+  private static final String OUTSIDE_QUOTES = "(?=[^\"]*(\"[^\"]*\"[^\"]*)*$)";
 
-  private static final Pattern HEADLINE_END = Pattern.compile("([;:.] |(?<!\\.)\\.$)" + OUTSIDE);
+  /** The headline is the text up to the first semicolon, colon or full stop. */
+  private static final Pattern HEADLINE_END =
+      Pattern.compile("([;:.] |(?<!\\.)\\.$)" + OUTSIDE_QUOTES);
+
+  /** A headline that is too long is cut at a comma that begins another clause. */
   private static final Pattern CLAUSE_END =
-      Pattern.compile(", (?=but|although|and|when|whose|which|because)" + OUTSIDE);
+      Pattern.compile(", (?=but|although|and|when|whose|which|because)" + OUTSIDE_QUOTES);
 
-  /** A comma in brackets or quotes ends nothing. */
+  /**
+   * Matches one clause of a comma-separated list. A comma in parentheses or quotes doesn't end the
+   * clause.
+   */
   private static final Pattern CAPTION =
       Pattern.compile("(?:and )?((?:\\([^()]*\\)|\"[^\"]*\"|[^,\"().])++)(?:, |$)");
 
   private static final Pattern QUOTED = Pattern.compile("\"([^\"]*)\"");
-  private static final Pattern FIELD =
+  private static final Pattern FIELD_NAME =
       Pattern.compile("\\b([a-z]+[A-Z]\\w*|term|committed|vote)(?:s|d)?\\b");
-  private static final Pattern ENTRY = Pattern.compile("(?i)entry (\\d{1,9})");
-  private static final Pattern VOTES = Pattern.compile("majority|votes|only");
+  private static final Pattern LOG_INDEX = Pattern.compile("(?i)entry (\\d{1,9})");
+  private static final Pattern MENTIONS_VOTES = Pattern.compile("majority|votes|only");
 
-  // The sentences of earlier versions.
+  // The remaining patterns match the wording and rule ids of earlier versions.
 
   private static final Pattern ASIDE =
       Pattern.compile(
           " \\(event \\d+\\)|(?<='s )operation \\d+, (?=.*, is still )"
               + "| (A change at|Its answer changed at|The lab ended the run there:) .*");
-  private static final Pattern EVENT = Pattern.compile("\\bevent (\\d{1,9})\\b");
+  private static final Pattern EVENT_ID = Pattern.compile("\\bevent (\\d{1,9})\\b");
   private static final Pattern WAITED = Pattern.compile(" after ([\\d.]+) (m?s) of virtual time");
-  private static final Pattern EXPECTED =
-      Pattern.compile("it would be (.*?)(?:, for example)?(?:: |\\.$)" + OUTSIDE);
+  private static final Pattern EXPECTED_RESULTS =
+      Pattern.compile("it would be (.*?)(?:, for example)?(?:: |\\.$)" + OUTSIDE_QUOTES);
   private static final String NOTHING_ACCEPTED = " accepted nothing for instance ";
-  private static final Pattern DUPLICATE = Pattern.compile(".*(?<!-at)-(once|number)");
+  private static final Pattern DUPLICATE_RULE_ID = Pattern.compile(".*(?<!-at)-(once|number)");
 
   private TextOnlyFindings() {}
 
-  /** The violation with the facts and the summary that its sentences imply. */
+  /**
+   * Returns the violation with inferred facts and summary. If its text mentions events, the last
+   * one is taken as the event at which the blamed line ran.
+   */
   public static Finding adapt(Finding finding, Header header, RunIndex run) {
-    Finding adapted = summarized(finding, header, run).with(facts(finding, header));
-    return last(EVENT, finding.text()).map(adapted::lineRanAt).orElse(adapted);
+    Finding adapted = summarized(finding, header, run).with(inferFacts(finding, header));
+    return lastNumber(EVENT_ID, finding.text()).map(adapted::lineRanAt).orElse(adapted);
   }
 
-  /** The violation with its text split at the punctuation, into a headline and captions. */
+  /** Returns the violation with an inferred summary, and leaves its facts unchanged. */
   public static Finding summarized(Finding finding, Header header, RunIndex run) {
     String text = finding.text();
     String headline = headline(text);
-    Summary summary = new Summary("", "", "", all(ASIDE, 0, text), captions(finding, header, run));
-    // The catalogue has the headlines of the other rules.
-    if (finding.law() != null || !Set.of(Kind.OTHER, Kind.PROGRESS).contains(finding.kind())) {
-      boolean fits = headline.length() <= Summary.BRIEF;
-      summary = summary.headed(headline, fits ? headline : CLAUSE_END.split(headline, 2)[0]);
+    Summary summary =
+        new Summary(
+            /* headline= */ "",
+            /* brief= */ "",
+            /* symptom= */ "",
+            distinctMatches(ASIDE, 0, text),
+            captions(finding, header, run));
+    boolean isBuiltInRule = finding.law() == null;
+    boolean hasStandardHeadline =
+        isBuiltInRule && Set.of(Kind.OTHER, Kind.PROGRESS).contains(finding.kind());
+    if (!hasStandardHeadline) {
+      String brief =
+          headline.length() <= Summary.BRIEF ? headline : CLAUSE_END.split(headline, 2)[0];
+      summary = summary.headed(headline, brief);
     } else if (headline.contains(NOTHING_ACCEPTED)) {
-      String invented = headline.split(" ")[0] + " reported what it hadn't accepted";
-      summary = summary.headed(invented, invented);
+      String falseReportHeadline = headline.split(" ")[0] + " reported what it hadn't accepted";
+      summary = summary.headed(falseReportHeadline, falseReportHeadline);
     }
     return finding.with(summary);
   }
@@ -78,52 +100,71 @@ public final class TextOnlyFindings {
     return HEADLINE_END.split(ASIDE.matcher(text).replaceAll(""), 2)[0];
   }
 
-  private static Facts facts(Finding finding, Header header) {
+  private static Facts inferFacts(Finding finding, Header header) {
     String text = finding.text();
     String headline = headline(text);
     String steps = finding.steps().stream().map(Step::text).collect(Collectors.joining(". "));
-    String proof = headline + ". " + steps;
-    return new Facts(
-        key(finding),
+    String explanation = headline + ". " + steps;
+    List<Integer> nodes =
         IntStream.range(0, header.nodes().size())
-            .filter(node -> naming(header.nodes().get(node).name()).matcher(proof).find())
+            .filter(node -> wholeWord(header.nodes().get(node).name()).matcher(explanation).find())
             .boxed()
-            .toList(),
-        all(QUOTED, 1, text).stream().filter(value -> !value.isEmpty()).toList(),
-        all(EXPECTED, 1, text).stream()
-            .flatMap(right -> Stream.of(right.split(" or " + OUTSIDE)))
-            .toList(),
-        all(FIELD, 1, proof).stream().distinct().toList(),
-        finding.blamed().flatMap(step -> last(ENTRY, step.text())).orElse(0),
-        waited(text),
-        VOTES.matcher(headline).find(),
-        finding.law() != null && DUPLICATE.matcher(finding.rule()).matches());
-  }
-
-  /** An expectation is the same in every run and test, apart from numbers and values. */
-  private static String key(Finding finding) {
-    RuleEntry law = finding.law();
-    if (!finding.rule().equals(Rules.LESSON.id())) {
-      return law == null ? "" : law.id();
-    }
-    return law != null
-        ? law.question()
-        : QUOTED.matcher(finding.text()).replaceAll("\"\"").replaceAll("-?\\d+([.,]\\d+)*", "#");
-  }
-
-  private static long waited(String text) {
-    Matcher late = WAITED.matcher(text);
-    if (!late.find()) {
-      return 0;
-    }
-    double microsPerUnit = late.group(2).equals("s") ? 1e6 : 1e3;
-    return Math.round(Double.parseDouble(late.group(1)) * microsPerUnit);
+            .toList();
+    List<String> values =
+        distinctMatches(QUOTED, 1, text).stream().filter(value -> !value.isEmpty()).toList();
+    List<String> expected =
+        distinctMatches(EXPECTED_RESULTS, 1, text).stream()
+            .flatMap(results -> Stream.of(results.split(" or " + OUTSIDE_QUOTES)))
+            .toList();
+    List<String> fields = distinctMatches(FIELD_NAME, 1, explanation);
+    int logIndex = finding.blamed().flatMap(step -> lastNumber(LOG_INDEX, step.text())).orElse(0);
+    boolean countsVotes = MENTIONS_VOTES.matcher(headline).find();
+    boolean duplicate =
+        finding.law() != null && DUPLICATE_RULE_ID.matcher(finding.rule()).matches();
+    return new Facts(
+        groupingKey(finding),
+        nodes,
+        values,
+        expected,
+        fields,
+        logIndex,
+        waitedMicros(text),
+        countsVotes,
+        duplicate);
   }
 
   /**
-   * The clauses after the colon, as in {@code c1 read b = "", c0 made it "1", and c1 overwrote
-   * that}. Empty unless each key event ({@link Finding#marks}) has one, which begins with a node
-   * that took part in that event.
+   * Returns the {@link Facts#key}, by which violations are grouped into one bug. A lab's invariant
+   * uses its id. A test's expectation uses the question that its report asks the student, or else
+   * its text without the numbers and values, which vary between runs.
+   */
+  private static String groupingKey(Finding finding) {
+    RuleEntry labRule = finding.law();
+    boolean isExpectation = finding.rule().equals(Rules.LESSON.id());
+    if (!isExpectation) {
+      return labRule == null ? Facts.NONE.key() : labRule.id();
+    }
+    return labRule != null ? labRule.question() : maskNumbersAndValues(finding.text());
+  }
+
+  private static String maskNumbersAndValues(String text) {
+    return QUOTED.matcher(text).replaceAll("\"\"").replaceAll("-?\\d+([.,]\\d+)*", "#");
+  }
+
+  private static long waitedMicros(String text) {
+    Matcher duration = WAITED.matcher(text);
+    if (!duration.find()) {
+      return 0;
+    }
+    double microsPerUnit = duration.group(2).equals("s") ? 1e6 : 1e3;
+    return Math.round(Double.parseDouble(duration.group(1)) * microsPerUnit);
+  }
+
+  /**
+   * Splits the text after the colon into one caption for each key event ({@link Finding#marks}), as
+   * in {@code c1 read b = "", c0 made it "1", and c1 overwrote that}. Returns no captions unless
+   * the rule is a lab's own, clauses and events correspond one to one, and each clause begins with
+   * a participant of its event.
    */
   private static List<Step> captions(Finding finding, Header header, RunIndex run) {
     String text = finding.sentence().words();
@@ -132,22 +173,28 @@ public final class TextOnlyFindings {
       return List.of();
     }
     // Another sentence may follow, with the result of these events.
-    int stop = text.indexOf(". ", colon);
-    int end = stop < 0 ? text.length() : stop;
+    int fullStop = text.indexOf(". ", colon);
+    int end = fullStop < 0 ? text.length() : fullStop;
     Matcher clause = CAPTION.matcher(text).region(colon + 2, end);
     List<Step> captions = new ArrayList<>();
-    for (int mark : finding.marks()) {
+    for (int keyEvent : finding.marks()) {
       if (!clause.lookingAt()
-          || run.event(mark).filter(it -> beginsWith(clause.group(1), it, header)).isEmpty()) {
+          || run.event(keyEvent)
+              .filter(event -> beginsWithParticipant(clause.group(1), event, header))
+              .isEmpty()) {
         return List.of();
       }
-      captions.add(new Step(mark, clause.group(1)));
+      captions.add(new Step(keyEvent, clause.group(1)));
       clause.region(clause.end(), end);
     }
     return clause.regionStart() == end ? captions : List.of();
   }
 
-  private static boolean beginsWith(String clause, TraceEvent event, Header header) {
+  /**
+   * True if a clause begins with the name of the event's node, its message's receiver, or the
+   * replica group of either.
+   */
+  private static boolean beginsWithParticipant(String clause, TraceEvent event, Header header) {
     int receiver = TraceEvent.NONE;
     if (event instanceof TraceEvent.Send send) {
       receiver = send.to();
@@ -163,22 +210,23 @@ public final class TextOnlyFindings {
       }
     }
     String subject = clause.replaceFirst("^only ", "");
-    return names.stream().anyMatch(name -> naming(name).matcher(subject).lookingAt());
+    return names.stream().anyMatch(name -> wholeWord(name).matcher(subject).lookingAt());
   }
 
-  private static Pattern naming(String node) {
-    return Pattern.compile("\\b" + Pattern.quote(node) + "\\b");
+  private static Pattern wholeWord(String word) {
+    return Pattern.compile("\\b" + Pattern.quote(word) + "\\b");
   }
 
-  private static List<String> all(Pattern pattern, int group, String text) {
-    return pattern.matcher(text).results().map(found -> found.group(group)).distinct().toList();
+  private static List<String> distinctMatches(Pattern pattern, int group, String text) {
+    return pattern.matcher(text).results().map(match -> match.group(group)).distinct().toList();
   }
 
-  private static Optional<Integer> last(Pattern number, String text) {
-    return number
+  /** Returns the number in group 1 of a pattern's last match. */
+  private static Optional<Integer> lastNumber(Pattern pattern, String text) {
+    return pattern
         .matcher(text)
         .results()
         .reduce((earlier, later) -> later)
-        .map(found -> Integer.valueOf(found.group(1)));
+        .map(match -> Integer.valueOf(match.group(1)));
   }
 }

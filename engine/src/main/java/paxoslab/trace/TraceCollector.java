@@ -13,8 +13,8 @@ public class TraceCollector implements TraceSink {
   private final List<Finding> findings = new ArrayList<>();
 
   @Override
-  public void header(Header read) {
-    header = read;
+  public void header(Header header) {
+    this.header = header;
   }
 
   @Override

@@ -3,44 +3,58 @@ package paxoslab.trace;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 
-/** Formats the simulator's microseconds for reports, diagrams and pages. */
+/**
+ * Formats the simulator's virtual time, which is in microseconds, for reports, diagrams and pages.
+ */
 public final class VirtualTime {
+  // How far the decimal point moves when microseconds are converted to each unit.
   private static final int MILLI_DIGITS = 3;
   private static final int SECOND_DIGITS = 6;
 
   /** Times below this are shown in microseconds, since they would round to 0 or 0.1 ms. */
-  private static final int SHOWN_IN_MICROS = 100;
+  private static final int MIN_MICROS_FOR_MILLIS = 100;
 
   private VirtualTime() {}
 
-  /** Rounded for a sentence: {@code 0 s}, {@code 40 ms}, {@code 28.5 s}. */
+  /** Rounds a time for use in a sentence: {@code 0 s}, {@code 40 ms}, {@code 28.5 s}. */
   public static String of(long micros) {
-    return micros == 0 ? "0 s" : rounded(micros, 0, 1);
+    return micros == 0 ? "0 s" : formatRounded(micros, 0, 1);
   }
 
-  /** Precise enough to tell the events of a diagram apart: {@code 40 µs}, {@code 2.1 ms}. */
+  /**
+   * Formats a time precisely enough to tell a diagram's events apart: {@code 40 µs}, {@code 2.1
+   * ms}.
+   */
   public static String precise(long micros) {
-    return 0 < micros && micros < SHOWN_IN_MICROS ? micros + " µs" : rounded(micros, 1, 3);
+    return 0 < micros && micros < MIN_MICROS_FOR_MILLIS
+        ? micros + " µs"
+        : formatRounded(micros, 1, 3);
   }
 
-  /** Not rounded, for times that the reader compares: {@code 0.000042 s}, {@code 4.2 s}. */
+  /**
+   * Formats a time without rounding, so that readers can compare it: {@code 0.000042 s}, {@code 4.2
+   * s}.
+   */
   public static String exact(long micros) {
-    return number(micros, SECOND_DIGITS, SECOND_DIGITS).toPlainString() + " s";
+    return toUnit(micros, SECOND_DIGITS, SECOND_DIGITS).toPlainString() + " s";
   }
 
-  /** True if every call made at that time has ended by now, and can have no further effect. */
+  /**
+   * True if two RPC timeouts have passed since {@code micros}, so that every call made then has
+   * ended.
+   */
   public static boolean isLongAgo(long micros, long now) {
     return now - micros >= 2 * Header.RPC_TIMEOUT_MICROS;
   }
 
-  private static String rounded(long micros, int decimalsOfMillis, int decimalsOfSeconds) {
-    BigDecimal millis = number(micros, MILLI_DIGITS, decimalsOfMillis);
+  private static String formatRounded(long micros, int decimalsOfMillis, int decimalsOfSeconds) {
+    BigDecimal millis = toUnit(micros, MILLI_DIGITS, decimalsOfMillis);
     return millis.longValue() < 1_000
         ? millis.toPlainString() + " ms"
-        : number(micros, SECOND_DIGITS, decimalsOfSeconds).toPlainString() + " s";
+        : toUnit(micros, SECOND_DIGITS, decimalsOfSeconds).toPlainString() + " s";
   }
 
-  private static BigDecimal number(long micros, int digitsOfUnit, int decimals) {
+  private static BigDecimal toUnit(long micros, int digitsOfUnit, int decimals) {
     return BigDecimal.valueOf(micros, digitsOfUnit)
         .setScale(decimals, RoundingMode.HALF_UP)
         .stripTrailingZeros();

@@ -15,11 +15,11 @@ import org.junit.jupiter.api.Test;
 class DamagedTraceTest {
   private static final int CHANGES = 3_000;
 
-  /** What stands in no place of a line, and what may. */
+  /** The replacement characters, which include both JSON syntax and characters that aren't. */
   private static final String CHARACTERS = "0123456789-.e,:\"{}[]\\ \tnulltruefalse\u0001é";
 
   @Test
-  void aChangedCharacterIsReadOrNamedWithItsLineAndCostsNothingBeforeIt() throws IOException {
+  void corruptedCharacterKeepsEarlierEventsAndAnyErrorHasAValidPosition() throws IOException {
     List<TraceEvent> whole = Samples.events();
     String text = Samples.text(Samples.trace(whole));
     int header = text.indexOf('\n');

@@ -24,7 +24,7 @@ class NetworkCutTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"left | right", "0 > 1 > 2", "0 | -1", "0 | 99999999999"})
-  void otherTextIsKept(String text) {
+  void unrecognizedTextIsKeptUnchanged(String text) {
     assertThat(NetworkCut.parse(text)).isEqualTo(new NetworkCut.Unknown(text));
   }
 }

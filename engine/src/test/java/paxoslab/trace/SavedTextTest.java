@@ -49,13 +49,13 @@ class SavedTextTest {
     "UTF-16LE, false",
     "UTF-16BE, false"
   })
-  void everyUnicodeEncodingIsReadWithAndWithoutAMark(String encoding, boolean mark)
+  void everyUnicodeEncodingIsReadWithAndWithoutAByteOrderMark(String encoding, boolean mark)
       throws IOException {
     assertReadWhole(((mark ? "\ufeff" : "") + CLEAN).getBytes(Charset.forName(encoding)));
   }
 
   @Test
-  void compressedTextMayHaveAMarkToo() throws IOException {
+  void compressedTraceWithAByteOrderMarkIsRead() throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (GZIPOutputStream gzip = new GZIPOutputStream(bytes)) {
       gzip.write(utf8("\ufeff" + CLEAN));
@@ -66,7 +66,7 @@ class SavedTextTest {
 
   @ParameterizedTest
   @CsvSource({"'\\r\\n'", "'\\n\\n'", "'\\r\\n \\t\\r\\n'", "' \\n'", "'\\r'"})
-  void lineEndsOfAnySystemAndBlankLinesAreTaken(String end) throws IOException {
+  void lineEndsOfAnySystemAndBlankLinesAreAccepted(String end) throws IOException {
     String ends = end.translateEscapes();
 
     assertReadWhole(utf8(CLEAN.replace("\n", ends)));
@@ -74,14 +74,14 @@ class SavedTextTest {
   }
 
   @Test
-  void theColumnCountsFromTheFirstCharacterAfterTheMark() {
+  void errorColumnDoesNotCountTheByteOrderMark() {
     assertThatExceptionOfType(TraceFormatException.class)
         .isThrownBy(() -> read(utf8("\ufeff{\"format\":7}")))
         .withMessageContaining("line 1, column 11: ");
   }
 
   @Test
-  void anotherEncodingIsNamedWithItsRemedy() {
+  void unsupportedEncodingIsReportedWithARemedy() {
     byte[] bytes = CLEAN.getBytes(Charset.forName("windows-1252"));
 
     assertThatExceptionOfType(TraceFormatException.class)
@@ -90,7 +90,7 @@ class SavedTextTest {
   }
 
   @Test
-  void aReplacementCharacterThatTheFileHoldsIsNoWrongByte() throws IOException {
+  void correctlyEncodedReplacementCharacterIsAccepted() throws IOException {
     List<TraceEvent> events = new ArrayList<>();
     events.add(new TraceEvent.Note(0, 0, "\ufffd"));
 

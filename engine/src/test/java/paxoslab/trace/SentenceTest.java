@@ -10,7 +10,7 @@ import paxoslab.rules.Rules;
 class SentenceTest {
   @ParameterizedTest
   @CsvSource({"a, a, a. B.", "a., a, a. B.", "a..., a..., a... B."})
-  void textGetsOneFullStopAndItsStepNone(String text, String step, String joined) {
+  void joinedSentencesGetOneFullStopEachAndStepsGetNone(String text, String step, String joined) {
     Finding violation =
         Finding.of(Rules.LESSON, text).at(3, 0).headed("head").withSteps().followedBy("B");
 
@@ -21,7 +21,7 @@ class SentenceTest {
   }
 
   @Test
-  void textWithoutItsAsideIsStillASentence() {
+  void removingAnAsideKeepsTheFinalFullStop() {
     Finding violation = Finding.of(Rules.LESSON, "a").followedByAside("B").followedBy("");
 
     assertThat(violation.summary().withoutAsides(violation.text())).isEqualTo("a.");

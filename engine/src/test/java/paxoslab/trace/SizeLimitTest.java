@@ -85,7 +85,7 @@ class SizeLimitTest {
   }
 
   @Test
-  void traceOfExactlyTheLimitIsWhole() throws IOException {
+  void traceOfExactlyTheLimitIsNotTruncated() throws IOException {
     Trace run = run(id -> event("multibyte", id));
     int size = Samples.bytes(run).length;
 
@@ -117,7 +117,7 @@ class SizeLimitTest {
   }
 
   @Test
-  void violationAfterTheEndBlamesNoStoredEvent() throws IOException {
+  void violationAtADroppedEventRefersToNoStoredEvent() throws IOException {
     Trace run = run(id -> event("send", id));
 
     Trace stored = stored("t.jsonl", run, LIMIT).trace();

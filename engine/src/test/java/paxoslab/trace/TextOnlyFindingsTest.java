@@ -26,7 +26,7 @@ class TextOnlyFindingsTest {
   }
 
   @Test
-  void anOldSentenceGivesItsDeadlineAndItsRightResults() {
+  void deadlineAndExpectedResultsAreInferredFromOlderWording() {
     String late = "c0's operation 2, get(k), is still not complete after 1.5 s of virtual time";
     String wrong = "get(k) returned \"\" at 1 s, but on one machine it would be \"a or b\" or 7.";
 
@@ -36,7 +36,7 @@ class TextOnlyFindingsTest {
   }
 
   @Test
-  void anotherLineIsNoLongerProved() {
+  void changingTheBlamedLineClearsTheProvedFlag() {
     Finding proved =
         adapted(Rules.LESSON, "x").shownBy(List.of(), "A.java:1").withSource(" n++; ").proved();
 

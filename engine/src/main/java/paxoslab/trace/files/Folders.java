@@ -20,30 +20,46 @@ import paxoslab.os.HeldFiles;
 public final class Folders {
   private Folders() {}
 
+  /** Lists the files below a folder at any depth, as {@link #files(Path, int)} does. */
+  public static List<Path> files(Path folder) throws IOException {
+    return files(folder, Integer.MAX_VALUE);
+  }
+
   /**
-   * The files below a folder, sorted: skips hidden folders, but includes links and unreadable
-   * entries.
+   * Lists the files below a folder in sorted order. Hidden folders aren't entered. Links and
+   * unreadable entries count as files.
    *
-   * @param levels how deep to look; a folder on the last level is among the files
-   * @param withFolders true to have all folders among them
+   * @param maxDepth the number of levels to list; a folder on the last level counts as a file
    */
-  public static List<Path> files(Path folder, int levels, boolean withFolders) throws IOException {
+  public static List<Path> files(Path folder, int maxDepth) throws IOException {
+    return files(folder, maxDepth, /* withFolders= */ false);
+  }
+
+  /** Like {@link #files(Path, int)}, but also lists the subfolders that it enters. */
+  public static List<Path> filesAndFolders(Path folder, int maxDepth) throws IOException {
+    return files(folder, maxDepth, /* withFolders= */ true);
+  }
+
+  public static List<Path> files(Path folder, int maxDepth, boolean withFolders)
+      throws IOException {
     List<Path> files = new ArrayList<>();
     Files.walkFileTree(
         folder,
         Set.of(),
-        levels,
+        maxDepth,
         new SimpleFileVisitor<>() {
           @Override
-          public FileVisitResult preVisitDirectory(Path inside, BasicFileAttributes attributes) {
-            // Platforms write "." for a student's missing name, as in ". Kumar_17".
-            boolean hidden =
-                !inside.equals(folder)
-                    && inside.getFileName().toString().matches("(?s)\\.(?![ ,]).*");
-            if (withFolders && !hidden && !inside.equals(folder)) {
-              files.add(inside);
+          public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
+            if (directory.equals(folder)) {
+              return FileVisitResult.CONTINUE;
             }
-            return hidden ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
+            if (isHidden(directory)) {
+              return FileVisitResult.SKIP_SUBTREE;
+            }
+            if (withFolders) {
+              files.add(directory);
+            }
+            return FileVisitResult.CONTINUE;
           }
 
           @Override
@@ -62,6 +78,14 @@ public final class Folders {
     return files;
   }
 
+  /**
+   * True if a folder's name begins with a dot, unless a space or comma follows. Course platforms
+   * write a dot for a missing part of a student's name, as in ". Kumar_17".
+   */
+  private static boolean isHidden(Path directory) {
+    return directory.getFileName().toString().matches("(?s)\\.(?![ ,]).*");
+  }
+
   /** Restricts a folder to its owner, if the file system has POSIX permissions. */
   public static void closeToOthers(Path folder) throws IOException {
     PosixFileAttributeView view = Files.getFileAttributeView(folder, PosixFileAttributeView.class);
@@ -75,13 +99,13 @@ public final class Folders {
     if (!Files.isDirectory(folder)) {
       return;
     }
-    List<Path> all;
+    List<Path> childrenFirst;
     try (Stream<Path> files = Files.walk(folder)) {
-      all = files.sorted(Comparator.reverseOrder()).toList();
+      childrenFirst = files.sorted(Comparator.reverseOrder()).toList();
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
-    for (Path file : all) {
+    for (Path file : childrenFirst) {
       HeldFiles.delete(file);
     }
   }

@@ -12,29 +12,39 @@ import java.util.function.Function;
 import paxoslab.os.HeldFiles;
 
 /**
- * Moves a user's files out of one command's way, and collects what the command must say about it.
+ * Moves files that may be the user's out of the way before a command overwrites them, and collects
+ * warnings about this. {@link WrittenFiles} recognizes such files by its manifest, the list of what
+ * the command wrote last time.
  */
 public final class UserFiles {
-  private final Path top;
-  private final List<Path> renamed = new ArrayList<>();
-  private final List<Path> unrecorded = new ArrayList<>();
-  private final Set<Path> damaged = new LinkedHashSet<>();
+  private final Path outputFolder;
 
-  /** For a command that writes below this folder. */
-  public UserFiles(Path top) {
-    this.top = top.toAbsolutePath();
+  /** The new paths of the files that {@link #rename} renamed. */
+  private final List<Path> renamed = new ArrayList<>();
+
+  /** The original paths of the files that {@link #setAside} moved. */
+  private final List<Path> unrecorded = new ArrayList<>();
+
+  private final Set<Path> damagedManifests = new LinkedHashSet<>();
+
+  public UserFiles(Path outputFolder) {
+    this.outputFolder = outputFolder.toAbsolutePath();
   }
 
-  /** Renames a file that the user has edited, or added among recorded ones. */
+  /**
+   * Renames a file to {@code NAME.kept}, because the manifest shows that the user has added or
+   * edited it.
+   */
   void rename(Path file) throws IOException {
     renamed.add(WrittenFiles.setAside(file));
   }
 
   /**
-   * Moves a file of which there is no record. They share a folder, because there may be hundreds.
+   * Moves a file whose author is unknown, because there is no manifest, into the folder {@code
+   * set-aside}. Such files aren't renamed in place, because there may be hundreds.
    */
   public void setAside(Path file) throws IOException {
-    Path target = folder().resolve(top.relativize(file.toAbsolutePath()));
+    Path target = setAsideFolder().resolve(outputFolder.relativize(file.toAbsolutePath()));
     Files.createDirectories(target.getParent());
     if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
       WrittenFiles.setAside(target);
@@ -43,29 +53,31 @@ public final class UserFiles {
     unrecorded.add(file);
   }
 
-  private Path folder() {
-    return top.resolve("set-aside");
+  private Path setAsideFolder() {
+    return outputFolder.resolve("set-aside");
   }
 
-  /** Notes a record that can't be read, and so counts as none. */
-  public void addDamaged(Path record) {
-    damaged.add(record);
+  /** Adds a warning that a manifest couldn't be read, and was ignored. */
+  public void addDamaged(Path manifest) {
+    damagedManifests.add(manifest);
   }
 
-  /** The warnings for the user, with each path as {@code named} writes it. */
-  public List<String> warnings(Function<Path, String> named) {
+  /** Returns the warnings for the user. */
+  public List<String> warnings(Function<Path, String> formatPath) {
     List<String> lines = new ArrayList<>();
-    for (Path record : damaged) {
-      lines.add(named.apply(record) + " was damaged, so it was ignored");
+    for (Path manifest : damagedManifests) {
+      lines.add(formatPath.apply(manifest) + " was damaged, so it was ignored");
     }
     for (Path file : renamed) {
-      lines.add("a file that you added or edited was in the way; it is now " + named.apply(file));
+      lines.add(
+          "a file that you added or edited was in the way; it is now " + formatPath.apply(file));
     }
     if (!unrecorded.isEmpty()) {
       String more = unrecorded.size() == 1 ? "" : " and " + (unrecorded.size() - 1) + " more";
       lines.add(
           "moved %s%s to %s, because a file without a record may be yours"
-              .formatted(named.apply(unrecorded.get(0)), more, named.apply(folder())));
+              .formatted(
+                  formatPath.apply(unrecorded.get(0)), more, formatPath.apply(setAsideFolder())));
     }
     return lines;
   }

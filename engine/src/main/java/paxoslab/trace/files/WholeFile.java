@@ -13,10 +13,19 @@ import java.util.Arrays;
 import java.util.UUID;
 import paxoslab.os.HeldFiles;
 
-/** Writes files atomically: if writing fails, the file keeps its previous content. */
+/**
+ * Writes a file atomically, by writing a temporary file and renaming it. If writing fails, the file
+ * keeps its previous content.
+ */
 public final class WholeFile {
   /** Distinguishes this process's temporary files from those of others, even on other machines. */
-  private static final String PROCESS = UUID.randomUUID().toString().substring(0, 8);
+  private static final String PROCESS_ID = UUID.randomUUID().toString().substring(0, 8);
+
+  /** Whether the content is forced to the disk before the file is renamed. */
+  private enum Durability {
+    BUFFERED,
+    SYNCED
+  }
 
   private WholeFile() {}
 
@@ -24,9 +33,9 @@ public final class WholeFile {
     void write(OutputStream out) throws IOException;
   }
 
-  /** Writes a file, and the directories above it. */
+  /** Writes a file, and creates any missing parent directories. */
   public static void write(Path file, Content content) throws IOException {
-    write(file, content, false);
+    write(file, content, Durability.BUFFERED);
   }
 
   /** Writes a text in UTF-8. */
@@ -40,7 +49,7 @@ public final class WholeFile {
    */
   public static void writeSafely(Path file, byte[] content) throws IOException {
     if (!has(file, content)) {
-      write(file, out -> out.write(content), true);
+      write(file, out -> out.write(content), Durability.SYNCED);
     }
   }
 
@@ -52,12 +61,12 @@ public final class WholeFile {
         && Arrays.equals(Files.readAllBytes(file), content);
   }
 
-  private static void write(Path file, Content content, boolean safely) throws IOException {
+  private static void write(Path file, Content content, Durability durability) throws IOException {
     Path target = file.toAbsolutePath();
     Files.createDirectories(target.getParent());
     // Several processes and threads may write the same file.
-    String writer = PROCESS + "-" + Thread.currentThread().getId();
-    Path partial = target.resolveSibling("." + target.getFileName() + "." + writer + ".partial");
+    String writerId = PROCESS_ID + "-" + Thread.currentThread().getId();
+    Path partial = target.resolveSibling("." + target.getFileName() + "." + writerId + ".partial");
     // Clean up if the program is interrupted. The JDK keeps each name until it exits, so repeated
     // writes of a file reuse one temporary name.
     partial.toFile().deleteOnExit();
@@ -65,7 +74,7 @@ public final class WholeFile {
       try (OutputStream out = Files.newOutputStream(partial)) {
         content.write(out);
       }
-      if (safely) {
+      if (durability == Durability.SYNCED) {
         try (FileChannel channel = FileChannel.open(partial, StandardOpenOption.WRITE)) {
           channel.force(true);
         }
@@ -76,6 +85,9 @@ public final class WholeFile {
     }
   }
 
+  /**
+   * Moves the temporary file {@code partial} to {@code target}, atomically if the system allows it.
+   */
   static void replace(Path target, Path partial) throws IOException {
     try {
       HeldFiles.move(partial, target, StandardCopyOption.ATOMIC_MOVE);
@@ -85,7 +97,7 @@ public final class WholeFile {
       if (!Files.isRegularFile(target) || !Files.isWritable(target)) {
         throw e;
       }
-      // Windows never replaces an open file, but most scanners allow renaming and deleting it.
+      // Windows can't replace a file that a virus scanner has open, but can usually rename it.
       Path old = target.resolveSibling("." + target.getFileName() + "." + UUID.randomUUID());
       HeldFiles.move(target, old);
       try {

@@ -28,15 +28,26 @@ import java.util.zip.CheckedInputStream;
 import paxoslab.os.HeldFiles;
 
 /**
- * The files that a command has written into a folder. A manifest lists them with their checksums,
- * so the next run can remove them without losing a file that a user has added or edited.
+ * Replaces the output files of a command without destroying a file that the user has added or
+ * edited.
+ *
+ * <p>An instance manages one <em>group</em> of files in a folder, such as the HTML pages. The
+ * group's <em>manifest</em>, {@code .written/GROUP.list}, lists the files that the command wrote
+ * last time, with their checksums. A file is overwritten or deleted only if it still matches the
+ * manifest. Any other file stays, or is moved aside by {@link UserFiles} if a new file needs its
+ * path.
  */
 public final class WrittenFiles {
-  private static final String MANIFESTS = ".written";
-  private static final String KEPT = ".kept";
-  private static final Pattern LINE = Pattern.compile("(?s)([0-9a-f]+-\\d+) (.+)");
+  private static final String MANIFEST_FOLDER = ".written";
+  private static final String KEPT_SUFFIX = ".kept";
+  private static final Pattern MANIFEST_LINE = Pattern.compile("(?s)([0-9a-f]+-\\d+) (.+)");
 
-  /** A line of the manifest; the path is relative to the folder. */
+  /**
+   * A line of the manifest.
+   *
+   * @param checksum the content's CRC and size, such as {@code 1c291ca3-512}
+   * @param path the file's path relative to the folder, with forward slashes
+   */
   private record Entry(String checksum, String path) {}
 
   private final Path folder;
@@ -44,119 +55,145 @@ public final class WrittenFiles {
   private final UserFiles userFiles;
 
   /**
-   * One group of files below a folder.
+   * Manages one group of files below a folder.
    *
-   * @param group a file name; each group has its own manifest, and is replaced separately
+   * @param group the group's name, which must be usable as a file name
    */
   public WrittenFiles(Path folder, String group) {
     this(folder, group, new UserFiles(folder));
   }
 
-  /** The same for a command that reports the files that were in its way. */
+  /**
+   * Manages one group of files, and collects the warnings about displaced files in {@code
+   * userFiles}.
+   */
   public WrittenFiles(Path folder, String group, UserFiles userFiles) {
     this.userFiles = userFiles;
     this.folder = folder.toAbsolutePath();
-    this.manifest = this.folder.resolve(MANIFESTS).resolve(group + ".list");
+    this.manifest = this.folder.resolve(MANIFEST_FOLDER).resolve(group + ".list");
   }
 
-  /** False if the group is empty, or a version without manifests wrote it. */
+  /** False if the group has no files, or was written by an older release that kept no manifests. */
   public boolean hasManifest() {
     return Files.exists(manifest);
   }
 
-  /** Records that the group is one file, which was written with the content of another. */
-  public void record(Path file, Path asWritten) throws IOException {
-    save(List.of(entry(file, asWritten)));
-  }
-
-  /** Makes these existing files the group, and deletes its other files unless they were edited. */
-  public void keepOnly(Collection<Path> files) throws IOException {
-    List<Entry> next = new ArrayList<>();
-    for (Path file : files) {
-      next.add(entry(file, file));
-    }
-    deleteStale(read(), next);
-    save(next);
+  /**
+   * Records {@code file} as the group's only file. The checksum is taken from {@code originalCopy},
+   * so the file counts as edited if it differs from that copy.
+   */
+  public void record(Path file, Path originalCopy) throws IOException {
+    writeManifest(List.of(createEntry(file, originalCopy)));
   }
 
   /**
-   * Replaces the group. The old files stay until all new ones are on the disk.
-   *
-   * @param contents by path, relative to {@code below}
+   * Records these existing files as the whole group, and deletes the group's other files unless
+   * they were edited.
    */
-  public void replace(Path below, Map<String, byte[]> contents) throws IOException {
+  public void keepOnly(Collection<Path> files) throws IOException {
+    List<Entry> newEntries = new ArrayList<>();
+    for (Path file : files) {
+      newEntries.add(createEntry(file, file));
+    }
+    deleteStale(readManifest(), newEntries);
+    writeManifest(newEntries);
+  }
+
+  /**
+   * Replaces the group's files. New content is first written to a staging folder, so the old files
+   * stay if writing fails. A file that already has the right content isn't touched.
+   *
+   * @param contents the content of each new file, by its path relative to {@code baseFolder}
+   */
+  public void replace(Path baseFolder, Map<String, byte[]> contents) throws IOException {
     Path staging = manifest.resolveSibling(manifest.getFileName() + ".partial");
     Folders.delete(staging);
     try {
-      Set<Entry> next = new HashSet<>();
-      Map<Path, Path> staged = new TreeMap<>();
+      Set<Entry> newEntries = new HashSet<>();
+      Map<Path, Path> stagedByTarget = new TreeMap<>();
       for (Map.Entry<String, byte[]> content : contents.entrySet()) {
-        Path target = below.resolve(content.getKey()).toAbsolutePath();
-        next.add(entry(target, new ByteArrayInputStream(content.getValue())));
+        Path target = baseFolder.resolve(content.getKey()).toAbsolutePath();
+        newEntries.add(createEntry(target, new ByteArrayInputStream(content.getValue())));
         if (!WholeFile.has(target, content.getValue())) {
           Path file = staging.resolve(content.getKey());
           Files.createDirectories(file.getParent());
-          staged.put(target, Files.write(file, content.getValue()));
+          stagedByTarget.put(target, Files.write(file, content.getValue()));
         }
       }
-      moveIn(staged, next);
+      install(stagedByTarget, newEntries);
     } finally {
       Folders.delete(staging);
     }
   }
 
-  /** Replaces the group by one file, which it moves into the folder. */
+  /** Moves {@code source} to {@code target}, which becomes the group's only file. */
   public void moveIn(Path target, Path source) throws IOException {
-    moveIn(Map.of(target.toAbsolutePath(), source), Set.of(entry(target, source)));
+    install(Map.of(target.toAbsolutePath(), source), Set.of(createEntry(target, source)));
   }
 
-  private void moveIn(Map<Path, Path> sources, Set<Entry> next) throws IOException {
-    Set<Entry> own = read();
-    boolean isRecorded = !own.isEmpty();
-    boolean hasNew = own.addAll(next);
-    for (Path target : sources.keySet()) {
-      if (Files.exists(target, NOFOLLOW_LINKS) && !isListed(target, own)) {
-        if (isRecorded) {
+  /**
+   * Moves the user's files out of the way, deletes the group's stale files, and moves the new ones
+   * into place.
+   *
+   * @param newEntries the new manifest, which also lists the files that are unchanged
+   */
+  private void install(Map<Path, Path> sourcesByTarget, Set<Entry> newEntries) throws IOException {
+    Set<Entry> knownEntries = readManifest();
+    boolean hadManifest = !knownEntries.isEmpty();
+    boolean hasNewContent = knownEntries.addAll(newEntries);
+    for (Path target : sourcesByTarget.keySet()) {
+      if (Files.exists(target, NOFOLLOW_LINKS) && !matchesManifest(target, knownEntries)) {
+        if (hadManifest) {
           userFiles.rename(target);
         } else {
           userFiles.setAside(target);
         }
       }
     }
-    if (hasNew) {
+    if (hasNewContent) {
       // If the process is killed halfway, the next run must recognize both old and new files.
-      save(own);
+      writeManifest(knownEntries);
     }
-    deleteStale(own, next);
-    for (Map.Entry<Path, Path> move : sources.entrySet()) {
+    deleteStale(knownEntries, newEntries);
+    for (Map.Entry<Path, Path> move : sourcesByTarget.entrySet()) {
       Files.createDirectories(move.getKey().getParent());
       WholeFile.replace(move.getKey(), move.getValue());
     }
-    if (!own.equals(next)) {
-      save(next);
+    if (!knownEntries.equals(newEntries)) {
+      writeManifest(newEntries);
     }
   }
 
-  /** True if the group is recorded, and this file exists with other content than was written. */
+  /** True if the group has a manifest, and this file exists but doesn't match it. */
   public boolean isEdited(Path file) throws IOException {
-    Set<Entry> own = read();
-    return !own.isEmpty() && Files.exists(file) && !isListed(file.toAbsolutePath(), own);
+    Set<Entry> knownEntries = readManifest();
+    return !knownEntries.isEmpty()
+        && Files.exists(file)
+        && !matchesManifest(file.toAbsolutePath(), knownEntries);
   }
 
-  /** Renames a user's file to {@code NAME.kept}, with a number if that is taken. */
+  /**
+   * Renames a user's file to {@code NAME.kept}, or to {@code NAME.2.kept} and so on if that is
+   * taken. Returns the new path.
+   */
   public static Path setAside(Path file) throws IOException {
-    Path free = file.resolveSibling(file.getFileName() + KEPT);
-    for (int number = 2; Files.exists(free, NOFOLLOW_LINKS); number++) {
-      free = file.resolveSibling(file.getFileName() + "." + number + KEPT);
+    Path freeName = file.resolveSibling(file.getFileName() + KEPT_SUFFIX);
+    for (int number = 2; Files.exists(freeName, NOFOLLOW_LINKS); number++) {
+      freeName = file.resolveSibling(file.getFileName() + "." + number + KEPT_SUFFIX);
     }
-    return HeldFiles.move(file, free);
+    return HeldFiles.move(file, freeName);
   }
 
-  private void deleteStale(Set<Entry> own, Collection<Entry> next) throws IOException {
-    Set<String> staying = next.stream().map(Entry::path).collect(Collectors.toSet());
-    for (Entry entry : own) {
+  /**
+   * Deletes the unedited files that are no longer in the group, and the folders that this leaves
+   * empty.
+   */
+  private void deleteStale(Set<Entry> knownEntries, Collection<Entry> newEntries)
+      throws IOException {
+    Set<String> currentPaths = newEntries.stream().map(Entry::path).collect(Collectors.toSet());
+    for (Entry entry : knownEntries) {
       Path file = folder.resolve(entry.path());
-      if (!staying.contains(entry.path()) && isListed(file, own)) {
+      if (!currentPaths.contains(entry.path()) && matchesManifest(file, knownEntries)) {
         HeldFiles.delete(file);
         deleteEmptyParents(file);
       }
@@ -174,58 +211,67 @@ public final class WrittenFiles {
     }
   }
 
-  private boolean isListed(Path file, Set<Entry> own) throws IOException {
+  /**
+   * True for a regular file inside the folder whose path and current checksum are among the
+   * entries.
+   */
+  private boolean matchesManifest(Path file, Set<Entry> knownEntries) throws IOException {
     return file.normalize().startsWith(folder.normalize())
         && Files.isRegularFile(file, NOFOLLOW_LINKS)
         && Files.isReadable(file)
-        && own.contains(entry(file, file));
+        && knownEntries.contains(createEntry(file, file));
   }
 
-  private Entry entry(Path target, Path content) throws IOException {
-    return entry(target, Files.newInputStream(content));
+  private Entry createEntry(Path target, Path content) throws IOException {
+    return createEntry(target, Files.newInputStream(content));
   }
 
-  /** A CRC is enough to notice an edit, and is fast even for a trace of many megabytes. */
-  private Entry entry(Path target, InputStream content) throws IOException {
+  /**
+   * Creates the entry for a file at {@code target} with this content. A CRC is enough to notice an
+   * edit, and is fast even for a large trace.
+   */
+  private Entry createEntry(Path target, InputStream content) throws IOException {
     CRC32 crc = new CRC32();
     try (InputStream in = new CheckedInputStream(content, crc)) {
       long size = in.transferTo(OutputStream.nullOutputStream());
-      String path =
-          folder
-              .relativize(target.toAbsolutePath())
-              .toString()
-              .replace('\n', ' ')
-              .replace('\r', ' ');
-      return new Entry(
-          Long.toHexString(crc.getValue()) + "-" + size, path.replace(File.separatorChar, '/'));
+      return new Entry(Long.toHexString(crc.getValue()) + "-" + size, pathInManifest(target));
     }
   }
 
-  /** The manifest's entries; none if any of it is damaged. */
-  private Set<Entry> read() throws IOException {
+  private String pathInManifest(Path file) {
+    String relative = folder.relativize(file.toAbsolutePath()).toString();
+    return relative.replace('\n', ' ').replace('\r', ' ').replace(File.separatorChar, '/');
+  }
+
+  /**
+   * Returns the manifest's entries in a mutable set, which is empty if the manifest is missing or
+   * any line is damaged.
+   */
+  private Set<Entry> readManifest() throws IOException {
     Set<Entry> entries = new LinkedHashSet<>();
     try {
       for (String line : hasManifest() ? Files.readAllLines(manifest) : List.<String>of()) {
-        Matcher fields = LINE.matcher(line);
+        Matcher fields = MANIFEST_LINE.matcher(line);
         if (!fields.matches() || Path.of(fields.group(2)).isAbsolute()) {
-          return damaged();
+          return ignoreDamagedManifest();
         }
         entries.add(new Entry(fields.group(1), fields.group(2)));
       }
     } catch (CharacterCodingException | InvalidPathException e) {
-      return damaged();
+      return ignoreDamagedManifest();
     }
     return entries;
   }
 
-  private Set<Entry> damaged() {
+  private Set<Entry> ignoreDamagedManifest() {
     userFiles.addDamaged(manifest);
     return new LinkedHashSet<>();
   }
 
-  private void save(Collection<Entry> entries) throws IOException {
+  private void writeManifest(Collection<Entry> entries) throws IOException {
     if (!entries.isEmpty()) {
-      Stream<String> lines = entries.stream().map(one -> one.checksum() + " " + one.path() + "\n");
+      Stream<String> lines =
+          entries.stream().map(entry -> entry.checksum() + " " + entry.path() + "\n");
       WholeFile.write(manifest, lines.sorted().collect(Collectors.joining()));
     } else if (hasManifest()) {
       HeldFiles.delete(manifest);
