@@ -21,22 +21,26 @@ import paxoslab.intake.Digest;
 import paxoslab.trace.files.WholeFile;
 
 /**
- * Caches the classes that sources were last compiled to. Starting javac takes longer than running a
- * test, and a student who investigates a failure runs the same code repeatedly.
+ * Caches compiled classes on disk. Starting javac takes longer than running a test, and a student
+ * who investigates a failure runs the same code repeatedly.
+ *
+ * <p>A cache file holds a key, followed by class files by binary name. It is used only if its key
+ * equals the caller's, and is overwritten otherwise.
  */
 public final class CompileCache {
   /**
-   * Names a folder that keeps everything that is compiled, for many processes to share. The build
-   * sets it for its tests, which compile the same labs and solutions in many JVMs and directories.
+   * The system property that names a cache folder for many processes to share. The build sets it
+   * for its tests, which compile the same labs and solutions in many JVMs and directories.
    */
   static final String SHARED_FOLDER = "lab.compileCache";
 
   private CompileCache() {}
 
   /**
-   * Compiles, unless the {@linkplain #SHARED_FOLDER shared folder} has the result.
+   * Returns classes from the {@linkplain #SHARED_FOLDER shared folder}, or compiles them if they
+   * aren't there or no such folder is set.
    *
-   * @param digest of everything that is compiled, in characters that a file name may have
+   * @param digest supplies a digest of the compiler's input, which becomes the cache file's name
    */
   public static Map<String, byte[]> shared(
       Supplier<String> digest, Supplier<Map<String, byte[]>> compile) {
@@ -53,10 +57,10 @@ public final class CompileCache {
   }
 
   /**
-   * The classes that came with a packaged distribution, unless their sources have changed. They lie
-   * beside the engine's jar, so they were compiled against it.
+   * Returns classes that were precompiled for a packaged distribution; empty if there are none for
+   * this key. Their cache file is beside the engine's jar, against which they were compiled.
    *
-   * @param name of a file with the content that {@link #encode} returned for this key
+   * @param name the name of the cache file, whose content comes from {@link #encode}
    */
   public static Optional<Map<String, byte[]>> packaged(String name, String key) {
     return Optional.ofNullable(read(location(CompileCache.class).resolveSibling(name), key));
@@ -73,21 +77,21 @@ public final class CompileCache {
 
   /** Identifies this JDK and this build of the engine and the student API. */
   public static String harness() {
-    return Harness.BUILD;
+    return BuildId.VALUE;
   }
 
   /** Computed on first use, because it reads the attributes of every class file. */
-  private static final class Harness {
-    static final String BUILD =
+  private static final class BuildId {
+    static final String VALUE =
         Runtime.version() + " " + stamp(CompileCache.class) + " " + stamp(Env.class);
 
-    /** Changes whenever the jar or directory of the class does. */
+    /** Returns a string that changes whenever the class's jar or directory does. */
     private static String stamp(Class<?> type) {
-      Path place = location(type);
-      try (Stream<Path> files = Files.walk(place, FileVisitOption.FOLLOW_LINKS)) {
-        return place
+      Path jarOrFolder = location(type);
+      try (Stream<Path> files = Files.walk(jarOrFolder, FileVisitOption.FOLLOW_LINKS)) {
+        return jarOrFolder
             + " "
-            + files.map(Path::toFile).mapToLong(f -> f.lastModified() + f.length()).sum();
+            + files.map(Path::toFile).mapToLong(file -> file.lastModified() + file.length()).sum();
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
@@ -95,10 +99,9 @@ public final class CompileCache {
   }
 
   /**
-   * Compiles sources, unless that was done before.
+   * Returns a solution's class files by binary name, and compiles them unless they are cached.
    *
-   * @param folder the output folder; if it doesn't exist, nothing is kept
-   * @return as {@link SolutionCompiler#classes}
+   * @param folder the folder of the cache file; if it doesn't exist, nothing is cached
    */
   static Map<String, byte[]> classes(Sources sources, Path folder) {
     Path file = folder.resolve("compiled-" + sources.packageName());
@@ -106,16 +109,16 @@ public final class CompileCache {
   }
 
   /**
-   * Compiles, unless that was done before.
+   * Returns the classes in a cache file if it has this key, and otherwise compiles and caches them.
    *
-   * @param file where the classes are kept; if its folder doesn't exist, nothing is
+   * @param file the cache file; if its folder doesn't exist, nothing is cached
    * @param key must change whenever the compiled classes would
    */
   public static Map<String, byte[]> classes(
       Path file, String key, Supplier<Map<String, byte[]>> compile) {
-    Map<String, byte[]> before = read(file, key);
-    if (before != null) {
-      return before;
+    Map<String, byte[]> cached = read(file, key);
+    if (cached != null) {
+      return cached;
     }
     Map<String, byte[]> classes = compile.get();
     if (Files.isDirectory(file.resolveSibling(""))) {
@@ -143,6 +146,9 @@ public final class CompileCache {
             "api", Digest.ofBytes(sources.kit().api())));
   }
 
+  /**
+   * Returns a cache file's classes, or null if the file is missing, damaged, or has another key.
+   */
   private static @Nullable Map<String, byte[]> read(Path file, String key) {
     if (!Files.isRegularFile(file)) {
       return null;
@@ -153,7 +159,7 @@ public final class CompileCache {
         return null;
       }
       Map<String, byte[]> classes = new LinkedHashMap<>();
-      for (int left = in.readInt(); left > 0; left--) {
+      for (int remaining = in.readInt(); remaining > 0; remaining--) {
         String name = in.readUTF();
         byte[] bytes = new byte[in.readInt()];
         in.readFully(bytes);
@@ -169,8 +175,8 @@ public final class CompileCache {
   private static void write(Path file, String key, Map<String, byte[]> classes) {
     try {
       WholeFile.write(file, out -> out.write(encode(key, classes)));
-    } catch (IOException notKept) {
-      // The next start only takes longer; a full disk is reported where results would be lost.
+    } catch (IOException ignored) {
+      // Without the cache, the next start is merely slower.
     }
   }
 
@@ -180,10 +186,10 @@ public final class CompileCache {
     DataOutputStream out = new DataOutputStream(bytes);
     out.writeUTF(key);
     out.writeInt(classes.size());
-    for (Map.Entry<String, byte[]> one : classes.entrySet()) {
-      out.writeUTF(one.getKey());
-      out.writeInt(one.getValue().length);
-      out.write(one.getValue());
+    for (Map.Entry<String, byte[]> entry : classes.entrySet()) {
+      out.writeUTF(entry.getKey());
+      out.writeInt(entry.getValue().length);
+      out.write(entry.getValue());
     }
     return bytes.toByteArray();
   }

@@ -11,40 +11,48 @@ import javax.tools.JavaFileObject;
 
 /** Formats compile errors as javac prints them, with the source line and a caret. */
 public final class CompileErrorText {
-  /** More would push the first error, which often causes the others, off a small screen. */
-  private static final int MOST_ERRORS = 4;
+  /** More errors would push the first one, which often causes the others, off a small screen. */
+  private static final int MAX_ERRORS = 4;
 
-  private static final int MOST_DETAILS = 2;
-  private static final int LONGEST_QUOTED = 200;
+  private static final int MAX_DETAIL_LINES = 2;
+  private static final int MAX_QUOTED_LINE_LENGTH = 200;
 
   private CompileErrorText() {}
 
   /**
-   * The first errors and the number of all; each line begins with a line feed.
+   * Formats the first few errors, followed by the total count. Each line is preceded by a line
+   * feed.
    *
-   * @param name gives the name to show for a file
+   * @param displayName gives the name to show for a file
    */
   public static String of(
-      DiagnosticCollector<JavaFileObject> found, Function<JavaFileObject, String> name) {
+      DiagnosticCollector<JavaFileObject> diagnostics,
+      Function<JavaFileObject, String> displayName) {
     List<Diagnostic<? extends JavaFileObject>> errors =
-        found.getDiagnostics().stream().filter(d -> d.getKind() == Diagnostic.Kind.ERROR).toList();
+        diagnostics.getDiagnostics().stream()
+            .filter(diagnostic -> diagnostic.getKind() == Diagnostic.Kind.ERROR)
+            .toList();
     StringBuilder text = new StringBuilder();
     for (Diagnostic<? extends JavaFileObject> error :
-        errors.subList(0, Math.min(MOST_ERRORS, errors.size()))) {
+        errors.subList(0, Math.min(MAX_ERRORS, errors.size()))) {
       List<String> message = error.getMessage(Locale.ROOT).lines().toList();
       JavaFileObject file = error.getSource();
       text.append('\n');
       if (file != null) {
-        text.append(name.apply(file)).append(':').append(error.getLineNumber()).append(": ");
+        text.append(displayName.apply(file)).append(':').append(error.getLineNumber()).append(": ");
       }
-      text.append("error: ").append(message.get(0)).append(quoted(error));
-      int details = SolutionCompiler.isLaterJava(error) ? 0 : MOST_DETAILS;
-      message.stream().skip(1).limit(details).forEach(line -> text.append('\n').append(line));
+      text.append("error: ").append(message.get(0)).append(quoteSourceLine(error));
+      int detailLines = SolutionCompiler.isLaterJava(error) ? 0 : MAX_DETAIL_LINES;
+      message.stream().skip(1).limit(detailLines).forEach(line -> text.append('\n').append(line));
     }
     return text + "\n" + errors.size() + (errors.size() == 1 ? " error" : " errors");
   }
 
-  private static String quoted(Diagnostic<? extends JavaFileObject> error) {
+  /**
+   * Returns an error's source line and a caret below it, or an empty string if the line is unknown,
+   * blank or too long.
+   */
+  private static String quoteSourceLine(Diagnostic<? extends JavaFileObject> error) {
     if (error.getSource() == null || error.getPosition() == Diagnostic.NOPOS) {
       return "";
     }
@@ -54,14 +62,16 @@ public final class CompileErrorText {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    int at = (int) Math.min(error.getPosition(), source.length());
-    int start = Math.max(source.lastIndexOf('\n', at - 1), source.lastIndexOf('\r', at - 1)) + 1;
-    String line = source.substring(start).lines().findFirst().orElse("");
-    if (line.isBlank() || line.length() > LONGEST_QUOTED) {
+    int position = (int) Math.min(error.getPosition(), source.length());
+    int lineStart =
+        Math.max(source.lastIndexOf('\n', position - 1), source.lastIndexOf('\r', position - 1))
+            + 1;
+    String line = source.substring(lineStart).lines().findFirst().orElse("");
+    if (line.isBlank() || line.length() > MAX_QUOTED_LINE_LENGTH) {
       return "";
     }
     // Tabs stay, so that the caret is in place however wide they are.
-    String margin = source.substring(start, at).replaceAll("[^\\t]", " ");
+    String margin = source.substring(lineStart, position).replaceAll("[^\\t]", " ");
     return "\n" + line.replaceAll("[\\p{Cc}&&[^\\t]]", " ") + "\n" + margin + "^";
   }
 }

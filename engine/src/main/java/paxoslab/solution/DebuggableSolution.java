@@ -11,8 +11,9 @@ public final class DebuggableSolution {
   private DebuggableSolution() {}
 
   /**
-   * The solution with peers that can stop before any line. Their guard has no line numbers, so that
-   * "step into" passes over the calls that each line makes to it.
+   * Returns a variant of the solution whose peers can stop before any line. Each line calls {@link
+   * Guard} for this purpose, so the variant gets a copy of Guard without line numbers, which the
+   * debugger's "step into" skips.
    */
   public static Solution of(Solution solution) {
     ClassWriter guard = new ClassWriter(0);

@@ -25,42 +25,44 @@ import javax.tools.StandardLocation;
 public final class Javac {
   private static final int RELEASE = 17;
 
-  private static final Queue<Libraries> IDLE = new ConcurrentLinkedQueue<>();
+  private static final Queue<CachingFileManager> IDLE_FILE_MANAGERS = new ConcurrentLinkedQueue<>();
 
   private Javac() {}
 
   /** Options for Java 17 without annotation processors and warnings, followed by the given ones. */
-  public static List<String> options(String... more) {
+  public static List<String> options(String... extraOptions) {
     List<String> options = new ArrayList<>(List.of("-proc:none", "-g", "-Xlint:none", "-nowarn"));
-    // On that JDK the option changes nothing, but makes javac index the JDK again each time.
+    // On JDK 17 itself, --release changes nothing, but makes javac index the JDK again each time.
     if (Runtime.version().feature() != RELEASE) {
       options.addAll(List.of("--release", String.valueOf(RELEASE)));
     }
-    options.addAll(List.of(more));
+    options.addAll(List.of(extraOptions));
     return options;
   }
 
   /**
-   * The JDK and this JVM's class path, for one compilation. Closing it makes it available to the
-   * next one, so don't set its locations.
+   * Borrows a file manager for the JDK and this JVM's class path. Closing it returns it to a pool
+   * for the next compilation, so don't change its locations.
    */
   public static JavaFileManager libraries(JavaCompiler compiler) {
-    Libraries idle = IDLE.poll();
+    CachingFileManager idle = IDLE_FILE_MANAGERS.poll();
     return idle != null
         ? idle
-        : new Libraries(compiler.getStandardFileManager(null, Locale.ROOT, null));
+        : new CachingFileManager(compiler.getStandardFileManager(null, Locale.ROOT, null));
   }
 
-  private static final class Libraries extends ForwardingJavaFileManager<StandardJavaFileManager> {
+  /** Remembers the contents of the JDK's packages from one compilation to the next. */
+  private static final class CachingFileManager
+      extends ForwardingJavaFileManager<StandardJavaFileManager> {
     private record Listing(
         Location location, String packageName, Set<JavaFileObject.Kind> kinds, boolean recurse) {}
 
-    private final Map<Listing, Iterable<JavaFileObject>> jdk = new HashMap<>();
+    private final Map<Listing, Iterable<JavaFileObject>> jdkListings = new HashMap<>();
 
-    /** Javac asks for the name of each class of each package that it looks into. */
-    private final Map<JavaFileObject, String> names = new IdentityHashMap<>();
+    /** Cached because javac asks for the name of every class in each package that it lists. */
+    private final Map<JavaFileObject, String> binaryNames = new IdentityHashMap<>();
 
-    Libraries(StandardJavaFileManager files) {
+    CachingFileManager(StandardJavaFileManager files) {
       super(files);
       try {
         files.setLocationFromPaths(StandardLocation.SOURCE_PATH, List.of());
@@ -74,16 +76,16 @@ public final class Javac {
         Location location, String packageName, Set<JavaFileObject.Kind> kinds, boolean recurse)
         throws IOException {
       if (location instanceof StandardLocation) {
-        // Not a module of the JDK: a directory of the class path may change.
+        // Only the JDK's modules are cached, because a directory on the class path may change.
         return super.list(location, packageName, kinds, recurse);
       }
       Listing listing = new Listing(location, packageName, Set.copyOf(kinds), recurse);
-      Iterable<JavaFileObject> files = jdk.get(listing);
+      Iterable<JavaFileObject> files = jdkListings.get(listing);
       if (files == null) {
         files = super.list(location, packageName, kinds, recurse);
-        jdk.put(listing, files);
+        jdkListings.put(listing, files);
         for (JavaFileObject file : files) {
-          names.put(file, super.inferBinaryName(location, file));
+          binaryNames.put(file, super.inferBinaryName(location, file));
         }
       }
       return files;
@@ -91,11 +93,11 @@ public final class Javac {
 
     @Override
     public String inferBinaryName(Location location, JavaFileObject file) {
-      String known = names.get(file);
-      return known != null ? known : super.inferBinaryName(location, file);
+      String cached = binaryNames.get(file);
+      return cached != null ? cached : super.inferBinaryName(location, file);
     }
 
-    /** Javac would search every jar for plugins in each compilation. None is used here. */
+    /** Hides the class path, whose jars javac would search for plugins in each compilation. */
     @Override
     public ClassLoader getClassLoader(Location location) {
       return ClassLoader.getPlatformClassLoader();
@@ -103,11 +105,11 @@ public final class Javac {
 
     @Override
     public void close() throws IOException {
-      // An interrupt closes the channel of any jar that is being read.
+      // An interrupt closes any jar that is being read, so this file manager can't be reused.
       if (Thread.currentThread().isInterrupted()) {
         super.close();
       } else {
-        IDLE.add(this);
+        IDLE_FILE_MANAGERS.add(this);
       }
     }
   }

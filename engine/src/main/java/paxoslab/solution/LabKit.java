@@ -10,13 +10,15 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * Describes a lab's API and the classes that students must write. {@link #PAXOS} is an empty
- * placeholder for the Paxos lab.
+ * Describes a lab's API and the classes that students must write ({@link SolutionRole}), and
+ * assigns those classes to the nodes of a run. The server nodes come first, role by role, and the
+ * clients follow. A replicated server occupies several consecutive nodes, which form its replica
+ * group. {@link #PAXOS} is an empty placeholder for the Paxos lab.
  *
  * @param lab its name, such as {@code counter}; "" for Paxos
  * @param servers the kinds of server, in the order of a run's nodes
- * @param clients the client; a list of one, empty for Paxos
- * @param api its messages and interfaces: class bytes by binary name
+ * @param clients the client's role as a list of one; empty for Paxos
+ * @param api the class files of the lab's messages and interfaces, by binary name
  * @param below the server and the client of the consensus lab that replicates these servers; empty
  *     if they run on Paxos or on no other lab
  */
@@ -42,11 +44,14 @@ public record LabKit(
     this(lab, servers, clients, api, List.of());
   }
 
-  /** The same lab built on another lab's servers, with that lab's API added to its own. */
-  public LabKit on(LabKit other) {
-    Map<String, byte[]> both = new LinkedHashMap<>(api);
-    both.putAll(other.api);
-    return new LabKit(lab, servers, clients, both, other.roles());
+  /**
+   * Returns this lab with its servers replicated by another lab's protocol, whose API is added to
+   * its own.
+   */
+  public LabKit on(LabKit consensusLab) {
+    Map<String, byte[]> combinedApi = new LinkedHashMap<>(api);
+    combinedApi.putAll(consensusLab.api);
+    return new LabKit(lab, servers, clients, combinedApi, consensusLab.roles());
   }
 
   public boolean isPaxos() {
@@ -59,8 +64,8 @@ public record LabKit(
   }
 
   /**
-   * The lab that introduces these classes and their messages: this lab, or an earlier one that it
-   * continues.
+   * Returns the name of the lab that declares the servers' API. That is this lab, or an earlier one
+   * that it continues.
    */
   public String origin() {
     return isPaxos() ? lab : servers.get(0).type().split("/", 2)[0];
@@ -68,9 +73,9 @@ public record LabKit(
 
   /** All classes that students write; empty for the Paxos lab. */
   public List<SolutionRole> roles() {
-    List<SolutionRole> all = new ArrayList<>(servers);
-    all.addAll(clients);
-    return all;
+    List<SolutionRole> roles = new ArrayList<>(servers);
+    roles.addAll(clients);
+    return roles;
   }
 
   /** True if some servers are replicated by the student's consensus peers. */
@@ -84,16 +89,17 @@ public record LabKit(
    * @throws IllegalArgumentException if a test of this lab can't have that many servers
    */
   public int nodes(int count) {
-    int counted = servers.stream().mapToInt(SolutionRole::count).sum();
-    boolean grows = servers.stream().anyMatch(role -> role.count() == 0);
-    int least = Math.max(1, counted);
-    if (count < least || count > counted && !grows) {
+    int fixedServers = servers.stream().mapToInt(SolutionRole::count).sum();
+    boolean hasVariableRole = servers.stream().anyMatch(SolutionRole::hasVariableCount);
+    int minCount = Math.max(1, fixedServers);
+    if (count < minCount || (count > fixedServers && !hasVariableRole)) {
       throw new IllegalArgumentException(
           "a test has %d server%s; this lab needs %d%s"
-              .formatted(count, count == 1 ? "" : "s", least, grows ? " or more" : ""));
+              .formatted(
+                  count, count == 1 ? "" : "s", minCount, hasVariableRole ? " or more" : ""));
     }
     return servers.stream()
-        .mapToInt(role -> role.nodes(role.count() == 0 ? count - counted : role.count()))
+        .mapToInt(role -> role.nodes(role.hasVariableCount() ? count - fixedServers : role.count()))
         .sum();
   }
 
@@ -117,29 +123,35 @@ public record LabKit(
   }
 
   /**
-   * The server nodes' addresses. With one kind of server they are s0, s1 and so on. With several
-   * kinds, the prefix is the first letter of the class name, or the first two if it starts with c,
-   * because clients are c0, c1 and so on. Among several kinds, a replicated one whose count varies
-   * uses g1a, g1b, g1c, g2a and so on.
+   * Returns the addresses of the server nodes. In a lab with one kind of server, they are s0, s1
+   * and so on. With several kinds, each kind has its own prefix, except that a variable number of
+   * replica groups is named g1a, g1b, g1c, g2a and so on.
    */
   public List<String> names(int serverNodes) {
-    Map<String, Integer> next = new HashMap<>();
+    Map<String, Integer> countByPrefix = new HashMap<>();
+    int groupedNodes = 0;
     List<String> names = new ArrayList<>();
     for (int node = 0; node < serverNodes; node++) {
       SolutionRole role = role(node, serverNodes);
-      if (role.hasPeers() && role.count() == 0 && servers.size() > 1) {
-        int number = next.merge("groups", 1, Integer::sum) - 1;
-        int each = role.nodes(1);
-        names.add("g" + (number / each + 1) + (char) ('a' + number % each));
+      if (role.hasPeers() && role.hasVariableCount() && servers.size() > 1) {
+        int group = groupedNodes / role.replicas() + 1;
+        char replica = (char) ('a' + groupedNodes % role.replicas());
+        names.add("g" + group + replica);
+        groupedNodes++;
       } else {
-        String letter =
-            servers.size() == 1
-                ? "s"
-                : role.simpleName().toLowerCase(Locale.ROOT).replaceFirst("^(c.|.).*", "$1");
-        names.add(letter + (next.merge(letter, 1, Integer::sum) - 1));
+        String prefix = servers.size() == 1 ? "s" : addressPrefix(role);
+        names.add(prefix + (countByPrefix.merge(prefix, 1, Integer::sum) - 1));
       }
     }
     return names;
+  }
+
+  /**
+   * Returns the first letter of a role's class, or the first two if it begins with c, because the
+   * clients are c0, c1 and so on.
+   */
+  private static String addressPrefix(SolutionRole role) {
+    return role.simpleName().toLowerCase(Locale.ROOT).replaceFirst("^(c.|.).*", "$1");
   }
 
   /** The source files of the classes that students write; empty for the Paxos lab. */
@@ -156,11 +168,11 @@ public record LabKit(
     if (node >= serverNodes) {
       return clients.get(0);
     }
-    int counted = servers.stream().mapToInt(role -> role.nodes(role.count())).sum();
-    int first = 0;
+    int fixedNodes = servers.stream().mapToInt(role -> role.nodes(role.count())).sum();
+    int endOfRole = 0;
     for (SolutionRole role : servers) {
-      first += role.count() == 0 ? serverNodes - counted : role.nodes(role.count());
-      if (node < first) {
+      endOfRole += role.hasVariableCount() ? serverNodes - fixedNodes : role.nodes(role.count());
+      if (node < endOfRole) {
         return role;
       }
     }

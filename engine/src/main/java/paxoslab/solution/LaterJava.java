@@ -7,12 +7,13 @@ import java.util.regex.Pattern;
 import javax.tools.Diagnostic;
 
 /**
- * Recognizes code for Java 18 to 25 where javac doesn't. The grader's javac may be 17, to which a
- * later method looks misspelled, and later syntax looks broken.
+ * Recognizes compile errors that come from using features of Java 18 to 25. The grader may run
+ * javac 17, which reports a newer method as unknown and newer syntax as malformed, without naming
+ * the real reason.
  */
 final class LaterJava {
   /** Record patterns, guards and unnamed variables. */
-  private static final Pattern SYNTAX =
+  private static final Pattern NEWER_SYNTAX =
       Pattern.compile("\\b(?:instanceof|case)\\s+[\\w.<>]+\\(|\\bcase\\s.*\\swhen\\s|\\b_\\b");
 
   private static final Pattern SYNTAX_ERROR =
@@ -25,8 +26,11 @@ final class LaterJava {
       Pattern.compile(
           "symbol: +method (\\w+)\\(.*\\R *location: .*?\\bjava\\.(?:[a-z]+\\.)+(\\w+)");
 
-  /** The methods added to the classes that a solution is likely to use, by class. */
-  private static final Map<String, String> ADDED =
+  /**
+   * The methods that were added after Java 17 to commonly used classes. Each key is a pattern for
+   * class names, and its value is a pattern for their new methods.
+   */
+  private static final Map<String, String> NEWER_METHODS =
       Map.of(
           "\\w*List|Stack|Vector|\\w*Deque|(LinkedHash|Sorted|Navigable|Tree)Set",
           "(add|get|remove)(First|Last)|reversed",
@@ -48,21 +52,24 @@ final class LaterJava {
 
   private LaterJava() {}
 
-  /** True if a later Java would accept what this error rejects in this line of the source. */
+  /**
+   * True if the error, which occurred in this source line, seems to be caused by a newer feature of
+   * Java.
+   */
   static boolean explains(Diagnostic<?> error, String line) {
-    String code = String.valueOf(error.getCode());
-    if (SYNTAX_ERROR.matcher(code).lookingAt()) {
-      return SYNTAX.matcher(line).find();
+    String errorCode = String.valueOf(error.getCode());
+    if (SYNTAX_ERROR.matcher(errorCode).lookingAt()) {
+      return NEWER_SYNTAX.matcher(line).find();
     }
     String message = error.getMessage(Locale.ROOT);
     Matcher method = MISSING_METHOD.matcher(message);
     if (!method.find()) {
       return MISSING_CLASS.matcher(message).find();
     }
-    return ADDED.entrySet().stream()
+    String methodName = method.group(1);
+    String className = method.group(2);
+    return NEWER_METHODS.entrySet().stream()
         .anyMatch(
-            added ->
-                method.group(2).matches(added.getKey())
-                    && method.group(1).matches(added.getValue()));
+            added -> className.matches(added.getKey()) && methodName.matches(added.getValue()));
   }
 }

@@ -20,46 +20,56 @@ import paxoslab.guard.Guard;
  * files, so it ignores comments and strings, and needs no sources.
  */
 public final class LineNames {
-  /** By line, such as {@code Server.java:12}; in lower case. */
-  private final Map<String, List<String>> names = new HashMap<>();
+  /** The names that each line mentions, in lower case. A key looks like {@code Server.java:12}. */
+  private final Map<String, List<String>> namesByLine = new HashMap<>();
 
-  private final Set<String> classes;
+  private final Set<String> solutionClasses;
 
   public LineNames(Solution solution) {
-    this.classes = solution.classes().keySet();
-    // The servers may build on the reference log, whose lines are never to blame.
-    String own = solution.serverClass().replaceFirst("[^.]*$", "");
+    this.solutionClasses = solution.classes().keySet();
+    // Other packages may hold the reference consensus protocol, whose lines are never to blame.
+    String serverPackage = packagePrefix(solution.serverClass());
     solution
         .classes()
         .forEach(
-            (name, type) -> {
-              if (name.replaceFirst("[^.]*$", "").equals(own)) {
-                new ClassReader(type).accept(new OfClass(), ClassReader.SKIP_FRAMES);
+            (name, classFile) -> {
+              if (packagePrefix(name).equals(serverPackage)) {
+                new ClassReader(classFile).accept(new ClassIndexer(), ClassReader.SKIP_FRAMES);
               }
             });
   }
 
+  private static String packagePrefix(String className) {
+    return className.replaceFirst("[^.]*$", "");
+  }
+
   /**
-   * True if a line has a name with this part, in any letter case.
+   * True if a line mentions a name that contains the query, ignoring case. A query has these forms:
    *
-   * @param wanted such as {@code next}, {@code new Entry}, {@code .term()} for a method that is not
-   *     the student's, or {@code term=} for a variable that the line sets or declares; {@code " &
-   *     "} joins several that the line must all have
+   * <ul>
+   *   <li>{@code next} matches a field or method, or the declaration of a local variable.
+   *   <li>{@code new Entry} matches a constructor call.
+   *   <li>{@code .term()} matches a call of a method outside the solution.
+   *   <li>{@code term=} matches an assignment to a field, or the declaration of a local variable.
+   *   <li>{@code a & b} requires both queries to match.
+   * </ul>
    */
-  public boolean has(String line, String wanted) {
-    List<String> own = names.getOrDefault(line, List.of());
-    return Stream.of(wanted.toLowerCase(Locale.ROOT).split(" & "))
-        .allMatch(part -> own.stream().anyMatch(name -> name.contains(part)));
+  public boolean has(String line, String query) {
+    List<String> names = namesByLine.getOrDefault(line, List.of());
+    return Stream.of(query.toLowerCase(Locale.ROOT).split(" & "))
+        .allMatch(part -> names.stream().anyMatch(name -> name.contains(part)));
   }
 
   private void add(String line, String name) {
-    names.computeIfAbsent(line, any -> new ArrayList<>()).add(name.toLowerCase(Locale.ROOT));
+    namesByLine
+        .computeIfAbsent(line, unused -> new ArrayList<>())
+        .add(name.toLowerCase(Locale.ROOT));
   }
 
-  private final class OfClass extends ClassVisitor {
+  private final class ClassIndexer extends ClassVisitor {
     private String file = "";
 
-    OfClass() {
+    ClassIndexer() {
       super(Opcodes.ASM9);
     }
 
@@ -70,19 +80,22 @@ public final class LineNames {
 
     @Override
     public MethodVisitor visitMethod(
-        int access, String name, String type, String signature, String[] exceptions) {
-      return new OfMethod(file);
+        int access, String name, String descriptor, String signature, String[] exceptions) {
+      return new MethodIndexer(file);
     }
   }
 
-  private final class OfMethod extends MethodVisitor {
+  private final class MethodIndexer extends MethodVisitor {
     private final String file;
     private String line = "";
 
-    /** The scope of a local variable begins right after the line that gives it its value. */
+    /**
+     * The line that precedes each label. For the label at which a local variable's scope begins,
+     * that is the line that initializes it.
+     */
     private final Map<Label, String> lineBefore = new HashMap<>();
 
-    OfMethod(String file) {
+    MethodIndexer(String file) {
       super(Opcodes.ASM9);
       this.file = file;
     }
@@ -98,24 +111,24 @@ public final class LineNames {
     }
 
     @Override
-    public void visitFieldInsn(int opcode, String owner, String name, String type) {
+    public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
       add(line, opcode == Opcodes.PUTFIELD ? name + "=" : name);
     }
 
     @Override
     public void visitMethodInsn(
-        int opcode, String owner, String name, String type, boolean isInterface) {
+        int opcode, String owner, String name, String descriptor, boolean isInterface) {
       if (!owner.equals(Type.getInternalName(Guard.class))) {
         add(line, name.equals("<init>") ? "new " + owner.replaceFirst(".*[/$]", "") : name);
       }
-      if (!classes.contains(owner.replace('/', '.'))) {
+      if (!solutionClasses.contains(owner.replace('/', '.'))) {
         add(line, "." + name + "()");
       }
     }
 
     @Override
     public void visitLocalVariable(
-        String name, String type, String signature, Label start, Label end, int index) {
+        String name, String descriptor, String signature, Label start, Label end, int index) {
       add(lineBefore.getOrDefault(start, ""), name + "=");
     }
   }

@@ -24,14 +24,16 @@ import paxoslab.intake.Digest;
  * students. Its classes have no sources, line numbers or variable names.
  */
 public final class ReferencePeers {
-  /** The jar, below the student's folder. */
+  /** The path of the jar with the reference Paxos, relative to the student's folder. */
   public static final String PATH = "lib/staff-peers.jar";
 
-  private static final String PEER = SolutionCompiler.REFERENCE_PACKAGE + ".PaxosPeer";
+  private static final String PEER_CLASS = SolutionCompiler.REFERENCE_PACKAGE + ".PaxosPeer";
 
   private ReferencePeers() {}
 
-  /** The jar with the reference of a lab, or of Paxos, below the student's folder. */
+  /**
+   * Returns the path of the jar with a lab's reference solution, relative to the student's folder.
+   */
   public static String jar(LabKit kit) {
     return kit.isPaxos() ? PATH : "lib/staff-" + kit.lab() + "-servers.jar";
   }
@@ -42,64 +44,71 @@ public final class ReferencePeers {
   }
 
   /**
-   * The classes of the reference peer, and those that it needs: nothing of part B.
+   * Compiles the reference Paxos peer, and returns only the classes that it uses, directly or
+   * indirectly. This leaves out the reference key-value store, which students must write
+   * themselves.
    *
-   * @param durable true for the peer of part D
+   * @param durable true for the peer that recovers from crashes (part D of the lab)
    */
   public static Map<String, byte[]> classes(Path root, boolean durable) {
-    String peer = durable ? SolutionFinder.DURABLE : "reference";
-    Map<String, byte[]> all = SolutionCompiler.classes(SolutionFinder.sources(peer, root));
+    String solutionName = durable ? SolutionFinder.DURABLE : "reference";
+    Map<String, byte[]> classFiles =
+        SolutionCompiler.classes(SolutionFinder.sources(solutionName, root));
     Map<String, byte[]> needed = new TreeMap<>();
-    Deque<String> open = new ArrayDeque<>();
-    open.add(PEER);
-    while (!open.isEmpty()) {
-      String name = open.remove();
-      byte[] compiled = Objects.requireNonNull(all.get(name), name);
-      if (needed.putIfAbsent(name, bare(compiled)) == null) {
+    Deque<String> pending = new ArrayDeque<>();
+    pending.add(PEER_CLASS);
+    while (!pending.isEmpty()) {
+      String name = pending.remove();
+      byte[] compiled = Objects.requireNonNull(classFiles.get(name), name);
+      if (needed.putIfAbsent(name, withoutDebugInfo(compiled)) == null) {
         // A class file names all classes that it uses.
         String text = new String(compiled, StandardCharsets.ISO_8859_1);
-        all.keySet().stream().filter(other -> names(text, other)).forEach(open::add);
+        classFiles.keySet().stream()
+            .filter(other -> mentionsClass(text, other))
+            .forEach(pending::add);
       }
     }
     return needed;
   }
 
-  /** The classes of the reference solution of a lab. */
-  public static Map<String, byte[]> classes(Sources staffs) {
-    Map<String, byte[]> all = new TreeMap<>(SolutionCompiler.classes(staffs));
-    all.replaceAll((name, compiled) -> bare(compiled));
-    return all;
+  /** Compiles the reference solution of a lab other than Paxos. */
+  public static Map<String, byte[]> classes(Sources referenceSources) {
+    Map<String, byte[]> classFiles = new TreeMap<>(SolutionCompiler.classes(referenceSources));
+    classFiles.replaceAll((name, compiled) -> withoutDebugInfo(compiled));
+    return classFiles;
   }
 
-  private static boolean names(String classFile, String name) {
-    String inside = Pattern.quote(name.replace('.', '/'));
-    return Pattern.compile(inside + "(?![\\w$])").matcher(classFile).find();
+  private static boolean mentionsClass(String classFile, String name) {
+    String internalName = Pattern.quote(name.replace('.', '/'));
+    return Pattern.compile(internalName + "(?![\\w$])").matcher(classFile).find();
   }
 
-  private static byte[] bare(byte[] compiled) {
+  private static byte[] withoutDebugInfo(byte[] compiled) {
     ClassWriter writer = new ClassWriter(0);
     new ClassReader(compiled).accept(writer, ClassReader.SKIP_DEBUG);
     return writer.toByteArray();
   }
 
   /**
-   * Sources without files, which {@link SolutionFinder#compile} turns into the reference classes of
-   * this lab; empty if the folder doesn't have these.
+   * Returns a placeholder without source files, for which {@link SolutionFinder#compile} loads the
+   * lab's reference jar; empty if the student's folder has no such jar.
    */
   public static Optional<Sources> standIn(LabKit kit, Path root) {
     return Optional.of(new Sources("reference", "", Map.of(), List.of(), kit))
-        .filter(none -> Files.isRegularFile(root.resolve(jar(kit))));
+        .filter(placeholder -> Files.isRegularFile(root.resolve(jar(kit))));
   }
 
+  /** True if the student's folder has the jar with the reference Paxos. */
   static boolean areIn(Path root) {
     return Files.isRegularFile(root.resolve(PATH));
   }
 
+  /** Loads the reference Paxos from its jar in the student's folder. */
   static Solution in(Path root) {
     try {
       URL jar = root.resolve(PATH).toUri().toURL();
       try (URLClassLoader loader = new URLClassLoader(new URL[] {jar}, null)) {
-        return SolutionFinder.fromClassPath(PEER, loader);
+        return SolutionFinder.fromClassPath(PEER_CLASS, loader);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -107,7 +116,7 @@ public final class ReferencePeers {
   }
 
   /**
-   * The reference solution of a lab that others build on.
+   * Loads the reference solution of a consensus lab from its jar in the student's folder.
    *
    * @throws SolutionException if the course doesn't hand it out
    */
@@ -118,10 +127,10 @@ public final class ReferencePeers {
               .formatted(title));
     }
     Map<String, byte[]> classes = ClassFiles.inJar(root.resolve(jar(kit)));
-    String any = classes.keySet().iterator().next();
-    String folder = any.substring(0, any.lastIndexOf('.'));
-    Sources none = new Sources("reference", folder, Map.of(), List.of(), kit);
+    String anyClass = classes.keySet().iterator().next();
+    String packageName = anyClass.substring(0, anyClass.lastIndexOf('.'));
+    Sources placeholder = new Sources("reference", packageName, Map.of(), List.of(), kit);
     return SolutionBuilder.build(
-        none, kit.servers().get(0).in(any), Digest.ofBytes(classes), classes);
+        placeholder, kit.servers().get(0).in(anyClass), Digest.ofBytes(classes), classes);
   }
 }

@@ -8,10 +8,11 @@ import paxoslab.solution.bytecode.CompiledClasses;
  * @param simpleName its name without the package
  * @param type the internal name of the interface that it implements
  * @param constructor the descriptor of its constructor
- * @param parameters the constructor's parameters in words
- * @param count how many servers of a run have it; 0: all that no other role has
- * @param replicas how many nodes form one server's replica group; 0 if a server is one node without
- *     a peer, and in the Paxos lab
+ * @param parameters the constructor's parameters as Java source, for error messages
+ * @param count the number of servers that have this role in a run; 0 if the role takes all servers
+ *     that the other roles leave
+ * @param replicas the number of nodes in one server's replica group; 0 if the server isn't
+ *     replicated, and in the Paxos lab
  */
 public record SolutionRole(
     String simpleName,
@@ -20,14 +21,17 @@ public record SolutionRole(
     String parameters,
     int count,
     int replicas) {
+  private static final int VARIABLE_COUNT = 0;
+  private static final int NOT_REPLICATED = 0;
+
   static final SolutionRole PEER =
       new SolutionRole(
           "PaxosPeer",
           "paxoslab/api/Paxos",
           "(Ljava/util/List;ILpaxoslab/api/Env;)V",
           "(List<String> peers, int me, Env env)",
-          0,
-          0);
+          VARIABLE_COUNT,
+          NOT_REPLICATED);
 
   static final SolutionRole SERVER =
       new SolutionRole(
@@ -35,11 +39,11 @@ public record SolutionRole(
           "paxoslab/api/KvService",
           "(Ljava/util/List;ILpaxoslab/api/Paxos;Lpaxoslab/api/Env;)V",
           "(List<String> servers, int me, Paxos paxos, Env env)",
-          0,
-          0);
+          VARIABLE_COUNT,
+          NOT_REPLICATED);
 
-  private static final String PAXOS = "Lpaxoslab/api/Paxos;";
-  private static final String GROUP = "Lpaxoslab/api/Group;";
+  private static final String PAXOS_DESCRIPTOR = "Lpaxoslab/api/Paxos;";
+  private static final String GROUP_DESCRIPTOR = "Lpaxoslab/api/Group;";
 
   static final SolutionRole CLIENT =
       new SolutionRole(
@@ -47,18 +51,21 @@ public record SolutionRole(
           "paxoslab/api/KvClient",
           "(Ljava/util/List;Ljava/lang/String;Lpaxoslab/api/Env;)V",
           "(List<String> servers, String clientId, Env env)",
-          0,
-          0);
+          VARIABLE_COUNT,
+          NOT_REPLICATED);
 
   /**
-   * A role in a lab other than Paxos. All constructors are alike there, except that a server may
-   * have a group of replicas; it may also take the group's log itself, as a Paxos.
+   * Creates a role in a lab other than Paxos. The constructors of all such roles take the same
+   * parameters, except that a replicated server also takes its {@code Group}. {@link #require}
+   * accepts a {@code Paxos} in place of the group.
    */
   public static SolutionRole ofLab(String simpleName, Class<?> type, int count, int replicas) {
     return new SolutionRole(
         simpleName,
         type.getName().replace('.', '/'),
-        replicas > 0 ? SERVER.constructor.replace(PAXOS, GROUP) : PEER.constructor,
+        replicas > 0
+            ? SERVER.constructor.replace(PAXOS_DESCRIPTOR, GROUP_DESCRIPTOR)
+            : PEER.constructor,
         replicas > 0
             ? "(List<String> servers, int me, Group group, Env env)"
             : "(List<String> servers, int me, Env env)",
@@ -66,6 +73,11 @@ public record SolutionRole(
         replicas);
   }
 
+  boolean hasVariableCount() {
+    return count == VARIABLE_COUNT;
+  }
+
+  /** True if a server of this role is a replica group, in which each node has a consensus peer. */
   public boolean hasPeers() {
     return replicas > 0;
   }
@@ -81,7 +93,8 @@ public record SolutionRole(
   }
 
   /**
-   * Checks a class.
+   * Checks that a student's class has this role's interface and constructor, and can be
+   * instantiated.
    *
    * @throws SolutionException if it can't fill this role
    */

@@ -7,7 +7,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import paxoslab.wire.Place;
 
-/** Looks up the code at a place such as {@code PaxosPeer.start, PaxosPeer.java:41}. */
+/** Looks up the source code at a location such as {@code PaxosPeer.start, PaxosPeer.java:41}. */
 public final class SourceLine {
   private SourceLine() {}
 
@@ -16,8 +16,8 @@ public final class SourceLine {
    *
    * @param files texts by file name
    */
-  public static Optional<String> at(String place, Map<String, String> files) {
-    return Place.of(place).flatMap(found -> at(found, files));
+  public static Optional<String> at(String location, Map<String, String> files) {
+    return Place.of(location).flatMap(place -> at(place, files));
   }
 
   private static Optional<String> at(Place place, Map<String, String> files) {
@@ -32,29 +32,36 @@ public final class SourceLine {
   }
 
   /** The source line at a place, followed by the lines that continue a condition in it. */
-  public static Optional<String> withCondition(String place, Map<String, String> files) {
-    Place found = Place.of(place).orElse(null);
-    if (found == null) {
+  public static Optional<String> withCondition(String location, Map<String, String> files) {
+    Place place = Place.of(location).orElse(null);
+    if (place == null) {
       return Optional.empty();
     }
-    List<String> lines = lines(found, files).toList();
-    return at(found, files).map(line -> line + restOfCondition(lines, found.line(), any -> true));
+    List<String> lines = lines(place, files).toList();
+    return at(place, files)
+        .map(line -> line + restOfCondition(lines, place.line(), unused -> true));
   }
 
   /**
-   * The lines that continue a line with {@code &&} or {@code ||}, each after a space. Half of a
-   * condition would suggest that this half decided it.
+   * Returns the following lines that continue a line with {@code &&} or {@code ||}, each preceded
+   * by a space. Reports quote the whole condition, because quoting a part would suggest that this
+   * part decided the outcome.
    *
-   * @param number of the line, from 1
-   * @param joins false for the number of a line at which to stop
+   * @param lineNumber the number of the first line, counted from 1
+   * @param mayInclude tests the number of each following line; the result ends before the first
+   *     that fails
    */
-  public static String restOfCondition(List<String> lines, int number, IntPredicate joins) {
+  public static String restOfCondition(
+      List<String> lines, int lineNumber, IntPredicate mayInclude) {
     StringBuilder rest = new StringBuilder();
-    for (int next = number + 1; next > 1 && next <= lines.size() && joins.test(next); next++) {
-      String before = lines.get(next - 2).strip();
+    for (int next = lineNumber + 1;
+        next > 1 && next <= lines.size() && mayInclude.test(next);
+        next++) {
+      String previous = lines.get(next - 2).strip();
       String line = lines.get(next - 1).strip();
-      if (before.contains("//")
-          || Stream.of("&&", "||").noneMatch(op -> before.endsWith(op) || line.startsWith(op))) {
+      boolean continuesCondition =
+          Stream.of("&&", "||").anyMatch(op -> previous.endsWith(op) || line.startsWith(op));
+      if (previous.contains("//") || !continuesCondition) {
         break;
       }
       rest.append(' ').append(line);

@@ -6,22 +6,22 @@ import org.objectweb.asm.MethodTooLargeException;
 
 /** Lazily creates the variant of a solution whose peers can stop before any line. */
 final class SteppableSolution {
-  private final UnaryOperator<Solution> maker;
-  private @Nullable Solution made;
+  private final UnaryOperator<Solution> instrumenter;
+  private @Nullable Solution steppable;
 
-  SteppableSolution(UnaryOperator<Solution> maker) {
-    this.maker = maker;
+  SteppableSolution(UnaryOperator<Solution> instrumenter) {
+    this.instrumenter = instrumenter;
   }
 
-  synchronized Solution of(Solution usual) {
-    if (made == null) {
+  synchronized Solution of(Solution original) {
+    if (steppable == null) {
       try {
-        made = maker.apply(usual);
+        steppable = instrumenter.apply(original);
       } catch (MethodTooLargeException e) {
-        // A method near Java's limit has no room for stops: its line isn't found then.
-        made = usual;
+        // A method near the JVM's size limit has no room for stops, so run without them.
+        steppable = original;
       }
     }
-    return made;
+    return steppable;
   }
 }

@@ -1,7 +1,9 @@
 package paxoslab.solution;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.PriorityBlockingQueue;
@@ -10,40 +12,79 @@ import paxoslab.api.AppendArgs;
 import paxoslab.api.GetArgs;
 import paxoslab.api.PutArgs;
 import paxoslab.solution.bytecode.CompiledClasses;
+import paxoslab.solution.bytecode.Refusal;
 
 /**
- * Combines the servers of one solution (of part B or a lab) with the consensus peers of another.
+ * Combines the servers and clients of one solution, called the store, with the consensus peers of
+ * another. This lets a student test their key-value store on the reference Paxos, for example.
  */
 final class StoreOnOtherPeers {
+  /** Who wrote the consensus peers. */
+  private enum PeerAuthor {
+    SAME_STUDENT,
+    SOMEONE_ELSE
+  }
+
   private StoreOnOtherPeers() {}
 
+  /** Combines a store with someone else's peers, whose sources and line numbers stay hidden. */
   static Solution of(Solution store, Solution peers) {
     if (packageOf(store).equals(packageOf(peers))) {
       throw new SolutionException(
           "%s and %s are both in package %s; choose peers of another package, such as --base reference"
               .formatted(store.name(), peers.name(), packageOf(store)));
     }
-    return of(store, peers, new SolutionName(store.name(), peers.name()).stored(), false);
+    String name = new SolutionName(store.name(), peers.name()).stored();
+    return merge(store, peers, name, PeerAuthor.SOMEONE_ELSE);
   }
 
   /**
-   * Combines two solutions of one student, so the peers' lines stay visible, and their forbidden
-   * code counts.
+   * Combines two solutions of one student. Reports may show the peers' lines, and forbidden code in
+   * the peers is rejected as it is in the store.
    */
   static Solution ofOneStudent(Solution store, Solution peers) {
-    return of(store, peers, store.name(), true);
+    return merge(store, peers, store.name(), PeerAuthor.SAME_STUDENT);
   }
 
-  private static Solution of(Solution store, Solution peers, String name, boolean own) {
-    boolean stops = store.form() == null;
-    Map<String, byte[]> all = new LinkedHashMap<>();
-    peers
-        .classes()
-        .forEach((type, bytes) -> all.put(type, own ? bytes : CompiledClasses.withoutLines(bytes)));
-    all.putAll(store.classes());
-    Map<String, String> sources = new LinkedHashMap<>(own ? peers.sources() : Map.of());
+  private static Solution merge(Solution store, Solution peers, String name, PeerAuthor author) {
+    Map<String, byte[]> classes = new LinkedHashMap<>(peers.classes());
+    Map<String, String> sources = new LinkedHashMap<>();
+    List<Refusal> forbiddenCode = new ArrayList<>(store.refusals());
+    String digest = store.sha256();
+    if (author == PeerAuthor.SAME_STUDENT) {
+      sources.putAll(peers.sources());
+      forbiddenCode.addAll(peers.refusals());
+      digest = Sources.withPeers(store.sha256(), peers.sha256());
+    } else {
+      classes.replaceAll((type, classFile) -> CompiledClasses.withoutLines(classFile));
+    }
+    classes.putAll(store.classes());
     sources.putAll(store.sources());
-    // Handlers of servers come from the store's solution.
+    // The debugger needs a variant that can stop before any line, unless this is that variant.
+    boolean isSteppable = store.form() == null;
+    SteppableSolution steppableVariant =
+        isSteppable
+            ? null
+            : new SteppableSolution(
+                unused -> merge(store.stopping(), peers.stopping(), name, author));
+    return new Solution(
+        name,
+        digest,
+        peers.peerClass(),
+        store.serverClass(),
+        forbiddenCode,
+        store.suspects(),
+        store.leftOut(),
+        classes,
+        sources,
+        requestsHandledWithoutWaiting(store, peers),
+        store.kit(),
+        steppableVariant,
+        new PriorityBlockingQueue<>());
+  }
+
+  private static Set<String> requestsHandledWithoutWaiting(Solution store, Solution peers) {
+    // The peers' solution may have a store too, but its handlers aren't the ones that will run.
     Set<String> withoutWait = new HashSet<>(peers.withoutWait());
     Stream.of(GetArgs.class, PutArgs.class, AppendArgs.class)
         .forEach(type -> withoutWait.remove(type.getName()));
@@ -52,24 +93,7 @@ final class StoreOnOtherPeers {
           .filter(request -> request.startsWith(store.kit().apiPackage()))
           .forEach(withoutWait::add);
     }
-    return new Solution(
-        name,
-        own ? Sources.withPeers(store.sha256(), peers.sha256()) : store.sha256(),
-        peers.peerClass(),
-        store.serverClass(),
-        own
-            ? Stream.concat(store.refusals().stream(), peers.refusals().stream()).toList()
-            : store.refusals(),
-        store.suspects(),
-        store.leftOut(),
-        all,
-        sources,
-        withoutWait,
-        store.kit(),
-        stops
-            ? null
-            : new SteppableSolution(usual -> of(store.stopping(), peers.stopping(), name, own)),
-        new PriorityBlockingQueue<>());
+    return withoutWait;
   }
 
   private static String packageOf(Solution solution) {

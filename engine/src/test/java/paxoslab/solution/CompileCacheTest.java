@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Classes that are kept from one start of the lab to the next. */
+/** Compiled classes are cached from one command to the next. */
 @Isolated("changes a system property")
 class CompileCacheTest {
   private static final String NAME = "paxoslab.student.PaxosPeer";
@@ -46,7 +46,7 @@ class CompileCacheTest {
   }
 
   @Test
-  void sharedFolderKeepsEverySolutionForOneBuildOfTheHarness() throws IOException {
+  void sharedFolderCachesEverySolutionForOneBuildOfTheEngine() throws IOException {
     String before = System.getProperty(CompileCache.SHARED_FOLDER, "");
     System.setProperty(CompileCache.SHARED_FOLDER, folder.toString());
     try {
@@ -76,7 +76,7 @@ class CompileCacheTest {
   }
 
   @Test
-  void nothingIsKeptWhereTheLabHasNoFolder() {
+  void nothingIsCachedIfTheOutputFolderIsMissing() {
     Path missing = folder.resolve("none");
     assertThat(constants("first", missing)).contains("first");
     assertThat(missing).doesNotExist();

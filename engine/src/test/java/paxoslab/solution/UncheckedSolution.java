@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A solution that was neither scanned nor rewritten, as if it had found a way past the scan: what a
- * child must hold on its own.
+ * A solution that was neither scanned nor rewritten, as if it had found a way past the scan. Tests
+ * use it to check that the child process's sandbox holds without those defences.
  */
 public final class UncheckedSolution {
   private UncheckedSolution() {}

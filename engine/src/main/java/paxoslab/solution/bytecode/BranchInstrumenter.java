@@ -10,14 +10,17 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
 /**
- * Instruments a student's code so that {@link paxoslab.guard.Guard} can invert any condition or
- * yes/no return value, and observe each computed number. The simulator uses this to find out what a
- * peer would have done otherwise, and where a ballot comes from. Ordinary runs don't use these
- * classes; replays for locating a bug and for the debugger do.
+ * Instruments a student's code so that {@link paxoslab.guard.Guard} can invert any condition or any
+ * returned boolean or Optional, and observe the results of int arithmetic. The simulator uses this
+ * to find out what a peer would have done otherwise, and which line computed a ballot. Only the
+ * replays that locate a bug, and the debugger, use code that is instrumented in this way.
+ *
+ * <p>Each conditional jump becomes a call that evaluates the condition, such as {@code
+ * Guard.less(a, b)}, followed by a jump on its result.
  */
 final class BranchInstrumenter extends ClassVisitor {
-  private static final String NUMBERS = "(II)Z";
-  private static final String OBJECTS = "(Ljava/lang/Object;Ljava/lang/Object;)Z";
+  private static final String COMPARE_INTS = "(II)Z";
+  private static final String COMPARE_OBJECTS = "(Ljava/lang/Object;Ljava/lang/Object;)Z";
 
   /**
    * The guard's methods for conditions: three compare numbers, in the order of their opcodes, and
@@ -26,7 +29,7 @@ final class BranchInstrumenter extends ClassVisitor {
   static final List<String> CONDITIONS = List.of("equal", "less", "greater", "same");
 
   /** The jumps that are taken if such a method returns false. */
-  private static final Set<Integer> OPPOSITES =
+  private static final Set<Integer> NEGATED_JUMPS =
       Set.of(
           Opcodes.IFNE,
           Opcodes.IFGE,
@@ -41,7 +44,7 @@ final class BranchInstrumenter extends ClassVisitor {
       Set.of(Opcodes.IADD, Opcodes.ISUB, Opcodes.IMUL, Opcodes.ISHL, Opcodes.IOR);
 
   /** The return types whose values can be inverted. */
-  private static final Set<String> DENIABLE = Set.of("Z", "Ljava/util/Optional;");
+  private static final Set<String> INVERTIBLE_TYPES = Set.of("Z", "Ljava/util/Optional;");
 
   private BranchInstrumenter(ClassVisitor out) {
     super(Opcodes.ASM9, out);
@@ -57,25 +60,22 @@ final class BranchInstrumenter extends ClassVisitor {
 
   @Override
   public MethodVisitor visitMethod(
-      int access, String method, String type, String signature, String[] exceptions) {
-    String answer = type.substring(type.indexOf(')') + 1);
-    return new Guarded(super.visitMethod(access, method, type, signature, exceptions), answer);
+      int access, String method, String descriptor, String signature, String[] exceptions) {
+    String returnType = descriptor.substring(descriptor.indexOf(')') + 1);
+    return new MethodInstrumenter(
+        super.visitMethod(access, method, descriptor, signature, exceptions), returnType);
   }
 
-  private static final class Guarded extends MethodVisitor {
-    private final String answer;
+  private static final class MethodInstrumenter extends MethodVisitor {
+    /** The descriptor of the method's return type. */
+    private final String returnType;
 
-    /**
-     * Guards a method.
-     *
-     * @param answer the type that it returns
-     */
-    Guarded(MethodVisitor out, String answer) {
+    MethodInstrumenter(MethodVisitor out, String returnType) {
       super(Opcodes.ASM9, out);
-      this.answer = answer;
+      this.returnType = returnType;
     }
 
-    private void guard(String name, String descriptor) {
+    private void callGuard(String name, String descriptor) {
       visitMethodInsn(Opcodes.INVOKESTATIC, MethodRewriter.GUARD, name, descriptor, false);
     }
 
@@ -83,31 +83,33 @@ final class BranchInstrumenter extends ClassVisitor {
     public void visitJumpInsn(int opcode, Label label) {
       if (opcode >= Opcodes.IFEQ && opcode <= Opcodes.IF_ICMPLE) {
         if (opcode < Opcodes.IF_ICMPEQ) {
+          // This jump compares one operand with zero, so supply the zero.
           visitInsn(Opcodes.ICONST_0);
         }
-        guard(CONDITIONS.get((opcode - Opcodes.IFEQ) / 2 % 3), NUMBERS);
+        // Both families of jumps list their opcodes in the pairs EQ/NE, LT/GE and GT/LE.
+        callGuard(CONDITIONS.get((opcode - Opcodes.IFEQ) / 2 % 3), COMPARE_INTS);
       } else if (opcode == Opcodes.IFNULL || opcode == Opcodes.IFNONNULL) {
         visitInsn(Opcodes.ACONST_NULL);
-        guard("same", OBJECTS);
+        callGuard("same", COMPARE_OBJECTS);
       } else if (opcode == Opcodes.IF_ACMPEQ || opcode == Opcodes.IF_ACMPNE) {
-        guard("same", OBJECTS);
+        callGuard("same", COMPARE_OBJECTS);
       } else {
         super.visitJumpInsn(opcode, label);
         return;
       }
-      super.visitJumpInsn(OPPOSITES.contains(opcode) ? Opcodes.IFEQ : Opcodes.IFNE, label);
+      super.visitJumpInsn(NEGATED_JUMPS.contains(opcode) ? Opcodes.IFEQ : Opcodes.IFNE, label);
     }
 
     @Override
     public void visitInsn(int opcode) {
-      if (opcode == (answer.equals("Z") ? Opcodes.IRETURN : Opcodes.ARETURN)
-          && DENIABLE.contains(answer)) {
-        guard("answer", "(" + answer + ")" + answer);
+      if (opcode == (returnType.equals("Z") ? Opcodes.IRETURN : Opcodes.ARETURN)
+          && INVERTIBLE_TYPES.contains(returnType)) {
+        callGuard("answer", "(" + returnType + ")" + returnType);
       }
       super.visitInsn(opcode);
       if (ARITHMETIC.contains(opcode)) {
         super.visitInsn(Opcodes.DUP);
-        guard("computed", "(I)V");
+        callGuard("computed", "(I)V");
       }
     }
   }

@@ -23,25 +23,29 @@ public record CodePlaces(Map<String, byte[]> classes) {
   /** A class from each library that a process needs for these searches. */
   public static final List<Class<?>> LIBRARIES = List.of(ClassReader.class, ClassNode.class);
 
-  /** Methods of the JDK's collections that remove elements, and that add them. */
-  private static final Set<String> REMOVES =
+  // The methods of the JDK's collections that remove or add elements.
+  private static final Set<String> REMOVING_METHODS =
       Set.of("remove", "removeIf", "clear", "headMap", "retainAll", "poll", "pollFirstEntry");
 
-  private static final Set<String> ADDS =
+  private static final Set<String> ADDING_METHODS =
       Set.of("add", "addAll", "addLast", "put", "putIfAbsent", "computeIfAbsent", "offer", "push");
 
   /**
-   * The line to look at if a field holds too much: the one that removes something from it, or else
-   * adds to it, or else sets it.
+   * Returns the line to show a student whose field retains data that should have been freed. That
+   * is a line that removes elements from the field's collection, or else one that adds elements, or
+   * else one that assigns the field.
    *
-   * @param owner the binary name of its class
-   * @param again true for the line that adds to it rather than the one that removes
+   * @param owner the binary name of the field's class
+   * @param prefersAdding true to look for an adding line first, because the data was removed once
+   *     and then came back
    */
-  public Optional<String> keeper(String owner, String field, boolean again) {
-    return (again ? Stream.of(ADDS, REMOVES) : Stream.of(REMOVES, ADDS))
-        .flatMap(methods -> user(owner, field, methods).stream())
+  public Optional<String> keeper(String owner, String field, boolean prefersAdding) {
+    return (prefersAdding
+            ? Stream.of(ADDING_METHODS, REMOVING_METHODS)
+            : Stream.of(REMOVING_METHODS, ADDING_METHODS))
+        .flatMap(methods -> findCallOnField(owner, field, methods).stream())
         .findFirst()
-        .or(() -> setter(owner, field));
+        .or(() -> findAssignment(owner, field));
   }
 
   /**
@@ -65,20 +69,21 @@ public record CodePlaces(Map<String, byte[]> classes) {
   }
 
   /**
-   * The first line that reads a field, itself or by its accessor, and calls such a method on it.
+   * Finds the first line that reads a field, directly or through its accessor, and then calls a JDK
+   * method with one of these names.
    */
-  private Optional<String> user(String owner, String field, Set<String> methods) {
+  private Optional<String> findCallOnField(String owner, String field, Set<String> methods) {
     for (byte[] bytes : classes.values()) {
       ClassNode node = Lines.tree(bytes, ClassReader.SKIP_FRAMES);
       for (MethodNode method : node.methods) {
         int line = 0;
-        int read = 0;
+        int lastReadLine = 0;
         for (AbstractInsnNode insn : method.instructions) {
           if (insn instanceof LineNumberNode number) {
             line = number.line;
-          } else if (reads(insn, owner.replace('.', '/'), field)) {
-            read = line;
-          } else if (read == line
+          } else if (readsField(insn, owner.replace('.', '/'), field)) {
+            lastReadLine = line;
+          } else if (lastReadLine == line
               && insn instanceof MethodInsnNode call
               && call.owner.startsWith("java/")
               && methods.contains(call.name)) {
@@ -90,37 +95,46 @@ public record CodePlaces(Map<String, byte[]> classes) {
     return Optional.empty();
   }
 
-  private static boolean reads(AbstractInsnNode insn, String owner, String field) {
-    return insn instanceof FieldInsnNode get
-        ? get.getOpcode() == Opcodes.GETFIELD && get.owner.equals(owner) && get.name.equals(field)
-        : insn instanceof MethodInsnNode accessor
-            && accessor.owner.equals(owner)
-            && accessor.name.equals(field)
-            && accessor.desc.startsWith("()");
+  private static boolean readsField(AbstractInsnNode insn, String owner, String field) {
+    if (insn instanceof FieldInsnNode access) {
+      return access.getOpcode() == Opcodes.GETFIELD
+          && access.owner.equals(owner)
+          && access.name.equals(field);
+    }
+    return insn instanceof MethodInsnNode accessor
+        && accessor.owner.equals(owner)
+        && accessor.name.equals(field)
+        && accessor.desc.startsWith("()");
   }
 
-  private Optional<String> setter(String owner, String field) {
+  /**
+   * Finds the first assignment to a field outside its class's constructors, or else the last one
+   * inside them.
+   */
+  private Optional<String> findAssignment(String owner, String field) {
     byte[] bytes = classes.get(owner);
     if (bytes == null) {
       return Optional.empty();
     }
     ClassNode node = Lines.tree(bytes, ClassReader.SKIP_FRAMES);
-    int first = 0;
+    int constructorLine = 0;
     for (MethodNode method : node.methods) {
       int line = 0;
       for (AbstractInsnNode insn : method.instructions) {
         if (insn instanceof LineNumberNode number) {
           line = number.line;
-        } else if (insn instanceof FieldInsnNode set
-            && set.getOpcode() == Opcodes.PUTFIELD
-            && set.name.equals(field)) {
+        } else if (insn instanceof FieldInsnNode write
+            && write.getOpcode() == Opcodes.PUTFIELD
+            && write.name.equals(field)) {
           if (!method.name.equals("<init>")) {
             return Optional.of(Lines.at(Lines.fileOf(node), line));
           }
-          first = line;
+          constructorLine = line;
         }
       }
     }
-    return first == 0 ? Optional.empty() : Optional.of(Lines.at(Lines.fileOf(node), first));
+    return constructorLine == 0
+        ? Optional.empty()
+        : Optional.of(Lines.at(Lines.fileOf(node), constructorLine));
   }
 }

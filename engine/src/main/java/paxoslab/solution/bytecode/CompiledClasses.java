@@ -78,13 +78,14 @@ public final class CompiledClasses {
   }
 
   /**
-   * The classes as a run loads them. Call it last and once, because it changes the parsed classes.
+   * Returns the classes with the simulator's hooks inserted, as an ordinary run loads them. Call
+   * this only once, and after all scans, because it changes the parsed classes.
    *
    * @throws org.objectweb.asm.MethodTooLargeException if the inserted calls push a method over the
    *     JVM's size limit
    */
   public Map<String, byte[]> rewritten() {
-    return rewritten(student, false);
+    return rewriteAll(student, new ClassRewriter(student, /* stops= */ false));
   }
 
   /**
@@ -99,16 +100,18 @@ public final class CompiledClasses {
   private static Supplier<Map<String, byte[]>> steppable(
       Map<String, byte[]> classes, Map<String, byte[]> api, String apiPackage) {
     return () -> {
-      Map<String, byte[]> stopping = rewritten(StudentClasses.read(classes, api, apiPackage), true);
-      AtomicInteger steps = new AtomicInteger();
-      stopping.replaceAll(
-          (type, bytes) -> MutationPoints.numbered(BranchInstrumenter.guarded(bytes), steps));
-      return stopping;
+      StudentClasses student = StudentClasses.read(classes, api, apiPackage);
+      Map<String, byte[]> steppable =
+          rewriteAll(student, new ClassRewriter(student, /* stops= */ true));
+      AtomicInteger nextMutationPoint = new AtomicInteger();
+      steppable.replaceAll(
+          (type, bytes) ->
+              MutationPoints.numbered(BranchInstrumenter.guarded(bytes), nextMutationPoint));
+      return steppable;
     };
   }
 
-  private static Map<String, byte[]> rewritten(StudentClasses student, boolean stops) {
-    ClassRewriter rewriter = new ClassRewriter(student, stops);
+  private static Map<String, byte[]> rewriteAll(StudentClasses student, ClassRewriter rewriter) {
     Map<String, byte[]> rewritten = new LinkedHashMap<>();
     for (ClassNode node : student.all()) {
       rewritten.put(node.name.replace('/', '.'), rewriter.rewrite(node));

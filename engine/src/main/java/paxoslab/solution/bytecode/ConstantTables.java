@@ -11,10 +11,14 @@ import org.objectweb.asm.tree.MethodNode;
 
 /**
  * Recognizes static arrays and collections of immutable elements that are only read once their
- * class is initialized. They carry no state from one run to the next.
+ * class is initialized. Students may use them although mutable static state is forbidden, because
+ * they carry no state from one run to the next.
  */
 record ConstantTables(StudentClasses student, ValueTypes types) {
-  /** In a generic signature: an array, a wildcard that allows any object, or a class. */
+  /**
+   * Matches a type in a generic signature. Group 1 is a class name, or null for an array or a
+   * wildcard that allows any object.
+   */
   private static final Pattern TYPE_ARGUMENT = Pattern.compile("[\\[*-]|L([^;<]+)");
 
   boolean isConstant(ClassNode owner, FieldNode field) {
@@ -23,8 +27,8 @@ record ConstantTables(StudentClasses student, ValueTypes types) {
       return types.isValue(type.getElementType()) && isOnlyRead(owner, field, type.getDimensions());
     }
     return isCollection(type.getInternalName())
-        && holdsValues(field)
-        && isOnlyRead(owner, field, 1);
+        && hasImmutableElements(field)
+        && isOnlyRead(owner, field, /* mutableLevels= */ 1);
   }
 
   private boolean isCollection(String type) {
@@ -33,29 +37,30 @@ record ConstantTables(StudentClasses student, ValueTypes types) {
             || student.isSubtype(type, "java/util/Map"));
   }
 
-  private boolean holdsValues(FieldNode field) {
+  private boolean hasImmutableElements(FieldNode field) {
     return field.signature != null
         && TYPE_ARGUMENT
             .matcher(field.signature)
             .results()
-            .skip(1)
+            .skip(1) // The first match is the collection's own type.
             .map(argument -> argument.group(1))
             .allMatch(name -> name != null && types.isValue(Type.getObjectType(name)));
   }
 
-  private boolean isOnlyRead(ClassNode owner, FieldNode field, int depth) {
+  private boolean isOnlyRead(ClassNode owner, FieldNode field, int mutableLevels) {
     for (ClassNode node : student.all()) {
       for (MethodNode method : node.methods) {
-        // The initializer may fill the table. A static field that it aliases is checked separately.
+        // The initializer may fill the table. If it also stores the table in another static field,
+        // that field gets its own check.
         if (node.name.equals(owner.name) && method.name.equals("<clinit>")) {
           continue;
         }
         for (AbstractInsnNode insn : method.instructions) {
-          if (insn instanceof FieldInsnNode get
-              && get.getOpcode() == Opcodes.GETSTATIC
-              && get.name.equals(field.name)
-              && student.isSubtype(get.owner, owner.name)
-              && !new ReferenceUses(node, method).onlyRead(get, depth)) {
+          if (insn instanceof FieldInsnNode read
+              && read.getOpcode() == Opcodes.GETSTATIC
+              && read.name.equals(field.name)
+              && student.isSubtype(read.owner, owner.name)
+              && !new ReferenceUses(node, method).onlyRead(read, mutableLevels)) {
             return false;
           }
         }

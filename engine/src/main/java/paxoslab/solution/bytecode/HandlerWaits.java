@@ -19,55 +19,79 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /**
- * Finds the handlers that provably never wait, whatever message they get: they don't need their own
- * stack.
+ * Finds the request handlers in a student's code that provably never wait, for example in {@code
+ * env.sleep} or on a future. A task that waits needs its own thread, whereas the simulator can run
+ * such a handler more cheaply, on the thread of another task.
  *
- * <p>Follows all calls from a handler, by name and descriptor alone, and so includes methods that
- * are never called. The JDK may call back any code that a student passes to it: a lambda wherever
- * one of its type is passed or called, and every lambda where a future is completed or a stream is
- * made; other methods that the JDK knows, such as equals, at any time. So a handler that is
- * reported here never waits, while one that isn't may still never wait.
+ * <p>The analysis searches the call graph from each handler for a waiting call. It is conservative,
+ * so it may miss a handler that never waits, but doesn't report one that can. A call is assumed to
+ * reach every method of the student's with the same name and descriptor, in any class.
+ *
+ * <p>The JDK's code isn't analyzed, but it can run <em>callbacks</em>: the student's lambdas and
+ * overrides of JDK methods. A callback is assumed to run in these places:
+ *
+ * <ul>
+ *   <li>where its method is called, or an object of its type may be passed to the JDK;
+ *   <li>at any use of a stream, and at any use of a future that may run dependent actions;
+ *   <li>in every handler, if the JDK may call it implicitly, as with {@code equals} or an iterator.
+ * </ul>
  */
 final class HandlerWaits {
   private static final String ENV = "paxoslab/api/Env";
   private static final String FUTURE = "java/util/concurrent/Future";
-  private static final String STAGE = "java/util/concurrent/CompletionStage";
+  private static final String COMPLETION_STAGE = "java/util/concurrent/CompletionStage";
   private static final String STREAM = "java/util/stream/BaseStream";
-  private static final String LAMBDAS = "java/lang/invoke/LambdaMetafactory";
+  private static final String LAMBDA_FACTORY = "java/lang/invoke/LambdaMetafactory";
 
-  /** Methods that JDK code may call on any object; comparators are kept in sorted collections. */
-  private static final Set<String> ALWAYS =
+  /**
+   * Methods that the JDK may call at any time. They include {@code compare}, because a sorted
+   * collection keeps its comparator.
+   */
+  private static final Set<String> IMPLICITLY_CALLED_METHODS =
       Set.of("equals", "hashCode", "toString", "compareTo", "compare");
 
   /** Methods of a future that run no callback. */
-  private static final Set<String> ASKING =
+  private static final Set<String> PASSIVE_FUTURE_METHODS =
       Set.of("isDone", "isCancelled", "isCompletedExceptionally", "getNow", "<init>");
 
-  /** Supertypes of all classes, records or enums: they don't tell which methods the JDK calls. */
-  private static final Set<String> ROOTS =
+  /**
+   * The superclasses of all classes, records and enums. Of their methods, the JDK calls only those
+   * in {@link #IMPLICITLY_CALLED_METHODS} on its own.
+   */
+  private static final Set<String> ROOT_CLASSES =
       Set.of("java/lang/Object", "java/lang/Record", "java/lang/Enum");
 
   /**
-   * A method that may run without a call in the student's own code.
+   * A lambda or overriding method, which may run although the student's code doesn't call it by
+   * name.
    *
-   * @param type the type through which it is called
-   * @param name the method by which it is called
-   * @param method the code that runs then; null if that is itself a wait
+   * @param type the interface or class through which it is called, such as {@code
+   *     java/lang/Runnable}
+   * @param name the method of that type, such as {@code run}
+   * @param method the student's code that then runs; null for a reference to a waiting method, such
+   *     as {@code future::join}
    */
   private record Callback(String type, String name, @Nullable MethodNode method) {}
 
   private final StudentClasses student;
-  private final Map<String, List<MethodNode>> byName = new HashMap<>();
+
+  /** The methods of all the student's classes, by name and descriptor. */
+  private final Map<String, List<MethodNode>> methodsBySignature = new HashMap<>();
+
   private final List<Callback> callbacks = new ArrayList<>();
-  private final Deque<MethodNode> open = new ArrayDeque<>();
+
+  // The state of the search from one handler. A pending method is reached but not yet scanned.
+  private final Deque<MethodNode> pending = new ArrayDeque<>();
   private final Set<MethodNode> reached = new LinkedHashSet<>();
-  private boolean waits;
+  private boolean foundWait;
 
   private HandlerWaits(StudentClasses student) {
     this.student = student;
     for (ClassNode type : student.all()) {
       for (MethodNode method : type.methods) {
-        byName.computeIfAbsent(method.name + method.desc, any -> new ArrayList<>()).add(method);
+        methodsBySignature
+            .computeIfAbsent(method.name + method.desc, unused -> new ArrayList<>())
+            .add(method);
       }
     }
     student.all().forEach(this::collectCallbacks);
@@ -76,26 +100,29 @@ final class HandlerWaits {
   /**
    * The request types whose handlers provably never wait.
    *
-   * @param classes of a solution, not yet rewritten; a handler is a method whose only parameter is
-   *     a request
+   * @param classes a solution's classes before rewriting. Every method whose only parameter is a
+   *     request counts as a handler.
    * @return binary names, such as {@code paxoslab.api.PrepareArgs}
    */
   static Set<String> withoutWait(StudentClasses classes) {
-    Map<String, Boolean> byRequest = new LinkedHashMap<>();
-    HandlerWaits all = new HandlerWaits(classes);
-    for (List<MethodNode> alike : all.byName.values()) {
-      for (MethodNode method : alike) {
-        String request = request(method, classes);
+    Map<String, Boolean> canWaitByRequest = new LinkedHashMap<>();
+    HandlerWaits analysis = new HandlerWaits(classes);
+    for (List<MethodNode> methods : analysis.methodsBySignature.values()) {
+      for (MethodNode method : methods) {
+        String request = handledRequestType(method, classes);
         if (request != null) {
-          byRequest.merge(request, all.canWait(method), Boolean::logicalOr);
+          canWaitByRequest.merge(request, analysis.canWait(method), Boolean::logicalOr);
         }
       }
     }
-    byRequest.values().removeIf(waits -> waits);
-    return Set.copyOf(byRequest.keySet());
+    canWaitByRequest.values().removeIf(canWait -> canWait);
+    return Set.copyOf(canWaitByRequest.keySet());
   }
 
-  private static @Nullable String request(MethodNode method, StudentClasses classes) {
+  /**
+   * Returns the binary name of the request that a method handles, or null if it isn't a handler.
+   */
+  private static @Nullable String handledRequestType(MethodNode method, StudentClasses classes) {
     Type[] parameters = Type.getArgumentTypes(method.desc);
     return parameters.length == 1 && classes.isRequest(parameters[0])
         ? parameters[0].getClassName()
@@ -108,17 +135,22 @@ final class HandlerWaits {
         if (insn instanceof InvokeDynamicInsnNode lambda
             && isLambda(lambda)
             && !isSpawned(lambda)
-            && !isUsedUp(lambda)) {
+            && !isConsumedImmediately(lambda)) {
           collectLambda(lambda);
         }
       }
-      if (!method.name.startsWith("<")) {
-        for (String known : student.supertypes(type.name)) {
-          boolean foreign = !student.contains(known) && !known.startsWith("paxoslab/");
-          if (foreign && student.declares(known, method.name)) {
-            callbacks.add(new Callback(known, method.name, method));
-          }
-        }
+      boolean isConstructorOrInitializer = method.name.startsWith("<");
+      if (!isConstructorOrInitializer) {
+        collectLibraryOverrides(type, method);
+      }
+    }
+  }
+
+  private void collectLibraryOverrides(ClassNode type, MethodNode method) {
+    for (String supertype : student.supertypes(type.name)) {
+      boolean isLibraryType = !student.contains(supertype) && !supertype.startsWith("paxoslab/");
+      if (isLibraryType && student.declares(supertype, method.name)) {
+        callbacks.add(new Callback(supertype, method.name, method));
       }
     }
   }
@@ -129,32 +161,36 @@ final class HandlerWaits {
     if (isWait(body.getOwner(), body.getName())) {
       callbacks.add(new Callback(type, lambda.name, null));
     }
-    for (MethodNode target : byName.getOrDefault(body.getName() + body.getDesc(), List.of())) {
+    for (MethodNode target :
+        methodsBySignature.getOrDefault(body.getName() + body.getDesc(), List.of())) {
       callbacks.add(new Callback(type, lambda.name, target));
     }
   }
 
   private boolean canWait(MethodNode handler) {
-    waits = false;
+    foundWait = false;
     reached.clear();
-    open.clear();
+    pending.clear();
     reach(handler);
     for (Callback callback : callbacks) {
-      if (ALWAYS.contains(callback.name) || !isFunction(callback.type)) {
+      if (IMPLICITLY_CALLED_METHODS.contains(callback.name) || !runsOnlyWhereUsed(callback.type)) {
         reach(callback);
       }
     }
-    while (!waits && !open.isEmpty()) {
-      for (AbstractInsnNode insn : open.pop().instructions) {
+    while (!foundWait && !pending.isEmpty()) {
+      for (AbstractInsnNode insn : pending.pop().instructions) {
         follow(insn);
       }
     }
-    return waits;
+    return foundWait;
   }
 
-  /** True for types whose methods the JDK calls only where an object is passed to it. */
-  private boolean isFunction(String type) {
-    return ROOTS.contains(type)
+  /**
+   * True if a callback of this type is assumed to run only where the code calls it or passes it on,
+   * rather than in every handler.
+   */
+  private boolean runsOnlyWhereUsed(String type) {
+    return ROOT_CLASSES.contains(type)
         || student.contains(type)
         || type.startsWith("java/util/function/")
         || type.equals("java/lang/Runnable")
@@ -163,7 +199,7 @@ final class HandlerWaits {
 
   private void reach(Callback callback) {
     if (callback.method == null) {
-      waits = true;
+      foundWait = true;
     } else {
       reach(callback.method);
     }
@@ -171,35 +207,40 @@ final class HandlerWaits {
 
   private void reach(MethodNode method) {
     if (reached.add(method)) {
-      open.push(method);
+      pending.push(method);
     }
   }
 
   private void follow(AbstractInsnNode insn) {
     if (insn instanceof MethodInsnNode call) {
-      called(call.owner, call.name, call.desc);
+      followCall(call.owner, call.name, call.desc);
     } else if (insn instanceof InvokeDynamicInsnNode lambda
         && isLambda(lambda)
         && !isSpawned(lambda)) {
       Handle body = body(lambda);
-      called(body.getOwner(), body.getName(), body.getDesc());
+      followCall(body.getOwner(), body.getName(), body.getDesc());
     }
   }
 
-  private void called(String owner, String name, String descriptor) {
-    waits |= isWait(owner, name);
-    byName.getOrDefault(name + descriptor, List.of()).forEach(this::reach);
-    boolean any =
+  private void followCall(String owner, String name, String descriptor) {
+    foundWait |= isWait(owner, name);
+    methodsBySignature.getOrDefault(name + descriptor, List.of()).forEach(this::reach);
+    boolean mayRunAnyCallback =
         student.isSubtype(owner, STREAM)
-            || (student.isSubtype(owner, STAGE) && !ASKING.contains(name));
+            || (student.isSubtype(owner, COMPLETION_STAGE)
+                && !PASSIVE_FUTURE_METHODS.contains(name));
     for (Callback callback : callbacks) {
-      boolean same = callback.name.equals(name) && student.isSubtype(callback.type, owner);
-      if (any || same || isHanded(callback.type, owner, descriptor)) {
+      boolean isCalledDirectly =
+          callback.name.equals(name) && student.isSubtype(callback.type, owner);
+      if (mayRunAnyCallback
+          || isCalledDirectly
+          || mayPassToLibrary(callback.type, owner, descriptor)) {
         reach(callback);
       }
     }
   }
 
+  /** True if calling this method can suspend the calling task. */
   private boolean isWait(String owner, String name) {
     if (owner.equals(ENV)) {
       return name.equals("await") || name.equals("sleep");
@@ -213,15 +254,18 @@ final class HandlerWaits {
         && student.isSubtype(owner, FUTURE);
   }
 
-  /** True if something of this type may be an argument; a task that is spawned runs later. */
-  private boolean isHanded(String type, String owner, String descriptor) {
+  /**
+   * True if a library method has a parameter, other than a plain Object, that accepts a callback of
+   * this type. Env doesn't count, because it runs its argument later, as a separate task.
+   */
+  private boolean mayPassToLibrary(String callbackType, String owner, String descriptor) {
     if (owner.equals(ENV) || student.contains(owner)) {
       return false;
     }
     for (Type parameter : Type.getArgumentTypes(descriptor)) {
-      boolean object = parameter.getSort() == Type.OBJECT;
-      String wanted = object ? parameter.getInternalName() : "java/lang/Object";
-      if (!wanted.equals("java/lang/Object") && student.isSubtype(type, wanted)) {
+      if (parameter.getSort() == Type.OBJECT
+          && !parameter.getInternalName().equals("java/lang/Object")
+          && student.isSubtype(callbackType, parameter.getInternalName())) {
         return true;
       }
     }
@@ -229,25 +273,25 @@ final class HandlerWaits {
   }
 
   private static boolean isLambda(InvokeDynamicInsnNode insn) {
-    return insn.bsm.getOwner().equals(LAMBDAS);
+    return insn.bsm.getOwner().equals(LAMBDA_FACTORY);
   }
 
   private static Handle body(InvokeDynamicInsnNode lambda) {
     return (Handle) lambda.bsmArgs[1];
   }
 
-  /** True if the lambda is the argument of env.spawn: it is a separate task. */
+  /** True if the lambda is the argument of {@code env.spawn}, and so runs as a separate task. */
   private static boolean isSpawned(InvokeDynamicInsnNode lambda) {
-    MethodInsnNode call = taker(lambda);
+    MethodInsnNode call = followingCall(lambda);
     return call != null && call.owner.equals(ENV) && call.name.equals("spawn");
   }
 
   /**
-   * True if the lambda is the argument of a method of a collection, which calls it and doesn't keep
-   * it.
+   * True if the lambda is passed straight to a method of a collection or Optional, such as {@code
+   * forEach}. That method doesn't keep it, so the lambda runs only where it is created.
    */
-  private boolean isUsedUp(InvokeDynamicInsnNode lambda) {
-    MethodInsnNode call = taker(lambda);
+  private boolean isConsumedImmediately(InvokeDynamicInsnNode lambda) {
+    MethodInsnNode call = followingCall(lambda);
     if (call == null || call.name.equals("<init>") || student.contains(call.owner)) {
       return false;
     }
@@ -259,8 +303,11 @@ final class HandlerWaits {
             || call.owner.equals("java/util/Optional"));
   }
 
-  /** The call that takes a lambda as its last argument, or null. */
-  private static @Nullable MethodInsnNode taker(InvokeDynamicInsnNode lambda) {
+  /**
+   * Returns the call that directly follows a lambda's creation, and so takes it as its last
+   * operand; null if no call follows.
+   */
+  private static @Nullable MethodInsnNode followingCall(InvokeDynamicInsnNode lambda) {
     return Lines.next(lambda) instanceof MethodInsnNode call ? call : null;
   }
 }

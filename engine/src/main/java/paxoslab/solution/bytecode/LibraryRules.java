@@ -5,12 +5,24 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** The types and members of the JDK that a student may use, and advice on what to use instead. */
+/**
+ * Defines which types and members of the JDK a student's code may use, and what to use instead of
+ * the others. Runs must be deterministic, so threads, clocks, unseeded randomness, I/O and
+ * reflection are forbidden. {@link ClassScan} applies these rules.
+ *
+ * <p>A type is allowed if it is listed as allowed, or if its package is allowed and the type isn't
+ * listed as forbidden. Single members can be exceptions in either direction.
+ *
+ * <p>The tables are in the format of {@link NameTable}. If a line has several words, the first is a
+ * prefix of the others, so {@code java/io/ Reader Writer} lists two classes. In a table with
+ * advice, each unindented line is the advice that students get for the names indented below it.
+ */
 final class LibraryRules {
-  private static final String TIME = "use env.now()";
-  private static final String OUTSIDE = "a peer may reach the outside world only through Env";
+  private static final String USE_ENV_NOW = "use env.now()";
+  private static final String USE_ENV_FOR_IO =
+      "a peer may reach the outside world only through Env";
 
-  private static final Set<String> PACKAGES =
+  private static final Set<String> ALLOWED_PACKAGES =
       NameTable.names(
           """
           java/ lang lang/annotation math nio nio/charset text
@@ -20,8 +32,10 @@ final class LibraryRules {
           paxoslab/api
           """);
 
-  /** Permitted types that the tables below would reject. */
-  private static final Set<String> TYPES =
+  /**
+   * Types that are allowed although their package isn't, or although they match a forbidden prefix.
+   */
+  private static final Set<String> ALLOWED_TYPES =
       NameTable.names(
           """
           java/io/ ByteArrayInputStream ByteArrayOutputStream Closeable IOException PrintStream
@@ -37,10 +51,11 @@ final class LibraryRules {
           """);
 
   /**
-   * Forbidden types, by the beginning of a name; the first match counts. A dot stands for the end
-   * of the name, so that Runtime doesn't match RuntimeException.
+   * Advice for forbidden types, by a prefix of their names. The first match counts. A final dot
+   * requires the name to end there, so that {@code Runtime.} doesn't match {@code
+   * RuntimeException}.
    */
-  private static final Map<String, String> REFUSED_TYPES =
+  private static final Map<String, String> FORBIDDEN_TYPES =
       NameTable.advice(
           """
           use a field: one task of a peer runs at a time
@@ -80,8 +95,8 @@ final class LibraryRules {
             java/util/concurrent/ThreadLocalRandom
           """);
 
-  /** Advice for types whose packages aren't in {@link #PACKAGES}. */
-  private static final Map<String, String> OTHER_PACKAGES =
+  /** Advice for types whose packages aren't in {@link #ALLOWED_PACKAGES}. */
+  private static final Map<String, String> ADVICE_FOR_OTHER_PACKAGES =
       NameTable.advice(
           """
           copy the fields yourself; env.call and env.disk() take records and lists, and copy them
@@ -106,10 +121,11 @@ final class LibraryRules {
           """);
 
   /**
-   * Members that are permitted though their type, or others of the same name, are not. A set or map
-   * of at most one element has no order that could differ.
+   * Members that are allowed although their type, or their other overloads, are forbidden. For
+   * example, the iteration order of {@code Set.of} varies between runs, but not if it has at most
+   * one element.
    */
-  private static final Set<String> MEMBERS =
+  private static final Set<String> ALLOWED_MEMBERS =
       NameTable.names(
           """
           java/lang/Thread. currentThread()Ljava/lang/Thread; interrupt()V
@@ -119,8 +135,11 @@ final class LibraryRules {
           java/util/Scanner.<init>(Ljava/lang/String;)V
           """);
 
-  /** By {@code owner.name}, or by {@code owner.name(descriptor)} where only some are forbidden. */
-  private static final Map<String, String> REFUSED_MEMBERS =
+  /**
+   * Advice for forbidden members, by {@code owner.name}. A descriptor follows the name if only that
+   * overload is forbidden.
+   */
+  private static final Map<String, String> FORBIDDEN_MEMBERS =
       NameTable.advice(
           """
           use env.now()
@@ -190,14 +209,16 @@ final class LibraryRules {
           "java/(io/PrintStream|io/PrintWriter|util/Formatter|util/Scanner)\\.<init>"
               + "\\(Ljava/(lang/String|io/File|nio/file/Path);");
 
-  private static final String ONLY = "use only paxoslab.api, java.util and java.time";
-  private static final String OR_MOVE =
+  private static final String USE_ALLOWED_PACKAGES =
+      "use only paxoslab.api, java.util and java.time";
+  private static final String OR_MOVE_CLASS =
       ", or move the class into the peer's package if it is yours";
 
-  private static final Set<String> SYSTEM = Set.of("arraycopy", "lineSeparator", "out", "err");
+  private static final Set<String> ALLOWED_SYSTEM_MEMBERS =
+      Set.of("arraycopy", "lineSeparator", "out", "err");
 
   /** The methods of Class that a student may call. */
-  private static final Set<String> CLASS =
+  private static final Set<String> ALLOWED_CLASS_METHODS =
       NameTable.names(
           """
           as Subclass
@@ -214,58 +235,65 @@ final class LibraryRules {
 
   /** Advice on what to use instead of a forbidden type; empty if the type is allowed. */
   static Optional<String> adviceOnType(String type) {
-    if (type.startsWith("[") || TYPES.contains(type)) {
+    if (type.startsWith("[") || ALLOWED_TYPES.contains(type)) {
       return Optional.empty();
     }
-    Optional<String> refused = firstMatch(REFUSED_TYPES, type);
-    if (refused.isPresent()
-        || PACKAGES.contains(type.substring(0, Math.max(0, type.lastIndexOf('/'))))) {
-      return refused;
+    Optional<String> advice = firstMatch(FORBIDDEN_TYPES, type);
+    if (advice.isPresent()) {
+      return advice;
     }
-    return firstMatch(OTHER_PACKAGES, type)
-        .or(() -> Optional.of(type.startsWith("java/") ? ONLY : ONLY + OR_MOVE));
+    String packageName = type.substring(0, Math.max(0, type.lastIndexOf('/')));
+    if (ALLOWED_PACKAGES.contains(packageName)) {
+      return Optional.empty();
+    }
+    String generalAdvice =
+        type.startsWith("java/") ? USE_ALLOWED_PACKAGES : USE_ALLOWED_PACKAGES + OR_MOVE_CLASS;
+    return Optional.of(firstMatch(ADVICE_FOR_OTHER_PACKAGES, type).orElse(generalAdvice));
   }
 
-  private static Optional<String> firstMatch(Map<String, String> advice, String type) {
-    String ended = type + ".";
-    return advice.entrySet().stream()
-        .filter(entry -> ended.startsWith(entry.getKey()))
+  private static Optional<String> firstMatch(Map<String, String> adviceByPrefix, String type) {
+    String terminatedName = type + ".";
+    return adviceByPrefix.entrySet().stream()
+        .filter(entry -> terminatedName.startsWith(entry.getKey()))
         .map(Map.Entry::getValue)
         .findFirst();
   }
 
-  /** True for members that are allowed although their type is forbidden. */
+  /** True for a member that is explicitly allowed, whatever the rules say about its type. */
   static boolean permits(String owner, String name, String descriptor) {
-    return MEMBERS.contains(owner + "." + name + descriptor);
+    return ALLOWED_MEMBERS.contains(owner + "." + name + descriptor);
   }
 
   /**
-   * Advice on what to use instead of a forbidden member; empty if nothing in its own type forbids
-   * it.
+   * Advice on what to use instead of a forbidden member; empty if no rule forbids this member of
+   * {@code owner}. The caller must also check the owner's supertypes, and the type itself.
    */
   static Optional<String> adviceOnMember(String owner, String name, String descriptor) {
     String member = owner + "." + name;
     if (permits(owner, name, descriptor)) {
       return Optional.empty();
     }
-    String listed = REFUSED_MEMBERS.getOrDefault(member, REFUSED_MEMBERS.get(member + descriptor));
-    if (listed != null) {
-      return Optional.of(listed);
+    String listedAdvice =
+        FORBIDDEN_MEMBERS.getOrDefault(member, FORBIDDEN_MEMBERS.get(member + descriptor));
+    if (listedAdvice != null) {
+      return Optional.of(listedAdvice);
     } else if (OPENS_FILE.matcher(member + descriptor).lookingAt()
-        || (owner.equals("java/lang/System") && !SYSTEM.contains(name))) {
-      return Optional.of(OUTSIDE);
-    } else if (owner.equals("java/lang/Class") && !CLASS.contains(name)) {
+        || (owner.equals("java/lang/System") && !ALLOWED_SYSTEM_MEMBERS.contains(name))) {
+      return Optional.of(USE_ENV_FOR_IO);
+    } else if (owner.equals("java/lang/Class") && !ALLOWED_CLASS_METHODS.contains(name)) {
       return Optional.of("call it directly");
     } else if (owner.startsWith("java/time/") && (name.equals("now") || name.equals("dateNow"))) {
-      // The system's clocks are forbidden where they are made.
-      return descriptor.startsWith("(Ljava/time/Clock;)") ? Optional.empty() : Optional.of(TIME);
+      // now(Clock) is safe, because the methods that return a system clock are forbidden.
+      return descriptor.startsWith("(Ljava/time/Clock;)")
+          ? Optional.empty()
+          : Optional.of(USE_ENV_NOW);
     } else if (owner.equals("java/lang/Thread")
         && name.matches("(get|set|is|holds|dump|active).*")) {
       return Optional.of("leave it out: the thread belongs to the simulator");
     }
-    // Each bulk operation with a threshold runs on the common pool.
-    boolean bulk =
+    // A method whose first parameter is a long, the parallelism threshold, may use other threads.
+    boolean isParallelBulkOperation =
         owner.equals("java/util/concurrent/ConcurrentHashMap") && descriptor.startsWith("(J");
-    return bulk ? Optional.of("use entrySet() in a loop") : Optional.empty();
+    return isParallelBulkOperation ? Optional.of("use entrySet() in a loop") : Optional.empty();
   }
 }

@@ -15,71 +15,77 @@ import org.objectweb.asm.tree.TryCatchBlockNode;
 
 /**
  * Instruments a student's code so that it can stop before any line or return. The simulator uses
- * this to find the line at which a peer lost state. Each stop costs a subtraction, and the machine
- * code triples, so most runs use code without stops.
+ * this to find the line at which a peer lost state. A stop is a call of the guard. Each call is
+ * cheap, but together they triple the machine code, so most runs use code without stops.
  */
 final class LineStops {
   private LineStops() {}
 
   static void add(MethodNode method) {
-    Set<AbstractInsnNode> cleanUps = cleanUps(method);
+    Set<AbstractInsnNode> cleanUpCode = findCleanUpCode(method);
     for (AbstractInsnNode insn : method.instructions.toArray()) {
       if (insn instanceof LineNumberNode) {
         AbstractInsnNode first = Lines.next(insn);
-        if (first != null && !cleanUps.contains(first)) {
-          method.instructions.insertBefore(first, stop("line"));
+        if (first != null && !cleanUpCode.contains(first)) {
+          method.instructions.insertBefore(first, guardCall("line"));
           if (first.getOpcode() == Opcodes.NEW) {
             relabel(method, first);
           }
         }
       } else if (insn.getOpcode() >= Opcodes.IRETURN && insn.getOpcode() <= Opcodes.RETURN) {
-        method.instructions.insertBefore(insn, stop("end"));
+        method.instructions.insertBefore(insn, guardCall("end"));
       }
     }
   }
 
-  /** Frames name an object that is not initialized yet by the label of its "new". */
-  private static void relabel(MethodNode method, AbstractInsnNode made) {
-    Set<Object> before = new HashSet<>();
-    AbstractInsnNode label = made.getPrevious().getPrevious();
+  /**
+   * Repairs the stack map frames after a stop was inserted before a NEW. Frames identify an
+   * uninitialized object by the label directly before its NEW, so the NEW needs a fresh label.
+   */
+  private static void relabel(MethodNode method, AbstractInsnNode allocation) {
+    Set<Object> oldLabels = new HashSet<>();
+    AbstractInsnNode label = allocation.getPrevious().getPrevious();
     while (label != null && label.getOpcode() < 0) {
-      before.add(label);
+      oldLabels.add(label);
       label = label.getPrevious();
     }
-    LabelNode now = new LabelNode();
-    method.instructions.insertBefore(made, now);
+    LabelNode newLabel = new LabelNode();
+    method.instructions.insertBefore(allocation, newLabel);
     for (AbstractInsnNode insn : method.instructions) {
       if (insn instanceof FrameNode frame) {
-        frame.local = relabelled(frame.local, before, now);
-        frame.stack = relabelled(frame.stack, before, now);
+        frame.local = replaceLabels(frame.local, oldLabels, newLabel);
+        frame.stack = replaceLabels(frame.stack, oldLabels, newLabel);
       }
     }
   }
 
-  private static @Nullable List<Object> relabelled(
-      @Nullable List<Object> types, Set<Object> before, LabelNode now) {
+  private static @Nullable List<Object> replaceLabels(
+      @Nullable List<Object> types, Set<Object> oldLabels, LabelNode newLabel) {
     if (types == null) {
       return null;
     }
-    return types.stream().map(type -> before.contains(type) ? now : type).toList();
+    return types.stream().map(type -> oldLabels.contains(type) ? newLabel : type).toList();
   }
 
-  private static MethodInsnNode stop(String name) {
+  private static MethodInsnNode guardCall(String name) {
     return new MethodInsnNode(Opcodes.INVOKESTATIC, MethodRewriter.GUARD, name, "()V", false);
   }
 
-  /** Javac's clean-up of a synchronized block would catch what is thrown there, and try again. */
-  private static Set<AbstractInsnNode> cleanUps(MethodNode method) {
-    Set<AbstractInsnNode> cleanUps = new HashSet<>();
+  /**
+   * Finds the code of exception handlers that cover themselves, which javac generates for
+   * synchronized blocks. A stop throws, so a stop in such code would loop forever.
+   */
+  private static Set<AbstractInsnNode> findCleanUpCode(MethodNode method) {
+    Set<AbstractInsnNode> cleanUpCode = new HashSet<>();
     for (TryCatchBlockNode block : method.tryCatchBlocks) {
       int handler = method.instructions.indexOf(block.handler);
       int end = method.instructions.indexOf(block.end);
       if (handler >= method.instructions.indexOf(block.start)) {
-        for (int at = handler; at < end; at++) {
-          cleanUps.add(method.instructions.get(at));
+        for (int index = handler; index < end; index++) {
+          cleanUpCode.add(method.instructions.get(index));
         }
       }
     }
-    return cleanUps;
+    return cleanUpCode;
   }
 }

@@ -14,7 +14,10 @@ import org.objectweb.asm.Type;
 public final class LoopInstrumenter {
   private LoopInstrumenter() {}
 
-  /** The called method must be static and void, and have no parameters. */
+  /**
+   * Returns the class file with calls of {@code owner.method()}, which must be static and void, and
+   * have no parameters.
+   */
   public static byte[] calling(Class<?> owner, String method, byte[] original) {
     ClassWriter writer = new ClassWriter(0);
     ClassVisitor visitor =
@@ -22,7 +25,7 @@ public final class LoopInstrumenter {
           @Override
           public MethodVisitor visitMethod(
               int access, String name, String descriptor, String signature, String[] exceptions) {
-            return loops(
+            return instrumentLoops(
                 super.visitMethod(access, name, descriptor, signature, exceptions),
                 Type.getInternalName(owner),
                 method);
@@ -32,18 +35,18 @@ public final class LoopInstrumenter {
     return writer.toByteArray();
   }
 
-  private static MethodVisitor loops(MethodVisitor next, String owner, String method) {
-    Set<Label> passed = new HashSet<>();
+  private static MethodVisitor instrumentLoops(MethodVisitor next, String owner, String method) {
+    Set<Label> earlierLabels = new HashSet<>();
     return new MethodVisitor(Opcodes.ASM9, next) {
       @Override
       public void visitLabel(Label label) {
-        passed.add(label);
+        earlierLabels.add(label);
         super.visitLabel(label);
       }
 
       @Override
       public void visitJumpInsn(int opcode, Label target) {
-        if (passed.contains(target)) {
+        if (earlierLabels.contains(target)) {
           super.visitMethodInsn(Opcodes.INVOKESTATIC, owner, method, "()V", false);
         }
         super.visitJumpInsn(opcode, target);

@@ -17,13 +17,18 @@ import org.objectweb.asm.tree.FieldNode;
 import org.objectweb.asm.tree.MethodNode;
 import paxoslab.solution.bytecode.ClassScan.Found;
 
-/** Checks the messages and handlers that a student declares, before any message is sent. */
+/**
+ * Checks the messages and handlers that a student declares, in a lab that lets students design
+ * their own protocol. Each request must be a record whose fields the simulator can copy. A server
+ * may have only one public handler for each request, and it must return the request's reply type.
+ */
 final class MessageScan {
   private static final String RECORD = "java/lang/Record";
-  private static final Pattern REPLY = Pattern.compile("L" + StudentClasses.REQUEST + "<L([^;<]+)");
+  private static final Pattern REPLY_TYPE =
+      Pattern.compile("L" + StudentClasses.REQUEST + "<L([^;<]+)");
 
   /** The JDK's types that a decoded value can have. */
-  private static final Set<String> SENDABLE =
+  private static final Set<String> SENDABLE_TYPES =
       NameTable.names(
           """
           java/lang/ Boolean Byte Character Double Float Integer Long Short String
@@ -33,7 +38,7 @@ final class MessageScan {
 
   private final StudentClasses student;
   private final SourceLines sources;
-  private final List<Found> found = new ArrayList<>();
+  private final List<Found> problems = new ArrayList<>();
   private final Set<String> checkedRecords = new HashSet<>();
 
   MessageScan(StudentClasses student, SourceLines sources) {
@@ -50,18 +55,18 @@ final class MessageScan {
         checkHandlers(node);
       }
     }
-    return found;
+    return problems;
   }
 
   private void checkRequest(ClassNode request) {
     int line = Lines.ofClass(request);
-    String name = name(request.name);
-    String reply = replyOf(request.name);
+    String name = simpleName(request.name);
+    String reply = declaredReplyType(request.name);
     if (!student.isSubtype(request.name, RECORD)) {
       reject(request, line, "a request that is no record", "declare " + name + " as a record");
-    } else if (reply != null && !isReply(reply)) {
+    } else if (reply != null && !isMessageType(reply)) {
       String advice = "wrap it in a record, such as " + name + "Reply";
-      reject(request, line, "the reply type " + name(reply), advice);
+      reject(request, line, "the reply type " + simpleName(reply), advice);
     } else {
       checkFields(request.name);
       if (reply != null) {
@@ -71,9 +76,9 @@ final class MessageScan {
   }
 
   /** The {@code R} of a request's {@code Request<R>}; null if that is raw or a type variable. */
-  private @Nullable String replyOf(String request) {
+  private @Nullable String declaredReplyType(String request) {
     for (String type : student.supertypes(request)) {
-      Matcher reply = REPLY.matcher(student.find(type).map(node -> node.signature).orElse(""));
+      Matcher reply = REPLY_TYPE.matcher(student.find(type).map(node -> node.signature).orElse(""));
       if (reply.find()) {
         return reply.group(1);
       }
@@ -84,13 +89,14 @@ final class MessageScan {
   private void checkHandlers(ClassNode server) {
     Set<String> handled = new HashSet<>();
     for (MethodNode method : server.methods) {
-      int kind = method.access & (Opcodes.ACC_PUBLIC | Opcodes.ACC_STATIC | Opcodes.ACC_BRIDGE);
-      if (kind != Opcodes.ACC_PUBLIC || !student.takesOwnRequest(method)) {
+      int modifiers =
+          method.access & (Opcodes.ACC_PUBLIC | Opcodes.ACC_STATIC | Opcodes.ACC_BRIDGE);
+      if (modifiers != Opcodes.ACC_PUBLIC || !student.takesOwnRequest(method)) {
         continue;
       }
       int line = Lines.first(method);
       String request = Type.getArgumentTypes(method.desc)[0].getInternalName();
-      String name = name(request);
+      String name = simpleName(request);
       if (isInterface(request)) {
         reject(server, line, "a handler of the interface " + name, "write one for each record");
       } else if (!handled.add(request)) {
@@ -104,20 +110,27 @@ final class MessageScan {
 
   private void checkReturnType(ClassNode server, MethodNode handler, String request) {
     Type returned = Type.getReturnType(handler.desc);
-    String actual = returned.getSort() == Type.OBJECT ? returned.getInternalName() : "";
-    String declared = replyOf(request);
-    boolean fits =
-        !actual.isEmpty()
-            && (declared == null ? isReply(actual) : student.isSubtype(actual, declared));
-    if (!fits) {
-      String what =
-          "a handler of %s that returns %s".formatted(name(request), name(returned.getClassName()));
-      String wanted = declared == null ? "a record" : name(declared);
-      reject(server, Lines.first(handler), what, "return " + wanted + ", or make it private");
+    String declared = declaredReplyType(request);
+    if (!isValidReply(returned, declared)) {
+      String problem =
+          "a handler of %s that returns %s"
+              .formatted(simpleName(request), simpleName(returned.getClassName()));
+      String expected = declared == null ? "a record" : simpleName(declared);
+      reject(server, Lines.first(handler), problem, "return " + expected + ", or make it private");
     }
   }
 
-  /** Checks a record of the student's, and those that it holds. */
+  private boolean isValidReply(Type returned, @Nullable String declaredReply) {
+    if (returned.getSort() != Type.OBJECT) {
+      return false;
+    }
+    String type = returned.getInternalName();
+    return declaredReply == null ? isMessageType(type) : student.isSubtype(type, declaredReply);
+  }
+
+  /**
+   * Checks that the fields of a student's record can be sent, including those of nested records.
+   */
   private void checkFields(String type) {
     ClassNode record = student.find(type).orElse(null);
     if (record == null || !student.isSubtype(type, RECORD) || !checkedRecords.add(type)) {
@@ -144,30 +157,35 @@ final class MessageScan {
 
     @Override
     public SignatureVisitor visitArrayType() {
-      unsendable("an array");
+      rejectField("an array");
       return this;
     }
 
     @Override
     public void visitClassType(String type) {
-      if (SENDABLE.contains(type) || isReply(type) || student.isSubtype(type, "java/lang/Enum")) {
+      if (SENDABLE_TYPES.contains(type)
+          || isMessageType(type)
+          || student.isSubtype(type, "java/lang/Enum")) {
         checkFields(type);
       } else {
-        unsendable("the type " + name(type));
+        rejectField("the type " + simpleName(type));
       }
     }
 
-    private void unsendable(String what) {
+    private void rejectField(String problem) {
       reject(
           record,
           sources.lineOfComponent(Lines.fileOf(record), record.name, field.name),
-          "%s in the message field %s.%s".formatted(what, name(record.name), field.name),
+          "%s in the message field %s.%s".formatted(problem, simpleName(record.name), field.name),
           "use strings, numbers, booleans, enums, records, and a List of these");
     }
   }
 
-  /** True for a valid reply type: a record, or an interface that several records implement. */
-  private boolean isReply(String type) {
+  /**
+   * True for a type that can be a reply, or be nested in a message: a record, an interface of the
+   * student's, a type of the lab's API, or Request.
+   */
+  private boolean isMessageType(String type) {
     return student.isSubtype(type, RECORD)
         || isInterface(type)
         || student.isOfLab(type)
@@ -175,14 +193,17 @@ final class MessageScan {
   }
 
   private boolean isInterface(String type) {
-    return student.find(type).filter(it -> (it.access & Opcodes.ACC_INTERFACE) != 0).isPresent();
+    return student
+        .find(type)
+        .filter(node -> (node.access & Opcodes.ACC_INTERFACE) != 0)
+        .isPresent();
   }
 
-  private static String name(String type) {
+  private static String simpleName(String type) {
     return type.replaceFirst(".*[/.$](?=.)", "");
   }
 
-  private void reject(ClassNode in, int line, String what, String advice) {
-    found.add(new Found(Lines.fileOf(in), line, what, advice));
+  private void reject(ClassNode owner, int line, String problem, String advice) {
+    problems.add(new Found(Lines.fileOf(owner), line, problem, advice));
   }
 }

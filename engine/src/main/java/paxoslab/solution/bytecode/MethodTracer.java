@@ -1,12 +1,10 @@
 package paxoslab.solution.bytecode;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.commons.GeneratorAdapter;
@@ -14,7 +12,6 @@ import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.IincInsnNode;
 import org.objectweb.asm.tree.InsnList;
-import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.LocalVariableNode;
@@ -25,29 +22,25 @@ import paxoslab.guard.Traced;
 import paxoslab.guard.Tracer;
 
 /**
- * Adds the calls of {@link Traced} to one method. It adds no jumps, and uses its temporary
- * variables only between two instructions, so the method's frames stay valid.
+ * Instruments one method of a student's code for the debugger. It inserts calls of the hooks in
+ * {@link Traced}, which report the method's entry and return, each line that begins, each value
+ * that is read or assigned to a local variable, and each object that may have changed. For example,
+ * {@code int n = log.size();} calls {@code line}, then {@code read} for {@code log} and for {@code
+ * log.size()}, and then {@code local} for {@code n}.
+ *
+ * <p>The tracer first collects <em>snippets</em> of code to go before or after each instruction,
+ * and then inserts them all. The snippets contain no jumps, and their temporary variables live only
+ * across one original instruction, so the method's stack map frames stay valid.
  */
 final class MethodTracer {
   private static final String TRACED = Type.getInternalName(Traced.class);
   private static final Type OBJECT = Type.getType(Object.class);
 
-  /** The JDK's types whose objects can change. */
-  private static final Pattern MUTABLE =
-      Pattern.compile(
-          "java/util/(?!stream/|function/|Optional|Objects|Random|Comparator|.*Future).*|java/lang/(StringBu.*|System|Iterable|Appendable)");
-
-  /** Methods that change nothing. One that is missing here only costs time. */
-  private static final Pattern READS =
-      Pattern.compile(
-          "get|getOrDefault|getKey|getValue|size|length|is[A-Z].*|contains.*|equals|hashCode|toString|hasNext|next|stream|forEach|of|copyOf|<init>");
-
-  private static final Pattern VIEWS =
-      Pattern.compile(
-          "(sub|head|tail|descending)[A-Z].*|.*[kK]eySet|values|entrySet|.*[iI]terator");
-
-  /** The element types of the array stores, from IASTORE on. */
-  private static final List<Type> ELEMENTS =
+  /**
+   * The type of the value that each array store takes from the stack, for the opcodes IASTORE to
+   * SASTORE.
+   */
+  private static final List<Type> ARRAY_ELEMENT_TYPES =
       List.of(
           Type.INT_TYPE,
           Type.LONG_TYPE,
@@ -59,96 +52,123 @@ final class MethodTracer {
           Type.INT_TYPE);
 
   private final MethodNode method;
-  private final int number;
+  private final int methodNumber;
   private final List<String> names;
-  private final boolean isRoot;
-  private final StudentClasses types;
+  private final boolean isStateRoot;
+  private final StudentClasses studentClasses;
   private final Expressions expressions;
 
-  // Inserted at the end, because the scopes of local variables are looked up by index.
-  private final Map<AbstractInsnNode, MethodNode> before = new LinkedHashMap<>();
-  private final Map<AbstractInsnNode, MethodNode> after = new LinkedHashMap<>();
+  // The snippets for each instruction, each in a MethodNode that serves as a buffer. Inserting them
+  // immediately would shift the indexes by which the scopes of variables are looked up.
+  private final Map<AbstractInsnNode, MethodNode> codeBefore = new LinkedHashMap<>();
+  private final Map<AbstractInsnNode, MethodNode> codeAfter = new LinkedHashMap<>();
 
-  /** False in a constructor until it has called another: until then, no code may get "this". */
-  private boolean initialized;
+  /**
+   * False in a constructor before its call of {@code super(…)} or {@code this(…)}. Until then, the
+   * JVM forbids passing {@code this} to a hook.
+   */
+  private boolean isThisInitialized;
 
+  /** The number of NEW instructions whose constructor call hasn't been visited yet. */
   private int uninitializedObjects;
 
-  /** Numbers the names of variables and expressions by adding them to {@code names}. */
+  /**
+   * Prepares to instrument a method.
+   *
+   * @param methodNumber identifies the method to the hooks
+   * @param names the solution's table of variable names and expression texts. The tracer adds to
+   *     it, and passes indexes into it to the hooks.
+   * @param isStateRoot true if the method's class is a peer, server, client or state machine, whose
+   *     objects hold a node's state
+   */
   MethodTracer(
-      MethodNode method, int number, List<String> names, boolean isRoot, StudentClasses types) {
-    this.types = types;
+      MethodNode method,
+      int methodNumber,
+      List<String> names,
+      boolean isStateRoot,
+      StudentClasses studentClasses) {
+    this.studentClasses = studentClasses;
     this.expressions = new Expressions(method);
     this.method = method;
-    this.number = number;
+    this.methodNumber = methodNumber;
     this.names = names;
-    this.isRoot = isRoot;
-    this.initialized = !method.name.equals("<init>");
+    this.isStateRoot = isStateRoot;
+    this.isThisInitialized = !method.name.equals("<init>");
   }
 
-  /** Reports only that the method begins, so that the debugger can avoid running it. */
+  /**
+   * Instruments a method that isn't traced. It reports only its entry, so that the debugger can
+   * avoid running it.
+   */
   static void markEntry(MethodNode method) {
     method.instructions.insert(
         new MethodInsnNode(Opcodes.INVOKESTATIC, TRACED, "enterUntraced", "()V", false));
   }
 
+  /** Instruments the method in place. */
   void trace() {
-    InsnList entry = entry();
+    InsnList entry = entryCode();
     method.instructions.forEach(this::visit);
-    before.forEach((insn, code) -> method.instructions.insertBefore(insn, code.instructions));
-    after.forEach((insn, code) -> method.instructions.insert(insn, code.instructions));
+    codeBefore.forEach((insn, code) -> method.instructions.insertBefore(insn, code.instructions));
+    codeAfter.forEach((insn, code) -> method.instructions.insert(insn, code.instructions));
     method.instructions.insert(entry);
   }
 
-  private InsnList entry() {
-    MethodNode piece = new MethodNode();
-    GeneratorAdapter code = code(piece);
+  /** Returns the code that reports the method's entry and its arguments. */
+  private InsnList entryCode() {
+    MethodNode snippet = new MethodNode();
+    GeneratorAdapter code = generator(snippet);
     boolean isStatic = (method.access & Opcodes.ACC_STATIC) != 0;
-    if (isStatic || !initialized) {
+    if (isStatic || !isThisInitialized) {
       code.visitInsn(Opcodes.ACONST_NULL);
     } else {
-      piece.visitVarInsn(Opcodes.ALOAD, 0);
+      snippet.visitVarInsn(Opcodes.ALOAD, 0);
     }
     code.push(site(Lines.first(method)));
-    call(piece, "enter", "(Ljava/lang/Object;I)V");
-    int slots = (Type.getArgumentsAndReturnSizes(method.desc) >> 2) - (isStatic ? 1 : 0);
+    callHook(snippet, "enter", "(Ljava/lang/Object;I)V");
+    // ASM's size of the arguments always includes a slot for "this".
+    int parameterSlots = (Type.getArgumentsAndReturnSizes(method.desc) >> 2) - (isStatic ? 1 : 0);
     expressions
         .variables()
-        .filter(local -> local.index < slots)
-        .sorted((a, b) -> a.index - b.index)
-        .forEach(local -> report(piece, local));
-    return piece.instructions;
+        .filter(local -> local.index < parameterSlots)
+        .sorted(Comparator.comparingInt(local -> local.index))
+        .forEach(local -> reportVariable(snippet, local));
+    return snippet.instructions;
   }
 
   private void visit(AbstractInsnNode insn) {
-    int op = insn.getOpcode();
+    int opcode = insn.getOpcode();
     if (insn instanceof LineNumberNode line) {
-      lineBegins(start(line), line.line);
+      traceLineStart(lineStart(line), line.line);
     } else if (insn instanceof JumpInsnNode jump) {
-      jumps(jump);
-    } else if (insn instanceof VarInsnNode store && op >= Opcodes.ISTORE) {
-      local(insn, store.var);
-    } else if (insn instanceof IincInsnNode step) {
-      local(insn, step.var);
-    } else if (op == Opcodes.NEW) {
+      traceBackwardJump(jump);
+    } else if (insn instanceof VarInsnNode store && opcode >= Opcodes.ISTORE) {
+      traceVariableWrite(insn, store.var);
+    } else if (insn instanceof IincInsnNode increment) {
+      traceVariableWrite(insn, increment.var);
+    } else if (opcode == Opcodes.NEW) {
       uninitializedObjects++;
-    } else if (op == Opcodes.PUTFIELD && initialized) {
-      wrote(insn, keep(insn, OBJECT, Type.getType(((FieldInsnNode) insn).desc)).get(0));
-    } else if (op >= Opcodes.IASTORE && op <= Opcodes.SASTORE) {
-      wrote(insn, keep(insn, OBJECT, Type.INT_TYPE, ELEMENTS.get(op - Opcodes.IASTORE)).get(0));
-    } else if (op >= Opcodes.IRETURN && op <= Opcodes.RETURN) {
-      returns(insn);
+    } else if (opcode == Opcodes.PUTFIELD && isThisInitialized) {
+      traceStore(insn, OBJECT, Type.getType(((FieldInsnNode) insn).desc));
+    } else if (opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE) {
+      traceStore(insn, OBJECT, Type.INT_TYPE, ARRAY_ELEMENT_TYPES.get(opcode - Opcodes.IASTORE));
+    } else if (opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN) {
+      traceReturn(insn);
     } else if (insn instanceof MethodInsnNode call) {
-      visitCall(call);
+      traceCall(call);
     }
     Expressions.Read read = expressions.at(insn);
     if (read != null) {
-      read(insn, read);
+      traceRead(insn, read);
     }
   }
 
-  /** The compiler may count the jump that ends a block as part of a pattern's line after it. */
-  private static AbstractInsnNode start(LineNumberNode line) {
+  /**
+   * Returns the node after which a line's code really begins. That is normally its line number. But
+   * for a line with an {@code instanceof} pattern, javac may put the GOTO that ends the previous
+   * block first, and the line then begins after that GOTO.
+   */
+  private static AbstractInsnNode lineStart(LineNumberNode line) {
     AbstractInsnNode first = Lines.next(line);
     if (first != null && first.getOpcode() == Opcodes.GOTO) {
       for (AbstractInsnNode insn = first;
@@ -162,185 +182,218 @@ final class MethodTracer {
     return line;
   }
 
-  /** A loop over elements goes back into the middle of its first line, where no line begins. */
-  private void jumps(JumpInsnNode jump) {
-    if (method.instructions.indexOf(jump.label) < method.instructions.indexOf(jump)) {
-      AbstractInsnNode earlier = Lines.next(jump.label);
-      while (earlier != null && !(earlier instanceof LineNumberNode)) {
-        earlier = earlier.getPrevious();
-      }
-      if (earlier instanceof LineNumberNode line && Lines.next(line) != Lines.next(jump.label)) {
-        lineBegins(jump.label, line.line);
-      }
+  /**
+   * Reports a loop's header line in each iteration. A for-each loop jumps back into the middle of
+   * that line, and would otherwise bypass the hook at its start.
+   */
+  private void traceBackwardJump(JumpInsnNode jump) {
+    boolean isBackward =
+        method.instructions.indexOf(jump.label) < method.instructions.indexOf(jump);
+    if (!isBackward) {
+      return;
+    }
+    AbstractInsnNode target = Lines.next(jump.label);
+    AbstractInsnNode earlier = target;
+    while (earlier != null && !(earlier instanceof LineNumberNode)) {
+      earlier = earlier.getPrevious();
+    }
+    if (earlier instanceof LineNumberNode line && Lines.next(line) != target) {
+      traceLineStart(jump.label, line.line);
     }
   }
 
-  private void lineBegins(AbstractInsnNode previous, int line) {
+  /** Reports that a line begins at the first instruction after {@code previous}. */
+  private void traceLineStart(AbstractInsnNode previous, int line) {
     AbstractInsnNode first = Lines.next(previous);
     if (first != null) {
-      // Frames name a new object by the label before its "new", so nothing may come between.
-      MethodNode piece = piece(first.getOpcode() == Opcodes.NEW ? after : before, first);
-      code(piece).push(site(line));
-      call(piece, "line", "(I)V");
+      // Frames identify a new object by the label before its NEW, so no code may separate the two.
+      MethodNode snippet =
+          snippetAt(first.getOpcode() == Opcodes.NEW ? codeAfter : codeBefore, first);
+      generator(snippet).push(site(line));
+      callHook(snippet, "line", "(I)V");
     }
   }
 
-  private void local(AbstractInsnNode insn, int slot) {
-    expressions.variable(insn, slot).ifPresent(local -> report(piece(after, insn), local));
+  private void traceVariableWrite(AbstractInsnNode insn, int slot) {
+    expressions
+        .variable(insn, slot)
+        .ifPresent(local -> reportVariable(snippetAt(codeAfter, insn), local));
+  }
+
+  /** Reports a store into a field or array. Its first operand is the object that changes. */
+  private void traceStore(AbstractInsnNode insn, Type... operands) {
+    List<Integer> slots = saveOperands(insn, operands);
+    reportWrite(insn, slots.get(0));
   }
 
   /** Reports the value that an instruction leaves on the stack, unless the code discards it. */
-  private void read(AbstractInsnNode insn, Expressions.Read read) {
-    AbstractInsnNode next = Expressions.consumer(insn);
-    int consumer = next.getOpcode();
-    if (consumer == Opcodes.POP || consumer == Opcodes.POP2) {
+  private void traceRead(AbstractInsnNode insn, Expressions.Read read) {
+    AbstractInsnNode consumer = Expressions.consumer(insn);
+    if (consumer.getOpcode() == Opcodes.POP || consumer.getOpcode() == Opcodes.POP2) {
       return;
     }
-    MethodNode piece = piece(after, insn);
-    GeneratorAdapter code = code(piece);
-    boolean wide = read.type().getSize() == 2;
+    MethodNode snippet = snippetAt(codeAfter, insn);
+    GeneratorAdapter code = generator(snippet);
+    boolean takesTwoSlots = read.type().getSize() == 2;
     if (insn instanceof FieldInsnNode field && !isConstant(field)) {
-      piece(before, insn).visitInsn(Opcodes.DUP);
-      piece.visitInsn(wide ? Opcodes.DUP2_X1 : Opcodes.DUP_X1);
+      // The hook also gets the field's owner. The stack becomes: value, boxed value, owner.
+      snippetAt(codeBefore, insn).visitInsn(Opcodes.DUP);
+      snippet.visitInsn(takesTwoSlots ? Opcodes.DUP2_X1 : Opcodes.DUP_X1);
       code.valueOf(read.type());
       code.swap();
     } else {
-      piece.visitInsn(wide ? Opcodes.DUP2 : Opcodes.DUP);
+      // The stack becomes: value, boxed value, null.
+      snippet.visitInsn(takesTwoSlots ? Opcodes.DUP2 : Opcodes.DUP);
       code.valueOf(read.type());
-      piece.visitInsn(Opcodes.ACONST_NULL);
+      snippet.visitInsn(Opcodes.ACONST_NULL);
     }
-    code.push(number(read.name()));
-    boolean isStored =
-        next instanceof VarInsnNode store
-            && consumer >= Opcodes.ISTORE
-            && expressions.variable(store, store.var).isPresent();
-    code.push(isStored || (consumer >= Opcodes.IRETURN && consumer <= Opcodes.ARETURN));
-    call(piece, "read", "(Ljava/lang/Object;Ljava/lang/Object;IZ)V");
+    code.push(nameIndex(read.name()));
+    code.push(storesOrReturnsValue(consumer));
+    callHook(snippet, "read", "(Ljava/lang/Object;Ljava/lang/Object;IZ)V");
+  }
+
+  private boolean storesOrReturnsValue(AbstractInsnNode insn) {
+    int opcode = insn.getOpcode();
+    if (insn instanceof VarInsnNode store && opcode >= Opcodes.ISTORE) {
+      return expressions.variable(store, store.var).isPresent();
+    }
+    return opcode >= Opcodes.IRETURN && opcode <= Opcodes.ARETURN;
   }
 
   private boolean isConstant(FieldInsnNode field) {
-    boolean isPlain = field.desc.length() == 1 || field.desc.equals("Ljava/lang/String;");
-    return isPlain
-        && types.find(field.owner).stream()
+    boolean isPrimitiveOrString =
+        field.desc.length() == 1 || field.desc.equals("Ljava/lang/String;");
+    return isPrimitiveOrString
+        && studentClasses.find(field.owner).stream()
             .flatMap(owner -> owner.fields.stream())
-            .anyMatch(one -> one.name.equals(field.name) && (one.access & Opcodes.ACC_FINAL) != 0);
+            .anyMatch(
+                declared ->
+                    declared.name.equals(field.name) && (declared.access & Opcodes.ACC_FINAL) != 0);
   }
 
-  private void report(MethodNode piece, LocalVariableNode local) {
+  private void reportVariable(MethodNode snippet, LocalVariableNode local) {
     Type type = Type.getType(local.desc);
-    piece.visitVarInsn(type.getOpcode(Opcodes.ILOAD), local.index);
-    reportTop(piece, type, local.name);
+    snippet.visitVarInsn(type.getOpcode(Opcodes.ILOAD), local.index);
+    reportTopOfStack(snippet, type, local.name);
   }
 
-  private void reportTop(MethodNode piece, Type type, String name) {
-    code(piece).valueOf(type);
-    code(piece).push(number(name));
-    call(piece, "local", "(Ljava/lang/Object;I)V");
+  private void reportTopOfStack(MethodNode snippet, Type type, String name) {
+    generator(snippet).valueOf(type);
+    generator(snippet).push(nameIndex(name));
+    callHook(snippet, "local", "(Ljava/lang/Object;I)V");
   }
 
-  private int number(String name) {
+  private int nameIndex(String name) {
     if (!names.contains(name)) {
       names.add(name);
     }
     return names.indexOf(name);
   }
 
-  private void returns(AbstractInsnNode insn) {
-    MethodNode piece = piece(before, insn);
+  private void traceReturn(AbstractInsnNode insn) {
+    MethodNode snippet = snippetAt(codeBefore, insn);
     Type result = Type.getReturnType(method.desc);
     if (result.getSize() > 0) {
-      piece.visitInsn(result.getSize() == 2 ? Opcodes.DUP2 : Opcodes.DUP);
-      reportTop(piece, result, "return");
+      snippet.visitInsn(result.getSize() == 2 ? Opcodes.DUP2 : Opcodes.DUP);
+      reportTopOfStack(snippet, result, "return");
     }
-    call(piece, "leave", "()V");
+    callHook(snippet, "leave", "()V");
   }
 
-  private void visitCall(MethodInsnNode call) {
+  private void traceCall(MethodInsnNode call) {
     if (call.name.equals("<init>")) {
-      if (uninitializedObjects-- == 0 && !initialized) {
-        initialized = true;
-        uninitializedObjects = 0;
-        if (isRoot) {
-          piece(after, call).visitVarInsn(Opcodes.ALOAD, 0);
-          call(piece(after, call), "constructing", "(Ljava/lang/Object;)V");
-        }
-      }
-    } else if (getsMutator(call)) {
-      piece(after, call).visitInsn(Opcodes.ACONST_NULL);
-      call(piece(after, call), "wrote", "(Ljava/lang/Object;)V");
-    } else if (mayChange(call.owner, call.name)) {
-      collectionCall(call);
+      traceConstructorCall(call);
+    } else if (JdkSideEffects.takesMutatingMethodReference(call)) {
+      // Null tells the hook that the changed object is unknown.
+      snippetAt(codeAfter, call).visitInsn(Opcodes.ACONST_NULL);
+      callHook(snippetAt(codeAfter, call), "wrote", "(Ljava/lang/Object;)V");
+    } else if (JdkSideEffects.mayChange(call.owner, call.name)) {
+      traceMutatingCall(call);
     }
   }
 
-  private void collectionCall(MethodInsnNode call) {
+  private void traceConstructorCall(MethodInsnNode call) {
+    if (isThisInitialized || uninitializedObjects > 0) {
+      uninitializedObjects--;
+      return;
+    }
+    // No NEW belongs to this call, so it is super(…) or this(…).
+    isThisInitialized = true;
+    if (isStateRoot) {
+      MethodNode snippet = snippetAt(codeAfter, call);
+      snippet.visitVarInsn(Opcodes.ALOAD, 0);
+      callHook(snippet, "constructing", "(Ljava/lang/Object;)V");
+    }
+  }
+
+  /** Reports the objects that a JDK method may change, or the view that it returns. */
+  private void traceMutatingCall(MethodInsnNode call) {
     boolean isStatic = call.getOpcode() == Opcodes.INVOKESTATIC;
     List<Type> operands = new ArrayList<>(isStatic ? List.of() : List.of(OBJECT));
     operands.addAll(List.of(Type.getArgumentTypes(call.desc)));
-    List<Integer> slots = keep(call, operands.toArray(Type[]::new));
+    List<Integer> slots = saveOperands(call, operands.toArray(Type[]::new));
     if (isStatic) {
-      // Such as Collections.sort and System.arraycopy.
+      // A static method that returns no object, such as Collections.sort, may change any argument.
+      boolean returnsObject = isReference(Type.getReturnType(call.desc));
       for (int i = 0; i < slots.size(); i++) {
-        if (operands.get(i).getSort() >= Type.ARRAY
-            && Type.getReturnType(call.desc).getSort() < Type.ARRAY) {
-          wrote(call, slots.get(i));
+        if (isReference(operands.get(i)) && !returnsObject) {
+          reportWrite(call, slots.get(i));
         }
       }
-    } else if (VIEWS.matcher(call.name).matches() && call.desc.endsWith(";")) {
-      MethodNode piece = piece(after, call);
-      piece.visitInsn(Opcodes.DUP);
-      piece.visitVarInsn(Opcodes.ALOAD, slots.get(0));
-      call(piece, "derived", "(Ljava/lang/Object;Ljava/lang/Object;)V");
+    } else if (JdkSideEffects.returnsView(call)) {
+      MethodNode snippet = snippetAt(codeAfter, call);
+      snippet.visitInsn(Opcodes.DUP);
+      snippet.visitVarInsn(Opcodes.ALOAD, slots.get(0));
+      callHook(snippet, "derived", "(Ljava/lang/Object;Ljava/lang/Object;)V");
     } else {
-      wrote(call, slots.get(0));
+      reportWrite(call, slots.get(0));
     }
   }
 
-  private static boolean mayChange(String owner, String name) {
-    return MUTABLE.matcher(owner).matches() && !READS.matcher(name).matches();
+  private static boolean isReference(Type type) {
+    return type.getSort() == Type.ARRAY || type.getSort() == Type.OBJECT;
   }
 
-  /** True for a call such as {@code forEach(set::add)}, which changes what no line names. */
-  private static boolean getsMutator(MethodInsnNode call) {
-    return Lines.previous(call) instanceof InvokeDynamicInsnNode reference
-        && Stream.of(reference.bsmArgs)
-            .anyMatch(it -> it instanceof Handle to && mayChange(to.getOwner(), to.getName()));
-  }
-
-  /** Copies an instruction's operands to temporary variables; returns their slots. */
-  private List<Integer> keep(AbstractInsnNode insn, Type... operands) {
-    MethodNode piece = piece(before, insn);
+  /**
+   * Copies an instruction's operands to temporary variables before it runs, and returns their
+   * slots. Each gets two slots, in case it is a long or double.
+   */
+  private List<Integer> saveOperands(AbstractInsnNode insn, Type... operands) {
+    MethodNode snippet = snippetAt(codeBefore, insn);
     List<Integer> slots = new ArrayList<>();
     for (int i = 0; i < operands.length; i++) {
       slots.add(method.maxLocals + 2 * i);
     }
     for (int i = operands.length - 1; i >= 0; i--) {
-      piece.visitVarInsn(operands[i].getOpcode(Opcodes.ISTORE), slots.get(i));
+      snippet.visitVarInsn(operands[i].getOpcode(Opcodes.ISTORE), slots.get(i));
     }
     for (int i = 0; i < operands.length; i++) {
-      piece.visitVarInsn(operands[i].getOpcode(Opcodes.ILOAD), slots.get(i));
+      snippet.visitVarInsn(operands[i].getOpcode(Opcodes.ILOAD), slots.get(i));
     }
     return slots;
   }
 
-  private void wrote(AbstractInsnNode insn, int slot) {
-    piece(after, insn).visitVarInsn(Opcodes.ALOAD, slot);
-    call(piece(after, insn), "wrote", "(Ljava/lang/Object;)V");
+  /** Reports, after an instruction, that the object in a temporary variable may have changed. */
+  private void reportWrite(AbstractInsnNode insn, int slot) {
+    snippetAt(codeAfter, insn).visitVarInsn(Opcodes.ALOAD, slot);
+    callHook(snippetAt(codeAfter, insn), "wrote", "(Ljava/lang/Object;)V");
   }
 
+  /** Packs the method's number and a line into the one int that the hooks take. */
   private int site(int line) {
-    return number << Tracer.LINE_BITS | line;
+    return methodNumber << Tracer.LINE_BITS | line;
   }
 
-  private static MethodNode piece(Map<AbstractInsnNode, MethodNode> pieces, AbstractInsnNode insn) {
-    return pieces.computeIfAbsent(insn, any -> new MethodNode());
+  private static MethodNode snippetAt(
+      Map<AbstractInsnNode, MethodNode> snippets, AbstractInsnNode insn) {
+    return snippets.computeIfAbsent(insn, unused -> new MethodNode());
   }
 
-  private static GeneratorAdapter code(MethodNode piece) {
-    return new GeneratorAdapter(piece, Opcodes.ACC_STATIC, "piece", "()V");
+  private static GeneratorAdapter generator(MethodNode snippet) {
+    return new GeneratorAdapter(snippet, Opcodes.ACC_STATIC, "piece", "()V");
   }
 
-  private static void call(MethodNode piece, String name, String descriptor) {
-    piece.visitMethodInsn(Opcodes.INVOKESTATIC, TRACED, name, descriptor, false);
+  private static void callHook(MethodNode snippet, String name, String descriptor) {
+    snippet.visitMethodInsn(Opcodes.INVOKESTATIC, TRACED, name, descriptor, false);
   }
 }

@@ -14,55 +14,56 @@ import org.objectweb.asm.Type;
 import org.objectweb.asm.commons.AnalyzerAdapter;
 
 /**
- * Numbers the points in a student's code that can be mutated: a condition is inverted, a number is
- * off by one, or a call is skipped. {@link paxoslab.guard.Guard} applies the mutation that the host
- * selects each time a peer reaches that point. The simulator uses this to find a change that makes
- * a test pass.
+ * Inserts numbered <em>mutation points</em> into a student's code. At such a point, a replay can
+ * invert a condition, change an arithmetic result by one, or skip a call of one of the student's
+ * void methods. Each point calls {@link paxoslab.guard.Guard} with its number, and the guard
+ * applies the mutation if that number is selected. The simulator uses this to find a change that
+ * makes a failed test pass.
  */
 final class MutationPoints extends ClassVisitor {
   private static final Set<Integer> ARITHMETIC =
       Set.of(Opcodes.IADD, Opcodes.ISUB, Opcodes.IMUL, Opcodes.IDIV);
 
   /** The number of the next mutation point, counted across all classes of a solution. */
-  private final AtomicInteger next;
+  private final AtomicInteger nextPoint;
 
   /** The internal name of the class. */
   private final String owner;
 
-  private MutationPoints(ClassVisitor out, String owner, AtomicInteger next) {
+  private MutationPoints(ClassVisitor out, String owner, AtomicInteger nextPoint) {
     super(Opcodes.ASM9, out);
     this.owner = owner;
-    this.next = next;
+    this.nextPoint = nextPoint;
   }
 
   /**
    * Returns the class with numbered mutation points.
    *
-   * @param decided a class that {@link BranchInstrumenter} has instrumented
+   * @param classFile a class that {@link BranchInstrumenter} has instrumented
    */
-  static byte[] numbered(byte[] decided, AtomicInteger next) {
-    ClassReader reader = new ClassReader(decided);
+  static byte[] numbered(byte[] classFile, AtomicInteger nextPoint) {
+    ClassReader reader = new ClassReader(classFile);
     ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
     reader.accept(
-        new MutationPoints(writer, reader.getClassName(), next), ClassReader.EXPAND_FRAMES);
+        new MutationPoints(writer, reader.getClassName(), nextPoint), ClassReader.EXPAND_FRAMES);
     return writer.toByteArray();
   }
 
   @Override
   public MethodVisitor visitMethod(
-      int access, String method, String type, String signature, String[] exceptions) {
-    MethodVisitor out = super.visitMethod(access, method, type, signature, exceptions);
-    return new Numbered(access, method, type, out);
+      int access, String method, String descriptor, String signature, String[] exceptions) {
+    MethodVisitor out = super.visitMethod(access, method, descriptor, signature, exceptions);
+    return new MethodInstrumenter(access, method, descriptor, out);
   }
 
-  private final class Numbered extends AnalyzerAdapter {
-    Numbered(int access, String method, String type, MethodVisitor out) {
-      super(Opcodes.ASM9, owner, access, method, type, out);
+  private final class MethodInstrumenter extends AnalyzerAdapter {
+    MethodInstrumenter(int access, String method, String descriptor, MethodVisitor out) {
+      super(Opcodes.ASM9, owner, access, method, descriptor, out);
     }
 
     /** Calls the guard's method with the number of a new mutation point as its last argument. */
-    private void guard(String name, String descriptor) {
-      super.visitLdcInsn(next.getAndIncrement());
+    private void addMutationPoint(String name, String descriptor) {
+      super.visitLdcInsn(nextPoint.getAndIncrement());
       super.visitMethodInsn(Opcodes.INVOKESTATIC, MethodRewriter.GUARD, name, descriptor, false);
     }
 
@@ -70,38 +71,46 @@ final class MutationPoints extends ClassVisitor {
     public void visitInsn(int opcode) {
       super.visitInsn(opcode);
       if (ARITHMETIC.contains(opcode)) {
+        // One point adds 1 to the result, and another subtracts 1.
         super.visitInsn(Opcodes.ICONST_1);
-        guard("shifted", "(III)I");
+        addMutationPoint("shifted", "(III)I");
         super.visitInsn(Opcodes.ICONST_M1);
-        guard("shifted", "(III)I");
+        addMutationPoint("shifted", "(III)I");
       }
     }
 
     @Override
     public void visitMethodInsn(
-        int opcode, String type, String name, String descriptor, boolean isInterface) {
-      String folder = owner.substring(0, owner.lastIndexOf('/') + 1);
-      if (type.startsWith(folder)
-          && descriptor.endsWith(")V")
-          && !name.equals("<init>")
-          && locals != null) {
-        callOrNot(opcode, type, name, descriptor, isInterface);
+        int opcode, String calledClass, String name, String descriptor, boolean isInterface) {
+      String packagePrefix = owner.substring(0, owner.lastIndexOf('/') + 1);
+      boolean isStudentsVoidMethod =
+          calledClass.startsWith(packagePrefix)
+              && descriptor.endsWith(")V")
+              && !name.equals("<init>");
+      boolean isReachable = locals != null;
+      if (isStudentsVoidMethod && isReachable) {
+        emitSkippableCall(opcode, calledClass, name, descriptor, isInterface);
         return;
       }
-      super.visitMethodInsn(opcode, type, name, descriptor, isInterface);
-      if (type.equals(MethodRewriter.GUARD) && BranchInstrumenter.CONDITIONS.contains(name)) {
-        guard("condition", "(ZI)Z");
+      super.visitMethodInsn(opcode, calledClass, name, descriptor, isInterface);
+      if (calledClass.equals(MethodRewriter.GUARD)
+          && BranchInstrumenter.CONDITIONS.contains(name)) {
+        addMutationPoint("condition", "(ZI)Z");
       }
     }
 
-    private void callOrNot(
-        int opcode, String type, String name, String descriptor, boolean isInterface) {
+    /**
+     * Emits code that discards a call's operands if its mutation point is selected, and otherwise
+     * makes the call.
+     */
+    private void emitSkippableCall(
+        int opcode, String calledClass, String name, String descriptor, boolean isInterface) {
       Label call = new Label();
       Label after = new Label();
-      guard("isChanged", "(I)Z");
+      addMutationPoint("isChanged", "(I)Z");
       super.visitJumpInsn(Opcodes.IFEQ, call);
-      List<Object> variables = frame(locals);
-      List<Object> operands = frame(stack);
+      List<Object> variables = toFrameTypes(locals);
+      List<Object> operands = toFrameTypes(stack);
       Type[] arguments = Type.getArgumentTypes(descriptor);
       for (int i = arguments.length - 1; i >= 0; i--) {
         super.visitInsn(arguments[i].getSize() == 2 ? Opcodes.POP2 : Opcodes.POP);
@@ -109,15 +118,16 @@ final class MutationPoints extends ClassVisitor {
       if (opcode != Opcodes.INVOKESTATIC) {
         super.visitInsn(Opcodes.POP);
       }
-      List<Object> left = frame(stack);
+      List<Object> operandsAfterCall = toFrameTypes(stack);
       super.visitJumpInsn(Opcodes.GOTO, after);
-      label(call, variables, operands);
-      super.visitMethodInsn(opcode, type, name, descriptor, isInterface);
-      label(after, variables, left);
-      super.visitInsn(Opcodes.NOP); // Another frame may follow, which must have its own place.
+      emitLabelWithFrame(call, variables, operands);
+      super.visitMethodInsn(opcode, calledClass, name, descriptor, isInterface);
+      emitLabelWithFrame(after, variables, operandsAfterCall);
+      // Another frame may follow, and two frames can't share an offset.
+      super.visitInsn(Opcodes.NOP);
     }
 
-    private void label(Label label, List<Object> variables, List<Object> operands) {
+    private void emitLabelWithFrame(Label label, List<Object> variables, List<Object> operands) {
       super.visitLabel(label);
       super.visitFrame(
           Opcodes.F_NEW,
@@ -128,7 +138,7 @@ final class MutationPoints extends ClassVisitor {
     }
 
     /** Converts types to the format of a stack map frame, where a long or double is one element. */
-    private static List<Object> frame(List<Object> types) {
+    private static List<Object> toFrameTypes(List<Object> types) {
       List<Object> frame = new ArrayList<>();
       for (int i = 0; i < types.size(); i++) {
         frame.add(types.get(i));

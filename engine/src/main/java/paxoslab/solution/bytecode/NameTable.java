@@ -8,8 +8,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Reads tables of internal names. A line holds one name, or a prefix and what follows it in each
- * name: {@code java/lang/System. nanoTime currentTimeMillis}.
+ * Parses compact tables of class and member names. A line holds either one name, or a prefix
+ * followed by several endings. For example, {@code java/io/ Reader Writer} stands for {@code
+ * java/io/Reader} and {@code java/io/Writer}.
  */
 final class NameTable {
   private NameTable() {}
@@ -26,7 +27,10 @@ final class NameTable {
     return names;
   }
 
-  /** Advice by name: a line that isn't indented is the advice for the names below it. */
+  /**
+   * Parses a table in which each unindented line is the advice for the names indented below it.
+   * Returns the advice by name.
+   */
   static Map<String, String> advice(String table) {
     Map<String, String> byName = new LinkedHashMap<>();
     String advice = "";

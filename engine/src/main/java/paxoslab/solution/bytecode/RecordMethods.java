@@ -21,7 +21,8 @@ import org.objectweb.asm.tree.VarInsnNode;
 /**
  * Replaces a record's implicit {@code equals} and {@code hashCode} by ordinary code with the same
  * results. Javac implements them with method handles, which are slow to link and, without the
- * optimizing JIT, slow to run. Invariants compare messages and look up keys at every event.
+ * optimizing JIT, slow to run. That matters because invariants compare messages and look up keys at
+ * every event.
  */
 public final class RecordMethods {
   /** The line number that a student's generated methods get, so that reports name their caller. */
@@ -49,24 +50,25 @@ public final class RecordMethods {
     if (node.recordComponents == null) {
       return classFile;
     }
-    node.methods.replaceAll(new RecordMethods(node)::writtenOut);
+    node.methods.replaceAll(new RecordMethods(node)::replaceIfImplicit);
     ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
     node.accept(writer);
     return writer.toByteArray();
   }
 
-  private MethodNode writtenOut(MethodNode method) {
+  private MethodNode replaceIfImplicit(MethodNode method) {
     if (!isImplicit(method) || method.name.equals("toString")) {
       return method;
     }
-    MethodNode plain = new MethodNode(method.access, method.name, method.desc, null, null);
-    GeneratorAdapter code = new GeneratorAdapter(plain, plain.access, plain.name, plain.desc);
+    MethodNode replacement = new MethodNode(method.access, method.name, method.desc, null, null);
+    GeneratorAdapter code =
+        new GeneratorAdapter(replacement, replacement.access, replacement.name, replacement.desc);
     if (method.name.equals("equals")) {
       writeEquals(code);
     } else {
       writeHashCode(code);
     }
-    return plain;
+    return replacement;
   }
 
   /** True for a record's implicit methods, and for its plain accessors and constructor. */
@@ -74,15 +76,15 @@ public final class RecordMethods {
     if (!"java/lang/Record".equals(owner.superName)) {
       return false;
     }
-    boolean isMember =
+    boolean isConstructorOrAccessor =
         method.name.equals("<init>")
             || owner.fields.stream().anyMatch(field -> field.name.equals(method.name));
     return isImplicit(method)
-        || (isMember
-            && Stream.of(method.instructions.toArray()).allMatch(RecordMethods::onlyCopies));
+        || (isConstructorOrAccessor
+            && Stream.of(method.instructions.toArray()).allMatch(RecordMethods::onlyCopiesValues));
   }
 
-  private static boolean onlyCopies(AbstractInsnNode insn) {
+  private static boolean onlyCopiesValues(AbstractInsnNode insn) {
     return insn.getOpcode() < 0
         || insn instanceof VarInsnNode
         || insn instanceof FieldInsnNode
@@ -105,13 +107,13 @@ public final class RecordMethods {
     code.instanceOf(type);
     code.ifZCmp(GeneratorAdapter.EQ, differs);
     for (RecordComponentNode component : record.recordComponents) {
-      Type its = Type.getType(component.descriptor);
+      Type componentType = Type.getType(component.descriptor);
       code.loadThis();
-      code.getField(type, component.name, its);
+      code.getField(type, component.name, componentType);
       code.loadArg(0);
       code.checkCast(type);
-      code.getField(type, component.name, its);
-      jumpIfDifferent(code, its, differs);
+      code.getField(type, component.name, componentType);
+      jumpIfDifferent(code, componentType, differs);
     }
     code.push(true);
     code.returnValue();
@@ -130,33 +132,33 @@ public final class RecordMethods {
       }
       case Type.FLOAT, Type.DOUBLE -> {
         // As in a record, NaN equals itself, and the two zeros differ.
-        Type[] both = {compared, compared};
-        code.invokeStatic(owner(compared), new Method("compare", Type.INT_TYPE, both));
+        Type[] parameters = {compared, compared};
+        code.invokeStatic(helperClass(compared), new Method("compare", Type.INT_TYPE, parameters));
         code.ifZCmp(GeneratorAdapter.NE, target);
       }
       default -> code.ifCmp(compared, GeneratorAdapter.NE, target);
     }
   }
 
-  /** The JDK's formula, so that hash tables keep their order. */
+  /** Generates {@code hashCode} with the JDK's formula, so that hash tables keep their order. */
   private void writeHashCode(GeneratorAdapter code) {
     code.push(0);
     for (RecordComponentNode component : record.recordComponents) {
-      Type its = Type.getType(component.descriptor);
-      Type owner = owner(its);
-      Type[] argument = {owner.equals(OBJECTS) ? Type.getType(Object.class) : its};
+      Type componentType = Type.getType(component.descriptor);
+      Type helperClass = helperClass(componentType);
+      Type[] argument = {helperClass.equals(OBJECTS) ? Type.getType(Object.class) : componentType};
       code.push(31);
       code.math(GeneratorAdapter.MUL, Type.INT_TYPE);
       code.loadThis();
-      code.getField(type, component.name, its);
-      code.invokeStatic(owner, new Method("hashCode", Type.INT_TYPE, argument));
+      code.getField(type, component.name, componentType);
+      code.invokeStatic(helperClass, new Method("hashCode", Type.INT_TYPE, argument));
       code.math(GeneratorAdapter.ADD, Type.INT_TYPE);
     }
     code.returnValue();
   }
 
   /** The class whose static methods hash and compare values of a type. */
-  private static Type owner(Type value) {
+  private static Type helperClass(Type value) {
     return Type.getType(
         switch (value.getSort()) {
           case Type.BOOLEAN -> Boolean.class;

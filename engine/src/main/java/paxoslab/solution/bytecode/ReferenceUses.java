@@ -21,11 +21,21 @@ import org.objectweb.asm.tree.TryCatchBlockNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /**
- * Follows a reference to an array or collection through one method, to prove that the method
- * neither changes the object nor lets it escape. An unknown use counts as a change.
+ * Proves that a method only reads an array or collection, and neither changes it nor lets it
+ * escape. {@link ConstantTables} uses this to allow static lookup tables in a student's code.
+ *
+ * <p>Starting at the instruction that pushes the reference, the analysis uses the height of the
+ * operand stack to find the instruction that consumes it. That must be a known read-only use, and
+ * anything unknown counts as a change. If the use stores the reference in a local variable, or
+ * yields a view or a mutable element, the analysis follows that in the same way.
+ *
+ * <p>The parameter {@code mutableLevels} says how deeply mutable objects are nested: 2 for an
+ * {@code int[][]}, 1 for a {@code List<String>}, and 0 for an immutable value, with which the
+ * method may do anything.
  */
 final class ReferenceUses {
-  private static final Set<String> QUERIES =
+  /** Methods whose results give no access to the collection or its elements. */
+  private static final Set<String> QUERY_METHODS =
       Set.of(
           "size",
           "isEmpty",
@@ -37,7 +47,12 @@ final class ReferenceUses {
           "indexOf",
           "lastIndexOf",
           "toString");
-  private static final Set<String> ELEMENTS =
+
+  /**
+   * Methods that return an element. A line such as {@code first Key Entry} stands for {@code
+   * firstKey} and {@code firstEntry}.
+   */
+  private static final Set<String> ELEMENT_GETTERS =
       NameTable.names(
           """
           get
@@ -56,13 +71,19 @@ final class ReferenceUses {
           higher
           higher Key Entry
           """);
-  private static final Set<String> VIEWS = Set.of("iterator", "keySet", "values", "subList");
 
-  /** Methods that pass on the elements of their receiver, but not the receiver. */
-  private static final Set<String> TRAVERSALS = Set.of("clone", "forEach", "stream", "toArray");
+  /** Methods that return a view through which the collection could be changed. */
+  private static final Set<String> VIEW_METHODS = Set.of("iterator", "keySet", "values", "subList");
 
-  /** Methods that do the same with an argument. */
-  private static final Set<String> COPIERS =
+  /**
+   * Methods that expose the elements of their receiver but not the receiver itself, and so are safe
+   * if the elements are immutable.
+   */
+  private static final Set<String> TRAVERSAL_METHODS =
+      Set.of("clone", "forEach", "stream", "toArray");
+
+  /** Methods that only read or copy an argument, and so are safe if its elements are immutable. */
+  private static final Set<String> ARGUMENT_READERS =
       NameTable.names(
           """
           java/lang/String.join
@@ -75,51 +96,53 @@ final class ReferenceUses {
 
   private static final int NO_STACK = -1;
 
-  private record Use(AbstractInsnNode load, int depth) {}
+  private record Use(AbstractInsnNode push, int mutableLevels) {}
 
   private final MethodNode method;
-  private final Set<Use> followed = new HashSet<>();
+
+  /** The references that were already followed, so that the analysis of a loop terminates. */
+  private final Set<Use> visited = new HashSet<>();
 
   /** The stack's height before each instruction; {@link #NO_STACK} after a goto or a return. */
-  private final int[] heights;
+  private final int[] stackHeights;
 
   ReferenceUses(ClassNode owner, MethodNode method) {
     this.method = method;
-    heights = new int[method.instructions.size() + 1];
-    AnalyzerAdapter frame =
+    stackHeights = new int[method.instructions.size() + 1];
+    AnalyzerAdapter analyzer =
         new AnalyzerAdapter(owner.name, method.access, method.name, method.desc, null);
     for (AbstractInsnNode insn : method.instructions) {
-      insn.accept(frame);
-      heights[index(insn) + 1] = frame.stack == null ? NO_STACK : frame.stack.size();
+      insn.accept(analyzer);
+      stackHeights[index(insn) + 1] = analyzer.stack == null ? NO_STACK : analyzer.stack.size();
     }
   }
 
-  /**
-   * True if the object that an instruction pushes is only read.
-   *
-   * @param depth its levels of mutable objects: 2 for an {@code int[][]}, 0 for an immutable value
-   */
-  boolean onlyRead(AbstractInsnNode push, int depth) {
-    if (depth == 0 || !followed.add(new Use(push, depth))) {
+  /** True if the method only reads the object that this instruction pushes. */
+  boolean onlyRead(AbstractInsnNode push, int mutableLevels) {
+    if (mutableLevels == 0 || !visited.add(new Use(push, mutableLevels))) {
       return true;
     }
-    int height = heights[index(push) + 1];
+    int height = stackHeights[index(push) + 1];
     for (AbstractInsnNode insn = push.getNext(); insn != null; insn = insn.getNext()) {
-      int above = heights[index(insn)] - height;
-      if (above == 0
+      int slotsAbove = stackHeights[index(insn)] - height;
+      if (slotsAbove == 0
           && insn instanceof JumpInsnNode jump
           && jump.getOpcode() == Opcodes.GOTO
           && index(jump.label) > index(jump)) {
-        insn = jump.label; // The reference is the value of a conditional expression.
-      } else if (insn.getOpcode() >= 0 && reach(insn) > above) {
-        return reads(insn, above, depth);
+        // The reference is the result of one branch of a ?: expression, so skip the other branch.
+        insn = jump.label;
+      } else if (insn.getOpcode() >= 0 && operandSlots(insn) > slotsAbove) {
+        return isReadOnlyUse(insn, slotsAbove, mutableLevels);
       }
     }
     return false;
   }
 
-  /** How far down the stack an instruction may take a reference from, in slots. */
-  private int reach(AbstractInsnNode insn) {
+  /**
+   * Returns how many slots at the top of the stack an instruction may take a reference from. A cast
+   * counts as taking none, because it leaves the reference in place.
+   */
+  private int operandSlots(AbstractInsnNode insn) {
     int opcode = insn.getOpcode();
     if (insn instanceof MethodInsnNode call) {
       return argumentSlots(call.desc) + (opcode == Opcodes.INVOKESTATIC ? 0 : 1);
@@ -128,51 +151,66 @@ final class ReferenceUses {
     } else if (isArrayLoad(opcode)) {
       return 2;
     } else if (opcode <= Opcodes.ALOAD) {
+      // These opcodes only push a constant or a local variable.
       return 0;
     }
-    int after = heights[index(insn) + 1];
+    int heightAfter = stackHeights[index(insn) + 1];
     return switch (opcode) {
       case Opcodes.GETSTATIC, Opcodes.NEW, Opcodes.IINC, Opcodes.CHECKCAST -> 0;
       case Opcodes.DUP_X1, Opcodes.DUP2, Opcodes.SWAP -> 2;
       case Opcodes.DUP_X2, Opcodes.DUP2_X1 -> 3;
       case Opcodes.DUP2_X2 -> 4;
-      default -> after == NO_STACK ? 1 : Math.max(1, heights[index(insn)] - after);
+      default -> heightAfter == NO_STACK ? 1 : Math.max(1, stackHeights[index(insn)] - heightAfter);
     };
   }
 
-  private boolean reads(AbstractInsnNode insn, int above, int depth) {
+  /**
+   * True if the instruction that consumes the reference only reads the object.
+   *
+   * @param slotsAbove the number of stack slots above the reference, which shows whether it is a
+   *     call's receiver or an argument
+   */
+  private boolean isReadOnlyUse(AbstractInsnNode insn, int slotsAbove, int mutableLevels) {
     if (insn instanceof MethodInsnNode call) {
-      boolean isReceiver = above == argumentSlots(call.desc);
+      boolean isReceiver = slotsAbove == argumentSlots(call.desc);
       return isReceiver
-          ? readsReceiver(call, depth)
-          : depth == 1 && COPIERS.contains(call.owner + "." + call.name);
+          ? isReadOnlyCall(call, mutableLevels)
+          : mutableLevels == 1 && ARGUMENT_READERS.contains(call.owner + "." + call.name);
     } else if (insn instanceof VarInsnNode store) {
-      return loadsAfter(store).stream().allMatch(load -> onlyRead(load, depth));
+      return loadsAfter(store).stream().allMatch(load -> onlyRead(load, mutableLevels));
     }
     return insn.getOpcode() == Opcodes.ARRAYLENGTH
-        || (isArrayLoad(insn.getOpcode()) && onlyRead(insn, depth - 1));
+        || (isArrayLoad(insn.getOpcode()) && onlyRead(insn, mutableLevels - 1));
   }
 
-  private boolean readsReceiver(MethodInsnNode call, int depth) {
-    return QUERIES.contains(call.name)
-        || (TRAVERSALS.contains(call.name) && depth == 1)
-        || (ELEMENTS.contains(call.name) && onlyRead(call, depth - 1))
-        || (VIEWS.contains(call.name) && onlyRead(call, depth))
-        // An entry is one more mutable level, because of setValue.
-        || (call.name.equals("entrySet") && depth == 1 && onlyRead(call, 2));
+  private boolean isReadOnlyCall(MethodInsnNode call, int mutableLevels) {
+    boolean hasImmutableElements = mutableLevels == 1;
+    if (QUERY_METHODS.contains(call.name)) {
+      return true;
+    } else if (TRAVERSAL_METHODS.contains(call.name)) {
+      return hasImmutableElements;
+    } else if (ELEMENT_GETTERS.contains(call.name)) {
+      return onlyRead(call, mutableLevels - 1);
+    } else if (VIEW_METHODS.contains(call.name)) {
+      return onlyRead(call, mutableLevels);
+    } else if (call.name.equals("entrySet")) {
+      // The entries add a mutable level, because they have setValue.
+      return hasImmutableElements && onlyRead(call, mutableLevels + 1);
+    }
+    return false;
   }
 
   /** The loads of a local variable that may see the value of this store. */
   private List<AbstractInsnNode> loadsAfter(VarInsnNode store) {
     List<AbstractInsnNode> loads = new ArrayList<>();
     Set<AbstractInsnNode> seen = new HashSet<>();
-    Deque<AbstractInsnNode> open = new ArrayDeque<>(successors(store));
-    while (!open.isEmpty()) {
-      AbstractInsnNode insn = open.pop();
+    Deque<AbstractInsnNode> pending = new ArrayDeque<>(successors(store));
+    while (!pending.isEmpty()) {
+      AbstractInsnNode insn = pending.pop();
       boolean sameVariable = insn instanceof VarInsnNode use && use.var == store.var;
       boolean overwrites = sameVariable && insn.getOpcode() != Opcodes.ALOAD;
       if (!overwrites && seen.add(insn)) {
-        open.addAll(successors(insn));
+        pending.addAll(successors(insn));
         if (sameVariable) {
           loads.add(insn);
         }
@@ -181,9 +219,12 @@ final class ReferenceUses {
     return loads;
   }
 
+  /**
+   * Returns the instructions that may run directly after this one, including exception handlers.
+   */
   private List<AbstractInsnNode> successors(AbstractInsnNode insn) {
     List<AbstractInsnNode> next = new ArrayList<>();
-    boolean fallsThrough = insn.getOpcode() < 0 || heights[index(insn) + 1] != NO_STACK;
+    boolean fallsThrough = insn.getOpcode() < 0 || stackHeights[index(insn) + 1] != NO_STACK;
     if (fallsThrough && insn.getNext() != null) {
       next.add(insn.getNext());
     }
@@ -212,6 +253,7 @@ final class ReferenceUses {
     return opcode >= Opcodes.IALOAD && opcode <= Opcodes.SALOAD;
   }
 
+  /** Returns the stack slots of a method's arguments, without the receiver, which ASM includes. */
   private static int argumentSlots(String descriptor) {
     return (Type.getArgumentsAndReturnSizes(descriptor) >> 2) - 1;
   }

@@ -9,20 +9,26 @@ import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodNode;
 import paxoslab.wire.Place;
 
-/** Makes stack frames from class files. An IDE needs the class and method to link to a line. */
+/**
+ * Builds stack trace elements for source lines. It looks up the class and method in class files,
+ * because an IDE needs both to link to a line.
+ */
 public final class StackFrames {
   private StackFrames() {}
 
-  /** The frame of a place in classes by binary name; empty if they have no code there. */
-  public static Optional<StackTraceElement> at(String place, Map<String, byte[]> classes) {
-    Place found = Place.of(place).orElse(null);
-    if (found == null) {
+  /**
+   * Returns the frame for a location such as {@code Peer.java:41}; empty if none of the class files
+   * has code there.
+   */
+  public static Optional<StackTraceElement> at(String location, Map<String, byte[]> classes) {
+    Place place = Place.of(location).orElse(null);
+    if (place == null) {
       return Optional.empty();
     }
-    int line = found.line();
+    int line = place.line();
     return classes.values().stream()
         .map(bytes -> Lines.tree(bytes, ClassReader.SKIP_FRAMES))
-        .filter(type -> Lines.fileOf(type).equals(found.file()))
+        .filter(type -> Lines.fileOf(type).equals(place.file()))
         .flatMap(
             type ->
                 type.methods.stream()
@@ -35,8 +41,8 @@ public final class StackFrames {
   public static Optional<StackTraceElement> entryOf(String method, byte[] classFile) {
     ClassNode type = Lines.tree(classFile, ClassReader.SKIP_FRAMES);
     return type.methods.stream()
-        .filter(one -> one.name.equals(method))
-        .map(one -> frame(type, one, Lines.first(one)))
+        .filter(candidate -> candidate.name.equals(method))
+        .map(candidate -> frame(type, candidate, Lines.first(candidate)))
         .findFirst();
   }
 

@@ -19,37 +19,45 @@ import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /**
- * Searches a student's classes for hidden randomness: identity hash codes, collections ordered by
- * hash codes, and strings that contain one.
+ * Searches a student's classes for legal code that may make two runs with the same seed differ,
+ * such as identity hash codes, collections that are ordered by them, and strings that contain them.
+ * The results are only hints, which the student sees once two runs have actually differed.
  *
- * <p>The rewriter gives a student's own classes hash codes that are the same in each run, but not
- * arrays, enums, lambdas and the JDK's classes.
+ * <p>{@link ClassRewriter} gives the student's own classes reproducible hash codes, but can't do so
+ * for arrays, enums, lambdas and the JDK's classes. So this scan examines each call, method
+ * reference and string concatenation for uses of those.
  */
 final class SuspectScan {
-  /** The kinds of causes, likeliest first. */
+  /** The kinds of suspicious code, beginning with the likeliest cause of a difference. */
   private enum Kind {
-    IDENTITY,
-    ORDER,
-    MIXED_HASH,
-    TEXT
+    /** A call of {@code hashCode} that may depend on an object's identity. */
+    IDENTITY_HASH,
+    /** A collection that iterates in the order of its keys' hash codes. */
+    HASH_ORDER,
+    /** A call such as {@code Objects.hash}, whose arguments may have identity hash codes. */
+    COMBINED_HASH,
+    /** A default {@code toString}, a stack trace or the current thread, whose text varies. */
+    VARYING_TEXT
   }
 
-  private record Found(Kind kind, String file, int line, String what, String advice) {}
+  private record Occurrence(Kind kind, String file, int line, String problem, String advice) {}
 
   private static final String JAVA_OBJECT = "java/lang/Object";
   private static final String DIFFERS = " differs from run to run";
-  private static final String NUMBER = "number the objects yourself";
-  private static final String NAME = "write its name or number instead";
+  private static final String ADVICE_TO_NUMBER = "number the objects yourself";
+  private static final String ADVICE_TO_NAME = "write its name or number instead";
 
-  private static final Set<String> HASH_ORDERED =
+  private static final Set<String> HASH_ORDERED_TYPES =
       Set.of("java/util/concurrent/ConcurrentHashMap", "java/util/Hashtable");
   private static final Set<String> CONCURRENT_COLLECTORS =
       Set.of("groupingByConcurrent", "toConcurrentMap");
-  private static final Set<String> INTERRUPTS = Set.of("interrupt", "isInterrupted");
-  private static final Set<String> STACKS = Set.of("getStackTrace", "printStackTrace");
+  private static final Set<String> INTERRUPT_METHODS = Set.of("interrupt", "isInterrupted");
+  private static final Set<String> STACK_TRACE_METHODS = Set.of("getStackTrace", "printStackTrace");
 
   private final StudentClasses student;
-  private final List<Found> found = new ArrayList<>();
+  private final List<Occurrence> occurrences = new ArrayList<>();
+
+  // The source position of the instruction that is being scanned.
   private String file = "";
   private int line;
 
@@ -57,13 +65,23 @@ final class SuspectScan {
     this.student = student;
   }
 
-  /** The likeliest first, then by file and line. */
+  /**
+   * Scans all classes. The suspects are sorted with the likeliest kind first, and then by file and
+   * line.
+   */
   List<Suspect> suspects() {
     student.all().forEach(this::scan);
-    return found.stream()
+    return occurrences.stream()
         .sorted(
-            Comparator.comparing(Found::kind).thenComparing(Found::file).thenComparing(Found::line))
-        .map(each -> new Suspect(Lines.at(each.file, each.line), each.what, each.advice))
+            Comparator.comparing(Occurrence::kind)
+                .thenComparing(Occurrence::file)
+                .thenComparing(Occurrence::line))
+        .map(
+            occurrence ->
+                new Suspect(
+                    Lines.at(occurrence.file, occurrence.line),
+                    occurrence.problem,
+                    occurrence.advice))
         .distinct()
         .toList();
   }
@@ -81,63 +99,81 @@ final class SuspectScan {
   private void scan(MethodNode method, AbstractInsnNode insn) {
     if (insn instanceof LineNumberNode number) {
       line = number.line;
-    } else if (insn instanceof MethodInsnNode call) {
-      if (!isAboutInterrupts(call)) {
-        uses(call.owner, call.name, call.desc);
-        if (writes(call)) {
-          joins(pushedBefore(method, call));
-        }
+    } else if (insn instanceof MethodInsnNode call && !isUsedOnlyForInterrupts(call)) {
+      checkMethodUse(call.owner, call.name, call.desc);
+      if (convertsObjectToString(call)) {
+        checkStringConversion(typePushedBefore(method, call));
       }
     } else if (insn instanceof InvokeDynamicInsnNode dynamic) {
-      for (Object argument : dynamic.bsmArgs) {
-        if (argument instanceof Handle handle) {
-          uses(handle.getOwner(), handle.getName(), handle.getDesc());
-        }
-      }
-      if (dynamic.name.equals("makeConcatWithConstants")) {
-        for (Type part : Type.getArgumentTypes(dynamic.desc)) {
-          joins(part);
-        }
-      }
-    }
-  }
-
-  private void uses(String owner, String name, String descriptor) {
-    if (name.equals("hashCode") && descriptor.equals("()I")) {
-      hashes(owner);
-    } else if (owner.equals("java/util/Objects") && name.startsWith("hash")) {
-      add(Kind.MIXED_HASH, "Objects." + name + " of an enum or an array" + DIFFERS, NUMBER);
-    } else if (owner.equals("java/util/Arrays")
-        && (name.equals("deepHashCode") || descriptor.equals("([Ljava/lang/Object;)I"))) {
-      add(Kind.MIXED_HASH, "Arrays." + name + " of enums or objects" + DIFFERS, NUMBER);
-    } else if (HASH_ORDERED.contains(owner)
-        && (name.equals("<init>") || name.equals("newKeySet"))) {
-      ordered(Lines.simpleName(owner));
-    } else if (owner.equals("java/util/stream/Collectors")
-        && CONCURRENT_COLLECTORS.contains(name)) {
-      ordered("Collectors." + name);
-    } else if (owner.equals("java/lang/Thread") && name.equals("currentThread")) {
-      String what = "Thread.currentThread returns any free thread of the simulator";
-      add(Kind.TEXT, what, "leave it out");
-    } else if (STACKS.contains(name) && student.isSubtype(owner, "java/lang/Throwable")) {
-      add(Kind.TEXT, "a stack trace shows the simulator's frames", "use getMessage()");
-    } else if (owner.equals(JAVA_OBJECT) && name.equals("toString")) {
-      text();
+      scanInvokeDynamic(dynamic);
     }
   }
 
   /**
-   * If the receiver's class defines no hash code, javac names Object as the owner; otherwise the
-   * class that defines or inherits it.
+   * Checks a method reference or a string concatenation, both of which compile to invokedynamic.
    */
-  private void hashes(String owner) {
+  private void scanInvokeDynamic(InvokeDynamicInsnNode dynamic) {
+    for (Object argument : dynamic.bsmArgs) {
+      if (argument instanceof Handle handle) {
+        checkMethodUse(handle.getOwner(), handle.getName(), handle.getDesc());
+      }
+    }
+    if (dynamic.name.equals("makeConcatWithConstants")) {
+      for (Type operand : Type.getArgumentTypes(dynamic.desc)) {
+        checkStringConversion(operand);
+      }
+    }
+  }
+
+  private void checkMethodUse(String owner, String name, String descriptor) {
+    if (name.equals("hashCode") && descriptor.equals("()I")) {
+      checkHashCodeCall(owner);
+    } else if (owner.equals("java/util/Objects") && name.startsWith("hash")) {
+      add(
+          Kind.COMBINED_HASH,
+          "Objects." + name + " of an enum or an array" + DIFFERS,
+          ADVICE_TO_NUMBER);
+    } else if (owner.equals("java/util/Arrays")
+        && (name.equals("deepHashCode") || descriptor.equals("([Ljava/lang/Object;)I"))) {
+      add(
+          Kind.COMBINED_HASH,
+          "Arrays." + name + " of enums or objects" + DIFFERS,
+          ADVICE_TO_NUMBER);
+    } else if (HASH_ORDERED_TYPES.contains(owner)
+        && (name.equals("<init>") || name.equals("newKeySet"))) {
+      addHashOrder(Lines.simpleName(owner));
+    } else if (owner.equals("java/util/stream/Collectors")
+        && CONCURRENT_COLLECTORS.contains(name)) {
+      addHashOrder("Collectors." + name);
+    } else if (owner.equals("java/lang/Thread") && name.equals("currentThread")) {
+      String problem = "Thread.currentThread returns any free thread of the simulator";
+      add(Kind.VARYING_TEXT, problem, "leave it out");
+    } else if (STACK_TRACE_METHODS.contains(name)
+        && student.isSubtype(owner, "java/lang/Throwable")) {
+      add(Kind.VARYING_TEXT, "a stack trace shows the simulator's frames", "use getMessage()");
+    } else if (owner.equals(JAVA_OBJECT) && name.equals("toString")) {
+      addDefaultToString();
+    }
+  }
+
+  /**
+   * Reports a call of the default {@code hashCode}, or that of a record with an array or enum
+   * component. Javac names Object as the call's owner if the receiver's type doesn't override the
+   * method.
+   */
+  private void checkHashCodeCall(String owner) {
     if (owner.equals(JAVA_OBJECT)) {
-      add(Kind.IDENTITY, "the default hash code of an object" + DIFFERS, NUMBER);
+      add(Kind.IDENTITY_HASH, "the default hash code of an object" + DIFFERS, ADVICE_TO_NUMBER);
       return;
     }
-    String whole = "the hash code of " + Lines.simpleName(owner) + " includes that of ";
+    String prefix = "the hash code of " + Lines.simpleName(owner) + " includes that of ";
     identityComponent(owner)
-        .ifPresent(part -> add(Kind.IDENTITY, whole + part + ", which" + DIFFERS, NUMBER));
+        .ifPresent(
+            component ->
+                add(
+                    Kind.IDENTITY_HASH,
+                    prefix + component + ", which" + DIFFERS,
+                    ADVICE_TO_NUMBER));
   }
 
   /** The name of a record's component whose own hash code differs from run to run. */
@@ -158,22 +194,29 @@ final class SuspectScan {
             && student.isSubtype(type.getInternalName(), "java/lang/Enum"));
   }
 
-  private void ordered(String what) {
+  private void addHashOrder(String collection) {
     add(
-        Kind.ORDER,
-        what + " is in the order of its keys' hash codes, which for enums differ from run to run",
+        Kind.HASH_ORDER,
+        collection
+            + " is in the order of its keys' hash codes, which for enums differ from run to run",
         "use a LinkedHashMap");
   }
 
-  /** True for calls that turn an object into text; newer compilers join strings with the first. */
-  private static boolean writes(MethodInsnNode call) {
+  /**
+   * True for {@code StringBuilder.append(Object)} and {@code String.valueOf(Object)}. Newer
+   * compilers also call the latter in string concatenations.
+   */
+  private static boolean convertsObjectToString(MethodInsnNode call) {
     return call.desc.startsWith("(Ljava/lang/Object;)")
         && ((call.owner.equals("java/lang/String") && call.name.equals("valueOf"))
             || (call.owner.equals("java/lang/StringBuilder") && call.name.equals("append")));
   }
 
-  /** The type of the value on top of the stack, as far as one instruction tells. */
-  private static Type pushedBefore(MethodNode method, AbstractInsnNode insn) {
+  /**
+   * Infers the type on top of the stack from the preceding instruction alone. Returns void if the
+   * type is unknown, and {@code int[]} for any new primitive array.
+   */
+  private static Type typePushedBefore(MethodNode method, AbstractInsnNode insn) {
     AbstractInsnNode push = Lines.previous(insn);
     if (push instanceof MethodInsnNode call) {
       return call.name.equals("<init>")
@@ -182,10 +225,10 @@ final class SuspectScan {
     } else if (push instanceof FieldInsnNode field) {
       return Type.getType(field.desc);
     } else if (push instanceof VarInsnNode variable && method.localVariables != null) {
-      int at = method.instructions.indexOf(push);
+      int index = method.instructions.indexOf(push);
       return method.localVariables.stream()
           .filter(local -> local.index == variable.var)
-          .filter(local -> method.instructions.indexOf(local.end) > at)
+          .filter(local -> method.instructions.indexOf(local.end) > index)
           .findFirst()
           .map(local -> Type.getType(local.desc))
           .orElse(Type.VOID_TYPE);
@@ -195,27 +238,37 @@ final class SuspectScan {
         : Type.VOID_TYPE;
   }
 
-  private void joins(Type part) {
-    boolean object =
-        part.getSort() == Type.OBJECT
-            && (part.getInternalName().equals(JAVA_OBJECT)
-                || part.getInternalName().equals("java/lang/Thread"));
-    if (part.getSort() == Type.ARRAY || object || ValueTypes.isFunction(part)) {
-      text();
+  /**
+   * Reports the conversion of a value to a string, if its type may lack a reproducible {@code
+   * toString}.
+   */
+  private void checkStringConversion(Type type) {
+    boolean isObjectOrThread =
+        type.getSort() == Type.OBJECT
+            && (type.getInternalName().equals(JAVA_OBJECT)
+                || type.getInternalName().equals("java/lang/Thread"));
+    if (type.getSort() == Type.ARRAY || isObjectOrThread || ValueTypes.isFunction(type)) {
+      addDefaultToString();
     }
   }
 
-  private void text() {
-    add(Kind.TEXT, "the text of an object without a toString() contains a hash code", NAME);
+  private void addDefaultToString() {
+    add(
+        Kind.VARYING_TEXT,
+        "the text of an object without a toString() contains a hash code",
+        ADVICE_TO_NAME);
   }
 
-  private static boolean isAboutInterrupts(MethodInsnNode call) {
+  /**
+   * True for the first call in a harmless idiom such as {@code Thread.currentThread().interrupt()}.
+   */
+  private static boolean isUsedOnlyForInterrupts(MethodInsnNode call) {
     return call.owner.equals("java/lang/Thread")
-        && Lines.next(call) instanceof MethodInsnNode then
-        && INTERRUPTS.contains(then.name);
+        && Lines.next(call) instanceof MethodInsnNode nextCall
+        && INTERRUPT_METHODS.contains(nextCall.name);
   }
 
-  private void add(Kind kind, String what, String advice) {
-    found.add(new Found(kind, file, line, what, advice));
+  private void add(Kind kind, String problem, String advice) {
+    occurrences.add(new Occurrence(kind, file, line, problem, advice));
   }
 }

@@ -5,12 +5,19 @@ import org.objectweb.asm.Handle;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
-/** Redirects the calls and method references that {@link paxoslab.guard.PortableText} replaces. */
+/**
+ * Rewrites a student's uses of JDK methods that depend on the machine's default charset or line
+ * separator, so that runs are the same everywhere. Most are redirected to {@link
+ * paxoslab.guard.PortableText}.
+ */
 final class TextRedirects {
-  private static final String PORTABLE = "paxoslab/guard/PortableText";
+  private static final String PORTABLE_TEXT = "paxoslab/guard/PortableText";
 
-  /** By {@code owner.name}, or with the descriptor if only that overload reads a default. */
-  private static final Set<String> MEMBERS =
+  /**
+   * The members to redirect, as {@code owner.name}. A descriptor follows if only that overload
+   * depends on a default.
+   */
+  private static final Set<String> REDIRECTED_MEMBERS =
       NameTable.names(
           """
           java/lang/String. format formatted getBytes()[B <init>([B)V <init>([BII)V
@@ -25,7 +32,7 @@ final class TextRedirects {
 
   static boolean covers(String owner, String name, String descriptor) {
     String member = owner + "." + name;
-    return MEMBERS.contains(member) || MEMBERS.contains(member + descriptor);
+    return REDIRECTED_MEMBERS.contains(member) || REDIRECTED_MEMBERS.contains(member + descriptor);
   }
 
   /** Emits the replacement of a covered call, whose arguments are on the stack. */
@@ -33,17 +40,19 @@ final class TextRedirects {
     if (!name.equals("<init>")) {
       String parameters =
           opcode == Opcodes.INVOKESTATIC ? descriptor : withReceiver(owner, descriptor);
-      code.visitMethodInsn(Opcodes.INVOKESTATIC, PORTABLE, name, parameters, false);
+      code.visitMethodInsn(Opcodes.INVOKESTATIC, PORTABLE_TEXT, name, parameters, false);
       return;
     }
     // The object is already allocated, so call the constructor that takes a charset.
-    String added = "Ljava/nio/charset/Charset;";
-    code.visitFieldInsn(Opcodes.GETSTATIC, "java/nio/charset/StandardCharsets", "UTF_8", added);
+    String extraParameters = "Ljava/nio/charset/Charset;";
+    code.visitFieldInsn(
+        Opcodes.GETSTATIC, "java/nio/charset/StandardCharsets", "UTF_8", extraParameters);
     if (owner.equals("java/util/Formatter")) {
       code.visitFieldInsn(Opcodes.GETSTATIC, "java/util/Locale", "US", "Ljava/util/Locale;");
-      added += "Ljava/util/Locale;";
+      extraParameters += "Ljava/util/Locale;";
     }
-    code.visitMethodInsn(opcode, owner, name, descriptor.replace(")", added + ")"), false);
+    code.visitMethodInsn(
+        opcode, owner, name, descriptor.replace(")", extraParameters + ")"), false);
   }
 
   /** The replacement of a covered method reference. */
@@ -57,7 +66,7 @@ final class TextRedirects {
     } else if (original.getTag() != Opcodes.H_INVOKESTATIC) {
       descriptor = withReceiver(owner, descriptor);
     }
-    return new Handle(Opcodes.H_INVOKESTATIC, PORTABLE, name, descriptor, false);
+    return new Handle(Opcodes.H_INVOKESTATIC, PORTABLE_TEXT, name, descriptor, false);
   }
 
   private static String withReceiver(String owner, String descriptor) {

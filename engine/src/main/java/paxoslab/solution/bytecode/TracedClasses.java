@@ -21,24 +21,27 @@ import paxoslab.guard.Traced;
 import paxoslab.guard.Tracer;
 
 /**
- * Rewritten classes that also report their lines, local values and writes to a {@link Tracer}.
+ * A solution's classes, instrumented for the debugger by {@link MethodTracer}, so that they report
+ * their lines, values and writes to a {@link Tracer}. The reports identify methods and names by
+ * their indexes in this record's lists.
  *
  * @param classes class files by binary name, including the untraced ones
- * @param methods the traced methods, by their numbers in sites
- * @param names the names of variables and expressions, by their numbers
+ * @param methods the traced methods
+ * @param names the names of variables and the source texts of expressions
  * @param tooLarge the methods that tracing would push over the JVM's size limit, such as {@code
  *     Server.handle}
  */
 public record TracedClasses(
     Map<String, byte[]> classes, List<Method> methods, List<String> names, List<String> tooLarge) {
-  private static final String MACHINE = "paxoslab/api/StateMachine";
-  private static final Set<String> GENERATED =
+  private static final String STATE_MACHINE = "paxoslab/api/StateMachine";
+  private static final Set<String> GENERATED_METHODS =
       Set.of("<init>", "toString", "hashCode", "equals", "values", "valueOf");
 
   /**
    * A traced method.
    *
-   * @param name as in the source; a lambda has the name of the method around it
+   * @param name its name in the source; a lambda has the name of the enclosing method, and a
+   *     constructor that of its class
    * @param applies true for {@code StateMachine.apply}
    * @param restores true for {@code StateMachine.restore}
    * @param lines the lines that have instructions
@@ -52,13 +55,14 @@ public record TracedClasses(
       List<Integer> lines) {}
 
   /**
-   * Adds the tracing calls, which cost no fuel.
+   * Adds the tracing calls to rewritten classes. These calls don't count towards the limit on a
+   * task's loops and calls.
    *
-   * @param open selects the classes to trace, by binary name
+   * @param shouldTrace selects the classes to trace, by binary name
    * @param api the lab's own messages and interfaces, by binary name
    */
   public static TracedClasses of(
-      Map<String, byte[]> rewritten, Predicate<String> open, Map<String, byte[]> api) {
+      Map<String, byte[]> rewritten, Predicate<String> shouldTrace, Map<String, byte[]> api) {
     TracedClasses traced =
         new TracedClasses(
             new LinkedHashMap<>(rewritten),
@@ -67,22 +71,27 @@ public record TracedClasses(
             new ArrayList<>());
     StudentClasses types = StudentClasses.read(rewritten, api, "");
     traced.classes.replaceAll(
-        (name, bytes) -> open.test(name) ? traced.trace(bytes, types) : bytes);
-    traced.classes.put(Traced.class.getName(), template());
+        (name, bytes) -> shouldTrace.test(name) ? traced.trace(bytes, types) : bytes);
+    traced.classes.put(Traced.class.getName(), hooksClassFile());
     return traced;
   }
 
+  /**
+   * Instruments one class. Whenever a method becomes too large, it starts again and leaves that
+   * method untraced.
+   */
   private byte[] trace(byte[] bytes, StudentClasses types) {
-    Set<String> skipped = new HashSet<>();
+    Set<String> oversizedMethods = new HashSet<>();
     while (true) {
       ClassNode node = Lines.tree(bytes, 0);
       for (MethodNode method : node.methods) {
         if (method.instructions.size() == 0) {
           continue;
-        } else if (isGenerated(node, method) || skipped.contains(method.name + method.desc)) {
+        } else if (isGenerated(node, method)
+            || oversizedMethods.contains(method.name + method.desc)) {
           MethodTracer.markEntry(method);
         } else {
-          new MethodTracer(method, methods.size(), names, isRoot(node, types), types).trace();
+          new MethodTracer(method, methods.size(), names, isStateRoot(node, types), types).trace();
           methods.add(describe(node, method, types));
         }
       }
@@ -91,7 +100,7 @@ public record TracedClasses(
         node.accept(writer);
         return writer.toByteArray();
       } catch (MethodTooLargeException e) {
-        if (!skipped.add(e.getMethodName() + e.getDescriptor())) {
+        if (!oversizedMethods.add(e.getMethodName() + e.getDescriptor())) {
           throw e;
         }
         tooLarge.add(Lines.simpleName(node.name) + "." + e.getMethodName());
@@ -105,20 +114,24 @@ public record TracedClasses(
         Lines.fileOf(node),
         name.equals("<init>") || name.equals("new") ? Lines.simpleName(node.name) : name,
         method.name.startsWith("lambda$"),
-        method.name.equals("apply") && types.isSubtype(node.name, MACHINE),
-        method.name.equals("restore") && types.isSubtype(node.name, MACHINE),
+        method.name.equals("apply") && types.isSubtype(node.name, STATE_MACHINE),
+        method.name.equals("restore") && types.isSubtype(node.name, STATE_MACHINE),
         lines(method));
   }
 
   private static List<Integer> lines(MethodNode method) {
     return Stream.of(method.instructions.toArray())
-        .flatMap(insn -> insn instanceof LineNumberNode at ? Stream.of(at.line) : Stream.of())
+        .flatMap(
+            insn -> insn instanceof LineNumberNode number ? Stream.of(number.line) : Stream.of())
         .distinct()
         .toList();
   }
 
-  /** The simulator holds objects of these classes, so they are the roots of a node's state. */
-  private static boolean isRoot(ClassNode node, StudentClasses types) {
+  /**
+   * True for a class, other than a record, that implements a type of the API, such as a server. The
+   * simulator holds its objects, so a node's state is reachable from them.
+   */
+  private static boolean isStateRoot(ClassNode node, StudentClasses types) {
     return !node.superName.equals("java/lang/Record")
         && types.supertypes(node.name).stream()
             .anyMatch(type -> type.startsWith("paxoslab/api/") || types.isOfLab(type));
@@ -126,20 +139,20 @@ public record TracedClasses(
 
   /** True for code that the student didn't write, and for the initializers of constants. */
   private static boolean isGenerated(ClassNode node, MethodNode method) {
-    int lines = lines(method).size();
+    int lineCount = lines(method).size();
     boolean synthetic = (method.access & Opcodes.ACC_SYNTHETIC) != 0;
-    if (lines == 0
+    if (lineCount == 0
         || method.name.equals("<clinit>")
         || (synthetic && !method.name.startsWith("lambda$"))) {
       return true;
     }
-    return lines == 1
+    return lineCount == 1
         && (node.superName.equals("java/lang/Record") || node.superName.equals("java/lang/Enum"))
-        && (GENERATED.contains(method.name)
+        && (GENERATED_METHODS.contains(method.name)
             || node.fields.stream().anyMatch(field -> field.name.equals(method.name)));
   }
 
-  private static byte[] template() {
+  private static byte[] hooksClassFile() {
     try (InputStream in = Traced.class.getResourceAsStream("Traced.class")) {
       return in.readAllBytes();
     } catch (IOException e) {

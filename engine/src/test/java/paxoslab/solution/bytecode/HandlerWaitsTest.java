@@ -10,8 +10,8 @@ import paxoslab.api.PrepareArgs;
 import paxoslab.host.PeerSource;
 
 /**
- * A handler that waits by whatever detour is never taken for one that doesn't; and what is common
- * in handlers that don't is not taken for a wait.
+ * The analysis detects a wait however indirectly a handler reaches it, and doesn't mistake common
+ * idioms for waits.
  */
 class HandlerWaitsTest {
   private static final String OK = "return new PrepareReply(true, args.n(), -1, null); }";
@@ -94,12 +94,12 @@ class HandlerWaitsTest {
               + OK);
 
   @TestFactory
-  Stream<DynamicTest> handlerThatWaitsIsKnown() {
+  Stream<DynamicTest> handlerThatCanWaitIsNotClassifiedAsNeverWaiting() {
     return WAITING.stream().map(code -> test(code, false));
   }
 
   @TestFactory
-  Stream<DynamicTest> handlerThatDoesNotWaitIsKnown() {
+  Stream<DynamicTest> handlerThatCannotWaitIsClassifiedAsNeverWaiting() {
     return NOT_WAITING.stream().map(code -> test(code, true));
   }
 

@@ -84,7 +84,7 @@ class RecordMethodsTest {
   }
 
   @Test
-  void methodsThatTheAuthorWroteStay() throws Exception {
+  void explicitlyDeclaredMethodsAreNotReplaced() throws Exception {
     Constructor<?> own = rewritten(Own.class);
     assertEquals(own.newInstance(1), own.newInstance(2));
     assertEquals(7, own.newInstance(1).hashCode());

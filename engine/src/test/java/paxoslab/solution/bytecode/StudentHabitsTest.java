@@ -14,14 +14,14 @@ import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.Sources;
 
 /**
- * What students do, and what becomes of it: it is allowed, rewritten, or refused with its file, its
- * line and what to use instead. Where {@link ClassScanTest} has the row already it isn't here.
+ * Checks that each idiom that students commonly write is allowed, rewritten, or rejected with its
+ * file, line and an alternative. Cases that {@link ClassScanTest} covers aren't repeated.
  */
 class StudentHabitsTest {
   private static final String ALLOWED = "allowed";
   private static final String REWRITTEN = "rewritten: ";
 
-  /** Declaration, what becomes of it. */
+  /** Each row has a declaration and its expected treatment. */
   private static final String DECLARATIONS =
       """
       class Code { static boolean DEBUG = true; } | static field DEBUG that isn't final is forbidden; make it final
@@ -66,7 +66,7 @@ class StudentHabitsTest {
       class Code { synchronized void f() { } } | rewritten: lock
       """;
 
-  /** Statement, what becomes of it. */
+  /** Each row has a statement and its expected treatment. */
   private static final String STATEMENTS =
       """
       ZonedDateTime.now() | ZonedDateTime.now is forbidden; use env.now()
@@ -142,12 +142,12 @@ class StudentHabitsTest {
   }
 
   @TestFactory
-  Stream<DynamicTest> declaration() {
+  Stream<DynamicTest> eachDeclarationIsAllowedRewrittenOrRejectedAsListed() {
     return tests(DECLARATIONS, "interface C%d { %s }");
   }
 
   @TestFactory
-  Stream<DynamicTest> statement() {
+  Stream<DynamicTest> eachStatementIsAllowedRewrittenOrRejectedAsListed() {
     return tests(
         STATEMENTS,
         "class C%d { void c(List<Object> l, Env env, Object o) throws Throwable { %s; } }");
@@ -188,7 +188,10 @@ class StudentHabitsTest {
     }
   }
 
-  /** What a class and those inside it are rewritten to; names are legible in class files. */
+  /**
+   * The rewritten class files of a class and its nested classes, as text in which names can be
+   * searched.
+   */
   private static String rewritten(StudentClasses student, String outer) {
     ClassRewriter rewriter = new ClassRewriter(student, true);
     StringBuilder bytes = new StringBuilder();

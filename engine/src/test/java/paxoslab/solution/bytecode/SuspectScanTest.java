@@ -9,7 +9,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** What is legal, but may make two runs differ, is known by its line, and what to use instead. */
+/** Legal code that may make two runs differ is reported with its line and an alternative. */
 class SuspectScanTest {
   private static final String HASH = "the default hash code of an object";
   private static final String TEXT = "text of an object without a toString()";
@@ -81,19 +81,19 @@ class SuspectScanTest {
   }
 
   @Test
-  void honestCodeIsNotSuspected() {
+  void deterministicCodeIsNotSuspected() {
     assertThat(suspects(HONEST)).isEmpty();
   }
 
   @Test
-  void likeliestComesFirst() {
+  void likeliestSuspectComesFirst() {
     assertThat(suspects(List.of("o.toString()", "new ConcurrentHashMap<>()", "o.hashCode()")))
         .extracting(Suspect::at)
         .containsExactly("Code.java:5", "Code.java:4", "Code.java:3");
   }
 
   @Test
-  void suspectIsToldAsALineAReasonAndARemedy() {
+  void suspectIsPrintedWithItsLineReasonAndRemedy() {
     assertThat(suspects(List.of("o.hashCode()")).get(0))
         .hasToString(
             "Code.java:3: the default hash code of an object differs from run to run; number the"
