@@ -32,23 +32,30 @@ public record Ballot(Timeline run, Round round) {
   }
 
   /** True for the send of one of this ballot's requests or replies. */
-  public boolean has(int sent) {
-    return run.matter().ballot(sent) == round.ballot
-        && run.matter().instance(sent) == round.instance.seq;
+  public boolean has(int sendIndex) {
+    return run.matter().ballot(sendIndex) == round.ballot
+        && run.matter().instance(sendIndex) == round.instance.seq;
   }
 
-  /** An acceptance counts even if the proposer never receives it, but a promise must arrive. */
+  /**
+   * The peers that have promised or accepted this ballot. A promise counts only once the proposer
+   * has received it, but an acceptance counts as soon as it is sent.
+   */
   public Set<Integer> voters(Phase phase) {
     return phase == Phase.PREPARE
         ? round.promisers()
         : round.instance.ballot(round.ballot).votes(round.value()).keySet();
   }
 
-  /** True if a peer's rejection counts in the same way. */
+  /**
+   * True if a peer has rejected this ballot. As in {@link #voters}, a reply to a prepare counts
+   * only once it has arrived.
+   */
   public boolean isRejectedBy(int peer, Phase phase) {
     return run.arrows().stream()
-        .filter(one -> one.rejected() && one.from() == peer && one.phase() == phase)
-        .anyMatch(no -> has(no.start()) && (no.isHeard() || phase == Phase.ACCEPT));
+        .filter(reply -> reply.rejected() && reply.from() == peer && reply.phase() == phase)
+        .anyMatch(
+            rejection -> has(rejection.start()) && (rejection.isHeard() || phase == Phase.ACCEPT));
   }
 
   public boolean isChosen() {
@@ -57,21 +64,28 @@ public record Ballot(Timeline run, Round round) {
 
   /** True if no majority can accept it any more, because of promises for higher ballots. */
   public boolean isOutbid() {
-    Set<Integer> yes = voters(Phase.ACCEPT);
-    long gone = run.peerLanes().stream().filter(p -> !yes.contains(p) && isAbove(p)).count();
-    return 2 * gone >= run.peerLanes().size();
+    Set<Integer> acceptors = voters(Phase.ACCEPT);
+    long lostVotes =
+        run.peerLanes().stream()
+            .filter(peer -> !acceptors.contains(peer) && hasPromisedHigher(peer))
+            .count();
+    return 2 * lostVotes >= run.peerLanes().size();
   }
 
-  private boolean isAbove(int peer) {
+  private boolean hasPromisedHigher(int peer) {
     return Acceptors.of(run).at(run.size() - 1, round.instance.seq, peer).np() > round.ballot;
   }
 
-  /** Such as {@code p1's ballot 4: "x"}. */
+  /** Describes the ballot and its value, as in {@code p1's ballot 4: "x"}. */
   public String description() {
     String instance = round.instance.seq == 0 ? "" : " of instance " + round.instance.seq;
-    IntStream own = IntStream.range(0, run.size()).filter(this::has);
-    Optional<Proposal> asks = own.boxed().flatMap(i -> Proposal.at(i, run).stream()).findFirst();
-    String value = asks.map(one -> (one.adopts() ? " adopts " : ": ") + one.value()).orElse("");
+    IntStream ownEvents = IntStream.range(0, run.size()).filter(this::has);
+    Optional<Proposal> firstProposal =
+        ownEvents.boxed().flatMap(i -> Proposal.at(i, run).stream()).findFirst();
+    String value =
+        firstProposal
+            .map(proposal -> (proposal.adopts() ? " adopts " : ": ") + proposal.value())
+            .orElse("");
     return run.laneName(proposer()) + "'s ballot " + round.ballot + instance + value;
   }
 }

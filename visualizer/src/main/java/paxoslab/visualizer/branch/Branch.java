@@ -17,69 +17,93 @@ import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.selection.Selection;
 
 /**
- * A run in the what-if tree: the recorded run, or one that diverges from its parent by a change.
+ * A run in a {@link WhatIf} tree. It is either the root, or a run that differs from its parent by
+ * one {@link Change}, such as a different fate (lost, late, duplicated) for one message.
  */
 public final class Branch {
+  /** If a message has more fates, there is no room for the long label of its unchanged fate. */
+  private static final int MAX_FATES_WITH_LONG_LABEL = 4;
+
   private final int number;
   private final @Nullable Branch parent;
   private final @Nullable Change change;
   private final Timeline timeline;
-  private final MessageChoices offers;
-  private @Nullable BitSet needed;
+  private final MessageChoices messageChoices;
 
-  /** The only messages whose fates are known, if the code is missing; else null. */
-  private final @Nullable List<InFlight> recorded;
+  /** The cached result of {@link #findOutcomeCauses}. */
+  private @Nullable BitSet outcomeCauses;
 
-  /** Creates a branch. The parent and the change are null for the recorded run. */
-  Branch(
+  /**
+   * If the peers' code is missing, the user can change only these messages, whose other fates were
+   * recorded in advance. Null if the code is available.
+   */
+  private final @Nullable List<InFlight> prerecordedMessages;
+
+  static Branch root(Trace trace) {
+    return new Branch(0, null, null, trace, null);
+  }
+
+  /** A root in which only the given messages can be changed. */
+  static Branch prerecordedRoot(Trace trace, List<InFlight> messages) {
+    return new Branch(0, null, null, trace, messages);
+  }
+
+  /** Creates a child of this run. A prerecorded child allows no further change. */
+  Branch child(int childNumber, Change difference, Trace trace) {
+    return new Branch(childNumber, this, difference, trace, isPrerecorded() ? List.of() : null);
+  }
+
+  private Branch(
       int number,
       @Nullable Branch parent,
       @Nullable Change change,
       Trace trace,
-      @Nullable List<InFlight> recorded) {
-    this.recorded = recorded;
+      @Nullable List<InFlight> prerecordedMessages) {
+    this.prerecordedMessages = prerecordedMessages;
     this.number = number;
     this.parent = parent;
     this.change = change;
     this.timeline = new Timeline(trace);
-    this.offers = new MessageChoices(timeline);
+    this.messageChoices = new MessageChoices(timeline);
   }
 
-  /** 0 for the recorded run. Other branches are numbered in order of creation. */
+  /** 0 for the root. Other branches are numbered in order of creation. */
   public int number() {
     return number;
   }
 
-  /** The run that this one diverges from; empty for the recorded run. */
+  /** The run that this one diverges from; empty for the root. */
   public Optional<Branch> parent() {
     return Optional.ofNullable(parent);
   }
 
   /** The in-flight message that a change applies to. */
-  public InFlight message(Change one) {
-    Stream<InFlight> waiting = at(one.after()).waiting().stream();
-    return waiting.filter(its -> its.message() == one.message()).findFirst().orElseThrow();
+  public InFlight message(Change fate) {
+    Stream<InFlight> waiting = at(fate.after()).waiting().stream();
+    return waiting.filter(message -> message.message() == fate.message()).findFirst().orElseThrow();
   }
 
-  /** The label of one fate, as an answer to the question of what happens to the message. */
-  public String answer(Change end) {
-    String same = number == 0 ? ", as it ran" : ", as before";
-    boolean heard =
-        timeline.arrows().leaving(timeline.indexOf(end.message())).anyMatch(Arrow::isHeard);
-    boolean plain =
-        end.kind() == Change.Kind.DELIVER && (!heard || message(end).fates().size() > 4);
-    if (!end.isUnchanged()) {
-      return "It " + end.fate();
+  /** The label of a fate in the user's list of options, such as {@code It is lost}. */
+  public String answer(Change option) {
+    String label = "It " + option.fate();
+    if (!option.isUnchanged()) {
+      return label;
     }
-    return plain ? unchanged() : "It " + end.fate() + same;
+    boolean isReceived =
+        timeline.arrows().leaving(timeline.indexOf(option.message())).anyMatch(Arrow::isHeard);
+    if (option.kind() == Change.Kind.DELIVER
+        && (!isReceived || message(option).fates().size() > MAX_FATES_WITH_LONG_LABEL)) {
+      return unchanged();
+    }
+    return label + (number == 0 ? ", as it ran" : ", as before");
   }
 
-  /** The label of the option that changes nothing, where there is no detail or no room for it. */
+  /** The short label of the option that leaves this run as it is. */
   String unchanged() {
     return number == 0 ? "As it ran" : "Before this choice";
   }
 
-  /** The number of changes between the recorded run and this branch. */
+  /** The number of changes between the root and this branch. */
   public int depth() {
     return parent == null ? 0 : parent.depth() + 1;
   }
@@ -92,7 +116,7 @@ public final class Branch {
     return isManual() ? "nothing has happened" : "as it ran";
   }
 
-  /** The change from the parent; null for the recorded run. */
+  /** The change from the parent; null for the root. */
   public @Nullable Change change() {
     return change;
   }
@@ -114,7 +138,7 @@ public final class Branch {
 
   /** True if only the choices that were recorded in advance can be made. */
   public boolean isPrerecorded() {
-    return recorded != null;
+    return prerecordedMessages != null;
   }
 
   /** The index of the last event that playback treats as a step. */
@@ -126,13 +150,19 @@ public final class Branch {
     return last;
   }
 
-  /** The choices after an event's step; in a manual run, at its end. */
+  /**
+   * The user's options after the step that contains an event. A manual run ignores the index,
+   * because it can continue only at its end.
+   */
   public Moment at(int index) {
-    if (recorded != null) {
+    if (prerecordedMessages != null) {
       return new Moment(
-          offers.at(index).waiting().stream().filter(recorded::contains).toList(), List.of());
+          messageChoices.at(index).waiting().stream()
+              .filter(prerecordedMessages::contains)
+              .toList(),
+          List.of());
     }
-    return isManual() ? offers.atManualEnd(LiveRun.now(trace())) : offers.at(index);
+    return isManual() ? messageChoices.atManualEnd(LiveRun.now(trace())) : messageChoices.at(index);
   }
 
   /**
@@ -140,28 +170,36 @@ public final class Branch {
    * such a message teaches more than changing one that only reports a result.
    */
   public boolean needs(InFlight message) {
-    if (needed == null) {
-      List<Integer> all =
-          Protocol.of(timeline).milestones(0).stream().map(Milestone::index).toList();
-      List<Integer> own =
-          all.stream().filter(i -> !(timeline.event(i) instanceof TraceEvent.Result)).toList();
-      Set<Integer> proof = Evidence.of(timeline).numbers().keySet();
-      List<Integer> milestones = own.isEmpty() ? all : own;
-      needed = Selection.of(timeline).withReplies(proof.isEmpty() ? milestones : proof);
+    if (outcomeCauses == null) {
+      outcomeCauses = findOutcomeCauses();
     }
-    boolean inner = !timeline.isClient(message.from()) && !timeline.isClient(message.to());
-    int sent = timeline.indexOf(message.message());
-    BitSet led = needed;
-    return (inner || timeline.peerLanes().size() == 1)
-        && timeline.arrows().leaving(sent).anyMatch(a -> a.isHeard() && led.get(a.end()));
+    BitSet causes = outcomeCauses;
+    boolean isBetweenServers =
+        !timeline.isClient(message.from()) && !timeline.isClient(message.to());
+    int sendIndex = timeline.indexOf(message.message());
+    return (isBetweenServers || timeline.peerLanes().size() == 1)
+        && timeline
+            .arrows()
+            .leaving(sendIndex)
+            .anyMatch(arrow -> arrow.isHeard() && causes.get(arrow.end()));
+  }
+
+  /** The indexes of the events that lead to the violation, or else to the milestones. */
+  private BitSet findOutcomeCauses() {
+    List<Integer> all = Protocol.of(timeline).milestones(0).stream().map(Milestone::index).toList();
+    List<Integer> withoutResults =
+        all.stream().filter(i -> !(timeline.event(i) instanceof TraceEvent.Result)).toList();
+    List<Integer> milestones = withoutResults.isEmpty() ? all : withoutResults;
+    Set<Integer> proof = Evidence.of(timeline).numbers().keySet();
+    return Selection.of(timeline).withReplies(proof.isEmpty() ? milestones : proof);
   }
 
   /** The send indexes of the messages that the user delayed, latest change first. */
   public List<Integer> delayed() {
     return Stream.iterate(this, run -> run.change != null, run -> run.parent().orElseThrow())
         .flatMap(run -> Stream.ofNullable(run.change))
-        .filter(one -> one.kind() == Change.Kind.DELAY)
-        .map(one -> timeline.indexOf(one.message()))
+        .filter(step -> step.kind() == Change.Kind.DELAY)
+        .map(step -> timeline.indexOf(step.message()))
         .toList();
   }
 }

@@ -9,16 +9,16 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 
 /**
- * A different fate for one message, or the next step of a live run.
+ * The difference between a what-if branch and its parent. It is either a fate for one message, such
+ * as its loss, or the next step of a manual run, in which the user decides everything.
  *
- * @param kind the fate or step
- * @param subject the message, such as {@code accept 4 "a" from p1 to p0}, or the step
- * @param spoken the same as a lecturer would say it
- * @param message the id of the message's Send or Reply; none if the change concerns no single
- *     message
+ * @param subject describes the message, as in {@code accept 4 "a" from p1 to p0}, or the step
+ * @param spoken the subject as a lecturer would say it
+ * @param message the id of the message's Send or Reply event; {@link TraceEvent#NONE} if the change
+ *     concerns no single message
  * @param after the index of the last unchanged event
- * @param choices the overridden choices, where zero removes one; empty if the run already went this
- *     way
+ * @param choices the edits to the simulator's choices, by key. Zero removes a choice. There are no
+ *     edits if the message already has this fate.
  */
 public record Change(
     Kind kind, String subject, String spoken, int message, int after, Map<String, Long> choices) {
@@ -33,9 +33,9 @@ public record Change(
     TWICE,
     /** The message overtakes others that arrived first in the recorded run. */
     SOONER,
-    /** In a live run, the user calls or kills a peer. */
+    /** In a manual run, the user calls or kills a peer, or changes the network. */
     STEP,
-    /** In a live run, virtual time passes. */
+    /** In a manual run, virtual time passes. */
     WAIT
   }
 
@@ -44,14 +44,14 @@ public record Change(
     return text(subject);
   }
 
-  String text(String words) {
+  String text(String description) {
     return switch (kind) {
-      case DELIVER -> "deliver " + words;
-      case DROP -> "drop " + words;
-      case DELAY -> "delay " + words + " by 1 s";
-      case TWICE -> "deliver " + words + " twice";
-      case SOONER -> "deliver " + words + " sooner";
-      case STEP, WAIT -> words;
+      case DELIVER -> "deliver " + description;
+      case DROP -> "drop " + description;
+      case DELAY -> "delay " + description + " by 1 s";
+      case TWICE -> "deliver " + description + " twice";
+      case SOONER -> "deliver " + description + " sooner";
+      case STEP, WAIT -> description;
     };
   }
 
@@ -83,19 +83,27 @@ public record Change(
   }
 
   /** A change at the end of a manual run. */
-  static Change of(Branch run, Kind kind, String words, String spoken, Map<String, Long> choices) {
-    return new Change(kind, words, spoken, TraceEvent.NONE, run.timeline().size() - 1, choices);
+  static Change of(
+      Branch run, Kind kind, String description, String spoken, Map<String, Long> choices) {
+    return new Change(
+        kind, description, spoken, TraceEvent.NONE, run.timeline().size() - 1, choices);
   }
 
   /** In a manual run, delivers several messages one microsecond apart. */
-  public static Change together(Branch run, List<InFlight> some) {
+  public static Change together(Branch run, List<InFlight> messages) {
     Map<String, Long> edits = new LinkedHashMap<>();
-    for (InFlight one : some) {
-      int wait = some.indexOf(one);
-      one.fates().get(0).choices().forEach((key, t) -> edits.put(key, t == 0 ? 0 : t + wait));
+    for (InFlight inFlight : messages) {
+      int extraMicros = messages.indexOf(inFlight);
+      Change delivery = inFlight.fates().get(0);
+      // A delivery's only nonzero edit is the message's latency.
+      delivery
+          .choices()
+          .forEach((key, value) -> edits.put(key, value == 0 ? 0 : value + extraMicros));
     }
-    String text = some.size() == 1 ? some.get(0).text() : "all " + some.size() + " messages";
-    return of(run, Kind.DELIVER, text, some.size() == 1 ? some.get(0).spoken() : text, edits);
+    String text =
+        messages.size() == 1 ? messages.get(0).text() : "all " + messages.size() + " messages";
+    return of(
+        run, Kind.DELIVER, text, messages.size() == 1 ? messages.get(0).spoken() : text, edits);
   }
 
   /** A copy that also advances a manual run to a virtual time in microseconds. */

@@ -13,33 +13,37 @@ import paxoslab.solution.SolutionFinder;
 
 /**
  * A rule of Paxos that a lecturer can switch off, to show why it is needed. Each one is a seeded
- * bug in the reference solution, so only the staff's tree has them.
+ * bug in the reference solution, so a student's copy of the project has none.
  *
  * @param rule the rule's id
  * @param fault the name of the seeded bug that violates it
  * @param steps the branch titles of a prepared schedule that leads to two chosen values
  */
 public record DisabledRule(String rule, String fault, List<String> steps) {
-  private static final Path FAULTS = Path.of("reference-solution", "src", "faults");
+  private static final Path SEEDED_BUGS_DIR = Path.of("reference-solution", "src", "faults");
 
   /** All rules that can be switched off, in file order; none in a student's tree. */
   public static List<DisabledRule> all(Path root) {
-    Path file = root.resolve(FAULTS).resolve("without.txt");
+    Path file = root.resolve(SEEDED_BUGS_DIR).resolve("without.txt");
     if (!Files.isRegularFile(file)) {
       return List.of();
     }
     try {
       String text = Files.readString(file).replaceAll("(?m)^#.*\\R", "").strip();
-      return Stream.of(text.split("\n\\s*\n")).map(DisabledRule::read).toList();
+      return Stream.of(text.split("\n\\s*\n")).map(DisabledRule::parse).toList();
     } catch (IOException e) {
       throw new IllegalStateException("can't read " + file, e);
     }
   }
 
-  private static DisabledRule read(String paragraph) {
+  /**
+   * Parses a paragraph whose first line names the rule and the seeded bug. Each further line is a
+   * step.
+   */
+  private static DisabledRule parse(String paragraph) {
     List<String> lines = paragraph.lines().map(String::strip).toList();
-    String[] head = lines.get(0).split(" ", -1);
-    return new DisabledRule(head[0], head[1], lines.subList(1, lines.size()));
+    String[] ruleAndFault = lines.get(0).split(" ", -1);
+    return new DisabledRule(ruleAndFault[0], ruleAndFault[1], lines.subList(1, lines.size()));
   }
 
   /** The rule with this id. If it can't be switched off, the exception lists those that can. */
@@ -60,7 +64,7 @@ public record DisabledRule(String rule, String fault, List<String> steps) {
 
   /** The reference solution without this rule. */
   Solution solution(Path root) {
-    Path file = root.resolve(FAULTS).resolve(fault + ".fault");
+    Path file = root.resolve(SEEDED_BUGS_DIR).resolve(fault + ".fault");
     var correct = FaultTrial.student(SolutionFinder.sources("reference", root).files());
     return SolutionCompiler.compile(
         "the reference without " + rule, FaultFile.read(file).apply(correct));

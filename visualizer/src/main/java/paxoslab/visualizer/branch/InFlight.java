@@ -8,7 +8,7 @@ import java.util.List;
  * A message in flight, and the fates that the user can choose for it.
  *
  * @param text a description, such as {@code prepare 3 from p0 to p1}
- * @param spoken the same as a lecturer would say it
+ * @param spoken the description as a lecturer would say it
  * @param message the id of its Send or Reply
  * @param ballot its Paxos ballot, or -1
  * @param from the sender's index
@@ -29,8 +29,8 @@ public record InFlight(
     long due,
     List<Change> fates) {
   /** True if one of its fates has this description. */
-  public boolean has(String step) {
-    return fates.stream().anyMatch(end -> end.text().equals(step));
+  public boolean has(String description) {
+    return fates.stream().anyMatch(fate -> fate.text().equals(description));
   }
 
   /** True if it is the next message to arrive in the recorded run. */
@@ -48,13 +48,16 @@ public record InFlight(
     return fates.stream().filter(fate -> !fate.isUnchanged()).toList();
   }
 
-  /** The fate that the unchanged run's summary is contrasted with. */
+  /**
+   * The fate to compare the unchanged run with: the message's loss, or the first other fate if it
+   * was lost anyway.
+   */
   public Change contrast() {
     return Collections.max(
         otherFates(), Comparator.comparing(fate -> fate.kind() == Change.Kind.DROP));
   }
 
-  /** Asks for its fate. */
+  /** The question that asks the user to choose a fate. */
   public String question() {
     return "What happens to " + spoken + (due > 0 ? ", which is late?" : "?");
   }

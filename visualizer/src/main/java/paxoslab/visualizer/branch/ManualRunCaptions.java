@@ -22,111 +22,162 @@ import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.narration.Milestone;
 import paxoslab.visualizer.playback.state.Acceptors;
 
-/** The text above a manual run: the result of its last step, and the current question. */
+/**
+ * The two lines of text above a manual run. In such a run of Paxos, the user acts as the network
+ * and the application. Each of their steps creates a new {@link Branch}, so the last step's events
+ * are those that the branch's parent lacks.
+ *
+ * @param heading the question about a message in flight, or else what is chosen so far
+ * @param detail the result of the last step
+ */
 public record ManualRunCaptions(String heading, String detail) {
   /**
    * The captions at the end of a run. {@code question} asks about a message in flight, or is empty.
    */
   public static ManualRunCaptions of(Branch run, String question) {
     if (run.number() == 0) {
-      String how = "Let a peer propose, then decide what happens to each message.";
       return new ManualRunCaptions(
-          "You are the network: can you get two different values chosen?", how);
+          "You are the network: can you get two different values chosen?",
+          "Let a peer propose, then decide what happens to each message.");
     }
-    Optional<String> chosen = Milestone.chosen(run.timeline()).map(v -> learned(run.timeline(), v));
-    String idle = chosen.orElse("Nothing is chosen, and no message is due");
-    Stream<InFlight> older = run.parent().orElseThrow().at(0).waiting().stream();
-    boolean waits = proposes(run) && older.anyMatch(InFlight::isUrgent);
-    String first = waits ? " The older messages wait, until you let their proposer continue." : "";
-    String last = turningPoint(run).orElseGet(() -> "Last step: " + lastStep(run) + first);
-    boolean over = isOver(run.timeline()) && !isOver(run.parent().orElseThrow().timeline());
     return new ManualRunCaptions(
-        question.isEmpty() ? idle : question, over ? conclusion(run.timeline()) : last);
+        question.isEmpty() ? describeChosenValue(run.timeline()) : question, detailFor(run));
+  }
+
+  private static String describeChosenValue(Timeline run) {
+    String chosen = Milestone.chosen(run).orElse(null);
+    if (chosen == null) {
+      return "Nothing is chosen, and no message is due";
+    }
+    List<String> peers = learners(run).stream().map(run::laneName).toList();
+    String verb = peers.size() > 1 ? " know it" : " knows it";
+    if (isOver(run)) {
+      return chosen + ", and all peers" + verb;
+    }
+    return chosen + (peers.isEmpty() ? ", but no peer" : ", and " + Names.listed(peers)) + verb;
+  }
+
+  private static String detailFor(Branch run) {
+    Branch parent = run.parent().orElseThrow();
+    if (isOver(run.timeline()) && !isOver(parent.timeline())) {
+      return whyNoSecondValue(run.timeline())
+          .map("No second value: "::concat)
+          .orElse("Next, let a second peer propose before the first one has finished.");
+    }
+    boolean interruptsBallot =
+        lastStepProposes(run) && parent.at(0).waiting().stream().anyMatch(InFlight::isUrgent);
+    String hint =
+        interruptsBallot ? " The older messages wait, until you let their proposer continue." : "";
+    return turningPoint(run).orElseGet(() -> "Last step: " + describeOrdinaryStep(run) + hint);
   }
 
   /**
-   * Explains why one of several proposers didn't get its value chosen, or suggests what to try
-   * next.
+   * Explains why a rival proposer didn't get its value chosen: it adopted another, or was outbid.
    */
-  private static String conclusion(Timeline run) {
-    Stream<String> adoptions = turningPoints(run).keySet().stream().map(i -> adopts(run, i));
-    Stream<Ballot> all = run.peerLanes().stream().flatMap(peer -> Ballot.last(run, peer).stream());
-    Stream<String> losers = all.filter(Ballot::isOutbid).map(one -> run.laneName(one.proposer()));
-    Stream<String> losses = losers.map("a majority promised a higher ballot than %s's."::formatted);
-    var why = Stream.concat(adoptions, losses).findFirst().map("No second value: "::concat);
-    return why.orElse("Next, let a second peer propose before the first one has finished.");
+  private static Optional<String> whyNoSecondValue(Timeline run) {
+    NavigableMap<Integer, String> adoptions = turningPoints(run);
+    if (!adoptions.isEmpty()) {
+      return adopts(run, adoptions.firstKey());
+    }
+    return run.peerLanes().stream()
+        .flatMap(peer -> Ballot.last(run, peer).stream())
+        .filter(Ballot::isOutbid)
+        .findFirst()
+        .map(ballot -> run.laneName(ballot.proposer()))
+        .map("a majority promised a higher ballot than %s's."::formatted);
   }
 
   /** Describes the last step, if a value is chosen or adopted in it. */
   public static Optional<String> turningPoint(Branch run) {
     Timeline timeline = run.timeline();
-    int first = run.parent().map(before -> before.timeline().size()).orElse(0);
-    Stream<Milestone> all = Milestone.decisions(timeline, 0).stream();
-    Stream<String> chosen = all.filter(one -> one.index() >= first).map(one -> one.step() + ".");
-    Stream<String> adopted =
-        IntStream.range(first, timeline.size()).mapToObj(i -> adopts(timeline, i));
-    return Stream.concat(chosen, adopted).filter(words -> !words.isEmpty()).findFirst();
+    Stream<String> adoptions =
+        IntStream.range(firstNewEvent(run), timeline.size())
+            .boxed()
+            .flatMap(i -> adopts(timeline, i).stream());
+    return decisionInLastStep(run).map(decision -> decision.step() + ".").or(adoptions::findFirst);
   }
 
-  /** True once all peers have learned a value. */
+  /** True if a value is chosen in the last step. */
+  public static boolean chooses(Branch run) {
+    return decisionInLastStep(run).isPresent();
+  }
+
+  private static Optional<Milestone> decisionInLastStep(Branch run) {
+    return Milestone.decisions(run.timeline(), 0).stream()
+        .filter(decision -> decision.index() >= firstNewEvent(run))
+        .findFirst();
+  }
+
+  /** The index of the first event of the user's last step. */
+  private static int firstNewEvent(Branch run) {
+    return run.parent().map(parent -> parent.timeline().size()).orElse(0);
+  }
+
+  /** True once all peers have learned the value of instance 0. */
   public static boolean isOver(Timeline run) {
     return learners(run).size() == run.peerLanes().size();
   }
 
-  /** The lanes of the peers that have learned a value. */
+  /** The peers that have learned the value of instance 0. */
   private static List<Integer> learners(Timeline run) {
-    BitSet learns = run.where(e -> e instanceof Result one && one.isChosen() && one.seq() == 0);
-    return learns.stream().map(run::lane).distinct().sorted().boxed().toList();
-  }
-
-  private static String learned(Timeline run, String chosen) {
-    List<String> peers = learners(run).stream().map(run::laneName).toList();
-    String who = peers.isEmpty() ? "but no peer" : "and " + Names.listed(peers);
-    who = isOver(run) ? "and all peers" : who;
-    return chosen + ", " + who + (peers.size() > 1 ? " know it" : " knows it");
+    BitSet results =
+        run.where(e -> e instanceof Result result && result.isChosen() && result.seq() == 0);
+    return results.stream().map(run::lane).distinct().sorted().boxed().toList();
   }
 
   /** The result of the last step, in a sentence or two; the run must have a step. */
   public static String lastStepResult(Branch run) {
-    return turningPoint(run).orElseGet(() -> lastStep(run));
+    return turningPoint(run).orElseGet(() -> describeOrdinaryStep(run));
   }
 
-  private static String lastStep(Branch run) {
+  /**
+   * Describes the last step by the first message that it triggers, or else by the user's action.
+   */
+  private static String describeOrdinaryStep(Branch run) {
     Timeline timeline = run.timeline();
-    int first = run.parent().orElseThrow().timeline().size();
-    boolean silent = timeline.where(e -> e instanceof Send).length() <= first;
-    // With several deliveries, describing only the first would mislead.
+    int first = firstNewEvent(run);
     Change change = Objects.requireNonNull(run.change());
-    long arrived =
+    boolean sendsNoRequest = timeline.where(e -> e instanceof Send).length() <= first;
+    long arrivals =
         IntStream.range(first, timeline.size())
-            .filter(i -> timeline.arrows().ending(i).anyMatch(a -> !a.loopback()))
+            .filter(i -> timeline.arrows().ending(i).anyMatch(arrow -> !arrow.loopback()))
             .count();
-    if (change.kind() == Change.Kind.DELIVER && arrived > 1 && silent) {
-      return arrived + " messages have arrived.";
+    // With several deliveries, describing only the first would mislead.
+    if (change.kind() == Change.Kind.DELIVER && arrivals > 1 && sendsNoRequest) {
+      return arrivals + " messages have arrived.";
     }
-
-    if (silent && proposes(run) && learners(timeline).contains(timeline.lane(first))) {
+    if (sendsNoRequest
+        && lastStepProposes(run)
+        && learners(timeline).contains(timeline.lane(first))) {
       return change.spoken() + ", but knows the decision, and sends nothing.";
     }
-
-    boolean spare =
-        timeline
-            .arrows()
-            .ending(first)
-            .anyMatch(a -> a.isHeard() && Round.isSurplusReply(timeline, a));
-    String fate = change.fate() + (spare ? ", but a majority has replied already" : "");
-    fate += change.kind() == Change.Kind.DELAY ? ", and waits. Tab asks about it again" : "";
-    String why = run.trace().findings().isEmpty() ? " has a majority of promises, so it" : "";
-    return IntStream.range(first, timeline.size())
-        .filter(i -> timeline.carries(i) != null && !(timeline.event(first) instanceof Call))
-        .mapToObj(i -> step(timeline, i, why) + ".")
-        .findFirst()
-        .orElse(Wording.asHeadline(change.spoken() + " " + fate).strip() + ".");
+    // A buggy proposer may send accept without a majority.
+    String acceptVerb =
+        run.trace().findings().isEmpty() ? "has a majority of promises, so it sends" : "sends";
+    for (int i = first; i < timeline.size(); i++) {
+      if (timeline.carries(i) != null && !(timeline.event(first) instanceof Call)) {
+        return describeEvent(timeline, i, acceptVerb) + ".";
+      }
+    }
+    return describeUserAction(change, timeline, first);
   }
 
-  /** True if the last step is a call of start for the first instance. */
-  private static boolean proposes(Branch run) {
-    int first = run.parent().orElseThrow().timeline().size();
+  private static String describeUserAction(Change change, Timeline run, int firstEvent) {
+    String text = change.spoken() + " " + change.fate();
+    if (run.arrows()
+        .ending(firstEvent)
+        .anyMatch(reply -> reply.isHeard() && Round.isSurplusReply(run, reply))) {
+      text += ", but a majority has replied already";
+    }
+    if (change.kind() == Change.Kind.DELAY) {
+      text += ", and waits. Tab asks about it again";
+    }
+    return Wording.asHeadline(text).strip() + ".";
+  }
+
+  /** True if the last step is a call of start for instance 0. */
+  private static boolean lastStepProposes(Branch run) {
+    int first = firstNewEvent(run);
     Timeline timeline = run.timeline();
     return first < timeline.size()
         && timeline.event(first) instanceof Call call
@@ -135,50 +186,53 @@ public record ManualRunCaptions(String heading, String detail) {
   }
 
   /**
-   * Describes a Paxos event for a class, without a full stop. A request is a broadcast, so it names
-   * no receiver.
-   *
-   * @param why the reason why a proposer may send accept; "" for none
+   * Describes a Paxos event without a full stop, as in {@code p0 sends prepare 3}. It names no
+   * receiver for a request, because requests are broadcast.
    */
-  static String step(Timeline run, int index, String why) {
-    String who = run.laneName(run.lane(index));
+  static String describeEvent(Timeline run, int index) {
+    return describeEvent(run, index, "sends");
+  }
+
+  private static String describeEvent(Timeline run, int index, String acceptVerb) {
+    String peer = run.laneName(run.lane(index));
     TraceEvent event = run.event(index);
     if (run.carries(index) != null && run.matter().asked(index) instanceof Record request) {
       MessageLabel label = MessageLabel.of(request, run);
-      int seq = Acceptors.of(run).instance(index);
-      String in = seq > 0 ? " in instance " + seq : "";
+      int instance = Acceptors.of(run).instance(index);
+      String inInstance = instance > 0 ? " in instance " + instance : "";
       if (label.kind() == MessageLabel.Kind.DECISION) {
-        String how =
+        String verb =
             event instanceof TraceEvent.Reply reply
                 ? " hears from " + run.laneName(reply.to())
                 : " announces";
-        return who + how + " that " + label.value() + " is chosen" + in;
+        return peer + verb + " that " + label.value() + " is chosen" + inInstance;
       } else if (event instanceof Send) {
-        return who
-            + (label.kind() == MessageLabel.Kind.ACCEPT ? why : "")
-            + " sends "
-            + label.text()
-            + in;
+        String verb = label.kind() == MessageLabel.Kind.ACCEPT ? acceptVerb : "sends";
+        return peer + " " + verb + " " + label.text() + inInstance;
       }
     }
     return new Captions(run).clause(index);
   }
 
-  /** The sentence for a proposer that adopts another value at an event; else "". */
-  static String adopts(Timeline run, int index) {
-    Optional<Proposal> adoption = Proposal.at(index, run).filter(Proposal::adopts);
-    return adoption.map(one -> one.describe() + ".").orElse("");
+  /** The sentence for an event at which a proposer sends a reported value instead of its own. */
+  static Optional<String> adopts(Timeline run, int index) {
+    return Proposal.at(index, run)
+        .filter(Proposal::adopts)
+        .map(proposal -> proposal.describe() + ".");
   }
 
-  /** Labels such as {@code adopts "x"}, by event index. */
+  /**
+   * Labels such as {@code adopts "x"}, by event index. Only the first send of a broadcast gets one.
+   */
   public static NavigableMap<Integer, String> turningPoints(Timeline run) {
-    NavigableMap<Integer, String> turns = new TreeMap<>();
+    NavigableMap<Integer, String> labels = new TreeMap<>();
     for (int i = 0; i < run.size(); i++) {
-      Proposal.at(i, run)
-          .filter(one -> one.adopts() && turns.ceilingKey(run.firstOfStep(one.index())) == null)
-          .ifPresent(one -> turns.put(one.index(), "adopts " + one.value()));
+      Proposal proposal = Proposal.at(i, run).orElse(null);
+      if (proposal != null && proposal.adopts() && labels.ceilingKey(run.firstOfStep(i)) == null) {
+        labels.put(i, "adopts " + proposal.value());
+      }
     }
-    return turns;
+    return labels;
   }
 
   /** Describes a step as a lecturer would, rather than as a method call. */
@@ -186,11 +240,5 @@ public record ManualRunCaptions(String heading, String detail) {
     return step.equals(LiveStep.start(step.peer(), 0, step.value()))
         ? "p%d proposes \"%s\"".formatted(step.peer(), step.value())
         : step.text();
-  }
-
-  /** True if the last step of a run has chosen a value. */
-  public static boolean chooses(Branch run) {
-    int first = run.parent().map(before -> before.timeline().size()).orElse(0);
-    return Milestone.decisions(run.timeline(), 0).stream().anyMatch(one -> one.index() >= first);
   }
 }

@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -21,258 +20,283 @@ import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Round;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.narration.Milestone;
-import paxoslab.visualizer.playback.selection.Selection;
-import paxoslab.visualizer.playback.state.Acceptors;
-import paxoslab.visualizer.playback.state.Operations;
-import paxoslab.visualizer.playback.state.ServerTable;
-import paxoslab.wire.LabRequest;
-import paxoslab.wire.Value;
-import paxoslab.wire.Words;
 
-/** Finds the messages in flight at each step of a run, and their alternative fates. */
+/**
+ * Finds the messages that are in flight at a point of a run, and the <em>fates</em> that the user
+ * can give each in a what-if: deliver, drop, delay, duplicate, or deliver sooner.
+ *
+ * <p>The simulator replays a run from its {@link Choices}, a map from keys to numbers in which zero
+ * means the default. So a fate is a set of edits to that map. Each message has three keys, which
+ * {@link Losses.Loss} names: the time after which it is lost, its latency, and whether it is
+ * duplicated.
+ *
+ * <p>In a recorded run, each message already has a fate, which is offered without edits. In a
+ * manual run, every message waits until the user decides. All times are virtual microseconds.
+ */
 final class MessageChoices {
-  /** Virtual microseconds that a server gets to reply to a late message, including a disk wait. */
+  /** The time that a server gets to reply to a late message, including a wait for its disk. */
   private static final long REPLY_GRACE_MICROS = 20_000;
 
+  /** The extra latency that moves a message behind the one that the user delivers next. */
+  private static final long POSTPONEMENT_MICROS = 2;
+
+  private static final Map<String, Long> NO_EDITS = Map.of();
+
+  private enum RunKind {
+    RECORDED,
+    MANUAL
+  }
+
   private final Timeline timeline;
-  private final Map<Integer, Losses.Loss> losses = new HashMap<>();
+
+  /** The choice keys of each message, by the id of its send event. */
+  private final Map<Integer, Losses.Loss> keysBySendId = new HashMap<>();
+
+  /** The choices that produced this run. */
   private final Map<String, Long> choices;
 
   MessageChoices(Timeline timeline) {
     this.timeline = timeline;
     this.choices = timeline.trace().choiceValues();
-    Losses.of(timeline.trace().events()).forEach(loss -> losses.put(loss.event(), loss));
-  }
-
-  /** The choices after an event's step; none after the last step. */
-  Moment at(int index) {
-    int last = timeline.lastOfStep(index);
-    boolean ends = last >= timeline.size() - 1;
-    return ends ? Moment.NOTHING : new Step(last, timeline.time(last), false).moment();
-  }
-
-  /** The choices at the end of a manual run, at a virtual time in microseconds. */
-  Moment atManualEnd(long now) {
-    boolean continues = timeline.size() > 0 && timeline.trace().failure().isEmpty();
-    return continues ? new Step(timeline.size() - 1, now, true).moment() : Moment.NOTHING;
-  }
-
-  /** A message as the object of a sentence, such as {@code accept 4 "a"}. */
-  static String label(Arrow arrow, Timeline run) {
-    int sent = arrow.start();
-    Record message = Objects.requireNonNull(run.carries(sent));
-    MessageLabel label = MessageLabel.of(message, run);
-    if (ServerTable.of(run).isAck(sent) && run.matter().asked(sent) instanceof Record asked) {
-      return "the ack of " + MessageLabel.of(asked, run).brief();
-    }
-    String text = label.text();
-    String quoted = text.contains("\"") ? text : '"' + text + '"';
-    return switch (label.kind()) {
-      case PREPARE, PROMISE, ACCEPT, DONE, OPERATION -> text;
-      case DECISION -> "the decision " + label.value();
-      case HEARTBEAT -> "the heartbeat";
-      case ACCEPTED, ACK, REJECTION, RETRY, VALUE, REPLY -> "the reply " + quoted;
-      // A lab's label may have punctuation that would end the sentence: "vote in term 1?".
-      case REQUEST ->
-          wrapped(arrow, message, run).orElse(text.matches("[^(]*[?:].*") ? quoted : text);
-    };
+    Losses.of(timeline.trace().events()).forEach(keys -> keysBySendId.put(keys.event(), keys));
   }
 
   /**
-   * The operation in a client request whose type doesn't name it, because one record type carries
-   * all operations.
+   * The user's options in a recorded run, after the step that contains an event. There are none
+   * after the last step.
    */
-  private static Optional<String> wrapped(Arrow arrow, Record message, Timeline run) {
-    if (!run.isClient(arrow.from())
-        || !(message instanceof LabRequest request)
-        || Words.of(request.body()).isPresent()) {
-      return Optional.empty();
+  Moment at(int index) {
+    int lastEvent = timeline.lastOfStep(index);
+    if (lastEvent >= timeline.size() - 1) {
+      return Moment.NOTHING;
     }
-    String type = Value.shortType(request.body().type()).toLowerCase(Locale.ROOT);
-    return Operations.of(run)
-        .at(arrow.start())
-        .filter(one -> !type.contains(one.op().toLowerCase(Locale.ROOT)))
-        .map(one -> one.text(Wording.LABEL_VALUE));
+    return new DecisionPoint(lastEvent, timeline.time(lastEvent), RunKind.RECORDED).options();
   }
 
-  private String describe(Arrow arrow) {
-    return withRoute(label(arrow, timeline), arrow);
+  /** The user's options at the end of a manual run, whose clock has reached {@code now}. */
+  Moment atManualEnd(long now) {
+    if (timeline.size() == 0 || timeline.trace().failure().isPresent()) {
+      return Moment.NOTHING;
+    }
+    return new DecisionPoint(timeline.size() - 1, now, RunKind.MANUAL).options();
   }
 
-  /** Describes a message as a lecturer would say it. */
-  private String spoken(Arrow arrow) {
-    MessageLabel label = MessageLabel.of(arrow, timeline);
-    return timeline.bringsValue(arrow.start())
-        ? withRoute(label.name() + " (which reports " + label.value() + ")", arrow)
-        : describe(arrow);
-  }
-
-  private String withRoute(String message, Arrow arrow) {
-    int seq = Acceptors.of(timeline).instance(arrow.start());
-    boolean named = seq > 0 && Acceptors.of(timeline).manyInstances(Selection.of(timeline).all());
-    String what = message + (named ? " of instance " + seq : "");
-    String from = timeline.laneName(arrow.from());
-    return what + " from " + from + " to " + timeline.laneName(arrow.to());
-  }
-
-  private final class Step {
-    private final int last;
+  /** The network right after one event. */
+  private final class DecisionPoint {
+    private final int lastEvent;
     private final long now;
-    private final boolean byHand;
-    private final List<Cut> cuts;
-    private final List<Arrow> free;
+    private final boolean isManual;
 
-    Step(int last, long now, boolean byHand) {
-      this.last = last;
+    /** The partitions and cut links that are in effect. */
+    private final List<Cut> cuts;
+
+    /** The messages whose fate can still change, in send order. */
+    private final List<Arrow> openMessages;
+
+    DecisionPoint(int lastEvent, long now, RunKind kind) {
+      this.lastEvent = lastEvent;
       this.now = now;
-      this.byHand = byHand;
-      this.cuts = Cut.after(last, timeline);
-      Predicate<Arrow> present = a -> a.isUnderWay(last) || (!byHand && isLostHere(a));
-      this.free = timeline.arrows().stream().filter(present).filter(this::isOpen).toList();
+      this.isManual = kind == RunKind.MANUAL;
+      this.cuts = Cut.after(lastEvent, timeline);
+      this.openMessages =
+          timeline.arrows().stream()
+              .filter(
+                  arrow ->
+                      arrow.isUnderWay(lastEvent) || (!isManual && isSentAndLostInThisStep(arrow)))
+              .filter(this::isChangeable)
+              .toList();
     }
 
-    /** True for a message that is sent and lost in this step. */
-    private boolean isLostHere(Arrow arrow) {
-      boolean lost = arrow.isLost() && arrow.end() >= 0 && arrow.end() <= last;
-      return lost && timeline.column(arrow.start()) == timeline.column(last);
+    Moment options() {
+      List<InFlight> offered = new ArrayList<>();
+      Set<String> obstacles = new LinkedHashSet<>();
+      for (Arrow arrow : openMessages) {
+        Optional<String> obstacle = obstacleToArrival(arrow);
+        obstacle.ifPresent(obstacles::add);
+        boolean canArriveNow = obstacle.isEmpty();
+        if (canArriveNow || mayArriveAfterHeal(arrow)) {
+          offered.add(offer(arrow, fates(arrow, canArriveNow)));
+        }
+      }
+      return new Moment(offered, List.copyOf(obstacles));
+    }
+
+    private boolean isSentAndLostInThisStep(Arrow arrow) {
+      boolean isLostByNow = arrow.isLost() && arrow.end() >= 0 && arrow.end() <= lastEvent;
+      return isLostByNow && timeline.column(arrow.start()) == timeline.column(lastEvent);
     }
 
     /** False for a message to oneself, a duplicate, and a reply that nobody is waiting for. */
-    private boolean isOpen(Arrow arrow) {
-      TraceEvent sent = timeline.event(arrow.start());
-      boolean late = sent instanceof TraceEvent.Reply reply && isClosed(reply);
-      return !(arrow.loopback() || arrow.copy() || late) && losses.containsKey(sent.id());
+    private boolean isChangeable(Arrow arrow) {
+      TraceEvent send = timeline.event(arrow.start());
+      boolean isObsoleteReply = send instanceof TraceEvent.Reply reply && hasCallEnded(reply);
+      return !arrow.loopback()
+          && !arrow.copy()
+          && !isObsoleteReply
+          && keysBySendId.containsKey(send.id());
     }
 
-    /** True if the caller has got a reply, or has stopped waiting. */
-    private boolean isClosed(TraceEvent.Reply reply) {
+    /** True if the caller has received a reply, or has timed out. */
+    private boolean hasCallEnded(TraceEvent.Reply reply) {
       return timeline.run().request(reply).stream()
           .flatMap(send -> timeline.run().about(send, TraceEvent.class))
           .filter(e -> e instanceof TraceEvent.Timeout || e instanceof TraceEvent.DeliverReply)
-          .anyMatch(end -> end.id() <= timeline.event(last).id());
+          .anyMatch(end -> end.id() <= timeline.event(lastEvent).id());
     }
 
-    /** Why a message can't arrive now; empty if it can. */
-    private String reason(Arrow arrow) {
+    /** A sentence on why a message can't arrive now; empty if it can. */
+    private Optional<String> obstacleToArrival(Arrow arrow) {
       if (!isAlive(arrow.to())) {
-        return timeline.laneName(arrow.to()) + " has stopped.";
+        return Optional.of(timeline.laneName(arrow.to()) + " has stopped.");
       }
-      boolean deaf = arrow.kind() == Arrow.Kind.REQUEST && isDeaf(arrow.to());
-      boolean stopped = deaf || cuts.stream().anyMatch(cut -> cut.parts(arrow.from(), arrow.to()));
-      return stopped ? describe(arrow) + " can't arrive now: the link is cut." : "";
+      boolean isIgnored = arrow.kind() == Arrow.Kind.REQUEST && isDeaf(arrow.to());
+      if (isIgnored || cuts.stream().anyMatch(cut -> cut.parts(arrow.from(), arrow.to()))) {
+        return Optional.of(
+            MessagePhrases.describe(arrow, timeline) + " can't arrive now: the link is cut.");
+      }
+      return Optional.empty();
+    }
+
+    /** In a recorded run, a partition may heal before a delayed message arrives. */
+    private boolean mayArriveAfterHeal(Arrow arrow) {
+      return !isManual && !isSentAndLostInThisStep(arrow) && isAlive(arrow.to());
     }
 
     private boolean isAlive(int peer) {
-      return !(timeline.last(last, peer, Origins::isCrash).orElse(null) instanceof TraceEvent.Kill);
+      TraceEvent lastCrashOrRestart = timeline.last(lastEvent, peer, Origins::isCrash).orElse(null);
+      return !(lastCrashOrRestart instanceof TraceEvent.Kill);
     }
 
+    /** True if the test has made the peer deaf, so that no request reaches it. */
     private boolean isDeaf(int peer) {
       Predicate<TraceEvent> changesDeafness =
           e -> e instanceof TraceEvent.Deaf || e instanceof TraceEvent.Restart;
-      return timeline.last(last, peer, changesDeafness).orElse(null) instanceof TraceEvent.Deaf d
-          && d.deaf();
+      TraceEvent lastChange = timeline.last(lastEvent, peer, changesDeafness).orElse(null);
+      return lastChange instanceof TraceEvent.Deaf change && change.deaf();
     }
 
-    Moment moment() {
-      List<InFlight> waiting = new ArrayList<>();
-      Set<String> fixed = new LinkedHashSet<>();
-      for (Arrow arrow : free) {
-        String why = reason(arrow);
-        boolean now = why.isEmpty();
-        // A partition may heal before a delayed message arrives.
-        if (now || (!byHand && !isLostHere(arrow) && isAlive(arrow.to()))) {
-          waiting.add(inFlight(arrow, now));
-        }
-        if (!now) {
-          fixed.add(why);
-        }
+    /**
+     * The possible fates of a message, each with its edits, in the order in which they are offered.
+     */
+    private Map<Kind, Map<String, Long>> fates(Arrow arrow, boolean canArriveNow) {
+      Map<Kind, Map<String, Long>> fates = new LinkedHashMap<>();
+      Map<String, Long> deliverNext = editsToDeliverNext(arrow);
+      boolean survivesInRecording = !isManual && !arrow.isLost();
+      if (survivesInRecording) {
+        fates.put(Kind.DELIVER, NO_EDITS);
+      } else if (canArriveNow) {
+        fates.put(Kind.DELIVER, deliverNext);
       }
-      return new Moment(waiting, List.copyOf(fixed));
+      fates.put(Kind.DROP, arrow.isLost() ? NO_EDITS : editsToDrop(arrow));
+      fates.put(Kind.DELAY, editsToDelay(arrow));
+      if (arrow.kind() == Arrow.Kind.REQUEST && canArriveNow && !isSentAndLostInThisStep(arrow)) {
+        Map<String, Long> deliverTwice = new LinkedHashMap<>(deliverNext);
+        deliverTwice.put(keys(arrow).twiceKey(), 1L);
+        fates.put(Kind.TWICE, deliverTwice);
+      }
+      if (survivesInRecording && canArriveNow && wouldDifferIfSooner(arrow)) {
+        fates.put(Kind.SOONER, deliverNext);
+      }
+      return fates;
     }
 
-    private InFlight inFlight(Arrow arrow, boolean arrives) {
-      String words = describe(arrow);
-      long sent = timeline.time(arrow.start());
-      boolean heard = arrow.isHeard();
-      Map<String, Long> next = timed(arrow, now + 1 - sent);
-      if (!byHand) {
-        makeRoom(arrow, next);
+    /**
+     * True if delivering a message next would save noticeable time, or overtake a message between
+     * two nodes.
+     */
+    private boolean wouldDifferIfSooner(Arrow arrow) {
+      if (!arrow.isHeard()) {
+        return true;
+      } else if (arrow.end() == lastEvent + 1) {
+        return false;
       }
-      List<Change> ends = new ArrayList<>();
-      boolean ran = !byHand && !arrow.isLost();
-      if (arrives || ran) {
-        ends.add(change(Kind.DELIVER, words, arrow, ran, next));
-      }
-      ends.add(change(Kind.DROP, words, arrow, arrow.isLost(), dropped(arrow, sent)));
-      long due = heard && !byHand ? timeline.time(arrow.end()) : now;
-      Map<String, Long> late = timed(arrow, due + Arrow.DELAY - sent);
-      if (!byHand) {
-        // An earlier delay may already have extended the run.
-        long lasts = choices.getOrDefault(Choices.LASTS, 0L);
-        late.put(Choices.LASTS, Math.max(due + Arrow.DELAY + REPLY_GRACE_MICROS, lasts));
-      }
-      ends.add(change(Kind.DELAY, words, arrow, false, late));
-      if (arrow.kind() == Arrow.Kind.REQUEST && arrives && !isLostHere(arrow)) {
-        Map<String, Long> twice = new LinkedHashMap<>(next);
-        twice.put(loss(arrow).twiceKey(), 1L);
-        ends.add(change(Kind.TWICE, words, arrow, false, twice));
-      }
-      // Overtaking only a peer's messages to itself doesn't give a different run.
-      Predicate<Arrow> first = a -> !a.loopback() && a.end() > last && a.end() < arrow.end();
-      boolean soon = heard && timeline.time(arrow.end()) - now < Milestone.SIMULTANEOUS_MICROS;
-      boolean follows = heard && arrow.end() == last + 1;
-      if (ran && arrives && !follows && (!soon || timeline.arrows().stream().anyMatch(first))) {
-        ends.add(change(Kind.SOONER, words, arrow, false, next));
-      }
-      long takes = byHand ? choices.getOrDefault(loss(arrow).timeKey(), 0L) : 0;
-      long comes = takes < Arrow.DELAY ? 0 : sent + takes;
-      boolean irrelevant = MessageLabel.of(arrow, timeline).kind() == MessageLabel.Kind.ACK;
-      irrelevant |= byHand && Round.isSurplusReply(timeline, arrow);
-      int id = loss(arrow).event();
+      boolean savesTime = timeline.time(arrow.end()) - now >= Milestone.SIMULTANEOUS_MICROS;
+      Predicate<Arrow> isOvertaken =
+          other -> !other.loopback() && other.end() > lastEvent && other.end() < arrow.end();
+      return savesTime || timeline.arrows().stream().anyMatch(isOvertaken);
+    }
+
+    private InFlight offer(Arrow arrow, Map<Kind, Map<String, Long>> fates) {
+      String text = MessagePhrases.describe(arrow, timeline);
+      String spoken = MessagePhrases.describeAloud(arrow, timeline);
+      int sendId = keys(arrow).event();
+      List<Change> changes = new ArrayList<>();
+      fates.forEach(
+          (kind, edits) -> changes.add(new Change(kind, text, spoken, sendId, lastEvent, edits)));
       int ballot = timeline.matter().ballot(arrow.start());
+      boolean isIrrelevantReply =
+          MessageLabel.of(arrow, timeline).kind() == MessageLabel.Kind.ACK
+              || (isManual && Round.isSurplusReply(timeline, arrow));
       return new InFlight(
-          words, spoken(arrow), id, ballot, arrow.from(), arrow.to(), irrelevant, comes, ends);
+          text,
+          spoken,
+          sendId,
+          ballot,
+          arrow.from(),
+          arrow.to(),
+          isIrrelevantReply,
+          delayedUntil(arrow),
+          changes);
     }
 
-    /** One fate of a message. It has no edits if the run already went that way. */
-    private Change change(
-        Kind kind, String text, Arrow arrow, boolean ranSo, Map<String, Long> edits) {
-      int message = loss(arrow).event();
-      return new Change(kind, text, spoken(arrow), message, last, ranSo ? Map.of() : edits);
+    /** The arrival time of a message that the user has delayed in a manual run; otherwise 0. */
+    private long delayedUntil(Arrow arrow) {
+      long latency = isManual ? choices.getOrDefault(keys(arrow).timeKey(), 0L) : 0;
+      return latency < Arrow.DELAY ? 0 : timeline.time(arrow.start()) + latency;
     }
 
-    private Losses.Loss loss(Arrow arrow) {
-      return Objects.requireNonNull(losses.get(timeline.event(arrow.start()).id()));
-    }
-
-    private Map<String, Long> timed(Arrow arrow, long takes) {
-      Map<String, Long> edits = new LinkedHashMap<>();
-      edits.put(loss(arrow).key(), 0L);
-      edits.put(loss(arrow).timeKey(), takes);
-      edits.put(loss(arrow).twiceKey(), 0L);
-      return edits;
-    }
-
-    /** Drops the message right after this step rather than at its send, which may be long ago. */
-    private Map<String, Long> dropped(Arrow arrow, long sent) {
-      Map<String, Long> edits = new LinkedHashMap<>();
-      edits.put(loss(arrow).timeKey(), 0L);
-      edits.put(loss(arrow).key(), now + 1 - sent + 1);
-      return edits;
-    }
-
-    /** Other messages that arrive at the same moment wait two microseconds longer. */
-    private void makeRoom(Arrow first, Map<String, Long> edits) {
-      for (Arrow other : free) {
-        boolean arrives = other.isHeard() || other.outcome() == Outcome.UNHEARD;
-        boolean ahead = other != first && arrives && other.end() > last;
-        if (ahead && timeline.time(other.end()) <= now + 1) {
-          edits.putAll(timed(other, timeline.time(other.end()) - timeline.time(other.start()) + 2));
+    /**
+     * Delivers a message in the next microsecond, and postpones the others that are due by then.
+     */
+    private Map<String, Long> editsToDeliverNext(Arrow arrow) {
+      Map<String, Long> edits = editsToArriveAt(arrow, now + 1);
+      if (isManual) {
+        return edits;
+      }
+      for (Arrow other : openMessages) {
+        boolean reachesReceiver = other.isHeard() || other.outcome() == Outcome.UNHEARD;
+        boolean competes = other != arrow && reachesReceiver && other.end() > lastEvent;
+        if (competes && timeline.time(other.end()) <= now + 1) {
+          edits.putAll(editsToArriveAt(other, timeline.time(other.end()) + POSTPONEMENT_MICROS));
         }
       }
+      return edits;
+    }
+
+    private Map<String, Long> editsToDelay(Arrow arrow) {
+      long usualArrival = arrow.isHeard() && !isManual ? timeline.time(arrow.end()) : now;
+      long lateArrival = usualArrival + Arrow.DELAY;
+      Map<String, Long> edits = editsToArriveAt(arrow, lateArrival);
+      if (!isManual) {
+        // Extend the run past the arrival, unless an earlier delay has extended it further.
+        long runEnd = choices.getOrDefault(Choices.LASTS, 0L);
+        edits.put(Choices.LASTS, Math.max(lateArrival + REPLY_GRACE_MICROS, runEnd));
+      }
+      return edits;
+    }
+
+    /** Sets a message's latency, and cancels its loss and its duplicate. */
+    private Map<String, Long> editsToArriveAt(Arrow arrow, long time) {
+      Map<String, Long> edits = new LinkedHashMap<>();
+      edits.put(keys(arrow).key(), 0L);
+      edits.put(keys(arrow).timeKey(), time - timeline.time(arrow.start()));
+      edits.put(keys(arrow).twiceKey(), 0L);
+      return edits;
+    }
+
+    /** Drops a message in the next microsecond rather than at its send, which may be long ago. */
+    private Map<String, Long> editsToDrop(Arrow arrow) {
+      long timeInFlight = now + 1 - timeline.time(arrow.start());
+      Map<String, Long> edits = new LinkedHashMap<>();
+      edits.put(keys(arrow).timeKey(), 0L);
+      edits.put(keys(arrow).key(), timeInFlight + 1); // Plus one, because zero means not lost.
+      return edits;
+    }
+
+    private Losses.Loss keys(Arrow arrow) {
+      return Objects.requireNonNull(keysBySendId.get(timeline.event(arrow.start()).id()));
     }
   }
 }

@@ -13,7 +13,7 @@ import paxoslab.visualizer.playback.Timeline;
  * A message that a lecture's note offers for a what-if.
  *
  * @param note the index of the note's event
- * @param message its fates, at the last moment at which they are open
+ * @param message the message with its fates, as of the last event after which they can be chosen
  */
 public record NamedMessage(int note, InFlight message) {
   /** The messages in the order of their notes, without those that have no other fate. */
@@ -21,38 +21,44 @@ public record NamedMessage(int note, InFlight message) {
     List<NamedMessage> named = new ArrayList<>();
     events(lecture)
         .forEach(
-            (note, event) ->
-                at(event, original)
+            (note, eventId) ->
+                at(eventId, original)
                     .ifPresent(message -> named.add(new NamedMessage(note, message))));
     return named;
   }
 
-  /** By the index of each note that names a message, the id of the event that it gives. */
+  /**
+   * Maps the event index of each note that offers a what-if to the event id by which the note names
+   * its message.
+   */
   public static Map<Integer, Integer> events(Timeline lecture) {
     Map<Integer, Integer> events = new TreeMap<>();
     LectureStops.of(lecture)
         .noted()
         .forEach(
             (index, note) -> {
-              Integer event = note.whatIf();
-              if (event != null) {
-                events.put(index, event);
+              Integer eventId = note.whatIf();
+              if (eventId != null) {
+                events.put(index, eventId);
               }
             });
     return events;
   }
 
   /** The message that is sent, delivered or dropped at the event with an id. */
-  static Optional<InFlight> at(int event, Branch original) {
+  static Optional<InFlight> at(int eventId, Branch original) {
     Timeline run = original.timeline();
-    int index = run.indexOf(event);
+    int index = run.indexOf(eventId);
     Arrow arrow = index < 0 ? null : run.arrows().at(index).orElse(null);
     if (arrow == null) {
       return Optional.empty();
     }
-    // At an earlier moment, a duplicate would also arrive sooner, which is a second change.
-    for (int moment = Math.max(arrow.start(), arrow.end()); moment >= arrow.start(); moment--) {
-      for (InFlight message : original.at(moment).waiting()) {
+    // Search backwards. Duplicating a message at an earlier point would also make it arrive sooner,
+    // which is a second change.
+    for (int lastEvent = Math.max(arrow.start(), arrow.end());
+        lastEvent >= arrow.start();
+        lastEvent--) {
+      for (InFlight message : original.at(lastEvent).waiting()) {
         if (message.message() == run.event(arrow.start()).id()) {
           return Optional.of(message);
         }
@@ -64,7 +70,7 @@ public record NamedMessage(int note, InFlight message) {
   /** The message that a slide offers: the last one that was named by then, or else the first. */
   public static NamedMessage offeredAt(int index, List<NamedMessage> named) {
     return named.stream()
-        .filter(one -> one.note <= index)
+        .filter(candidate -> candidate.note <= index)
         .reduce(named.get(0), (earlier, later) -> later);
   }
 

@@ -18,14 +18,17 @@ import paxoslab.visualizer.playback.selection.Selection;
 import paxoslab.visualizer.playback.state.Roles;
 
 /**
- * The path of one of two runs from their divergence to a milestone.
+ * Analyses how one of the two runs of a what-if gets from the point where they diverge to a {@link
+ * Milestone}, such as a chosen value or a new leader. The runs differ in the fate of one message,
+ * the <em>target</em>. The methods find the retries, elections and proposals that explain the
+ * difference.
  *
  * @param divergence the index of the first event that differs
- * @param chosen the message whose fate the user chose; null for none
- * @param choice the chosen fate; null for the run without the choice
- * @param instance the Paxos instance of that message
- * @param ahead the run's milestones from the divergence on
- * @param goal the milestone being compared; null if the run doesn't reach it
+ * @param chosen the target; null if this run doesn't send it
+ * @param choice the fate that the user gave the target; null in the unchanged run
+ * @param instance the Paxos instance of the target
+ * @param ahead the milestones that the change may affect, in time order
+ * @param goal the milestone by which the runs are compared; null if this run doesn't reach it
  */
 record PathToMilestone(
     Timeline run,
@@ -35,24 +38,36 @@ record PathToMilestone(
     int instance,
     List<Milestone> ahead,
     @Nullable Milestone goal) {
-  private static final long MILLI = 1_000;
+  private static final long MICROS_PER_MILLI = 1_000;
 
-  /** A path without a goal yet. {@code sent} is the chosen message's send index, or -1. */
+  /** A path without a goal yet. {@code targetSend} is the index of the target's send, or -1. */
   static PathToMilestone of(
-      Timeline run, int parting, int sent, @Nullable Kind choice, int instance) {
-    Arrow chosen = run.arrows().leaving(sent).filter(a -> !a.copy()).findFirst().orElse(null);
+      Timeline run, int divergence, int targetSend, @Nullable Kind fate, int instance) {
+    Arrow original =
+        run.arrows().leaving(targetSend).filter(arrow -> !arrow.copy()).findFirst().orElse(null);
     // With a duplicate, the runs diverge only at its arrival, but the original's effects count.
-    int from = chosen == null || chosen.end() < 0 ? parting : Math.min(parting, chosen.end());
+    int firstEffect =
+        original == null || original.end() < 0 ? divergence : Math.min(divergence, original.end());
     List<Milestone> all = Protocol.of(run).milestones(instance);
-    // If no milestone follows, use those reached while the message was in flight.
-    int since = chosen != null && all.stream().allMatch(one -> one.index() < from) ? sent : from;
-    List<Milestone> ahead = all.stream().filter(one -> one.index() >= since).toList();
-    return new PathToMilestone(run, parting, chosen, choice, instance, ahead, null);
+    // If no milestone follows, use those reached while the target was in flight.
+    boolean noneFollows = all.stream().allMatch(milestone -> milestone.index() < firstEffect);
+    int since = original != null && noneFollows ? targetSend : firstEffect;
+    List<Milestone> later = all.stream().filter(milestone -> milestone.index() >= since).toList();
+    return new PathToMilestone(run, divergence, original, fate, instance, later, /* goal= */ null);
   }
 
-  /** A copy whose goal is the milestone that answers a question. */
+  /** True for the run with the user's change, and false for its parent. */
+  boolean isChangedRun() {
+    return choice != null;
+  }
+
+  /**
+   * Returns a copy with a goal. A question, such as "which value is chosen in instance 0",
+   * identifies a milestone in both runs.
+   */
   PathToMilestone to(Milestone.Question question) {
-    Stream<Milestone> answers = ahead.stream().filter(one -> one.question().equals(question));
+    Stream<Milestone> answers =
+        ahead.stream().filter(milestone -> milestone.question().equals(question));
     return new PathToMilestone(
         run, divergence, chosen, choice, instance, ahead, answers.findFirst().orElse(null));
   }
@@ -71,30 +86,31 @@ record PathToMilestone(
     return Math.abs(later) < Milestone.SIMULTANEOUS_MICROS ? 0 : later;
   }
 
-  /** A text such as {@code 96 ms later} if only the milestone's time differs; else "". */
-  String when(PathToMilestone other) {
+  /** A text such as {@code 96 ms later}, if both paths reach the same goal at different times. */
+  Optional<String> when(PathToMilestone other) {
     long later = goal != null && goal.isSameAs(other.goal) ? delay(other) : 0;
     if (later == 0) {
-      return "";
+      return Optional.empty();
     }
-    return VirtualTime.of(Math.abs(later)) + (later > 0 ? " later" : " sooner");
+    return Optional.of(VirtualTime.of(Math.abs(later)) + (later > 0 ? " later" : " sooner"));
   }
 
   /** The microseconds from the last shared event to an event, rounded to whole milliseconds. */
   long took(int index) {
     long micros = run.time(index) - run.time(Math.max(0, divergence - 1));
-    return MILLI * Math.max(1, Math.round((double) micros / MILLI));
+    return MICROS_PER_MILLI * Math.max(1, Math.round((double) micros / MICROS_PER_MILLI));
   }
 
-  /** The messages that lead to the milestone. */
-  private List<Arrow> messages() {
-    BitSet led = Selection.of(run).withReplies(goal == null ? List.of() : List.of(goal.index()));
-    Stream<Arrow> heard = run.arrows().stream().filter(a -> a.isHeard() && !a.loopback());
-    return heard.filter(a -> led.get(a.end())).toList();
+  /** The delivered messages that the goal causally depends on. */
+  private List<Arrow> messagesToGoal() {
+    BitSet causes = Selection.of(run).withReplies(goal == null ? List.of() : List.of(goal.index()));
+    Stream<Arrow> delivered =
+        run.arrows().stream().filter(arrow -> arrow.isHeard() && !arrow.loopback());
+    return delivered.filter(arrow -> causes.get(arrow.end())).toList();
   }
 
   boolean needsChosen() {
-    return chosen != null && messages().contains(chosen);
+    return chosen != null && messagesToGoal().contains(chosen);
   }
 
   /** The request sent after a timeout, if this path is slower than the other. */
@@ -102,52 +118,68 @@ record PathToMilestone(
     return afterWait().filter(any -> delay(other) > 0);
   }
 
-  /** The request sent after a timeout on the way to the goal, regardless of the other path. */
+  /**
+   * If the goal is reached without the target, the request after a timeout that leads there. The
+   * first one from the node that made the target's call is preferred, and otherwise the last one
+   * from any node.
+   */
   Optional<Arrow> afterWait() {
-    int asker = chosen == null || needsChosen() ? -1 : requester(chosen);
-    Stream<Arrow> tries = messages().stream().filter(one -> asker >= 0 && followsWait(one));
-    return tries.reduce((earlier, later) -> earlier.from() == asker ? earlier : later);
+    if (chosen == null || needsChosen()) {
+      return Optional.empty();
+    }
+    int caller = requester(chosen);
+    return messagesToGoal().stream()
+        .filter(this::followsTimeout)
+        .reduce((earlier, later) -> earlier.from() == caller ? earlier : later);
   }
 
-  /** The retransmission of the chosen message's request, if that message is dropped or delayed. */
+  /**
+   * If the user has dropped or delayed the target, the first delivered retransmission of its
+   * request.
+   */
   Optional<Arrow> repeat() {
     if (chosen == null || (choice != Kind.DROP && choice != Kind.DELAY)) {
       return Optional.empty();
     }
-    String asked = label(request(chosen));
-    int answerer = chosen.from() + chosen.to() - requester(chosen);
+    String requestLabel = labelAt(requestSendIndex(chosen));
+    int callee = chosen.kind() == Arrow.Kind.REQUEST ? chosen.to() : chosen.from();
     return run.arrows().stream()
-        .filter(one -> one.from() == requester(chosen) && one.isHeard() && followsWait(one))
-        .filter(one -> one.to() == answerer || run.isClient(one.from()))
-        .filter(one -> label(one.start()).equals(asked))
+        .filter(
+            arrow -> arrow.from() == requester(chosen) && arrow.isHeard() && followsTimeout(arrow))
+        .filter(arrow -> arrow.to() == callee || run.isClient(arrow.from()))
+        .filter(arrow -> labelAt(arrow.start()).equals(requestLabel))
         .findFirst();
   }
 
-  private String label(int sent) {
-    return Optional.ofNullable(run.carries(sent))
-        .map(one -> MessageLabel.of(one, run).text())
+  private String labelAt(int sendIndex) {
+    return Optional.ofNullable(run.carries(sendIndex))
+        .map(message -> MessageLabel.of(message, run).text())
         .orElse("");
   }
 
   /**
-   * The same request to another server, or that server's reply, if it replaces the chosen message.
+   * The message that leads to the goal in place of the target: a request of the same broadcast to
+   * another server, or that server's reply.
    */
   Optional<Arrow> sibling(PathToMilestone other) {
-    boolean replaced = choice == null ? other.needsChosen() : choice != Kind.TWICE;
-    if (chosen == null || needsChosen() || !replaced) {
+    boolean mayBeReplaced = isChangedRun() ? choice != Kind.TWICE : other.needsChosen();
+    if (chosen == null || needsChosen() || !mayBeReplaced) {
       return Optional.empty();
     }
-    return messages().stream()
-        .filter(one -> one.kind() == chosen.kind())
-        .filter(one -> run.column(request(one)) == run.column(request(chosen)))
-        .filter(one -> one.from() != chosen.from() || one.to() != chosen.to())
+    return messagesToGoal().stream()
+        .filter(arrow -> arrow.kind() == chosen.kind())
+        .filter(
+            arrow -> run.column(requestSendIndex(arrow)) == run.column(requestSendIndex(chosen)))
+        .filter(arrow -> arrow.from() != chosen.from() || arrow.to() != chosen.to())
         .findFirst();
   }
 
   /** The send index of a request, or of the request that a reply answers. */
-  private int request(Arrow message) {
-    boolean asks = message.kind() == Arrow.Kind.REQUEST;
-    return asks ? message.start() : Math.max(0, run.sent(Math.max(0, run.cause(message.start()))));
+  private int requestSendIndex(Arrow message) {
+    boolean isRequest = message.kind() == Arrow.Kind.REQUEST;
+    return isRequest
+        ? message.start()
+        : Math.max(0, run.sent(Math.max(0, run.cause(message.start()))));
   }
 
   private static int requester(Arrow message) {
@@ -155,7 +187,7 @@ record PathToMilestone(
   }
 
   /** True for a request triggered by a timer or timeout after the divergence. */
-  private boolean followsWait(Arrow message) {
+  private boolean followsTimeout(Arrow message) {
     int cause = Origins.trigger(run, message.start());
     return cause >= divergence && Origins.endsWait(run.event(cause));
   }
@@ -163,31 +195,35 @@ record PathToMilestone(
   /** The last leader change before the goal. */
   Optional<Milestone> successor() {
     return ahead.stream()
-        .filter(one -> goal != null && one.index() < goal.index())
-        .filter(one -> Roles.of(run).begins(run).anyMatch(i -> i == one.index()))
+        .filter(milestone -> goal != null && milestone.index() < goal.index())
+        .filter(milestone -> Roles.of(run).begins(run).anyMatch(i -> i == milestone.index()))
         .reduce((earlier, later) -> later);
   }
 
   /** In Paxos, the last proposal that leads to the goal. */
   Optional<Proposal> proposal() {
-    Stream<Arrow> all = run.isPaxosAlone() ? messages().stream() : Stream.empty();
-    return all.flatMap(one -> Proposal.at(one.start(), run).stream()).reduce((first, last) -> last);
+    Stream<Arrow> all = run.isPaxosAlone() ? messagesToGoal().stream() : Stream.empty();
+    return all.flatMap(arrow -> Proposal.at(arrow.start(), run).stream())
+        .reduce((first, last) -> last);
   }
 
   /** A peer's first proposal after the divergence. */
   Optional<Proposal> proposalOf(int peer) {
     return run.arrows().stream()
-        .filter(one -> one.start() >= divergence && one.from() == peer)
-        .flatMap(one -> Proposal.at(one.start(), run).stream())
-        .filter(one -> one.accept().seq() == instance)
+        .filter(arrow -> arrow.start() >= divergence && arrow.from() == peer)
+        .flatMap(arrow -> Proposal.at(arrow.start(), run).stream())
+        .filter(proposal -> proposal.accept().seq() == instance)
         .findFirst();
   }
 
   /** The reply that rejects a request. */
   Optional<Arrow> rejection(Arrow request) {
     // The arrow may belong to the other run, where it ends at a different event.
-    Stream<Arrow> own =
-        run.arrows().leaving(request.start()).filter(a -> a.copy() == request.copy());
-    return own.findFirst().flatMap(a -> a.refusal(run)).filter(a -> a.phase() != Phase.DECIDE);
+    Stream<Arrow> inThisRun =
+        run.arrows().leaving(request.start()).filter(arrow -> arrow.copy() == request.copy());
+    return inThisRun
+        .findFirst()
+        .flatMap(arrow -> arrow.refusal(run))
+        .filter(arrow -> arrow.phase() != Phase.DECIDE);
   }
 }

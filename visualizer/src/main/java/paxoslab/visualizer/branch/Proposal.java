@@ -23,7 +23,8 @@ import paxoslab.visualizer.playback.state.ValueLabel;
  * A Paxos proposer's accept request, and the origin of its value.
  *
  * @param index the send index of the request
- * @param reports the promises of its round that have reported a value by then
+ * @param reports the promises for this ballot that report an accepted value, and that the proposer
+ *     has received before it sends the request
  */
 record Proposal(Timeline run, int index, AcceptArgs accept, List<Arrow> reports) {
   /** The proposal sent at an event; empty if the event sends no accept request. */
@@ -33,9 +34,13 @@ record Proposal(Timeline run, int index, AcceptArgs accept, List<Arrow> reports)
     }
     List<Arrow> reports =
         run.arrows().stream()
-            .filter(a -> a.isHeard() && a.end() < index && run.bringsValue(a.start()))
-            .filter(a -> a.to() == run.lane(index) && run.matter().ballot(a.start()) == accept.n())
-            .filter(a -> run.matter().instance(a.start()) == accept.seq())
+            .filter(
+                arrow -> arrow.isHeard() && arrow.end() < index && run.bringsValue(arrow.start()))
+            .filter(
+                arrow ->
+                    arrow.to() == run.lane(index)
+                        && run.matter().ballot(arrow.start()) == accept.n())
+            .filter(arrow -> run.matter().instance(arrow.start()) == accept.seq())
             .toList();
     return Optional.of(new Proposal(run, index, accept, reports));
   }
@@ -45,18 +50,18 @@ record Proposal(Timeline run, int index, AcceptArgs accept, List<Arrow> reports)
    * their promise.
    */
   static SortedMap<Integer, String> violations(Timeline run) {
-    SortedMap<Integer, String> breaches = new TreeMap<>();
+    SortedMap<Integer, String> captions = new TreeMap<>();
     for (Arrow message : run.arrows()) {
       int i = message.start();
-      String who = run.laneName(message.from());
+      String peerName = run.laneName(message.from());
       int ballot = run.matter().ballot(i);
       int promised = Acceptors.of(run).at(i, run.matter().instance(i), message.from()).np();
       if (run.carries(i) instanceof AcceptReply reply && reply.ok() && promised > ballot) {
-        breaches.put(i, "%s promised %d, but accepts %d".formatted(who, promised, ballot));
+        captions.put(i, "%s promised %d, but accepts %d".formatted(peerName, promised, ballot));
       }
-      at(i, run).flatMap(Proposal::ignores).ifPresent(words -> breaches.put(i, words));
+      at(i, run).flatMap(Proposal::ignores).ifPresent(caption -> captions.put(i, caption));
     }
-    return breaches;
+    return captions;
   }
 
   /** A caption if the proposed value isn't the highest-ballot value that a promise reported. */
@@ -68,7 +73,9 @@ record Proposal(Timeline run, int index, AcceptArgs accept, List<Arrow> reports)
         .map(
             highest ->
                 ValueLabel.of(highest.va(), Wording.LABEL_VALUE, run) + " at " + highest.na())
-        .map(its -> run.laneName(proposer()) + " hears of " + its + ", but proposes " + value());
+        .map(
+            reported ->
+                run.laneName(proposer()) + " hears of " + reported + ", but proposes " + value());
   }
 
   int proposer() {
@@ -82,36 +89,45 @@ record Proposal(Timeline run, int index, AcceptArgs accept, List<Arrow> reports)
   /** The name of the last peer whose promise has reported the value. */
   private Optional<String> reporter() {
     return reports.stream()
-        .filter(a -> run.carries(a.start()) instanceof PrepareReply p && accept.v().equals(p.va()))
+        .filter(
+            arrow ->
+                run.carries(arrow.start()) instanceof PrepareReply reply
+                    && accept.v().equals(reply.va()))
         .reduce((earlier, later) -> later)
         .map(promise -> run.laneName(promise.from()));
   }
 
   /** The value that the proposer's application passed to start. */
-  private @Nullable Object own() {
-    Predicate<TraceEvent> starts =
+  private @Nullable Object ownValue() {
+    Predicate<TraceEvent> isStartCall =
         e -> e instanceof Call call && call.value() != null && call.seq() == accept.seq();
-    return run.last(index, proposer(), starts).map(start -> ((Call) start).value()).orElse(null);
+    return run.last(index, proposer(), isStartCall)
+        .map(start -> ((Call) start).value())
+        .orElse(null);
   }
 
-  /** True if it gives up its own value for one that a promise has reported. */
+  /** True if the proposer gives up its own value for one that a promise has reported. */
   boolean adopts() {
-    return own() != null && !accept.v().equals(own()) && reporter().isPresent();
+    return ownValue() != null && !accept.v().equals(ownValue()) && reporter().isPresent();
   }
 
   /**
    * The caption for a run in which a bug could have lost the value, but a promise still reports it.
    */
-  String stillReported(int parting) {
-    String early = reports.stream().allMatch(one -> one.start() < parting) ? " earlier" : "";
-    String brings = "'s" + early + " promise brings " + value() + " to " + run.laneName(proposer());
-    return reporter().map(peer -> peer + brings).orElseGet(this::describe);
+  String stillReported(int divergence) {
+    String qualifier =
+        reports.stream().allMatch(promise -> promise.start() < divergence) ? " earlier" : "";
+    String predicate =
+        "'s" + qualifier + " promise brings " + value() + " to " + run.laneName(proposer());
+    return reporter().map(peer -> peer + predicate).orElseGet(this::describe);
   }
 
+  /** Says which value the proposer sends, and why. */
   String describe() {
-    String who = run.laneName(proposer());
-    String own = ValueLabel.of(own(), Wording.LABEL_VALUE, run);
-    String action = adopts() ? who + " gives up its own " + own : who + " proposes " + value();
+    String peerName = run.laneName(proposer());
+    String ownLabel = ValueLabel.of(ownValue(), Wording.LABEL_VALUE, run);
+    String action =
+        adopts() ? peerName + " gives up its own " + ownLabel : peerName + " proposes " + value();
     return reporter()
         .map(peer -> "%s's promise has reported %s, so %s".formatted(peer, value(), action))
         .orElse(

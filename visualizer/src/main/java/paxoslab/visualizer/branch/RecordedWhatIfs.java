@@ -21,18 +21,20 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
 
 /**
- * The runs in which a lecture's named messages have other fates, for readers who lack its code.
- * They are ordinary traces, such as {@code run.jsonl.what-if/24-drop.jsonl}.
+ * What-if branches that were recorded in advance, for users who don't have a lecture's code. For
+ * each message that the lecture's notes name, there is one trace per alternative fate, such as
+ * {@code run.jsonl.what-if/24-drop.jsonl} for the loss of message 24.
  *
- * @param tree offers the messages whose fates are all recorded; empty if there is none
- * @param problems a line for each of the other messages
+ * @param tree a tree that looks up these traces instead of running code. It offers only messages
+ *     whose fates are all recorded, and is absent if there are none.
+ * @param problems an error message for each named message that can't be offered
  */
 public record RecordedWhatIfs(Optional<WhatIf> tree, List<String> problems) {
   public static final String INVITATION =
       "Choose one. Time runs along the lines, away from the names.";
 
-  /** The header's parameter with a checksum of the lecture, which may have changed since. */
-  private static final String ORIGINAL = "whatIfOf";
+  /** The header parameter that holds a checksum of the lecture, to detect outdated recordings. */
+  private static final String CHECKSUM_PARAMETER = "whatIfOf";
 
   public static RecordedWhatIfs of(Timeline lecture) {
     return NamedMessage.events(lecture).isEmpty()
@@ -41,23 +43,23 @@ public record RecordedWhatIfs(Optional<WhatIf> tree, List<String> problems) {
   }
 
   private static RecordedWhatIfs read(Timeline lecture) {
-    Branch original = new Branch(0, null, null, lecture.trace(), null);
+    Branch original = Branch.root(lecture.trace());
     List<InFlight> offered = new ArrayList<>();
-    Map<Map<String, Long>, Trace> byChoices = new HashMap<>();
+    Map<Map<String, Long>, Trace> tracesByChoices = new HashMap<>();
     List<String> problems = new ArrayList<>();
-    for (int event : NamedMessage.events(lecture).values()) {
-      String subject = "%s: \"whatIf\": %d in its notes ".formatted(trace(lecture), event);
-      InFlight message = NamedMessage.at(event, original).orElse(null);
+    for (int eventId : NamedMessage.events(lecture).values()) {
+      String subject = "%s: \"whatIf\": %d in its notes ".formatted(traceFile(lecture), eventId);
+      InFlight message = NamedMessage.at(eventId, original).orElse(null);
       if (message == null) {
         problems.add(
             subject
                 + "names no message that could have another fate"
-                + suggestion(event, original));
+                + suggestNearestMessage(eventId, original));
         continue;
       }
       try {
         for (Change fate : message.otherFates()) {
-          byChoices.put(fate.in(lecture.trace()), read(lecture, fate));
+          tracesByChoices.put(fate.in(lecture.trace()), read(lecture, fate));
         }
         offered.add(message);
       } catch (IOException e) {
@@ -67,38 +69,38 @@ public record RecordedWhatIfs(Optional<WhatIf> tree, List<String> problems) {
                     .formatted(e.getMessage()));
       }
     }
-    Scenario lookUp = run -> Objects.requireNonNull(byChoices.get(run.choiceValues()));
+    Scenario lookUp = run -> Objects.requireNonNull(tracesByChoices.get(run.choiceValues()));
     return new RecordedWhatIfs(
         offered.isEmpty()
             ? Optional.empty()
-            : Optional.of(new WhatIf(lookUp, lecture.trace(), offered)),
+            : Optional.of(new WhatIf(lookUp, Branch.prerecordedRoot(lecture.trace(), offered))),
         problems);
   }
 
-  private static String suggestion(int event, Branch original) {
+  private static String suggestNearestMessage(int eventId, Branch original) {
     Timeline run = original.timeline();
     return run.arrows().stream()
         .map(arrow -> run.event(arrow.start()).id())
-        .sorted(Comparator.comparingInt(sent -> Math.abs(sent - event)))
-        .flatMap(sent -> NamedMessage.at(sent, original).stream())
+        .sorted(Comparator.comparingInt(sendId -> Math.abs(sendId - eventId)))
+        .flatMap(sendId -> NamedMessage.at(sendId, original).stream())
         .findFirst()
         .map(nearest -> "; the nearest is %d, %s".formatted(nearest.message(), nearest.text()))
         .orElse("; remove it");
   }
 
   private static Trace read(Timeline lecture, Change fate) throws IOException {
-    Path file = file(lecture, fate);
+    Path file = recordingFile(lecture, fate);
     if (!Files.exists(file)) {
       throw new IOException(file.getFileName() + " is missing");
     }
-    TraceReader.Result read = TraceReader.read(file);
-    if (!read.warnings().isEmpty()) {
-      throw new IOException(read.warnings().get(0));
+    TraceReader.Result result = TraceReader.read(file);
+    if (!result.warnings().isEmpty()) {
+      throw new IOException(result.warnings().get(0));
     }
-    if (!checksum(lecture).equals(read.trace().header().params().get(ORIGINAL))) {
+    if (!checksum(lecture).equals(result.trace().header().params().get(CHECKSUM_PARAMETER))) {
       throw new IOException("the run has changed");
     }
-    return read.trace();
+    return result.trace();
   }
 
   /**
@@ -111,13 +113,14 @@ public record RecordedWhatIfs(Optional<WhatIf> tree, List<String> problems) {
       throws IOException {
     Header original = lecture.trace().header();
     Map<String, String> params = new TreeMap<>(original.params());
-    params.put(ORIGINAL, checksum(lecture));
+    params.put(CHECKSUM_PARAMETER, checksum(lecture));
     Header header = original.with(original.title(), params);
     for (NamedMessage named : NamedMessage.in(lecture, tree.original())) {
       for (Change fate : named.message().otherFates()) {
         Trace run = tree.branchFrom(tree.original(), fate).trace();
-        Path file = file(lecture, fate);
-        if (Files.exists(file) && !TraceFile.header(file).params().containsKey(ORIGINAL)) {
+        Path file = recordingFile(lecture, fate);
+        if (Files.exists(file)
+            && !TraceFile.header(file).params().containsKey(CHECKSUM_PARAMETER)) {
           throw new IOException(file + " is not a recorded what-if; move it elsewhere");
         }
         TraceWriter.write(
@@ -128,13 +131,13 @@ public record RecordedWhatIfs(Optional<WhatIf> tree, List<String> problems) {
     }
   }
 
-  private static Path trace(Timeline lecture) {
+  private static Path traceFile(Timeline lecture) {
     return Objects.requireNonNull(lecture.notes()).trace();
   }
 
-  private static Path file(Timeline lecture, Change fate) {
+  private static Path recordingFile(Timeline lecture, Change fate) {
     String name = fate.message() + "-" + fate.kind().name().toLowerCase(Locale.ROOT) + ".jsonl";
-    return Path.of(trace(lecture) + ".what-if", name);
+    return Path.of(traceFile(lecture) + ".what-if", name);
   }
 
   private static String checksum(Timeline lecture) {

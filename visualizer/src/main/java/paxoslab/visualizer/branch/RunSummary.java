@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import paxoslab.trace.Sentence;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Timeline;
@@ -17,12 +16,14 @@ import paxoslab.visualizer.playback.narration.ProofPoint;
 import paxoslab.visualizer.playback.state.Acceptors;
 
 /**
- * A short summary of one of two compared runs, shown beside or below its diagram.
+ * A short summary of one of the two runs that a what-if compares, shown beside or below its
+ * diagram.
  *
  * @param verdict how the run ends; empty while it continues
  * @param ending the kind of verdict
- * @param wrong the indexes of the steps that are part of a bug
- * @param goal the index of the milestone that the verdict names; -1 for none
+ * @param steps the numbered captions, in time order
+ * @param wrong the event indexes of the steps that are part of a bug, which are drawn red
+ * @param goal the event index of the milestone by which the runs are compared; -1 for none
  */
 public record RunSummary(
     String title,
@@ -31,14 +32,18 @@ public record RunSummary(
     List<ProofPoint> steps,
     Set<Integer> wrong,
     int goal) {
-  public static final RunSummary NONE = of("", "", Ending.CORRECT, Map.of(), Set.of(), -1);
+  static final int NO_EVENT = -1;
+
+  public static final RunSummary NONE = of("", "", Ending.CORRECT, Map.of(), Set.of(), NO_EVENT);
 
   /** How a run ends. */
   public enum Ending {
     CORRECT,
     /** The peers have a bug, but no rule is violated. */
     HIDDEN,
+    /** A rule is violated. */
     BROKEN,
+    /** A rule is violated, and one Paxos instance has two values. */
     TWO_VALUES
   }
 
@@ -47,10 +52,10 @@ public record RunSummary(
       String title,
       String verdict,
       Ending ending,
-      Map<Integer, String> words,
-      Set<Integer> red,
+      Map<Integer, String> captions,
+      Set<Integer> buggyIndexes,
       int goal) {
-    return new RunSummary(title, verdict, ending, numbered(words), red, goal);
+    return new RunSummary(title, verdict, ending, numbered(captions), buggyIndexes, goal);
   }
 
   /** True if the run violates a rule. The steps are then the proof. */
@@ -58,59 +63,77 @@ public record RunSummary(
     return ending == Ending.BROKEN || ending == Ending.TWO_VALUES;
   }
 
-  private static List<ProofPoint> numbered(Map<Integer, String> events) {
+  /** The verdict with a lower-case first letter, for use inside a sentence. */
+  String verdictAsClause() {
+    return Character.toLowerCase(verdict.charAt(0)) + verdict.substring(1);
+  }
+
+  private static List<ProofPoint> numbered(Map<Integer, String> captions) {
     List<ProofPoint> steps = new ArrayList<>();
-    for (Map.Entry<Integer, String> event : new TreeMap<>(events).entrySet()) {
-      String words = Wording.asHeadline(event.getValue());
-      steps.add(new ProofPoint(steps.size() + 1, event.getKey(), words));
+    for (Map.Entry<Integer, String> entry : new TreeMap<>(captions).entrySet()) {
+      String caption = Wording.asHeadline(entry.getValue());
+      steps.add(new ProofPoint(steps.size() + 1, entry.getKey(), caption));
     }
     return steps;
   }
 
-  /** Adds each decision to the caption of the step that causes it, or as a separate step. */
-  static void addDecisions(Map<Integer, String> steps, Timeline run, int divergence) {
-    steps.replaceAll((index, words) -> Sentence.of(words).words());
-    for (Milestone chosen : Milestone.decisions(run, 0)) {
-      int at = chosen.index();
-      Predicate<Integer> same = index -> index < run.size() && run.column(index) == run.column(at);
-      int step = steps.keySet().stream().filter(same).findFirst().orElse(at);
-      boolean votes = run.event(at) instanceof TraceEvent.Reply;
-      String by =
-          votes
-              ? chosen.sentence() + " by " + Acceptors.choosers(at, run).orElseThrow()
-              : chosen.step();
-      String so = votes ? ", so " + by : "";
-      steps.merge(step, by, (words, own) -> step < divergence ? own : words + so);
+  /**
+   * Adds a caption for each chosen value. If its step already has a caption, that caption is
+   * replaced before the index {@code divergence}. From there on it stays, and is extended if the
+   * step completes a majority.
+   */
+  static void addDecisions(Map<Integer, String> captions, Timeline run, int divergence) {
+    captions.replaceAll((index, caption) -> Sentence.of(caption).words());
+    for (Milestone decision : Milestone.decisions(run, 0)) {
+      int decidedAt = decision.index();
+      Predicate<Integer> isInSameStep =
+          index -> index < run.size() && run.column(index) == run.column(decidedAt);
+      int step = captions.keySet().stream().filter(isInSameStep).findFirst().orElse(decidedAt);
+      boolean completesMajority = run.event(decidedAt) instanceof TraceEvent.Reply;
+      String text =
+          completesMajority
+              ? decision.sentence() + " by " + Acceptors.choosers(decidedAt, run).orElseThrow()
+              : decision.step();
+      String suffix = completesMajority ? ", so " + text : "";
+      captions.merge(step, text, (old, added) -> step < divergence ? added : old + suffix);
     }
   }
 
   /** A copy with an extra last step, whose event isn't drawn. */
-  RunSummary withLastStep(String words) {
+  RunSummary withLastStep(String caption) {
     List<ProofPoint> all = new ArrayList<>(steps);
-    all.add(new ProofPoint(steps.size() + 1, -1, words));
+    all.add(new ProofPoint(steps.size() + 1, NO_EVENT, caption));
     return new RunSummary(title, verdict, ending, all, wrong, goal);
   }
 
   /**
-   * A copy that includes the other run's proof steps from before the divergence.
+   * If only the other run violates a rule, returns a copy whose steps before the divergence are
+   * those of the other run's proof. The first buggy one stays red, to show that the bug still
+   * occurs.
    *
-   * @param lecture true if all steps of that proof are red, although the first is still harmless
+   * @param isLecture true if the other run has lecture notes. All steps of its proof are then red,
+   *     so the first, which is harmless, doesn't count as buggy.
    */
-  RunSummary after(RunSummary other, int divergence, boolean lecture) {
+  RunSummary after(RunSummary other, int divergence, boolean isLecture) {
     if (!other.hasViolation() || hasViolation()) {
       return this;
     }
-    Map<Integer, String> all = new HashMap<>();
+    Map<Integer, String> captions = new HashMap<>();
     steps.stream()
-        .filter(s -> s.index() >= divergence)
-        .forEach(s -> all.put(s.index(), s.caption()));
-    Stream<ProofPoint> shared = other.steps.stream().filter(step -> step.index() < divergence);
-    shared.forEach(step -> all.put(step.index(), step.caption()));
-    int from = lecture ? other.steps.get(0).index() + 1 : 0;
-    Stream<Integer> made =
-        other.wrong.stream().filter(index -> index >= from && index < divergence);
-    Set<Integer> red = Set.copyOf(made.sorted().limit(1).toList());
-    return new RunSummary(title, verdict, ending, numbered(all), red, goal);
+        .filter(step -> step.index() >= divergence)
+        .forEach(step -> captions.put(step.index(), step.caption()));
+    other.steps.stream()
+        .filter(step -> step.index() < divergence)
+        .forEach(step -> captions.put(step.index(), step.caption()));
+    int earliestBug = isLecture ? other.steps.get(0).index() + 1 : 0;
+    List<Integer> firstBuggyStep =
+        other.wrong.stream()
+            .filter(index -> index >= earliestBug && index < divergence)
+            .sorted()
+            .limit(1)
+            .toList();
+    return new RunSummary(
+        title, verdict, ending, numbered(captions), Set.copyOf(firstBuggyStep), goal);
   }
 
   /** True if the peers have a bug, but no rule is violated. */
@@ -120,7 +143,7 @@ public record RunSummary(
 
   /** The index of the step that states a correct outcome; -1 for none. */
   public int outcome() {
-    return ending == Ending.CORRECT && events().contains(goal) ? goal : -1;
+    return ending == Ending.CORRECT && events().contains(goal) ? goal : NO_EVENT;
   }
 
   /** The indexes of the events that have a number. */

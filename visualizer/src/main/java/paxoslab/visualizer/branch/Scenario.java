@@ -24,6 +24,7 @@ public interface Scenario {
   /** Runs the scenario with the header and the choices of a trace. */
   Trace run(Trace recorded);
 
+  /** True if the project at {@code root} has the scenario that a header names. */
   static boolean exists(Header header, Path root) {
     try {
       return Set.of(Scope.SCENARIO, LiveRun.SCENARIO).contains(header.scenario())
@@ -41,22 +42,22 @@ public interface Scenario {
       return recorded -> pooled(pool -> LiveRun.replay(solution, pool, recorded));
     }
     Path root = ProjectRoot.ofProcess();
-    Optional<LessonMethod> lesson = Assignment.of(header, root).lesson(header.scenario(), root);
-    if (lesson.isEmpty()) {
+    Optional<LessonMethod> test = Assignment.of(header, root).lesson(header.scenario(), root);
+    if (test.isEmpty()) {
       throw new NoWhatIfException("No what-if, because " + OtherVersion.missingTest(header) + ".");
     }
-    return of(lesson.get(), solution);
+    return of(test.get(), solution);
   }
 
-  static Scenario of(LessonMethod lesson, Solution solution) {
+  static Scenario of(LessonMethod test, Solution solution) {
     return recorded ->
-        pooled(pool -> new LessonRunner(solution, pool).replay(lesson, recorded).trace());
+        pooled(pool -> new LessonRunner(solution, pool).replay(test, recorded).trace());
   }
 
   /** Runs a function with a thread pool that is closed afterwards. */
-  static Trace pooled(Function<CarrierPool, Trace> play) {
+  static Trace pooled(Function<CarrierPool, Trace> simulation) {
     try (CarrierPool pool = new CarrierPool()) {
-      return play.apply(pool);
+      return simulation.apply(pool);
     }
   }
 }

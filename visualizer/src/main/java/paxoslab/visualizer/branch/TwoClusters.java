@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.IntStream;
 import paxoslab.explore.LiveRun;
 import paxoslab.explore.LiveStep;
 import paxoslab.rules.Rules;
@@ -24,36 +23,45 @@ import paxoslab.visualizer.playback.narration.Milestone;
 import paxoslab.visualizer.playback.narration.ProofPoint;
 
 /**
- * Runs two clusters under one schedule, to show a class why a rule of Paxos is needed. The user
- * controls peers that lack the rule, and the reference solution gets the same calls, deliveries and
+ * Runs two clusters under one schedule, to show students why a rule of Paxos is needed. The user
+ * delivers each message in the <em>buggy</em> cluster, whose peers ignore the rule. The
+ * <em>reference</em> cluster, whose peers are correct, then gets the same calls, deliveries and
  * losses.
+ *
+ * <p>Each step of the user creates a {@link Branch} of the buggy cluster, and the methods take such
+ * a branch as the current state. Instead of choosing the steps, the user can follow the rule's
+ * <em>prepared schedule</em>, which leads to two chosen values.
  */
 public final class TwoClusters {
   private static final int PEERS = 3;
 
   private final DisabledRule rule;
-  private final WhatIf live;
-  private final WhatIf right;
+  private final WhatIf buggyCluster;
+  private final WhatIf referenceCluster;
+
+  /** The reference cluster's run for each branch of the buggy cluster. */
   private final Map<Branch, Timeline> referenceRuns = new ConcurrentHashMap<>();
 
   /** Creates both clusters, in which nothing has happened yet. */
   public TwoClusters(DisabledRule rule, Path root) throws NoWhatIfException {
     this.rule = rule;
-    right = WhatIf.begin(SolutionFinder.find("reference", root), PEERS);
-    Solution broken = rule.solution(root);
-    live =
-        WhatIf.of(Scenario.pooled(pool -> LiveRun.begin(broken, pool, PEERS, rule.rule())), broken);
+    referenceCluster = WhatIf.begin(SolutionFinder.find("reference", root), PEERS);
+    Solution buggySolution = rule.solution(root);
+    buggyCluster =
+        WhatIf.of(
+            Scenario.pooled(pool -> LiveRun.begin(buggySolution, pool, PEERS, rule.rule())),
+            buggySolution);
   }
 
-  /** The run of the peers that lack the rule. */
+  /** The tree of the buggy cluster's runs. */
   public WhatIf live() {
-    return live;
+    return buggyCluster;
   }
 
   /** The reference solution's run under a branch's schedule, computed on first use. */
   public Timeline right(Branch run) {
     return referenceRuns.computeIfAbsent(
-        run, of -> new Timeline(right.replay(of.trace().choiceValues())));
+        run, branch -> new Timeline(referenceCluster.replay(branch.trace().choiceValues())));
   }
 
   private FirstDifference divergence(Branch run) {
@@ -70,75 +78,102 @@ public final class TwoClusters {
     return "The rule that is switched off: " + Rules.find(rule.rule()).orElseThrow().sentence();
   }
 
-  /** The summary of the cluster with the rule, once the two have diverged. */
+  /**
+   * Summarizes the reference cluster's run: what it does differently, its first adoption of a
+   * value, its rejections and its decisions. The clusters must have diverged.
+   */
   public RunSummary with(Branch run) {
-    FirstDifference parting = divergence(run);
-    Timeline kept = right(run);
-    int at = parting.index();
-    // The rule may only make a peer wait. The next event is then the user's next call.
-    boolean waits = at == kept.size() || kept.event(at) instanceof TraceEvent.Call;
-    Map<Integer, String> steps = new TreeMap<>();
-    if (waits) {
-      steps.put(at - 1, kept.laneName(kept.lane(at - 1)) + " waits for a majority");
+    int divergence = divergence(run).index();
+    Timeline reference = right(run);
+    Map<Integer, String> captions = new TreeMap<>();
+    // The rule may only make a peer wait. The next event, if any, is then the user's next call.
+    if (divergence == reference.size() || reference.event(divergence) instanceof TraceEvent.Call) {
+      String peer = reference.laneName(reference.lane(divergence - 1));
+      captions.put(divergence - 1, peer + " waits for a majority");
     } else {
-      steps.put(at, ManualRunCaptions.step(kept, at, ""));
+      captions.put(divergence, ManualRunCaptions.describeEvent(reference, divergence));
     }
-    IntStream adoptions =
-        IntStream.range(at, kept.size()).filter(i -> !ManualRunCaptions.adopts(kept, i).isEmpty());
-    adoptions.findFirst().ifPresent(i -> steps.put(i, ManualRunCaptions.adopts(kept, i)));
-    for (Arrow one : kept.arrows()) {
-      if (one.rejected() && !one.loopback() && one.start() > at) {
-        steps.put(one.start(), new Captions(kept).at(one.start()));
+    for (int i = divergence; i < reference.size(); i++) {
+      Optional<String> adoption = ManualRunCaptions.adopts(reference, i);
+      if (adoption.isPresent()) {
+        captions.put(i, adoption.get());
+        break;
       }
     }
-    steps.putAll(proof(run).headMap(at));
-    String chosen = Milestone.chosen(kept).map("Only "::concat).orElse("Nothing is chosen");
+    for (Arrow reply : reference.arrows()) {
+      if (reply.rejected() && !reply.loopback() && reply.start() > divergence) {
+        captions.put(reply.start(), new Captions(reference).at(reply.start()));
+      }
+    }
+    // Both summaries begin with the steps that the clusters share.
+    captions.putAll(proofCaptions(run).headMap(divergence));
+    RunSummary.addDecisions(captions, reference, divergence);
+    String chosen = Milestone.chosen(reference).map("Only "::concat).orElse("Nothing is chosen");
     String verdict = run.trace().failure().isEmpty() ? "The rule is kept" : chosen;
-    RunSummary.addDecisions(steps, kept, at);
-    return RunSummary.of("With the rule", verdict, Ending.CORRECT, steps, Set.of(), -1);
+    return RunSummary.of(
+        "With the rule", verdict, Ending.CORRECT, captions, Set.of(), RunSummary.NO_EVENT);
   }
 
-  /** The summary of the cluster without the rule. */
+  /**
+   * Summarizes the buggy cluster's run: the steps that violate the rule (or else the first
+   * difference), and its decisions.
+   */
   public RunSummary without(Branch run) {
-    FirstDifference parting = divergence(run);
-    TreeMap<Integer, String> steps = proof(run);
-    if (steps.isEmpty()) {
-      int at = parting.index();
-      steps.put(
-          at,
-          at < run.timeline().size()
-              ? ManualRunCaptions.step(run.timeline(), at, "")
-              : parting.left());
+    FirstDifference difference = divergence(run);
+    int divergence = difference.index();
+    Timeline buggy = run.timeline();
+    TreeMap<Integer, String> captions = proofCaptions(run);
+    if (captions.isEmpty()) {
+      captions.put(
+          divergence,
+          divergence < buggy.size()
+              ? ManualRunCaptions.describeEvent(buggy, divergence)
+              : difference.left());
     }
-    Optional<Finding> broken = run.trace().failure().or(() -> violation(run));
-    Timeline own = run.timeline();
-    steps.replaceAll((i, words) -> Proposal.at(i, own).flatMap(Proposal::ignores).orElse(words));
-    String verdict = broken.map(one -> Evidence.of(one, own).verdict()).orElse("");
-    // Peers may report a value that no majority has accepted.
-    IntStream decided = Milestone.decisions(own, 0).stream().mapToInt(Milestone::index);
-    boolean chosen = decided.allMatch(index -> own.event(index) instanceof TraceEvent.Reply);
-    boolean twice = broken.isPresent() && Milestone.choosesTwice(own);
-    verdict = twice && !chosen ? "Two values were learned" : verdict;
-    RunSummary.addDecisions(steps, own, parting.index());
+    captions.replaceAll(
+        (i, caption) -> Proposal.at(i, buggy).flatMap(Proposal::ignores).orElse(caption));
+    RunSummary.addDecisions(captions, buggy, divergence);
+
+    String title = "Without the rule";
+    Finding violation = run.trace().failure().or(() -> violationOfDisabledRule(run)).orElse(null);
+    if (violation == null) {
+      return RunSummary.of(
+          title, /* verdict= */ "", Ending.CORRECT, captions, Set.of(), RunSummary.NO_EVENT);
+    }
+    boolean hasTwoValues = Milestone.choosesTwice(buggy);
+    String verdict =
+        hasTwoValues && !allDecisionsHaveMajority(buggy)
+            ? "Two values were learned"
+            : Evidence.of(violation, buggy).verdict();
+    Ending ending = hasTwoValues ? Ending.TWO_VALUES : Ending.BROKEN;
     // Steps that both clusters take are correct.
-    Set<Integer> wrong = broken.isEmpty() ? Set.of() : steps.tailMap(parting.index()).keySet();
-    Ending unsafe = twice ? Ending.TWO_VALUES : Ending.BROKEN;
-    Ending ending = broken.isEmpty() ? Ending.CORRECT : unsafe;
-    return RunSummary.of("Without the rule", verdict, ending, steps, wrong, -1);
+    Set<Integer> buggySteps = captions.tailMap(divergence).keySet();
+    return RunSummary.of(title, verdict, ending, captions, buggySteps, RunSummary.NO_EVENT);
+  }
+
+  /**
+   * False if a peer reports a value that no majority has accepted. The event of any other decision
+   * is the reply that completes its majority.
+   */
+  private static boolean allDecisionsHaveMajority(Timeline run) {
+    return Milestone.decisions(run, 0).stream()
+        .allMatch(decision -> run.event(decision.index()) instanceof TraceEvent.Reply);
   }
 
   /** The captions of the steps that violate the rule, by event index. */
-  private TreeMap<Integer, String> proof(Branch run) {
+  private TreeMap<Integer, String> proofCaptions(Branch run) {
     TreeMap<Integer, String> steps = new TreeMap<>();
-    violation(run).stream()
+    violationOfDisabledRule(run).stream()
         .flatMap(finding -> ProofPoint.of(finding, run.timeline()).stream())
         .filter(step -> step.number() > 0)
         .forEach(step -> steps.put(step.index(), step.caption()));
     return steps;
   }
 
-  private Optional<Finding> violation(Branch run) {
-    return run.trace().findings().stream().filter(f -> f.rule().equals(rule.rule())).findFirst();
+  private Optional<Finding> violationOfDisabledRule(Branch run) {
+    return run.trace().findings().stream()
+        .filter(finding -> finding.rule().equals(rule.rule()))
+        .findFirst();
   }
 
   /**
@@ -148,46 +183,56 @@ public final class TwoClusters {
    * @return empty after the last step
    */
   public Optional<Branch> next(Branch run) {
-    Branch from = lastPrepared(run);
-    return stepAfter(from).map(step -> known(from, step).orElseGet(() -> execute(from, step)));
+    Branch from = lastOnSchedule(run);
+    return scheduledStepAfter(from)
+        .map(step -> existingChild(from, step).orElseGet(() -> execute(from, step)));
   }
 
   /** Describes the step that {@link #next} would execute; empty after the last one. */
   public Optional<String> upcoming(Branch run) {
-    Branch from = lastPrepared(run);
-    return stepAfter(from)
+    Branch from = lastOnSchedule(run);
+    return scheduledStepAfter(from)
         .map(
             step ->
-                change(from, step)
-                    .map(one -> one.text(one.spoken()))
+                findChange(from, step)
+                    .map(change -> change.text(change.spoken()))
                     .orElseGet(() -> ManualRunCaptions.spoken(LiveStep.of(step))));
   }
 
   /** The position in the prepared schedule, such as {@code Next, step 3 of 8}. */
   public String progress(Branch run) {
-    return "Next, step %d of %d".formatted(lastPrepared(run).depth() + 1, rule.steps().size());
+    return "Next, step %d of %d".formatted(lastOnSchedule(run).depth() + 1, rule.steps().size());
   }
 
   /** The deepest ancestor of a run, or the run itself, that follows the prepared schedule. */
-  private Branch lastPrepared(Branch run) {
-    Branch last = run.parent().map(this::lastPrepared).orElse(run);
-    boolean keeps = stepAfter(last).map(TwoClusters::title).equals(Optional.of(run.title()));
-    return keeps && run.depth() == last.depth() + 1 ? run : last;
+  private Branch lastOnSchedule(Branch run) {
+    Branch last = run.parent().map(this::lastOnSchedule).orElse(run);
+    boolean isScheduledStep =
+        scheduledStepAfter(last).map(TwoClusters::branchTitle).equals(Optional.of(run.title()));
+    return isScheduledStep && run.depth() == last.depth() + 1 ? run : last;
   }
 
-  private Optional<String> stepAfter(Branch prepared) {
+  private Optional<String> scheduledStepAfter(Branch prepared) {
     return rule.steps().stream().skip(prepared.depth()).findFirst();
   }
 
-  private Optional<Branch> known(Branch from, String step) {
-    return live.children(from).filter(child -> child.title().equals(title(step))).findFirst();
+  private Optional<Branch> existingChild(Branch from, String step) {
+    return buggyCluster
+        .children(from)
+        .filter(child -> child.title().equals(branchTitle(step)))
+        .findFirst();
   }
 
-  private static String title(String step) {
+  /**
+   * The title of the branch that a scheduled step creates. The schedule gives a proposal as the key
+   * of a {@link LiveStep}, and any other step by that title.
+   */
+  private static String branchTitle(String step) {
     return step.startsWith("start/") ? LiveStep.of(step).text() : step;
   }
 
-  private static Optional<Change> change(Branch from, String step) {
+  /** The fate of a message in flight that a scheduled step describes; empty for a proposal. */
+  private static Optional<Change> findChange(Branch from, String step) {
     return from.at(from.lastStep()).waiting().stream()
         .flatMap(message -> message.fates().stream())
         .filter(change -> change.text().equals(step))
@@ -195,8 +240,8 @@ public final class TwoClusters {
   }
 
   private Branch execute(Branch from, String step) {
-    return change(from, step)
-        .map(change -> live.branchFrom(from, change))
-        .orElseGet(() -> live.branchFrom(from, LiveStep.of(step)));
+    return findChange(from, step)
+        .map(change -> buggyCluster.branchFrom(from, change))
+        .orElseGet(() -> buggyCluster.branchFrom(from, LiveStep.of(step)));
   }
 }

@@ -28,68 +28,81 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.source.RunSources;
 
 /**
- * A tree of what-if branches. Its root is a recorded run whose solution is available, or a manual
- * run of new peers.
+ * A tree of alternative runs, which answers questions such as "what if this message had been
+ * lost?".
+ *
+ * <p>The simulator is deterministic: a run follows from a scenario, a solution (the peers' code),
+ * and a map of <em>choices</em> such as each message's latency. To create a {@link Branch}, this
+ * class applies a {@link Change} to the parent's choices, and runs the scenario again from the
+ * start.
+ *
+ * <p>The root is either a recorded run or a <em>manual run</em>. A manual run starts with new
+ * peers, and nothing happens in it until the user calls a peer, delivers a message or lets time
+ * pass. Each such step creates a branch.
  */
 public final class WhatIf {
   private static final String REMEDY =
       "; open the trace with --solution DIR, reference or skeleton";
 
-  /** In virtual microseconds: if nothing happens for so long, nothing will. */
-  private static final long LONGEST_WAIT = 3_600_000_000L;
+  /** A manual run waits at most one virtual hour for its next event. */
+  private static final long MAX_WAIT_MICROS = 3_600_000_000L;
 
-  private static final long FIRST_WAIT = 1_000_000;
+  private static final long FIRST_WAIT_MICROS = 1_000_000;
+  private static final int WAIT_GROWTH_FACTOR = 60;
 
   private final Scenario scenario;
+
+  /** All runs in order of creation, beginning with the root. */
   private final List<Branch> branches = new CopyOnWriteArrayList<>();
 
-  /** Starts a tree. {@code recorded} limits the choices, unless it is null. */
-  WhatIf(Scenario scenario, Trace trace, @Nullable List<InFlight> recorded) {
+  WhatIf(Scenario scenario, Branch root) {
     this.scenario = scenario;
-    branches.add(new Branch(0, null, null, trace, recorded));
+    branches.add(root);
   }
 
   /**
-   * True if a run has recorded what-ifs, or if it has a message to change, and its test and its
-   * unchanged code are at hand. This doesn't run the code, which may be anybody's.
+   * True if a run can be branched. It needs a message to change, and either branches that were
+   * recorded in advance, or its test and its unchanged code. This method doesn't run the code,
+   * which may be untrusted.
    *
-   * @param spec the solution that the user named, or null
+   * @param solutionSpec the solution that the user named, or null
    */
   public static boolean isPossible(
-      Timeline run, RunSources code, @Nullable String spec, Path root) {
+      Timeline run, RunSources code, @Nullable String solutionSpec, Path root) {
     Header header = run.trace().header();
     if (run.arrows().stream().allMatch(Arrow::loopback)) {
       return false;
     } else if (RecordedWhatIfs.of(run).tree().isPresent()) {
       return true;
-    } else if (spec == null && header.solution() == null) {
-      // A lecture was recorded with the reference, which students don't have.
+    } else if (solutionSpec == null && header.solution() == null) {
+      // Such a run is a lecture, recorded with the reference solution, which students don't have.
       return SolutionFinder.hasDurable(root);
     }
-    return (spec != null || (!code.files().isEmpty() && !code.changed()))
+    return (solutionSpec != null || (!code.files().isEmpty() && !code.changed()))
         && Scenario.exists(header, root);
   }
 
   /**
-   * Replays a trace to check that the solution reproduces it.
+   * Starts a tree from a recorded run, after checking that the solution reproduces it.
    *
-   * @param spec the solution, as for {@link SolutionFinder#find}; null for the trace's own
+   * @param solutionSpec the solution, as for {@link SolutionFinder#find}; null for the trace's own
    * @throws NoWhatIfException if there is no such solution, or it produces a different run
    */
-  public static WhatIf of(Trace trace, @Nullable String spec, Path root) throws NoWhatIfException {
-    String wanted = spec == null ? trace.header().solution() : spec;
-    if (wanted == null && Files.isDirectory(root.resolve(SolutionFinder.REFERENCE_SOURCES))) {
+  public static WhatIf of(Trace trace, @Nullable String solutionSpec, Path root)
+      throws NoWhatIfException {
+    String solutionName = solutionSpec == null ? trace.header().solution() : solutionSpec;
+    if (solutionName == null && Files.isDirectory(root.resolve(SolutionFinder.REFERENCE_SOURCES))) {
       // Gallery traces don't name their solution.
-      wanted = "reference";
+      solutionName = "reference";
     }
-    if (wanted == null) {
+    if (solutionName == null) {
       throw new NoWhatIfException("No what-if: the trace doesn't say whose run it is" + REMEDY);
     }
     try {
-      // Servers may have run on another solution's base.
-      SolutionName both = SolutionName.parse(wanted);
+      // The name may have two parts: the servers' solution, and the consensus that they build on.
+      SolutionName name = SolutionName.parse(solutionName);
       return of(
-          trace, Assignment.of(trace.header(), root).solution(both.servers(), both.base(), root));
+          trace, Assignment.of(trace.header(), root).solution(name.servers(), name.base(), root));
     } catch (SolutionException e) {
       throw new NoWhatIfException(
           "No what-if: the solution is not at hand (" + e.getMessage() + ")" + REMEDY);
@@ -103,41 +116,52 @@ public final class WhatIf {
   /** Like {@link #of(Trace, Solution)}, for a scenario that the header doesn't name. */
   public static WhatIf of(Trace trace, Solution solution, Scenario scenario)
       throws NoWhatIfException {
-    Trace again = scenario.run(trace);
-    Optional<TraceDiff.Difference> difference =
-        TraceDiff.first(new Trace(again.header(), List.of(), trace.events(), List.of()), again)
-            // A search records extra choices, which a replay doesn't repeat.
-            .filter(d -> d.part() == TraceDiff.Part.EVENT)
-            .filter(d -> d.leftId() != TraceEvent.NONE || trace.header().omitted().events() == 0);
-    if (difference.isPresent()) {
-      int left = difference.get().leftId();
-      int event = left == TraceEvent.NONE ? difference.get().rightId() : left;
-      if (OtherVersion.explains(trace, again)) {
-        throw new NoWhatIfException(
-            "No what-if: the replay differs from event %d on. %s Run the test again for a new trace."
-                .formatted(event, OtherVersion.CAUSE));
-      }
-      String why = "No what-if: %s produces another run, from event %d on";
-      throw new NoWhatIfException(why.formatted(solution.name(), event) + REMEDY);
-    }
-    // Source and log lines may have moved. If not, keep the recorded run's violations.
-    boolean same = again.events().equals(trace.events());
-    List<Finding> findings = same ? trace.findings() : again.findings();
+    Trace replayed = scenario.run(trace);
+    checkSameEvents(trace, replayed, solution);
+    // That check ignores source and log lines, which may have moved. If they haven't, keep the
+    // recorded run's violations.
+    boolean isIdentical = replayed.events().equals(trace.events());
+    List<Finding> findings = isIdentical ? trace.findings() : replayed.findings();
     return new WhatIf(
-        scenario, new Trace(again.header(), again.choices(), again.events(), findings), null);
+        scenario,
+        Branch.root(new Trace(replayed.header(), replayed.choices(), replayed.events(), findings)));
   }
 
+  private static void checkSameEvents(Trace recorded, Trace replayed, Solution solution)
+      throws NoWhatIfException {
+    Trace expected = new Trace(replayed.header(), List.of(), recorded.events(), List.of());
+    TraceDiff.Difference difference = TraceDiff.first(expected, replayed).orElse(null);
+    // Only events must match, because a search records extra choices that a replay doesn't repeat.
+    if (difference == null || difference.part() != TraceDiff.Part.EVENT) {
+      return;
+    }
+    boolean replayIsLonger = difference.leftId() == TraceEvent.NONE;
+    if (replayIsLonger && recorded.header().omitted().events() != 0) {
+      return; // The recording was truncated.
+    }
+    int eventId = replayIsLonger ? difference.rightId() : difference.leftId();
+    if (OtherVersion.explains(recorded, replayed)) {
+      throw new NoWhatIfException(
+          "No what-if: the replay differs from event %d on. %s Run the test again for a new trace."
+              .formatted(eventId, OtherVersion.CAUSE));
+    }
+    throw new NoWhatIfException(
+        "No what-if: %s produces another run, from event %d on".formatted(solution.name(), eventId)
+            + REMEDY);
+  }
+
+  /** The root of the tree. */
   public Branch original() {
     return branches.get(0);
   }
 
   /** All runs in depth-first order, with siblings in order of creation. */
   public List<Branch> tree() {
-    return below(original()).toList();
+    return subtree(original()).toList();
   }
 
-  private Stream<Branch> below(Branch run) {
-    return Stream.concat(Stream.of(run), children(run).flatMap(this::below));
+  private Stream<Branch> subtree(Branch run) {
+    return Stream.concat(Stream.of(run), children(run).flatMap(this::subtree));
   }
 
   /** The direct children of a run, in order of creation. */
@@ -148,31 +172,37 @@ public final class WhatIf {
   /** Creates a branch by applying a change. May take seconds, so don't call it on the UI thread. */
   public Branch branchFrom(Branch from, Change change) {
     if (!from.isManual()) {
-      return keep(from, change);
+      return addBranch(from, change);
     }
-    // A delayed message arrives when time passes. In a batch, each message takes a microsecond.
-    long takes = 0;
-    if (change.kind() != Kind.DELAY) {
-      boolean all = change.message() == TraceEvent.NONE;
-      takes = all ? from.at(0).waiting().size() : 1;
-    }
-    return keep(from, change.until(now(from) + takes));
+    return addBranch(from, change.until(now(from) + durationMicros(from, change)));
   }
 
-  private Branch keep(Branch from, Change change) {
+  /** The time by which a change advances the clock of a manual run. */
+  private static long durationMicros(Branch from, Change change) {
+    if (change.kind() == Kind.DELAY) {
+      return 0; // The message arrives only when the user lets time pass.
+    }
+    // Each message takes a microsecond, and a batch may contain all messages in flight.
+    boolean isBatch = change.message() == TraceEvent.NONE;
+    return isBatch ? from.at(0).waiting().size() : 1;
+  }
+
+  private Branch addBranch(Branch from, Change change) {
     Trace trace = replay(change.in(from.trace()));
     synchronized (this) {
-      Branch branch =
-          new Branch(branches.size(), from, change, trace, from.isPrerecorded() ? List.of() : null);
+      Branch branch = from.child(branches.size(), change, trace);
       branches.add(branch);
       return branch;
     }
   }
 
+  /** Runs the scenario with the given choices, without adding a branch. */
   Trace replay(Map<String, Long> choices) {
-    List<Choice> made =
-        choices.entrySet().stream().map(one -> new Choice(one.getKey(), one.getValue())).toList();
-    return scenario.run(new Trace(original().trace().header(), made, List.of(), List.of()));
+    List<Choice> choiceList =
+        choices.entrySet().stream()
+            .map(entry -> new Choice(entry.getKey(), entry.getValue()))
+            .toList();
+    return scenario.run(new Trace(original().trace().header(), choiceList, List.of(), List.of()));
   }
 
   // ---- manual runs ----
@@ -190,10 +220,11 @@ public final class WhatIf {
     return LiveRun.now(run.trace());
   }
 
+  /** Continues a manual run with a step that takes no time, such as a proposal or a crash. */
   public Branch branchFrom(Branch run, LiveStep step) {
     Choice next = LiveRun.next(run.trace(), step);
     Map<String, Long> edits = Map.of(next.key(), next.value());
-    return keep(
+    return addBranch(
         run,
         Change.of(run, Kind.STEP, step.text(), ManualRunCaptions.spoken(step), edits)
             .until(now(run)));
@@ -204,18 +235,21 @@ public final class WhatIf {
    */
   public Optional<Branch> passToNext(Branch run) {
     // Grow the wait gradually, because peers that keep retrying do a lot in an hour.
-    for (long wait = FIRST_WAIT; wait <= LONGEST_WAIT; wait *= 60) {
-      Change change = Change.of(run, Kind.WAIT, "", "", Map.of()).until(now(run) + wait);
+    for (long wait = FIRST_WAIT_MICROS; wait <= MAX_WAIT_MICROS; wait *= WAIT_GROWTH_FACTOR) {
+      Change change = waitFor(run, wait);
       Stream<TraceEvent> added =
           replay(change.in(run.trace())).events().stream().skip(run.timeline().size());
       Optional<TraceEvent> next = added.filter(event -> event.t() > now(run)).findFirst();
       if (next.isPresent()) {
-        long micros = next.get().t() - now(run);
-        String time = micros < 1_000 ? micros + " µs" : Math.round(micros / 1e3) + " ms";
-        Change passes = Change.of(run, Kind.WAIT, time + " pass", time + " pass", Map.of());
-        return Optional.of(keep(run, passes.until(next.get().t())));
+        return Optional.of(addBranch(run, waitFor(run, next.get().t() - now(run))));
       }
     }
     return Optional.empty();
+  }
+
+  private static Change waitFor(Branch run, long micros) {
+    String time = micros < 1_000 ? micros + " µs" : Math.round(micros / 1e3) + " ms";
+    String text = time + " pass";
+    return Change.of(run, Kind.WAIT, text, text, Map.of()).until(now(run) + micros);
   }
 }

@@ -1,17 +1,23 @@
 package paxoslab.visualizer.branch;
 
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
+import paxoslab.visualizer.branch.OutcomeEventSelector.Clients;
 import paxoslab.visualizer.drawing.layout.Axis;
 import paxoslab.visualizer.drawing.layout.Columns;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.WhatIfLayout;
+import paxoslab.visualizer.drawing.layout.WhatIfLayout.Fate;
+import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Round;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.narration.EventLabels;
 import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.narration.FirstDifference;
 import paxoslab.visualizer.playback.narration.ProofPoint;
@@ -19,107 +25,196 @@ import paxoslab.visualizer.playback.selection.Selection;
 import paxoslab.visualizer.playback.state.FindingText;
 
 /**
- * What the diagram of a what-if shows, in the visualizer and on a page.
+ * The events and the layout of a what-if's space-time diagram, for the visualizer and for exported
+ * pages. There are two kinds: {@link #upTo} shows a run up to the question of what happens to a
+ * message, the <em>target</em>, and {@link #outcome} shows the result of the user's answer.
+ * Positions along the time axis are measured in columns.
  *
  * @param last the index of the last event that has happened
  */
 public record WhatIfDiagram(int last, Content.WhatIf content) {
-  /** In a manual run, the columns that a ballot takes until all peers have learned its value. */
-  private static final double BALLOT = 6.5;
+  /**
+   * In a manual run, where the user delivers every message, the columns that one ballot takes until
+   * all peers have learned its value.
+   */
+  private static final double BALLOT_COLUMNS = 6.5;
 
-  /** A lecture up to the moment at which a message's fate is chosen. */
+  /** The diagram of a lecture up to the question about a message that its notes name. */
   public static WhatIfDiagram question(Timeline run, NamedMessage named) {
     WhatIfLayout.Choice open = new WhatIfLayout.Choice(true, false, List.of());
-    return upTo(run, named.moment(), run.indexOf(named.message().message()), open, 0, false);
+    int targetSend = run.indexOf(named.message().message());
+    return upTo(
+        run,
+        named.moment(),
+        targetSend,
+        open,
+        /* maxManualSteps= */ 0,
+        /* showsViolation= */ false);
   }
 
   /**
-   * A run up to an event.
+   * The diagram of a run up to the event at {@code index}.
    *
-   * @param message the send index of the message whose fate is or was chosen
-   * @param steps the number of steps of a manual run that fit
+   * @param targetSend the index of the event that sends the target, or -1
+   * @param maxManualSteps the number of steps that fit; only a manual run uses it
    * @param showsViolation true if the headline reports a violation
    */
   public static WhatIfDiagram upTo(
-      Timeline timeline,
+      Timeline run,
       int index,
-      int message,
+      int targetSend,
       WhatIfLayout.Choice choice,
-      int steps,
+      int maxManualSteps,
       boolean showsViolation) {
-    boolean byHand = choice.manual();
-    WhatIfEvents excerpt = new WhatIfEvents(timeline, message, timeline.size(), RunSummary.NONE);
-    Set<Integer> proof = Set.copyOf(Evidence.of(timeline).steps().values());
-    // Keep the steps of a student's violation visible during the question.
-    boolean own = !byHand && LectureStops.of(timeline).notes().isEmpty();
-    List<Integer> past = proof.stream().sorted().filter(i -> own && i <= index).toList();
-    BitSet all = byHand ? manualRunEvents(timeline) : excerpt.before(index, past);
-    BitSet kept = all.get(0, index + 1);
-    Columns columns = new Columns(timeline, kept, proof, choice);
-    Axis axis = byHand ? columns.last(steps) : columns.axis();
-    double place = timeline.size() == 0 ? 0 : axis.at(index);
-    double free = place;
+    boolean isManual = choice.manual();
+    Set<Integer> proof = Set.copyOf(Evidence.of(run).steps().values());
+    // The steps that prove a student's violation stay visible during the question.
+    boolean isStudentRun = !isManual && LectureStops.of(run).notes().isEmpty();
+    List<Integer> pastProof =
+        proof.stream().sorted().filter(i -> isStudentRun && i <= index).toList();
+    BitSet selected =
+        isManual
+            ? manualRunEvents(run)
+            : new QuestionEventSelector(run, targetSend, pastProof).select(index);
+    BitSet kept = selected.get(0, index + 1);
+
+    Columns columns = new Columns(run, kept, proof, choice);
+    Axis axis = isManual ? columns.last(maxManualSteps) : columns.axis();
+    double present = run.size() == 0 ? 0 : axis.at(index);
+    Extent extent = new Extent(present, present);
     if (choice.asks()) {
-      // After a long run, the question still needs room for its label.
-      double least = byHand ? 0 : Math.min(1.6, place / 6);
-      double ahead = timeline.arrows().leaving(message).findFirst().map(columns::ahead).orElse(0.0);
-      if (byHand && axis.at(message) + 2 < place) {
-        ahead += 1; // It overtakes those just sent.
-      }
-      // After a violation, an older message waits until it has passed the violation's symbol.
-      boolean waits = showsViolation && axis.at(message) < place;
-      place = Math.max(place + ahead, axis.at(message) + (waits ? BALLOT / 2 : least));
-      free = Math.max(place + (byHand ? 1 : 0.5), free + 1.5 + 1.5 * least);
+      double toArrival =
+          run.arrows().leaving(targetSend).findFirst().map(columns::ahead).orElse(0.0);
+      extent = extentOfQuestion(present, axis.at(targetSend), toArrival, isManual, showsViolation);
     }
-    double length = Math.max(byHand ? BALLOT : axis.length(), free);
+    double length = Math.max(isManual ? BALLOT_COLUMNS : axis.length(), extent.minLength());
 
-    // Numbers in the diagram need captions that explain them.
-    boolean proves = showsViolation || (timeline.trace().failure().isPresent() && !choice.asks());
-
-    Map<Integer, String> words = own ? FindingText.told(timeline, timeline.size()) : Map.of();
-    Map<Integer, String> turns = ManualRunCaptions.turningPoints(timeline);
-    var red = Findings.main(timeline.trace()).map(f -> ProofPoint.wrong(f, timeline));
-    Set<Integer> wrong = Set.copyOf(past.stream().filter(red.orElse(i -> true)).toList());
-    var stepHints = new WhatIfLayout.Steps(wrong, words, turns);
-    WhatIfLayout strip =
-        new WhatIfLayout(axis.until(length), place, message, choice, -1, stepHints);
-    return new WhatIfDiagram(index, new Content.WhatIf(kept, proves ? null : past, strip));
+    Map<Integer, String> labels = isStudentRun ? FindingText.told(run, run.size()) : Map.of();
+    var stepHints =
+        new WhatIfLayout.Steps(
+            buggySteps(run, pastProof), labels, ManualRunCaptions.turningPoints(run));
+    WhatIfLayout layout =
+        new WhatIfLayout(axis.until(length), extent.focus(), targetSend, choice, -1, stepHints);
+    // The whole proof is numbered only if captions on the screen explain the numbers.
+    boolean showsWholeProof =
+        showsViolation || (run.trace().failure().isPresent() && !choice.asks());
+    return new WhatIfDiagram(
+        index, new Content.WhatIf(kept, showsWholeProof ? null : pastProof, layout));
   }
 
-  /** The run that a change leads to ({@code is}), or the one {@code before} it ({@code was}). */
-  public static WhatIfDiagram outcome(
-      Timeline was, Timeline is, Change change, WhatIfOutcome outcome, boolean before) {
-    int message = is.indexOf(change.message());
-    int first = FirstDifference.of(was, is).index();
-    WhatIfEvents own = new WhatIfEvents(is, message, first, outcome.after());
-    WhatIfEvents their =
-        new WhatIfEvents(was, message < first ? message : -1, first, outcome.before());
-    WhatIfEvents shown = before ? their : own;
-    boolean clients = own.needsClients() || their.needsClients();
-    BitSet events = shown.around(clients);
-    // Both runs begin with the same events, unless an invariant's proof selects them.
-    int shared = Selection.of(shown.run()).steps().isPresent() ? 0 : first;
-    events.or((before ? own : their).around(clients).get(0, shared));
-    Axis axis = new Columns(shown.run(), events, Set.copyOf(shown.numberedEvents()), null).axis();
-    WhatIfLayout.Steps stepHints =
-        shown.steps(their.run(), before ? Change.Kind.DELIVER : change.kind());
-    axis = axis.until(axis.length() + (stepHints.fate() == WhatIfLayout.Fate.LAST ? 1 : 0));
-    WhatIfLayout strip =
-        new WhatIfLayout(axis, 0, shown.message(), null, fork(is, first), stepHints);
-    Content.WhatIf content = new Content.WhatIf(events, shown.numberedEvents(), strip);
-    return new WhatIfDiagram(shown.last(events), content);
+  /** The position that must stay visible, and the length that the axis needs for it. */
+  private record Extent(double focus, double minLength) {}
+
+  /**
+   * Puts the focus where the target would arrive, which is usually {@code toArrival} columns after
+   * the present, and leaves room behind it.
+   */
+  private static Extent extentOfQuestion(
+      double present, double sentAt, double toArrival, boolean isManual, boolean showsViolation) {
+    // The columns of a long run are narrow, so the target's label needs more of them.
+    double labelRoom = isManual ? 0 : Math.min(1.6, present / 6);
+    // An old target reaches past the messages just sent, and past the symbol of a violation.
+    boolean passesNewerMessages = isManual && sentAt + 2 < present;
+    boolean passesViolation = showsViolation && sentAt < present;
+    double ahead = passesNewerMessages ? toArrival + 1 : toArrival;
+    double minArrowLength = passesViolation ? BALLOT_COLUMNS / 2 : labelRoom;
+    double arrival = Math.max(present + ahead, sentAt + minArrowLength);
+    double margin = isManual ? 1 : 0.5;
+    return new Extent(arrival, Math.max(arrival + margin, present + 1.5 + 1.5 * labelRoom));
+  }
+
+  /** The steps of a proof that are part of the bug, and are drawn red. */
+  private static Set<Integer> buggySteps(Timeline run, List<Integer> proof) {
+    Predicate<Integer> isBuggy =
+        Findings.main(run.trace())
+            .map(violation -> ProofPoint.wrong(violation, run))
+            .orElse(i -> true);
+    return Set.copyOf(proof.stream().filter(isBuggy).toList());
   }
 
   /**
-   * The events drawn in a manual run: all messages, except that a vote after the majority is a
-   * stub.
+   * The diagram of the branch that a change leads to, or of its parent run if {@code showsParent}.
    */
-  public static BitSet manualRunEvents(Timeline timeline) {
-    BitSet all = Selection.of(timeline).all();
-    all.or(timeline.arrows().events(arrow -> !arrow.loopback()));
-    var heard = timeline.arrows().stream().filter(reply -> reply.isHeard() && !reply.rejected());
-    heard.filter(yes -> Round.isSurplusReply(timeline, yes)).forEach(yes -> all.clear(yes.end()));
-    return all;
+  public static WhatIfDiagram outcome(
+      Timeline parent, Timeline branch, Change change, WhatIfOutcome outcome, boolean showsParent) {
+    int targetSend = branch.indexOf(change.message());
+    int divergence = FirstDifference.of(parent, branch).index();
+    WhatIfEvents inBranch = new WhatIfEvents(branch, targetSend, divergence, outcome.after());
+    WhatIfEvents inParent =
+        new WhatIfEvents(
+            parent, targetSend < divergence ? targetSend : -1, divergence, outcome.before());
+    WhatIfEvents shown = showsParent ? inParent : inBranch;
+    WhatIfEvents other = showsParent ? inBranch : inParent;
+
+    Clients clients =
+        inBranch.needsClients() || inParent.needsClients() ? Clients.SHOWN : Clients.HIDDEN;
+    BitSet events = new OutcomeEventSelector(shown, clients).select();
+    // Both diagrams begin with the same events, unless an invariant's proof selects them.
+    int sharedEnd = Selection.of(shown.run()).steps().isPresent() ? 0 : divergence;
+    events.or(new OutcomeEventSelector(other, clients).select().get(0, sharedEnd));
+
+    Axis axis = new Columns(shown.run(), events, Set.copyOf(shown.numberedEvents()), null).axis();
+    Fate fate = showsParent ? Fate.ARRIVES : drawnFate(change, shown.summary());
+    axis = axis.until(axis.length() + (fate == Fate.LAST ? 1 : 0));
+    WhatIfLayout layout =
+        new WhatIfLayout(
+            axis,
+            0,
+            shown.message(),
+            null,
+            fork(branch, divergence),
+            stepHints(shown, parent, fate));
+    return new WhatIfDiagram(
+        shown.last(events), new Content.WhatIf(events, shown.numberedEvents(), layout));
+  }
+
+  private static Fate drawnFate(Change change, RunSummary summary) {
+    // Only a late arrival after all drawn events has a step without an event.
+    boolean arrivesLast = summary.steps().size() > summary.events().size();
+    return switch (change.kind()) {
+      case DROP -> Fate.LOST;
+      case DELAY -> arrivesLast ? Fate.LAST : Fate.LATE;
+      case TWICE -> Fate.TWICE;
+      default -> Fate.ARRIVES;
+    };
+  }
+
+  /**
+   * Labels adoptions and commits. If only the parent violates a rule, the numbered steps that both
+   * runs share get the parent's labels.
+   */
+  private static WhatIfLayout.Steps stepHints(WhatIfEvents shown, Timeline parent, Fate fate) {
+    Timeline run = shown.run();
+    Map<Integer, String> labels = new HashMap<>();
+    boolean hidesBug = run.trace().failure().isEmpty() && parent.trace().failure().isPresent();
+    for (int index : shown.numberedEvents()) {
+      if (hidesBug && index < shown.divergence()) {
+        labels.put(index, EventLabels.inShort(parent.event(index), parent));
+      }
+    }
+    labels.values().removeIf(String::isEmpty);
+    Map<Integer, String> turningPoints =
+        new HashMap<>(ManualRunCaptions.turningPoints(run).tailMap(shown.divergence()));
+    run.arrows().stream()
+        .filter(shown::isCommittingAck)
+        .forEach(ack -> turningPoints.put(ack.end(), "commits"));
+    RunSummary summary = shown.summary();
+    return new WhatIfLayout.Steps(summary.wrong(), labels, turningPoints, summary.outcome(), fate);
+  }
+
+  /**
+   * The events drawn in a manual run. They include all messages between peers, but not the arrival
+   * of a vote after its majority is complete.
+   */
+  public static BitSet manualRunEvents(Timeline run) {
+    BitSet events = Selection.of(run).all();
+    events.or(run.arrows().events(arrow -> !arrow.loopback()));
+    for (Arrow reply : run.arrows()) {
+      if (reply.isHeard() && !reply.rejected() && Round.isSurplusReply(run, reply)) {
+        events.clear(reply.end());
+      }
+    }
+    return events;
   }
 
   /** The index of the first event of the step in which two runs diverge. */

@@ -21,7 +21,7 @@
  *
  * <pre>{@code
  * WhatIf whatIf = WhatIf.of(trace, SolutionFinder.find("reference", root));
- * InFlight message = whatIf.original().at(17).waiting().get(0);
+ * InFlightMessage message = whatIf.original().optionsAt(17).waiting().get(0);
  * Branch branch = whatIf.branchFrom(whatIf.original(), message.fates().get(1));
  * TraceWriter.write(Path.of("branch.jsonl"), branch.trace());
  * }</pre>

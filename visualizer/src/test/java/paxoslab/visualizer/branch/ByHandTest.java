@@ -54,14 +54,14 @@ class ByHandTest {
         .anyMatch(e -> e instanceof TraceEvent.Result r && r.peer() == peer && r.value() != null);
   }
 
-  /** All that was done before is still there. */
-  private static void assertGoesOn(Branch after, Branch before) {
+  /** Asserts that the earlier events are unchanged. */
+  private static void assertExtendsParent(Branch after, Branch before) {
     List<TraceEvent> events = before.trace().events();
     assertThat(after.trace().events().subList(0, events.size())).isEqualTo(events);
   }
 
   @Test
-  void atFirstThePeersWereJustCreated() throws Exception {
+  void manualRunStartsWithNewPeers() throws Exception {
     Branch nothing = begin().original();
     assertThat(nothing.trace().events()).noneMatch(e -> e instanceof TraceEvent.Send);
     assertThat(nothing.title()).isEqualTo("nothing has happened");
@@ -70,7 +70,7 @@ class ByHandTest {
   }
 
   @Test
-  void aMajoritysMessagesDecide() throws Exception {
+  void deliveringAMajoritysMessagesDecidesTheValue() throws Exception {
     WhatIf live = begin();
     Branch started = live.branchFrom(live.original(), LiveStep.start(0, 0, "x"));
     assertThat(started.title()).isEqualTo("p0 start(0, \"x\")");
@@ -86,7 +86,7 @@ class ByHandTest {
             "accept 3 \"x\" from p0 to p2");
     assertThat(isDecided(run, 0)).isFalse();
     run = deliver(live, run, "the reply \"accepted\" from p2 to p0");
-    assertGoesOn(run, started);
+    assertExtendsParent(run, started);
     assertThat(isDecided(run, 0)).as(waiting(run).toString()).isTrue();
     assertThat(LiveRun.now(run.trace())).as("a microsecond a message").isEqualTo(4);
     assertThat(waiting(run)).contains("prepare 3 from p0 to p1");
@@ -124,13 +124,13 @@ class ByHandTest {
     Branch started = live.branchFrom(live.original(), LiveStep.start(0, 0, "x"));
     Branch run =
         live.branchFrom(started, end(find(started, "prepare 3 from p0 to p1"), Kind.TWICE));
-    assertGoesOn(run, started);
+    assertExtendsParent(run, started);
     assertThat(run.trace().events())
         .filteredOn(e -> e instanceof TraceEvent.Deliver d && d.to() == 1)
         .hasSize(2);
     assertThat(waiting(run)).contains("prepare 3 from p0 to p2").anyMatch(s -> s.contains("p1 to"));
     Branch on = live.branchFrom(run, end(find(run, "prepare 3 from p0 to p2"), Kind.DELIVER));
-    assertGoesOn(on, run);
+    assertExtendsParent(on, run);
   }
 
   @Test
@@ -151,26 +151,26 @@ class ByHandTest {
   }
 
   @Test
-  void timeGoesOnToTheNextTimeout() throws Exception {
+  void waitingAdvancesTimeToTheNextTimeout() throws Exception {
     WhatIf live = begin();
     Branch started = live.branchFrom(live.original(), LiveStep.start(0, 0, "x"));
     Branch run = live.passToNext(started).orElseThrow();
     assertThat(LiveRun.now(run.trace())).isEqualTo(500_000);
     assertThat(run.title()).isEqualTo("500 ms pass");
-    assertGoesOn(run, started);
+    assertExtendsParent(run, started);
     assertThat(run.trace().events()).anyMatch(e -> e instanceof TraceEvent.Timeout);
     assertThat(waiting(run)).as("a request may come late").contains("prepare 3 from p0 to p1");
   }
 
   @Test
-  void whereNothingIsDueTimeNeedNotPass() throws Exception {
+  void waitingCreatesNoBranchIfNothingIsDue() throws Exception {
     WhatIf live = begin();
     assertThat(live.passToNext(live.original())).isEmpty();
     assertThat(live.tree()).as("looking is no branch").hasSize(1);
   }
 
   @Test
-  void allThatWaitsArrivesInOrder() throws Exception {
+  void deliveringAllMessagesKeepsTheirOrder() throws Exception {
     WhatIf live = begin();
     Branch run = live.branchFrom(live.original(), LiveStep.start(0, 0, "x"));
     run = live.branchFrom(run, Change.together(run, run.at(run.lastStep()).waiting()));
@@ -183,7 +183,7 @@ class ByHandTest {
   }
 
   @Test
-  void aPeerCanBeKilledAndBeDone() throws Exception {
+  void userCanKillAPeerAndCallDone() throws Exception {
     WhatIf live = begin();
     Branch run = live.branchFrom(live.original(), LiveStep.start(0, 0, "x"));
     run = live.branchFrom(run, LiveStep.kill(1));
@@ -195,7 +195,7 @@ class ByHandTest {
   }
 
   @Test
-  void oneCanGoBackAndDoSomethingElse() throws Exception {
+  void earlierStateCanBeContinuedWithADifferentStep() throws Exception {
     WhatIf live = begin();
     Branch started = live.branchFrom(live.original(), LiveStep.start(0, 0, "x"));
     Branch one = deliver(live, started, "prepare 3 from p0 to p1");
@@ -206,7 +206,7 @@ class ByHandTest {
   }
 
   @Test
-  void aBrokenRuleEndsTheRun() throws Exception {
+  void violationEndsTheRun() throws Exception {
     WhatIf live = WhatIf.begin(Runs.faulty("proposer-counts-lost-promises"), 3);
     Branch run = live.branchFrom(live.original(), LiveStep.start(0, 0, "x"));
     run = live.passToNext(run).orElseThrow();
@@ -215,7 +215,7 @@ class ByHandTest {
   }
 
   @Test
-  void aSavedRunIsPlayedAgainAndGoesOn() throws Exception {
+  void savedRunCanBeReplayedAndContinued() throws Exception {
     WhatIf live = begin();
     Branch run = live.branchFrom(live.original(), LiveStep.start(1, 4, "a/b \"c\""));
     run = deliver(live, run, waiting(run).get(0));
@@ -232,11 +232,11 @@ class ByHandTest {
     Branch reopened = back.original();
     assertThat(waiting(reopened)).isEqualTo(waiting(run));
     Branch on = back.branchFrom(reopened, Runs.changes(reopened, reopened.lastStep()).get(0));
-    assertGoesOn(on, run);
+    assertExtendsParent(on, run);
   }
 
   @Test
-  void aRefusedSolutionIsNotPlayed() {
+  void rejectedSolutionCannotStartAManualRun() {
     assertThatThrownBy(() -> WhatIf.begin(REFERENCE, 10))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage("peers must be 1 to 9, not 10");

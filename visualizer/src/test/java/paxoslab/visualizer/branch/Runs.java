@@ -16,7 +16,7 @@ import paxoslab.solution.SolutionFinder;
 import paxoslab.store.Part;
 import paxoslab.trace.Trace;
 
-/** Runs of lessons, of the reference and of peers with a known fault. */
+/** Runs graded tests with the reference solution, or with a seeded bug. */
 public final class Runs {
   private static final Path ROOT = ProjectRoot.ofProcess();
 
@@ -27,14 +27,14 @@ public final class Runs {
     return SolutionFinder.find("reference", ROOT);
   }
 
-  /** The correct peer with a fault of the catalogue in it. */
+  /** The reference solution with a seeded bug. */
   public static Solution faulty(String fault) throws IOException {
     Path file = ROOT.resolve("reference-solution/src/faults/" + fault + ".fault");
     return FaultTrial.of(ROOT.resolve(SolutionFinder.REFERENCE_SOURCES), List.of())
         .broken(FaultFile.read(file));
   }
 
-  /** A lesson under its first seed. */
+  /** Runs a test with its first seed. */
   public static Trace of(String lesson, Solution solution) {
     LessonMethod method =
         Part.all().stream().filter(l -> l.id().equals(lesson)).findFirst().orElseThrow();
@@ -43,7 +43,7 @@ public final class Runs {
     }
   }
 
-  /** The other things that could happen after the step to which an event belongs. */
+  /** The changes that are possible after the step that contains an event. */
   public static List<Change> changes(Branch run, int index) {
     return run.at(index).waiting().stream()
         .flatMap(message -> message.fates().stream())

@@ -59,7 +59,7 @@ class TwoClustersTest {
         .as(told.toString())
         .hasValueSatisfying(broken -> assertThat(broken).isIn("one-choice", "agreement"));
     assertThat(two.right(run).trace().findings()).isEmpty();
-    // First that they do the same, then why they part.
+    // The summaries first show the shared steps, and then why the clusters diverge.
     assertThat(told).hasSize(2);
     assertThat(two.with(run).verdict()).matches("Only \"[ab]\" is chosen|Nothing is chosen");
     // Without that rule no majority accepts either value.
@@ -78,7 +78,7 @@ class TwoClustersTest {
   }
 
   @Test
-  void aSavedRunWithoutARuleIsPlayedAgain() throws Exception {
+  void savedRunWithADisabledRuleCanBeReplayed() throws Exception {
     DisabledRule rule = DisabledRule.find("promise-honest", ROOT);
     TwoClusters two = new TwoClusters(rule, ROOT);
     Branch run = two.live().original();

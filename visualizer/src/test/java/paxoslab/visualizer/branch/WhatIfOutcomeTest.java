@@ -49,7 +49,7 @@ class WhatIfOutcomeTest {
   }
 
   @Test
-  void aLostRequestThatIsNeededCostsATimeout() throws Exception {
+  void droppingANeededRequestDelaysTheOutcomeByATimeout() throws Exception {
     WhatIfOutcome came = of("docs/gallery/02-adoption", "drop prepare 5 from p2 to p1");
     assertThat(came.heading())
         .isEqualTo("If prepare 5 from p2 to p1 is lost, p2 learns \"first\" anyway, 530 ms later");
@@ -72,7 +72,7 @@ class WhatIfOutcomeTest {
   }
 
   @Test
-  void anotherValueIsNamed() throws Exception {
+  void headingNamesTheValueThatIsChosenInstead() throws Exception {
     WhatIfOutcome came = of("docs/gallery/02-adoption", "drop accept 3 \"first\" from p0 to p1");
     assertThat(came.heading()).endsWith("is lost, \"second\" is chosen instead");
     assertThat(steps(came.after()))
@@ -82,7 +82,7 @@ class WhatIfOutcomeTest {
   }
 
   @Test
-  void bothRunsSayWhereTheNextProposerHasItsValueFrom() throws Exception {
+  void bothSummariesExplainTheNextProposersValue() throws Exception {
     WhatIfOutcome came = of("docs/gallery/02-adoption", "drop accept 3 \"first\" from p0 to p1");
     assertThat(steps(came.before()))
         .contains("p1's promise has reported \"first\", so p2 gives up its own \"second\"");
@@ -91,7 +91,7 @@ class WhatIfOutcomeTest {
   }
 
   @Test
-  void aLateMessageArrivesAlthoughTheSceneIsOver() throws Exception {
+  void delayedMessageArrivesEvenAfterTheScenarioEnds() throws Exception {
     WhatIfOutcome paxos =
         of("docs/gallery/02-adoption", "delay accept 3 \"first\" from p0 to p1 by 1 s");
     assertThat(steps(paxos.after()))
@@ -105,14 +105,14 @@ class WhatIfOutcomeTest {
   }
 
   @Test
-  void aCopyHasAStepOfItsOwn() throws Exception {
+  void duplicateGetsItsOwnStep() throws Exception {
     WhatIfOutcome came =
         of("docs/gallery/02-adoption", "deliver accept 3 \"first\" from p0 to p1 twice");
     assertThat(steps(came.after())).anyMatch(step -> step.startsWith("The duplicate reaches p1"));
   }
 
   @Test
-  void theRefusalOfACopyIsNotToldOfTheOriginal() throws Exception {
+  void rejectionOfADuplicateIsNotAttributedToTheOriginal() throws Exception {
     WhatIfOutcome came =
         of("docs/gallery/01-one-proposer", "deliver prepare 3 from p0 to p2 twice");
     assertThat(steps(came.after()))
@@ -129,7 +129,7 @@ class WhatIfOutcomeTest {
   }
 
   @Test
-  void aSecondTryIsToldAboveALongProof() throws Exception {
+  void retryIsReportedInTheDetailIfTheProofIsLong() throws Exception {
     WhatIfOutcome came =
         of("labs/raft/gallery/figure-8b-early-commit", "drop entry \"old\" from s1 to s2");
     assertThat(came.heading()).endsWith("s1 still takes its wrong step");
@@ -138,7 +138,7 @@ class WhatIfOutcomeTest {
   }
 
   @Test
-  void noSecondTryIsClaimedOfALeaderThatStops() throws Exception {
+  void noRetryIsReportedForALeaderThatCrashes() throws Exception {
     String late = "delay entry \"a\" from s0 to s2 by 1 s";
     WhatIfOutcome came = of("labs/raft/gallery/03-next-leader", late);
     assertThat(came.heading()).endsWith("s2 adds \"a\" to its log another way, 370 ms later");
@@ -146,7 +146,7 @@ class WhatIfOutcomeTest {
   }
 
   @Test
-  void aCopyThatChangesNothingIsToldBeforeAMistakeThatComesLongAfterIt() throws Exception {
+  void harmlessDuplicateIsReportedEvenIfAViolationFollowsMuchLater() throws Exception {
     WhatIfOutcome came =
         of("labs/raft/gallery/figure-8b-early-commit", "deliver entry \"old\" from s1 to s2 twice");
     assertThat(came.detail()).startsWith("The duplicate reaches s2, and changes nothing.");
@@ -171,7 +171,7 @@ class WhatIfOutcomeTest {
   }
 
   @Test
-  void aHiddenMistakeSaysWhetherItIsStillMade() throws Exception {
+  void outcomeOfAHiddenBugSaysWhetherTheBuggyStepStillOccurs() throws Exception {
     String run = "labs/raft/gallery/forgotten-vote";
     WhatIfOutcome came = of(run, "drop \"vote in term 1?\" from s0 to s1");
     assertThat(came.detail()).startsWith("The red step is still a bug, but nothing exposes it.");
@@ -180,13 +180,13 @@ class WhatIfOutcomeTest {
   }
 
   @Test
-  void anotherLeaderIsGreaterNewsThanALateEntry() throws Exception {
+  void differentLeaderIsReportedRatherThanALateEntry() throws Exception {
     WhatIfOutcome came = of("labs/raft/gallery/03-next-leader", "drop entry \"a\" from s0 to s1");
     assertThat(came.heading()).endsWith("is lost, s2 leads term 3 instead");
   }
 
   @Test
-  void aFollowerThatIsRepairedRejectsFirst() throws Exception {
+  void summaryShowsAFollowersRejectionBeforeItsLogIsRepaired() throws Exception {
     assertThat(steps(of("labs/raft/gallery/06-repair", "drop the heartbeat from s2 to s1").after()))
         .contains("s1 rejects the heartbeat");
   }
@@ -198,14 +198,14 @@ class WhatIfOutcomeTest {
   }
 
   @Test
-  void aLateRequestThatWouldOutdateTheTableIsNoStep() throws Exception {
+  void lateRequestThatChangesStateAfterTheOutcomeGetsNoStep() throws Exception {
     String late = "delay \"vote in term 1?\" from s1 to s0 by 1 s";
     assertThat(steps(of("labs/raft/gallery/01-election", late).after()))
         .endsWith("s1 leads term 1");
   }
 
   @Test
-  void anotherVoterMakesTheMajority() throws Exception {
+  void summaryNamesTheVoterThatCompletesTheMajorityInstead() throws Exception {
     WhatIfOutcome came =
         of("labs/raft/gallery/01-election", "drop the reply \"yes in term 1\" from s0 to s1");
     assertThat(came.heading()).endsWith("is lost, s1 leads term 1 all the same");
@@ -219,16 +219,16 @@ class WhatIfOutcomeTest {
     assertThat(steps(came.after())).anyMatch(step -> step.endsWith("s0 sends entry \"a\" again"));
   }
 
-  /** The copy moves later timeouts, so that the next election takes one term more. */
+  /** The duplicate moves later timeouts, so that the next election takes one term more. */
   @Test
-  void whatRandomTimeoutsChangeLaterIsNotBlamedOnTheChoice() throws Exception {
+  void laterEffectsOfRandomTimeoutsAreNotAttributedToTheChange() throws Exception {
     WhatIfOutcome came =
         of("labs/raft/gallery/06-repair", "deliver entry \"a\" from s0 to s2 twice");
     assertThat(came.heading()).endsWith("s2 adds \"a\" to its log all the same");
   }
 
   @Test
-  void twoValuesAreToldAlikeInBothRunsWhicheverRuleNoticesThem() throws Exception {
+  void twoChosenValuesAreDescribedAlikeWhicheverRuleDetectsThem() throws Exception {
     WhatIfOutcome came =
         of("docs/gallery/03-why-promises", "deliver prepare 3 from p0 to p2 twice");
     assertThat(came.heading()).endsWith("comes twice, two values are still chosen");
@@ -241,7 +241,7 @@ class WhatIfOutcomeTest {
   }
 
   @Test
-  void aMistakeThatNoLongerShowsKeepsItsProof() throws Exception {
+  void hiddenBugKeepsTheSharedStepsOfItsProof() throws Exception {
     WhatIfOutcome came = of("docs/gallery/03-why-promises", "drop prepare 4 from p1 to p0");
     assertThat(came.heading()).endsWith("is lost, the bug stays hidden");
     assertThat(came.detail()).as("no line is to blame").endsWith("The code is still wrong.");
@@ -251,7 +251,7 @@ class WhatIfOutcomeTest {
   }
 
   @Test
-  void theStepThatIsBlamedIsTheMistakeAlsoAfterAValueIsChosen() throws Exception {
+  void buggyStepIsBlamedEvenAfterAValueIsChosen() throws Exception {
     Path file = ROOT.resolve("docs/gallery/04-why-the-highest.jsonl");
     Timeline noted = new Timeline(TraceReader.read(file).trace(), Notes.of(file));
     WhatIfOutcome came = of(file, "drop accept 6 \"v0\" from p0 to p2", branch -> noted);
@@ -261,7 +261,7 @@ class WhatIfOutcomeTest {
   }
 
   @Test
-  void aFollowersYesIsCalledTheAckOfItsEntry() throws Exception {
+  void followersSuccessReplyIsCalledTheAckOfItsEntry() throws Exception {
     WhatIfOutcome came =
         of("labs/raft/gallery/02-one-word", "drop the ack of entry \"a\" from s1 to s0");
     assertThat(steps(came.after())).anyMatch(step -> step.endsWith("s2"));
@@ -276,7 +276,7 @@ class WhatIfOutcomeTest {
   }
 
   @Test
-  void theStepsOfAMistakeThatBothRunsShareHaveTheSameNumbersInBoth() throws Exception {
+  void sharedStepsOfABugHaveTheSameNumbersInBothRuns() throws Exception {
     WhatIfOutcome came =
         of("labs/raft/gallery/forgotten-vote", "drop \"vote in term 1?\" from s0 to s1");
     assertThat(came.after().hasViolation()).isFalse();
@@ -286,14 +286,14 @@ class WhatIfOutcomeTest {
   }
 
   @Test
-  void aLateMessageThatTheBrokenRuleOvertakesIsSaidNotToArrive() throws Exception {
+  void detailSaysIfTheViolationPrecedesTheDelayedMessage() throws Exception {
     WhatIfOutcome came =
         of("labs/raft/gallery/figure-8b-early-commit", "delay entry \"old\" from s1 to s2 by 1 s");
     assertThat(came.detail()).contains("The rule is violated before the late message arrives.");
   }
 
   @Test
-  void aLateMessageThatNobodyHearsIsToldAfterTheSteps() throws Exception {
+  void delayedMessageThatNobodyReceivesIsTheLastStep() throws Exception {
     WhatIfOutcome came =
         of(
             "labs/raft/gallery/01-election",
@@ -312,7 +312,7 @@ class WhatIfOutcomeTest {
   }
 
   @Test
-  void theGoodOutcomeIsMarkedWhereverItStandsAmongTheSteps() throws Exception {
+  void correctOutcomeIsMarkedEvenIfItIsNotTheLastStep() throws Exception {
     WhatIfOutcome came = of("labs/raft/gallery/03-next-leader", "drop entry \"a\" from s0 to s2");
     assertThat(came.before().events()).hasSize(2).startsWith(came.before().outcome());
     assertThat(came.after().events()).hasSize(3).endsWith(came.after().outcome());
@@ -335,7 +335,7 @@ class WhatIfOutcomeTest {
   }
 
   @Test
-  void aVoteThatComesAfterTheElectionIsToldByThatElection() throws Exception {
+  void voteThatArrivesAfterItsElectionIsComparedByThatElection() throws Exception {
     String vote = "the reply \"yes in term 1\" from s2 to s1";
     WhatIfOutcome came = of("labs/raft/gallery/01-election", "delay " + vote + " by 1 s");
     assertThat(came.heading()).endsWith("s1 leads term 1 all the same");
@@ -343,7 +343,7 @@ class WhatIfOutcomeTest {
   }
 
   @Test
-  void aCopyOfTheMessageAtWhichTheRunEndsComesTooLateToMatter() throws Exception {
+  void duplicatingTheMessageThatEndsTheRunMakesNoDifference() throws Exception {
     String twice = "deliver \"vote in term 1?\" from s0 to s1 twice";
     assertThat(of("labs/raft/gallery/forgotten-vote", twice).detail())
         .startsWith("The rule is violated before your choice makes a difference.");

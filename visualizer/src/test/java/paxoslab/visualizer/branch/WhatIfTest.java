@@ -72,7 +72,7 @@ class WhatIfTest {
     return branch.timeline().event(partsAt(branch));
   }
 
-  /** The index of the first event that differs from the run that a branch leaves. */
+  /** The index of the first event that differs from a branch's parent. */
   private static int partsAt(Branch branch) {
     List<TraceEvent> before = branch.parent().orElseThrow().trace().events();
     List<TraceEvent> after = branch.trace().events();
@@ -84,10 +84,10 @@ class WhatIfTest {
     return same;
   }
 
-  /** A store on the staff's Raft, and a Raft among servers that the lesson plays. */
+  /** Covers a store on the reference Raft, and one Raft server among scripted servers. */
   @ParameterizedTest
   @CsvSource({"kv, J01, reference", "raft, T15,"})
-  void aRunOfALabGoesOnWithoutAMessage(String name, String id, @Nullable String below)
+  void labRunContinuesAfterAMessageIsDropped(String name, String id, @Nullable String below)
       throws Exception {
     Assignment lab = Assignment.of(name, ROOT);
     Trace run;
@@ -111,7 +111,7 @@ class WhatIfTest {
   // ---- the three changes ----
 
   @Test
-  void aDroppedMessageIsLostAndTheRunGoesOn() throws Exception {
+  void droppedMessageIsLostAndTheRunContinues() throws Exception {
     WhatIf whatIf = reference("A01");
     Change drop = find(whatIf.original(), "drop accept 3 \"hello\" from p0 to p1");
     Branch branch = whatIf.branchFrom(whatIf.original(), drop);
@@ -126,7 +126,7 @@ class WhatIfTest {
   }
 
   @Test
-  void aStoresRunGoesOnAfterAChangeToo() throws Exception {
+  void storeRunContinuesAfterAChange() throws Exception {
     WhatIf whatIf = reference("M09");
     String message = "append(k, \"(0.0)\") from c0 to s0";
     Change drop = find(whatIf.original(), "drop " + message);
@@ -163,7 +163,7 @@ class WhatIfTest {
   }
 
   @Test
-  void whatIsDeliveredNextComesNext() throws Exception {
+  void messageDeliveredSoonerIsTheNextToArrive() throws Exception {
     WhatIf whatIf = reference("B03");
     Branch original = whatIf.original();
     int exact = 0;
@@ -183,14 +183,14 @@ class WhatIfTest {
   }
 
   @Test
-  void answersOfThePeerThatActedAreNoEventBeforeTheArrival() throws Exception {
+  void queryResultsOfTheLastStepDoNotCountAsEventsBeforeAnArrival() throws Exception {
     WhatIf whatIf = reference("A01");
     Change twice = find(whatIf.original(), "deliver prepare 3 from p0 to p1 twice");
     assertThat(parting(whatIf.branchFrom(whatIf.original(), twice)).t()).isEqualTo(1);
   }
 
   @Test
-  void aMessageArrivesAsItRanIfOnlyAPeersOwnMessagesComeBeforeIt() throws Exception {
+  void soonerIsNotOfferedIfOnlyMessagesToSelfArriveFirst() throws Exception {
     List<InFlight> prepares = reference("A01").original().at(0).waiting();
     assertThat(prepares)
         .allMatch(one -> one.fates().get(0).isUnchanged())
@@ -199,7 +199,7 @@ class WhatIfTest {
   }
 
   @Test
-  void messagesThatArriveAtOnceAreNoObstacle() throws Exception {
+  void messageCanOvertakeOthersThatArriveSimultaneously() throws Exception {
     WhatIf whatIf = reference("A01");
     Branch original = whatIf.original();
     Change change = find(original, "deliver promise 3 from p1 to p0 sooner");
@@ -217,7 +217,7 @@ class WhatIfTest {
   }
 
   @Test
-  void whatTheNetworkLostCanArrive() throws Exception {
+  void messageLostInTheRecordingCanBeDelivered() throws Exception {
     WhatIf whatIf = reference("C01");
     Branch original = whatIf.original();
     int lost = 0;
@@ -236,7 +236,7 @@ class WhatIfTest {
   }
 
   @Test
-  void aSavedRunInWhichAllMessagesWaitStillOpensAndPlaysAgain() throws Exception {
+  void savedRunThatHoldsAllMessagesStillOpensAndReplays() throws Exception {
     Trace held = reference("A01").replay(Map.of(Choices.HELD, 1L));
     assertThat(held.events())
         .noneMatch(e -> e instanceof TraceEvent.Deliver d && d.from() != d.to());
@@ -246,10 +246,10 @@ class WhatIfTest {
         .isEqualTo(held);
   }
 
-  // ---- what comes of it ----
+  // ---- results of a change ----
 
   @Test
-  void losingTheRightMessagesMakesARuleBreak() throws Exception {
+  void droppingCertainMessagesExposesAViolation() throws Exception {
     Solution faulty = Runs.faulty("proposer-counts-lost-promises");
     Trace passed = Runs.of("A01", faulty);
     assertThat(passed.failure()).isEmpty();
@@ -276,7 +276,7 @@ class WhatIfTest {
   }
 
   @Test
-  void aSavedBranchIsPlayedAgainAndBranchesOn() throws Exception {
+  void savedBranchCanBeReplayedAndBranchedAgain() throws Exception {
     WhatIf whatIf = reference("B02");
     Branch one = whatIf.branchFrom(whatIf.original(), Runs.changes(whatIf.original(), 20).get(1));
     Branch two = whatIf.branchFrom(one, Runs.changes(one, partsAt(one) + 3).get(1));
@@ -291,7 +291,7 @@ class WhatIfTest {
   }
 
   @Test
-  void branchesStandBelowTheRunTheyPartFrom() throws Exception {
+  void treeListsEachBranchAfterItsParent() throws Exception {
     WhatIf whatIf = reference("A01");
     Branch original = whatIf.original();
     Branch one = whatIf.branchFrom(original, drop(original, "p1"));
@@ -304,7 +304,7 @@ class WhatIfTest {
   }
 
   @Test
-  void aSearchsRunBranchesToo() throws Exception {
+  void runFoundByASearchCanBeBranched() throws Exception {
     Trace found = Runs.searched(REFERENCE);
     WhatIf whatIf = WhatIf.of(found, REFERENCE);
     Change change = Runs.changes(whatIf.original(), 10).get(0);
@@ -313,10 +313,10 @@ class WhatIfTest {
     assertThat(branch.trace().failure()).isEmpty();
   }
 
-  // ---- what can't be ----
+  // ---- impossible changes ----
 
   @Test
-  void whatCannotBeChangedIsSaidInWords() throws Exception {
+  void unavailableChangeIsExplained() throws Exception {
     Branch alone = reference("A01").original();
     assertThat(alone.at(alone.timeline().size() - 1)).isEqualTo(Moment.NOTHING);
     Branch cut = reference("A03").original();
@@ -350,7 +350,7 @@ class WhatIfTest {
   }
 
   @Test
-  void anotherSolutionIsRefused() throws Exception {
+  void solutionThatProducesADifferentRunIsRejected() throws Exception {
     Trace trace = Runs.of("B02", REFERENCE);
     Solution other = Runs.faulty("learner-announces-to-nobody");
     assertThatThrownBy(() -> WhatIf.of(trace, other))

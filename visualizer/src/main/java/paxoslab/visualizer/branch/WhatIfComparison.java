@@ -1,0 +1,169 @@
+package paxoslab.visualizer.branch;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import paxoslab.rules.Rules;
+import paxoslab.rules.Severity;
+import paxoslab.trace.Finding;
+import paxoslab.visualizer.playback.LectureStops;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.narration.FirstDifference;
+import paxoslab.visualizer.playback.narration.Milestone;
+import paxoslab.visualizer.playback.narration.ProofPoint;
+import paxoslab.visualizer.playback.source.RunSources;
+import paxoslab.visualizer.playback.state.Acceptors;
+
+/**
+ * Compares a what-if branch with its parent run, and builds the {@link WhatIfOutcome}.
+ *
+ * <p>The runs are compared by one {@link Milestone}, such as the choice of a value or the election
+ * of a leader. This class picks the milestone that shows their difference best. {@link
+ * PathSummarizer} then captions each run's path to it, and {@link WhatIfWording} writes the
+ * heading.
+ */
+final class WhatIfComparison {
+  /** At most this many milestones are searched for one that depends on the changed message. */
+  private static final int MAX_SEARCHED_MILESTONES = 8;
+
+  private WhatIfComparison() {}
+
+  static WhatIfOutcome compare(Branch branch, Timeline parentWithNotes, RunSources code) {
+    Change change = Objects.requireNonNull(branch.change());
+    Branch parent = branch.parent().orElseThrow();
+    Timeline branchRun = branch.timeline();
+    // A branch has no lecture notes. If both runs show the same bug, ignore the parent's notes too,
+    // so that both describe it in the same words.
+    boolean ignoresNotes =
+        violatedRule(branchRun).equals(violatedRule(parentWithNotes))
+            || Milestone.choosesTwice(branchRun);
+    Timeline parentRun = ignoresNotes ? parent.timeline() : parentWithNotes;
+
+    FirstDifference difference = FirstDifference.of(parentRun, branchRun);
+    int divergence = difference.index();
+    int sendIndex = branchRun.indexOf(change.message());
+    // After the runs diverge, the same index means a different event in each.
+    int sendIndexInParent = sendIndex < divergence ? sendIndex : -1;
+    int instance = sendIndex < 0 ? 0 : Acceptors.of(branchRun).instance(sendIndex);
+    PathToMilestone parentPath =
+        PathToMilestone.of(parentRun, divergence, sendIndexInParent, /* fate= */ null, instance);
+    PathToMilestone branchPath =
+        PathToMilestone.of(branchRun, divergence, sendIndex, change.kind(), instance);
+    Milestone.Question question =
+        preferLeaderChange(pickMilestone(parentPath, branchPath), parentPath, branchPath);
+    parentPath = parentPath.to(question);
+    branchPath = branchPath.to(question);
+
+    List<ProofPoint> sharedProof = sharedProof(parentWithNotes, divergence);
+    RunSummary parentSummary =
+        new PathSummarizer(parentPath, branchPath).summarize(parent.unchanged(), sharedProof);
+    RunSummary branchSummary =
+        new PathSummarizer(branchPath, parentPath)
+            .summarize(/* title= */ "", sharedProof)
+            .after(parentSummary, divergence, hasNotes(parentRun));
+    branchSummary = new MessageFateCaptions(branchPath, parentRun).appendLateArrival(branchSummary);
+
+    WhatIfWording wording = new WhatIfWording(parentPath, branchPath, difference, code);
+    Finding parentViolation = parentRun.trace().failure().orElse(null);
+    WhatIfWording.Texts texts;
+    if (branchSummary.hasViolation()) {
+      texts = wording.forViolation(branchSummary, sharedProof, hasNotes(parentWithNotes));
+    } else if (parentViolation == null) {
+      texts = wording.forCorrectRuns(question);
+    } else if (isUncheckedInBranch(parentViolation)) {
+      texts = wording.forUncheckedExpectation(parentViolation);
+    } else {
+      texts = wording.forHiddenBug(parentViolation, branchSummary);
+    }
+    Milestone goal = branchPath.goal();
+    boolean sameGoal = goal == null ? parentPath.goal() == null : goal.isSameAs(parentPath.goal());
+    boolean sameOutcome = sameGoal && parentViolation == null && !branchSummary.hasViolation();
+    return new WhatIfOutcome(
+        change.condition() + texts.result(),
+        texts.detail().strip(),
+        parentSummary,
+        branchSummary,
+        texts.remark(),
+        sameOutcome);
+  }
+
+  static Optional<String> violatedRule(Timeline run) {
+    return run.trace().failure().map(Finding::rule);
+  }
+
+  private static boolean hasNotes(Timeline run) {
+    return !LectureStops.of(run).notes().isEmpty();
+  }
+
+  /**
+   * True for a missed bound or test expectation. Neither is checked in a run that the user has
+   * changed.
+   */
+  private static boolean isUncheckedInBranch(Finding violation) {
+    return violation.severity() == Severity.BOUND || violation.rule().equals(Rules.LESSON.id());
+  }
+
+  /**
+   * The steps that prove the parent's violation, if all of them precede the divergence; otherwise
+   * none.
+   */
+  private static List<ProofPoint> sharedProof(Timeline parent, int divergence) {
+    List<ProofPoint> steps =
+        parent
+            .trace()
+            .failure()
+            .map(violation -> ProofPoint.of(violation, parent))
+            .orElse(List.of());
+    return steps.stream().allMatch(step -> step.index() < divergence) ? steps : List.of();
+  }
+
+  /**
+   * Picks the milestone to compare: the first with a different outcome, else the first that depends
+   * on the changed message, else the next one.
+   */
+  private static Milestone.Question pickMilestone(PathToMilestone parent, PathToMilestone branch) {
+    return parent.ahead().stream()
+        .filter(milestone -> hasDifferentOutcome(milestone, parent.run(), branch))
+        .findFirst()
+        .or(() -> firstDependentMilestone(parent))
+        .or(() -> firstDependentMilestone(branch))
+        .or(() -> parent.ahead().stream().findFirst())
+        .or(() -> branch.ahead().stream().findFirst())
+        .map(Milestone::question)
+        .orElse(Milestone.Question.NONE);
+  }
+
+  private static boolean hasDifferentOutcome(
+      Milestone inParent, Timeline parentRun, PathToMilestone branch) {
+    // Outside Paxos, only clients' results count, because later leaders depend on random timeouts.
+    if (!parentRun.isPaxos() && !parentRun.isClient(parentRun.lane(inParent.index()))) {
+      return false;
+    }
+    Milestone inBranch = branch.to(inParent.question()).goal();
+    return inBranch != null && !inParent.isSameAs(inBranch);
+  }
+
+  private static Optional<Milestone> firstDependentMilestone(PathToMilestone path) {
+    return path.ahead().stream()
+        .limit(MAX_SEARCHED_MILESTONES)
+        .filter(milestone -> path.to(milestone.question()).needsChosen())
+        .findFirst();
+  }
+
+  /**
+   * If the runs elect different leaders on the way to the picked milestone, returns that election
+   * instead, because it is the bigger difference.
+   */
+  private static Milestone.Question preferLeaderChange(
+      Milestone.Question picked, PathToMilestone parent, PathToMilestone branch) {
+    Milestone inBranch = branch.to(picked).successor().orElse(null);
+    if (inBranch == null) {
+      return picked;
+    }
+    Milestone inParent = parent.to(inBranch.question()).goal();
+    boolean leadersDiffer =
+        inParent != null
+            && parent.run().lane(inParent.index()) != branch.run().lane(inBranch.index());
+    return leadersDiffer ? inBranch.question() : picked;
+  }
+}
