@@ -6,14 +6,16 @@ import java.util.function.Consumer;
 import java.util.function.DoubleUnaryOperator;
 
 /**
- * An open card, which shows one node's fields and actions.
+ * A panel beside the ring that shows one node's fields, and buttons for the commands on that node.
  *
- * @param controls the buttons beside its title
+ * @param lane the node's index
+ * @param controls the buttons beside the title, such as the one that closes the card
+ * @param actions the command buttons below the title, such as "Crash"
  * @param firstRow the number of rows that are scrolled out of view
- * @param opened the paths of the fields whose parts are listed
- * @param toggle opens or closes the field with a path
- * @param scroll changes the scroll position, in rows; it has a fraction, because a touchpad scrolls
- *     by pixels
+ * @param opened the paths of the fields that are expanded to show their parts
+ * @param scroll applies a function to the scroll position. The position is in rows, and may be
+ *     fractional because a touchpad scrolls by pixels.
+ * @param toggle expands or collapses the field with the given path
  */
 public record Card(
     int lane,

@@ -16,208 +16,252 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.NodeState;
 import paxoslab.visualizer.playback.protocol.Protocol;
 
-/** Draws the open cards below each other, and finds their buttons. */
+/**
+ * Draws the open {@link Card}s below each other. A card shows one node: a title line, a line of
+ * command buttons, and a scrollable list of the node's fields, in which the latest changes are
+ * highlighted.
+ *
+ * <p>While drawing, this class records where it put the buttons and lists, so that {@link
+ * #buttonAt} and {@link #scrollerAt} can resolve mouse input. Sizes are in pixels, and a lane is a
+ * node's index.
+ */
 final class CardMarks {
-  private static final double GAP = 6;
+  private static final double CARD_GAP = 6;
   private static final double PADDING = 10;
-  private static final double TITLE = 32;
-  private static final double ACTIONS = 30;
-  private static final double ROW = 20;
+  private static final double TITLE_HEIGHT = 32;
+  private static final double ACTIONS_HEIGHT = 30;
+  private static final double ROW_HEIGHT = 20;
   private static final double INDENT = 12;
-  private static final Font NAME = new Font(20, true);
-  private static final Font VALUE = new Font(15, false);
-  private static final Font CHANGED = new Font(15, true);
+  private static final double BUTTON_GAP = 5;
+
+  /** The field names take at most this fraction of a card's width. */
+  private static final double MAX_NAME_FRACTION = 0.6;
+
+  private static final Font NAME_FONT = new Font(20, true);
+  private static final Font VALUE_FONT = new Font(15, false);
+  private static final Font CHANGED_FONT = new Font(15, true);
 
   private final Timeline run;
   private final RunFields fields;
   private final Pen pen;
-  private final int index;
 
-  private final List<Target<Runnable>> buttons = new ArrayList<>();
-  private final List<Target<DoubleConsumer>> scrollers = new ArrayList<>();
+  /** The cards show the state right after this event. */
+  private final int eventIndex;
 
-  private record Target<T>(Box box, T action) {}
+  private final List<HitArea<Runnable>> buttons = new ArrayList<>();
+  private final List<HitArea<DoubleConsumer>> scrollers = new ArrayList<>();
 
-  CardMarks(Timeline run, RunFields fields, int index, Pen pen) {
+  private record HitArea<T>(Box box, T action) {}
+
+  CardMarks(Timeline run, RunFields fields, int eventIndex, Pen pen) {
     this.run = run;
     this.fields = fields;
-    this.index = index;
+    this.eventIndex = eventIndex;
 
     this.pen = pen;
   }
 
+  /**
+   * Divides an area equally among the cards, with extra height for those that have command buttons.
+   */
   void draw(List<Card> cards, List<NodeState> nodes, Box area) {
-    long withActions = cards.stream().filter(card -> !card.actions().isEmpty()).count();
-    double share = (area.height() + GAP - withActions * ACTIONS) / cards.size();
+    long cardsWithActions = cards.stream().filter(card -> !card.actions().isEmpty()).count();
+    double baseHeight =
+        (area.height() + CARD_GAP - cardsWithActions * ACTIONS_HEIGHT) / cards.size();
     double y = area.y();
     for (Card card : cards) {
-      double height = share + (card.actions().isEmpty() ? 0 : ACTIONS);
-      draw(card, nodes.get(card.lane()), new Box(area.x(), y, area.width(), height - GAP));
+      double height = baseHeight + (card.actions().isEmpty() ? 0 : ACTIONS_HEIGHT);
+      drawCard(card, nodes.get(card.lane()), new Box(area.x(), y, area.width(), height - CARD_GAP));
       y += height;
     }
   }
 
-  private void draw(Card card, NodeState node, Box box) {
+  private void drawCard(Card card, NodeState node, Box box) {
     pen.outline(box, 8, 1.5, pen.theme.lane());
-    title(card, node, new Box(box.x() + PADDING, box.y() + 2, box.width() - 2 * PADDING, TITLE));
+    drawTitle(
+        card,
+        node,
+        new Box(box.x() + PADDING, box.y() + 2, box.width() - 2 * PADDING, TITLE_HEIGHT));
     double x = box.x() + PADDING;
     for (Card.Button action : card.actions()) {
-      x += button(action, x, box.y() + TITLE + ACTIONS / 2) + 5;
+      x += drawButton(action, x, box.y() + TITLE_HEIGHT + ACTIONS_HEIGHT / 2) + BUTTON_GAP;
     }
-    double top = box.y() + TITLE + 2 + (card.actions().isEmpty() ? 0 : ACTIONS);
+    double top = box.y() + TITLE_HEIGHT + 2 + (card.actions().isEmpty() ? 0 : ACTIONS_HEIGHT);
     Box body = new Box(box.x() + PADDING, top, box.width() - 2 * PADDING, box.bottom() - top - 3);
-    List<Field> rows = fields.of(card.lane(), index, card.opened());
+    List<Field> rows = fields.of(card.lane(), eventIndex, card.opened());
     if (node.down()) {
-      sentence("The crash has erased its fields.", body);
+      drawNotice("The crash has erased its fields.", body);
     } else if (rows.isEmpty()) {
-      inferred(card, node, body);
+      drawInferredState(card, node, body);
     } else {
-      rows(card, rows, body);
+      drawRows(card, rows, body);
     }
   }
 
-  /** Without fields, a card shows what the node's messages prove, and why that is all. */
-  private void inferred(Card card, NodeState node, Box body) {
+  /**
+   * If the node's real fields can't be read, draws the state inferred from its messages, and says
+   * why.
+   */
+  private void drawInferredState(Card card, NodeState node, Box body) {
     int instance = Math.max(0, node.log().size() - 1);
-    List<Field> rows = inferred(card.lane(), instance);
-    double height = Math.min(ROW * rows.size(), Math.max(2 * ROW, body.height() - 2 * ROW));
-    Box top = new Box(body.x(), body.y(), body.width(), height);
-    rows(card, rows, top);
+    List<Field> rows = inferredFields(card.lane(), instance);
+    double height =
+        Math.min(
+            ROW_HEIGHT * rows.size(), Math.max(2 * ROW_HEIGHT, body.height() - 2 * ROW_HEIGHT));
+    Box rowsArea = new Box(body.x(), body.y(), body.width(), height);
+    drawRows(card, rows, rowsArea);
     String source = rows.isEmpty() ? "" : "Inferred from messages. ";
-    Box rest = new Box(body.x(), top.bottom(), body.width(), body.height() - height);
-    sentence(source + fields.whyNone(card.lane(), index), rest);
+    Box noticeArea = new Box(body.x(), rowsArea.bottom(), body.width(), body.height() - height);
+    drawNotice(source + fields.whyNone(card.lane(), eventIndex), noticeArea);
   }
 
-  private List<Field> inferred(int lane, int instance) {
-    int lastStep =
-        run.last(index, lane, any -> true)
+  /** The inferred state as rows. Those that the node's last step changed come first. */
+  private List<Field> inferredFields(int lane, int instance) {
+    int lastStepStart =
+        run.last(eventIndex, lane, any -> true)
             .map(event -> run.firstOfStep(run.indexOf(event.id())))
             .orElse(0);
-    Map<String, String> earlier = summary(lane, lastStep - 1, instance);
+    Map<String, String> previousState = inferredState(lane, lastStepStart - 1, instance);
     List<Field> rows = new ArrayList<>();
-    summary(lane, index, instance)
+    inferredState(lane, eventIndex, instance)
         .forEach(
             (name, text) -> {
-              String before = earlier.getOrDefault(name, "");
+              String before = previousState.getOrDefault(name, "");
               rows.add(new Field(name, name, text, 0, false, before.equals(text) ? null : before));
             });
     rows.sort(Comparator.comparing(row -> row.before() == null));
     return rows;
   }
 
-  private Map<String, String> summary(int lane, int event, int instance) {
+  private Map<String, String> inferredState(int lane, int event, int instance) {
     return event < 0 || run.isClient(lane)
         ? Map.of()
         : Protocol.of(run).summary(event, lane, instance);
   }
 
-  private void title(Card card, NodeState node, Box line) {
+  /** Draws the controls from the right, and the node's name and status from the left. */
+  private void drawTitle(Card card, NodeState node, Box line) {
     double y = line.y() + line.height() / 2;
     double right = line.right();
     for (int i = card.controls().size() - 1; i >= 0; i--) {
-      right -= width(card.controls().get(i));
-      button(card.controls().get(i), right, y);
-      right -= 5;
+      right -= buttonWidth(card.controls().get(i));
+      drawButton(card.controls().get(i), right, y);
+      right -= BUTTON_GAP;
     }
     String name = run.laneName(card.lane());
     double x = line.x() + PADDING;
-    x += pen.text(name, new Point(line.x(), y), NAME, pen.theme.text(), Pen.LEFT);
-    String about =
+    x += pen.text(name, new Point(line.x(), y), NAME_FONT, pen.theme.text(), Pen.LEFT);
+    String status =
         Stream.of(node.state(), node.role())
             .filter(part -> !part.isEmpty())
             .collect(Collectors.joining(", "));
-    String shown = pen.fit(node.down() ? "crashed" : about, VALUE, right - x);
-    pen.text(shown, new Point(x, y), VALUE, pen.theme.second(), Pen.LEFT);
+    String shown = pen.fit(node.down() ? "crashed" : status, VALUE_FONT, right - x);
+    pen.text(shown, new Point(x, y), VALUE_FONT, pen.theme.second(), Pen.LEFT);
   }
 
-  private double width(Card.Button button) {
+  private double buttonWidth(Card.Button button) {
     return pen.width(button.label(), Pen.SMALL) + 16;
   }
 
   /** Draws a button, and returns its width. */
-  private double button(Card.Button button, double left, double middle) {
-    Point centre = new Point(left + width(button) / 2, middle);
-    Box box = Box.around(centre, width(button), 24);
+  private double drawButton(Card.Button button, double left, double middle) {
+    Point centre = new Point(left + buttonWidth(button) / 2, middle);
+    Box box = Box.around(centre, buttonWidth(button), 24);
     pen.fill(box, 5, pen.theme.now());
     pen.text(button.label(), centre, Pen.SMALL, pen.theme.text(), Pen.CENTRE);
-    buttons.add(new Target<>(box, button.action()));
+    buttons.add(new HitArea<>(box, button.action()));
     return box.width();
   }
 
-  private void sentence(String text, Box body) {
-    Point at = new Point(body.x(), body.y() + ROW / 2 + 2);
-    for (String line : pen.wrap(text, VALUE, body.width(), (int) (body.height() / ROW))) {
-      pen.text(line, at, VALUE, pen.theme.muted(), Pen.LEFT);
-      at = at.plus(0, ROW);
+  private void drawNotice(String text, Box body) {
+    Point at = new Point(body.x(), body.y() + ROW_HEIGHT / 2 + 2);
+    for (String line :
+        pen.wrap(text, VALUE_FONT, body.width(), (int) (body.height() / ROW_HEIGHT))) {
+      pen.text(line, at, VALUE_FONT, pen.theme.muted(), Pen.LEFT);
+      at = at.plus(0, ROW_HEIGHT);
     }
   }
 
-  /** If the rows don't fit, the last line turns the page. */
-  private void rows(Card card, List<Field> rows, Box body) {
-    int room = Math.max(2, (int) (body.height() / ROW));
-    int page = rows.size() <= room ? rows.size() : room - 1;
-    int lastFirst = rows.size() - page;
-    int first = Math.min(card.firstRow(), lastFirst);
+  /** Draws the visible rows. If not all fit, the last line is a link to the next page. */
+  private void drawRows(Card card, List<Field> rows, Box body) {
+    int lineCount = Math.max(2, (int) (body.height() / ROW_HEIGHT));
+    int pageSize = rows.size() <= lineCount ? rows.size() : lineCount - 1;
+    int maxFirstRow = rows.size() - pageSize;
+    int firstRow = Math.min(card.firstRow(), maxFirstRow);
+    List<Field> visible = rows.subList(firstRow, firstRow + pageSize);
 
-    double names = 0;
-    for (Field row : rows.subList(first, first + page)) {
-      names = Math.max(names, INDENT * (row.level() + 2) + pen.width(row.name(), Pen.SMALL));
+    double nameWidth = Math.min(widestName(visible), MAX_NAME_FRACTION * body.width());
+    Box line = new Box(body.x(), body.y(), body.width(), ROW_HEIGHT);
+    for (Field row : visible) {
+      drawRow(card, row, nameWidth, line);
+      line = new Box(line.x(), line.bottom(), line.width(), ROW_HEIGHT);
     }
-    names = Math.min(names, 0.6 * body.width());
-    Box line = new Box(body.x(), body.y(), body.width(), ROW);
-    for (Field row : rows.subList(first, first + page)) {
-      row(card, row, names, line);
-      line = new Box(line.x(), line.bottom(), line.width(), ROW);
+    if (maxFirstRow > 0) {
+      int nextFirstRow = firstRow == maxFirstRow ? 0 : Math.min(maxFirstRow, firstRow + pageSize);
+      String link =
+          nextFirstRow == 0 ? "↑ back to the top" : "↓ " + (maxFirstRow - firstRow) + " more";
+      Point at = new Point(line.x() + INDENT, line.y() + ROW_HEIGHT / 2);
+      pen.text(link, at, Pen.SMALL, pen.theme.muted(), Pen.LEFT);
+      buttons.add(new HitArea<>(line, () -> card.scroll().accept(position -> nextFirstRow)));
     }
-    if (lastFirst > 0) {
-      int next = first == lastFirst ? 0 : Math.min(lastFirst, first + page);
-      String more = next == 0 ? "↑ back to the top" : "↓ " + (lastFirst - first) + " more";
-      Point at = new Point(line.x() + INDENT, line.y() + ROW / 2);
-      pen.text(more, at, Pen.SMALL, pen.theme.muted(), Pen.LEFT);
-      buttons.add(new Target<>(line, () -> card.scroll().accept(position -> next)));
-    }
-    DoubleConsumer scroll =
-        pixels ->
-            card.scroll()
-                .accept(
-                    position -> {
-                      // The card may have lost rows since it was last scrolled.
-                      double moved = Math.min(position, lastFirst) + pixels / ROW;
-                      return Math.max(0, Math.min(lastFirst, moved));
-                    });
-    scrollers.add(new Target<>(body, scroll));
+    DoubleConsumer scroller =
+        pixels -> card.scroll().accept(position -> scrolledPosition(position, pixels, maxFirstRow));
+    scrollers.add(new HitArea<>(body, scroller));
   }
 
-  private void row(Card card, Field row, double names, Box line) {
-    String before = row.before();
-    boolean changed = before != null;
-    if (changed) {
-      pen.fill(new Box(line.x() - 4, line.y() + 1, line.width() + 8, ROW - 1), 3, pen.theme.now());
+  private double widestName(List<Field> rows) {
+    double widest = 0;
+    for (Field row : rows) {
+      widest = Math.max(widest, INDENT * (row.level() + 2) + pen.width(row.name(), Pen.SMALL));
     }
-    Point left = new Point(line.x() + INDENT * row.level(), line.y() + ROW / 2);
+    return widest;
+  }
+
+  private static double scrolledPosition(double position, double pixels, int maxFirstRow) {
+    // The card may have lost rows since it was last scrolled.
+    double moved = Math.min(position, maxFirstRow) + pixels / ROW_HEIGHT;
+    return Math.max(0, Math.min(maxFirstRow, moved));
+  }
+
+  private void drawRow(Card card, Field row, double nameWidth, Box line) {
+    boolean hasChanged = row.before() != null;
+    if (hasChanged) {
+      Box highlight = new Box(line.x() - 4, line.y() + 1, line.width() + 8, ROW_HEIGHT - 1);
+      pen.fill(highlight, 3, pen.theme.now());
+    }
+    Point left = new Point(line.x() + INDENT * row.level(), line.y() + ROW_HEIGHT / 2);
     if (row.hasParts()) {
-      boolean open = card.opened().contains(row.path());
-      Point tip = open ? left.plus(4, 4) : left.plus(7, 0);
-      Point corner = open ? left.plus(8, -3) : left.plus(0, 4);
-      pen.triangle(left.plus(0, open ? -3 : -4), corner, tip, pen.theme.muted());
-      buttons.add(new Target<>(line, () -> card.toggle().accept(row.path())));
+      drawExpander(left, card.opened().contains(row.path()));
+      buttons.add(new HitArea<>(line, () -> card.toggle().accept(row.path())));
     }
-    String name = fitName(row.name(), line.x() + names - left.x() - 1.5 * INDENT);
+    String name = fitName(row.name(), line.x() + nameWidth - left.x() - 1.5 * INDENT);
     pen.text(name, left.plus(INDENT, 0), Pen.SMALL, pen.theme.second(), Pen.LEFT);
-    double room = line.width() - names;
-    String text = row.text();
-    if (before != null
-        && !before.isEmpty()
-        && !before.equals(text)
-        && pen.width(before + " → " + text, CHANGED) <= room) {
-      text = before + " → " + text;
-    }
-    Font font = changed ? CHANGED : VALUE;
-    Point value = new Point(line.x() + names, left.y());
-    pen.text(pen.fit(text, font, room), value, font, pen.theme.text(), Pen.LEFT);
+    double valueWidth = line.width() - nameWidth;
+    Font font = hasChanged ? CHANGED_FONT : VALUE_FONT;
+    String value = pen.fit(valueText(row, valueWidth), font, valueWidth);
+    pen.text(value, new Point(line.x() + nameWidth, left.y()), font, pen.theme.text(), Pen.LEFT);
   }
 
-  /** Shortens a path from its start, because its last name says the most. */
+  /** Draws a triangle that points down for an expanded field, and right for a collapsed one. */
+  private void drawExpander(Point left, boolean isExpanded) {
+    if (isExpanded) {
+      pen.triangle(left.plus(0, -3), left.plus(8, -3), left.plus(4, 4), pen.theme.muted());
+    } else {
+      pen.triangle(left.plus(0, -4), left.plus(0, 4), left.plus(7, 0), pen.theme.muted());
+    }
+  }
+
+  /** The field's value, as "old → new" if it has changed and both fit. */
+  private String valueText(Field row, double maxWidth) {
+    String oldValue = row.before();
+    if (oldValue == null || oldValue.isEmpty() || oldValue.equals(row.text())) {
+      return row.text();
+    }
+    String change = oldValue + " → " + row.text();
+    return pen.width(change, CHANGED_FONT) <= maxWidth ? change : row.text();
+  }
+
+  /** Shortens a dotted path from its start, because its last part is the most informative. */
   private String fitName(String path, double room) {
     String name = path;
     int dot = path.indexOf('.');
@@ -229,16 +273,19 @@ final class CardMarks {
   }
 
   Optional<Runnable> buttonAt(Point point) {
-    return at(point, buttons);
+    return actionAt(point, buttons);
   }
 
-  /** Scrolls the card at a point by a distance in pixels. */
+  /** A function that scrolls the card at a point by a distance in pixels. */
   Optional<DoubleConsumer> scrollerAt(Point point) {
-    return at(point, scrollers);
+    return actionAt(point, scrollers);
   }
 
-  private static <T> Optional<T> at(Point point, List<Target<T>> targets) {
+  private static <T> Optional<T> actionAt(Point point, List<HitArea<T>> areas) {
     Box spot = Box.around(point, 0.1, 0.1);
-    return targets.stream().filter(it -> it.box().overlaps(spot)).findFirst().map(Target::action);
+    return areas.stream()
+        .filter(area -> area.box().overlaps(spot))
+        .findFirst()
+        .map(HitArea::action);
   }
 }

@@ -25,44 +25,74 @@ import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.steps.Step;
 
 /**
- * One frame of the cluster view: the ring with its messages, and beside it the servers' state and
- * the latest events. It scales with the frame. Draw it once, and then use it for hit testing.
+ * Draws one frame of the cluster view, which shows a run at one moment.
+ *
+ * <p>At the top is a one-sentence caption. On the left are the servers, arranged on a ring, with
+ * the messages between them. On the right is the servers' state, and below it either the latest
+ * <em>headlines</em> (notable events, such as "s1 crashes") or the explanation of the run's
+ * violation.
+ *
+ * <p>Create one instance per frame, optionally configure it, and draw it once. Afterwards, {@link
+ * #targets} finds what is under the mouse.
  */
 public final class ClusterDrawing {
-  /** The size below the caption, in pixels, that needs no scaling. */
-  private static final double WIDTH = 1200;
+  /**
+   * The layout is designed for this size below the caption, in pixels, and is scaled to the frame.
+   */
+  private static final double BASE_WIDTH = 1200;
 
-  private static final double HEIGHT = 488;
+  private static final double BASE_HEIGHT = 488;
+
+  /** The fraction of the width that the ring takes. */
+  private static final double RING_FRACTION = 0.61;
+
+  private static final double PANEL_GAP = 12;
   private static final double MARGIN = 24;
-  private static final double HEADLINE = 72;
-  private static final double LINE = 25;
-  private static final double LEADING = 21;
-  private static final Font LARGE = new Font(27, true);
-  private static final Font MEDIUM = new Font(21, true);
+  private static final double CAPTION_HEIGHT = 72;
+  private static final double HEADLINE_ROW_HEIGHT = 25;
+  private static final double TEXT_LINE_HEIGHT = 21;
+  private static final Font CAPTION_FONT = new Font(27, true);
+  private static final Font LONG_CAPTION_FONT = new Font(21, true);
 
   private final Timeline run;
   private final Moment now;
   private final DrawingOptions frame;
   private final TextMeasure measure;
+
+  /** The state of each server and client at {@link #now}. */
   private final List<NodeState> nodes;
+
+  /** The violation that this frame explains; null if none is shown yet. */
   private @Nullable Finding violation;
+
+  /** The current step, if the user is stepping through a recorded run. */
   private @Nullable Step step;
+
+  /** Where each headline was drawn, so that the user can click it. */
   private final Map<Box, ClusterHeadlines.Item> headlineRows = new HashMap<>();
+
   private RunFields fields = RunFields.missing("");
   private List<Card> cards = List.of();
-  private @Nullable Stroke stroke;
+
+  /** The line that the user is dragging across the ring to partition it. */
+  private @Nullable Stroke dragLine;
+
+  /** True while a lecture asks a question, whose answer the frame must not give away. */
   private boolean questionIsOpen;
+
+  /** Null until the frame is drawn. */
   private @Nullable ClusterTargets targets;
 
   /**
-   * What the user has selected, and the texts around the ring.
+   * The user's selection, and the explanation of the run's violation.
    *
    * @param server the selected server, or -1
    * @param message the index of the event that sent the selected message, or -1
-   * @param violation shown from the moment of the run's violation
+   * @param violation the explanation, which is shown once the violation has happened; null if the
+   *     run has none
    */
   public record Overlay(int server, int message, @Nullable ViolationText violation) {
-    /** Without a selection. */
+    /** An overlay in which nothing is selected. */
     public static Overlay of(@Nullable ViolationText violation) {
       return new Overlay(-1, -1, violation);
     }
@@ -83,14 +113,19 @@ public final class ClusterDrawing {
 
   /** The violation that ends the run, if it has happened by now. */
   public static Optional<Finding> violationAt(Timeline run, Moment now) {
-    return run.trace().failure().filter(it -> run.size() == 0 || run.indexOf(it) <= now.index());
+    return run.trace()
+        .failure()
+        .filter(failure -> run.size() == 0 || run.indexOf(failure) <= now.index());
   }
 
-  /** Adds the nodes' real fields, the open cards, and the line that the user is drawing. */
-  public ClusterDrawing inspect(RunFields known, List<Card> open, @Nullable Stroke line) {
-    fields = known;
-    cards = open;
-    stroke = line;
+  /**
+   * Adds the fields read from the nodes' objects, the open cards that list them, and the line that
+   * the user is dragging.
+   */
+  public ClusterDrawing inspect(RunFields nodeFields, List<Card> openCards, @Nullable Stroke line) {
+    fields = nodeFields;
+    cards = openCards;
+    dragLine = line;
     return this;
   }
 
@@ -100,7 +135,9 @@ public final class ClusterDrawing {
     return this;
   }
 
-  /** Shows a step's caption and its messages in place of the latest headline and all others. */
+  /**
+   * Shows a step of a recorded run. Its text becomes the caption, and only its messages are drawn.
+   */
   public void describe(Step current) {
     step = current;
     if (current.text().violation() == null) {
@@ -128,85 +165,107 @@ public final class ClusterDrawing {
         .toList();
   }
 
-  /** The whole view. */
+  /** Draws the whole frame. */
   public Drawing draw(Overlay overlay) {
-    return drawBelow(HEADLINE, overlay);
+    return drawFrame(CAPTION_HEIGHT, overlay);
   }
 
-  /** For a window, which shows the {@link #caption} itself. */
+  /** Draws the frame for a window that displays the {@link #caption} itself. */
   public Drawing drawWithoutCaption(Overlay overlay) {
-    return drawBelow(0, overlay);
+    return drawFrame(0, overlay);
   }
 
-  private Drawing drawBelow(double captionHeight, Overlay overlay) {
-    double scale = Math.min(frame.width() / WIDTH, frame.height() / (HEIGHT + captionHeight));
+  private Drawing drawFrame(double captionHeight, Overlay overlay) {
+    double scale =
+        Math.min(frame.width() / BASE_WIDTH, frame.height() / (BASE_HEIGHT + captionHeight));
     Pen pen = new Pen(frame.theme(), measure, scale);
     double width = frame.width() / scale;
     double height = frame.height() / scale;
-    double split = 0.61 * width;
+    double ringRight = RING_FRACTION * width;
+
     StatePanel state = new StatePanel(run, now, nodes, fields, pen);
-    Ring ring =
-        new Ring(
-            run,
-            new Box(MARGIN, captionHeight, split - MARGIN, height - captionHeight - captions()));
-    MessageMarks messages = cluster(pen, ring, state, overlay);
+    double ringHeight = height - captionHeight - majorityCaptionsHeight();
+    Ring ring = new Ring(run, new Box(MARGIN, captionHeight, ringRight - MARGIN, ringHeight));
+    MessageMarks messages = drawRing(pen, ring, state, overlay);
     targets = new ClusterTargets(run, scale, ring, messages, state.cards, headlineRows);
-    if (stroke != null) {
-      Point origin = new Point(0, 0);
-      Point from = origin.toward(stroke.from(), 1 / scale);
-      pen.line(from, origin.toward(stroke.to(), 1 / scale), 4, 10, pen.theme.text());
+    drawDragLine(pen, scale);
+
+    ViolationText explanation = violation == null ? null : overlay.violation();
+    double panelWidth = width - ringRight - PANEL_GAP - MARGIN;
+    Box panel =
+        new Box(ringRight + PANEL_GAP, captionHeight, panelWidth, height - captionHeight - 6);
+    double stateBottom =
+        explanation == null ? state.draw(panel, cards) : state.drawAboveViolation(panel, cards);
+    Box belowState = new Box(panel.x(), stateBottom, panel.width(), panel.bottom() - stateBottom);
+    if (captionHeight > 0) {
+      drawCaption(pen, caption(explanation), width - 2 * MARGIN);
+    }
+    if (explanation != null) {
+      drawViolation(pen, explanation, belowState);
+    } else if (!questionIsOpen) {
+      drawHeadlines(pen, pastHeadlines(), belowState);
     }
 
-    ViolationText text = violation == null ? null : overlay.violation();
-    Box side =
-        new Box(split + 12, captionHeight, width - split - 12 - MARGIN, height - captionHeight - 6);
-    double top = text == null ? state.draw(side, cards) : state.drawAboveViolation(side, cards);
-    Box rest = new Box(side.x(), top, side.width(), side.bottom() - top);
-    if (captionHeight > 0) {
-      headline(pen, caption(text), width - 2 * MARGIN);
-    }
-    if (text != null) {
-      violation(pen, text, rest);
-    } else if (!questionIsOpen) {
-      headlineList(pen, pastHeadlines(), rest);
-    }
-    Drawing drawn = new Drawing(frame.width(), frame.height(), frame.theme().ground(), pen.marks);
-    List<MessageTarget> selectable = overlay.message() < 0 ? List.of() : messages.targets();
-    return selectable.stream()
-        .filter(message -> message.arrow().start() == overlay.message())
-        .findFirst()
+    Drawing drawing = new Drawing(frame.width(), frame.height(), frame.theme().ground(), pen.marks);
+    return selectedMessage(messages, overlay)
         .map(
             message ->
-                MessageCard.over(drawn, message, captionHeight * scale, frame.theme(), measure))
-        .orElse(drawn);
+                MessageCard.over(drawing, message, captionHeight * scale, frame.theme(), measure))
+        .orElse(drawing);
   }
 
-  /** The room for the majorities' captions. Several groups need it for their rings. */
-  private double captions() {
+  private void drawDragLine(Pen pen, double scale) {
+    if (dragLine != null) {
+      // The line is in pixels of the frame, so cancel the pen's scaling.
+      Point origin = new Point(0, 0);
+      Point from = origin.toward(dragLine.from(), 1 / scale);
+      Point to = origin.toward(dragLine.to(), 1 / scale);
+      pen.line(from, to, /* width= */ 4, /* dash= */ 10, pen.theme.text());
+    }
+  }
+
+  private static Optional<MessageTarget> selectedMessage(MessageMarks messages, Overlay overlay) {
+    if (overlay.message() < 0) {
+      return Optional.empty();
+    }
+    return messages.targets().stream()
+        .filter(message -> message.arrow().start() == overlay.message())
+        .findFirst();
+  }
+
+  /**
+   * The height below the ring for captions such as "A majority has promised". It is 0 outside
+   * Paxos, and with several replica groups, whose rings need the space.
+   */
+  private double majorityCaptionsHeight() {
     return Protocol.of(run).hasPhases() && run.trace().header().groups().size() <= 1
         ? 2 * MajorityMarks.LINE
         : 0;
   }
 
+  /**
+   * True if there is a violation, other than reaching a method that the student hasn't written yet.
+   */
   private boolean isBug() {
     return violation != null && !ViolationText.isUnwritten(violation);
   }
 
-  private MessageMarks cluster(Pen pen, Ring ring, StatePanel state, Overlay overlay) {
-    int blamed = violation != null && isBug() ? violation.peer() : -1;
+  /** Draws the ring's layers from back to front, and returns the drawn messages. */
+  private MessageMarks drawRing(Pen pen, Ring ring, StatePanel state, Overlay overlay) {
+    int blamed = violation != null && isBug() ? violation.peer() : NodeMarks.NO_NODE;
     NodeMarks servers = new NodeMarks(run, now, state.nodesWithFields(), ring, pen);
     MessageMarks messages = new MessageMarks(run, now, ring, pen);
     servers.drawLinks();
-    if (captions() > 0) {
-      MajorityMarks majorities =
-          new MajorityMarks(run, now.index(), questionIsOpen ? -1 : now.index(), nodes);
+    if (majorityCaptionsHeight() > 0) {
+      int lastRevealed = questionIsOpen ? -1 : now.index();
+      MajorityMarks majorities = new MajorityMarks(run, now.index(), lastRevealed, nodes);
       majorities.drawBands(ring, pen);
       majorities.drawCaptions(
-          new Box(MARGIN, ring.area.bottom(), ring.area.width(), captions()), pen);
+          new Box(MARGIN, ring.area.bottom(), ring.area.width(), majorityCaptionsHeight()), pen);
     }
     state.drawGroupCaptions(ring);
     if (step != null && step.diagram() instanceof Content.Stepwise replay) {
-      messages.drawArrows(flights(replay.current().arrows()), overlay.message());
+      messages.drawArrows(flightsSentByNow(replay.current().arrows()), overlay.message());
     } else {
       messages.drawArrows(overlay.message());
     }
@@ -215,8 +274,11 @@ public final class ClusterDrawing {
     return messages;
   }
 
-  /** The messages that have left by now, whether or not they have arrived. */
-  private List<Flight> flights(List<Arrow> arrows) {
+  /**
+   * The animations of those given messages that have been sent by now, including those that have
+   * arrived.
+   */
+  private List<Flight> flightsSentByNow(List<Arrow> arrows) {
     List<Flight> moving = Motion.of(run).flights(now);
     List<Flight> flights = new ArrayList<>();
     for (Arrow arrow : arrows) {
@@ -232,56 +294,63 @@ public final class ClusterDrawing {
     return flights;
   }
 
-  private static void headline(Pen pen, Slide caption, double width) {
-    Font font = pen.width(caption.sentence(), LARGE) <= width ? LARGE : MEDIUM;
-    int ink = caption.violation() == null ? pen.theme.text() : pen.theme.violation();
+  private static void drawCaption(Pen pen, Slide caption, double width) {
+    Font font =
+        pen.width(caption.sentence(), CAPTION_FONT) <= width ? CAPTION_FONT : LONG_CAPTION_FONT;
+    int colour = caption.violation() == null ? pen.theme.text() : pen.theme.violation();
     Point at = new Point(MARGIN, 25);
     for (String line : pen.wrap(caption.sentence(), font, width, 2)) {
-      pen.text(line, at, font, ink, Pen.LEFT);
+      pen.text(line, at, font, colour, Pen.LEFT);
       at = at.plus(0, 28);
     }
   }
 
-  private void headlineList(Pen pen, List<ClusterHeadlines.Item> past, Box area) {
-    int rows = Math.max(0, (int) (area.height() / LINE));
-    Point at = new Point(area.x() + 60, area.y() + LINE / 2);
+  /** Lists as many of the latest headlines as fit, with faults in bold. */
+  private void drawHeadlines(Pen pen, List<ClusterHeadlines.Item> past, Box area) {
+    int rows = Math.max(0, (int) (area.height() / HEADLINE_ROW_HEIGHT));
+    Point at = new Point(area.x() + 60, area.y() + HEADLINE_ROW_HEIGHT / 2);
     for (ClusterHeadlines.Item item : past.subList(Math.max(0, past.size() - rows), past.size())) {
       String time = String.format(Locale.ROOT, "%,d ms", run.time(item.index()) / 1_000);
       pen.text(time, at.plus(-10, 0), Pen.SMALL, pen.theme.muted(), Pen.RIGHT);
       Font font = new Font(16, item.fault());
-      int ink = item.fault() ? pen.theme.text() : pen.theme.second();
-      pen.text(pen.fit(item.text(), font, area.right() + 12 - at.x()), at, font, ink, Pen.LEFT);
-      headlineRows.put(new Box(area.x(), at.y() - LINE / 2, area.width(), LINE), item);
-      at = at.plus(0, LINE);
+      int colour = item.fault() ? pen.theme.text() : pen.theme.second();
+      pen.text(pen.fit(item.text(), font, area.right() + 12 - at.x()), at, font, colour, Pen.LEFT);
+      headlineRows.put(
+          new Box(area.x(), at.y() - HEADLINE_ROW_HEIGHT / 2, area.width(), HEADLINE_ROW_HEIGHT),
+          item);
+      at = at.plus(0, HEADLINE_ROW_HEIGHT);
     }
   }
 
-  private static void violation(Pen pen, ViolationText text, Box area) {
-    double y = area.y() + LEADING / 2;
+  private static void drawViolation(Pen pen, ViolationText text, Box area) {
+    double y = area.y() + TEXT_LINE_HEIGHT / 2;
     for (ViolationText.Section section : text.sections()) {
       Font body = section.isCode() ? Font.code(15) : new Font(16, false);
-      y = paragraph(pen, section.heading(), Pen.LABEL, pen.theme.text(), area, y);
-      y = paragraph(pen, section.text(), body, pen.theme.second(), area, y) + LEADING / 3;
+      y = drawParagraph(pen, section.heading(), Pen.LABEL, pen.theme.text(), area, y);
+      y =
+          drawParagraph(pen, section.text(), body, pen.theme.second(), area, y)
+              + TEXT_LINE_HEIGHT / 3;
     }
   }
 
   /**
    * Draws as many lines as fit below {@code top}, and returns the y coordinate of the next line.
    */
-  private static double paragraph(Pen pen, String text, Font font, int ink, Box area, double top) {
-    int rows = (int) ((area.bottom() - top) / LEADING + 0.5);
+  private static double drawParagraph(
+      Pen pen, String text, Font font, int colour, Box area, double top) {
+    int rows = (int) ((area.bottom() - top) / TEXT_LINE_HEIGHT + 0.5);
     if (text.isEmpty() || rows < 1) {
       return top;
     }
     double y = top;
     for (String line : pen.wrap(text, font, area.width(), rows)) {
-      pen.text(line, new Point(area.x(), y), font, ink, Pen.LEFT);
-      y += LEADING;
+      pen.text(line, new Point(area.x(), y), font, colour, Pen.LEFT);
+      y += TEXT_LINE_HEIGHT;
     }
     return y;
   }
 
-  /** The targets of the mouse in the frame that was drawn. */
+  /** Finds the nodes, messages and buttons under the mouse. Call it after drawing. */
   public ClusterTargets targets() {
     return Objects.requireNonNull(targets, "draw comes first");
   }

@@ -10,24 +10,27 @@ import java.util.Optional;
 import java.util.Set;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
-import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.LogTerms;
 import paxoslab.visualizer.playback.protocol.NodeState;
 import paxoslab.visualizer.playback.protocol.Protocol;
 
-/** Finds the events of a run that get a headline: faults, and the protocol's progress. */
+/**
+ * Lists the notable events of a run, each with a one-line headline such as "s1 crashes", for the
+ * cluster view. They are the faults and the protocol's progress: elections, retries, decisions and
+ * recovered values.
+ */
 public final class ClusterHeadlines {
   private final Timeline run;
   private final Protocol protocol;
   private final List<Item> items = new ArrayList<>();
 
-  /** By a proposer's lane and ballot, the index of its first prepare. */
-  private final Map<List<Integer>, Integer> prepared = new HashMap<>();
+  /** The event index of each ballot's first prepare. The key is (proposer, ballot). */
+  private final Map<List<Integer>, Integer> firstPrepares = new HashMap<>();
 
-  /** The ballots and log positions whose recovery has been reported. */
-  private final Set<List<Integer>> recovered = new HashSet<>();
+  /** The pairs (ballot, log position) that have been checked for a recovered value. */
+  private final Set<List<Integer>> checkedPositions = new HashSet<>();
 
   /**
    * A headline for the event with this index.
@@ -46,19 +49,22 @@ public final class ClusterHeadlines {
     this.run = run;
     this.protocol = Protocol.of(run);
     if (!run.hasClients()) {
-      // Below a service, each operation already has three headlines.
+      // With clients, each operation already has three headlines.
       Majority.of(run).stream().filter(Majority::chooses).forEach(this::addChosen);
     }
     RetryHeadlines retries = new RetryHeadlines(run);
     Map<Integer, String> splitVotes = SplitVotes.in(run);
     for (int i = 0; i < run.size(); i++) {
-      add(i, protocol.progress(i), false);
-      add(i, splitVotes.getOrDefault(i, ""), false);
-      add(i, retries.next(i), false);
-      add(i, fault(i), true);
+      addProgress(i, protocol.progress(i));
+      if (splitVotes.containsKey(i)) {
+        addProgress(i, splitVotes.get(i));
+      }
+      int index = i;
+      retries.next(index).ifPresent(text -> addProgress(index, text));
+      describeFault(index).ifPresent(text -> items.add(new Item(index, text, /* fault= */ true)));
       Optional<Arrow> sent = run.arrows().leaving(i).findFirst();
       if (sent.isPresent() && sent.get().kind() == Arrow.Kind.REQUEST) {
-        followRecovery(sent.get());
+        addRecoveries(sent.get());
       }
     }
     items.sort(Comparator.comparingInt(Item::index));
@@ -66,38 +72,43 @@ public final class ClusterHeadlines {
 
   private void addChosen(Majority majority) {
     String text = "A majority has accepted %s in instance %d: it is chosen";
-    add(majority.index(), text.formatted(majority.quoted(), majority.place()), false);
+    addProgress(majority.index(), text.formatted(majority.quoted(), majority.place()));
   }
 
-  private void add(int index, String text, boolean fault) {
+  private void addProgress(int index, String text) {
     if (!text.isEmpty()) {
-      items.add(new Item(index, text, fault));
+      items.add(new Item(index, text, /* fault= */ false));
     }
   }
 
-  private String fault(int index) {
+  private Optional<String> describeFault(int index) {
     TraceEvent event = run.event(index);
+    int lane = run.lane(index);
     if (event instanceof TraceEvent.Kill) {
-      boolean loses = entries(index, run.lane(index)) < entries(index - 1, run.lane(index));
-      return run.laneName(run.lane(index))
-          + (loses ? " crashes, and loses what it had not synced" : " crashes");
+      boolean losesEntries = entryCount(index, lane) < entryCount(index - 1, lane);
+      return Optional.of(
+          run.laneName(lane)
+              + (losesEntries ? " crashes, and loses what it had not synced" : " crashes"));
     } else if (event instanceof TraceEvent.Restart) {
-      return run.laneName(run.lane(index)) + " restarts";
+      return Optional.of(run.laneName(lane) + " restarts");
     } else if (event instanceof TraceEvent.Note note && note.peer() != TraceEvent.NONE) {
-      return run.laneName(run.lane(index)) + " " + note.text();
+      return Optional.of(run.laneName(lane) + " " + note.text());
     } else if (event instanceof TraceEvent.Heal) {
-      return "The network heals";
+      return Optional.of("The network heals");
     } else if (event instanceof TraceEvent.Partition) {
-      Optional<Cut> cut = run.cuts().stream().filter(it -> it.start() == index).findFirst();
-      return cut.map(it -> it.words(run, any -> true)).orElse("");
+      return run.cuts().stream()
+          .filter(cut -> cut.start() == index)
+          .findFirst()
+          .map(cut -> cut.words(run, any -> true))
+          .filter(text -> !text.isEmpty());
     } else if (event instanceof TraceEvent.Drop drop && drop.why() == TraceEvent.Why.LOSS) {
       Optional<Arrow> lost = run.arrows().leaving(run.sent(index)).findFirst();
-      return lost.map(arrow -> "Dropped: " + describe(arrow, run)).orElse("");
+      return lost.map(arrow -> "Dropped: " + describe(arrow, run));
     }
-    return "";
+    return Optional.empty();
   }
 
-  private long entries(int index, int lane) {
+  private long entryCount(int index, int lane) {
     return protocol.node(index, lane).log().stream().filter(cell -> !cell.text().isEmpty()).count();
   }
 
@@ -110,8 +121,11 @@ public final class ClusterHeadlines {
             run.laneName(arrow.to()));
   }
 
-  /** A leader recovers a value if it proposes one that was accepted before its phase 1 began. */
-  private void followRecovery(Arrow request) {
+  /**
+   * Adds a headline for each value that a leader recovers, which means that it proposes a value
+   * that was accepted before its phase 1 began. Call it for all requests, in order.
+   */
+  private void addRecoveries(Arrow request) {
     Phase phase = protocol.phase(request);
     LogTerms terms = protocol.log().orElse(null);
     if (terms == null || (phase != Phase.PREPARE && phase != Phase.ACCEPT)) {
@@ -121,41 +135,42 @@ public final class ClusterHeadlines {
     NodeState leader = protocol.node(index, request.from());
     List<Integer> ballot = List.of(request.from(), leader.number());
     if (phase == Phase.PREPARE) {
-      prepared.putIfAbsent(ballot, index);
+      firstPrepares.putIfAbsent(ballot, index);
     }
-    Integer began = prepared.get(ballot);
-    if (phase == Phase.PREPARE || began == null || !leader.leads()) {
+    Integer phase1Start = firstPrepares.get(ballot);
+    if (phase == Phase.PREPARE || phase1Start == null || !leader.leads()) {
       return;
     }
-    for (int place = 0; place < leader.log().size(); place++) {
-      NodeState.Cell cell = leader.log().get(place);
-      if (cell.number() == leader.number() && recovered.add(List.of(cell.number(), place))) {
-        int earlier = highestBallot(began, request.from(), place, cell.text());
-        if (earlier >= 0 && earlier < cell.number()) {
+    for (int position = 0; position < leader.log().size(); position++) {
+      NodeState.Cell cell = leader.log().get(position);
+      if (cell.number() == leader.number()
+          && checkedPositions.add(List.of(cell.number(), position))) {
+        int earlierBallot = highestBallot(phase1Start, request.from(), position, cell.text());
+        if (earlierBallot >= 0 && earlierBallot < cell.number()) {
           String text =
               "%s recovers %s %d from %s %d: it proposes %s again"
                   .formatted(
                       run.laneName(request.from()),
                       terms.position(),
-                      place + terms.first(),
+                      position + terms.first(),
                       terms.number(),
-                      earlier,
+                      earlierBallot,
                       cell.text().isEmpty() ? "a no-op" : '"' + cell.text() + '"');
-          add(index, text, false);
+          addProgress(index, text);
         }
       }
     }
   }
 
   /** The highest ballot with which a member of the leader's group held a value; -1 if none did. */
-  private int highestBallot(int index, int leader, int place, String value) {
+  private int highestBallot(int index, int leader, int position, String value) {
     int highest = -1;
     for (int lane : run.peerLanes()) {
       List<NodeState.Cell> log = protocol.node(index, lane).log();
       if (run.group(lane).equals(run.group(leader))
-          && place < log.size()
-          && log.get(place).text().equals(value)) {
-        highest = Math.max(highest, log.get(place).number());
+          && position < log.size()
+          && log.get(position).text().equals(value)) {
+        highest = Math.max(highest, log.get(position).number());
       }
     }
     return highest;

@@ -10,10 +10,13 @@ import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.playback.Timeline;
 
-/** Finds what is at a point of a frame that has been drawn. */
+/**
+ * Finds the node, link, message or button under the mouse in a frame that {@link ClusterDrawing}
+ * has drawn. Points are in pixels of the frame, and a lane is a node's index.
+ */
 public final class ClusterTargets {
   /** A click within this many pixels of a link selects it. */
-  private static final double REACH = 7;
+  private static final double MAX_LINK_DISTANCE = 7;
 
   private final Timeline run;
   private final double scale;
@@ -64,15 +67,15 @@ public final class ClusterTargets {
   public Optional<List<Integer>> linkAt(Point point) {
     Point at = unscaled(point);
     List<Integer> nearest = null;
-    double least = REACH;
-    for (int one : run.peerLanes()) {
+    double nearestDistance = MAX_LINK_DISTANCE;
+    for (int server : run.peerLanes()) {
       for (int other : run.peerLanes()) {
-        Point a = ring.place(one);
+        Point a = ring.place(server);
         Point b = ring.place(other);
         double distance = Line2D.ptSegDist(a.x(), a.y(), b.x(), b.y(), at.x(), at.y());
-        if (one < other && ring.areLinked(one, other) && distance < least) {
-          nearest = List.of(one, other);
-          least = distance;
+        if (server < other && ring.areLinked(server, other) && distance < nearestDistance) {
+          nearest = List.of(server, other);
+          nearestDistance = distance;
         }
       }
     }
@@ -111,7 +114,7 @@ public final class ClusterTargets {
     return cards.buttonAt(unscaled(point));
   }
 
-  /** Scrolls the card at a point down by a distance in pixels. */
+  /** A function that scrolls the card at a point down by a distance in pixels. */
   public Optional<DoubleConsumer> scrollerAt(Point point) {
     return cards.scrollerAt(unscaled(point));
   }

@@ -12,7 +12,7 @@ import paxoslab.visualizer.playback.Timeline;
  */
 public record Flight(Arrow arrow, double start, double end, double crossing, boolean routine) {
   /** A message that takes this many times the usual latency waits halfway, instead of crawling. */
-  private static final double SLOW = 20;
+  private static final double MAX_LATENCY_FACTOR = 20;
 
   private static final double HALF = 0.5;
 
@@ -21,16 +21,16 @@ public record Flight(Arrow arrow, double start, double end, double crossing, boo
     double end = arrow.end() < 0 ? Double.POSITIVE_INFINITY : run.time(arrow.end());
     if (arrow.isLost()) {
       // A message that is lost as it is sent still flies halfway, so that it can be seen.
-      double lost = end == start ? start + HALF * usualLatency : end;
-      return new Flight(arrow, start, lost, usualLatency, routine);
-    } else if (end - start > SLOW * usualLatency) {
+      double lostAt = end == start ? start + HALF * usualLatency : end;
+      return new Flight(arrow, start, lostAt, usualLatency, routine);
+    } else if (end - start > MAX_LATENCY_FACTOR * usualLatency) {
       return new Flight(arrow, start, end, usualLatency, routine);
     }
-    double takes = Math.max(1, end - start);
-    return new Flight(arrow, start, start + takes, takes, routine);
+    double latency = Math.max(1, end - start);
+    return new Flight(arrow, start, start + latency, latency, routine);
   }
 
-  /** A message that a slide recalls after it has ended. It doesn't move. */
+  /** A motionless trail for a message that has already arrived or been lost. */
   static Flight past(Arrow arrow) {
     return new Flight(arrow, 0, 0, 0, false);
   }
@@ -58,8 +58,8 @@ public record Flight(Arrow arrow, double start, double end, double crossing, boo
    * is overdue.
    */
   boolean isWaiting(double now) {
-    boolean late = Double.isFinite(end) || now - start > crossing;
-    return late && waits() && share(now) == HALF && now < end;
+    boolean isKnownToBeLate = Double.isFinite(end) || now - start > crossing;
+    return isKnownToBeLate && waits() && share(now) == HALF && now < end;
   }
 
   /** The time at which it leaves the screen; a cross stays for a moment. */

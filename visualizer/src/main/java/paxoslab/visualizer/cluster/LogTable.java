@@ -11,34 +11,48 @@ import paxoslab.visualizer.playback.protocol.LogTerms;
 import paxoslab.visualizer.playback.protocol.NodeState;
 import paxoslab.visualizer.playback.protocol.Protocol;
 
-/** Draws the latest entries of each server's log. Each group has its own positions. */
+/**
+ * Draws the servers' logs as a table, with a row for each server and a column for each of the
+ * latest log positions.
+ *
+ * <p>A cell shows an entry's value and its number, which is its term or ballot. It is outlined
+ * while the entry is tentative, and filled once the server knows that it is decided. A tick in the
+ * header marks a position at which a majority has chosen a value. Each replica group has its own
+ * header, and a legend explains the symbols that were used. Sizes are in pixels, and a lane is a
+ * server's index.
+ */
 final class LogTable {
-  private static final double NAMES = 58;
-  private static final double HEAD = 22;
-  private static final double LEGEND = 30;
-  private static final double NARROWEST = 62;
-  private static final double WIDEST = 128;
+  private static final double NAME_COLUMN_WIDTH = 58;
+  private static final double HEADER_HEIGHT = 22;
+  private static final double LEGEND_HEIGHT = 30;
+  private static final double MIN_CELL_WIDTH = 62;
+  private static final double MAX_PREFERRED_CELL_WIDTH = 128;
+  private static final double MAX_CELL_WIDTH = 2.5 * MAX_PREFERRED_CELL_WIDTH;
 
-  /** The room that a cell needs to say what its number is, as in "term 2". */
-  private static final double NAMED_NUMBER = 48;
+  /** The extra width that a cell needs to show "term 2" instead of a bare "2". */
+  private static final double NUMBER_LABEL_WIDTH = 48;
+
+  private static final NodeState.Cell EMPTY_CELL = new NodeState.Cell("", -1, false);
+  private static final NodeState.Cell EMPTY_DECIDED_CELL = new NodeState.Cell("", -1, true);
 
   private final Timeline run;
   private final List<NodeState> nodes;
+
+  /** The protocol's words for its log, such as "slot" and "ballot". */
   private final LogTerms terms;
+
   private final Pen pen;
   private final MajorityMarks majorities;
 
-  /** What the legend has to explain. */
-  private boolean hasTentative;
-
-  private boolean hasDecided;
-  private boolean hasTick;
-
-  private boolean hasBareNumber;
+  // The symbols drawn so far, which the legend must explain.
+  private boolean drewTentativeEntry;
+  private boolean drewDecidedEntry;
+  private boolean drewTick;
+  private boolean drewBareNumber;
 
   /** A table that marks no majorities. */
   LogTable(Timeline run, List<NodeState> nodes, LogTerms terms, Pen pen) {
-    this(run, nodes, terms, pen, new MajorityMarks(run, -1, -1, nodes));
+    this(run, nodes, terms, pen, MajorityMarks.none(run, nodes));
   }
 
   LogTable(Timeline run, List<NodeState> nodes, LogTerms terms, Pen pen, MajorityMarks majorities) {
@@ -49,12 +63,13 @@ final class LogTable {
     this.majorities = majorities;
   }
 
+  /** True if the run decides a single value, so that the table needs no position numbers. */
   boolean hasOnePosition() {
     return terms.position().isEmpty();
   }
 
   static double height(int rows, double rowHeight) {
-    return HEAD + rows * rowHeight + LEGEND;
+    return HEADER_HEIGHT + rows * rowHeight + LEGEND_HEIGHT;
   }
 
   /** Draws the table at the top of an area, and returns the y coordinate of its bottom. */
@@ -62,61 +77,85 @@ final class LogTable {
     return draw(area, maxRowHeight, hasOnePosition() ? 1 : Integer.MAX_VALUE);
   }
 
-  /** The same with a limit on the columns. */
+  /** Like {@link #draw(Box, double)}, with a limit on the number of columns. */
   double draw(Box area, double maxRowHeight, int maxColumns) {
     if (isHidden()) {
       return area.y();
     }
     List<Integer> servers = run.peerLanes();
-    long groups = servers.stream().map(run::group).distinct().count();
-    double row = Math.min(maxRowHeight, (area.height() - LEGEND - groups * HEAD) / servers.size());
-    // Capped, because a store's operations are long.
-    double needed = Math.max(NARROWEST, Math.min(WIDEST, textWidth()));
-    int columns = Math.max(1, Math.min(maxColumns, (int) ((area.width() - NAMES) / needed)));
-    double width = Math.min(2.5 * WIDEST, (area.width() - NAMES) / columns);
-    double left = area.x() + NAMES;
+    long groupCount = servers.stream().map(run::group).distinct().count();
+    double rowHeight =
+        Math.min(
+            maxRowHeight,
+            (area.height() - LEGEND_HEIGHT - groupCount * HEADER_HEIGHT) / servers.size());
+    // Long entries, such as a store's operations, are truncated so that more columns fit.
+    double preferredWidth =
+        Math.max(MIN_CELL_WIDTH, Math.min(MAX_PREFERRED_CELL_WIDTH, widthOfLatestEntries()));
+    int columns =
+        Math.max(
+            1, Math.min(maxColumns, (int) ((area.width() - NAME_COLUMN_WIDTH) / preferredWidth)));
+    double cellWidth = Math.min(MAX_CELL_WIDTH, (area.width() - NAME_COLUMN_WIDTH) / columns);
+    double left = area.x() + NAME_COLUMN_WIDTH;
     double y = area.y();
-    int first = 0;
+    int firstPosition = 0;
     for (int i = 0; i < servers.size(); i++) {
       int lane = servers.get(i);
-      if (i == 0 || !run.group(lane).equals(run.group(servers.get(i - 1)))) {
-        first = Math.max(0, longestInGroup(lane) - columns);
-        head(lane, new Box(left, y, width, HEAD), first, columns);
-        y += HEAD;
+      boolean startsGroup = i == 0 || !run.group(lane).equals(run.group(servers.get(i - 1)));
+      if (startsGroup) {
+        firstPosition = Math.max(0, longestLogInGroup(lane) - columns);
+        drawHeader(lane, new Box(left, y, cellWidth, HEADER_HEIGHT), firstPosition, columns);
+        y += HEADER_HEIGHT;
       }
-      name(lane, new Point(left - 8, y + row / 2), row, Pen.RIGHT);
+      drawServerName(lane, new Point(left - 8, y + rowHeight / 2), rowHeight, Pen.RIGHT);
       for (int column = 0; column < columns; column++) {
-        position(lane, first + column, new Box(left + column * width, y, width, row));
+        drawPosition(
+            lane,
+            firstPosition + column,
+            new Box(left + column * cellWidth, y, cellWidth, rowHeight));
       }
-      y += row;
+      y += rowHeight;
     }
-    legend(new Point(area.x() + 2, y + LEGEND / 2));
-    return y + LEGEND;
+    drawLegend(new Point(area.x() + 2, y + LEGEND_HEIGHT / 2));
+    return y + LEGEND_HEIGHT;
   }
 
-  /** The lectures before Paxos explain the table only once it has an entry. */
+  /**
+   * The lectures on simple protocols without ballots introduce the table at its first entry, so it
+   * is hidden until then.
+   */
   private boolean isHidden() {
     return !run.hasBallots()
         && nodes.stream().flatMap(node -> node.log().stream()).allMatch(NodeState.Cell::isEmpty);
   }
 
-  /** Draws logs of one position side by side, which takes only one row. */
+  /** Draws the servers side by side in one row, for logs that have only one position. */
   void drawAcross(Box area) {
     if (isHidden()) {
       return;
     }
-    double width = area.width() / run.peerLanes().size();
+    double cellWidth = area.width() / run.peerLanes().size();
     double x = area.x();
     for (int lane : run.peerLanes()) {
-      name(lane, new Point(x + width / 2, area.y() + HEAD / 2), HEAD, Pen.CENTRE);
-      position(lane, 0, new Box(x, area.y() + HEAD, width, area.height() - HEAD - LEGEND));
-      x += width;
+      drawServerName(
+          lane,
+          new Point(x + cellWidth / 2, area.y() + HEADER_HEIGHT / 2),
+          HEADER_HEIGHT,
+          Pen.CENTRE);
+      drawPosition(
+          lane,
+          0,
+          new Box(
+              x,
+              area.y() + HEADER_HEIGHT,
+              cellWidth,
+              area.height() - HEADER_HEIGHT - LEGEND_HEIGHT));
+      x += cellWidth;
     }
-    legend(new Point(area.x() + 2, area.bottom() - LEGEND / 2));
+    drawLegend(new Point(area.x() + 2, area.bottom() - LEGEND_HEIGHT / 2));
   }
 
-  /** A width that fits the last entries. */
-  private double textWidth() {
+  /** The cell width that fits the last three entries of every log. */
+  private double widthOfLatestEntries() {
     double widest = 0;
     for (NodeState node : nodes) {
       List<NodeState.Cell> log = node.log();
@@ -127,7 +166,7 @@ final class LogTable {
     return widest;
   }
 
-  private int longestInGroup(int member) {
+  private int longestLogInGroup(int member) {
     return run.peerLanes().stream()
         .filter(lane -> run.group(lane).equals(run.group(member)))
         .mapToInt(lane -> nodes.get(lane).log().size())
@@ -135,29 +174,29 @@ final class LogTable {
         .orElse(0);
   }
 
-  private void head(int lane, Box firstCell, int first, int columns) {
+  private void drawHeader(int lane, Box firstCell, int firstPosition, int columns) {
     if (hasOnePosition()) {
       return;
     }
     int ink = pen.theme.second();
-    Point left = new Point(firstCell.x(), firstCell.y() + HEAD / 2);
+    Point left = new Point(firstCell.x(), firstCell.y() + HEADER_HEIGHT / 2);
     pen.text(terms.position(), left.plus(-2, 0), Pen.SMALL, ink, Pen.RIGHT);
     for (int column = 0; column < columns; column++) {
-      String position = String.valueOf(first + column + terms.first());
+      String position = String.valueOf(firstPosition + column + terms.first());
       Point centre = left.plus((column + 0.5) * firstCell.width(), 0);
       double width = pen.text(position, centre, Pen.SMALL, ink, Pen.CENTRE);
-      if (majorities.isChosen(lane, first + column)) {
-        tick(centre.plus(width / 2 + 12, 0));
-        hasTick = true;
+      if (majorities.isChosen(lane, firstPosition + column)) {
+        drawTick(centre.plus(width / 2 + 12, 0));
+        drewTick = true;
       }
     }
   }
 
-  private void tick(Point at) {
+  private void drawTick(Point at) {
     pen.path(List.of(at.plus(-6, 0), at.plus(-2, 5), at.plus(6, -5)), 3, pen.theme.decided());
   }
 
-  private void name(int lane, Point at, double height, double align) {
+  private void drawServerName(int lane, Point at, double height, double align) {
     Theme theme = pen.theme;
     NodeState node = nodes.get(lane);
     int ink = theme.text();
@@ -170,27 +209,27 @@ final class LogTable {
   }
 
   /**
-   * Draws a server's entry. If that hides its vote for a second chosen value, both share the box.
+   * Draws a server's entry at a log position. If a bug has chosen two values there, and the server
+   * voted for one that its entry doesn't show, that vote is drawn beside the entry.
    */
-  private void position(int lane, int place, Box box) {
+  private void drawPosition(int lane, int position, Box box) {
     NodeState node = nodes.get(lane);
-    NodeState.Cell cell =
-        place < node.log().size() ? node.log().get(place) : new NodeState.Cell("", -1, false);
-    List<Majority> hidden =
-        majorities.rivals(lane, place).stream()
-            .filter(it -> !it.value().equals(cell.text()))
+    NodeState.Cell cell = position < node.log().size() ? node.log().get(position) : EMPTY_CELL;
+    List<Majority> overwrittenVotes =
+        majorities.rivals(lane, position).stream()
+            .filter(majority -> !majority.value().equals(cell.text()))
             .toList();
-    double width = box.width() / (hidden.size() + 1);
-    cell(cell, new Box(box.x(), box.y(), width, box.height()).grown(-2), node.down());
-    for (int i = 0; i < hidden.size(); i++) {
-      Majority vote = hidden.get(i);
+    double width = box.width() / (overwrittenVotes.size() + 1);
+    drawCell(cell, new Box(box.x(), box.y(), width, box.height()).grown(-2), node.down());
+    for (int i = 0; i < overwrittenVotes.size(); i++) {
+      Majority vote = overwrittenVotes.get(i);
       Box part = new Box(box.x() + (i + 1) * width, box.y(), width, box.height()).grown(-2);
       pen.fill(part, 4, majorities.tint(vote, pen));
-      entry(vote.value(), run.hasBallots() ? vote.ballot() : -1, part, pen.theme.text());
+      drawEntryText(vote.value(), run.hasBallots() ? vote.ballot() : -1, part, pen.theme.text());
     }
   }
 
-  private void cell(NodeState.Cell cell, Box box, boolean down) {
+  private void drawCell(NodeState.Cell cell, Box box, boolean down) {
     Theme theme = pen.theme;
     int colour = theme.faint(new Palette(run, theme).cell(cell), down ? 0.4 : 1);
     if (cell.isEmpty()) {
@@ -204,34 +243,35 @@ final class LogTable {
           theme.second(),
           Pen.CENTRE);
     } else if (cell.decided()) {
-      hasDecided = true;
+      drewDecidedEntry = true;
       pen.fill(box, 4, colour);
-      entry(cell.label(), cell.number(), box, down ? theme.text() : Pen.inkOn(colour));
+      drawEntryText(cell.label(), cell.number(), box, down ? theme.text() : Pen.inkOn(colour));
     } else {
-      hasTentative = true;
+      drewTentativeEntry = true;
       pen.outline(box, 4, 2, colour);
-      entry(cell.label(), cell.number(), box, down ? theme.muted() : theme.text());
+      drawEntryText(cell.label(), cell.number(), box, down ? theme.muted() : theme.text());
     }
   }
 
-  private void entry(String text, int number, Box box, int ink) {
+  /**
+   * Draws an entry's number (unless it is -1) at the right of a cell, and its text in the remaining
+   * space.
+   */
+  private void drawEntryText(String text, int number, Box box, int ink) {
     Font large = new Font(Math.min(21, 0.8 * box.height()), true);
     Font small = new Font(Math.min(14, large.size()), true);
     double y = Pen.centre(box).y();
     double right = box.right() - Math.min(8, box.width() / 14);
-    if (number >= 0 && box.width() >= textWidth() + NAMED_NUMBER) {
-      right -= pen.text("" + number, new Point(right, y), large, ink, Pen.RIGHT) + 4;
-      Point word = new Point(right, y + 0.35 * (large.size() - small.size()));
-      right -= pen.text(terms.number(), word, new Font(small.size(), false), ink, Pen.RIGHT);
-    } else if (number >= 0) {
+    if (number >= 0 && box.width() >= widthOfLatestEntries() + NUMBER_LABEL_WIDTH) {
+      right -= pen.text(String.valueOf(number), new Point(right, y), large, ink, Pen.RIGHT) + 4;
+      Point onSameBaseline =
+          new Point(right, y + Pen.BASELINE_OFFSET * (large.size() - small.size()));
       right -=
-          pen.text(
-              "" + number,
-              new Point(right, y),
-              new Font(Math.min(17, large.size()), false),
-              ink,
-              Pen.RIGHT);
-      hasBareNumber = true;
+          pen.text(terms.number(), onSameBaseline, new Font(small.size(), false), ink, Pen.RIGHT);
+    } else if (number >= 0) {
+      Font numberFont = new Font(Math.min(17, large.size()), false);
+      right -= pen.text(String.valueOf(number), new Point(right, y), numberFont, ink, Pen.RIGHT);
+      drewBareNumber = true;
     }
     double room = right - box.x() - 4;
     Font font = pen.width(text, large) + 8 <= room ? large : small;
@@ -239,33 +279,34 @@ final class LogTable {
         pen.fit(text, font, room), new Point(box.x() + 3 + room / 2, y), font, ink, Pen.CENTRE);
   }
 
-  private void legend(Point left) {
+  private void drawLegend(Point left) {
     int ink = pen.theme.muted();
     Palette palette = new Palette(run, pen.theme);
-    // Where colour means term, only the fill tells the two kinds apart.
-    boolean neutral = !Protocol.of(run).hasPhases();
-    int held = neutral ? ink : palette.cell(new NodeState.Cell("", -1, false));
-    int decided = neutral ? ink : palette.cell(new NodeState.Cell("", -1, true));
+    // In Paxos, a cell's colour shows whether it is decided. Elsewhere it shows the term, so the
+    // legend's samples are grey.
+    boolean colourShowsTerm = !Protocol.of(run).hasPhases();
+    int tentativeColour = colourShowsTerm ? ink : palette.cell(EMPTY_CELL);
+    int decidedColour = colourShowsTerm ? ink : palette.cell(EMPTY_DECIDED_CELL);
     Point at = left.plus(8, 0);
-    if (hasTentative) {
-      pen.outline(Box.around(at, 16, 14), 3, 2, held);
-      at = explain(at, terms.tentativeLabel());
+    if (drewTentativeEntry) {
+      pen.outline(Box.around(at, 16, 14), 3, 2, tentativeColour);
+      at = drawLegendText(at, terms.tentativeLabel());
     }
-    if (hasTick) {
-      tick(at);
-      at = explain(at, "chosen");
+    if (drewTick) {
+      drawTick(at);
+      at = drawLegendText(at, "chosen");
     }
-    if (hasDecided) {
-      pen.fill(Box.around(at, 16, 14), 3, decided);
-      at = explain(at, terms.finalLabel());
+    if (drewDecidedEntry) {
+      pen.fill(Box.around(at, 16, 14), 3, decidedColour);
+      at = drawLegendText(at, terms.finalLabel());
     }
-    if (hasBareNumber) {
-      explain(at.plus(-20, 0), "number: " + terms.number());
+    if (drewBareNumber) {
+      drawLegendText(at.plus(-20, 0), "number: " + terms.number());
     }
   }
 
   /** Writes the meaning of a symbol, and returns the place of the next symbol. */
-  private Point explain(Point symbol, String meaning) {
+  private Point drawLegendText(Point symbol, String meaning) {
     return symbol.plus(
         34 + pen.text(meaning, symbol.plus(13, 0), Pen.SMALL, pen.theme.muted(), Pen.LEFT), 0);
   }

@@ -16,14 +16,15 @@ import paxoslab.wire.Value;
  * value is then chosen, although no server may know it yet.
  *
  * @param index the event that completes the majority
+ * @param members the indexes of its servers
+ * @param chooses true for a majority of acceptances, and false for one of promises
  * @param place the position in the log, from 0
  * @param value the text of the chosen cell
  */
 record Majority(
     int index, List<Integer> members, boolean chooses, int place, String value, int ballot) {
-  /** The chosen value as a sentence names it. */
+  /** The chosen value in quotes, unless it already contains some. */
   String quoted() {
-
     return value.contains("\"") ? value : '"' + value + '"';
   }
 
@@ -34,48 +35,58 @@ record Majority(
         () ->
             run.peerLanes().stream().collect(Collectors.groupingBy(run::group)).values().stream()
                 .flatMap(group -> inGroup(run, group).stream())
-                .map(reached -> of(reached, run))
+                .map(reached -> convert(reached, run))
                 .sorted(Comparator.comparingInt(Majority::index))
                 .toList());
   }
 
-  private static Majority of(Majorities.Reached it, Timeline run) {
-    int index = run.indexOf(it.event());
+  private static Majority convert(Majorities.Reached reached, Timeline run) {
+    int index = run.indexOf(reached.event());
     String text =
-        isOfSlots(index, run) && it.value() instanceof Value.Text cell
+        isLabPhase2Message(index, run) && reached.value() instanceof Value.Text cell
             ? cell.text()
-            : NodeState.Cell.textOf(it.value(), run);
-    return new Majority(index, it.members(), it.value() != null, it.instance(), text, it.ballot());
+            : NodeState.Cell.textOf(reached.value(), run);
+    return new Majority(
+        index,
+        reached.members(),
+        reached.value() != null,
+        reached.instance(),
+        text,
+        reached.ballot());
   }
 
-  private static boolean isOfSlots(int index, Timeline run) {
+  /** True for a phase 2 message of a lab that has its own message types, such as Multi-Paxos. */
+  private static boolean isLabPhase2Message(int index, Timeline run) {
     return ServerTable.ofReplication(run).isOfPhase2(index);
   }
 
   private static List<Majorities.Reached> inGroup(Timeline run, List<Integer> group) {
-    Majorities count = new Majorities(run.trace().header(), group);
-    run.trace().events().forEach(count::see);
+    Majorities counter = new Majorities(run.trace().header(), group);
+    run.trace().events().forEach(counter::see);
     for (Arrow reply : run.arrows()) {
       if (reply.kind() == Arrow.Kind.REPLY
           && !reply.rejected()
           && group.contains(reply.from())
-          && isOfSlots(reply.start(), run)) {
+          && isLabPhase2Message(reply.start(), run)) {
         // A leader accepts its own proposal without a message.
-        reportSlots(run, reply.start(), reply.to(), count);
-        reportSlots(run, reply.start(), reply.from(), count);
+        countLogAsVotes(run, reply.start(), reply.to(), counter);
+        countLogAsVotes(run, reply.start(), reply.from(), counter);
       }
     }
-    return count.all();
+    return counter.all();
   }
 
-  /** The engine can't read a lab's messages, so it gets the votes from the declared log. */
-  private static void reportSlots(Timeline run, int index, int server, Majorities count) {
+  /**
+   * The engine's counter doesn't understand a lab's own messages, so this reports each entry of a
+   * server's log as a vote.
+   */
+  private static void countLogAsVotes(Timeline run, int index, int server, Majorities counter) {
     List<NodeState.Cell> log = Protocol.of(run).node(index, server).log();
-    for (int place = 0; place < log.size(); place++) {
-      NodeState.Cell cell = log.get(place);
+    for (int slot = 0; slot < log.size(); slot++) {
+      NodeState.Cell cell = log.get(slot);
       if (cell.number() >= 0) {
-        count.accepted(
-            run.event(index).id(), server, place, cell.number(), new Value.Text(cell.text()));
+        counter.accepted(
+            run.event(index).id(), server, slot, cell.number(), new Value.Text(cell.text()));
       }
     }
   }

@@ -12,66 +12,82 @@ import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.Acceptors;
 
 /**
- * Draws majorities as bands that join their servers, so that a class sees where two of them
- * overlap: the last one that chose a value, and a later one that promised.
+ * Draws up to two Paxos majorities as coloured bands around their servers, so that students see
+ * where they overlap. These are the last majority that chose a value, and a later one that
+ * promised. If a bug has chosen two values, they are the two majorities that chose them. Each band
+ * has a caption such as {@code "a" is chosen: p0, p1 accepted it at ballot 3}.
  */
 final class MajorityMarks {
-  /** The height of a caption on one line. With twice that room, it takes two. */
+  /** The height of one line of a caption, in pixels. */
   static final double LINE = 22;
 
   /** A band's opacity, as the alpha byte of a colour. */
-  private static final int TINT = 0x38000000;
+  private static final int BAND_ALPHA = 0x38000000;
 
-  private static final Font STRONG = new Font(20, true);
+  private static final Font CLAIM_FONT = new Font(20, true);
 
   private final Timeline run;
 
-  private final List<Majority> past;
+  /** The majorities so far that may be revealed, in time order. */
+  private final List<Majority> reached;
+
+  /** The majorities that get a band, oldest first. */
   private final List<Majority> shown = new ArrayList<>();
+
+  /** Shows no majorities. */
+  static MajorityMarks none(Timeline run, List<NodeState> nodes) {
+    return new MajorityMarks(run, /* index= */ -1, /* lastRevealed= */ -1, nodes);
+  }
 
   /**
    * Shows the latest majorities, given the servers' state after the event at {@code index}.
    *
-   * @param revealed later majorities are hidden, because they might answer an open question
+   * @param lastRevealed majorities after this event are hidden, because they might answer a
+   *     lecture's open question, unless a log already shows their decision
    */
-  MajorityMarks(Timeline run, int index, int revealed, List<NodeState> nodes) {
+  MajorityMarks(Timeline run, int index, int lastRevealed, List<NodeState> nodes) {
     this.run = run;
-    this.past =
+    this.reached =
         Majority.of(run).stream()
-            .filter(it -> it.index() <= index)
-            .filter(it -> it.index() <= revealed || isKnown(it, nodes))
+            .filter(majority -> majority.index() <= index)
+            .filter(
+                majority -> majority.index() <= lastRevealed || isShownAsDecided(majority, nodes))
             .toList();
-    List<Majority> chosen = past.stream().filter(Majority::chooses).toList();
+    List<Majority> chosen = reached.stream().filter(Majority::chooses).toList();
     if (!chosen.isEmpty()) {
       Majority last = chosen.get(chosen.size() - 1);
-      chosen.stream().filter(it -> contradicts(last, it)).limit(1).forEach(shown::add);
+      chosen.stream().filter(majority -> contradicts(last, majority)).limit(1).forEach(shown::add);
       shown.add(last);
     }
-    Majority newest = past.isEmpty() ? null : past.get(past.size() - 1);
-    if (shown.size() < 2 && newest != null && !newest.chooses() && isCurrent(newest, index)) {
+    Majority newest = reached.isEmpty() ? null : reached.get(reached.size() - 1);
+    if (shown.size() < 2
+        && newest != null
+        && !newest.chooses()
+        && isStillHighestPromise(newest, index)) {
       // An overlap with the majority of another instance would mean nothing.
-      shown.removeIf(it -> !isAt(it, newest.members().get(0), newest.place()));
+      shown.removeIf(majority -> !isAt(majority, newest.members().get(0), newest.place()));
       shown.add(newest);
     }
   }
 
   /** True if a log already shows that the majority's value is chosen. */
-  private static boolean isKnown(Majority majority, List<NodeState> nodes) {
+  private static boolean isShownAsDecided(Majority majority, List<NodeState> nodes) {
     return majority.chooses()
         && nodes.stream()
             .map(NodeState::log)
             .anyMatch(log -> majority.place() < log.size() && log.get(majority.place()).decided());
   }
 
-  private boolean isCurrent(Majority promises, int index) {
+  private boolean isStillHighestPromise(Majority promises, int index) {
     return promises.members().stream()
         .allMatch(
-            it -> Acceptors.of(run).at(index, promises.place(), it).np() <= promises.ballot());
+            member ->
+                Acceptors.of(run).at(index, promises.place(), member).np() <= promises.ballot());
   }
 
   /** True for a majority of a server's group at a position. */
-  private boolean isAt(Majority majority, int lane, int place) {
-    return majority.place() == place
+  private boolean isAt(Majority majority, int lane, int position) {
+    return majority.place() == position
         && run.group(majority.members().get(0)).equals(run.group(lane));
   }
 
@@ -82,15 +98,20 @@ final class MajorityMarks {
         && isAt(earlier, later.members().get(0), later.place());
   }
 
-  boolean isChosen(int lane, int place) {
-    return past.stream().anyMatch(it -> it.chooses() && isAt(it, lane, place));
+  boolean isChosen(int lane, int position) {
+    return reached.stream()
+        .anyMatch(majority -> majority.chooses() && isAt(majority, lane, position));
   }
 
-  /** Of two majorities that chose different values at a position, those that a server is in. */
-  List<Majority> rivals(int lane, int place) {
+  /**
+   * If two majorities chose different values at a position, returns those that contain the server.
+   */
+  List<Majority> rivals(int lane, int position) {
     boolean conflict = shown.size() == 2 && contradicts(shown.get(1), shown.get(0));
     return shown.stream()
-        .filter(it -> conflict && it.place() == place && it.members().contains(lane))
+        .filter(
+            majority ->
+                conflict && majority.place() == position && majority.members().contains(lane))
         .toList();
   }
 
@@ -102,7 +123,7 @@ final class MajorityMarks {
   }
 
   int tint(Majority majority, Pen pen) {
-    return TINT | (colour(majority, pen) & 0xffffff);
+    return BAND_ALPHA | (colour(majority, pen) & 0xffffff);
   }
 
   void drawBands(Ring ring, Pen pen) {
@@ -113,7 +134,8 @@ final class MajorityMarks {
       if (corners.size() == 1) {
         pen.disc(corners.get(0), radius, tint(majority, pen));
       } else {
-        // One stroke, because tints would add up. Its spokes fill the middle.
+        // Draw one path, because overlapping translucent shapes would be darker. It also runs from
+        // each server to the middle, to fill the inside.
         List<Point> stroke = new ArrayList<>(corners);
         Point middle = new Point(0, 0);
         for (Point corner : corners) {
@@ -132,28 +154,34 @@ final class MajorityMarks {
     double height = area.height() / 2;
     boolean twoLines = height >= 2 * LINE;
 
-    Font plain = twoLines ? Pen.TEXT : Pen.SMALL;
+    Font evidenceFont = twoLines ? Pen.TEXT : Pen.SMALL;
     double top = area.bottom() - shown.size() * height;
     for (Majority majority : shown) {
       pen.fill(new Box(area.x(), top + 3, 20, height - 6), 8, tint(majority, pen));
       Point at = new Point(area.x() + 28, top + LINE / 2);
-      boolean roomy = twoLines && pen.width(claim(majority), STRONG) <= area.right() - at.x();
-      Font strong = roomy ? STRONG : Pen.SMALL_LABEL;
-      String claim = pen.fit(claim(majority), strong, area.right() - at.x());
-      double width = pen.text(claim, at, strong, pen.theme.words(colour(majority, pen)), Pen.LEFT);
+      boolean fitsLargeFont =
+          twoLines && pen.width(claim(majority), CLAIM_FONT) <= area.right() - at.x();
+      Font claimFont = fitsLargeFont ? CLAIM_FONT : Pen.SMALL_LABEL;
+      String claim = pen.fit(claim(majority), claimFont, area.right() - at.x());
+      double width =
+          pen.text(claim, at, claimFont, pen.theme.words(colour(majority, pen)), Pen.LEFT);
       at = twoLines ? at.plus(0, 24) : at.plus(width + 8, 0);
-      String proof = proof(majority);
-      if (pen.width(proof, plain) > area.right() - at.x()) {
-        proof = names(majority);
+      String evidence = evidence(majority);
+      if (pen.width(evidence, evidenceFont) > area.right() - at.x()) {
+        evidence = memberNames(majority);
       }
       pen.text(
-          pen.fit(proof, plain, area.right() - at.x()), at, plain, pen.theme.second(), Pen.LEFT);
+          pen.fit(evidence, evidenceFont, area.right() - at.x()),
+          at,
+          evidenceFont,
+          pen.theme.second(),
+          Pen.LEFT);
       top += height;
     }
   }
 
   List<String> sentences() {
-    return shown.stream().map(it -> claim(it) + ": " + proof(it)).toList();
+    return shown.stream().map(majority -> claim(majority) + ": " + evidence(majority)).toList();
   }
 
   private String claim(Majority majority) {
@@ -165,12 +193,12 @@ final class MajorityMarks {
     return contradicts(majority, shown.get(0)) ? claim + " too" : claim;
   }
 
-  private String names(Majority majority) {
+  private String memberNames(Majority majority) {
     return majority.members().stream().map(run::laneName).collect(Collectors.joining(", "));
   }
 
-  private String proof(Majority majority) {
-    String names = names(majority);
+  private String evidence(Majority majority) {
+    String names = memberNames(majority);
     if (!majority.chooses()) {
       return names + ": ballot " + majority.ballot();
     }

@@ -19,8 +19,8 @@ import paxoslab.wire.Value;
  * @param title such as {@code accept 3 "x" from p0 to p1}
  */
 public record MessageTarget(Arrow arrow, Box box, String title, List<Field> fields) {
-  /** In characters. A snapshot or a batch of entries may have any length. */
-  private static final int LONGEST_VALUE = 300;
+  /** Longer values are truncated, because a snapshot or a batch of entries may have any length. */
+  private static final int MAX_VALUE_LENGTH = 300;
 
   /** A component of the message's record. */
   public record Field(String name, String value) {}
@@ -51,10 +51,10 @@ public record MessageTarget(Arrow arrow, Box box, String title, List<Field> fiel
   }
 
   private static List<Field> fields(Value.Struct body) {
-    return body.fields().stream().map(it -> field(it.name(), it.value().toString())).toList();
+    return body.fields().stream().map(part -> field(part.name(), part.value().toString())).toList();
   }
 
   private static Field field(String name, String value) {
-    return new Field(name, Brief.escaped(Brief.fit(value, LONGEST_VALUE)));
+    return new Field(name, Brief.escaped(Brief.fit(value, MAX_VALUE_LENGTH)));
   }
 }

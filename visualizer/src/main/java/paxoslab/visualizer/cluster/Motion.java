@@ -14,33 +14,59 @@ import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
 
-/** Computes the moving messages and waits at each moment of a run, and their duration on screen. */
+/**
+ * Plans the animation of a run in the cluster view: which messages move and which nodes wait at
+ * each moment, and how long that takes on the screen.
+ *
+ * <p>There are two clocks, the run's virtual microseconds and the viewer's screen seconds. Each
+ * moving message (a {@link Flight}) and each disk sync limits the speed of playback, so that it
+ * lasts long enough to be seen. {@link Pace} combines these limits, and passes quickly over the
+ * idle time between them. <em>Routine</em> messages, such as heartbeats, get less screen time.
+ */
 public final class Motion {
   /** Screen seconds for a message to cross the ring. */
-  private static final double FLIGHT = 1.4;
+  private static final double FLIGHT_SECONDS = 1.4;
 
-  private static final double ROUTINE_FLIGHT = 0.4;
+  private static final double ROUTINE_FLIGHT_SECONDS = 0.4;
 
   /** Screen seconds for a disk sync. */
-  private static final double SYNC = 0.4;
+  private static final double SYNC_SECONDS = 0.4;
 
-  /** The fraction of its path that a new message covers, past any that comes the other way. */
-  private static final double AFTER_SENDING = 0.75;
+  /**
+   * In a still frame, a new message has covered this fraction of its path, so that it is past any
+   * message that comes the other way.
+   */
+  private static final double PROGRESS_AFTER_SENDING = 0.75;
 
-  /** Messages that are about to arrive stop short by this fraction of their path. */
-  private static final double BEFORE_ARRIVAL = 0.1;
+  /** In a still frame, an arriving message has this fraction of its path left. */
+  private static final double REMAINDER_BEFORE_ARRIVAL = 0.1;
 
   private final Timeline run;
+
+  /** All messages between different nodes, in send order. */
   private final List<Flight> flights = new ArrayList<>();
 
-  /** Each with the index of an event before which it can't have begun. */
-  private final Map<Wait, Integer> waits = new LinkedHashMap<>();
+  /**
+   * All waits, each with the index of the event that starts it, or -1 if only its time is known.
+   */
+  private final Map<Wait, Integer> firstEventByWait = new LinkedHashMap<>();
 
   private final NavigableSet<Double> stops = new TreeSet<>();
   private final Pace pace;
 
-  /** A node waits for its disk, or for a timer after which it sends something new. */
-  record Wait(int lane, long start, long end, boolean disk) {}
+  /**
+   * A period, in virtual microseconds, in which the node with the index {@code lane} waits for its
+   * disk or for a timer.
+   */
+  record Wait(int lane, long start, long end, boolean disk) {
+    static Wait forDisk(int lane, long start, long end) {
+      return new Wait(lane, start, end, true);
+    }
+
+    static Wait forTimer(int lane, long start, long end) {
+      return new Wait(lane, start, end, false);
+    }
+  }
 
   public static Motion of(Timeline run) {
     return run.cached(Motion.class, () -> new Motion(run));
@@ -48,15 +74,15 @@ public final class Motion {
 
   private Motion(Timeline run) {
     this.run = run;
-    double usual = usualLatency();
-    RoutineMessages routine = new RoutineMessages(run);
+    double usualLatency = medianLatency();
+    RoutineMessages routineMessages = new RoutineMessages(run);
     BitSet routineSends = new BitSet();
-    List<Pace.Limit> limits = new ArrayList<>();
+    List<Pace.Limit> speedLimits = new ArrayList<>();
     for (Arrow arrow : run.arrows()) {
       if (!arrow.loopback()) {
-        Flight flight = Flight.of(arrow, run, usual, routine.next(arrow));
+        Flight flight = Flight.of(arrow, run, usualLatency, routineMessages.next(arrow));
         flights.add(flight);
-        addLimits(flight, limits);
+        addSpeedLimits(flight, speedLimits);
         if (!flight.routine()) {
           stops.add(flight.middle());
         } else {
@@ -65,67 +91,86 @@ public final class Motion {
       }
     }
     findWaits(routineSends);
-    for (Wait wait : waits.keySet()) {
+    for (Wait wait : firstEventByWait.keySet()) {
       if (wait.disk() && wait.end() > wait.start()) {
-        limits.add(new Pace.Limit(wait.start(), wait.end(), (wait.end() - wait.start()) / SYNC));
+        speedLimits.add(
+            new Pace.Limit(wait.start(), wait.end(), (wait.end() - wait.start()) / SYNC_SECONDS));
       }
     }
-    pace = new Pace(limits);
+    pace = new Pace(speedLimits);
   }
 
-  private double usualLatency() {
-    long[] times =
+  private double medianLatency() {
+    long[] latencies =
         run.arrows().stream()
             .filter(arrow -> arrow.isHeard() && !arrow.loopback())
             .mapToLong(arrow -> run.time(arrow.end()) - run.time(arrow.start()))
             .sorted()
             .toArray();
-    return times.length == 0 ? Latency.DEFAULT_MICROS : Math.max(1, times[(times.length - 1) / 2]);
+    return latencies.length == 0
+        ? Latency.DEFAULT_MICROS
+        : Math.max(1, latencies[(latencies.length - 1) / 2]);
   }
 
-  private static void addLimits(Flight flight, List<Pace.Limit> limits) {
-    double speed = flight.crossing() / (flight.routine() ? ROUTINE_FLIGHT : FLIGHT);
+  private static void addSpeedLimits(Flight flight, List<Pace.Limit> speedLimits) {
+    double speed = flight.crossing() / (flight.routine() ? ROUTINE_FLIGHT_SECONDS : FLIGHT_SECONDS);
     if (!flight.waits()) {
-      limits.add(new Pace.Limit(flight.start(), flight.gone(), speed));
+      speedLimits.add(new Pace.Limit(flight.start(), flight.gone(), speed));
       return;
     }
-    limits.add(new Pace.Limit(flight.start(), flight.middle(), speed));
+    // A delayed message pauses halfway, so only its departure and its arrival slow the playback.
+    speedLimits.add(new Pace.Limit(flight.start(), flight.middle(), speed));
     if (Double.isFinite(flight.end())) {
-      limits.add(new Pace.Limit(flight.end() - flight.crossing() / 2, flight.gone(), speed));
+      speedLimits.add(new Pace.Limit(flight.end() - flight.crossing() / 2, flight.gone(), speed));
     }
   }
 
+  /**
+   * Finds the disk syncs, and the idle periods that end when a timer makes a node send a request
+   * that isn't routine.
+   */
   private void findWaits(BitSet routineSends) {
-    Map<Integer, Integer> syncing = new HashMap<>();
-    long[] lastActive = new long[run.laneNames().size()];
+    Map<Integer, Integer> pendingSyncByLane = new HashMap<>();
+    // The time of each node's last send, crash or restart.
+    long[] idleSince = new long[run.laneNames().size()];
     for (int i = 0; i < run.size(); i++) {
       TraceEvent event = run.event(i);
       int lane = run.lane(i);
-      if (lane < 0 || lane >= lastActive.length) {
+      if (lane < 0 || lane >= idleSince.length) {
         continue;
       }
-      int trigger = event instanceof TraceEvent.Send ? Origins.trigger(run, i) : -1;
-      if (event instanceof TraceEvent.Disk disk
-          && disk.op() == TraceEvent.DiskOp.SYNCED
-          && run.cause(i) >= 0) {
-        waits.putIfAbsent(new Wait(lane, run.time(run.cause(i)), event.t(), true), run.cause(i));
-        syncing.remove(lane, run.cause(i));
-      } else if (event instanceof TraceEvent.Disk disk && disk.op() == TraceEvent.DiskOp.SYNC) {
-        syncing.put(lane, i);
-      } else if (event instanceof TraceEvent.Kill && syncing.containsKey(lane)) {
-        int sync = syncing.remove(lane);
-        // Its end is unknown, but lies after the crash, which hides the rest.
-        long end = event.t() + Latency.DEFAULT_MICROS;
-        waits.putIfAbsent(new Wait(lane, run.time(sync), end, true), sync);
-      } else if (trigger >= 0
-          && !routineSends.get(i)
-          && Origins.endsWait(run.event(trigger))
-          && lastActive[lane] < run.time(trigger)) {
-        waits.putIfAbsent(new Wait(lane, lastActive[lane], run.time(trigger), false), -1);
+      if (isDiskOp(event, TraceEvent.DiskOp.SYNC)) {
+        pendingSyncByLane.put(lane, i);
+      } else if (isDiskOp(event, TraceEvent.DiskOp.SYNCED) && run.cause(i) >= 0) {
+        addDiskWait(lane, run.cause(i), event.t());
+        pendingSyncByLane.remove(lane, run.cause(i));
+      } else if (event instanceof TraceEvent.Kill && pendingSyncByLane.containsKey(lane)) {
+        // The sync never completes. Any end after the crash will do, because a crashed node shows
+        // no wait.
+        addDiskWait(lane, pendingSyncByLane.remove(lane), event.t() + Latency.DEFAULT_MICROS);
+      } else if (event instanceof TraceEvent.Send && !routineSends.get(i)) {
+        addTimerWaitBefore(i, idleSince[lane]);
       }
       if (run.carries(i) != null || Origins.isCrash(event)) {
-        lastActive[lane] = event.t();
+        idleSince[lane] = event.t();
       }
+    }
+  }
+
+  private static boolean isDiskOp(TraceEvent event, TraceEvent.DiskOp op) {
+    return event instanceof TraceEvent.Disk disk && disk.op() == op;
+  }
+
+  private void addDiskWait(int lane, int syncIndex, long end) {
+    firstEventByWait.putIfAbsent(Wait.forDisk(lane, run.time(syncIndex), end), syncIndex);
+  }
+
+  /** Adds a wait if a timer or timeout has triggered the send. */
+  private void addTimerWaitBefore(int sendIndex, long idleSince) {
+    int trigger = Origins.trigger(run, sendIndex);
+    if (trigger >= 0 && Origins.endsWait(run.event(trigger)) && idleSince < run.time(trigger)) {
+      firstEventByWait.putIfAbsent(
+          Wait.forTimer(run.lane(sendIndex), idleSince, run.time(trigger)), -1);
     }
   }
 
@@ -142,17 +187,20 @@ public final class Motion {
     return visible;
   }
 
+  /** The waits that are in progress. */
   List<Wait> waits(Moment now) {
-    return waits.keySet().stream()
+    return firstEventByWait.keySet().stream()
         .filter(
-            it ->
-                it.start <= now.micros()
-                    && now.micros() < it.end
-                    && waits.getOrDefault(it, -1) <= now.index())
+            wait ->
+                wait.start <= now.micros()
+                    && now.micros() < wait.end
+                    && firstEventByWait.getOrDefault(wait, -1) <= now.index())
         .toList();
   }
 
-  /** The virtual times at which a message that isn't routine is halfway. */
+  /**
+   * The virtual times at which stepping pauses, because a message that isn't routine is halfway.
+   */
   public NavigableSet<Double> stops() {
     return stops;
   }
@@ -193,17 +241,16 @@ public final class Motion {
   }
 
   /**
-   * The moment at which a slide rests: the state right after an event, with the messages of that
-   * step past the middle, where their labels and their losses can be seen. If it sends none, the
-   * message that it receives is just arriving.
+   * The moment for a still frame of an event, such as a slide. The nodes have their state right
+   * after the event, but the time is shifted so that messages are visible. It is a little later if
+   * messages have just been sent, and otherwise a little earlier if one has just arrived.
    */
   public Moment restAt(int event) {
-
     Moment exact = atEvent(event);
     double micros = exact.micros();
     for (Flight flight : flights(exact)) {
       if (flight.start() == exact.micros()) {
-        micros = Math.max(micros, flight.start() + flight.crossing() * AFTER_SENDING);
+        micros = Math.max(micros, flight.start() + flight.crossing() * PROGRESS_AFTER_SENDING);
       }
     }
     if (micros == exact.micros()) {
@@ -213,7 +260,7 @@ public final class Motion {
                 && flight.arrow().end() >= run.firstOfStep(event)
                 && flight.arrow().end() <= event;
         if (arrives) {
-          micros = flight.end() - flight.crossing() * BEFORE_ARRIVAL;
+          micros = flight.end() - flight.crossing() * REMAINDER_BEFORE_ARRIVAL;
         }
       }
     }

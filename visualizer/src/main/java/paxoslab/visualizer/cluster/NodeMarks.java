@@ -13,37 +13,69 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.NodeState;
 import paxoslab.visualizer.playback.protocol.Protocol;
 
-/** Draws the links, servers and clients of a frame. */
+/**
+ * Draws the servers and clients of one frame of the cluster view.
+ *
+ * <p>A server is a circle with its name and state inside, in the colour of its term or ballot. A
+ * leader's circle is filled, a candidate's rim shows its votes, and a crashed server is grey. A
+ * caption outside the circle gives the role, and a shrinking arc counts down to a timer or the end
+ * of a disk sync. A client is a box, captioned with its pending operation.
+ *
+ * @param nodes each node's state at {@code now}, by its index, which is called its lane
+ * @param ring the nodes' positions
+ */
 record NodeMarks(Timeline run, Moment now, List<NodeState> nodes, Ring ring, Pen pen) {
-  private static final double WIDEST_CAPTION = 230;
+  static final int NO_NODE = -1;
+
+  private static final double MAX_CAPTION_WIDTH = 230;
+
+  /** The gap at each end of a segment of a candidate's rim, as a fraction of the circle. */
+  private static final double SEGMENT_GAP = 0.022;
+
+  /** The places for a line of text in a server's circle. */
+  private enum TextLine {
+    NAME_ALONE(0, 0.52),
+    // With two lines:
+    NAME_ABOVE_STATE(-0.26, 0.52),
+    STATE(0.25, 0.37),
+    // With three lines:
+    NAME_AT_TOP(-0.58, 0.48),
+    STATE_WORDS(-0.06, 0.33),
+    STATE_NUMBER(0.45, 0.64);
+
+    // The distance below the centre and the font size, as fractions of the radius.
+    final double offset;
+    final double fontSize;
+
+    TextLine(double offset, double fontSize) {
+      this.offset = offset;
+      this.fontSize = fontSize;
+    }
+  }
 
   /**
    * Draws the servers and clients.
    *
-   * @param selected the server that the user's commands apply to, or -1
-   * @param blamed the node that has violated an invariant, or -1
+   * @param selected the server that the user's commands apply to, or {@link #NO_NODE}
+   * @param blamed the node that has violated an invariant, or {@link #NO_NODE}
+   * @param waits the waits in progress. If a server has several, the last is drawn.
    */
-  void drawNodes(int selected, int blamed) {
-    drawNodes(selected, blamed, Motion.of(run).waits(now));
-  }
-
-  /** The same with given waits. Of several waits of a server, the last is drawn. */
   void drawNodes(int selected, int blamed, List<Motion.Wait> waits) {
     for (int lane = 0; lane < nodes.size(); lane++) {
-      Point at = ring.place(lane);
+      Point centre = ring.place(lane);
       if (lane == selected) {
-        pen.disc(at, ring.radius(lane) + 13, pen.theme.now());
-        pen.ring(at, ring.radius(lane) + 13, 1.5, pen.theme.muted());
+        pen.disc(centre, ring.radius(lane) + 13, pen.theme.now());
+        pen.ring(centre, ring.radius(lane) + 13, 1.5, pen.theme.muted());
       }
       if (run.isClient(lane)) {
-        client(lane);
+        drawClient(lane);
       } else {
         Set<Integer> votes = Protocol.of(run).votes(now.index(), lane).orElse(null);
-        server(lane, votes);
-        activity(lane, waits, votes);
+        drawServer(lane, votes);
+        drawRoleAndWait(lane, waits, votes);
       }
       if (lane == blamed) {
-        pen.ring(at, ring.radius(lane) + 7, 6, pen.theme.violation());
+        pen.ring(centre, ring.radius(lane) + 7, 6, pen.theme.violation());
       }
     }
   }
@@ -57,73 +89,86 @@ record NodeMarks(Timeline run, Moment now, List<NodeState> nodes, Ring ring, Pen
     return new PartitionMarks(run, now.index(), nodes, ring, pen);
   }
 
-  private void client(int lane) {
+  private void drawClient(int lane) {
     Theme theme = pen.theme;
-    Point at = ring.place(lane);
+    Point centre = ring.place(lane);
     String operation = nodes.get(lane).role();
     boolean idle = operation.isEmpty();
-    Box box = Box.around(at, 2 * ring.radius(lane), 1.6 * ring.radius(lane));
+    Box box = Box.around(centre, 2 * ring.radius(lane), 1.6 * ring.radius(lane));
     pen.fill(box, 6, idle ? theme.border() : theme.text());
-    pen.text(run.laneName(lane), at, Pen.LABEL, idle ? theme.second() : theme.ground(), Pen.CENTRE);
-    caption(
+    pen.text(
+        run.laneName(lane), centre, Pen.LABEL, idle ? theme.second() : theme.ground(), Pen.CENTRE);
+    drawCaption(
         lane,
         idle ? "client" : operation,
         ring.caption(lane),
         idle ? Pen.SMALL : Pen.TEXT,
         theme.second());
-    // Such a client lies on some side of the border, but doesn't belong to it.
+    // A client that a partition doesn't affect is still drawn on one of its sides, so label it.
     if (Cut.after(now.index(), run).stream()
         .anyMatch(cut -> !cut.groups().isEmpty() && cut.reachesAll(lane, run))) {
-      caption(lane, "reaches all", new Point(at.x(), box.bottom() + 10), Pen.SMALL, theme.second());
+      drawCaption(
+          lane, "reaches all", new Point(centre.x(), box.bottom() + 10), Pen.SMALL, theme.second());
     }
   }
 
-  private void caption(int lane, String text, Point centre, Font usual, int ink) {
+  private void drawCaption(int lane, String text, Point centre, Font preferredFont, int ink) {
     if (text.isEmpty()) {
       return;
     }
-    boolean tight = ring.isNarrow() || pen.width(text, usual) > WIDEST_CAPTION;
-    Font font = tight ? new Font(Pen.SMALL.size(), usual.bold()) : usual;
-    String fitted = pen.fit(text, font, WIDEST_CAPTION);
+    boolean needsSmallFont = ring.isNarrow() || pen.width(text, preferredFont) > MAX_CAPTION_WIDTH;
+    Font font = needsSmallFont ? new Font(Pen.SMALL.size(), preferredFont.bold()) : preferredFont;
+    String fitted = pen.fit(text, font, MAX_CAPTION_WIDTH);
     Box box = ring.inside(Box.around(centre, pen.width(fitted, font) + 8, font.size() + 2));
     ring.reserve(box);
     if (!Cut.after(now.index(), run).isEmpty()) {
-      pen.fill(box, 6, network().tint(lane)); // A border mustn't strike it through.
+      // Paint a background, so that a partition's border doesn't strike through the text.
+      pen.fill(box, 6, network().tint(lane));
     }
     pen.text(fitted, Pen.centre(box), font, ink, Pen.CENTRE);
   }
 
-  private void server(int lane, @Nullable Set<Integer> votes) {
+  /**
+   * {@code votes} holds the servers that have voted for this one, and is null unless it is a
+   * candidate.
+   */
+  private void drawServer(int lane, @Nullable Set<Integer> votes) {
     Theme theme = pen.theme;
     NodeState node = nodes.get(lane);
-    Point at = ring.place(lane);
+    Point centre = ring.place(lane);
     double radius = ring.radius(lane);
     int colour = new Palette(run, theme).number(node.number());
     int ink = theme.text();
     if (node.down()) {
-      pen.disc(at, radius, theme.ground());
-      pen.ring(at, radius, 1, theme.muted());
+      pen.disc(centre, radius, theme.ground());
+      pen.ring(centre, radius, 1, theme.muted());
       ink = theme.muted();
     } else if (node.leads()) {
-      pen.disc(at, radius + 1, colour);
+      pen.disc(centre, radius + 1, colour);
       ink = Pen.inkOn(colour);
     } else if (votes != null) {
-      candidate(lane, votes.size(), colour);
+      drawCandidate(lane, votes.size(), colour);
     } else {
-      pen.disc(at, radius, theme.faint(colour, 0.14));
-      pen.ring(at, radius, 3, colour);
+      pen.disc(centre, radius, theme.faint(colour, 0.14));
+      pen.ring(centre, radius, 3, colour);
     }
-    label(lane, ink);
+    drawNameAndState(lane, ink);
   }
 
   /** A candidate's rim has a segment for each server, and its votes fill them. */
-  private void candidate(int lane, int votes, int colour) {
-    Point at = ring.place(lane);
+  private void drawCandidate(int lane, int votes, int colour) {
+    Point centre = ring.place(lane);
     double voters = groupSize(lane);
-    pen.disc(at, ring.radius(lane) + 2, pen.theme.ground());
+    pen.disc(centre, ring.radius(lane) + 2, pen.theme.ground());
     for (int i = 0; i < voters; i++) {
       int ink = pen.theme.faint(colour, i < votes ? 1 : 0.25);
-      pen.arc(at, ring.radius(lane) - 2, i / voters + 0.022, (i + 1) / voters - 0.022, 8, ink);
+      pen.arc(
+          centre,
+          ring.radius(lane) - 2,
+          i / voters + SEGMENT_GAP,
+          (i + 1) / voters - SEGMENT_GAP,
+          8,
+          ink);
     }
   }
 
@@ -132,49 +177,49 @@ record NodeMarks(Timeline run, Moment now, List<NodeState> nodes, Ring ring, Pen
   }
 
   /** Writes a server's name and state into its circle. */
-  private void label(int lane, int ink) {
+  private void drawNameAndState(int lane, int ink) {
     NodeState node = nodes.get(lane);
     int instance = Protocol.of(run).currentInstance(now.index());
     double radius = ring.radius(lane);
     String state = node.down() ? "crashed" : node.state();
-    String where = instance >= 0 && node.number() >= 0 && !node.down() ? " in #" + instance : "";
+    String instanceSuffix =
+        instance >= 0 && node.number() >= 0 && !node.down() ? " in #" + instance : "";
     int lastSpace = state.lastIndexOf(' ');
-    boolean fits = pen.width(state + where, new Font(0.37 * radius, true)) <= 1.7 * radius;
+    Font stateFont = new Font(TextLine.STATE.fontSize * radius, true);
+    boolean fitsOneLine = pen.width(state + instanceSuffix, stateFont) <= 1.7 * radius;
     if (state.isEmpty()) {
-      labelLine(lane, run.laneName(lane), 0, 0.52, ink);
-    } else if (fits || lastSpace < 0) {
-      labelLine(lane, run.laneName(lane), -0.26, 0.52, ink);
-      labelLine(lane, state, 0.25, 0.37, ink);
+      drawBoldLine(lane, run.laneName(lane), TextLine.NAME_ALONE, ink);
+    } else if (fitsOneLine || lastSpace < 0) {
+      drawBoldLine(lane, run.laneName(lane), TextLine.NAME_ABOVE_STATE, ink);
+      drawBoldLine(lane, state, TextLine.STATE, ink);
     } else {
-      // The number gets its own line, because the back row needs it more than the word.
-      labelLine(lane, run.laneName(lane), -0.58, 0.48, ink);
+      // Split a state such as "promised 12", so that its number can be read across a lecture hall.
+      drawBoldLine(lane, run.laneName(lane), TextLine.NAME_AT_TOP, ink);
       pen.text(
           state.substring(0, lastSpace),
-          ring.place(lane).plus(0, -0.06 * radius),
-          new Font(0.33 * radius, false),
+          ring.place(lane).plus(0, TextLine.STATE_WORDS.offset * radius),
+          new Font(TextLine.STATE_WORDS.fontSize * radius, false),
           ink,
           Pen.CENTRE);
-      labelLine(lane, state.substring(lastSpace + 1) + where, 0.45, 0.64, ink);
+      drawBoldLine(
+          lane, state.substring(lastSpace + 1) + instanceSuffix, TextLine.STATE_NUMBER, ink);
     }
   }
 
   /**
-   * Writes a line that shrinks to fit the circle. Its offset and size are fractions of the radius.
+   * Writes a line of text, and shrinks it to 90% of the circle's width at that height if necessary.
    */
-  private void labelLine(int lane, String text, double offset, double size, int ink) {
+  private void drawBoldLine(int lane, String text, TextLine line, int ink) {
     double radius = ring.radius(lane);
-    double room = 1.8 * radius * Math.sqrt(1 - offset * offset);
-    double shrink = Math.min(1, room / pen.width(text, new Font(size * radius, true)));
-    pen.text(
-        text,
-        ring.place(lane).plus(0, offset * radius),
-        new Font(size * radius * shrink, true),
-        ink,
-        Pen.CENTRE);
+    double maxWidth = 1.8 * radius * Math.sqrt(1 - line.offset * line.offset);
+    double fontSize = line.fontSize * radius;
+    double shrink = Math.min(1, maxWidth / pen.width(text, new Font(fontSize, true)));
+    Point centre = ring.place(lane).plus(0, line.offset * radius);
+    pen.text(text, centre, new Font(fontSize * shrink, true), ink, Pen.CENTRE);
   }
 
-  /** An arc counts down to the end of a wait. The caption gives the role, or else the wait. */
-  private void activity(int lane, List<Motion.Wait> waits, @Nullable Set<Integer> votes) {
+  /** Draws a server's countdown arc, and a caption with its role or what it is waiting for. */
+  private void drawRoleAndWait(int lane, List<Motion.Wait> waits, @Nullable Set<Integer> votes) {
     Theme theme = pen.theme;
     NodeState node = nodes.get(lane);
     if (node.down()) {
@@ -182,25 +227,29 @@ record NodeMarks(Timeline run, Moment now, List<NodeState> nodes, Ring ring, Pen
     }
     String caption = votes == null ? node.role() : candidacy(votes, run);
     Motion.Wait wait =
-        waits.stream().filter(it -> it.lane() == lane).reduce((first, last) -> last).orElse(null);
+        waits.stream()
+            .filter(each -> each.lane() == lane)
+            .reduce((first, last) -> last)
+            .orElse(null);
     if (wait != null) {
-      double left = wait.end() - now.micros();
+      double remainingMicros = wait.end() - now.micros();
       int ink = wait.disk() ? theme.text() : theme.muted();
-      double share = left / (wait.end() - wait.start());
-      pen.arc(ring.place(lane), ring.radius(lane) + 7, 0, share, 3.5, ink);
+      double remainingFraction = remainingMicros / (wait.end() - wait.start());
+      pen.arc(ring.place(lane), ring.radius(lane) + 7, 0, remainingFraction, 3.5, ink);
       if (caption.isEmpty()) {
-        caption = wait.disk() ? "syncing" : "timer in " + Math.round(left / 1e3) + " ms";
+        caption = wait.disk() ? "syncing" : "timer in " + Math.round(remainingMicros / 1e3) + " ms";
       } else if (wait.disk() && votes == null) {
         caption += ", syncing";
       }
     }
     if (node.leads() || votes != null) {
-      caption(lane, caption, ring.caption(lane), Pen.LABEL, theme.text());
+      drawCaption(lane, caption, ring.caption(lane), Pen.LABEL, theme.text());
     } else {
-      caption(lane, caption, ring.caption(lane), Pen.TEXT, theme.second());
+      drawCaption(lane, caption, ring.caption(lane), Pen.TEXT, theme.second());
     }
   }
 
+  /** A caption such as "candidate, 2 votes". Paxos calls the votes promises. */
   static String candidacy(Set<Integer> votes, Timeline run) {
     String vote = Protocol.of(run).hasPhases() ? " promise" : " vote";
     return "candidate, " + votes.size() + vote + (votes.size() == 1 ? "" : "s");

@@ -6,14 +6,15 @@ import java.util.stream.DoubleStream;
 
 /**
  * Maps virtual time to screen time and back. Messages take a millisecond and timeouts hundreds, so
- * no single speed shows both.
+ * no single speed shows both. The mapping is piecewise linear, and each piece runs at the lowest
+ * speed limit that covers it.
  */
 final class Pace {
   /** Virtual microseconds per screen second while nothing moves. */
-  private static final double WAITING = 200_000;
+  private static final double IDLE_SPEED = 200_000;
 
   /** The longest that a period without movement lasts, in screen seconds. */
-  private static final double LONGEST_WAIT = 2;
+  private static final double MAX_IDLE_SECONDS = 2;
 
   /** The virtual times at which the speed changes, and the screen second of each. */
   private final double[] micros;
@@ -24,10 +25,12 @@ final class Pace {
   record Limit(double from, double to, double speed) {}
 
   Pace(List<Limit> limits) {
-    DoubleStream ends = limits.stream().flatMapToDouble(it -> DoubleStream.of(it.from, it.to));
+    DoubleStream ends =
+        limits.stream().flatMapToDouble(limit -> DoubleStream.of(limit.from, limit.to));
     micros = DoubleStream.concat(DoubleStream.of(0), ends).sorted().distinct().toArray();
     double[] speeds = new double[micros.length - 1];
-    Arrays.setAll(speeds, i -> Math.max(WAITING, (micros[i + 1] - micros[i]) / LONGEST_WAIT));
+    Arrays.setAll(
+        speeds, i -> Math.max(IDLE_SPEED, (micros[i + 1] - micros[i]) / MAX_IDLE_SECONDS));
     for (Limit limit : limits) {
       for (int i = Arrays.binarySearch(micros, limit.from); micros[i] < limit.to; i++) {
         speeds[i] = Math.min(speeds[i], limit.speed);
@@ -40,11 +43,11 @@ final class Pace {
   }
 
   double seconds(double virtualMicros) {
-    return interpolate(virtualMicros, micros, seconds, 1 / WAITING);
+    return interpolate(virtualMicros, micros, seconds, 1 / IDLE_SPEED);
   }
 
   double micros(double screenSeconds) {
-    return interpolate(screenSeconds, seconds, micros, WAITING);
+    return interpolate(screenSeconds, seconds, micros, IDLE_SPEED);
   }
 
   private static double interpolate(double x, double[] xs, double[] ys, double slopeAfterLast) {

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.playback.Cut;
@@ -13,19 +14,23 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.NodeState;
 
 /**
- * Draws the network: a faint line between servers that can talk, a bar on a single cut link, and
- * the sides of a partition. One straight border divides two sides if it can. Otherwise each smaller
- * side gets a fence, so any grouping can be drawn without moving a node.
+ * Draws the network behind the nodes of the cluster view: a faint line between servers that can
+ * communicate, a bar across a single cut link, and the sides of a partition.
+ *
+ * <p>Each side but the largest gets a tinted background. If there are two sides and a straight line
+ * separates them, that line is their border. Otherwise each tinted side gets a <em>fence</em>, an
+ * outline around its nodes, so that any partition can be drawn without moving a node. A lane is a
+ * node's index.
  */
 final class PartitionMarks {
   /** The strength of the darkest side's tint. The side with the most servers has none. */
-  private static final double TINT = 0.14;
+  private static final double MAX_TINT = 0.14;
 
-  private static final double NARROWEST_GAP = 8;
-  private static final double BORDER = 3;
+  private static final double MIN_GAP_FOR_BORDER = 8;
+  private static final double BORDER_WIDTH = 3;
 
   /** Half the width of the path that joins a client to its servers. */
-  private static final double CORRIDOR = 9;
+  private static final double CORRIDOR_HALF_WIDTH = 9;
 
   private final Timeline run;
   private final List<NodeState> nodes;
@@ -33,7 +38,10 @@ final class PartitionMarks {
   private final Pen pen;
   private final List<Cut> cuts;
 
-  /** The largest first. A client that reaches all servers is on no side. */
+  /**
+   * The lanes on each side of the partition, beginning with the side that has the most servers. A
+   * client that reaches all servers is on no side.
+   */
   private final List<List<Integer>> sides = new ArrayList<>();
 
   /** A straight border, by the direction of its tinted side and its distance from the origin. */
@@ -54,23 +62,25 @@ final class PartitionMarks {
       cut.groups().forEach(group -> sides.add(group.stream().filter(ring::has).toList()));
     }
     sides.removeIf(List::isEmpty);
-    List<Integer> named = members();
-    if (named.stream().distinct().count() < named.size()) {
+    List<Integer> assigned = nodesOnAnySide();
+    if (assigned.stream().distinct().count() < assigned.size()) {
       sides.clear(); // Groups that share a node have no border, only cut links.
-    } else if (!named.isEmpty()) {
+    } else if (!assigned.isEmpty()) {
+      // A running server that is in no group is isolated.
       run.peerLanes().stream()
-          .filter(lane -> !named.contains(lane) && !nodes.get(lane).down())
+          .filter(lane -> !assigned.contains(lane) && !nodes.get(lane).down())
           .forEach(lane -> sides.add(List.of(lane)));
     }
     sides.sort(
-        Comparator.comparing(side -> -side.stream().filter(it -> !run.isClient(it)).count()));
+        Comparator.comparing(side -> -side.stream().filter(lane -> !run.isClient(lane)).count()));
   }
 
-  private List<Integer> members() {
+  private List<Integer> nodesOnAnySide() {
     return sides.stream().flatMap(List::stream).toList();
   }
 
-  private int side(int lane) {
+  /** The index of a node's side in {@link #sides}, or -1. */
+  private int sideOf(int lane) {
     return IntStream.range(0, sides.size())
         .filter(i -> sides.get(i).contains(lane))
         .findAny()
@@ -80,52 +90,59 @@ final class PartitionMarks {
   /** The background of a node's side. */
   int tint(int lane) {
     return pen.theme.faint(
-        pen.theme.second(), side(lane) <= 0 ? 0 : TINT * side(lane) / (sides.size() - 1));
+        pen.theme.second(), sideOf(lane) <= 0 ? 0 : MAX_TINT * sideOf(lane) / (sides.size() - 1));
   }
 
   void draw() {
     // If possible, the clients that reach all servers stay on the untinted side.
-    straight(IntStream.range(0, nodes.size()).boxed().toList())
-        .or(() -> straight(members()))
-        .ifPresentOrElse(this::divide, () -> sides.stream().skip(1).forEach(this::fence));
+    findStraightBorder(IntStream.range(0, nodes.size()).boxed().toList())
+        .or(() -> findStraightBorder(nodesOnAnySide()))
+        .ifPresentOrElse(
+            this::drawStraightBorder, () -> sides.stream().skip(1).forEach(this::drawFence));
     for (int a : run.peerLanes()) {
       for (int b : run.peerLanes()) {
         boolean alive = !nodes.get(a).down() && !nodes.get(b).down();
-        if (b < a && alive && ring.areLinked(a, b) && side(a) == side(b)) {
-          link(a, b);
+        if (b < a && alive && ring.areLinked(a, b) && sideOf(a) == sideOf(b)) {
+          drawLink(a, b);
         }
       }
     }
   }
 
-  /** The border that keeps farthest from some nodes, if a straight one separates the sides. */
-  private Optional<Border> straight(List<Integer> lanes) {
+  /**
+   * Finds the straight border with the widest gap to the given nodes, if there are two sides. It
+   * tries directions two degrees apart, and projects the nodes onto each.
+   */
+  private Optional<Border> findStraightBorder(List<Integer> lanes) {
     Border best = null;
-    double widest = NARROWEST_GAP;
+    double widestGap = MIN_GAP_FOR_BORDER;
     BitSet tinted = new BitSet();
-    lanes.forEach(lane -> tinted.set(lane, side(lane) > 0));
+    lanes.forEach(lane -> tinted.set(lane, sideOf(lane) > 0));
     for (int degrees = 0; degrees < 360 && sides.size() == 2; degrees += 2) {
       double angle = Math.toRadians(degrees);
-      Point unit = Pen.ahead(new Point(0, 0), angle, 1);
+      Point direction = Pen.ahead(new Point(0, 0), angle, 1);
       double plainEnds = Double.NEGATIVE_INFINITY;
       double tintBegins = Double.POSITIVE_INFINITY;
       for (int lane : lanes) {
-        double along = ring.place(lane).x() * unit.x() + ring.place(lane).y() * unit.y();
+        double along = ring.place(lane).x() * direction.x() + ring.place(lane).y() * direction.y();
         if (tinted.get(lane)) {
           tintBegins = Math.min(tintBegins, along - ring.radius(lane));
         } else {
           plainEnds = Math.max(plainEnds, along + ring.radius(lane));
         }
       }
-      if (tintBegins - plainEnds > widest) {
-        widest = tintBegins - plainEnds;
+      if (tintBegins - plainEnds > widestGap) {
+        widestGap = tintBegins - plainEnds;
         best = new Border(angle, (plainEnds + tintBegins) / 2);
       }
     }
     return Optional.ofNullable(best);
   }
 
-  private void divide(Border border) {
+  /**
+   * Clips the ring's area to the border's tinted side, fills that polygon, and draws the border.
+   */
+  private void drawStraightBorder(Border border) {
     Box box = ring.area;
     List<Point> corners =
         List.of(
@@ -134,64 +151,82 @@ final class PartitionMarks {
             new Point(box.right(), box.bottom()),
             new Point(box.x(), box.bottom()));
     List<Point> tinted = new ArrayList<>();
-    List<Point> ends = new ArrayList<>();
+    List<Point> borderEnds = new ArrayList<>();
     for (int i = 0; i < corners.size(); i++) {
       Point from = corners.get(i);
       Point to = corners.get((i + 1) % corners.size());
-      double here = border.depth(from);
-      double there = border.depth(to);
-      if (here >= 0) {
+      double fromDepth = border.depth(from);
+      double toDepth = border.depth(to);
+      if (fromDepth >= 0) {
         tinted.add(from);
       }
-      if ((here >= 0) != (there >= 0)) {
-        Point end = from.toward(to, here / (here - there));
+      if ((fromDepth >= 0) != (toDepth >= 0)) {
+        Point end = from.toward(to, fromDepth / (fromDepth - toDepth));
         tinted.add(end);
-        ends.add(end);
+        borderEnds.add(end);
       }
     }
     pen.area(tinted, tint(sides.get(1).get(0)));
-    pen.path(ends, BORDER, pen.theme.muted());
+    pen.path(borderEnds, BORDER_WIDTH, pen.theme.muted());
   }
 
-  private void fence(List<Integer> side) {
-    surround(side, BORDER, pen.theme.muted());
+  /** Paints the side's shape twice, first slightly larger, which leaves an outline. */
+  private void drawFence(List<Integer> side) {
+    surround(side, BORDER_WIDTH, pen.theme.muted());
     surround(side, 0, tint(side.get(0)));
   }
 
-  /** Paints around the nodes of a side, and joins them where no other node is in the way. */
+  /**
+   * Paints a disc under each node of a side, and corridors between them, all enlarged by {@code
+   * edge}.
+   */
   private void surround(List<Integer> side, double edge, int ink) {
-    List<Integer> servers = side.stream().filter(lane -> !run.isClient(lane)).toList();
-    for (int a : side) {
-      double radius = ring.radius(a) + (ring.isNarrow() || run.isClient(a) ? 11 : 20);
-      pen.disc(ring.place(a), radius + edge, ink);
-      double half = run.isClient(a) ? CORRIDOR : radius;
-      servers.stream()
-          .filter(b -> b != a && ring.gap(ring.place(a), ring.place(b), a, b) > half)
-          // A corridor across the ring would look like a wall between the other servers.
-          .filter(
-              b ->
-                  !run.isClient(a)
-                      || ring.place(a).distance(ring.place(b)) < 0.6 * ring.area.width())
-          .sorted(Comparator.comparing(b -> ring.place(a).distance(ring.place(b))))
-          .limit(run.isClient(a) ? 1 : servers.size())
-          .forEach(b -> pen.path(List.of(ring.place(a), ring.place(b)), 2 * (half + edge), ink));
+    for (int node : side) {
+      double radius = ring.radius(node) + (ring.isNarrow() || run.isClient(node) ? 11 : 20);
+      pen.disc(ring.place(node), radius + edge, ink);
+      double halfWidth = run.isClient(node) ? CORRIDOR_HALF_WIDTH : radius;
+      for (int server : corridorEnds(node, side, halfWidth)) {
+        pen.path(List.of(ring.place(node), ring.place(server)), 2 * (halfWidth + edge), ink);
+      }
     }
   }
 
-  private void link(int a, int b) {
-    boolean forth = cuts.stream().anyMatch(cut -> cut.parts(a, b));
-    boolean back = cuts.stream().anyMatch(cut -> cut.parts(b, a));
-    Point from = ring.place(forth ? a : b);
-    Point to = ring.place(forth ? b : a);
-    pen.line(from, to, 1.5, 0, pen.theme.faint(pen.theme.muted(), side(a) > 0 ? 0.7 : 0.35));
-    if (!forth && !back) {
+  /**
+   * The servers of a side that a corridor from {@code node} reaches without touching another node.
+   * A client gets only the nearest.
+   */
+  private List<Integer> corridorEnds(int node, List<Integer> side, double halfWidth) {
+    Point start = ring.place(node);
+    Stream<Integer> reachable =
+        side.stream()
+            .filter(lane -> lane != node && !run.isClient(lane))
+            .filter(server -> ring.gap(start, ring.place(server), node, server) > halfWidth)
+            .sorted(Comparator.comparing(server -> start.distance(ring.place(server))));
+    if (!run.isClient(node)) {
+      return reachable.toList();
+    }
+    // A corridor across the ring would look like a wall between the other servers.
+    double maxLength = 0.6 * ring.area.width();
+    return reachable
+        .filter(server -> start.distance(ring.place(server)) < maxLength)
+        .limit(1)
+        .toList();
+  }
+
+  private void drawLink(int a, int b) {
+    boolean isCutFromA = cuts.stream().anyMatch(cut -> cut.parts(a, b));
+    boolean isCutFromB = cuts.stream().anyMatch(cut -> cut.parts(b, a));
+    Point from = ring.place(isCutFromA ? a : b);
+    Point to = ring.place(isCutFromA ? b : a);
+    pen.line(from, to, 1.5, 0, pen.theme.faint(pen.theme.muted(), sideOf(a) > 0 ? 0.7 : 0.35));
+    if (!isCutFromA && !isCutFromB) {
       return;
     }
     Point middle = from.toward(to, 0.5);
     double angle = from.angleTo(to);
     int ink = pen.theme.muted();
     pen.line(Pen.beside(middle, angle, 14), Pen.beside(middle, angle, -14), 5, 0, ink);
-    if (forth != back) {
+    if (isCutFromA != isCutFromB) {
       pen.arrowhead(Pen.ahead(middle, angle, -3), angle, 12, ink); // The blocked direction.
     }
   }

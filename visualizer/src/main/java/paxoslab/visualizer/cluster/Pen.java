@@ -10,10 +10,12 @@ import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.canvas.Theme;
 
 /**
- * Collects the {@link Mark}s of a frame, and scales them. Coordinates are pixels of a 1280 by 720
- * window.
+ * Draws shapes and text for the cluster view, by collecting them as {@link Mark}s. Callers use the
+ * pixel coordinates of a 1280 by 720 window, and the pen scales them to the real frame. An {@code
+ * ink} is an ARGB colour.
  */
 final class Pen {
+  // Text alignments: the fraction of a text's width that lies left of its anchor point.
   static final double LEFT = 0;
   static final double CENTRE = 0.5;
   static final double RIGHT = 1;
@@ -25,6 +27,11 @@ final class Pen {
 
   /** The radius of a numbered disc. */
   static final double DISC = 13;
+
+  /**
+   * The distance from the middle of a line of text to its baseline, as a fraction of the font size.
+   */
+  static final double BASELINE_OFFSET = 0.35;
 
   private static final int ARC_PIECES = 40;
 
@@ -77,8 +84,8 @@ final class Pen {
   void arc(Point centre, double radius, double from, double to, double width, int ink) {
     List<Point> points = new ArrayList<>();
     for (int i = 0; i <= ARC_PIECES; i++) {
-      double share = from + (to - from) * i / ARC_PIECES;
-      points.add(scaled(ahead(centre, Math.PI * (2 * share - 0.5), radius)));
+      double fraction = from + (to - from) * i / ARC_PIECES;
+      points.add(scaled(ahead(centre, Math.PI * (2 * fraction - 0.5), radius)));
     }
     marks.add(new Mark.Path(points, width * scale, 0, ink));
   }
@@ -100,17 +107,17 @@ final class Pen {
     marks.add(new Mark.Area(corners.stream().map(this::scaled).toList(), ink));
   }
 
-  void fill(Box box, double corner, int ink) {
+  void fill(Box box, double cornerRadius, int ink) {
     Point at = scaled(new Point(box.x(), box.y()));
     marks.add(
         new Mark.Box(
-            at.x(), at.y(), box.width() * scale, box.height() * scale, corner * scale, ink));
+            at.x(), at.y(), box.width() * scale, box.height() * scale, cornerRadius * scale, ink));
   }
 
   /** Draws a box with a border, filled with the background colour. */
-  void outline(Box box, double corner, double border, int ink) {
-    fill(box, corner, ink);
-    fill(box.grown(-border), Math.max(0, corner - border), theme.ground());
+  void outline(Box box, double cornerRadius, double border, int ink) {
+    fill(box, cornerRadius, ink);
+    fill(box.grown(-border), Math.max(0, cornerRadius - border), theme.ground());
   }
 
   /** Draws a text centred vertically on a point, and returns its width. */
@@ -121,7 +128,10 @@ final class Pen {
     double width = width(text, font);
     marks.add(
         new Mark.Words(
-            scaled(at.plus(-align * width, font.size() * 0.35)), text, scaled(font), ink));
+            scaled(at.plus(-align * width, font.size() * BASELINE_OFFSET)),
+            text,
+            scaled(font),
+            ink));
     return width;
   }
 
@@ -141,13 +151,13 @@ final class Pen {
     return text.substring(0, Math.max(1, length)).stripTrailing() + "…";
   }
 
-  /** Wraps a text into at most {@code mostLines} lines. The last one may end with an ellipsis. */
-  List<String> wrap(String text, Font font, double width, int mostLines) {
+  /** Wraps a text into at most {@code maxLines} lines. The last one may end with an ellipsis. */
+  List<String> wrap(String text, Font font, double width, int maxLines) {
     List<String> lines = new ArrayList<>();
     String line = "";
     for (String word : text.strip().split("\\s+", -1)) {
       String longer = line.isEmpty() ? word : line + " " + word;
-      if (!line.isEmpty() && lines.size() < mostLines - 1 && width(longer, font) > width) {
+      if (!line.isEmpty() && lines.size() < maxLines - 1 && width(longer, font) > width) {
         lines.add(fit(line, font, width));
         line = word;
       } else {
@@ -173,10 +183,12 @@ final class Pen {
     return new Point(box.x() + box.width() / 2, box.y() + box.height() / 2);
   }
 
+  /** The point at a distance from {@code at}, in the direction {@code angle} (in radians). */
   static Point ahead(Point at, double angle, double distance) {
     return at.plus(Math.cos(angle) * distance, Math.sin(angle) * distance);
   }
 
+  /** The point to the right of {@code at}, as seen when facing in the direction {@code angle}. */
   static Point beside(Point at, double angle, double toTheRight) {
     return ahead(at, angle + Math.PI / 2, toTheRight);
   }

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.PrepareArgs;
@@ -17,17 +18,17 @@ import paxoslab.visualizer.playback.state.ValueLabel;
 final class RetryHeadlines {
   private final Timeline run;
 
-  /** By a proposer's lane and instance. */
+  /** The key is (proposer, instance). */
   private final Map<List<Integer>, Attempt> attempts = new HashMap<>();
 
   /** A proposer's own value, and the ballots of its last requests. */
   private static final class Attempt {
-    final @Nullable Object own;
-    int prepared = -1;
-    int proposed = -1;
+    final @Nullable Object ownValue;
+    int lastPrepareBallot = -1;
+    int lastAcceptBallot = -1;
 
-    Attempt(@Nullable Object own) {
-      this.own = own;
+    Attempt(@Nullable Object ownValue) {
+      this.ownValue = ownValue;
     }
   }
 
@@ -35,40 +36,45 @@ final class RetryHeadlines {
     this.run = run;
   }
 
-  /** The headline of an event, or "". Call it for all events, in order. */
-  String next(int index) {
+  /** The headline of an event, if it has one. Call it for all events, in order. */
+  Optional<String> next(int index) {
     int lane = run.lane(index);
     if (run.event(index) instanceof TraceEvent.Call call && call.op().equals("start")) {
       attempts.put(List.of(lane, call.seq()), new Attempt(call.value()));
     } else if (run.carries(index) instanceof PrepareArgs prepare) {
       Attempt attempt = attempts.get(List.of(lane, prepare.seq()));
-      if (attempt != null && prepare.n() > attempt.prepared) {
-        boolean retries = attempt.prepared >= 0;
-        attempt.prepared = prepare.n();
-        return retries ? run.laneName(lane) + " retries with ballot " + prepare.n() : "";
+      if (attempt != null && prepare.n() > attempt.lastPrepareBallot) {
+        boolean retries = attempt.lastPrepareBallot >= 0;
+        attempt.lastPrepareBallot = prepare.n();
+        return retries
+            ? Optional.of(run.laneName(lane) + " retries with ballot " + prepare.n())
+            : Optional.empty();
       }
     } else if (run.carries(index) instanceof AcceptArgs accept) {
       Attempt attempt = attempts.get(List.of(lane, accept.seq()));
-      if (attempt != null && accept.n() > attempt.proposed) {
-        attempt.proposed = accept.n();
-        return Objects.equals(accept.v(), attempt.own) ? "" : adoption(lane, accept, attempt);
+      if (attempt != null && accept.n() > attempt.lastAcceptBallot) {
+        attempt.lastAcceptBallot = accept.n();
+        return Objects.equals(accept.v(), attempt.ownValue)
+            ? Optional.empty()
+            : Optional.of(describeAdoption(lane, accept, attempt));
       }
     } else if (run.isClient(lane) && run.event(index) instanceof TraceEvent.Send request) {
       int trigger = Origins.trigger(run, index);
       if (trigger >= 0 && run.event(trigger) instanceof TraceEvent.Timeout) {
-        return "%s has no reply, and retries at %s"
-            .formatted(run.laneName(lane), run.laneName(request.to()));
+        return Optional.of(
+            "%s has no reply, and retries at %s"
+                .formatted(run.laneName(lane), run.laneName(request.to())));
       }
     }
-    return "";
+    return Optional.empty();
   }
 
-  private String adoption(int lane, AcceptArgs accept, Attempt attempt) {
+  private String describeAdoption(int lane, AcceptArgs accept, Attempt attempt) {
     return "%s adopts %s instead of its own %s"
-        .formatted(run.laneName(lane), value(accept.v()), value(attempt.own));
+        .formatted(run.laneName(lane), label(accept.v()), label(attempt.ownValue));
   }
 
-  private String value(@Nullable Object value) {
+  private String label(@Nullable Object value) {
     return ValueLabel.of(value, Wording.LABEL_VALUE, run);
   }
 }

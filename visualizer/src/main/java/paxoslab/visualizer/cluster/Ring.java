@@ -10,103 +10,136 @@ import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.playback.Timeline;
 
-/** Places the servers on a ring, or each group on its own ring, and the clients outside. */
+/**
+ * The geometry of the cluster view. It places the servers on a ring that is stretched to fill an
+ * area, and the clients outside it. If there are several replica groups, each forms its own ring.
+ *
+ * <p>It also routes messages around the nodes in their way, and tracks the space that is already
+ * used, so that labels can avoid it. A node is identified by its lane, which is its index in the
+ * run. Sizes are in pixels.
+ */
 final class Ring {
-  private static final double CLIENT = 22;
-  private static final double CLIENT_COLUMN = 64;
+  private static final double CLIENT_RADIUS = 22;
+  private static final double CLIENT_COLUMN_WIDTH = 64;
+  private static final int MAX_CLIENTS_IN_CORNERS = 2;
 
   /** The room for a caption above or below a server, and beside the outermost ones. */
-  private static final double CAPTION = 34;
+  private static final double CAPTION_MARGIN = 34;
 
   /**
    * The radius of a group's ring, as a fraction of the radius of the ring on which the groups lie.
    */
-  private static final double GROUP = 0.6;
+  private static final double GROUP_RADIUS = 0.6;
 
-  /** The sideways offsets that a detour tries. */
-  private static final double[] DETOURS = {40, -40, 70, -70, 100, -100, 140, -140, 180, -180};
+  /**
+   * The candidates for a detour's turning point, as sideways offsets from the middle of the direct
+   * line.
+   */
+  private static final double[] DETOUR_OFFSETS = {
+    40, -40, 70, -70, 100, -100, 140, -140, 180, -180
+  };
 
-  /** The distances from other nodes that an arrow needs, and that leave room for its label. */
-  private static final double NARROW_GAP = 12;
+  /** An arrow needs this distance from the nodes that it passes. */
+  private static final double MIN_CLEARANCE = 12;
 
-  private static final double WIDE_GAP = 45;
+  /** This distance from other nodes also leaves room for the arrow's label. */
+  private static final double LABEL_CLEARANCE = 45;
 
   /** A narrower ring, as on a phone, has smaller labels and margins. */
-  private static final double ROOMY = 560;
+  private static final double MIN_REGULAR_WIDTH = 560;
 
   final Box area;
   private final Timeline run;
-  private final Point[] places;
-  private final double[] captionOffsets;
-  private final double radius;
 
-  /** The texts and arrowheads so far, which later labels avoid. */
-  private final List<Box> taken = new ArrayList<>();
+  /** The centre of each node, by lane. */
+  private final Point[] centres;
+
+  /** The vertical distance from each node's centre to its caption; negative means above. */
+  private final double[] captionOffsets;
+
+  private final double serverRadius;
+
+  /** The boxes of the texts and arrowheads drawn so far, which later labels avoid. */
+  private final List<Box> reservedBoxes = new ArrayList<>();
 
   Ring(Timeline run, Box area) {
     this.run = run;
     this.area = area;
-    this.places = new Point[run.laneNames().size()];
-    this.radius = Math.max(20, Math.min(45, 60 - 3.0 * run.peerLanes().size()));
+    this.centres = new Point[run.laneNames().size()];
+    // The more servers there are, the smaller they are drawn.
+    this.serverRadius = Math.max(20, Math.min(45, 60 - 3.0 * run.peerLanes().size()));
     List<Integer> clients = new ArrayList<>();
-    for (int lane = 0; lane < places.length; lane++) {
+    for (int lane = 0; lane < centres.length; lane++) {
       if (run.isClient(lane)) {
         clients.add(lane);
       }
     }
     placeClients(clients);
-    placeServers(clients.size() > 2 ? CLIENT_COLUMN : 0);
-    captionOffsets = IntStream.range(0, places.length).mapToDouble(this::captionOffset).toArray();
+    placeServers(clients.size() > MAX_CLIENTS_IN_CORNERS ? CLIENT_COLUMN_WIDTH : 0);
+    captionOffsets = IntStream.range(0, centres.length).mapToDouble(this::captionOffset).toArray();
   }
 
   boolean isNarrow() {
-    return area.width() < ROOMY;
+    return area.width() < MIN_REGULAR_WIDTH;
   }
 
   /** Two clients fit into the upper corners. More need a column to the left of the ring. */
   private void placeClients(List<Integer> clients) {
-    Point first = new Point(area.x() + CLIENT + 14, area.y() + CAPTION + CLIENT - 8);
+    Point first =
+        new Point(area.x() + CLIENT_RADIUS + 14, area.y() + CAPTION_MARGIN + CLIENT_RADIUS - 8);
     Point last =
-        clients.size() > 2
-            ? new Point(first.x(), area.bottom() - CAPTION - CLIENT)
-            : new Point(area.right() - CLIENT - 14, first.y());
+        clients.size() > MAX_CLIENTS_IN_CORNERS
+            ? new Point(first.x(), area.bottom() - CAPTION_MARGIN - CLIENT_RADIUS)
+            : new Point(area.right() - CLIENT_RADIUS - 14, first.y());
     for (int i = 0; i < clients.size(); i++) {
-      places[clients.get(i)] = first.toward(last, (double) i / Math.max(1, clients.size() - 1));
+      centres[clients.get(i)] = first.toward(last, (double) i / Math.max(1, clients.size() - 1));
     }
   }
 
+  /**
+   * Arranges the servers around a unit circle, and then stretches them over the area, leaving
+   * {@code indent} free on the left.
+   */
   private void placeServers(double indent) {
     List<Integer> servers = run.peerLanes();
     var groups = servers.stream().map(run::group).distinct().toList();
-    List<Point> onCircle = new ArrayList<>();
+    List<Point> unscaled = new ArrayList<>();
     for (int server : servers) {
       List<Integer> members = servers.stream().filter(other -> areLinked(server, other)).toList();
       Point centre = onRing(new Point(0, 0), 1, groups.indexOf(run.group(server)), groups.size());
-      onCircle.add(onRing(centre, GROUP, members.indexOf(server), members.size()));
+      unscaled.add(onRing(centre, GROUP_RADIUS, members.indexOf(server), members.size()));
     }
-    double margin = radius + CAPTION;
-    double beside = isNarrow() ? radius + 14 : margin;
-    DoubleSummaryStatistics xs = onCircle.stream().mapToDouble(Point::x).summaryStatistics();
-    DoubleSummaryStatistics ys = onCircle.stream().mapToDouble(Point::y).summaryStatistics();
+    double margin = serverRadius + CAPTION_MARGIN;
+    double sideMargin = isNarrow() ? serverRadius + 14 : margin;
+    DoubleSummaryStatistics xs = unscaled.stream().mapToDouble(Point::x).summaryStatistics();
+    DoubleSummaryStatistics ys = unscaled.stream().mapToDouble(Point::y).summaryStatistics();
     for (int i = 0; i < servers.size(); i++) {
-      Point unit = onCircle.get(i);
-      places[servers.get(i)] =
+      Point point = unscaled.get(i);
+      centres[servers.get(i)] =
           new Point(
-              stretch(unit.x(), xs, area.x() + indent + beside, area.right() - beside),
-              stretch(unit.y(), ys, area.y() + margin, area.bottom() - margin));
+              stretch(point.x(), xs, area.x() + indent + sideMargin, area.right() - sideMargin),
+              stretch(point.y(), ys, area.y() + margin, area.bottom() - margin));
     }
   }
 
-  /** Places points clockwise from the top, except that two are side by side. */
-  private static Point onRing(Point centre, double radius, int place, int count) {
+  /**
+   * One of {@code count} points that are spaced evenly on a circle, clockwise from the top. Two
+   * points lie side by side, and a single one in the centre.
+   */
+  private static Point onRing(Point centre, double radius, int index, int count) {
     double first = count == 2 ? Math.PI : -Math.PI / 2;
-    return Pen.ahead(centre, first + 2 * Math.PI * place / count, count == 1 ? 0 : radius);
+    return Pen.ahead(centre, first + 2 * Math.PI * index / count, count == 1 ? 0 : radius);
   }
 
-  private static double stretch(double value, DoubleSummaryStatistics all, double from, double to) {
-    double span = all.getMax() - all.getMin();
-    double share = span < 0.01 ? 0.5 : (value - all.getMin()) / span;
-    return from + share * (to - from);
+  /**
+   * Maps a value linearly from its range to [from, to], or to the middle if the range is a single
+   * point.
+   */
+  private static double stretch(
+      double value, DoubleSummaryStatistics range, double from, double to) {
+    double span = range.getMax() - range.getMin();
+    double fraction = span < 0.01 ? 0.5 : (value - range.getMin()) / span;
+    return from + fraction * (to - from);
   }
 
   /** True for two servers of one group, and for any two if there are no groups. */
@@ -114,77 +147,85 @@ final class Ring {
     return run.group(server).equals(run.group(other));
   }
 
-  /** False for a lane that a damaged trace names, but doesn't list. */
+  /** False for a lane that doesn't exist, which an event of a damaged trace may refer to. */
   boolean has(int lane) {
-    return lane >= 0 && lane < places.length;
+    return lane >= 0 && lane < centres.length;
   }
 
   Point place(int lane) {
-    return places[lane];
+    return centres[lane];
   }
 
   Optional<Integer> nodeAt(Point point) {
-    return IntStream.range(0, places.length)
+    return IntStream.range(0, centres.length)
         .boxed()
-        .filter(lane -> places[lane].distance(point) <= radius(lane) + 2)
+        .filter(lane -> centres[lane].distance(point) <= radius(lane) + 2)
         .findFirst();
   }
 
   double radius(int lane) {
-    return run.isClient(lane) ? CLIENT : radius;
+    return run.isClient(lane) ? CLIENT_RADIUS : serverRadius;
   }
 
   /** The middle of a node's caption: above it, or below if that is the outside of its ring. */
   Point caption(int lane) {
-    return places[lane].plus(0, captionOffsets[lane]);
+    return centres[lane].plus(0, captionOffsets[lane]);
   }
 
   private double captionOffset(int lane) {
     if (run.isClient(lane)) {
-      return -CLIENT - 10;
+      return -CLIENT_RADIUS - 10;
     }
     double middle =
         run.peerLanes().stream()
             .filter(other -> areLinked(lane, other))
-            .mapToDouble(other -> places[other].y())
+            .mapToDouble(other -> centres[other].y())
             .average()
             .orElseThrow();
-    return (places[lane].y() <= middle + 1 ? -1 : 1) * (radius + 22);
+    boolean isInUpperHalf = centres[lane].y() <= middle + 1;
+    return (isInUpperHalf ? -1 : 1) * (serverRadius + 22);
   }
 
-  /** The point at which a message turns to avoid other nodes; empty if it can go straight. */
-  Optional<Point> detour(int one, int other) {
-    Point from = places[Math.min(one, other)];
-    Point to = places[Math.max(one, other)];
-    if (gap(from, to, one, other) >= NARROW_GAP) {
+  /**
+   * The point at which a message turns to avoid other nodes; empty if it can go straight, or if no
+   * detour is clear. Both directions use the same point.
+   */
+  Optional<Point> detour(int sender, int receiver) {
+    Point from = centres[Math.min(sender, receiver)];
+    Point to = centres[Math.max(sender, receiver)];
+    if (gap(from, to, sender, receiver) >= MIN_CLEARANCE) {
       return Optional.empty();
     }
     Point best = null;
-    double highest = Double.NEGATIVE_INFINITY;
-    for (double offset : DETOURS) {
+    double bestScore = Double.NEGATIVE_INFINITY;
+    for (double offset : DETOUR_OFFSETS) {
       Point turn = Pen.beside(from.toward(to, 0.5), from.angleTo(to), offset);
-      double gap = Math.min(gap(from, turn, one, other), gap(turn, to, one, other));
+      double clearance =
+          Math.min(gap(from, turn, sender, receiver), gap(turn, to, sender, receiver));
       // A long detour would seem to lead to another node.
-      double score = Math.min(gap, WIDE_GAP) - Math.abs(offset) / 4;
-      if (gap > NARROW_GAP && score > highest && area.overlaps(Box.around(turn, 1, 1))) {
+      double score = Math.min(clearance, LABEL_CLEARANCE) - Math.abs(offset) / 4;
+      if (clearance > MIN_CLEARANCE && score > bestScore && area.overlaps(Box.around(turn, 1, 1))) {
         best = turn;
-        highest = score;
+        bestScore = score;
       }
     }
     return Optional.ofNullable(best);
   }
 
-  /** The distance from a line to the nearest node, apart from two. */
-  double gap(Point from, Point to, int one, int other) {
-    double gap = Double.POSITIVE_INFINITY;
-    for (int lane = 0; lane < places.length; lane++) {
-      Point at = places[lane];
-      if (lane != one && lane != other) {
+  /**
+   * The distance from a line segment to the rim of the nearest node other than the sender and the
+   * receiver.
+   */
+  double gap(Point from, Point to, int sender, int receiver) {
+    double clearance = Double.POSITIVE_INFINITY;
+    for (int lane = 0; lane < centres.length; lane++) {
+      Point at = centres[lane];
+      if (lane != sender && lane != receiver) {
         double distance = Line2D.ptSegDist(from.x(), from.y(), to.x(), to.y(), at.x(), at.y());
-        gap = Math.min(gap, distance - radius(lane));
+        clearance = Math.min(clearance, distance - radius(lane));
       }
     }
-    return gap;
+    return clearance;
   }
 
   /** The nearest box of the same size inside the area. */
@@ -195,19 +236,19 @@ final class Ring {
   }
 
   void reserve(Box box) {
-    taken.add(box);
+    reservedBoxes.add(box);
   }
 
   /** How deeply a box cuts into the nodes and the reserved boxes, in pixels; 0 if it is free. */
   double overlap(Box box) {
     double depth = 0;
-    for (Box other : taken) {
-      double across = Math.min(box.right() - other.x(), other.right() - box.x());
-      double down = Math.min(box.bottom() - other.y(), other.bottom() - box.y());
-      depth += Math.max(0, Math.min(across, down));
+    for (Box other : reservedBoxes) {
+      double horizontal = Math.min(box.right() - other.x(), other.right() - box.x());
+      double vertical = Math.min(box.bottom() - other.y(), other.bottom() - box.y());
+      depth += Math.max(0, Math.min(horizontal, vertical));
     }
-    for (int lane = 0; lane < places.length; lane++) {
-      Point at = places[lane];
+    for (int lane = 0; lane < centres.length; lane++) {
+      Point at = centres[lane];
       Point nearest =
           new Point(
               Math.max(box.x(), Math.min(at.x(), box.right())),

@@ -9,23 +9,23 @@ import paxoslab.visualizer.playback.protocol.LogTerms;
 import paxoslab.visualizer.playback.protocol.NodeState;
 import paxoslab.visualizer.playback.protocol.Protocol;
 
-/** Puts the picture of the ring into sentences, for screen readers. */
+/** Describes the cluster view after the event at {@code index} in sentences, for screen readers. */
 record RingDescription(Timeline run, int index, List<NodeState> nodes) {
-  /** Like the table, it has only the end of a long log. */
-  private static final int ENTRIES = 5;
+  /** Only the end of a long log is described, as in the drawn table. */
+  private static final int MAX_ENTRIES = 5;
 
-  /** The nodes and the partition, followed by more sentences. */
-  String with(List<String> more) {
+  /** Describes the nodes and the partition, and appends the given sentences. */
+  String with(List<String> extraSentences) {
     List<String> sentences = new ArrayList<>();
     for (int lane = 0; lane < nodes.size(); lane++) {
-      sentences.add(node(lane));
+      sentences.add(describeNode(lane));
     }
     Cut.after(index, run).forEach(cut -> sentences.add(cut.words(run, any -> true)));
-    sentences.addAll(more);
+    sentences.addAll(extraSentences);
     return sentences.stream().collect(Collectors.joining(". ", "", "."));
   }
 
-  private String node(int lane) {
+  private String describeNode(int lane) {
     NodeState node = nodes.get(lane);
     Protocol protocol = Protocol.of(run);
     int instance = protocol.currentInstance(index);
@@ -38,21 +38,21 @@ record RingDescription(Timeline run, int index, List<NodeState> nodes) {
             .orElse(node.role());
     List<String> parts = new ArrayList<>(node.down() ? List.of("crashed") : List.of(state, role));
     parts.removeIf(String::isEmpty);
-    protocol.log().ifPresent(terms -> parts.addAll(entries(node.log(), terms)));
+    protocol.log().ifPresent(terms -> parts.addAll(describeEntries(node.log(), terms)));
     String name = (run.isClient(lane) ? "Client " : "Server ") + run.laneName(lane);
     return parts.isEmpty() ? name : name + ": " + String.join("; ", parts);
   }
 
-  private static List<String> entries(List<NodeState.Cell> log, LogTerms terms) {
+  private static List<String> describeEntries(List<NodeState.Cell> log, LogTerms terms) {
     List<String> entries = new ArrayList<>();
-    for (int place = Math.max(0, log.size() - ENTRIES); place < log.size(); place++) {
-      NodeState.Cell cell = log.get(place);
+    for (int position = Math.max(0, log.size() - MAX_ENTRIES); position < log.size(); position++) {
+      NodeState.Cell cell = log.get(position);
       if (cell.equals(NodeState.Cell.FORGOTTEN)) {
-        entries.add("value forgotten" + terms.in(place));
+        entries.add("value forgotten" + terms.in(position));
       } else if (!cell.isEmpty()) {
         String status = cell.decided() ? terms.finalLabel() : terms.tentativeLabel();
         String number = cell.number() < 0 ? "" : ", " + terms.number() + " " + cell.number();
-        entries.add(cell.label() + " " + status + terms.in(place) + number);
+        entries.add(cell.label() + " " + status + terms.in(position) + number);
       }
     }
     return entries;

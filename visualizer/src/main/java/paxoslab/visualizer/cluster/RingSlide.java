@@ -21,213 +21,260 @@ import paxoslab.visualizer.playback.protocol.NodeState;
 import paxoslab.visualizer.playback.protocol.Protocol;
 
 /**
- * The picture of a lecture's slide on the ring, and the animation that leads to it: the servers,
- * their logs, the latest majorities, and the messages that the slide is about. The visualizer and
- * exported pages both use it.
+ * Draws a slide of a lecture as servers on a ring, with their logs, the latest majorities, and the
+ * messages that the slide refers to. The visualizer and exported pages both use it.
+ *
+ * <p>A lecture is a recorded run with notes attached to some of its events, and each note is a
+ * slide. A note may ask the audience a question. While that question is open, the slide hides
+ * everything that would answer it.
+ *
+ * <p>{@link #draw} returns the slide's still frame, and {@link #drawOnTheWay} the frames of the
+ * animation that leads to it. Events are identified by their index in the run.
  */
 public final class RingSlide {
-  /** The sizes, in pixels, of a wide and of a tall frame that need no scaling. */
-  private static final Box WIDE = new Box(0, 0, 1200, 470);
+  /** The size, in pixels, that the wide layout is designed for. It is scaled to the real frame. */
+  private static final Box WIDE_SIZE = new Box(0, 0, 1200, 470);
 
-  /** On a phone of 358 by 400 pixels, the smallest type has 11. */
-  private static final Box TALL = new Box(0, 0, 468, 522);
+  /**
+   * The size of the tall layout. Scaled to a phone's 358 by 400 pixels, its smallest font is 11
+   * pixels high.
+   */
+  private static final Box TALL_SIZE = new Box(0, 0, 468, 522);
+
+  /** A frame with a smaller ratio of width to height gets the tall layout. */
+  private static final double MIN_WIDE_ASPECT_RATIO = 1.25;
 
   private static final double MARGIN = 24;
 
-  private static final double ROW = 56;
-  private static final double LOW_ROW = 22;
+  private static final double MAX_ROW_HEIGHT = 56;
+  private static final double COMPACT_ROW_HEIGHT = 22;
 
-  /** In seconds. A longer animation is sped up, so that the class doesn't wait. */
-  private static final double LONGEST = 4;
+  /** A longer animation is sped up, so that the audience doesn't have to wait. */
+  private static final double MAX_ANIMATION_SECONDS = 4;
 
   private final Timeline run;
-  private final int index;
-  private final int shown;
-
-  /** Majorities after this event are hidden, because they might answer the slide's question. */
-  private final int revealed;
-
-  /** The events that the note points to, once it may. */
-  private final List<Integer> marks;
-
-  /** The number of marks that have a caption. */
-  private final int numbered;
-
-  private final Map<DrawingOptions, Picture> resting = new HashMap<>();
+  private final int slideEvent;
 
   /**
-   * The slide at an event, which needn't be a stop.
-   *
-   * @param waits true until the question at that event is answered
+   * The slide shows the state after this event. It may be later than {@link #slideEvent}, to
+   * include an answer.
    */
-  public RingSlide(Timeline run, LectureStops stops, int index, boolean waits) {
-    Note note = stops.notes().get(index);
+  private final int lastShownEvent;
+
+  /** Majorities after this event are hidden, because they might answer the slide's question. */
+  private final int lastRevealedEvent;
+
+  /** The events that the note points to; none while its question is open. */
+  private final List<Integer> citedEvents;
+
+  /** How many of the cited events, from the first, have a numbered caption. */
+  private final int numberedCount;
+
+  /** Caches the still frame for each size and theme. */
+  private final Map<DrawingOptions, Rendering> stillFrames = new HashMap<>();
+
+  /**
+   * Creates the slide at an event, which needn't have a note.
+   *
+   * @param questionIsOpen true until the question at that event is answered
+   */
+  public RingSlide(Timeline run, LectureStops stops, int slideEvent, boolean questionIsOpen) {
+    Note note = stops.notes().get(slideEvent);
     this.run = run;
-    this.index = index;
-    this.shown = LectureStops.shown(note, index, waits, run);
-    this.revealed = waits ? shownBefore(stops) : shown;
-    this.marks = marks(waits ? null : note);
-    this.numbered =
-        note != null && note.labelsMarks() ? Math.min(marks.size(), note.choices().size()) : 0;
+    this.slideEvent = slideEvent;
+    this.lastShownEvent = LectureStops.shown(note, slideEvent, questionIsOpen, run);
+    this.lastRevealedEvent = questionIsOpen ? lastEventOfPreviousSlide(stops) : lastShownEvent;
+    this.citedEvents = eventsCitedBy(questionIsOpen ? null : note);
+    this.numberedCount =
+        note != null && note.labelsMarks()
+            ? Math.min(citedEvents.size(), note.choices().size())
+            : 0;
   }
 
-  private int shownBefore(LectureStops stops) {
-    Map.Entry<Integer, Note> before = stops.notes().lowerEntry(index);
-    return before == null ? -1 : LectureStops.shown(before.getValue(), before.getKey(), false, run);
+  private int lastEventOfPreviousSlide(LectureStops stops) {
+    Map.Entry<Integer, Note> previous = stops.notes().lowerEntry(slideEvent);
+    return previous == null
+        ? -1
+        : LectureStops.shown(previous.getValue(), previous.getKey(), false, run);
   }
 
-  private List<Integer> marks(@Nullable Note note) {
+  private List<Integer> eventsCitedBy(@Nullable Note note) {
     return note == null
         ? List.of()
-        : LectureStops.marks(note, run).stream().filter(mark -> mark <= shown).toList();
+        : LectureStops.marks(note, run).stream().filter(event -> event <= lastShownEvent).toList();
   }
 
-  /** The slide once its animation has ended. */
+  /** Draws the still frame, which is shown once the animation has ended. */
   public Drawing draw(DrawingOptions frame, TextMeasure measure) {
-    return atRest(frame, measure).drawing();
+    return stillFrame(frame, measure).drawing();
   }
 
-  /** The messages in that drawing. */
+  /** The clickable messages in the still frame. */
   public List<MessageTarget> messages(DrawingOptions frame, TextMeasure measure) {
-    return atRest(frame, measure).messages().targets();
+    return stillFrame(frame, measure).messages().targets();
   }
 
-  /** The lane of the node at a pixel of that drawing. */
+  /** The index of the node at a pixel of the still frame. */
   public Optional<Integer> nodeAt(Point pixel, DrawingOptions frame, TextMeasure measure) {
-    Picture picture = atRest(frame, measure);
-    return picture
-        .ring()
-        .nodeAt(new Point(pixel.x() / picture.scale(), pixel.y() / picture.scale()));
+    Rendering still = stillFrame(frame, measure);
+    return still.ring().nodeAt(new Point(pixel.x() / still.scale(), pixel.y() / still.scale()));
   }
 
-  /** The text alternative of that drawing. It reveals no more than the drawing does. */
+  /** Describes the still frame for screen readers, without revealing more than it shows. */
   public String description() {
-    Moment now = Motion.of(run).restAt(shown);
-    List<NodeState> nodes = nodes(now.index());
-    MajorityMarks majorities = new MajorityMarks(run, now.index(), revealed, nodes);
+    Moment now = Motion.of(run).restAt(lastShownEvent);
+    List<NodeState> nodes = nodeStatesAfter(now.index());
+    MajorityMarks majorities = new MajorityMarks(run, now.index(), lastRevealedEvent, nodes);
     return new RingDescription(run, now.index(), nodes).with(majorities.sentences());
   }
 
-  private record Picture(Drawing drawing, MessageMarks messages, Ring ring, double scale) {}
+  /** A drawn frame, with the layout that is needed to resolve clicks. */
+  private record Rendering(Drawing drawing, MessageMarks messages, Ring ring, double scale) {}
 
-  private Picture atRest(DrawingOptions frame, TextMeasure measure) {
-    return resting.computeIfAbsent(frame, any -> drawAtRest(frame, measure));
+  private Rendering stillFrame(DrawingOptions frame, TextMeasure measure) {
+    return stillFrames.computeIfAbsent(frame, any -> renderStillFrame(frame, measure));
   }
 
-  private Picture drawAtRest(DrawingOptions frame, TextMeasure measure) {
-    Moment now = Motion.of(run).restAt(shown);
-    List<Integer> cited = new ArrayList<>(marks);
-    if (cited.isEmpty() && run.size() > 0 && run.event(index) instanceof TraceEvent.Deliver) {
-      cited.add(index);
+  private Rendering renderStillFrame(DrawingOptions frame, TextMeasure measure) {
+    Moment now = Motion.of(run).restAt(lastShownEvent);
+    List<Integer> cited = new ArrayList<>(citedEvents);
+    if (cited.isEmpty() && run.size() > 0 && run.event(slideEvent) instanceof TraceEvent.Deliver) {
+      cited.add(slideEvent);
     }
-    CitedMessages messages = new CitedMessages(run, now, cited, numbered);
-    return draw(frame, measure, messages, messages.flights());
+    CitedMessages messages = new CitedMessages(run, now, cited, numberedCount);
+    return render(frame, measure, messages, messages.flights());
   }
 
   /** The duration of the animation from the slide that showed an earlier event. */
-  public double secondsFrom(int from) {
-    return Math.max(0, Math.min(LONGEST, length(from)));
+  public double secondsFrom(int fromEvent) {
+    return Math.max(0, Math.min(MAX_ANIMATION_SECONDS, naturalSecondsFrom(fromEvent)));
   }
 
-  private double length(int from) {
-    return Motion.of(run).secondsAt(Motion.of(run).restAt(shown))
-        - Motion.of(run).secondsAt(Motion.of(run).restAt(from));
+  /** The duration that the animation would have if it weren't sped up. */
+  private double naturalSecondsFrom(int fromEvent) {
+    return Motion.of(run).secondsAt(Motion.of(run).restAt(lastShownEvent))
+        - Motion.of(run).secondsAt(Motion.of(run).restAt(fromEvent));
   }
 
-  /** A frame of that animation. */
-  public Drawing drawOnTheWay(DrawingOptions frame, TextMeasure measure, int from, double second) {
+  /** Draws the frame at a given second of the animation from an earlier event. */
+  public Drawing drawOnTheWay(
+      DrawingOptions frame, TextMeasure measure, int fromEvent, double second) {
     Motion motion = Motion.of(run);
-    double played = length(from) * second / secondsFrom(from);
-    Moment at = motion.atSecond(motion.secondsAt(Motion.of(run).restAt(from)) + played);
+    double naturalSeconds = naturalSecondsFrom(fromEvent) * second / secondsFrom(fromEvent);
+    Moment at =
+        motion.atSecond(motion.secondsAt(Motion.of(run).restAt(fromEvent)) + naturalSeconds);
     // Later events at the same virtual time would reveal an answer.
-    Moment now = new Moment(at.micros(), Math.max(from, Math.min(at.index(), shown)));
+    Moment now = new Moment(at.micros(), Math.max(fromEvent, Math.min(at.index(), lastShownEvent)));
     List<Flight> flights = CitedMessages.quietIfDelayed(motion.flights(now), now);
-    return draw(frame, measure, new CitedMessages(run, now, List.of(), 0), flights).drawing();
+    return render(frame, measure, new CitedMessages(run, now, List.of(), 0), flights).drawing();
   }
 
-  private Picture draw(
+  private Rendering render(
       DrawingOptions frame, TextMeasure measure, CitedMessages cited, List<Flight> flights) {
     Moment now = cited.now();
-    boolean tall = frame.width() < 1.25 * frame.height();
-    Box usual = tall ? TALL : WIDE;
-    double scale = Math.min(frame.width() / usual.width(), frame.height() / usual.height());
+    boolean tall = frame.width() < MIN_WIDE_ASPECT_RATIO * frame.height();
+    Box baseSize = tall ? TALL_SIZE : WIDE_SIZE;
+    double scale = Math.min(frame.width() / baseSize.width(), frame.height() / baseSize.height());
     double width = frame.width() / scale;
     double height = frame.height() / scale;
     Pen pen = new Pen(frame.theme(), measure, scale);
-    List<NodeState> nodes = nodes(now.index());
-    MajorityMarks majorities = new MajorityMarks(run, now.index(), revealed, nodes);
+    List<NodeState> nodes = nodeStatesAfter(now.index());
+    MajorityMarks majorities = new MajorityMarks(run, now.index(), lastRevealedEvent, nodes);
 
-    LogTerms log = Protocol.of(run).log().filter(any -> longestLog() > 0).orElse(null);
-    Box area = tall ? new Box(0, 0, width, height) : new Box(0.15 * width, 0, 0.7 * width, height);
-    if (log != null) {
-      LogTable table = new LogTable(run, nodes, log, pen, majorities);
+    LogTerms logTerms = Protocol.of(run).log().filter(any -> longestLog() > 0).orElse(null);
+    Box ringArea =
+        tall ? new Box(0, 0, width, height) : new Box(0.15 * width, 0, 0.7 * width, height);
+    if (logTerms != null) {
+      LogTable table = new LogTable(run, nodes, logTerms, pen, majorities);
       Box whole = new Box(0, 0, width, height);
-      area =
+      ringArea =
           tall
-              ? logsBelow(whole, table, majorities, pen)
-              : logsBeside(whole, table, majorities, pen);
+              ? drawLogsBelow(whole, table, majorities, pen)
+              : drawLogsBeside(whole, table, majorities, pen);
     }
 
-    Ring ring = new Ring(run, area);
+    Ring ring = new Ring(run, ringArea);
     NodeMarks servers = new NodeMarks(run, now, nodes, ring, pen);
     MessageMarks messages = new MessageMarks(run, now, ring, pen);
     servers.drawLinks();
     majorities.drawBands(ring, pen);
-    messages.drawArrows(flights, -1);
-    servers.drawNodes(-1, -1);
+    messages.drawArrows(flights, MessageMarks.NO_SELECTION);
+    servers.drawNodes(NodeMarks.NO_NODE, NodeMarks.NO_NODE, Motion.of(run).waits(now));
     cited.number(ring, messages, pen);
-    messages.drawLabels(-1);
-    return new Picture(
+    messages.drawLabels(MessageMarks.NO_SELECTION);
+    return new Rendering(
         new Drawing(frame.width(), frame.height(), frame.theme().ground(), pen.marks),
         messages,
         ring,
         scale);
   }
 
-  private List<NodeState> nodes(int event) {
+  private List<NodeState> nodeStatesAfter(int event) {
     return IntStream.range(0, run.laneNames().size())
         .mapToObj(lane -> Protocol.of(run).node(event, lane))
         .toList();
   }
 
+  /**
+   * The length of the longest log at the end of the run, so that all slides have the same columns.
+   */
   private int longestLog() {
     return run.cached(
         RingSlide.class,
-        () -> nodes(run.size() - 1).stream().mapToInt(it -> it.log().size()).max().orElse(0));
+        () ->
+            nodeStatesAfter(run.size() - 1).stream()
+                .mapToInt(node -> node.log().size())
+                .max()
+                .orElse(0));
   }
 
   /**
-   * Draws the majorities' captions and the logs at the right, and returns the rest of the frame.
+   * Draws the majorities' captions and the logs in the right 40% of a wide frame, and returns the
+   * area that is left for the ring.
    */
-  private Box logsBeside(Box frame, LogTable table, MajorityMarks majorities, Pen pen) {
-    double captions = Majority.of(run).isEmpty() ? 0 : 4.6 * MajorityMarks.LINE;
-    double spare = frame.height() - captions - LogTable.height(run.peerLanes().size(), ROW);
-    Box above =
+  private Box drawLogsBeside(Box frame, LogTable table, MajorityMarks majorities, Pen pen) {
+    double captionsHeight = Majority.of(run).isEmpty() ? 0 : 4.6 * MajorityMarks.LINE;
+    double spareHeight =
+        frame.height() - captionsHeight - LogTable.height(run.peerLanes().size(), MAX_ROW_HEIGHT);
+    Box captionsArea =
         new Box(
-            0.6 * frame.width() + 16, Math.max(4, spare / 2), 0.4 * frame.width() - 40, captions);
-    majorities.drawCaptions(above, pen);
+            0.6 * frame.width() + 16,
+            Math.max(4, spareHeight / 2),
+            0.4 * frame.width() - 40,
+            captionsHeight);
+    majorities.drawCaptions(captionsArea, pen);
     table.draw(
-        new Box(above.x(), above.bottom(), above.width(), frame.height() - above.bottom()),
-        ROW,
+        new Box(
+            captionsArea.x(),
+            captionsArea.bottom(),
+            captionsArea.width(),
+            frame.height() - captionsArea.bottom()),
+        MAX_ROW_HEIGHT,
         longestLog());
     return new Box(MARGIN, 4, 0.6 * frame.width() - MARGIN, frame.height() - 8);
   }
 
-  /** The same at the bottom. */
-  private Box logsBelow(Box frame, LogTable table, MajorityMarks majorities, Pen pen) {
-    boolean across = table.hasOnePosition();
-    double needed =
-        across ? LogTable.height(1, 32) : LogTable.height(run.peerLanes().size(), LOW_ROW);
-    double height = Math.min(needed, frame.height() / 2);
+  /**
+   * Draws the captions and the logs at the bottom of a tall frame, and returns the area that is
+   * left for the ring.
+   */
+  private Box drawLogsBelow(Box frame, LogTable table, MajorityMarks majorities, Pen pen) {
+    boolean fitsOneRow = table.hasOnePosition();
+    double preferredHeight =
+        fitsOneRow
+            ? LogTable.height(1, 32)
+            : LogTable.height(run.peerLanes().size(), COMPACT_ROW_HEIGHT);
+    double height = Math.min(preferredHeight, frame.height() / 2);
     Box logs = new Box(4, frame.height() - height, frame.width() - 8, height);
-    if (across) {
+    if (fitsOneRow) {
       table.drawAcross(logs);
     } else {
-      table.draw(logs, ROW, longestLog());
+      table.draw(logs, MAX_ROW_HEIGHT, longestLog());
     }
-    double captions = Majority.of(run).isEmpty() ? 10 : 2 * MajorityMarks.LINE;
-    majorities.drawCaptions(new Box(logs.x(), logs.y() - captions, logs.width(), captions), pen);
-    Point edge = new Point(0, logs.y() - captions - 2);
+    double captionsHeight = Majority.of(run).isEmpty() ? 10 : 2 * MajorityMarks.LINE;
+    majorities.drawCaptions(
+        new Box(logs.x(), logs.y() - captionsHeight, logs.width(), captionsHeight), pen);
+    Point edge = new Point(0, logs.y() - captionsHeight - 2);
     pen.line(edge, edge.plus(frame.width(), 0), 1, 0, pen.theme.border());
     return new Box(0, 0, frame.width(), edge.y());
   }

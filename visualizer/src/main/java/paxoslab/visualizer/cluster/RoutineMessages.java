@@ -18,12 +18,16 @@ import paxoslab.visualizer.playback.protocol.Protocol;
  * replies.
  */
 final class RoutineMessages {
-  private static final Set<Kind> ALWAYS = Set.of(Kind.HEARTBEAT, Kind.DONE, Kind.ACK);
+  private static final Set<Kind> ALWAYS_ROUTINE = Set.of(Kind.HEARTBEAT, Kind.DONE, Kind.ACK);
 
   private final Timeline run;
-  private final Map<List<Object>, Previous> byLink = new HashMap<>();
-  private final BitSet routine = new BitSet();
-  private final BitSet heartbeats = new BitSet();
+
+  /** The last message for each sender, receiver and kind of message. */
+  private final Map<List<Object>, Previous> previousByLink = new HashMap<>();
+
+  // The event indexes of the sends classified so far.
+  private final BitSet routineSends = new BitSet();
+  private final BitSet heartbeatSends = new BitSet();
 
   private record Previous(String label, boolean arrived) {}
 
@@ -31,11 +35,11 @@ final class RoutineMessages {
     this.run = run;
   }
 
-  /** Classifies the next message. Call it for all messages, in the order in which they leave. */
+  /** Returns true if the next message is routine. Call it for all messages, in send order. */
   boolean next(Arrow arrow) {
     MessageLabel label = Protocol.of(run).label(arrow);
     List<Object> link = List.of(arrow.from(), arrow.to(), arrow.kind(), label.kind());
-    Previous previous = byLink.put(link, new Previous(label.text(), arrow.isHeard()));
+    Previous previous = previousByLink.put(link, new Previous(label.text(), arrow.isHeard()));
     // The first retry that arrives is new to its receiver.
     boolean repeats =
         previous != null
@@ -47,11 +51,12 @@ final class RoutineMessages {
     } else {
       int request = Math.max(0, run.matter().sentAt(arrow.start()));
       redundant =
-          !arrow.rejected() && (heartbeats.get(request) || (repeats && routine.get(request)));
+          !arrow.rejected()
+              && (heartbeatSends.get(request) || (repeats && routineSends.get(request)));
     }
-    heartbeats.set(arrow.start(), label.kind() == Kind.HEARTBEAT);
-    routine.set(arrow.start(), redundant || ALWAYS.contains(label.kind()));
-    return routine.get(arrow.start());
+    heartbeatSends.set(arrow.start(), label.kind() == Kind.HEARTBEAT);
+    routineSends.set(arrow.start(), redundant || ALWAYS_ROUTINE.contains(label.kind()));
+    return routineSends.get(arrow.start());
   }
 
   private boolean isPeriodic(Arrow request) {

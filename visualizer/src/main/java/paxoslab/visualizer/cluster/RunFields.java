@@ -22,39 +22,51 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.Protocol;
 
 /**
- * The real fields of a run's nodes, as the debugger reads them. The debugger decides what may be
- * shown. Events are given by index, and nodes by lane.
+ * The values of the Java fields in each node's code at every event of a run. The debugger reads
+ * them by replaying the nodes, and decides which may be shown. A few fields are the columns of the
+ * table beside the ring, and a node's card lists them all. Events are given by index, and nodes by
+ * lane (their index).
  */
 public final class RunFields {
-  private static final Pattern DECLARED = Pattern.compile("(.*?) *\\{(.+)}");
+  /**
+   * A lab declares a column as a field's selector, or as a heading followed by the selector in
+   * braces.
+   */
+  private static final Pattern HEADING_AND_SELECTOR = Pattern.compile("(.*?) *\\{(.+)}");
 
-  /** A lab without a log shows this many fields, whether it names them or not. */
-  private static final int USUAL_COLUMNS = 3;
+  /** If the servers have no log, changing fields are added until there are this many columns. */
+  private static final int MAX_AUTOMATIC_COLUMNS = 3;
 
+  /** Null if the fields are missing. */
   private final @Nullable Timeline run;
+
   private final List<Node> nodes;
   private final List<Column> columns;
-  private final String reason;
+  private final String whyMissing;
 
   /** The number of events for which the fields are valid. */
-  private final int valid;
+  private final int validEventCount;
 
   private record Node(NodeFields fields, Deadlines deadlines) {}
 
   private record Column(String heading, String selector) {}
 
   private RunFields(
-      @Nullable Timeline run, List<Node> nodes, List<Column> columns, String reason, int valid) {
+      @Nullable Timeline run,
+      List<Node> nodes,
+      List<Column> columns,
+      String whyMissing,
+      int validEventCount) {
     this.run = run;
     this.nodes = nodes;
     this.columns = columns;
-    this.reason = reason;
-    this.valid = valid;
+    this.whyMissing = whyMissing;
+    this.validEventCount = validEventCount;
   }
 
   /** No fields, for a reason that the cards show instead. */
-  public static RunFields missing(String reason) {
-    return new RunFields(null, List.of(), List.of(), reason, 0);
+  public static RunFields missing(String whyMissing) {
+    return new RunFields(null, List.of(), List.of(), whyMissing, 0);
   }
 
   /** Replays every node. Too slow for the UI thread. */
@@ -66,28 +78,33 @@ public final class RunFields {
       NodeFields fields = new NodeFields(recording);
       nodes.add(new Node(fields, new Deadlines(recording, fields, index)));
     }
-    return new RunFields(run, nodes, columns(run, nodes), "", run.size());
+    return new RunFields(run, nodes, chooseColumns(run, nodes), "", run.size());
   }
 
-  /** The lab's fields that the servers have. A student's own names fill the remaining room. */
-  private static List<Column> columns(Timeline run, List<Node> nodes) {
-    List<NodeFields> servers = run.peerLanes().stream().map(it -> nodes.get(it).fields()).toList();
-    int last = run.size() == 0 ? TraceEvent.NONE : run.event(run.size() - 1).id();
+  /**
+   * Chooses the fields that the lab declares, if the servers have them. Without a log, other fields
+   * that change during the run fill the remaining columns.
+   */
+  private static List<Column> chooseColumns(Timeline run, List<Node> nodes) {
+    List<NodeFields> servers =
+        run.peerLanes().stream().map(lane -> nodes.get(lane).fields()).toList();
+    int lastEventId = run.size() == 0 ? TraceEvent.NONE : run.event(run.size() - 1).id();
     List<Column> columns = new ArrayList<>();
     for (String declared : run.lab().map(Lab::fields).orElse(List.of())) {
-      Matcher parts = DECLARED.matcher(declared);
+      Matcher parts = HEADING_AND_SELECTOR.matcher(declared);
       Column column =
           parts.matches()
               ? new Column(parts.group(1), parts.group(2))
               : new Column(declared, declared);
-      if (servers.stream().anyMatch(it -> it.select(column.selector(), last).isPresent())) {
+      if (servers.stream()
+          .anyMatch(server -> server.select(column.selector(), lastEventId).isPresent())) {
         columns.add(column);
       }
     }
     if (Protocol.of(run).log().isEmpty()) {
-      for (String path : servers.get(servers.size() - 1).changingPaths(last)) {
+      for (String path : servers.get(servers.size() - 1).changingPaths(lastEventId)) {
         String name = path.substring(path.lastIndexOf('.') + 1);
-        if (columns.size() < USUAL_COLUMNS
+        if (columns.size() < MAX_AUTOMATIC_COLUMNS
             && columns.stream().noneMatch(column -> column.selector().startsWith(name))) {
           columns.add(new Column(name, path));
         }
@@ -96,64 +113,67 @@ public final class RunFields {
     return columns;
   }
 
-  /** These fields for a branch of their run: they stay as they were where the two diverge. */
+  /**
+   * Adapts these fields to a run that begins with the same events. After the two runs diverge, the
+   * values stay frozen.
+   */
   public RunFields forBranch(Timeline branch) {
     if (run == null) {
       return this;
     }
-    int common = 0;
-    while (common < Math.min(run.size(), branch.size())
-        && run.event(common).equals(branch.event(common))) {
-      common++;
+    int sharedEvents = 0;
+    while (sharedEvents < Math.min(run.size(), branch.size())
+        && run.event(sharedEvents).equals(branch.event(sharedEvents))) {
+      sharedEvents++;
     }
-    return new RunFields(run, nodes, columns, reason, common);
+    return new RunFields(run, nodes, columns, whyMissing, sharedEvents);
   }
 
-  private int event(int index) {
-    int known = Math.min(index, valid - 1);
-    return run == null || known < 0 ? TraceEvent.NONE : run.event(known).id();
+  private int eventId(int index) {
+    int validIndex = Math.min(index, validEventCount - 1);
+    return run == null || validIndex < 0 ? TraceEvent.NONE : run.event(validIndex).id();
   }
 
   /** A node's fields, with the parts of those whose path is {@code opened}. */
   public List<NodeFields.Field> of(int lane, int index, Set<String> opened) {
-    return nodes.isEmpty() ? List.of() : nodes.get(lane).fields().at(event(index), opened);
+    return nodes.isEmpty() ? List.of() : nodes.get(lane).fields().at(eventId(index), opened);
   }
 
   /** Why a node has no fields. */
   public String whyNone(int lane, int index) {
     if (nodes.isEmpty()) {
-      return reason;
+      return whyMissing;
     }
-    Optional<Notice> gap = nodes.get(lane).fields().gap(event(index));
+    Optional<Notice> gap = nodes.get(lane).fields().gap(eventId(index));
     return gap.map(Notice::text).orElse("It has no fields that can be shown.");
   }
 
-  /** The headings of the fields that are shown without a click. */
+  /** The headings of the table's columns. */
   public List<String> headings() {
     return columns.stream().map(Column::heading).distinct().toList();
   }
 
-  /** A server's values of those fields, by heading. */
+  /** A server's values in the table, by heading. */
   public Map<String, String> shown(int lane, int index) {
     Map<String, String> values = new LinkedHashMap<>();
     for (Column column : columns) {
-      Optional<String> value = nodes.get(lane).fields().select(column.selector(), event(index));
+      Optional<String> value = nodes.get(lane).fields().select(column.selector(), eventId(index));
       value.ifPresent(text -> values.putIfAbsent(column.heading(), text));
     }
     return values;
   }
 
-  /** True if a server's last changing step changed the field with a heading. */
+  /** True if a column's field changed in the last step that changed any of the server's fields. */
   boolean hasChanged(int lane, String heading, int index) {
     return columns.stream()
         .filter(column -> column.heading().equals(heading))
-        .anyMatch(column -> nodes.get(lane).fields().hasChanged(column.selector(), event(index)));
+        .anyMatch(column -> nodes.get(lane).fields().hasChanged(column.selector(), eventId(index)));
   }
 
   /** A node's running timeout, if it keeps one in a field. */
   public Optional<Deadlines.Countdown> countdown(int lane, int index) {
-    return nodes.isEmpty() || index >= valid
+    return nodes.isEmpty() || index >= validEventCount
         ? Optional.empty()
-        : nodes.get(lane).deadlines().at(event(index));
+        : nodes.get(lane).deadlines().at(eventId(index));
   }
 }

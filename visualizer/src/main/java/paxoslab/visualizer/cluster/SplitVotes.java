@@ -11,38 +11,44 @@ import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerTable;
 
-/** Reports a term whose candidates have got all their replies, and in which nobody ever leads. */
+/** Finds split votes, which are terms that have several candidates but never get a leader. */
 final class SplitVotes {
   private SplitVotes() {}
 
-  /** The headlines by the index of the election's last reply. */
+  /**
+   * Returns a headline for each split vote, by the index of the event at which its last message
+   * arrives or is lost.
+   */
   static Map<Integer, String> in(Timeline run) {
-    if (Protocol.of(run).hasPhases()) {
+    boolean usesPaxosBallots = Protocol.of(run).hasPhases();
+    if (usesPaxosBallots) {
       return Map.of(); // Each ballot has only one candidate.
     }
-    Map<Integer, Set<String>> candidates = new HashMap<>();
-    Map<Integer, Integer> ends = new HashMap<>();
-    Set<Integer> won = new HashSet<>();
+    Map<Integer, Set<String>> candidatesByTerm = new HashMap<>();
+    Map<Integer, Integer> lastEventByTerm = new HashMap<>();
+    Set<Integer> termsWithLeader = new HashSet<>();
     ServerTable table = ServerTable.ofReplication(run);
     for (Arrow arrow : run.arrows()) {
       int term = Roles.of(run).at(arrow.start(), arrow.from()).number();
       if (Roles.of(run).at(arrow.start(), arrow.from()).leads()) {
-        won.add(term);
+        termsWithLeader.add(term);
       } else if (table.isOfElection(arrow.start())) {
         if (arrow.kind() == Arrow.Kind.REQUEST) {
-          candidates.computeIfAbsent(term, any -> new TreeSet<>()).add(run.laneName(arrow.from()));
+          candidatesByTerm
+              .computeIfAbsent(term, any -> new TreeSet<>())
+              .add(run.laneName(arrow.from()));
         }
-        ends.merge(term, arrow.end() < 0 ? run.size() : arrow.end(), Math::max);
+        lastEventByTerm.merge(term, arrow.end() < 0 ? run.size() : arrow.end(), Math::max);
       }
     }
     Map<Integer, String> headlines = new HashMap<>();
-    ends.forEach(
+    lastEventByTerm.forEach(
         (term, end) -> {
-          Set<String> names = candidates.getOrDefault(term, Set.of());
-          if (names.size() > 1 && !won.contains(term)) {
+          Set<String> names = candidatesByTerm.getOrDefault(term, Set.of());
+          if (names.size() > 1 && !termsWithLeader.contains(term)) {
             String text = "Split vote in %s %d: none of %s has a majority";
-            headlines.put(
-                end, text.formatted(Roles.of(run).time(), term, String.join(", ", names)));
+            String wordForTerm = Roles.of(run).time();
+            headlines.put(end, text.formatted(wordForTerm, term, String.join(", ", names)));
           }
         });
     return headlines;

@@ -14,23 +14,31 @@ import paxoslab.visualizer.playback.protocol.LogTerms;
 import paxoslab.visualizer.playback.protocol.NodeState;
 import paxoslab.visualizer.playback.protocol.Protocol;
 
-/** Lays out the servers' state beside the ring: their logs, their fields, and the open cards. */
+/**
+ * Draws the servers' state beside the ring: a table of their logs, a table of their main fields,
+ * and the open {@link Card}s. It also supplies what the ring itself shows of those fields.
+ */
 final class StatePanel {
 
   /** With more servers, there is room for only one table, or for one card. */
-  private static final int FEW_SERVERS = 5;
+  private static final int MAX_SERVERS_FOR_TWO_TABLES = 5;
 
   /** A field with a longer text doesn't fit into a server's circle. */
-  private static final int LETTERS_IN_CIRCLE = 8;
+  private static final int MAX_CHARS_IN_CIRCLE = 8;
 
-  private static final double GROUP_CAPTION = 150;
+  private static final double MAX_GROUP_CAPTION_WIDTH = 150;
 
   private final Timeline run;
+
+  /** The lanes (node indexes) of each replica group's servers. */
   private final List<List<Integer>> groups;
+
   private final List<NodeState> nodes;
   private final RunFields fields;
   private final Moment now;
   private final Pen pen;
+
+  /** The main fields of each running server, by lane and then by heading. */
   private final Map<Integer, Map<String, String>> values = new HashMap<>();
 
   final CardMarks cards;
@@ -59,29 +67,37 @@ final class StatePanel {
   List<NodeState> nodesWithFields() {
     List<NodeState> filled = new ArrayList<>(nodes);
     if (groups.size() == 1) {
-      values.forEach((lane, own) -> filled.set(lane, withFields(nodes.get(lane), own)));
+      values.forEach(
+          (lane, serverValues) -> filled.set(lane, withFields(nodes.get(lane), serverValues)));
     }
     return filled;
   }
 
-  /** Several groups leave no room at each server, so each shows one first field in its middle. */
+  /**
+   * With several groups, there is no room for fields at each server, so this draws one field in the
+   * middle of each group.
+   */
   void drawGroupCaptions(Ring ring) {
-    for (List<Integer> group : groups.size() == 1 ? List.<List<Integer>>of() : groups) {
+    if (groups.size() == 1) {
+      return;
+    }
+    for (List<Integer> group : groups) {
       double x = group.stream().mapToDouble(lane -> ring.place(lane).x()).average().orElseThrow();
       double y = group.stream().mapToDouble(lane -> ring.place(lane).y()).average().orElseThrow();
       String caption =
           group.stream()
               .flatMap(lane -> values.getOrDefault(lane, Map.of()).entrySet().stream())
-              .map(field -> words(field, " "))
+              .map(field -> describeField(field, " "))
               .findFirst()
               .orElse("");
-      String fitted = pen.fit(caption, Pen.LABEL, GROUP_CAPTION);
+      String fitted = pen.fit(caption, Pen.LABEL, MAX_GROUP_CAPTION_WIDTH);
       pen.text(fitted, new Point(x, y), Pen.LABEL, pen.theme.text(), Pen.CENTRE);
     }
   }
 
   /**
-   * The waits that the trace shows, after the timeouts in the fields of servers that don't lead.
+   * The countdowns to draw around the servers. If a server that isn't the leader keeps a deadline
+   * in a field, that deadline replaces the timer inferred from the trace.
    */
   List<Motion.Wait> waits() {
     List<Motion.Wait> waits = new ArrayList<>();
@@ -89,16 +105,20 @@ final class StatePanel {
     for (int lane : run.peerLanes()) {
       Countdown timeout = fields.countdown(lane, now.index()).orElse(null);
       if (timeout != null && timeout.end() > now.micros() && !nodes.get(lane).leads()) {
-        waits.add(new Motion.Wait(lane, timeout.start(), timeout.end(), false));
+        waits.add(Motion.Wait.forTimer(lane, timeout.start(), timeout.end()));
         traced.removeIf(wait -> wait.lane() == lane && !wait.disk());
       }
     }
-    // Groups poll each other all the time.
+    // Several groups poll each other all the time, so their timers would be noise.
     traced.removeIf(wait -> groups.size() > 1 && !wait.disk());
     waits.addAll(traced);
     return waits;
   }
 
+  /**
+   * If a node has neither state nor role, shows its first field inside its circle if it fits, and
+   * the first remaining field as its caption.
+   */
   private static NodeState withFields(NodeState node, Map<String, String> values) {
     if (!node.state().isEmpty() || !node.role().isEmpty()) {
       return node;
@@ -106,18 +126,18 @@ final class StatePanel {
     String state = "";
     String role = "";
     for (Map.Entry<String, String> field : values.entrySet()) {
-      String text = words(field, " ");
-      if (state.isEmpty() && role.isEmpty() && text.length() <= LETTERS_IN_CIRCLE) {
+      String text = describeField(field, " ");
+      if (state.isEmpty() && role.isEmpty() && text.length() <= MAX_CHARS_IN_CIRCLE) {
         state = text;
       } else if (role.isEmpty()) {
         // "leader 1" below every server would read as that server's role.
-        role = words(field, ": ");
+        role = describeField(field, ": ");
       }
     }
     return new NodeState(state, role, node.number(), node.leads(), node.down(), node.log());
   }
 
-  private static String words(Map.Entry<String, String> field, String separator) {
+  private static String describeField(Map.Entry<String, String> field, String separator) {
     String value = field.getValue();
     return value.isEmpty() ? "no " + field.getKey() : field.getKey() + separator + value;
   }
@@ -126,39 +146,46 @@ final class StatePanel {
    * Draws from the top of an area, and returns the y coordinate of the bottom. Cards take all the
    * room below the tables, and several cards replace them.
    */
-  double draw(Box area, List<Card> open) {
+  double draw(Box area, List<Card> openCards) {
     int servers = run.peerLanes().size();
     double top = area.y();
-    if (open.isEmpty() || (open.size() == 1 && servers <= FEW_SERVERS)) {
-      top = tables(area, open.isEmpty() ? 0.66 : 0.42, !open.isEmpty());
+    if (openCards.isEmpty() || (openCards.size() == 1 && servers <= MAX_SERVERS_FOR_TWO_TABLES)) {
+      top = drawTables(area, openCards.isEmpty() ? 0.66 : 0.42, !openCards.isEmpty());
     }
-    if (open.isEmpty()) {
+    if (openCards.isEmpty()) {
       return top;
     }
-    cards.draw(open, nodes, new Box(area.x(), top, area.width(), area.bottom() - top));
+    cards.draw(openCards, nodes, new Box(area.x(), top, area.width(), area.bottom() - top));
     return area.bottom();
   }
 
-  /** The same in the upper half only, for the tables or else the newest card. */
-  double drawAboveViolation(Box area, List<Card> open) {
-    if (open.isEmpty()) {
-      return tables(area, 0.5, false);
+  /**
+   * Like {@link #draw}, but leaves the lower half for a violation's explanation. It draws the
+   * newest card, or the tables if no card is open.
+   */
+  double drawAboveViolation(Box area, List<Card> openCards) {
+    if (openCards.isEmpty()) {
+      return drawTables(area, 0.5, /* sharesWithCard= */ false);
     }
     Box half = new Box(area.x(), area.y(), area.width(), area.height() / 2);
-    cards.draw(open.subList(open.size() - 1, open.size()), nodes, half);
+    cards.draw(openCards.subList(openCards.size() - 1, openCards.size()), nodes, half);
     return half.bottom() + 8;
   }
 
   /** Draws the tables into a fraction of an area's height. */
-  private double tables(Box area, double share, boolean besideCard) {
+  private double drawTables(Box area, double heightFraction, boolean sharesWithCard) {
     int servers = run.peerLanes().size();
     LogTerms log = Protocol.of(run).log().orElse(null);
     boolean hasFields = !fields.headings().isEmpty();
-    double room = share * area.height();
+    double tableHeight = heightFraction * area.height();
     double top = area.y();
-    if (log != null && !(hasFields && (besideCard || servers > FEW_SERVERS))) {
-      room /= hasFields ? 2 : 1;
-      top = new LogTable(run, nodes, log, pen).draw(new Box(area.x(), top, area.width(), room), 42);
+    boolean fieldsReplaceLog =
+        hasFields && (sharesWithCard || servers > MAX_SERVERS_FOR_TWO_TABLES);
+    if (log != null && !fieldsReplaceLog) {
+      tableHeight /= hasFields ? 2 : 1;
+      top =
+          new LogTable(run, nodes, log, pen)
+              .draw(new Box(area.x(), top, area.width(), tableHeight), 42);
     }
     if (hasFields) {
       FieldTable table =
@@ -168,8 +195,8 @@ final class StatePanel {
               values,
               (lane, heading) -> fields.hasChanged(lane, heading, now.index()),
               pen);
-      double row = Math.min(32, (room - 36) / servers);
-      top = table.draw(new Box(area.x(), top, area.width(), room), row);
+      double rowHeight = Math.min(32, (tableHeight - 36) / servers);
+      top = table.draw(new Box(area.x(), top, area.width(), tableHeight), rowHeight);
     }
     return top;
   }

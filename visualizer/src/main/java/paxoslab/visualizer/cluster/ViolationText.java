@@ -31,14 +31,14 @@ public record ViolationText(String headline, List<Section> sections) {
   private static ViolationText of(Finding failure, Timeline run, RunSources code, Hints hints) {
     FindingText text = new FindingText(failure, run);
     if (isUnwritten(failure)) {
-      return new ViolationText(text.verdict(), List.of(firstStep(run)));
+      return new ViolationText(text.verdict(), List.of(whatToWriteFirst(run)));
     }
     List<Section> sections = new ArrayList<>();
     if (hints != Hints.NONE) {
       failure
           .ruleInWords()
           .ifPresent(rule -> sections.add(new Section("Rule: " + rule.id(), rule.sentence())));
-      Blame.of(failure, run, code).ifPresent(blame -> sections.add(line(blame, code)));
+      Blame.of(failure, run, code).ifPresent(blame -> sections.add(sourceLineSection(blame, code)));
     }
     String details = hints.permitted(failure.rule(), text.reason());
     if (!details.isEmpty()) {
@@ -47,24 +47,28 @@ public record ViolationText(String headline, List<Section> sections) {
     return new ViolationText(hints.permitted(failure.rule(), text.verdict()), sections);
   }
 
-  /** True if the run has only reached a method of the stub, which is no bug. */
+  /**
+   * True if the run has only reached a method that the student hasn't implemented yet, which is not
+   * a bug.
+   */
   public static boolean isUnwritten(Finding failure) {
     return failure.rule().equals(HostRules.NOT_IMPLEMENTED.id());
   }
 
-  private static Section firstStep(Timeline run) {
-    boolean onlyQueried = run.trace().header().lab().isEmpty() && run.size() == 0;
-    String step =
-        onlyQueried
+  private static Section whatToWriteFirst(Timeline run) {
+    boolean failedBeforeFirstPaxosEvent = run.trace().header().lab().isEmpty() && run.size() == 0;
+    String advice =
+        failedBeforeFirstPaxosEvent
             ? "Make status() return PENDING, max() return -1, and min() return 0. The simulator"
                 + " calls all three whenever your peer has run."
             : "The run needs this method to continue, so implement it next.";
-    return new Section("What to write first", step + " The lab's handout lists the further steps.");
+    return new Section(
+        "What to write first", advice + " The lab's handout lists the further steps.");
   }
 
-  private static Section line(Blame blame, RunSources code) {
+  private static Section sourceLineSection(Blame blame, RunSources code) {
     // A student's servers may run on the reference's consensus, whose lines a trace may record.
-    boolean own = code.isStudents() && code.files().containsKey(blame.first().file());
-    return new Section(blame.tag() + " " + blame.place(), own ? blame.text() : "", true);
+    boolean isStudentsFile = code.isStudents() && code.files().containsKey(blame.first().file());
+    return new Section(blame.tag() + " " + blame.place(), isStudentsFile ? blame.text() : "", true);
   }
 }

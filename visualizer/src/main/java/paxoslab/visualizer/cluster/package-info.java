@@ -12,7 +12,7 @@
  * wire}.
  *
  * <pre>{@code
- * Moment moment = Motion.of(timeline).atSecond(2.5);
+ * PlaybackMoment moment = RunAnimation.of(timeline).atSecond(2.5);
  * }</pre>
  */
 package paxoslab.visualizer.cluster;

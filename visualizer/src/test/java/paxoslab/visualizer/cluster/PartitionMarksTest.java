@@ -78,7 +78,7 @@ class PartitionMarksTest {
   }
 
   @Test
-  void aSingleCutLinkIsMarkedOnItself() {
+  void singleCutLinkGetsABarAcrossIt() {
     assertThat(draw("0 1 2 | 3 4", "0 > 1").cutLinks()).isEqualTo(1);
     assertThat(draw("0 1 2 3 | 1 2 3 4").cutLinks()).isEqualTo(1);
   }

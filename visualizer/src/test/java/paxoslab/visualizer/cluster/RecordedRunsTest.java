@@ -43,7 +43,7 @@ class RecordedRunsTest {
 
   @ParameterizedTest
   @MethodSource("galleries")
-  void everyMessageIsSeenAndRedMeansTheViolation(Path file) throws IOException {
+  void everyMessageIsDrawnAndOnlyAViolationIsRed(Path file) throws IOException {
     Trace trace = TraceFile.open(file).trace();
     RunSources code = RunSources.find(trace.header());
     Timeline run = new Timeline(trace);

@@ -202,7 +202,7 @@ class RingSlideTest {
   }
 
   @Test
-  void theDescriptionOfThatQuestionHidesItToo() throws IOException {
+  void openQuestionHidesTheMajorityFromTheTextDescription() throws IOException {
     assertThat(slide("docs/gallery/01-one-proposer", 32, true).description())
         .contains("Server p1: promised 3; x accepted, ballot 3")
         .doesNotContain("chosen");
@@ -211,7 +211,7 @@ class RingSlideTest {
   }
 
   @Test
-  void aMessageHasItsFields() throws IOException {
+  void drawnMessageListsItsFields() throws IOException {
     assertThat(slide("docs/gallery/01-one-proposer", 29, false).messages(FRAME, MEASURE))
         .filteredOn(it -> it.title().equals("accept 3 \"x\" from p0 to p1"))
         .flatMap(MessageTarget::fields)
@@ -241,7 +241,7 @@ class RingSlideTest {
   }
 
   @Test
-  void theClusterOfThatQuestionHidesItToo() throws IOException {
+  void openQuestionHidesTheMajorityInTheClusterView() throws IOException {
     Timeline run = open(ROOT.resolve("docs/gallery/01-one-proposer.jsonl"));
     Moment now = Motion.of(run).atEvent(run.indexOf(32));
     ClusterDrawing cluster = new ClusterDrawing(run, now, FRAME, MEASURE);
@@ -253,7 +253,7 @@ class RingSlideTest {
   }
 
   @Test
-  void theRunsBeforePaxosShowNoBallot() throws IOException {
+  void protocolsSimplerThanPaxosShowNoBallot() throws IOException {
     assertThat(words("docs/gallery/00b-majority", 61, true))
         .contains("accept \"y\"", "p0, p1, p2 accepted it")
         .noneMatch(text -> text.contains("ballot") || text.contains("promised"));

@@ -10,7 +10,10 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.NodeState;
 import paxoslab.visualizer.playback.protocol.Protocol;
 
-/** Suggests the next command of a live run, and so guides a new user through the faults. */
+/**
+ * Writes the hint line of a live cluster. It suggests a command based on the user's commands so
+ * far, and so guides a new user through requests, crashes and partitions.
+ */
 public record ClusterAdvice(ClusterPlayer player, ClusterCommands commands) {
   /** One line on what the user can do next. */
   public String line() {
@@ -36,7 +39,7 @@ public record ClusterAdvice(ClusterPlayer player, ClusterCommands commands) {
 
   private String suggestion() {
     LiveScript script = commands.script();
-    List<Kind> kinds = script.steps().stream().map(it -> it.step().kind()).toList();
+    List<Kind> kinds = script.steps().stream().map(timed -> timed.step().kind()).toList();
     if (kinds.isEmpty()) {
       String first = commands.proposes() ? "propose a value" : "send a request";
       return "Try this: %s (R), or click a server to see its state.".formatted(first);
@@ -47,8 +50,8 @@ public record ClusterAdvice(ClusterPlayer player, ClusterCommands commands) {
     }
     long timedOut =
         script.steps().stream()
-            .filter(it -> it.step().kind() == Kind.TIMEOUT && it.at() == player.micros())
-            .map(it -> it.step().peer())
+            .filter(timed -> timed.step().kind() == Kind.TIMEOUT && timed.at() == player.micros())
+            .map(timed -> timed.step().peer())
             .distinct()
             .filter(lane -> !commands.node(lane).leads())
             .count();
@@ -66,7 +69,10 @@ public record ClusterAdvice(ClusterPlayer player, ClusterCommands commands) {
     return "Try this: drag a line across the ring to partition it, or click a link or a message.";
   }
 
-  /** All other servers vote for the first candidate, so a split vote needs many candidates. */
+  /**
+   * Explains how to cause a split vote. All servers that aren't candidates vote for the first
+   * candidate, so they must be too few to give it a majority.
+   */
   private String afterTimeouts(long candidates) {
     Protocol protocol = Protocol.of(run());
     if (protocol.hasPhases() || protocol.log().isEmpty()) {
@@ -74,16 +80,16 @@ public record ClusterAdvice(ClusterPlayer player, ClusterCommands commands) {
     }
     List<Integer> servers = run().peerLanes();
     long alive = servers.stream().filter(lane -> !commands.isDown(lane)).count();
-    long missing = alive + 1 - servers.size() / 2 - candidates;
-    if (missing <= 0) {
+    long candidatesNeeded = alive + 1 - servers.size() / 2 - candidates;
+    if (candidatesNeeded <= 0) {
       return "No candidate can get a majority now, so the vote will split.";
     }
     long followers =
-        servers.stream().map(commands::node).filter(it -> !it.down() && !it.leads()).count();
-    return missing + candidates > followers
+        servers.stream().map(commands::node).filter(node -> !node.down() && !node.leads()).count();
+    return candidatesNeeded + candidates > followers
         ? "For a split vote, the leader must not vote: undo (Z), and crash it first."
         : "For a split vote, time out %d more now: click a follower, and press J."
-            .formatted(missing);
+            .formatted(candidatesNeeded);
   }
 
   private String beforeFirstFault() {

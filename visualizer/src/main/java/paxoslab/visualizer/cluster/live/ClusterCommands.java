@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -19,22 +20,36 @@ import paxoslab.visualizer.playback.protocol.NodeState;
 import paxoslab.visualizer.playback.protocol.Protocol;
 
 /**
- * The user's selection in a live run, and the commands that apply to it. A command returns "" if it
- * was accepted, and otherwise the reason why it is impossible.
+ * The commands that the user can give to a live cluster (requests, crashes, timeouts, partitions,
+ * and dropping or delaying a message), and the selected server and message that they apply to.
+ *
+ * <p>A command takes effect at the {@link ClusterPlayer}'s current time. It derives a new {@link
+ * LiveSession}, usually by adding {@link LiveStep}s, and the player then simulates that session.
+ * Each command returns the text for the status line, which is {@link #ACCEPTED} or the reason why
+ * the command is impossible. A lane is a node's index; the servers come before the clients.
  */
 public final class ClusterCommands {
+  /** The result of a successful command, which clears the status line. */
+  private static final String ACCEPTED = "";
+
   private static final int NONE = -1;
 
   private final ClusterPlayer player;
-  private int server = NONE;
 
-  /** True if the selected server has crashed as the leader, so that its successor is selected. */
+  /** The server that the user last picked or gave a command to; see {@link #server()}. */
+  private int pinnedServer = NONE;
+
+  /** True if the user has crashed the leader, so that the selection moves to the next leader. */
   private boolean awaitsSuccessor;
 
   /** The index of the event that sent the selected message. */
-  private int message = NONE;
+  private int selectedMessageSend = NONE;
 
-  private @Nullable LiveSession parsed;
+  /**
+   * The session whose steps are cached in {@link #allSteps}, because each frame needs them often.
+   */
+  private @Nullable LiveSession parsedSession;
+
   private LiveScript allSteps = new LiveScript(List.of());
 
   public ClusterCommands(ClusterPlayer player) {
@@ -49,11 +64,11 @@ public final class ClusterCommands {
     return player.session().orElseThrow();
   }
 
-  /** The steps up to now. Each frame calls this several times, so a session is parsed only once. */
+  /** The user's steps up to the current time. */
   LiveScript script() {
-    if (!session().equals(parsed)) {
-      parsed = session();
-      allSteps = parsed.script(Long.MAX_VALUE);
+    if (!session().equals(parsedSession)) {
+      parsedSession = session();
+      allSteps = parsedSession.script(Long.MAX_VALUE);
     }
     return allSteps.upTo(player.micros());
   }
@@ -61,20 +76,22 @@ public final class ClusterCommands {
   // ---- the selection ----
 
   /**
-   * The selected server. Until the user picks one, and after they have crashed the leader, it is
-   * the newest leader that can crash. Without a leader, it starts as the first running server.
+   * The selected server. Until the user picks one, and after they have crashed the leader, the
+   * selection follows the newest leader. If there is none, it is the user's last pick, or else the
+   * first running server that may crash.
    */
   public int server() {
-    if (server != NONE && !awaitsSuccessor) {
-      return server;
+    if (pinnedServer != NONE && !awaitsSuccessor) {
+      return pinnedServer;
     }
     // Cached, because each frame calls this several times.
-    int leader = run().cached(List.of(ClusterCommands.class, player.now().index()), this::leader);
+    int leader =
+        run().cached(List.of(ClusterCommands.class, player.now().index()), this::newestLeader);
     if (leader != NONE) {
       return leader;
     }
-    return server != NONE
-        ? server
+    return pinnedServer != NONE
+        ? pinnedServer
         : run().peerLanes().stream()
             .filter(lane -> session().cluster().mayCrash(lane) && !isDown(lane))
             .findFirst()
@@ -86,15 +103,18 @@ public final class ClusterCommands {
     return run().peerLanes().stream().filter(lane -> !node(lane).down()).findFirst().orElse(0);
   }
 
-  private int leader() {
+  /**
+   * The running leader with the highest term, among the servers that may crash; or {@link #NONE}.
+   */
+  private int newestLeader() {
     int leader = NONE;
-    int highest = Integer.MIN_VALUE;
+    int highestTerm = Integer.MIN_VALUE;
     for (int lane : run().peerLanes()) {
       NodeState node = node(lane);
       boolean leads = node.leads() && !node.down() && session().cluster().mayCrash(lane);
-      if (leads && node.number() > highest) {
+      if (leads && node.number() > highestTerm) {
         leader = lane;
-        highest = node.number();
+        highestTerm = node.number();
       }
     }
     return leader;
@@ -107,9 +127,14 @@ public final class ClusterCommands {
   /** Selects a server, if there is one with this index. */
   public void selectServer(int index) {
     if (run().peerLanes().contains(index)) {
-      server = index;
+      pinnedServer = index;
       awaitsSuccessor = false;
     }
+  }
+
+  /** Stops the selection from following the leader. */
+  private void pinSelection() {
+    selectServer(server());
   }
 
   /** Selects the neighbour on the ring: clockwise for 1, the other way for -1. */
@@ -126,17 +151,19 @@ public final class ClusterCommands {
 
   /** The selected message, while it is in flight. */
   public Optional<Flight> message() {
-    return messages().stream().filter(flight -> flight.arrow().start() == message).findFirst();
+    return messages().stream()
+        .filter(flight -> flight.arrow().start() == selectedMessageSend)
+        .findFirst();
   }
 
   /** Selects a message, and pauses so that it stays in flight. */
   public void selectMessage(Flight flight) {
-    message = flight.arrow().start();
+    selectedMessageSend = flight.arrow().start();
     player.pause();
   }
 
   public void deselectMessage() {
-    message = NONE;
+    selectedMessageSend = NONE;
   }
 
   public String selectNextMessage() {
@@ -144,9 +171,9 @@ public final class ClusterCommands {
     if (all.isEmpty()) {
       return "No message is under way. Press → to step to the next one.";
     }
-    int place = message().map(all::indexOf).orElse(NONE);
-    selectMessage(all.get((place + 1) % all.size()));
-    return "";
+    int current = message().map(all::indexOf).orElse(NONE);
+    selectMessage(all.get((current + 1) % all.size()));
+    return ACCEPTED;
   }
 
   public boolean isDown(int lane) {
@@ -157,14 +184,14 @@ public final class ClusterCommands {
     return script().network(session().cluster().servers());
   }
 
-  /** True if the application proposes at a peer, and false if clients send requests. */
+  /** True if the lab has no clients, so that the user proposes values directly at a Paxos peer. */
   public boolean proposes() {
     return session().cluster().calls().isEmpty();
   }
 
   // ---- the commands ----
 
-  /** Gives a command once the previous one is computed, and reports why it is impossible. */
+  /** Executes a command once the previous one has been simulated, and shows its result. */
   public void give(Supplier<String> command) {
     player.whenComputed(
         () -> player.host().say(player.takesCommands() ? command.get() : whyRunIsOver()));
@@ -199,42 +226,45 @@ public final class ClusterCommands {
   }
 
   private int leastBusy(List<Integer> clients) {
-    return Collections.min(clients, Comparator.comparingLong(this::openCalls));
+    return Collections.min(clients, Comparator.comparingLong(this::pendingRequests));
   }
 
-  private long openCalls(int client) {
-    long open =
-        script().all(LiveStep.Kind.REQUEST).stream().filter(it -> it.peer() == client).count();
+  private long pendingRequests(int client) {
+    long pending =
+        script().all(LiveStep.Kind.REQUEST).stream().filter(step -> step.peer() == client).count();
     for (int i = 0; i <= player.now().index(); i++) {
       if (run().event(i) instanceof TraceEvent.Result && run().lane(i) == client) {
-        open--;
+        pending--;
       }
     }
-    return open;
+    return pending;
   }
 
-  /** Why a request can't be sent to a server, or by a client; "" if it can. */
-  public String requestObstacle(int lane) {
+  /** Why a request can't be sent to this server, or by this client; empty if it can. */
+  public Optional<String> requestObstacle(int lane) {
     if (isDown(lane)) {
-      return run().laneName(lane) + " has crashed.";
+      return Optional.of(run().laneName(lane) + " has crashed.");
     } else if (!run().isClient(lane) && !session().cluster().mayRedirect()) {
-      return "In this lab, only the clients can choose a server. Press R.";
+      return Optional.of("In this lab, only the clients can choose a server. Press R.");
     }
-    return "";
+    return Optional.empty();
   }
 
-  /** Sends the usual request to a server, or has a client send it. */
+  /**
+   * Makes the default request at a client or a Paxos peer. For any other server, an idle client
+   * sends it there.
+   */
   public String requestAt(int lane) {
-    String obstacle = requestObstacle(lane);
-    if (!obstacle.isEmpty()) {
-      return obstacle;
+    Optional<String> obstacle = requestObstacle(lane);
+    if (obstacle.isPresent()) {
+      return obstacle.get();
     }
     String text = session().usualRequest(player.micros());
     if (proposes() || run().isClient(lane)) {
       return addSteps(List.of(requestStep(text, lane)));
     }
     for (int client : clients()) {
-      if (openCalls(client) == 0 && !network().separates(client, lane)) {
+      if (pendingRequests(client) == 0 && !network().separates(client, lane)) {
         return addSteps(List.of(LiveStep.redirect(client, lane), requestStep(text, client)));
       }
     }
@@ -242,72 +272,78 @@ public final class ClusterCommands {
         .formatted(run().laneName(lane));
   }
 
-  /** Why a server can't crash or restart; "" if it can. */
-  public String crashObstacle(int lane) {
+  /** Why a server can't crash or restart; empty if it can. */
+  public Optional<String> crashObstacle(int lane) {
     LiveCluster cluster = session().cluster();
     if (!cluster.mayCrash(lane)) {
-      return "This lab assumes that " + run().laneName(lane) + " never crashes.";
+      return Optional.of("This lab assumes that " + run().laneName(lane) + " never crashes.");
     } else if (isDown(lane) && !cluster.mayRestart(lane)) {
-      return "In this lab, a crashed server stays down. Rewind to before the crash instead.";
+      return Optional.of(
+          "In this lab, a crashed server stays down. Rewind to before the crash instead.");
     }
-    return "";
+    return Optional.empty();
   }
 
   public String crashOrRestart() {
-    String obstacle = crashObstacle(server());
-    if (!obstacle.isEmpty()) {
-      return obstacle;
+    Optional<String> obstacle = crashObstacle(server());
+    if (obstacle.isPresent()) {
+      return obstacle.get();
     }
-    selectServer(server());
-    if (isDown(server)) {
-      return addSteps(List.of(LiveStep.restart(server)));
+    pinSelection();
+    if (isDown(pinnedServer)) {
+      return addSteps(List.of(LiveStep.restart(pinnedServer)));
     }
-    awaitsSuccessor = server == leader();
-    boolean restarts = session().cluster().mayRestart(server);
-    return addSteps(List.of(restarts ? LiveStep.crash(server) : LiveStep.kill(server)));
+    awaitsSuccessor = pinnedServer == newestLeader();
+    boolean restarts = session().cluster().mayRestart(pinnedServer);
+    return addSteps(List.of(restarts ? LiveStep.crash(pinnedServer) : LiveStep.kill(pinnedServer)));
   }
 
-  /** Why a server can't be made to time out; "" if it can. */
-  public String timeOutObstacle(int lane) {
+  /** Why a server can't be made to time out; empty if it can. */
+  public Optional<String> timeOutObstacle(int lane) {
     if (!session().cluster().mayTimeOut()) {
-      return "This lab assumes that the servers' clocks are right, so no timer fires early.";
+      return Optional.of(
+          "This lab assumes that the servers' clocks are right, so no timer fires early.");
     }
-    return isDown(lane) ? run().laneName(lane) + " has crashed." : "";
+    return isDown(lane) ? Optional.of(run().laneName(lane) + " has crashed.") : Optional.empty();
   }
 
-  /** Fires the selected server's timer. It pauses, so that others can fire at the same moment. */
+  /** Fires the selected server's timer, and pauses so that others can fire at the same moment. */
   public String timeOut() {
-    String obstacle = timeOutObstacle(server());
-    if (!obstacle.isEmpty()) {
-      return obstacle;
+    Optional<String> obstacle = timeOutObstacle(server());
+    if (obstacle.isPresent()) {
+      return obstacle.get();
     }
-    selectServer(server());
+    pinSelection();
     player.pause();
-    return addSteps(List.of(LiveStep.timeOut(server)));
+    return addSteps(List.of(LiveStep.timeOut(pinnedServer)));
   }
 
   /** Cuts the selected server off from the other servers, or reconnects it. */
   public String isolateOrHeal() {
-    selectServer(server());
-    LiveNetwork now = network();
-    return change(now.isolates(server) ? now.switching(server) : now.isolating(server));
+    pinSelection();
+    LiveNetwork current = network();
+    return changeNetworkTo(
+        current.isolates(pinnedServer)
+            ? current.switching(pinnedServer)
+            : current.isolating(pinnedServer));
   }
 
   /**
-   * Cuts off the largest minority of a group that begins with the selected server, and a client.
+   * Cuts off the largest possible minority of the selected server's group, consisting of that
+   * server and its clockwise neighbours. One client joins them.
    */
   public String partition() {
     int first = server();
     List<Integer> group =
         run().peerLanes().stream()
-            .filter(it -> run().group(it).equals(run().group(first)))
+            .filter(lane -> run().group(lane).equals(run().group(first)))
             .toList();
     List<Integer> side = new ArrayList<>();
     for (int i = 0; i < Math.max(1, (group.size() - 1) / 2); i++) {
       side.add(group.get((group.indexOf(first) + i) % group.size()));
     }
     if (!proposes()) {
-      // The ring runs clockwise from the top, and the first client is on its left.
+      // Take the nearer client. The first half of the servers is drawn on the right, like client 1.
       side.add(clients().get(first < run().peerLanes().size() / 2 ? 1 : 0));
     }
     return partition(side);
@@ -316,26 +352,26 @@ public final class ClusterCommands {
   /** Separates these servers and clients from all others. */
   public String partition(List<Integer> side) {
     LiveNetwork next = network().split(side, session().cluster().nodes());
-    return next.isPartitioned() ? change(next) : "A partition needs a node on each side.";
+    return next.isPartitioned() ? changeNetworkTo(next) : "A partition needs a node on each side.";
   }
 
   /** Moves a server or client to the other side of the partition. */
   public String switchSide(int lane) {
-    return change(network().switching(lane));
+    return changeNetworkTo(network().switching(lane));
   }
 
   /** Cuts the link between two servers, or restores it. */
-  public String toggleLink(int one, int other) {
-    return network().separates(one, other)
+  public String toggleLink(int server, int other) {
+    return network().separates(server, other)
         ? "The partition cuts this link. Heal it (H), or click a server to switch its side."
-        : change(network().toggling(one, other));
+        : changeNetworkTo(network().toggling(server, other));
   }
 
   public String heal() {
-    return change(LiveNetwork.whole(session().cluster().servers()));
+    return changeNetworkTo(LiveNetwork.whole(session().cluster().servers()));
   }
 
-  private String change(LiveNetwork next) {
+  private String changeNetworkTo(LiveNetwork next) {
     List<LiveStep> steps = network().stepsTo(next);
     return steps.isEmpty() ? "That wouldn't change the network." : addSteps(steps);
   }
@@ -345,25 +381,32 @@ public final class ClusterCommands {
     for (LiveStep step : steps) {
       next = next.with(step, player.micros(), run().trace());
     }
-    player.branch(next, true);
-    return "";
+    player.branchWhileMoving(next);
+    return ACCEPTED;
   }
 
   /** Drops the selected message, or delays it by a second if {@code drop} is false. */
   public String interfere(boolean drop) {
+    return drop ? dropSelectedMessage() : delaySelectedMessage();
+  }
+
+  public String dropSelectedMessage() {
+    return changeSelectedMessage(send -> session().dropping(send, player.micros(), run().trace()));
+  }
+
+  /** Lets the selected message arrive a second from now. */
+  public String delaySelectedMessage() {
+    return changeSelectedMessage(send -> session().delaying(send, player.micros(), run().trace()));
+  }
+
+  private String changeSelectedMessage(Function<TraceEvent, LiveSession> change) {
     Flight flight = message().orElse(null);
     if (flight == null) {
       return "Select a message first: click it, or press M.";
     }
-    TraceEvent sent = run().event(flight.arrow().start());
-    long now = player.micros();
-    message = NONE;
-    player.branch(
-        drop
-            ? session().dropping(sent, now, run().trace())
-            : session().delaying(sent, now, run().trace()),
-        false);
-    return "";
+    deselectMessage();
+    player.branchAndFreeze(change.apply(run().event(flight.arrow().start())));
+    return ACCEPTED;
   }
 
   public String name() {

@@ -10,8 +10,6 @@ import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import paxoslab.sim.Latency;
-import paxoslab.solution.SolutionException;
-import paxoslab.trace.Trace;
 import paxoslab.visualizer.cluster.ClusterDrawing;
 import paxoslab.visualizer.cluster.ClusterHeadlines;
 import paxoslab.visualizer.cluster.Moment;
@@ -22,44 +20,45 @@ import paxoslab.visualizer.steps.Step;
 import paxoslab.visualizer.steps.StepCursor;
 
 /**
- * The playhead of the cluster view, in a recorded or a live run. A live run is a trace that reaches
- * a few seconds past the playhead. After each command it is recomputed in the background, while the
- * old trace stays on the screen. Call all methods on the UI thread.
+ * Plays, pauses and seeks a run in the cluster view. The <em>playhead</em> is the moment on the
+ * screen. Times are virtual microseconds, unless they are called seconds. Call all methods on the
+ * UI thread.
+ *
+ * <p>A <em>recorded</em> run is fixed. After {@link #follow}, it moves from one prepared step to
+ * the next.
+ *
+ * <p>A <em>live</em> run accepts commands, such as crashing a server. It is really a trace that is
+ * simulated a few seconds ahead, and extended when the playhead nears its end. Each command creates
+ * a new {@link LiveSession}, which is simulated from the start in the background. Until that
+ * finishes, the player is <em>behind</em>: it keeps showing the old trace, but not its next event.
  */
 public final class ClusterPlayer {
-  /** A live run is computed this many virtual microseconds past the playhead. */
-  private static final long AHEAD = 3_000_000;
+  /** A live run is simulated this far past the latest time that the user has watched. */
+  private static final long LOOKAHEAD_MICROS = 3_000_000;
 
-  /** While a command is computed, messages slow down with this time constant, in seconds. */
-  private static final double COASTING = 0.7;
+  /** While the player is behind, playback slows down exponentially with this time constant. */
+  private static final double SLOWDOWN_SECONDS = 0.7;
 
-  /** A step advances this many virtual microseconds if only routine messages are ahead. */
-  private static final long QUIET_STEP = 100_000;
+  /** A step of a live run advances this far if nothing notable lies ahead. */
+  private static final long QUIET_STEP_MICROS = 100_000;
 
-  private final Path root;
   private final Host host;
-  private final Deque<Branch> undo = new ArrayDeque<>();
-  private final Deque<Runnable> waiting = new ArrayDeque<>();
+  private final BackgroundSimulator simulator;
+  private final Deque<UndoPoint> undoStack = new ArrayDeque<>();
 
   private PreparedRun run;
   private Moment now;
-  private double seen;
+  private double watchedUntil;
   private boolean playing;
+
+  /** The time at which playback pauses by itself. */
   private double pauseAt = Double.POSITIVE_INFINITY;
 
-  /** Null for a recorded run. */
-  private @Nullable LiveSession session;
-
-  /** The session of {@link #run}. It differs from {@link #session} while a command is computed. */
-  private @Nullable LiveSession computed;
-
-  /** While a command is computed, the time up to which the old trace can still be shown. */
+  /** While the player is behind, the time up to which the old trace can still be shown. */
   private double validUntil;
 
-  private boolean computing;
-
-  /** Null for a live run, whose future is unknown. */
-  private @Nullable StepPlayback steps;
+  /** Moves a recorded run from step to step. Null for a live run, whose future is unknown. */
+  private @Nullable StepPlayback stepPlayback;
 
   /** The UI that owns a player. */
   public interface Host {
@@ -71,11 +70,12 @@ public final class ClusterPlayer {
     /** The playhead, the run or the state of the player has changed. */
     void changed();
 
+    /** Shows a problem in the status line. An empty string clears it. */
     void say(String problem);
   }
 
   /** The session before a command, the time of that command, and how far the user had watched. */
-  private record Branch(LiveSession session, double micros, double seen) {}
+  private record UndoPoint(LiveSession session, double micros, double watchedUntil) {}
 
   /**
    * A paused player at the start of a run.
@@ -84,12 +84,10 @@ public final class ClusterPlayer {
    */
   public ClusterPlayer(PreparedRun run, @Nullable LiveSession session, Path root, Host host) {
     this.run = run;
-    this.session = session;
-    this.computed = session;
-    this.root = root;
+    this.simulator = new BackgroundSimulator(session, root, host, new SimulatorListener());
     this.host = host;
     this.now = run.motion().atTime(0);
-    this.seen = run.end();
+    this.watchedUntil = run.end();
   }
 
   public PreparedRun run() {
@@ -107,11 +105,16 @@ public final class ClusterPlayer {
 
   /** The virtual time up to which the user has watched; the end of a recorded run. */
   public double seen() {
-    return seen;
+    return watchedUntil;
   }
 
+  /** The session with the latest command; empty for a recorded run. */
   public Optional<LiveSession> session() {
-    return Optional.ofNullable(session);
+    return simulator.session();
+  }
+
+  private boolean isLive() {
+    return session().isPresent();
   }
 
   public boolean isPlaying() {
@@ -120,12 +123,12 @@ public final class ClusterPlayer {
 
   /** True while the screen doesn't show the effect of the last command yet. */
   public boolean isBehind() {
-    return session != computed;
+    return simulator.isBehind();
   }
 
   /** True unless a new run is about to replace this one. */
   boolean isSettled() {
-    return !computing;
+    return !simulator.isComputing();
   }
 
   Host host() {
@@ -139,7 +142,7 @@ public final class ClusterPlayer {
 
   /** True where a live run has stopped at a method that the student hasn't written yet. */
   public boolean isAtStub() {
-    return session != null
+    return isLive()
         && ClusterDrawing.violationAt(run.timeline(), now)
             .filter(ViolationText::isUnwritten)
             .isPresent();
@@ -147,19 +150,19 @@ public final class ClusterPlayer {
 
   /** True if the user can give a command now. */
   public boolean takesCommands() {
-    return session != null && !isAtViolation();
+    return isLive() && !isAtViolation();
   }
 
   public boolean canUndo() {
-    return !undo.isEmpty();
+    return !undoStack.isEmpty();
   }
 
   // ---- moving ----
 
-  /** Moves a recorded run by the steps of a cursor from now on. */
+  /** Makes a recorded run follow a cursor's steps from now on. */
   public void follow(StepCursor cursor) {
-    steps = new StepPlayback(cursor, run.motion());
-    show(steps.rest());
+    stepPlayback = new StepPlayback(cursor, run.motion());
+    show(stepPlayback.rest());
   }
 
   /** The step or single event that the ring shows; empty in a live run, and between events. */
@@ -169,29 +172,30 @@ public final class ClusterPlayer {
         .map(StepCursor::current);
   }
 
-  /** The place among a recorded run's steps; empty in a live run. */
+  /** The position among a recorded run's steps; empty in a live run. */
   public Optional<StepCursor> cursor() {
-    return Optional.ofNullable(steps).map(StepPlayback::cursor);
+    return Optional.ofNullable(stepPlayback).map(StepPlayback::cursor);
   }
 
   /** Moves a recorded run to a step. */
   public void goToStep(int number) {
-    Objects.requireNonNull(steps).cursor().goTo(number);
-    show(steps.rest());
+    Objects.requireNonNull(stepPlayback).cursor().goTo(number);
+    show(stepPlayback.rest());
   }
 
-  private void toStart() {
-    if (steps == null) {
+  private void rewind() {
+    if (stepPlayback == null) {
       goTo(0);
     } else {
       goToStep(0);
     }
   }
 
+  /** Starts playing. A recorded run that is at its end or at its violation starts over. */
   public void play() {
-    boolean atVerdict = currentStep().map(step -> step.text().violation()).isPresent();
-    if ((isAtEnd() || atVerdict) && session == null) {
-      toStart();
+    boolean showsViolation = currentStep().map(step -> step.text().violation()).isPresent();
+    if ((isAtEnd() || showsViolation) && !isLive()) {
+      rewind();
     }
     playing = !isAtEnd();
     pauseAt = Double.POSITIVE_INFINITY;
@@ -203,19 +207,20 @@ public final class ClusterPlayer {
     host.changed();
   }
 
-  /** Advances by some seconds of playing at the usual speed. */
+  /** Advances the playhead by the given seconds of screen time, unless playback is paused. */
   public void tick(double seconds) {
     if (!playing) {
       return;
-    } else if (steps != null) {
-      show(steps.play(seconds));
+    } else if (stepPlayback != null) {
+      show(stepPlayback.play(seconds));
       return;
     }
     Motion motion = run.motion();
     double next = motion.atSecond(motion.secondsAt(now) + seconds).micros();
     if (isBehind()) {
-      double left = validUntil - now.micros();
-      next = Math.min(next, validUntil - left * Math.exp(-seconds / COASTING));
+      // Approach the limit smoothly, so that the messages don't visibly freeze.
+      double remaining = validUntil - now.micros();
+      next = Math.min(next, validUntil - remaining * Math.exp(-seconds / SLOWDOWN_SECONDS));
     }
     playing = next < pauseAt;
     goTo(Math.min(next, pauseAt));
@@ -234,78 +239,87 @@ public final class ClusterPlayer {
   }
 
   private void jump(Moment moment) {
-    if (steps != null) {
-      steps.cursor().goToEvent(moment.index());
+    if (stepPlayback != null) {
+      stepPlayback.cursor().goToEvent(moment.index());
     }
     show(moment);
   }
 
+  /** Sets the playhead, and extends a live run if half of its lookahead is used up. */
   private void show(Moment moment) {
     now = moment;
-    seen = Math.max(seen, now.micros());
+    watchedUntil = Math.max(watchedUntil, now.micros());
     playing &= !isAtEnd();
-    if (!isComplete() && run.end() - now.micros() < AHEAD / 2.0) {
-      compute();
+    if (!isFullyComputed() && run.end() - now.micros() < LOOKAHEAD_MICROS / 2.0) {
+      simulator.compute();
     }
     host.changed();
   }
 
-  private boolean isComplete() {
-    return !isBehind() && (session == null || run.timeline().trace().failure().isPresent());
+  /** True if the run can't get longer, because it is recorded or ends in a violation. */
+  private boolean isFullyComputed() {
+    return !isBehind() && (!isLive() || run.timeline().trace().failure().isPresent());
   }
 
   private boolean isAtEnd() {
-    if (steps != null) {
-      return steps.cursor().isAtEnd() && !steps.isMoving();
+    if (stepPlayback != null) {
+      return stepPlayback.cursor().isAtEnd() && !stepPlayback.isMoving();
     }
-    return isComplete() && now.micros() >= run.end();
+    return isFullyComputed() && now.micros() >= run.end();
   }
 
-  /** Pauses at the next or previous step; in a live run, at a headline or a new message. */
+  /**
+   * Pauses at the next or previous step. In a live run, the steps are the headlines (notable
+   * events) and the messages other than heartbeats and the like.
+   */
   public void step(boolean forwards) {
-    if (steps != null) {
+    if (stepPlayback != null) {
       playing = false;
-      show(steps.move(forwards));
+      show(stepPlayback.move(forwards));
       return;
     }
     whenComputed(
         () -> {
-          NavigableSet<Double> stops = headlines();
+          NavigableSet<Double> stops = headlineTimes();
           stops.addAll(run.motion().stops());
           playing = false;
           Double stop = forwards ? stops.higher(now.micros()) : stops.lower(now.micros());
-          double otherwise = forwards ? now.micros() + QUIET_STEP : 0;
-          goTo(stop == null ? otherwise : stop);
+          double fallback = forwards ? now.micros() + QUIET_STEP_MICROS : 0;
+          goTo(stop == null ? fallback : stop);
         });
   }
 
   /**
-   * Plays up to the next headline, or jumps back to the previous one. A presenter's remote has only
-   * these two keys.
+   * Handles the two keys of a presenter's remote. A recorded run moves by one step. A live run
+   * plays up to the next headline, or jumps back to the previous one.
    */
   public void turnPage(boolean forwards) {
-    if (steps != null) {
+    if (stepPlayback != null) {
       step(forwards);
-      return;
+    } else {
+      whenComputed(forwards ? this::playToNextHeadline : this::jumpToPreviousHeadline);
     }
-    whenComputed(
-        () -> {
-          Double stop =
-              forwards ? headlines().higher(now.micros()) : headlines().lower(now.micros());
-          if (!forwards) {
-            playing = false;
-            goTo(stop == null ? 0 : stop);
-          } else if (playing && stop != null && stop == pauseAt) {
-            playing = false;
-            goTo(stop);
-          } else if (!isAtEnd()) {
-            play();
-            pauseAt = stop == null ? Double.POSITIVE_INFINITY : stop;
-          }
-        });
   }
 
-  private NavigableSet<Double> headlines() {
+  private void playToNextHeadline() {
+    Double next = headlineTimes().higher(now.micros());
+    if (playing && next != null && next == pauseAt) {
+      // A second key press skips the rest of the animation.
+      playing = false;
+      goTo(next);
+    } else if (!isAtEnd()) {
+      play();
+      pauseAt = next == null ? Double.POSITIVE_INFINITY : next;
+    }
+  }
+
+  private void jumpToPreviousHeadline() {
+    Double previous = headlineTimes().lower(now.micros());
+    playing = false;
+    goTo(previous == null ? 0 : previous);
+  }
+
+  private NavigableSet<Double> headlineTimes() {
     Timeline timeline = run.timeline();
     NavigableSet<Double> times = new TreeSet<>();
     ClusterHeadlines.of(timeline).forEach(item -> times.add((double) timeline.time(item.index())));
@@ -319,106 +333,86 @@ public final class ClusterPlayer {
    * state.
    */
   public void whenComputed(Runnable action) {
-    waiting.add(action);
-    runWaiting();
+    simulator.whenComputed(action);
   }
 
-  private void runWaiting() {
-    while (!isBehind() && !waiting.isEmpty()) {
-      waiting.remove().run();
-    }
+  /** Continues from the playhead with another session. Nothing moves until it is simulated. */
+  void branchAndFreeze(LiveSession next) {
+    branch(next, micros());
   }
 
   /**
-   * Continues from the playhead with another session.
-   *
-   * @param coasts true if the messages on the screen may keep moving until the new run is computed
+   * Continues from the playhead with another session. Until it is simulated, messages keep moving
+   * for at most half a latency, and stop short of the next event.
    */
-  void branch(LiveSession next, boolean coasts) {
-    undo.push(new Branch(session().orElseThrow(), micros(), seen));
-    validUntil = micros();
-    if (coasts && playing) {
-      Timeline timeline = run.timeline();
-      int coming = now.index() + 1;
-      double nextEvent = coming < timeline.size() ? timeline.time(coming) : run.end();
-      double limit = Math.min(nextEvent - 1, now.micros() + Latency.DEFAULT_MICROS / 2.0);
-      validUntil = Math.max(validUntil, limit);
+  void branchWhileMoving(LiveSession next) {
+    if (!playing) {
+      branchAndFreeze(next);
+      return;
     }
-    seen = micros();
+    Timeline timeline = run.timeline();
+    int nextIndex = now.index() + 1;
+    double nextEventTime = nextIndex < timeline.size() ? timeline.time(nextIndex) : run.end();
+    double limit = Math.min(nextEventTime - 1, now.micros() + Latency.DEFAULT_MICROS / 2.0);
+    branch(next, Math.max((double) micros(), limit));
+  }
+
+  private void branch(LiveSession next, double oldTraceValidUntil) {
+    undoStack.push(new UndoPoint(session().orElseThrow(), micros(), watchedUntil));
+    validUntil = oldTraceValidUntil;
+    watchedUntil = micros();
     switchTo(next, micros());
   }
 
-  /** Undoes the last command, and restores the commands that it had discarded. */
+  /**
+   * Undoes the last command. If it was given after a rewind, this restores the later commands that
+   * it discarded.
+   */
   public void undo() {
     whenComputed(
         () -> {
-          if (!undo.isEmpty()) {
-            Branch last = undo.pop();
+          if (!undoStack.isEmpty()) {
+            UndoPoint last = undoStack.pop();
             playing = false;
             validUntil = last.micros();
-            seen = last.seen();
+            watchedUntil = last.watchedUntil();
             switchTo(last.session(), last.micros());
           }
         });
   }
 
   private void switchTo(LiveSession next, double micros) {
-    session = next;
     pauseAt = Double.POSITIVE_INFINITY;
     now = run.motion().atTime(micros);
-    compute();
+    simulator.switchTo(next);
     host.changed();
   }
 
-  /** Runs one computation at a time. If a command arrives meanwhile, the result is discarded. */
-  private void compute() {
-    LiveSession wanted = session;
-    if (computing || wanted == null) {
-      return;
+  private final class SimulatorListener implements BackgroundSimulator.Listener {
+    @Override
+    public long horizonMicros() {
+      return (long) watchedUntil + LOOKAHEAD_MICROS;
     }
-    computing = true;
-    long until = (long) seen + AHEAD;
-    host.background().execute(() -> host.foreground().execute(outcome(wanted, until)));
-  }
 
-  /** Runs in the background, and returns the follow-up for the UI thread. */
-  private Runnable outcome(LiveSession wanted, long until) {
-    try {
-      Trace trace = wanted.run(until);
-      PreparedRun prepared = PreparedRun.of(trace, root);
-      return () -> adopt(wanted, prepared);
-    } catch (RuntimeException | OutOfMemoryError e) {
-      String reason = e instanceof SolutionException ? e.getMessage() : e.toString();
-      return () -> fail("The run can't continue: " + reason);
+    @Override
+    public void onComputed(PreparedRun newRun, boolean isExtension) {
+      // Seeking by time would move a playhead that is between two events of the same microsecond.
+      boolean keepsPlayhead =
+          isExtension && now.index() < run.motion().atTime(now.micros()).index();
+      run = newRun;
+      watchedUntil = Math.min(watchedUntil, run.end());
+      if (keepsPlayhead) {
+        show(now);
+      } else {
+        goTo(now.micros());
+      }
     }
-  }
 
-  private void adopt(LiveSession wanted, PreparedRun prepared) {
-    computing = false;
-    if (wanted != session) {
-      compute();
-      return;
+    @Override
+    public void onFailed(String problem) {
+      playing = false;
+      host.say(problem);
+      host.changed();
     }
-    // A run that only gets longer keeps a playhead that is between the events of a microsecond.
-    boolean stays = !isBehind() && now.index() < run.motion().atTime(now.micros()).index();
-    run = prepared;
-    computed = wanted;
-    seen = Math.min(seen, run.end());
-    if (stays) {
-      show(now);
-    } else {
-      goTo(now.micros());
-    }
-    runWaiting();
-  }
-
-  /** Returns to the last session that worked. */
-  private void fail(String problem) {
-    computing = false;
-    playing = false;
-    waiting.clear();
-    session = computed;
-    host.say(problem);
-    host.changed();
   }
 }

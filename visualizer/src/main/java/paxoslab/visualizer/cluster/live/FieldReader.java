@@ -8,19 +8,22 @@ import paxoslab.visualizer.cluster.RunFields;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
- * Reads the fields of a player's run in the background, so that no command waits for them.
- * Meanwhile it shows those of the previous run, as far as the two agree. Use it on the UI thread.
+ * Reads the nodes' fields for a player's run in the background, so that no command waits for them.
+ * Until they are ready, it returns the previous run's fields, up to the point where the two runs
+ * diverge. Use it on the UI thread.
  */
 public final class FieldReader {
   private final ClusterPlayer player;
   private final Opener debuggers;
   private RunFields fields = RunFields.missing("Reading the fields …");
 
-  /** The run that the fields are shown with, and the run that was read last or is being read. */
-  private @Nullable Timeline shown;
+  /** The run that {@link #fields} has been adapted to. */
+  private @Nullable Timeline shownRun;
 
-  private @Nullable Timeline read;
-  private boolean reading;
+  /** The run whose fields were read last, or are being read. */
+  private @Nullable Timeline lastReadRun;
+
+  private boolean isReading;
 
   /** Opens a run's debugger, which decides whose fields may be shown. */
   public interface Opener {
@@ -35,19 +38,19 @@ public final class FieldReader {
   /** The fields as far as they are known. Starts reading them if the run is new. */
   public RunFields fields() {
     Timeline run = player.run().timeline();
-    if (run != shown) {
+    if (run != shownRun) {
       fields = fields.forBranch(run);
-      shown = run;
+      shownRun = run;
     }
-    if (run != read && !reading && player.isSettled()) {
-      read = run;
-      reading = true;
+    if (run != lastReadRun && !isReading && player.isSettled()) {
+      lastReadRun = run;
+      isReading = true;
       ClusterPlayer.Host host = player.host();
       host.background()
           .execute(
               () -> {
                 RunFields result = read(run);
-                host.foreground().execute(() -> adopt(run, result));
+                host.foreground().execute(() -> finishReading(run, result));
               });
     }
     return fields;
@@ -63,10 +66,10 @@ public final class FieldReader {
     }
   }
 
-  private void adopt(Timeline run, RunFields result) {
-    reading = false;
+  private void finishReading(Timeline run, RunFields result) {
+    isReading = false;
     fields = result;
-    shown = run;
+    shownRun = run;
     player.host().changed();
   }
 }

@@ -14,12 +14,12 @@ import paxoslab.trace.Trace;
 import paxoslab.visualizer.branch.Scenario;
 
 /**
- * The code that recorded a lecture: the reference, a simpler protocol, or a seeded bug. Only the
- * staff's tree has it.
+ * The code that produced a lecture's recorded run: the reference solution, a simpler protocol, or a
+ * seeded bug. A student's copy of the project doesn't contain it.
  *
  * @param scenario replays the lecture's own schedule
  * @param tolerated the rules whose violation doesn't end the lecture's run
- * @param params what the lecture's header says about the protocol
+ * @param params the trace header's parameters that mark a simpler protocol; otherwise empty
  */
 public record LectureCode(
     String title,
@@ -28,7 +28,9 @@ public record LectureCode(
     Scenario scenario,
     Set<String> tolerated,
     Map<String, String> params) {
-  /** In the header of a live run, the title of the lecture whose code it runs. */
+  /**
+   * The header parameter in which a live run stores the title of the lecture whose code it runs.
+   */
   public static final String PARAMETER = "lecture";
 
   /** Runs the lecture's schedule with other choices. */
@@ -48,14 +50,14 @@ public record LectureCode(
   /** Runs a live cluster. Its trace names the lecture, so that the code can be found again. */
   public Trace run(LiveCluster cluster, Trace commands) {
     Trace run = Scenario.of(cluster.test(tolerated), solution).run(commands);
-    Map<String, String> all = new LinkedHashMap<>(run.header().params());
-    all.putAll(params);
-    all.put(PARAMETER, title);
+    Map<String, String> headerParams = new LinkedHashMap<>(run.header().params());
+    headerParams.putAll(params);
+    headerParams.put(PARAMETER, title);
     return new Trace(
-        run.header().with("Live cluster: " + title, all),
+        run.header().with("Live cluster: " + title, headerParams),
         run.choices(),
         run.events(),
-        run.findings().stream().filter(it -> !tolerated.contains(it.rule())).toList());
+        run.findings().stream().filter(finding -> !tolerated.contains(finding.rule())).toList());
   }
 
   /** The debugger for a result of {@link #run}. */

@@ -32,11 +32,19 @@ import paxoslab.visualizer.playback.protocol.NodeState;
 import paxoslab.visualizer.playback.protocol.Protocol;
 
 /**
- * A live cluster and the user's commands so far, which are stored as the choices of a trace. Each
- * command returns a new session, and discards the commands after its time. Times are virtual
- * microseconds.
+ * The immutable state of a live cluster, which is a simulated cluster that the user controls with
+ * commands such as requests, crashes and dropped messages.
  *
- * @param lecture the origin of the solution, if that is a lecture
+ * <p>No simulation keeps running. The simulator is deterministic, so a session only stores the
+ * commands, and {@link #run} replays them from time zero. Adding a command returns a new session,
+ * without any commands that came after that time. Times are virtual microseconds.
+ *
+ * @param cluster the lab and the number of servers
+ * @param solution the code that the servers run
+ * @param choices the commands, encoded as the simulator's choices. A step (a request, or a fault of
+ *     a node or link) maps to its time plus one, because zero means absent. A dropped message maps
+ *     to its time in flight plus one, and a delayed message to its latency.
+ * @param lecture the lecture whose code {@code solution} is; null for any other solution
  */
 public record LiveSession(
     LiveCluster cluster,
@@ -44,20 +52,27 @@ public record LiveSession(
     Map<String, Long> choices,
     long seed,
     @Nullable LectureCode lecture) {
-  private static final long SEED = 1;
+  private static final long DEFAULT_SEED = 1;
+
+  /** The name of the student's own solution, which starts as a stub. */
   private static final String SKELETON = "skeleton";
+
   private static final String REFERENCE = "reference";
 
-  /** A trace may come from anybody, so it can name only the project's own code. */
-  private static final Set<String> TRUSTED = Set.of(SKELETON, REFERENCE, SolutionFinder.DURABLE);
+  /**
+   * The solutions that a saved trace may select. It may come from anybody, so it must not run other
+   * code.
+   */
+  private static final Set<String> TRUSTED_SOLUTIONS =
+      Set.of(SKELETON, REFERENCE, SolutionFinder.DURABLE);
 
   public LiveSession {
     choices = Map.copyOf(choices);
   }
 
-  /** A session with the seed of every new live cluster. */
+  /** A session with the default seed and no lecture. */
   public LiveSession(LiveCluster cluster, Solution solution, Map<String, Long> choices) {
-    this(cluster, solution, choices, SEED, null);
+    this(cluster, solution, choices, DEFAULT_SEED, null);
   }
 
   /** The same servers with other commands. */
@@ -86,7 +101,7 @@ public record LiveSession(
     return new LiveSession(cluster, assignment.solution(name, setup.base(), root), Map.of());
   }
 
-  /** Chooses as Maven's tests do: the user's code, unless a checkout's stub is untouched. */
+  /** The student's solution, or the reference if it is available and the stub is untouched. */
   static String defaultSolution(Assignment assignment, Path root) {
     if (!SolutionFinder.hasDurable(root)) {
       return SKELETON; // A student's tree has no reference.
@@ -106,7 +121,8 @@ public record LiveSession(
     SolutionName name =
         SolutionName.parse(solution != null ? solution : String.valueOf(header.solution()));
     boolean trusted =
-        TRUSTED.contains(name.servers()) && (name.base() == null || TRUSTED.contains(name.base()));
+        TRUSTED_SOLUTIONS.contains(name.servers())
+            && (name.base() == null || TRUSTED_SOLUTIONS.contains(name.base()));
     if (solution == null && !trusted) {
       throw new SolutionException(
           "this run is of %s; if you trust that code, name it with --solution"
@@ -124,7 +140,7 @@ public record LiveSession(
         cluster(header, root), code.solution(), saved.choiceValues(), header.seed(), code);
   }
 
-  /** The cluster of a saved run. */
+  /** The lab and the number of servers of a saved run. */
   public static LiveCluster cluster(Header saved, Path root) {
     return LiveCluster.withId(saved.scenario(), Assignment.of(saved, root).lab());
   }
@@ -134,51 +150,58 @@ public record LiveSession(
     return LiveScript.of(choices, cluster.nodes()).upTo(now);
   }
 
-  /** Adds a step to a run of this session. */
+  /**
+   * Adds a step at the time {@code now}. Here and below, {@code run} is this session's current
+   * trace.
+   */
   LiveSession with(LiveStep step, long now, Trace run) {
-    return branch(now, run, script(now).next(step, now));
+    return truncateAndAdd(now, run, script(now).next(step, now));
   }
 
   /** Drops a message at its current position. */
-  LiveSession dropping(TraceEvent sent, long now, Trace run) {
-    return branch(now, run, new Choice(loss(sent, run).key(), now - sent.t() + 1));
+  LiveSession dropping(TraceEvent send, long now, Trace run) {
+    return truncateAndAdd(now, run, new Choice(choiceKeys(send, run).key(), now - send.t() + 1));
   }
 
   /** Lets a message arrive a second from now. */
-  LiveSession delaying(TraceEvent sent, long now, Trace run) {
-    return branch(now, run, new Choice(loss(sent, run).timeKey(), now - sent.t() + Arrow.DELAY));
+  LiveSession delaying(TraceEvent send, long now, Trace run) {
+    return truncateAndAdd(
+        now, run, new Choice(choiceKeys(send, run).timeKey(), now - send.t() + Arrow.DELAY));
   }
 
-  private static Losses.Loss loss(TraceEvent sent, Trace run) {
+  /** The keys of the choices that drop, delay and duplicate the message of a send event. */
+  private static Losses.Loss choiceKeys(TraceEvent send, Trace run) {
     return Losses.of(run.events()).stream()
-        .filter(loss -> loss.event() == sent.id())
+        .filter(keys -> keys.event() == send.id())
         .findFirst()
         .orElseThrow();
   }
 
   /** Keeps the steps, drops and delays up to a time, and adds a choice. */
-  private LiveSession branch(long now, Trace run, Choice added) {
-    Map<String, Long> kept = stepsUpTo(now);
-    Map<Integer, Long> times = new HashMap<>();
-    run.events().forEach(event -> times.put(event.id(), event.t()));
+  private LiveSession truncateAndAdd(long now, Trace run, Choice added) {
+    Map<String, Long> kept = stepChoicesUpTo(now);
+    Map<Integer, Long> timesByEventId = new HashMap<>();
+    run.events().forEach(event -> timesByEventId.put(event.id(), event.t()));
     for (Losses.Loss message : Losses.of(run.events())) {
-      long age = now - times.getOrDefault(message.event(), 0L);
+      long age = now - timesByEventId.getOrDefault(message.event(), 0L);
+      boolean isSentByNow = age >= 0;
       for (String key : List.of(message.timeKey(), message.twiceKey())) {
         Long value = choices.get(key);
-        if (value != null && age >= 0) {
+        if (value != null && isSentByNow) {
           kept.put(key, value);
         }
       }
-      Long lostAfter = choices.get(message.key());
-      if (lostAfter != null && lostAfter - 1 <= age) {
-        kept.put(message.key(), lostAfter);
+      // Keep a drop only if it has happened by now.
+      Long ageAtDropPlusOne = choices.get(message.key());
+      if (ageAtDropPlusOne != null && ageAtDropPlusOne - 1 <= age) {
+        kept.put(message.key(), ageAtDropPlusOne);
       }
     }
     kept.put(added.key(), added.value());
     return with(kept);
   }
 
-  private Map<String, Long> stepsUpTo(long now) {
+  private Map<String, Long> stepChoicesUpTo(long now) {
     Map<String, Long> steps = new HashMap<>();
     script(now).steps().forEach(step -> steps.put(step.key(), step.at() + 1));
     return steps;
@@ -187,47 +210,58 @@ public record LiveSession(
   /** The request that the user gets without typing one: a client's call, or a value to propose. */
   public String usualRequest(long now) {
     LiveScript script = script(now);
-    int number = script.all(LiveStep.Kind.REQUEST).size() + script.all(LiveStep.Kind.START).size();
-    return cluster.calls().map(calls -> calls.usual(number)).orElse(ClientCalls.value(number));
+    int requestCount =
+        script.all(LiveStep.Kind.REQUEST).size() + script.all(LiveStep.Kind.START).size();
+    return cluster
+        .calls()
+        .map(calls -> calls.usual(requestCount))
+        .orElse(ClientCalls.value(requestCount));
   }
 
   /**
-   * The step with which a client makes a request. Without clients, a peer proposes it in the first
-   * instance that the peer has neither started nor seen decided.
+   * The step in which a client makes a request or, in a lab without clients, a Paxos peer proposes
+   * a value.
    *
+   * @param eventIndex the last event of {@code run} that has happened by {@code now}
    * @throws IllegalArgumentException if the lab's client has no such call
    */
-  LiveStep request(String text, int node, Timeline run, int index, long now) {
+  LiveStep request(String text, int node, Timeline run, int eventIndex, long now) {
     LiveScript script = script(now);
     ClientCalls calls = cluster.calls().orElse(null);
     if (calls == null) {
-      List<NodeState.Cell> log = Protocol.of(run).node(index, node).log();
-      int instance = 0;
-      for (LiveStep start : script.all(LiveStep.Kind.START)) {
-        if (start.peer() == node) {
-          instance = start.number() + 1;
-        }
-      }
-      while (instance < log.size() && log.get(instance).decided()) {
-        instance++;
-      }
-      return LiveStep.start(node, instance, text);
+      List<NodeState.Cell> log = Protocol.of(run).node(eventIndex, node).log();
+      return LiveStep.start(node, nextInstance(node, script, log), text);
     }
     calls.check(text);
     return LiveStep.request(node, text.strip());
   }
 
+  /** The first instance after a peer's last proposal that the peer doesn't know to be decided. */
+  private static int nextInstance(int peer, LiveScript script, List<NodeState.Cell> log) {
+    int instance = 0;
+    for (LiveStep start : script.all(LiveStep.Kind.START)) {
+      if (start.peer() == peer) {
+        instance = start.number() + 1;
+      }
+    }
+    while (instance < log.size() && log.get(instance).decided()) {
+      instance++;
+    }
+    return instance;
+  }
+
   /** Runs from time zero up to a time, or up to a violation. Too slow for the UI thread. */
   public Trace run(long until) {
     Trace run = simulate(until);
-    // Part B's results are checked only when a run ends, which may be long after a wrong one.
-    int wrong =
+    // The results of the key-value store (part B) are checked only when a run ends. If one was
+    // wrong, simulate again up to that result, so that the run stops there.
+    int wrongResultId =
         run.failure()
-            .filter(it -> cluster.assignment().part() == Part.B)
+            .filter(violation -> cluster.assignment().part() == Part.B)
             .map(Finding::at)
             .orElse(TraceEvent.NONE);
     return run.events().stream()
-        .filter(event -> event.id() == wrong && event.t() < until)
+        .filter(event -> event.id() == wrongResultId && event.t() < until)
         .findFirst()
         .map(event -> simulate(event.t()))
         .filter(shorter -> shorter.failure().isPresent())
@@ -242,7 +276,9 @@ public record LiveSession(
     Choice end = LiveScript.until(until);
     values.put(end.key(), end.value());
     List<Choice> all =
-        values.entrySet().stream().map(it -> new Choice(it.getKey(), it.getValue())).toList();
+        values.entrySet().stream()
+            .map(entry -> new Choice(entry.getKey(), entry.getValue()))
+            .toList();
     LessonMethod test = cluster.test();
     Header header = new Header(test.id(), test.title(), seed, Map.of(), List.of(), null, null, 0);
     Trace commands = new Trace(header, all, List.of(), List.of());

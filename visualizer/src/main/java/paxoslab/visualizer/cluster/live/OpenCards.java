@@ -8,20 +8,21 @@ import java.util.function.Supplier;
 import paxoslab.visualizer.cluster.Card;
 
 /**
- * The cards that are open. A click on a node replaces the card of the previous click, unless the
- * user keeps that one. Only the card of the latest click has the actions.
+ * Tracks which nodes' {@link Card}s are open. A click on a node reuses the card of the previous
+ * click, unless the user has pinned that card with "Keep open". Only the card of the latest click
+ * has command buttons. A lane is a node's index.
  */
 public final class OpenCards {
-  private static final int MOST = 3;
+  private static final int MAX_CARDS = 3;
 
   private final ClusterPlayer player;
   private final ClusterCommands commands;
-  private final List<State> open = new ArrayList<>();
-  private int latest = -1;
+  private final List<CardState> openCards = new ArrayList<>();
+  private int lastClickedLane = -1;
 
-  private static final class State {
+  private static final class CardState {
     int lane;
-    boolean kept;
+    boolean isPinned;
     double firstRow;
     final Set<String> opened = new HashSet<>();
   }
@@ -32,50 +33,55 @@ public final class OpenCards {
   }
 
   public boolean isEmpty() {
-    return open.isEmpty();
+    return openCards.isEmpty();
   }
 
-  /** Shows a node's card. It keeps its scroll position, which helps to compare two servers. */
+  /**
+   * Shows a node's card. A reused card keeps its scroll position, which helps to compare two
+   * servers.
+   */
   public void open(int lane) {
-    latest = lane;
-    if (open.stream().anyMatch(card -> card.lane == lane)) {
+    lastClickedLane = lane;
+    if (openCards.stream().anyMatch(card -> card.lane == lane)) {
       return;
     }
-    State card = open.stream().filter(it -> !it.kept).findFirst().orElseGet(State::new);
+    CardState card =
+        openCards.stream().filter(other -> !other.isPinned).findFirst().orElseGet(CardState::new);
     card.lane = lane;
-    if (!open.contains(card)) {
-      open.add(card);
+    if (!openCards.contains(card)) {
+      openCards.add(card);
     }
-    if (open.size() > MOST) {
-      open.remove(0);
+    if (openCards.size() > MAX_CARDS) {
+      openCards.remove(0);
     }
   }
 
-  /** Opens a node's card, or keeps it if it is open. */
+  /** Opens a node's card, or pins it if it is already open. */
   public void openOrKeep(int lane) {
-    open.forEach(card -> card.kept |= card.lane == lane);
+    openCards.forEach(card -> card.isPinned |= card.lane == lane);
     open(lane);
   }
 
   public void closeAll() {
-    open.clear();
+    openCards.clear();
   }
 
   public List<Card> cards() {
-    return open.stream().map(this::card).toList();
+    return openCards.stream().map(this::toCard).toList();
   }
 
-  private Card card(State card) {
+  private Card toCard(CardState card) {
     List<Card.Button> controls = new ArrayList<>();
-    if (!card.kept) {
-      controls.add(new Card.Button("Keep open", () -> card.kept = true));
+    if (!card.isPinned) {
+      controls.add(new Card.Button("Keep open", () -> card.isPinned = true));
     }
-    controls.add(new Card.Button("×", () -> open.remove(card)));
-    boolean acts = player.takesCommands() && (card.lane == latest || open.size() == 1);
+    controls.add(new Card.Button("×", () -> openCards.remove(card)));
+    boolean showsActions =
+        player.takesCommands() && (card.lane == lastClickedLane || openCards.size() == 1);
     return new Card(
         card.lane,
         controls,
-        acts ? actions(card.lane) : List.of(),
+        showsActions ? actions(card.lane) : List.of(),
         (int) Math.round(card.firstRow),
         card.opened,
         move -> card.firstRow = move.applyAsDouble(card.firstRow),
@@ -112,11 +118,11 @@ public final class OpenCards {
   }
 
   private Card.Button action(String label, int lane, Supplier<String> command) {
-    Supplier<String> selected =
+    Supplier<String> selectAndRun =
         () -> {
           commands.selectServer(lane);
           return command.get();
         };
-    return new Card.Button(label, () -> commands.give(selected));
+    return new Card.Button(label, () -> commands.give(selectAndRun));
   }
 }

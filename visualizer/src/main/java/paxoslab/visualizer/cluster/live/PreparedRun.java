@@ -25,25 +25,27 @@ import paxoslab.visualizer.playback.source.RunSources;
  * A run whose analyses are all computed, so that no frame has to wait for one.
  *
  * @param end the virtual microsecond up to which it has been computed
- * @param violation null if it has none
+ * @param violation the explanation of the run's violation; null if it has none
  */
 public record PreparedRun(Timeline timeline, long end, @Nullable ViolationText violation) {
   /** Analyses a run. Too slow for the UI thread. */
   public static PreparedRun of(Trace trace, Path root) {
     Timeline run = new Timeline(trace);
+    // These calls fill the timeline's caches.
     Motion.of(run);
     ClusterHeadlines.of(run);
     for (int lane = 0; lane < run.laneNames().size(); lane++) {
       Protocol.of(run).node(run.size() - 1, lane);
     }
-    long last = run.size() == 0 ? 0 : run.time(run.size() - 1);
+    long lastEventTime = run.size() == 0 ? 0 : run.time(run.size() - 1);
     if (trace.failure().isEmpty()) {
-      return new PreparedRun(run, Math.max(last, LiveScript.end(trace.choiceValues())), null);
+      return new PreparedRun(
+          run, Math.max(lastEventTime, LiveScript.end(trace.choiceValues())), null);
     }
     Header header = trace.header();
     ViolationText text =
         ViolationText.of(run, RunSources.find(header), hints(header, root)).orElse(null);
-    return new PreparedRun(run, last, text);
+    return new PreparedRun(run, lastEventTime, text);
   }
 
   /**
@@ -51,13 +53,13 @@ public record PreparedRun(Timeline timeline, long end, @Nullable ViolationText v
    */
   public static Hints hints(Header header, Path root) {
     try {
-      return CourseFile.in(root).hints(test(header, root));
+      return CourseFile.in(root).hints(findTest(header, root));
     } catch (IOException | CourseException | UserError reported) {
       return Hints.FULL;
     }
   }
 
-  private static List<LessonMethod> test(Header header, Path root) {
+  private static List<LessonMethod> findTest(Header header, Path root) {
     try {
       return Assignment.of(header, root).lesson(header.scenario(), root).stream().toList();
     } catch (SolutionException labIsMissing) {

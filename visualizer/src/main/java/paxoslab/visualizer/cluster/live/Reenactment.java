@@ -32,57 +32,66 @@ import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.wire.Value;
 
 /**
- * A live cluster that continues a recorded run. It gets the run's seed, requests and faults up to
- * an event as if the user had given them, so with the same code it reaches the same state.
+ * Turns a slide of a lecture into a live cluster, so that the lecturer can continue from there with
+ * their own commands.
  *
- * @param micros the virtual time of that event
- * @param index the index of that event in the live run, which goes on to the end of the microsecond
- * @param matches false if the servers' state differs from the recording, as it may with other code
+ * <p>A slide shows a recorded run at one event. The run's requests, faults and message latencies up
+ * to that event are translated into the commands of a {@link LiveSession}, which is simulated with
+ * the same seed. The simulator is deterministic, so the same code reaches the same state.
+ *
+ * @param run the live run, simulated to the end of the event's microsecond
+ * @param micros the virtual time of the slide's event
+ * @param index the index of the corresponding event in the live run
+ * @param matches true if the live run reproduces the recording. The lecture's own code must send
+ *     the same messages, and other code must reach the same server states.
  */
 public record Reenactment(
     LiveSession session, PreparedRun run, long micros, int index, boolean matches) {
   /**
-   * Runs a live cluster up to the event with an index. Too slow for the UI thread.
+   * Reenacts a recorded run up to the event at {@code index}. Too slow for the UI thread.
    *
-   * @param code the code that recorded the run, if this tree has it
-   * @param solution the user's choice; null for that code, or else the default of a live cluster
-   * @throws SolutionException if there can be no live cluster that is true to the slide
+   * @param code the code that recorded the run; null if it isn't available, as for students
+   * @param solutionName the solution that the user asked for. If it is null, {@code code} runs, or
+   *     else the default solution.
+   * @throws SolutionException if no live cluster can reproduce the slide
    */
   public static Reenactment of(
       Timeline recorded,
       int index,
       @Nullable LectureCode code,
-      @Nullable String solution,
+      @Nullable String solutionName,
       Path root) {
-    // A solution of the lab would contradict a lecture on a bug or on a simpler protocol.
-    boolean flawed = !recorded.hasBallots() || recorded.trace().failure().isPresent();
-    if (flawed && code == null && solution == null) {
+    // A lecture on a bug, or on a simpler protocol without ballots, needs its own code, because a
+    // correct solution would behave differently.
+    boolean isFlawedProtocol = !recorded.hasBallots() || recorded.trace().failure().isPresent();
+    if (isFlawedProtocol && code == null && solutionName == null) {
       throw new SolutionException("this lecture's servers run code that you don't have");
     }
-    LectureCode lecture = flawed || solution == null ? code : null;
-    Assignment assignment = assignment(recorded, root);
+    LectureCode lecture = isFlawedProtocol || solutionName == null ? code : null;
+    Assignment assignment = inferAssignment(recorded, root);
     LiveCluster cluster = LiveCluster.of(assignment, recorded.peerLanes().size());
-    Solution servers =
-        lecture != null
-            ? lecture.solution()
-            : assignment.solution(
-                Objects.requireNonNullElseGet(
-                    solution, () -> LiveSession.defaultSolution(assignment, root)),
-                root);
-    Map<String, Long> choices = steps(recorded, index, cluster.nodes());
-    choices.putAll(fates(recorded, recorded.time(index)));
+    Solution servers;
+    if (lecture != null) {
+      servers = lecture.solution();
+    } else {
+      String name =
+          solutionName != null ? solutionName : LiveSession.defaultSolution(assignment, root);
+      servers = assignment.solution(name, root);
+    }
+    Map<String, Long> choices = stepChoices(recorded, index, cluster.nodes());
+    choices.putAll(messageChoices(recorded, recorded.time(index)));
     long seed = recorded.trace().header().seed();
-    Reenactment again =
-        run(new LiveSession(cluster, servers, choices, seed, lecture), recorded, index, root);
-    if (lecture == null && again.run.violation() != null) {
+    Reenactment reenactment =
+        simulate(new LiveSession(cluster, servers, choices, seed, lecture), recorded, index, root);
+    if (lecture == null && reenactment.run.violation() != null) {
       throw new SolutionException("your code fails before this slide");
-    } else if (lecture != null && !again.matches) {
+    } else if (lecture != null && !reenactment.matches) {
       throw new SolutionException("a live cluster can't repeat this lecture's faults");
     }
-    return again;
+    return reenactment;
   }
 
-  /** What the user must know for as long as the cluster is shown; empty for the lecture's code. */
+  /** The warning to display with the cluster, which is blank if it runs the lecture's own code. */
   public String caveat() {
     if (session.lecture() != null) {
       return "";
@@ -92,35 +101,41 @@ public record Reenactment(
         : "This is not the lecture's code, and its state differs from the slide.";
   }
 
-  private static Reenactment run(LiveSession session, Timeline recorded, int index, Path root) {
+  private static Reenactment simulate(
+      LiveSession session, Timeline recorded, int index, Path root) {
     long micros = recorded.time(index);
     PreparedRun run = PreparedRun.of(session.run(micros), root);
     Timeline live = run.timeline();
     boolean matches =
         session.lecture() == null
-            ? matches(recorded, index, live)
-            : messages(live, live.size() - 1).containsAll(messages(recorded, index));
-    return new Reenactment(session, run, micros, counterpart(recorded, index, live), matches);
+            ? endsInRecordedState(recorded, index, live)
+            : messagesSentUpTo(live, live.size() - 1)
+                .containsAll(messagesSentUpTo(recorded, index));
+    return new Reenactment(
+        session, run, micros, correspondingEvent(recorded, index, live), matches);
   }
 
   /**
-   * The live run's event for a recorded one. If it has none, as for a test's note, an earlier event
-   * stands in, so that nothing is shown too early.
+   * Finds the live run's event for a recorded one, by its time, node and type. If there is none, as
+   * for a test's note, returns an earlier event, so that nothing is shown too early.
    */
-  private static int counterpart(Timeline recorded, int index, Timeline live) {
+  private static int correspondingEvent(Timeline recorded, int index, Timeline live) {
     long micros = recorded.time(index);
     for (int i = index; i >= 0 && recorded.time(i) == micros; i--) {
-      int place = alike(recorded.event(i), recorded.lane(i), recorded).indexOf(i);
-      List<Integer> candidates = alike(recorded.event(i), recorded.lane(i), live);
-      if (place < candidates.size()) {
-        return candidates.get(place);
+      int occurrence = similarEvents(recorded.event(i), recorded.lane(i), recorded).indexOf(i);
+      List<Integer> candidates = similarEvents(recorded.event(i), recorded.lane(i), live);
+      if (occurrence < candidates.size()) {
+        return candidates.get(occurrence);
       }
     }
     return Motion.of(live).atTime(micros - 1.0).index();
   }
 
-  /** The indexes of a lane's events that have the same kind and time as an event. */
-  private static List<Integer> alike(TraceEvent event, int lane, Timeline run) {
+  /**
+   * The indexes of the events at the node {@code lane} that have the same type and time as {@code
+   * event}.
+   */
+  private static List<Integer> similarEvents(TraceEvent event, int lane, Timeline run) {
     return IntStream.range(0, run.size())
         .filter(i -> run.time(i) == event.t() && run.lane(i) == lane)
         .filter(i -> run.event(i).getClass() == event.getClass())
@@ -128,7 +143,11 @@ public record Reenactment(
         .toList();
   }
 
-  private static Assignment assignment(Timeline run, Path root) {
+  /**
+   * The lab that the trace names. A Paxos trace names none: it is part B (the store) if it has
+   * clients, part D (crash recovery) if it uses disks, and otherwise part A.
+   */
+  private static Assignment inferAssignment(Timeline run, Path root) {
     if (!run.trace().header().lab().isEmpty()) {
       return Assignment.of(run.trace().header(), root);
     } else if (run.hasClients()) {
@@ -137,15 +156,18 @@ public record Reenactment(
     return Assignment.of(run.where(TraceEvent.Disk.class::isInstance).isEmpty() ? Part.A : Part.D);
   }
 
-  private static Map<String, Long> steps(Timeline run, int last, int nodes) {
-    if (run.laneNames().size() > nodes) {
+  /**
+   * Encodes the calls, crashes, restarts and partitions up to an event as the choices of a session.
+   */
+  private static Map<String, Long> stepChoices(Timeline run, int lastEvent, int nodeCount) {
+    if (run.laneNames().size() > nodeCount) {
       throw new SolutionException("this run has more clients than a live cluster");
     }
     Map<String, Long> choices = new HashMap<>();
-    for (int index = 0; index <= last; index++) {
-      LiveStep step = step(run, index).orElse(null);
+    for (int index = 0; index <= lastEvent; index++) {
+      LiveStep step = stepFor(run, index).orElse(null);
       if (step != null) {
-        Choice next = LiveScript.of(choices, nodes).next(step, run.time(index));
+        Choice next = LiveScript.of(choices, nodeCount).next(step, run.time(index));
         choices.put(next.key(), next.value());
       }
     }
@@ -153,33 +175,33 @@ public record Reenactment(
   }
 
   /** The step that causes an event; empty for what the nodes and the network do by themselves. */
-  private static Optional<LiveStep> step(Timeline run, int index) {
+  private static Optional<LiveStep> stepFor(Timeline run, int index) {
     TraceEvent event = run.event(index);
     if (event instanceof TraceEvent.Call call) {
-      return call(call, run);
+      return stepForCall(call, run);
     } else if (event instanceof TraceEvent.Kill kill) {
       return Optional.of(LiveStep.crash(kill.peer()));
     } else if (event instanceof TraceEvent.Restart restart) {
       return Optional.of(LiveStep.restart(restart.peer()));
     } else if (event instanceof TraceEvent.Partition partition) {
-      return Optional.of(partition(partition.cut()));
+      return Optional.of(stepForPartition(partition.cut()));
     }
     return event instanceof TraceEvent.Heal ? Optional.of(LiveStep.heal()) : Optional.empty();
   }
 
-  private static Optional<LiveStep> call(TraceEvent.Call call, Timeline run) {
+  private static Optional<LiveStep> stepForCall(TraceEvent.Call call, Timeline run) {
     String value = call.value() instanceof Value.Text text ? text.text() : "" + call.value();
     if (run.isClient(call.peer())) {
-      StringJoiner words = new StringJoiner(" ").add(call.op());
+      StringJoiner command = new StringJoiner(" ").add(call.op());
       if (!Objects.requireNonNullElse(call.key(), "").isEmpty()) {
-        words.add(call.key());
+        command.add(call.key());
       }
       if (call.value() != null) {
-        words.add(value.isEmpty() ? "\"\"" : value);
+        command.add(value.isEmpty() ? "\"\"" : value);
       }
-      return Optional.of(LiveStep.request(call.peer(), words.toString()));
+      return Optional.of(LiveStep.request(call.peer(), command.toString()));
     } else if (run.hasClients()) {
-      return Optional.empty(); // A service calls its own Paxos.
+      return Optional.empty(); // The store's servers will make their calls to Paxos themselves.
     }
     return switch (call.op()) {
       case "start" -> Optional.of(LiveStep.start(call.peer(), call.seq(), value));
@@ -188,31 +210,35 @@ public record Reenactment(
     };
   }
 
-  private static LiveStep partition(NetworkCut cut) {
+  private static LiveStep stepForPartition(NetworkCut cut) {
     if (cut instanceof NetworkCut.OneWay link) {
       return LiveStep.cut(link.from(), link.to());
     }
     return LiveStep.partition(cut.groups().stream().<SortedSet<Integer>>map(TreeSet::new).toList());
   }
 
-  /** The loss, or the latency and the duplicate, of each message that has left by a time. */
-  private static Map<String, Long> fates(Timeline run, long micros) {
+  /**
+   * Encodes the loss, or the latency and the duplicate, of each message sent by the time {@code
+   * micros}. The times of losses and duplicates are stored plus one, because zero means none.
+   */
+  private static Map<String, Long> messageChoices(Timeline run, long micros) {
     Map<String, Long> choices = new HashMap<>();
     for (Losses.Loss message : Losses.of(run.trace().events())) {
-      int sent = run.indexOf(message.event());
-      Arrow arrow = run.arrows().leaving(sent).findFirst().orElse(null);
-      if (arrow == null || run.time(sent) > micros) {
+      int sendIndex = run.indexOf(message.event());
+      Arrow arrow = run.arrows().leaving(sendIndex).findFirst().orElse(null);
+      if (arrow == null || run.time(sendIndex) > micros) {
         continue;
       }
       TraceEvent end = arrow.end() < 0 ? null : run.event(arrow.end());
       if (end instanceof TraceEvent.Drop drop && drop.why() == TraceEvent.Why.LOSS) {
-        choices.put(message.key(), drop.t() - run.time(sent) + 1);
+        choices.put(message.key(), drop.t() - run.time(sendIndex) + 1);
       } else if (end == null) {
-        choices.put(message.timeKey(), micros - run.time(sent) + Arrow.DELAY);
-      } else if (end.t() > run.time(sent)) {
-        choices.put(message.timeKey(), end.t() - run.time(sent));
+        // The message never arrives in the recording, so deliver it a second after the slide.
+        choices.put(message.timeKey(), micros - run.time(sendIndex) + Arrow.DELAY);
+      } else if (end.t() > run.time(sendIndex)) {
+        choices.put(message.timeKey(), end.t() - run.time(sendIndex));
         run.arrows()
-            .leaving(sent)
+            .leaving(sendIndex)
             .skip(1)
             .filter(copy -> copy.end() >= 0)
             .forEach(copy -> choices.put(message.twiceKey(), run.time(copy.end()) - end.t() + 1));
@@ -221,15 +247,14 @@ public record Reenactment(
     return choices;
   }
 
-  private record Sent(long micros, int from, int to, String content) {}
+  private record SentMessage(long micros, int from, int to, String content) {}
 
-  /** The messages up to an event. The same code must send the same ones. */
-  private static Set<Sent> messages(Timeline run, int last) {
+  private static Set<SentMessage> messagesSentUpTo(Timeline run, int lastEvent) {
     return run.arrows().stream()
-        .filter(arrow -> arrow.start() <= last)
+        .filter(arrow -> arrow.start() <= lastEvent)
         .map(
             arrow ->
-                new Sent(
+                new SentMessage(
                     run.time(arrow.start()),
                     arrow.from(),
                     arrow.to(),
@@ -237,17 +262,20 @@ public record Reenactment(
         .collect(Collectors.toSet());
   }
 
-  /** A live run ends after all events of a microsecond, so any of them may be the match. */
-  private static boolean matches(Timeline recorded, int index, Timeline live) {
+  /**
+   * True if the live run's final server states equal the recorded ones at {@code index}, or at a
+   * later event of that microsecond. A live run can't stop within a microsecond.
+   */
+  private static boolean endsInRecordedState(Timeline recorded, int index, Timeline live) {
     for (int i = index; i < recorded.size() && recorded.time(i) == recorded.time(index); i++) {
-      if (servers(recorded, i).equals(servers(live, live.size() - 1))) {
+      if (serverStates(recorded, i).equals(serverStates(live, live.size() - 1))) {
         return true;
       }
     }
     return false;
   }
 
-  private static List<NodeState> servers(Timeline run, int index) {
+  private static List<NodeState> serverStates(Timeline run, int index) {
     return run.peerLanes().stream().map(lane -> Protocol.of(run).node(index, lane)).toList();
   }
 }

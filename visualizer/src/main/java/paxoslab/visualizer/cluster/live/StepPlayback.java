@@ -4,16 +4,17 @@ import paxoslab.visualizer.cluster.Moment;
 import paxoslab.visualizer.cluster.Motion;
 import paxoslab.visualizer.steps.StepCursor;
 
-/** Moves the ring of a recorded run from step to step. */
+/**
+ * Plays a recorded run in the cluster view one step at a time. For each step, it animates the
+ * messages that lead to it, and then holds a still frame.
+ */
 final class StepPlayback {
-  /** In seconds: messages move for this long before a step, and the ring then rests. */
-  private static final double MOVE = 1;
-
-  private static final double REST = 1;
+  private static final double MOVE_SECONDS = 1;
+  private static final double REST_SECONDS = 1;
 
   private final StepCursor cursor;
   private final Motion motion;
-  private double seconds = MOVE;
+  private double secondsIntoStep = MOVE_SECONDS;
 
   StepPlayback(StepCursor cursor, Motion motion) {
     this.cursor = cursor;
@@ -31,26 +32,27 @@ final class StepPlayback {
 
   /** Ends any motion, and returns the moment of the current step. */
   Moment rest() {
-    seconds = MOVE;
+    secondsIntoStep = MOVE_SECONDS;
     return motion.restAt(cursor.current().index());
   }
 
   boolean isMoving() {
-    return seconds < MOVE;
+    return secondsIntoStep < MOVE_SECONDS;
   }
 
   /** Plays for some seconds, and returns the moment to show. */
   Moment play(double elapsed) {
-    seconds += elapsed;
-    if (seconds >= MOVE + REST && !cursor.isAtEnd()) {
+    secondsIntoStep += elapsed;
+    if (secondsIntoStep >= MOVE_SECONDS + REST_SECONDS && !cursor.isAtEnd()) {
       cursor.move(true);
-      seconds = 0;
+      secondsIntoStep = 0;
     }
     Moment target = motion.restAt(cursor.current().index());
     if (!isMoving()) {
       return target;
     }
-    Moment moving = motion.atSecond(Math.max(0, motion.secondsAt(target) - (MOVE - seconds)));
+    Moment moving =
+        motion.atSecond(Math.max(0, motion.secondsAt(target) - (MOVE_SECONDS - secondsIntoStep)));
     return new Moment(moving.micros(), Math.min(moving.index(), target.index()));
   }
 }

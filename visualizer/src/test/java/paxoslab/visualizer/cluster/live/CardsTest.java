@@ -183,7 +183,7 @@ class CardsTest {
   }
 
   @Test
-  void theUntouchedStubIsToldWhatToWriteFirst() {
+  void runOfTheUntouchedStubSaysWhatToWriteFirst() {
     LiveSession stub = LiveSession.start(new LiveSession.Setup("A", null, "skeleton", null), ROOT);
     Classroom room = new Classroom(stub);
     assertThat(room.player.isAtStub()).isTrue();

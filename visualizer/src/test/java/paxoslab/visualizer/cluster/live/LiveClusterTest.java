@@ -65,7 +65,8 @@ class LiveClusterTest {
       room.request();
       room.stepUntil(() -> !room.commands.messages().isEmpty());
       room.give(room.commands.selectNextMessage());
-      room.give(room.commands.interfere(round == 0));
+      room.give(
+          round == 0 ? room.commands.dropSelectedMessage() : room.commands.delaySelectedMessage());
       room.passMillis(1 + random.nextInt(300));
       room.commands.selectServer(2);
       room.give(room.commands.isolateOrHeal());
@@ -146,9 +147,9 @@ class LiveClusterTest {
     long now = room.player.micros();
     List<Flight> accepts = room.commands.messages();
     room.commands.selectMessage(accepts.get(0));
-    room.give(room.commands.interfere(true));
+    room.give(room.commands.dropSelectedMessage());
     room.commands.selectMessage(accepts.get(1));
-    room.give(room.commands.interfere(false));
+    room.give(room.commands.delaySelectedMessage());
 
     Timeline run = room.timeline();
     Arrow dropped = run.arrows().leaving(accepts.get(0).arrow().start()).findFirst().orElseThrow();
@@ -163,7 +164,7 @@ class LiveClusterTest {
   void aCommandAfterARewindDiscardsTheLaterOnesAndUndoRestoresThem() {
     Classroom room = withAcceptsInFlight();
     room.give(room.commands.selectNextMessage());
-    room.give(room.commands.interfere(true));
+    room.give(room.commands.dropSelectedMessage());
     room.passMillis(10);
     room.give(room.commands.crashOrRestart());
     Trace first = room.saved();

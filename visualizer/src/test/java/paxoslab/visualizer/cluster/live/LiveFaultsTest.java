@@ -128,7 +128,7 @@ class LiveFaultsTest {
   }
 
   @Test
-  void aViewServiceKeepsItsClockAndOnlyEqualServersTakeEachOthersRequests() {
+  void viewServiceCannotTimeOutEarlyAndRedirectsNeedEqualServers() {
     assertThat(List.of("A", "backup", "raft", "kv", "shards", "design"))
         .filteredOn(lab -> !LiveCluster.of(Assignment.of(lab, ROOT), null).mayTimeOut())
         .containsExactly("backup");

@@ -113,7 +113,7 @@ class ReenactmentTest {
   }
 
   @Test
-  void withoutItsOneServerTheFirstProtocolChoosesNothingMore() throws IOException {
+  void singleAcceptorProtocolChoosesNothingAfterItsAcceptorCrashes() throws IOException {
     Reenactment again = ofEnd("docs/gallery/00a-one-server");
     Classroom room = new Classroom(again.session());
     room.player.goTo(again.micros());
@@ -139,7 +139,7 @@ class ReenactmentTest {
 
   /** The receiver replies in the same microsecond, which would answer a question about it. */
   @Test
-  void aQuestionsClusterWaitsBeforeTheAnswer() throws IOException {
+  void clusterOpenedAtAQuestionStopsBeforeTheAnswer() throws IOException {
     Timeline recorded = open("docs/gallery/11-out-of-order");
     int question =
         recorded.where(it -> it instanceof TraceEvent.Deliver && it.t() > 0).nextSetBit(0);
@@ -165,8 +165,8 @@ class ReenactmentTest {
         "docs/gallery/03-why-promises",
         "labs/raft/gallery/figure-8b-early-commit"
       })
-  void aStudentsCodeNeverStandsInForAFlawedProtocol(String lecture, @TempDir Path students)
-      throws IOException {
+  void lectureOnAFlawedProtocolNeverFallsBackToTheStudentsCode(
+      String lecture, @TempDir Path students) throws IOException {
     Timeline run = open(lecture);
     assertThat(GalleryRuns.code(run.trace().header(), students)).isEmpty();
     assertThatThrownBy(() -> Reenactment.of(run, 0, null, null, students))
