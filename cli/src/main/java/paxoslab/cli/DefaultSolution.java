@@ -27,6 +27,7 @@ final class DefaultSolution {
   }
 
   private static boolean isUntouched(Assignment lab, Path root) {
-    return lab.sources(STUB, false, root).files().values().stream().allMatch(StubCheck::isStub);
+    return lab.sourcesWithoutPeers(STUB, root).files().values().stream()
+        .allMatch(StubCheck::isStub);
   }
 }

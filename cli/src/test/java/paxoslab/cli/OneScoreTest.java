@@ -139,7 +139,7 @@ class OneScoreTest {
     Collections.swap(ids, 0, ids.indexOf(bug.lesson()));
     Map<String, String> correct =
         lab.lab() == null
-            ? FaultTrial.student(lab.sources("reference", true, PROJECT).files())
+            ? FaultTrial.student(lab.sources("reference", PROJECT).files())
             : lab.lab().referenceAsStudents(PROJECT).files();
 
     assertOneScore(name, bug.apply(correct), ids.subList(0, TestLevel.NIGHTLY ? 6 : 3));
@@ -177,7 +177,7 @@ class OneScoreTest {
   private void writeCourse(String name, List<String> ids) throws IOException {
     Assignment lab = Assignment.of(name, PROJECT);
     if (lab.lab() != null) {
-      for (Path file : Folders.files(lab.lab().folder(), Integer.MAX_VALUE, false)) {
+      for (Path file : Folders.files(lab.lab().folder())) {
         Path copy = root.resolve(PROJECT.relativize(file));
         Files.createDirectories(copy.getParent());
         Files.copy(file, copy);
@@ -215,7 +215,7 @@ class OneScoreTest {
   private Map<String, Integer> gradedPoints(Lab lab) throws IOException {
     assertThat(lab.run("grade", "--in", "submissions", "--out", "results")).as(lab.err()).isZero();
     Path file =
-        Folders.files(root.resolve("results"), Integer.MAX_VALUE, false).stream()
+        Folders.files(root.resolve("results")).stream()
             .filter(one -> one.endsWith("result.json"))
             .findFirst()
             .orElseThrow();

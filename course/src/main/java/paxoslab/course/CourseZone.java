@@ -34,11 +34,6 @@ public record CourseZone(@Nullable ZoneId named, List<OffsetDateTime> dueDates) 
   private static final DateTimeFormatter DAY =
       DateTimeFormatter.ofPattern("d MMMM yyyy", Locale.ENGLISH);
 
-  /** The {@link #assumedZoneNotice}, or an empty string. */
-  public String notice() {
-    return assumedZoneNotice().orElse("");
-  }
-
   /** A note for the staff on how times are interpreted; empty if the rubric names a zone. */
   public Optional<String> assumedZoneNotice() {
     if (named != null) {

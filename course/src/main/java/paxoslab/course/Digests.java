@@ -104,7 +104,7 @@ public final class Digests {
   private static SortedMap<String, String> digestsByPath(Path root, Predicate<Path> isIncluded)
       throws IOException {
     SortedMap<String, String> digests = new TreeMap<>();
-    for (Path file : Folders.files(root, Integer.MAX_VALUE, false)) {
+    for (Path file : Folders.files(root)) {
       Path name = root.relativize(file);
       if (isIncluded.test(name)
           && !file.getFileName().toString().startsWith(".")
@@ -133,7 +133,7 @@ public final class Digests {
     try {
       MessageDigest digest = Digest.sha256();
       List<Path> files =
-          Folders.files(path, Integer.MAX_VALUE, false).stream()
+          Folders.files(path).stream()
               .filter(file -> isIncluded.test(path.relativize(file)))
               .limit(MAX_FILES)
               .toList();

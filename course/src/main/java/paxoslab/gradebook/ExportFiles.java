@@ -51,8 +51,7 @@ record ExportFiles(ResultFolder results) {
       return Files.exists(target);
     }
     // Earlier releases kept no record of a folder, so recognize it by a file named after a result.
-    for (Path file :
-        Files.isDirectory(target) ? Folders.files(target, 2, false) : List.<Path>of()) {
+    for (Path file : Files.isDirectory(target) ? Folders.files(target, 2) : List.<Path>of()) {
       if (Files.exists(results.file(file.getFileName().toString().replaceFirst("\\.\\w+$", "")))) {
         return true;
       }
@@ -88,7 +87,7 @@ record ExportFiles(ResultFolder results) {
    * feedback zips.
    */
   void removeUploads(ExportFormat platform, Predicate<Path> isStillUsed) throws IOException {
-    for (Path table : Folders.files(results.root(), 1, false)) {
+    for (Path table : Folders.files(results.root(), 1)) {
       String name = String.valueOf(table.getFileName());
       if (name.startsWith(platform.toString())
           && name.endsWith(".csv")

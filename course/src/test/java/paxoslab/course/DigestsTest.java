@@ -65,7 +65,7 @@ class DigestsTest {
     Path copy = folder.resolve("copy");
     try (FileSystem jar = Files.isDirectory(module) ? null : FileSystems.newFileSystem(module)) {
       Path top = jar == null ? module : jar.getPath("/");
-      for (Path file : Folders.files(top, Integer.MAX_VALUE, false)) {
+      for (Path file : Folders.files(top)) {
         Path target = copy.resolve(top.relativize(file).toString());
         Files.createDirectories(target.getParent());
         Files.copy(file, target);

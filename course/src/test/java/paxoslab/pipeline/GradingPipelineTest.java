@@ -221,7 +221,7 @@ class GradingPipelineTest {
 
   private Map<String, String> files(String out, Predicate<String> wanted) throws IOException {
     Map<String, String> files = new TreeMap<>();
-    for (Path file : Folders.files(root.resolve(out), Integer.MAX_VALUE, false)) {
+    for (Path file : Folders.files(root.resolve(out))) {
       String path = root.resolve(out).relativize(file).toString().replace('\\', '/');
       if (wanted.test(path)) {
         files.put(path, Files.readString(file, StandardCharsets.ISO_8859_1));

@@ -114,7 +114,7 @@ public abstract sealed class LessonNetwork permits Cluster, Service {
 
   /** Sets how the network treats messages from now on. */
   public void channel(Channel channel) {
-    player.channel(channel, false);
+    player.setChannel(channel);
   }
 
   /**
@@ -123,7 +123,7 @@ public abstract sealed class LessonNetwork permits Cluster, Service {
    * continues: it fails if that doesn't help, and only warns otherwise.
    */
   public void lossyChannel(Channel channel) {
-    player.channel(channel, true);
+    player.setLossyChannel(channel);
   }
 
   /** Sets a {@linkplain #lossyChannel lossy channel} whose kinds of fault depend on the seed. */

@@ -54,7 +54,7 @@ public final class HarnessCompiler {
     // With "." appended, the search enters the folder even if it is a symbolic link.
     Path inside = folder.resolve(".");
     try {
-      return Folders.files(inside, Integer.MAX_VALUE, false).stream()
+      return Folders.files(inside).stream()
           .filter(file -> file.getFileName().toString().matches("[^.].*\\.java"))
           .map(file -> folder.resolve(inside.relativize(file)))
           .toList();

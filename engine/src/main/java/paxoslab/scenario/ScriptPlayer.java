@@ -127,7 +127,7 @@ public final class ScriptPlayer {
     channel(channel, /* isLossy= */ true);
   }
 
-  public void channel(Channel channel, boolean isLossy) {
+  private void channel(Channel channel, boolean isLossy) {
     step(
         "channel",
         () -> {

@@ -63,7 +63,7 @@ public record Sources(
     Map<String, String> texts = new TreeMap<>();
     files.forEach((file, text) -> texts.put(file, text.replace(packageName, itsPackage)));
     try {
-      for (Path file : Folders.files(folder, 1, false)) {
+      for (Path file : Folders.files(folder, 1)) {
         if (file.toString().endsWith(".java")) {
           texts.put(file.getFileName().toString(), DecodedText.of(Files.readAllBytes(file)).text());
         }

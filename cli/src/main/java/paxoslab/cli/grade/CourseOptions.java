@@ -151,8 +151,7 @@ public final class CourseOptions {
   public CourseFile course() throws IOException {
     return rubricPath == null
         ? CourseFile.SUITE
-        : CourseFile.read(
-            surroundings().file(rubricPath), surroundings().root(), /* graded= */ null);
+        : CourseFile.read(surroundings().file(rubricPath), surroundings().root());
   }
 
   /** True if a rubric file is set, by the user or as a default. */

@@ -122,10 +122,10 @@ final class GradeConsole implements PipelineListener {
     if (!roster.unused().isEmpty()) {
       note(name + ": not used: " + String.join(", ", roster.unused()));
     }
-    String timeZoneNotice = course.rubric().zone().notice();
-    if (!timeZoneNotice.isEmpty()
+    Optional<String> timeZoneNotice = course.rubric().zone().assumedZoneNotice();
+    if (timeZoneNotice.isPresent()
         && Worksheet.read(file).filter(Worksheet::isMoodles).isPresent()) {
-      surroundings.out().println(timeZoneNotice);
+      surroundings.out().println(timeZoneNotice.get());
     } else if (roster.unused().size() >= MIN_UNUSED_WORKSHEET_COLUMNS
         && submitters.stream().anyMatch(Student::isFromMoodle)) {
       warn(name + " isn't filled in; if it is Moodle's worksheet, give it as it was exported");

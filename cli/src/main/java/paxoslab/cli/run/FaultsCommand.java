@@ -184,7 +184,7 @@ public final class FaultsCommand extends LabCommand {
     new WrittenFiles(all, name).replace(folder, contents);
     // Any other source would be graded together with the bug.
     List<Path> own = contents.keySet().stream().map(folder::resolve).toList();
-    for (Path file : Folders.files(folder, Integer.MAX_VALUE, false)) {
+    for (Path file : Folders.files(folder)) {
       if (file.toString().endsWith(".java") && !own.contains(file)) {
         WrittenFiles.setAside(file);
       }

@@ -161,7 +161,7 @@ public final class RunCommand extends LabCommand {
     try (Progress progress = progress()) {
       progress.now("checking the run");
       Trace recorded = launcher.end();
-      List<Finding> findings = Assignment.of(recorded.header(), root()).judge(recorded, true);
+      List<Finding> findings = Assignment.of(recorded.header(), root()).checkCompleteRun(recorded);
       Trace checked = new Trace(recorded.header(), recorded.choices(), recorded.events(), findings);
       TraceWriter.write(traceFile, checked);
       progress.clear();

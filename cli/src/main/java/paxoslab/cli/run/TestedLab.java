@@ -69,7 +69,7 @@ final class TestedLab {
       try {
         Solution store =
             SolutionFinder.compile(
-                selected.assignment().sources(request.solution(), false, root), root);
+                selected.assignment().sourcesWithoutPeers(request.solution(), root), root);
         onReference = store.onPeersOf(Assignment.peers(InstalledLab.REFERENCE, test.lab(), root));
       } catch (SolutionException e) {
         return false; // The store is the reference itself, or can't do without its own base.

@@ -117,8 +117,7 @@ class StudentLoopTest {
   @Test
   void aStoreIsNotBlamedForATestThatPassesOnTheReferenceBase() throws IOException {
     Path project = ProjectRoot.ofProcess();
-    for (Path file :
-        Folders.files(project.resolve("reference-solution/src"), Integer.MAX_VALUE, false)) {
+    for (Path file : Folders.files(project.resolve("reference-solution/src"))) {
       Path copy = root.resolve(project.relativize(file));
       Files.createDirectories(copy.getParent());
       Files.copy(file, copy);

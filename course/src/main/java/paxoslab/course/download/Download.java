@@ -61,7 +61,7 @@ record Download(Closeable source, SortedMap<String, Download.Content> files) imp
       Path root = path.toRealPath();
       Download download = new Download(() -> {}, new TreeMap<>());
       int levels = depth == Depth.ALL_LEVELS ? Integer.MAX_VALUE : 2;
-      for (Path file : Folders.files(root, levels, true)) {
+      for (Path file : Folders.filesAndFolders(root, levels)) {
         if (depth == Depth.ALL_LEVELS
             && Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)
             && !Files.isReadable(file)) {

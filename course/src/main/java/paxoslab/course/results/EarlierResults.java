@@ -64,7 +64,7 @@ public record EarlierResults(ResultFolder results) {
 
   /** The folders that were filled since the grades were last written, oldest first. */
   public List<ResultFolder> recent() throws IOException {
-    return Folders.files(parentFolder(), 1, false).stream()
+    return Folders.files(parentFolder(), 1).stream()
         .sorted(Comparator.comparing(path -> path.toString().length()))
         .map(ResultFolder::new)
         .filter(EarlierResults::isOpen)

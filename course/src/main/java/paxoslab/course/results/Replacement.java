@@ -73,7 +73,7 @@ public final class Replacement implements AutoCloseable {
   private void clearUnfinished(String submission) throws IOException {
     Path target = results.of(submission);
     Path result = results.file(submission);
-    if (Folders.files(target, 1, true).stream().allMatch(result::equals)) {
+    if (Folders.filesAndFolders(target, 1).stream().allMatch(result::equals)) {
       Folders.delete(target);
       return;
     }

@@ -56,7 +56,7 @@ public record SwarmNetwork(World world, Supervisor supervisor, ScriptPlayer play
   }
 
   void channel(Channel channel) {
-    player.channel(channel, false);
+    player.setChannel(channel);
   }
 
   void rule(Rule rule) {

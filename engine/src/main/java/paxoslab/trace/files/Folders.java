@@ -40,7 +40,7 @@ public final class Folders {
     return files(folder, maxDepth, /* withFolders= */ true);
   }
 
-  public static List<Path> files(Path folder, int maxDepth, boolean withFolders)
+  private static List<Path> files(Path folder, int maxDepth, boolean withFolders)
       throws IOException {
     List<Path> files = new ArrayList<>();
     Files.walkFileTree(

@@ -153,7 +153,7 @@ public record WhatIfDiagram(int last, Content.WhatIf content) {
     int sharedEnd = Selection.of(shown.run()).steps().isPresent() ? 0 : divergence;
     events.or(new OutcomeEventSelector(other, clients).select().get(0, sharedEnd));
 
-    Axis axis = new Columns(shown.run(), events, Set.copyOf(shown.numberedEvents()), null).axis();
+    Axis axis = Columns.forOutcome(shown.run(), events, Set.copyOf(shown.numberedEvents())).axis();
     Fate fate = showsParent ? Fate.ARRIVES : drawnFate(change, shown.summary());
     axis = axis.until(axis.length() + (fate == Fate.LAST ? 1 : 0));
     WhatIfLayout layout =

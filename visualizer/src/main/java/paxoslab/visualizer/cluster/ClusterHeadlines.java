@@ -55,11 +55,11 @@ public final class ClusterHeadlines {
     RetryHeadlines retries = new RetryHeadlines(run);
     Map<Integer, String> splitVotes = SplitVotes.in(run);
     for (int i = 0; i < run.size(); i++) {
-      addProgress(i, protocol.progress(i));
+      int index = i;
+      protocol.describeProgress(index).ifPresent(text -> addProgress(index, text));
       if (splitVotes.containsKey(i)) {
         addProgress(i, splitVotes.get(i));
       }
-      int index = i;
       retries.next(index).ifPresent(text -> addProgress(index, text));
       describeFault(index).ifPresent(text -> items.add(new Item(index, text, /* fault= */ true)));
       Optional<Arrow> sent = run.arrows().leaving(i).findFirst();

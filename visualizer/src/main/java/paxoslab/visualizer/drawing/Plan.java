@@ -315,8 +315,11 @@ record Plan(
     boolean repeats =
         timeline.trace().findings().stream()
                 .anyMatch(found -> found.kind() == Finding.Kind.REPEATED)
-            || cited().stream().anyMatch(i -> !Operations.of(timeline).told(i).isEmpty());
-    return repeats && isOfBar(arrow) ? Operations.of(timeline).number(arrow.start()) : "";
+            || cited().stream()
+                .anyMatch(i -> Operations.of(timeline).alreadyChosenLabel(i).isPresent());
+    return repeats && isOfBar(arrow)
+        ? Operations.of(timeline).opIdLabel(arrow.start()).orElse("")
+        : "";
   }
 
   /** True where there is room for a row of times below the lanes. */

@@ -122,7 +122,7 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
   ScriptMatch record(Script script, @Nullable InstalledLab lab, Path trace) throws IOException {
     long seed = Files.exists(trace) ? TraceFile.header(trace).seed() : 1;
     ScriptMatch match = findRun(script, lesson(script.lesson(), lab), seed);
-    Notes.write(trace.resolveSibling(trace.getFileName() + ".notes.json"), match.notes(), true);
+    Notes.writeShipped(trace.resolveSibling(trace.getFileName() + ".notes.json"), match.notes());
     GalleryFolders.write(trace, Recorder.anonymized(match.trace(), script.title()));
     return match;
   }

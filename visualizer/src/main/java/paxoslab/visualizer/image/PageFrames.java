@@ -162,7 +162,7 @@ final class PageFrames {
         index,
         List.of(index),
         Slide.at(timeline, index, /* note= */ null, false),
-        Content.Lecture.at(/* note= */ null, false, notes, timeline),
+        Content.Lecture.withoutNote(notes, timeline),
         /* code= */ null);
   }
 

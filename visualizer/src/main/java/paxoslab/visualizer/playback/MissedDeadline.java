@@ -37,9 +37,4 @@ public final class MissedDeadline {
         .map(micros -> BigDecimal.valueOf(micros, 6).stripTrailingZeros().toPlainString() + " s")
         .findFirst();
   }
-
-  /** Like {@link #durationText}, with "" if there is none. */
-  public static String of(Timeline timeline) {
-    return durationText(timeline).orElse("");
-  }
 }

@@ -19,7 +19,7 @@ public enum Phase {
   DECIDE,
   /** The highest done is told, so that instances can be forgotten. */
   FORGET,
-  /** A client asks a server of a store, and is answered. */
+  /** Any message that isn't Paxos's, such as a client's request or a message of Raft. */
   STORE;
 
   /** The phase of a request or reply of the lab. */

@@ -37,7 +37,7 @@ record ReleaseFolder(Path path, UserFiles userFiles) {
 
   void replaceSite(Path built) throws IOException {
     Map<String, byte[]> contents = new TreeMap<>();
-    for (Path file : Folders.files(built, Integer.MAX_VALUE, false)) {
+    for (Path file : Folders.files(built)) {
       contents.put(built.relativize(file).toString(), Files.readAllBytes(file));
     }
     new WrittenFiles(path, SITE, userFiles).replace(path.resolve(SITE), contents);

@@ -100,7 +100,7 @@ record ReplyCaptions(Timeline run) {
     Arrow request = request(reply);
     MessageLabel requestLabel = MessageLabel.of(request, run);
     List<Arrow> votes =
-        Round.yes((TraceEvent.Send) run.event(request.start()), index, run, List.of());
+        Round.positiveReplies((TraceEvent.Send) run.event(request.start()), index, run);
     int peerCount = run.group(reply.to()).map(Header.Group::nodes).orElse(run.peerLanes()).size();
     // If the proposer already had a majority, list only the additional votes.
     boolean hadMajority =

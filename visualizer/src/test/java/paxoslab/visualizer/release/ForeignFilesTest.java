@@ -208,7 +208,7 @@ class ForeignFilesTest {
   }
 
   private void copyReference() throws IOException {
-    for (Path file : Folders.files(PROJECT.resolve(SolutionFinder.REFERENCE_SOURCES), 1, false)) {
+    for (Path file : Folders.files(PROJECT.resolve(SolutionFinder.REFERENCE_SOURCES), 1)) {
       write(PROJECT.relativize(file).toString(), Files.readString(file));
     }
   }

@@ -187,9 +187,7 @@ class ReleaseCommandTest {
   }
 
   private static List<Path> files(Path top, String ending) throws IOException {
-    return Folders.files(top, Integer.MAX_VALUE, false).stream()
-        .filter(file -> file.toString().endsWith(ending))
-        .toList();
+    return Folders.files(top).stream().filter(file -> file.toString().endsWith(ending)).toList();
   }
 
   private Path project() throws IOException, InterruptedException {

@@ -385,11 +385,6 @@ public final class ClusterCommands {
     return ACCEPTED;
   }
 
-  /** Drops the selected message, or delays it by a second if {@code drop} is false. */
-  public String interfere(boolean drop) {
-    return drop ? dropSelectedMessage() : delaySelectedMessage();
-  }
-
   public String dropSelectedMessage() {
     return changeSelectedMessage(send -> session().dropping(send, player.micros(), run().trace()));
   }

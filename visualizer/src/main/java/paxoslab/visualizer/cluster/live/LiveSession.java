@@ -106,7 +106,7 @@ public record LiveSession(
     if (!SolutionFinder.hasDurable(root)) {
       return SKELETON; // A student's tree has no reference.
     }
-    Collection<String> sources = assignment.sources(SKELETON, false, root).files().values();
+    Collection<String> sources = assignment.sourcesWithoutPeers(SKELETON, root).files().values();
     return sources.stream().allMatch(StubCheck::isStub) ? REFERENCE : SKELETON;
   }
 

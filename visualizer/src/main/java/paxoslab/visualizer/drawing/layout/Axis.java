@@ -63,7 +63,7 @@ public record Axis(Timeline timeline, double[] middles, double length, List<Paus
 
     // A message sent at the last event needs room.
     double trailingWidth = last >= 0 && timeline.carries(last) != null ? 1 : 0;
-    if (!MissedDeadline.of(timeline).isEmpty()) {
+    if (MissedDeadline.durationText(timeline).isPresent()) {
       trailingWidth = NUMBERED_WIDTH;
     }
     // So does the last step's label, if it is long.

@@ -158,7 +158,7 @@ public final class Columns {
   }
 
   public Axis axis() {
-    double end = rightmost + (MissedDeadline.of(run).isEmpty() ? 0 : NUMBERED_WIDTH);
+    double end = rightmost + (MissedDeadline.durationText(run).isEmpty() ? 0 : NUMBERED_WIDTH);
     return new Axis(run, middles, Math.max(end, minLength), pauses);
   }
 

@@ -67,7 +67,7 @@ public record Pause(int before, int after) {
       maxCount = 1;
     }
     List<Pause> pauses = longestGaps(nodeEvents, maxCount, timeline);
-    if (nodeEvents.length > 0 && !MissedDeadline.of(timeline).isEmpty()) {
+    if (nodeEvents.length > 0 && MissedDeadline.durationText(timeline).isPresent()) {
       pauses.add(new Pause(nodeEvents[nodeEvents.length - 1], timeline.size()));
     }
     return pauses;
@@ -125,7 +125,7 @@ public record Pause(int before, int after) {
   /** Returns the pause's label, such as {@code p0 waits 660 ms}. */
   public String words(Timeline timeline) {
     if (after == timeline.size()) {
-      return "the test still waits after " + MissedDeadline.of(timeline);
+      return "the test still waits after " + MissedDeadline.durationText(timeline).orElse("");
     }
     TraceEvent next = timeline.event(after);
     return isWait(timeline)

@@ -313,12 +313,6 @@ public final class Notes {
         .writeTo(file);
   }
 
-  /** The same as {@link #writeShipped} if {@code lecture} is true. */
-  public static void write(Path file, Map<Integer, Note> notes, boolean lecture)
-      throws IOException {
-    new FileContents(FORMAT, VERSION, lecture ? true : null, toJson(notes), null).writeTo(file);
-  }
-
   private static List<JsonObject> toJson(Map<Integer, Note> notes) {
     return notes.entrySet().stream().map(entry -> entry.getValue().json(entry.getKey())).toList();
   }

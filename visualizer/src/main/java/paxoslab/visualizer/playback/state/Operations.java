@@ -236,11 +236,6 @@ public final class Operations {
         : Optional.empty();
   }
 
-  /** Like {@link #alreadyChosenLabel}, with "" if there is none. */
-  public String told(int index) {
-    return alreadyChosenLabel(index).orElse("");
-  }
-
   /**
    * A label such as {@code opId 8} for the client request that is sent at an event. Empty for other
    * events, and for a client that uses only one id in the whole run.
@@ -255,11 +250,6 @@ public final class Operations {
             .filter(id -> id.clientId().equals(requested.id().clientId()))
             .count();
     return idCount > 1 ? Optional.of("opId " + requested.id().opId()) : Optional.empty();
-  }
-
-  /** Like {@link #opIdLabel}, with "" if there is none. */
-  public String number(int index) {
-    return opIdLabel(index).orElse("");
   }
 
   /** The operation with this client id and operation number. */

@@ -216,11 +216,11 @@ final class CommandBar extends StackPane {
   }
 
   private void dropMessage() {
-    commands.give(() -> commands.interfere(true));
+    commands.give(commands::dropSelectedMessage);
   }
 
   private void delayMessage() {
-    commands.give(() -> commands.interfere(false));
+    commands.give(commands::delaySelectedMessage);
   }
 
   /**

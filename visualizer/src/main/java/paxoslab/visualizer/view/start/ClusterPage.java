@@ -89,7 +89,8 @@ record ClusterPage(Consumer<LiveSession.Setup> start, Executor background) {
     try {
       Assignment assignment = Assignment.of(lab, root);
       if (LiveCluster.replicates(assignment)) {
-        String invitation = "Start " + LiveCluster.of(assignment, null).servers() + " servers ▸";
+        String invitation =
+            "Start " + LiveCluster.withDefaultSize(assignment).servers() + " servers ▸";
         Platform.runLater(() -> status.setText(invitation));
       } else {
         Platform.runLater(() -> disable(card, status, "It has only one server."));

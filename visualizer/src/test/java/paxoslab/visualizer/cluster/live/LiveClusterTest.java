@@ -221,7 +221,7 @@ class LiveClusterTest {
     assertThatThrownBy(() -> LiveCluster.of(Assignment.of("kv", ROOT), 5))
         .isInstanceOf(SolutionException.class)
         .hasMessageContaining("use 3");
-    assertThatThrownBy(() -> LiveCluster.of(Assignment.of("counter", ROOT), null))
+    assertThatThrownBy(() -> LiveCluster.withDefaultSize(Assignment.of("counter", ROOT)))
         .isInstanceOf(SolutionException.class);
     Classroom room = new Classroom("backup");
     assertThat(room.commands.request("withdraw k 1")).contains("deposit TEXT NUMBER");

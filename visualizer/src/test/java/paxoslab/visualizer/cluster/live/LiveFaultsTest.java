@@ -130,10 +130,10 @@ class LiveFaultsTest {
   @Test
   void viewServiceCannotTimeOutEarlyAndRedirectsNeedEqualServers() {
     assertThat(List.of("A", "backup", "raft", "kv", "shards", "design"))
-        .filteredOn(lab -> !LiveCluster.of(Assignment.of(lab, ROOT), null).mayTimeOut())
+        .filteredOn(lab -> !LiveCluster.withDefaultSize(Assignment.of(lab, ROOT)).mayTimeOut())
         .containsExactly("backup");
     assertThat(List.of("B", "backup", "raft", "kv", "shards", "design"))
-        .filteredOn(lab -> LiveCluster.of(Assignment.of(lab, ROOT), null).mayRedirect())
+        .filteredOn(lab -> LiveCluster.withDefaultSize(Assignment.of(lab, ROOT)).mayRedirect())
         .containsExactly("B", "raft", "kv");
   }
 }
