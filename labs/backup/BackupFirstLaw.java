@@ -22,7 +22,7 @@ import paxoslab.lab.Moment;
  * transfers. The three maps only add details to the report.
  */
 final class BackupFirstLaw {
-  private final Views views;
+  private final KnownViews views;
   private final ReplicatedDeposits replicated;
   private final Map<OperationAtServer, Moment> firstArrivals = new HashMap<>();
 
@@ -33,7 +33,7 @@ final class BackupFirstLaw {
   private final Map<String, StateTransfer> highestViewTransfers = new HashMap<>();
 
   private BackupFirstLaw(Law law) {
-    views = Views.trackedBy(law);
+    views = KnownViews.trackedBy(law);
     replicated = ReplicatedDeposits.trackedBy(law);
   }
 
@@ -74,7 +74,7 @@ final class BackupFirstLaw {
     if (!reply.ok() || replicated.recordAndCheckSafe(now, deposit)) {
       return;
     }
-    Views.Known latest = views.latest(now.node()).orElse(null);
+    KnownViews.Known latest = views.latest(now.node()).orElse(null);
     // A reply follows() only the events that preceded the arrival of its request.
     if (latest != null
         && now.follows(latest.since())
@@ -84,7 +84,7 @@ final class BackupFirstLaw {
     }
   }
 
-  private void report(Moment now, DepositArgs deposit, Views.Known latest) {
+  private void report(Moment now, DepositArgs deposit, KnownViews.Known latest) {
     View view = latest.view();
     List<Moment> proof = new ArrayList<>(List.of(latest.learnedStep()));
     StateTransfer transfer = highestViewTransfers.get(now.node());

@@ -30,14 +30,14 @@ final class BackupLaws {
   static List<Law> all() {
     return Stream.of(
             latestView(),
-            PingLaws.steadyPings(),
-            CopyLaws.newestCopy(),
-            CopyLaws.wholeCopy(),
-            SentStateTransfers.newVersion(),
-            SentStateTransfers.oneAnswer(),
-            IgnoredStateTransfer.law(),
-            ViewNumbers.law(),
-            StuckView.law(),
+            SteadyPingLaw.law(),
+            StateTransferLaws.newestCopy(),
+            StateTransferLaws.wholeCopy(),
+            SentTransferLaws.newVersion(),
+            SentTransferLaws.oneAnswer(),
+            IgnoredTransferLaw.law(),
+            ViewNumberLaw.law(),
+            StuckViewDiagnosis.law(),
             PrimaryLaws.lateView(),
             PrimaryLaws.onlyPrimary(),
             CopyBeforeReadyLaw.law(),
@@ -78,15 +78,15 @@ final class BackupLaws {
   /** Checks a view when the view service first announces it. */
   @FunctionalInterface
   interface NewViewCheck {
-    void check(Moment now, View view, Views.Known previous);
+    void check(Moment now, View view, KnownViews.Known previous);
   }
 
   /** Adds a check of each new view against the latest announced view that had a primary. */
   static Law onNewView(Law law, NewViewCheck check) {
-    Views announced = new Views();
+    KnownViews announced = new KnownViews();
     BiConsumer<Moment, View> onAnnouncement =
         (now, view) -> {
-          Optional<Views.Known> previous =
+          Optional<KnownViews.Known> previous =
               announced.latest(now.node(), known -> !known.view().primary().isEmpty());
           boolean isNew = announced.add(now, view);
           if (isNew && previous.isPresent()) {

@@ -16,11 +16,11 @@ import paxoslab.lab.Moment;
  * latter.
  */
 final class PrimaryLaws {
-  private final Views views;
+  private final KnownViews views;
   private final ReplicatedDeposits replicated;
 
   private PrimaryLaws(Law law) {
-    views = Views.trackedBy(law);
+    views = KnownViews.trackedBy(law);
     replicated = ReplicatedDeposits.trackedBy(law);
   }
 
@@ -43,8 +43,8 @@ final class PrimaryLaws {
     if (!reply.ok() || replicated.recordAndCheckSafe(now, deposit)) {
       return;
     }
-    Views.Known stale = views.staleInLastReply(now.node()).orElse(null);
-    Views.Known latest = views.latest(now.node()).orElse(null);
+    KnownViews.Known stale = views.staleInLastReply(now.node()).orElse(null);
+    KnownViews.Known latest = views.latest(now.node()).orElse(null);
     if (stale != null
         && latest != null
         && now.follows(latest.since())
@@ -59,7 +59,7 @@ final class PrimaryLaws {
   }
 
   private static void reportStaleView(
-      Moment now, DepositArgs deposit, Views.Known stale, Views.Known latest) {
+      Moment now, DepositArgs deposit, KnownViews.Known stale, KnownViews.Known latest) {
     int staleNumber = stale.view().number();
     int latestNumber = latest.view().number();
     Moment ping = stale.since().sent().step("{p} sends a ping");
@@ -87,7 +87,7 @@ final class PrimaryLaws {
 
   /** Ignores views after the transfer's own, because a deposed primary may still be retrying it. */
   private void checkSenderIsPrimary(Moment now, CopyArgs transfer) {
-    Views.Known latest =
+    KnownViews.Known latest =
         views.latest(now.node(), known -> known.view().number() <= transfer.view()).orElse(null);
     boolean sendsToItself = now.other().equals(now.node());
     if (latest != null && !latest.view().primary().equals(now.node()) && !sendsToItself) {
@@ -104,7 +104,8 @@ final class PrimaryLaws {
     if (!reply.ok() || replicated.recordAndCheckSafe(now, deposit)) {
       return;
     }
-    Views.Known latest = views.latest(now.node(), known -> now.follows(known.since())).orElse(null);
+    KnownViews.Known latest =
+        views.latest(now.node(), known -> now.follows(known.since())).orElse(null);
     if (latest != null && !latest.view().primary().equals(now.node())) {
       now.cause("{p} answers {other}'s %s", describeKind(deposit))
           .decidedAt(".primary()")

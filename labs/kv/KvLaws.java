@@ -33,7 +33,7 @@ final class KvLaws {
             sameAnswer(),
             noLocalReplies(),
             countsOnce(),
-            EndlessRetries.law())
+            EndlessRetryLaw.law())
         .map(Law::declaresFacts)
         .toList();
   }

@@ -100,7 +100,7 @@ final class AtomicSwapLaw {
   private boolean isBefore(Access access, Access put) {
     OptionalInt accessPosition = access.reply().chosenAt((Record) access.request());
     OptionalInt putPosition = put.reply().chosenAt((Record) put.request());
-    boolean sameGroup = ShardLaws.groupOf(access.reply()) == ShardLaws.groupOf(put.reply());
+    boolean sameGroup = HandOverLaws.groupOf(access.reply()) == HandOverLaws.groupOf(put.reply());
     if (sameGroup && accessPosition.isPresent() && putPosition.isPresent()) {
       return accessPosition.getAsInt() < putPosition.getAsInt();
     }

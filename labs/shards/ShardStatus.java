@@ -90,7 +90,7 @@ final class ShardStatus {
 
   /** The group of a server, such as {@code g1}; the name itself for any other node. */
   private static String groupName(String node) {
-    return ShardLaws.isShardServer(node) ? node.substring(0, node.length() - 1) : node;
+    return HandOverLaws.isShardServer(node) ? node.substring(0, node.length() - 1) : node;
   }
 
   private void recordReportedConfig(Config config) {
@@ -100,7 +100,7 @@ final class ShardStatus {
   }
 
   private void recordReceivedConfig(Moment now, Config config) {
-    if (ShardLaws.isShardServer(now.node())) {
+    if (HandOverLaws.isShardServer(now.node())) {
       highestConfigByGroup.merge(groupName(now.node()), config.number(), Math::max);
     }
   }

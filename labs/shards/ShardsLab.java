@@ -55,7 +55,7 @@ public final class ShardsLab implements Lab {
 
   @Override
   public List<Law> laws() {
-    return Stream.of(new TakeOverLaws().all(), new ShardLaws().all(), new SwapLaws().all())
+    return Stream.of(new TakeOverLaws().all(), new HandOverLaws().all(), new SwapLaws().all())
         .flatMap(List::stream)
         .toList();
   }

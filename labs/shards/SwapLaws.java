@@ -113,14 +113,14 @@ final class SwapLaws {
     String sentence =
         "g%d handed over shard %d with no record of c%d's swap of %s and %s: g%d had acknowledged the commit for %s, but the shard was sent %s, and with that swap neither open nor finished. Then %s's get(%s) returned \"%s\"."
             .formatted(
-                ShardLaws.groupOf(handOver.moment()),
+                HandOverLaws.groupOf(handOver.moment()),
                 handOver.shard().number(),
                 swap.clientId(),
                 swap.key(),
                 swap.other(),
-                ShardLaws.groupOf(halfDone.moment()),
+                HandOverLaws.groupOf(halfDone.moment()),
                 halfDone.committedKey(),
-                ShardLaws.describeKey(handOver.shard(), halfDone.otherKey()),
+                HandOverLaws.describeKey(handOver.shard(), halfDone.otherKey()),
                 now.other(),
                 get.key(),
                 reply.value());

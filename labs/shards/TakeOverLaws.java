@@ -149,7 +149,7 @@ final class TakeOverLaws {
   }
 
   private static boolean isInGroup(int group, Moment event) {
-    return ShardLaws.isShardServer(event.node()) && ShardLaws.groupOf(event) == group;
+    return HandOverLaws.isShardServer(event.node()) && HandOverLaws.groupOf(event) == group;
   }
 
   private Law keysArrive() {
@@ -258,7 +258,7 @@ final class TakeOverLaws {
                       receipt.give().to(),
                       receipt.shard().number(),
                       receipt.moment().other(),
-                      ShardLaws.describeKey(receipt.shard(), get.key()),
+                      HandOverLaws.describeKey(receipt.shard(), get.key()),
                       now.other(),
                       get.key(),
                       reply.value()));
@@ -272,7 +272,7 @@ final class TakeOverLaws {
     boolean hasMoved = receiptsByShard.containsKey(shard) || fetchedShards.contains(shard);
     if (reply.ok()
         && lastWrite != null
-        && ShardLaws.groupOf(lastWrite) != ShardLaws.groupOf(now)
+        && HandOverLaws.groupOf(lastWrite) != HandOverLaws.groupOf(now)
         && !hasMoved
         && !uncertainKeys.contains(get.key())) {
       now.explains(

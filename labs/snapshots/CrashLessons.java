@@ -7,9 +7,9 @@ import static paxoslab.graded.MessageFilter.requests;
 import static raft.Steps.firstLeader;
 import static raft.Steps.leader;
 import static raft.Steps.write;
-import static snapshots.Logs.MANY;
-import static snapshots.Logs.expectShort;
-import static snapshots.Logs.fill;
+import static snapshots.CompactionSteps.MANY_WRITES;
+import static snapshots.CompactionSteps.expectCompacted;
+import static snapshots.CompactionSteps.writeAndWait;
 
 import java.util.List;
 import paxoslab.junit.Lesson;
@@ -30,9 +30,9 @@ import raft.api.Writer;
 class CrashLessons {
   @Lesson(id = "U07", points = 5, seeds = 2, title = "All servers restart from their snapshots")
   void allCrash(@Servers(value = 3, clients = 2) Service<Writer> raft) {
-    fill(raft, 1, 1);
+    writeAndWait(raft, 1, 1);
     for (int round = 0; round < 2; round++) {
-      fill(raft, 0, MANY);
+      writeAndWait(raft, 0, MANY_WRITES);
       raft.run(millis(300));
       for (int server = 0; server < raft.servers(); server++) {
         raft.crash(server);
@@ -42,12 +42,12 @@ class CrashLessons {
         raft.restart(server);
       }
     }
-    fill(raft, 0, 1);
-    expectShort(raft);
+    writeAndWait(raft, 0, 1);
+    expectCompacted(raft);
 
     // A follower crashes during half of its syncs, and so also between the writes of a snapshot.
     int follower = (leader(raft) + 1) % 3;
-    for (int number = 0; number < 4 * MANY; number++) {
+    for (int number = 0; number < 4 * MANY_WRITES; number++) {
       String text = "b" + number;
       raft.client(0).ask(c -> c.write(text));
       raft.run(millis(3));
@@ -62,7 +62,7 @@ class CrashLessons {
   @Lesson(id = "U08", points = 2, seeds = 4, title = "A follower crashes as it installs a snapshot")
   void followerCrashes(@Servers(value = 3, clients = 1) Service<Writer> raft) {
     int lagging = (firstLeader(raft) + 1) % 3;
-    fill(raft, 0, 2);
+    writeAndWait(raft, 0, 2);
     crashAfterReply(raft, lagging);
     // A duplicate arrives during the sync, and may get its reply first.
     raft.rule(requests(SnapshotArgs.class).twice(millis(1)));
@@ -71,21 +71,21 @@ class CrashLessons {
 
   private static void crashAfterReply(Service<Writer> raft, int lagging) {
     raft.crash(lagging);
-    fill(raft, 0, MANY);
+    writeAndWait(raft, 0, MANY_WRITES);
     raft.rule(repliesTo(SnapshotArgs.class).from(lagging).crash(millis(5)));
     raft.restart(lagging);
     raft.run(seconds(1));
     raft.clearRules();
-    fill(raft, 0, 1);
-    expectShort(raft);
+    writeAndWait(raft, 0, 1);
+    expectCompacted(raft);
   }
 
   @Lesson(id = "U09", points = 5, seeds = 9, title = "Installing snapshots from scripted leaders")
   void anySnapshot(@Servers(value = 3, clients = 3) Service<Writer> raft) {
     raft.storm(0, HonestRaft::withSnapshots).withCrashes().play();
-    fill(raft, 0, MANY);
+    writeAndWait(raft, 0, MANY_WRITES);
     raft.run(seconds(1));
-    expectShort(raft, 0);
+    expectCompacted(raft, 0);
   }
 
   @Lesson(id = "U10", points = 2, seeds = 2, title = "Crashes and network faults combined")
@@ -102,8 +102,8 @@ class CrashLessons {
     raft.channel(Channel.reliable());
     raft.await();
     raft.run(seconds(2));
-    fill(raft, 0, 1);
-    expectShort(raft);
+    writeAndWait(raft, 0, 1);
+    expectCompacted(raft);
   }
 
   @Lesson(
@@ -129,13 +129,13 @@ class CrashLessons {
       title = "A crash at each write of a snapshot")
   void snapshotAtEachWrite(@Servers(value = 5, clients = 1) Service<Writer> raft) {
     ScriptedLeaders scripted = new ScriptedLeaders(raft);
-    scripted.commit(MANY);
+    scripted.commit(MANY_WRITES);
     scripted.replicate();
     for (int heartbeat = 0; heartbeat < 10; heartbeat++) {
-      scripted.deliver(scripted.missingEntries(MANY));
+      scripted.deliver(scripted.missingEntries(MANY_WRITES));
       raft.run(millis(100));
     }
-    expectShort(raft, 0);
+    expectCompacted(raft, 0);
     // The log of s0 is shorter than the snapshot, or longer and in conflict with it.
     for (int conflicting : List.of(0, 4)) {
       scripted.crashAtEachWrite(
@@ -161,7 +161,7 @@ class CrashLessons {
         millis(250),
         () -> {
           shortenLog(scripted);
-          scripted.commit(MANY);
+          scripted.commit(MANY_WRITES);
           scripted.replicate();
           return scripted.missingEntries(scripted.committed().size() - 2);
         });

@@ -7,10 +7,10 @@ import static paxoslab.graded.MessageFilter.requests;
 import static raft.Steps.firstLeader;
 import static raft.Steps.leader;
 import static raft.Steps.write;
-import static snapshots.Logs.MANY;
-import static snapshots.Logs.expectShort;
-import static snapshots.Logs.fill;
-import static snapshots.Logs.makeLeader;
+import static snapshots.CompactionSteps.MANY_WRITES;
+import static snapshots.CompactionSteps.expectCompacted;
+import static snapshots.CompactionSteps.makeLeader;
+import static snapshots.CompactionSteps.writeAndWait;
 
 import java.util.List;
 import paxoslab.junit.Lesson;
@@ -28,14 +28,14 @@ class LateLessons {
   void lateEntries(@Servers(value = 3, clients = 3) Service<Writer> raft) {
     firstLeader(raft);
     raft.rule(requests(EntriesArgs.class).twice(millis(400)));
-    fill(raft, 0, MANY);
+    writeAndWait(raft, 0, MANY_WRITES);
     raft.run(seconds(1));
     raft.clearRules();
     // One follower's replies are late, so the leader sends it snapshots of entries that it has.
     raft.rule(repliesTo(EntriesArgs.class).from((leader(raft) + 1) % 3).late(millis(300)));
-    write(raft, 1, MANY);
+    write(raft, 1, MANY_WRITES);
     raft.await();
-    expectShort(raft);
+    expectCompacted(raft);
   }
 
   @Lesson(
@@ -46,33 +46,33 @@ class LateLessons {
   void lateSnapshot(@Servers(value = 3, clients = 1) Service<Writer> raft) {
     int lagging = (firstLeader(raft) + 1) % 3;
     // The first duplicate arrives a few entries after the snapshot, the second after the next one.
-    for (int writes : List.of(3, MANY)) {
+    for (int writes : List.of(3, MANY_WRITES)) {
       raft.crash(lagging);
-      fill(raft, 0, MANY);
+      writeAndWait(raft, 0, MANY_WRITES);
       raft.rule(requests(SnapshotArgs.class).twice(seconds(2)));
       raft.restart(lagging);
       raft.run(seconds(1));
-      fill(raft, 0, writes);
+      writeAndWait(raft, 0, writes);
       raft.run(seconds(2));
       raft.clearRules();
     }
     // The leader makes its next snapshot before it hears that the follower has this one.
     raft.crash(lagging);
-    fill(raft, 0, MANY);
+    writeAndWait(raft, 0, MANY_WRITES);
     raft.rule(repliesTo(SnapshotArgs.class).late(millis(400)));
     raft.restart(lagging);
     raft.run(millis(150));
     raft.rule(requests(SnapshotArgs.class).lost());
     raft.rule(requests(EntriesArgs.class).to(lagging).lost());
-    fill(raft, 0, MANY);
+    writeAndWait(raft, 0, MANY_WRITES);
     raft.clearRules();
     raft.rule(requests(SnapshotArgs.class).lost());
     raft.run(millis(250));
     raft.clearRules();
     raft.run(seconds(2));
-    expectShort(raft);
+    expectCompacted(raft);
     makeLeader(raft, lagging);
-    fill(raft, 0, 1);
-    expectShort(raft);
+    writeAndWait(raft, 0, 1);
+    expectCompacted(raft);
   }
 }

@@ -10,10 +10,10 @@ import static raft.Steps.leader;
 import static raft.Steps.leaderAfter;
 import static raft.Steps.term;
 import static raft.Steps.write;
-import static snapshots.Logs.MANY;
-import static snapshots.Logs.expectShort;
-import static snapshots.Logs.fill;
-import static snapshots.Logs.makeLeader;
+import static snapshots.CompactionSteps.MANY_WRITES;
+import static snapshots.CompactionSteps.expectCompacted;
+import static snapshots.CompactionSteps.makeLeader;
+import static snapshots.CompactionSteps.writeAndWait;
 
 import java.util.List;
 import paxoslab.junit.Lesson;
@@ -32,26 +32,26 @@ class ShortLogLessons {
     // Warn if these commands stay in memory. The first, a0, isn't tracked, because the same string
     // is also a state and a client's result.
     raft.followValues(List.of("a1", "a2"));
-    fill(raft, 0, MANY);
-    expectShort(raft);
+    writeAndWait(raft, 0, MANY_WRITES);
+    expectCompacted(raft);
     raft.warnUnlessValuesReleased();
-    fill(raft, 0, MANY);
-    expectShort(raft);
+    writeAndWait(raft, 0, MANY_WRITES);
+    expectCompacted(raft);
   }
 
   @Lesson(id = "U02", points = 5, seeds = 2, title = "A lagging follower needs compacted entries")
   void wasAway(@Servers(value = 3, clients = 1) Service<Writer> raft) {
     int lagging = (firstLeader(raft) + 1) % 3;
-    fill(raft, 0, 2);
+    writeAndWait(raft, 0, 2);
     cutOff(raft, lagging);
-    fill(raft, 0, MANY);
+    writeAndWait(raft, 0, MANY_WRITES);
     raft.heal();
     raft.run(seconds(3));
-    fill(raft, 0, 1);
-    expectShort(raft);
+    writeAndWait(raft, 0, 1);
+    expectCompacted(raft);
     makeLeader(raft, lagging);
-    fill(raft, 0, MANY);
-    expectShort(raft);
+    writeAndWait(raft, 0, MANY_WRITES);
+    expectCompacted(raft);
   }
 
   /**
@@ -60,7 +60,7 @@ class ShortLogLessons {
    */
   @Lesson(id = "U03", points = 5, seeds = 4, title = "An election after each command")
   void elections(@Servers(value = 3, clients = 1) Service<Writer> raft) {
-    for (int number = 1; number <= MANY; number++) {
+    for (int number = 1; number <= MANY_WRITES; number++) {
       write(raft, number, number);
       raft.await();
       // One follower learns only from the next leader that the entry is committed.
@@ -71,8 +71,8 @@ class ShortLogLessons {
       leaderAfter(term(raft), raft);
       raft.heal();
     }
-    fill(raft, 0, 1);
-    expectShort(raft);
+    writeAndWait(raft, 0, 1);
+    expectCompacted(raft);
   }
 
   @Lesson(
@@ -83,20 +83,20 @@ class ShortLogLessons {
   void asksAgain(@Servers(value = 3, clients = 2) Service<Writer> raft) {
     int lagging = (firstLeader(raft) + 1) % 3;
     int client = raft.node("c0");
-    fill(raft, 0, 1);
+    writeAndWait(raft, 0, 1);
     cutOff(raft, lagging);
     raft.rule(repliesTo(WriteArgs.class).to(client).lost());
     raft.client(0).ask(c -> c.write("once"));
     raft.run(millis(50));
     raft.rule(requests(WriteArgs.class).from(client).lost());
-    fill(raft, 1, MANY);
+    writeAndWait(raft, 1, MANY_WRITES);
     // This follower learns only from a snapshot that the write was executed.
     raft.heal();
     raft.run(seconds(3));
     makeLeader(raft, lagging);
     raft.clearRules();
     raft.await();
-    fill(raft, 1, MANY);
-    expectShort(raft);
+    writeAndWait(raft, 1, MANY_WRITES);
+    expectCompacted(raft);
   }
 }

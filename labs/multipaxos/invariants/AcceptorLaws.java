@@ -75,11 +75,11 @@ final class AcceptorLaws {
                     + " snapshot that covers the slot.")
             .from("Paxos Made Simple, 2.2, phase 1(b)")
             .asks("Where does {p} keep accepted proposals, and which of them does it report?")
-            .sends(AcceptArgs.class, votes::sent)
-            .receives(AcceptArgs.class, votes::received)
-            .answers(AcceptArgs.class, votes::answered)
+            .sends(AcceptArgs.class, votes::recordAcceptSent)
+            .receives(AcceptArgs.class, votes::recordAcceptReceived)
+            .answers(AcceptArgs.class, votes::recordAcceptReply)
             .answers(PrepareArgs.class, this::checkAllVotesReported)
-            .answers(PrepareArgs.class, votes::reported));
+            .answers(PrepareArgs.class, votes::recordPrepareReply));
   }
 
   private void recordPromise(Moment now, PrepareArgs args, PrepareReply reply) {
@@ -205,12 +205,12 @@ final class AcceptorLaws {
    */
   private boolean mayHaveBeenProposed(Moment now, Proposal reported) {
     return reported.ballot() <= 0
-        || votes.isKnown(reported, now)
+        || votes.mayReport(reported, now)
         || promises.count(now, reported.ballot()) >= now.majority();
   }
 
   private void reportInventedProposal(Moment now, Proposal reported) {
-    Votes.Vote vote = votes.of(now.node()).get(reported.slot());
+    Votes.Vote vote = votes.bindingVotes(now.node()).get(reported.slot());
     String sentence =
         "{p}'s promise reports %s, which no leader had proposed.".formatted(describe(reported));
     Moment step =
@@ -218,7 +218,7 @@ final class AcceptorLaws {
     if (vote == null) {
       step.breaksByItself(sentence);
     } else {
-      step.breaks("%s It had %s.".formatted(sentence, vote.deed()), vote.moment());
+      step.breaks("%s It had %s.".formatted(sentence, vote.action()), vote.moment());
     }
   }
 
@@ -227,7 +227,7 @@ final class AcceptorLaws {
    * because elsewhere a lower ballot does no harm.
    */
   private void checkNoHigherVote(Moment now, Proposal proposal) {
-    Votes.Vote vote = votes.of(now.node()).get(proposal.slot());
+    Votes.Vote vote = votes.bindingVotes(now.node()).get(proposal.slot());
     if (vote != null
         && vote.replied()
         && vote.proposal().ballot() > proposal.ballot()
@@ -245,7 +245,7 @@ final class AcceptorLaws {
       return;
     }
     int firstSlot = Math.max(args.fromSlot(), reply.snapshot().lastSlot() + 1);
-    for (Votes.Vote vote : votes.of(now.node()).tailMap(firstSlot).values()) {
+    for (Votes.Vote vote : votes.bindingVotes(now.node()).tailMap(firstSlot).values()) {
       Proposal accepted = vote.proposal();
       // An acknowledged vote counts even if it was concurrent: see checkConcurrentPromises.
       if (accepted.ballot() < args.ballot()
@@ -260,7 +260,7 @@ final class AcceptorLaws {
             .commands(diagramText(accepted.command()))
             .breaks(
                 "{p}'s promise reports %s, although it had %s."
-                    .formatted(reportedInstead, vote.deed()),
+                    .formatted(reportedInstead, vote.action()),
                 vote.moment());
         return;
       }

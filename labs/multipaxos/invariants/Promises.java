@@ -35,27 +35,27 @@ final class Promises {
   }
 
   /** The number of acceptors that these promises come from. */
-  static int acceptors(Stream<Promise> promises) {
+  static int countAcceptors(Stream<Promise> promises) {
     return (int) promises.map(promise -> promise.moment().other()).distinct().count();
   }
 
-  void received(Moment now, PrepareArgs args, PrepareReply reply) {
+  void recordReply(Moment now, PrepareArgs args, PrepareReply reply) {
     if (reply.ok() && !now.other().equals(now.node())) {
-      of(now.node(), args.ballot()).add(new Promise(args, reply, now));
+      receivedBy(now.node(), args.ballot()).add(new Promise(args, reply, now));
     }
   }
 
-  List<Promise> of(String leader, int ballot) {
+  List<Promise> receivedBy(String leader, int ballot) {
     return ballotsOf(leader).computeIfAbsent(ballot, any -> new ArrayList<>());
   }
 
   /** How many servers have promised the ballot to this moment's node, counting that node itself. */
   int count(Moment now, int ballot) {
-    return acceptors(of(now.node(), ballot).stream()) + 1;
+    return countAcceptors(receivedBy(now.node(), ballot).stream()) + 1;
   }
 
   /** The highest lower ballot in which this moment's node completed phase 1, or -1. */
-  int previousBallot(Moment now, int ballot) {
+  int previousLedBallot(Moment now, int ballot) {
     return ballotsOf(now.node()).headMap(ballot, false).descendingKeySet().stream()
         .filter(earlier -> count(now, earlier) >= now.majority())
         .findFirst()

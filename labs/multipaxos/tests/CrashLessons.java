@@ -1,12 +1,12 @@
 package multipaxos.tests;
 
-import static multipaxos.tests.Steps.append;
-import static multipaxos.tests.Steps.complete;
-import static multipaxos.tests.Steps.favour;
-import static multipaxos.tests.Steps.hasProposedAbove;
-import static multipaxos.tests.Steps.isolate;
-import static multipaxos.tests.Steps.leader;
-import static multipaxos.tests.Steps.reboot;
+import static multipaxos.tests.MultipaxosSteps.append;
+import static multipaxos.tests.MultipaxosSteps.appendAndWait;
+import static multipaxos.tests.MultipaxosSteps.awaitLeader;
+import static multipaxos.tests.MultipaxosSteps.hasProposedAbove;
+import static multipaxos.tests.MultipaxosSteps.isolate;
+import static multipaxos.tests.MultipaxosSteps.reboot;
+import static multipaxos.tests.MultipaxosSteps.tryToElect;
 import static paxoslab.graded.Durations.millis;
 import static paxoslab.graded.Durations.seconds;
 import static paxoslab.graded.MessageFilter.requests;
@@ -33,15 +33,15 @@ class CrashLessons {
   @Lesson(id = "H12", points = 3, seeds = 4, title = "All servers crash, and the log survives")
   void allCrash(@Servers(value = 3, clients = 2) Service<Appender> paxos) {
     for (int round = 0; round < 3; round++) {
-      complete(paxos, 0, 2);
+      appendAndWait(paxos, 0, 2);
       append(paxos, 1, "x" + round);
       paxos.run(millis(paxos.random().nextInt(8)));
       reboot(paxos, 0, 1, 2);
     }
     paxos.await();
-    complete(paxos, 0, 1);
+    appendAndWait(paxos, 0, 1);
     paxos.run(millis(300));
-    int leader = leader(paxos);
+    int leader = awaitLeader(paxos);
     paxos.kill((leader + 1) % 3);
     reboot(paxos, (leader + 2) % 3);
     paxos.run(seconds(3));
@@ -58,24 +58,26 @@ class CrashLessons {
 
   @Lesson(id = "H13", points = 5, seeds = 6, title = "An acceptor crashes after each reply")
   void acceptorCrashes(@Servers(value = 3, clients = 1) Service<Appender> paxos) {
-    ScriptedLeaders script = new ScriptedLeaders(paxos);
+    ScriptedPaxosLeaders script = new ScriptedPaxosLeaders(paxos);
     int oldBallot = script.lead(1);
-    script.propose(oldBallot, ScriptedLeaders.entry(1, 1, "a"), ScriptedLeaders.entry(2, 2, "b"));
+    script.propose(
+        oldBallot, ScriptedPaxosLeaders.entry(1, 1, "a"), ScriptedPaxosLeaders.entry(2, 2, "b"));
     reboot(paxos, 0);
     script.prepare(2);
     reboot(paxos, 0);
-    script.offer(oldBallot, ScriptedLeaders.entry(3, 3, "c"));
+    script.sendAccept(oldBallot, ScriptedPaxosLeaders.entry(3, 3, "c"));
     script.prepare(1);
 
     // A duplicate changes nothing, but its reply must still wait for the first request's sync.
-    Record accept = new AcceptArgs(script.prepare(1), List.of(ScriptedLeaders.entry(4, 4, "d")));
-    script.overlap(accept, accept);
+    Record accept =
+        new AcceptArgs(script.prepare(1), List.of(ScriptedPaxosLeaders.entry(4, 4, "d")));
+    script.sendConcurrently(accept, accept);
     reboot(paxos, 0);
     oldBallot = script.prepare(1);
-    Record prepare = new PrepareArgs(script.leadUnnoticed(2), 1);
-    script.overlap(prepare, prepare);
+    Record prepare = new PrepareArgs(script.leadWithoutStudent(2), 1);
+    script.sendConcurrently(prepare, prepare);
     reboot(paxos, 0);
-    script.offer(oldBallot, ScriptedLeaders.entry(5, 5, "e"));
+    script.sendAccept(oldBallot, ScriptedPaxosLeaders.entry(5, 5, "e"));
 
     ballotArrivesWithoutPrepare(paxos, script);
   }
@@ -84,41 +86,42 @@ class CrashLessons {
    * s0 first sees a ballot in an accept or a heartbeat. Once it has accepted or promised that
    * ballot, it must still honour it after a crash.
    */
-  private static void ballotArrivesWithoutPrepare(Service<Appender> paxos, ScriptedLeaders script) {
+  private static void ballotArrivesWithoutPrepare(
+      Service<Appender> paxos, ScriptedPaxosLeaders script) {
     int slot = 6;
     for (boolean heartbeatFirst : List.of(false, true)) {
       int oldBallot = script.prepare(1);
-      int ballot = script.leadUnnoticed(2);
+      int ballot = script.leadWithoutStudent(2);
       if (heartbeatFirst) {
         script.heartbeat(ballot, List.of());
       }
-      script.offer(ballot, ScriptedLeaders.entry(slot, 2 * slot, "new" + slot));
+      script.sendAccept(ballot, ScriptedPaxosLeaders.entry(slot, 2 * slot, "new" + slot));
       reboot(paxos, 0);
-      script.offer(oldBallot, ScriptedLeaders.entry(slot, 2 * slot - 1, "old" + slot));
+      script.sendAccept(oldBallot, ScriptedPaxosLeaders.entry(slot, 2 * slot - 1, "old" + slot));
       slot++;
     }
     int oldBallot = script.prepare(1);
-    int ballot = script.leadUnnoticed(2);
+    int ballot = script.leadWithoutStudent(2);
     script.heartbeat(ballot, List.of());
     script.prepareLate(ballot);
     reboot(paxos, 0);
-    script.offer(oldBallot, ScriptedLeaders.entry(slot, 2 * slot, "old" + slot));
+    script.sendAccept(oldBallot, ScriptedPaxosLeaders.entry(slot, 2 * slot, "old" + slot));
   }
 
   @Lesson(id = "H14", points = 3, seeds = 6, title = "The leader's own vote survives a crash")
   void ownVote(@Servers(value = 3, clients = 1) Service<Appender> paxos) {
-    complete(paxos, 0, 1);
-    int oldLeader = leader(paxos);
+    appendAndWait(paxos, 0, 1);
+    int oldLeader = awaitLeader(paxos);
     int voter = (oldLeader + 1) % 3;
     int absent = (oldLeader + 2) % 3;
     isolate(paxos, absent);
-    complete(paxos, 0, 1);
+    appendAndWait(paxos, 0, 1);
     // Of the majority that chose the command, only the old leader is left.
     paxos.kill(voter);
     reboot(paxos, oldLeader);
     paxos.heal();
-    favour(paxos, absent);
-    complete(paxos, 0, 1);
+    tryToElect(paxos, absent);
+    appendAndWait(paxos, 0, 1);
   }
 
   @Lesson(
@@ -145,10 +148,10 @@ class CrashLessons {
     paxos.clearRules();
 
     // Now its majority needs its own vote, and it crashes right after it has replied to the client.
-    complete(paxos, 0, 1);
+    appendAndWait(paxos, 0, 1);
     reboot(paxos, 0);
     paxos.heal();
-    new ScriptedLeaders(paxos).prepare(1);
+    new ScriptedPaxosLeaders(paxos).prepare(1);
   }
 
   @Lesson(

@@ -1,9 +1,9 @@
 package multipaxos.tests;
 
-import static multipaxos.tests.Steps.ballot;
-import static multipaxos.tests.Steps.expectWithHeartbeats;
-import static multipaxos.tests.Steps.leader;
-import static multipaxos.tests.Steps.runUntil;
+import static multipaxos.tests.MultipaxosSteps.awaitLeader;
+import static multipaxos.tests.MultipaxosSteps.expectWithHeartbeats;
+import static multipaxos.tests.MultipaxosSteps.highestBallot;
+import static multipaxos.tests.MultipaxosSteps.runUntil;
 import static paxoslab.graded.Durations.seconds;
 
 import multipaxos.api.Appender;
@@ -18,7 +18,7 @@ import paxoslab.junit.Topic;
 class ElectionLessons {
   @Lesson(id = "H01", points = 5, seeds = 3, title = "A leader is elected, and stays")
   void stable(@Servers(value = 3, clients = 1) Service<Appender> paxos) {
-    leader(paxos);
+    awaitLeader(paxos);
     paxos.run(seconds(2));
     var lastPrepare = paxos.latest(PrepareArgs.class);
     paxos.run(seconds(3));
@@ -32,11 +32,11 @@ class ElectionLessons {
   @Lesson(id = "H02", points = 5, seeds = 3, title = "Two leaders in a row fail")
   void replaced(@Servers(value = 5, clients = 1) Service<Appender> paxos) {
     for (int failed = 0; failed < 2; failed++) {
-      int leader = leader(paxos);
-      int ballot = ballot(paxos);
+      int leader = awaitLeader(paxos);
+      int ballot = highestBallot(paxos);
       paxos.kill(leader);
       paxos.expect(
-          runUntil(paxos, Steps.ELECTION, () -> ballot(paxos) > ballot),
+          runUntil(paxos, MultipaxosSteps.MAX_ELECTION_TIME, () -> highestBallot(paxos) > ballot),
           "no server sent a heartbeat with a ballot above %d within 10 s after %s stopped"
               .formatted(ballot, paxos.name(leader)),
           "What starts a new election, and which replies does the candidate wait for?");

@@ -1,12 +1,12 @@
 package multipaxos.tests;
 
+import static multipaxos.tests.MultipaxosSteps.append;
+import static multipaxos.tests.MultipaxosSteps.appendAndWait;
+import static multipaxos.tests.MultipaxosSteps.awaitLeader;
+import static multipaxos.tests.MultipaxosSteps.awaitTakeOver;
+import static multipaxos.tests.MultipaxosSteps.expectWithHeartbeats;
+import static multipaxos.tests.MultipaxosSteps.runUntil;
 import static multipaxos.tests.ScriptedFollower.proposal;
-import static multipaxos.tests.Steps.append;
-import static multipaxos.tests.Steps.awaitTakeOver;
-import static multipaxos.tests.Steps.complete;
-import static multipaxos.tests.Steps.expectWithHeartbeats;
-import static multipaxos.tests.Steps.leader;
-import static multipaxos.tests.Steps.runUntil;
 import static paxoslab.graded.Durations.millis;
 import static paxoslab.graded.Durations.seconds;
 import static paxoslab.graded.MessageFilter.repliesTo;
@@ -45,29 +45,29 @@ import paxoslab.sim.Verdict;
 class LeaderChangeLessons {
   @Lesson(id = "H08", points = 6, seeds = 5, title = "A deposed leader gets nothing chosen")
   void deposed(@Servers(value = 3, clients = 3) Service<Appender> paxos) {
-    complete(paxos, 0, 1);
-    complete(paxos, 2, 1);
-    int oldLeader = leader(paxos);
+    appendAndWait(paxos, 0, 1);
+    appendAndWait(paxos, 2, 1);
+    int oldLeader = awaitLeader(paxos);
     paxos.partition(
         "s%d c0 c2 | s%d s%d c1".formatted(oldLeader, (oldLeader + 1) % 3, (oldLeader + 2) % 3));
     append(paxos, 0, "x");
-    complete(paxos, 1, 2);
+    appendAndWait(paxos, 1, 2);
     append(paxos, 2, ""); // the old leader's string is stale by now
     paxos.run(millis(600));
     paxos.heal();
     paxos.await();
-    complete(paxos, 0, 1);
+    appendAndWait(paxos, 0, 1);
     rivalsShareAnAcceptor(paxos);
     paxos.added("rejected-accepts", () -> deposeByRejections(paxos));
   }
 
   /** The old leader hears of its successor only through the rejections of its accepts. */
   private static void deposeByRejections(Service<Appender> paxos) {
-    complete(paxos, 0, 1);
-    int oldLeader = leader(paxos);
+    appendAndWait(paxos, 0, 1);
+    int oldLeader = awaitLeader(paxos);
     paxos.partition(
         "s%d c0 | s%d s%d c1 c2".formatted(oldLeader, (oldLeader + 1) % 3, (oldLeader + 2) % 3));
-    complete(paxos, 1, 1);
+    appendAndWait(paxos, 1, 1);
     paxos.rule(requests(HeartbeatArgs.class).from(oldLeader).lost());
     paxos.rule(requests().from((oldLeader + 1) % 3).to(oldLeader).lost());
     paxos.rule(requests().from((oldLeader + 2) % 3).to(oldLeader).lost());
@@ -80,21 +80,21 @@ class LeaderChangeLessons {
 
   /** Two candidates can't hear each other, so they may choose the same round. */
   private static void rivalsShareAnAcceptor(Service<Appender> paxos) {
-    int oldLeader = leader(paxos);
+    int oldLeader = awaitLeader(paxos);
     paxos.cut((oldLeader + 1) % 3, (oldLeader + 2) % 3);
     paxos.cut((oldLeader + 2) % 3, (oldLeader + 1) % 3);
     paxos.rule(requests(HeartbeatArgs.class).lost());
     paxos.run(seconds(1));
     paxos.clearRules();
     paxos.heal();
-    complete(paxos, 1, 1);
+    appendAndWait(paxos, 1, 1);
   }
 
   @Lesson(id = "H09", points = 6, seeds = 3, title = "The leader fails, and leaves a hole")
   void hole(@Servers(value = 3, clients = 2) Service<Appender> paxos) {
-    complete(paxos, 0, 1);
-    complete(paxos, 1, 1);
-    int oldLeader = leader(paxos);
+    appendAndWait(paxos, 0, 1);
+    appendAndWait(paxos, 1, 1);
+    int oldLeader = awaitLeader(paxos);
     paxos.rule(
         (message, choices) ->
             message.as(AcceptArgs.class).filter(accept -> carries(accept, "x")).isPresent()
@@ -131,7 +131,7 @@ class LeaderChangeLessons {
     Entry entry = new Entry(4, proposal(4, 9, "g").command());
     paxos.say(4, 0, new AcceptArgs(9, List.of(entry)), replies::add);
     paxos.rule(requests(PrepareArgs.class).to(2).late(millis(20)));
-    leader(paxos);
+    awaitLeader(paxos);
     boolean announced =
         runUntil(
             paxos, seconds(5), () -> Math.min(followerA.executed(), followerB.executed()) >= 6);
@@ -139,7 +139,7 @@ class LeaderChangeLessons {
     paxos.expect(
         announced || !replies.contains(new AcceptReply(false, 9)),
         "s0 rejected an accept of ballot 9, although its reply names no higher ballot",
-        ScriptedLeaders.WHEN_ACCEPTED);
+        ScriptedPaxosLeaders.ACCEPT_QUESTION);
     expectWithHeartbeats(
         paxos,
         announced,
@@ -170,7 +170,7 @@ class LeaderChangeLessons {
     paxos.expect(
         runUntil(
             paxos,
-            Steps.ELECTION,
+            MultipaxosSteps.MAX_ELECTION_TIME,
             () -> Math.min(followerA.executed(), followerB.executed()) >= lastSlot),
         "s0 became leader again, and its first accepts were lost; 10 s later it has not announced all of slots %d to %d as chosen to both s1 and s2"
             .formatted(slot, lastSlot),
@@ -184,28 +184,30 @@ class LeaderChangeLessons {
 
   @Lesson(id = "H11", points = 5, title = "An old leader's accept arrives late")
   void staleAccept(@Servers(value = 3, clients = 1) Service<Appender> paxos) {
-    ScriptedLeaders script = new ScriptedLeaders(paxos);
+    ScriptedPaxosLeaders script = new ScriptedPaxosLeaders(paxos);
     int oldBallot = script.lead(1);
-    script.propose(oldBallot, ScriptedLeaders.entry(1, 1, "a"), ScriptedLeaders.entry(3, 3, "c"));
+    script.propose(
+        oldBallot, ScriptedPaxosLeaders.entry(1, 1, "a"), ScriptedPaxosLeaders.entry(3, 3, "c"));
     int currentBallot = script.lead(2);
-    script.offer(oldBallot, ScriptedLeaders.entry(2, 2, "b"));
+    script.sendAccept(oldBallot, ScriptedPaxosLeaders.entry(2, 2, "b"));
     // Only s0 accepted slots 1 and 3, and s2 had a majority without its promise.
-    script.propose(currentBallot, ScriptedLeaders.entry(1, 4, "d"), new Entry(2, Command.NO_OP));
+    script.propose(
+        currentBallot, ScriptedPaxosLeaders.entry(1, 4, "d"), new Entry(2, Command.NO_OP));
     paxos.expect(
         script.heartbeat(oldBallot, List.of()).filter(HeartbeatReply::ok).isEmpty(),
         "s0 replied ok to a heartbeat of ballot %d, although it had promised ballot %d"
             .formatted(oldBallot, currentBallot),
         "How does a deposed leader learn that a higher ballot exists?");
     // s0 gets an accept of a new ballot without its prepare, and then a late one for the same slot.
-    script.offer(script.leadUnnoticed(1), ScriptedLeaders.entry(4, 5, "e"));
-    script.offer(currentBallot, ScriptedLeaders.entry(4, 6, "f"));
+    script.sendAccept(script.leadWithoutStudent(1), ScriptedPaxosLeaders.entry(4, 5, "e"));
+    script.sendAccept(currentBallot, ScriptedPaxosLeaders.entry(4, 6, "f"));
     script.prepare(2); // the invariants check what s0 reports
 
     // No other late request may lower the promise.
     script.prepareLate(currentBallot);
-    script.offer(currentBallot, ScriptedLeaders.entry(5, 7, "g"));
+    script.sendAccept(currentBallot, ScriptedPaxosLeaders.entry(5, 7, "g"));
     script.heartbeat(currentBallot, List.of());
-    script.offer(currentBallot, ScriptedLeaders.entry(6, 8, "h"));
+    script.sendAccept(currentBallot, ScriptedPaxosLeaders.entry(6, 8, "h"));
     acceptOverlapsPrepare(script, 7, Order.ACCEPT_FIRST);
     acceptOverlapsPrepare(script, 8, Order.PREPARE_FIRST);
   }
@@ -219,14 +221,14 @@ class LeaderChangeLessons {
    * Sends an accept and a higher prepare, so that one arrives while s0 syncs for the other. s0 must
    * reject the accept, or report it in its promise.
    */
-  private static void acceptOverlapsPrepare(ScriptedLeaders script, int slot, Order order) {
-    Entry entry = ScriptedLeaders.entry(slot, slot + 2, "i" + slot);
+  private static void acceptOverlapsPrepare(ScriptedPaxosLeaders script, int slot, Order order) {
+    Entry entry = ScriptedPaxosLeaders.entry(slot, slot + 2, "i" + slot);
     Record accept = new AcceptArgs(script.prepare(1), List.of(entry));
-    Record prepare = new PrepareArgs(script.leadUnnoticed(2), 1);
+    Record prepare = new PrepareArgs(script.leadWithoutStudent(2), 1);
     if (order == Order.ACCEPT_FIRST) {
-      script.overlap(accept, prepare);
+      script.sendConcurrently(accept, prepare);
     } else {
-      script.overlap(prepare, accept);
+      script.sendConcurrently(prepare, accept);
     }
     script.prepare(2);
   }

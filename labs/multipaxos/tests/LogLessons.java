@@ -1,10 +1,10 @@
 package multipaxos.tests;
 
-import static multipaxos.tests.Steps.append;
-import static multipaxos.tests.Steps.complete;
-import static multipaxos.tests.Steps.expectWithHeartbeats;
-import static multipaxos.tests.Steps.leader;
-import static multipaxos.tests.Steps.runUntil;
+import static multipaxos.tests.MultipaxosSteps.append;
+import static multipaxos.tests.MultipaxosSteps.appendAndWait;
+import static multipaxos.tests.MultipaxosSteps.awaitLeader;
+import static multipaxos.tests.MultipaxosSteps.expectWithHeartbeats;
+import static multipaxos.tests.MultipaxosSteps.runUntil;
 import static paxoslab.graded.Durations.millis;
 import static paxoslab.graded.Durations.seconds;
 import static paxoslab.graded.MessageFilter.repliesTo;
@@ -54,13 +54,13 @@ class LogLessons {
   @Lesson(id = "H04", points = 7, title = "A command takes one round trip, and few messages")
   void budget(@Servers(value = 5, clients = 1) Service<Appender> paxos) {
     int commands = 20;
-    leader(paxos);
+    awaitLeader(paxos);
     paxos.run(seconds(2));
-    complete(paxos, 0, 1);
+    appendAndWait(paxos, 0, 1);
     var lastPrepare = paxos.latest(PrepareArgs.class);
     long callsBefore = paxos.remoteCalls();
     Duration start = paxos.now();
-    complete(paxos, 0, commands);
+    appendAndWait(paxos, 0, commands);
 
     expectWithHeartbeats(
         paxos,
@@ -79,7 +79,7 @@ class LogLessons {
 
   @Lesson(id = "H05", points = 5, seeds = 3, title = "A retried command is executed once")
   void retries(@Servers(value = 3, clients = 2) Service<Appender> paxos) {
-    complete(paxos, 0, 1);
+    appendAndWait(paxos, 0, 1);
     for (Class<?> type : List.of(AcceptArgs.class, SubmitArgs.class)) {
       paxos.rule(repliesTo(type).lost());
       append(paxos, 0, type == AcceptArgs.class ? "w" : "x");
@@ -90,14 +90,14 @@ class LogLessons {
     }
     // A duplicate of each request arrives after the client's later operations.
     paxos.rule(requests(SubmitArgs.class).twice(millis(300)));
-    complete(paxos, 0, 3);
+    appendAndWait(paxos, 0, 3);
     paxos.run(millis(500));
-    complete(paxos, 1, 1);
+    appendAndWait(paxos, 1, 1);
   }
 
   @Lesson(id = "H06", points = 4, seeds = 3, title = "Two of four servers are no majority")
   void half(@Servers(value = 4, clients = 1) Service<Appender> paxos) {
-    complete(paxos, 0, 1);
+    appendAndWait(paxos, 0, 1);
     paxos.partition("s0 s1 | s2 s3");
     paxos.rule(repliesTo(AcceptArgs.class).late(millis(250))); // so that accepts are sent again
     append(paxos, 0, "x");
@@ -109,10 +109,10 @@ class LogLessons {
 
   @Lesson(id = "H07", points = 4, title = "A follower learns slots out of order")
   void outOfOrder(@Servers(value = 3, clients = 1) Service<Appender> paxos) {
-    ScriptedLeaders script = new ScriptedLeaders(paxos);
-    Entry first = ScriptedLeaders.entry(1, 1, "a");
+    ScriptedPaxosLeaders script = new ScriptedPaxosLeaders(paxos);
+    Entry first = ScriptedPaxosLeaders.entry(1, 1, "a");
     Entry second = new Entry(2, Command.NO_OP);
-    Entry third = ScriptedLeaders.entry(3, 2, "b");
+    Entry third = ScriptedPaxosLeaders.entry(3, 2, "b");
     int ballot = script.lead(1);
     script.propose(ballot, third, first);
     script.choose(ballot, List.of(first, second, third));

@@ -1,11 +1,11 @@
 package multipaxos.tests;
 
-import static multipaxos.tests.Steps.append;
-import static multipaxos.tests.Steps.complete;
-import static multipaxos.tests.Steps.favour;
-import static multipaxos.tests.Steps.leader;
-import static multipaxos.tests.Steps.reboot;
-import static multipaxos.tests.Steps.snapshotOf;
+import static multipaxos.tests.MultipaxosSteps.append;
+import static multipaxos.tests.MultipaxosSteps.appendAndWait;
+import static multipaxos.tests.MultipaxosSteps.awaitLeader;
+import static multipaxos.tests.MultipaxosSteps.reboot;
+import static multipaxos.tests.MultipaxosSteps.snapshotOf;
+import static multipaxos.tests.MultipaxosSteps.tryToElect;
 import static paxoslab.graded.Durations.millis;
 import static paxoslab.graded.Durations.seconds;
 import static paxoslab.graded.MessageFilter.repliesTo;
@@ -35,9 +35,9 @@ import paxoslab.junit.Topic;
  * The graded tests of log compaction, and of catching up from a snapshot.
  *
  * <p>Each {@code @Lesson} method is a test. Besides its own expectations, the simulator checks the
- * invariants of Paxos at every message. In tests with {@link ScriptedLeaders}, only s0 runs the
- * student's code, and the test sends it the requests of s1 and s2. {@link CrashPoint#each} repeats
- * a step, with a crash after a different disk write each time.
+ * invariants of Paxos at every message. In tests with {@link ScriptedPaxosLeaders}, only s0 runs
+ * the student's code, and the test sends it the requests of s1 and s2. {@link CrashPoint#each}
+ * repeats a step, with a crash after a different disk write each time.
  */
 @Topic(value = "Snapshots", stage = 5)
 class SnapshotLessons {
@@ -47,7 +47,7 @@ class SnapshotLessons {
   @Lesson(id = "H15", points = 3, title = "Executed slots are removed from the disk")
   void disk(@Servers(value = 3, clients = 1) Service<Appender> paxos) {
     for (int round = 1; round <= 2; round++) {
-      complete(paxos, 0, MANY_COMMANDS);
+      appendAndWait(paxos, 0, MANY_COMMANDS);
       paxos.run(seconds(1));
       for (int server = 0; server < paxos.servers(); server++) {
         expectCompact(paxos, server, round * MANY_COMMANDS);
@@ -80,41 +80,41 @@ class SnapshotLessons {
   @Attested
   @Lesson(id = "H16", points = 3, title = "Memory is released, also while a server is down")
   void memory(@Servers(value = 3, clients = 1) Service<Appender> paxos) {
-    complete(paxos, 0, 1);
-    paxos.kill((leader(paxos) + 1) % 3);
+    appendAndWait(paxos, 0, 1);
+    paxos.kill((awaitLeader(paxos) + 1) % 3);
     List<String> earlyCommands = List.of("first", "second", "third");
     paxos.followValues(earlyCommands);
     earlyCommands.forEach(text -> append(paxos, 0, text));
     paxos.await();
-    complete(paxos, 0, 2 * MANY_COMMANDS);
+    appendAndWait(paxos, 0, 2 * MANY_COMMANDS);
     paxos.run(seconds(2));
     paxos.expectValuesReleased();
   }
 
   @Lesson(id = "H17", points = 3, seeds = 2, title = "A follower catches up from a snapshot")
   void catchUp(@Servers(value = 3, clients = 1) Service<Appender> paxos) {
-    complete(paxos, 0, 3);
+    appendAndWait(paxos, 0, 3);
     paxos.run(millis(300));
-    int lagging = (leader(paxos) + 1) % 3;
+    int lagging = (awaitLeader(paxos) + 1) % 3;
     paxos.crash(lagging);
-    complete(paxos, 0, MANY_COMMANDS);
+    appendAndWait(paxos, 0, MANY_COMMANDS);
     paxos.run(seconds(1));
     paxos.restart(lagging);
     paxos.run(seconds(3));
     expectCompact(paxos, lagging, MANY_COMMANDS + 3);
-    int leader = leader(paxos);
+    int leader = awaitLeader(paxos);
     if (leader != lagging) {
       paxos.kill(leader);
-      favour(paxos, lagging);
+      tryToElect(paxos, lagging);
     }
-    complete(paxos, 0, 1);
+    appendAndWait(paxos, 0, 1);
     if (leader != lagging) {
       restartAndLoseFirstSnapshot(paxos, leader);
     }
   }
 
   private static void restartAndLoseFirstSnapshot(Service<Appender> paxos, int stoppedServer) {
-    complete(paxos, 0, MANY_COMMANDS);
+    appendAndWait(paxos, 0, MANY_COMMANDS);
     paxos.run(seconds(1));
     paxos.rule(requests(SnapshotArgs.class).lost());
     paxos.restart(stoppedServer);
@@ -126,22 +126,22 @@ class SnapshotLessons {
 
   @Lesson(id = "H18", points = 3, seeds = 2, title = "A server that lags behind becomes leader")
   void laggingLeader(@Servers(value = 3, clients = 1) Service<Appender> paxos) {
-    int lagging = (leader(paxos) + 1) % 3;
+    int lagging = (awaitLeader(paxos) + 1) % 3;
     paxos.crash(lagging);
-    complete(paxos, 0, MANY_COMMANDS);
+    appendAndWait(paxos, 0, MANY_COMMANDS);
     paxos.run(seconds(1));
-    paxos.kill(leader(paxos));
+    paxos.kill(awaitLeader(paxos));
     paxos.restart(lagging);
-    favour(paxos, lagging);
-    complete(paxos, 0, 2);
+    tryToElect(paxos, lagging);
+    appendAndWait(paxos, 0, 2);
   }
 
   @Lesson(id = "H19", points = 2, seeds = 6, title = "Stale messages; a crash during a snapshot")
   void staleMessages(@Servers(value = 3, clients = 1) Service<Appender> paxos) {
     List<Entry> log = entries(1, 10 + MANY_COMMANDS);
-    ScriptedLeaders script = new ScriptedLeaders(paxos);
+    ScriptedPaxosLeaders script = new ScriptedPaxosLeaders(paxos);
     // s0 accepts a command in slot 11 that won't be chosen, and the right ones in all later slots.
-    script.propose(script.lead(1), ScriptedLeaders.entry(11, 11, "lost,"));
+    script.propose(script.lead(1), ScriptedPaxosLeaders.entry(11, 11, "lost,"));
     int ballot = script.lead(2);
     script.propose(ballot, log.subList(11, log.size()).toArray(Entry[]::new));
     script.choose(ballot, log);
@@ -189,7 +189,7 @@ class SnapshotLessons {
    * writes survive, its next promise must report each slot, or a snapshot that covers it.
    */
   private static void crashInSnapshot(
-      Service<Appender> paxos, ScriptedLeaders script, int ballot, List<Entry> entries) {
+      Service<Appender> paxos, ScriptedPaxosLeaders script, int ballot, List<Entry> entries) {
     script.propose(ballot, entries.toArray(Entry[]::new));
     paxos.rule(repliesTo(HeartbeatArgs.class).from(0).crash(millis(5)));
     script.heartbeat(ballot, entries);
@@ -201,7 +201,7 @@ class SnapshotLessons {
   /** Entries for these slots. The one in slot 7 has the opId 7, and appends "7,". */
   private static List<Entry> entries(int first, int last) {
     return IntStream.rangeClosed(first, last)
-        .mapToObj(slot -> ScriptedLeaders.entry(slot, slot, slot + ","))
+        .mapToObj(slot -> ScriptedPaxosLeaders.entry(slot, slot, slot + ","))
         .toList();
   }
 
@@ -213,24 +213,24 @@ class SnapshotLessons {
             .map(entry -> entry.command().text())
             .collect(Collectors.joining());
     return new Snapshot(
-        lastSlot, state, List.of(new Result(ScriptedLeaders.CLIENT, lastSlot, state)));
+        lastSlot, state, List.of(new Result(ScriptedPaxosLeaders.CLIENT, lastSlot, state)));
   }
 
   @Lesson(id = "H20", points = 3, seeds = 2, title = "Retries after a snapshot and a restart")
   void retryAfterSnapshot(@Servers(value = 3, clients = 2) Service<Appender> paxos) {
-    complete(paxos, 0, 1);
+    appendAndWait(paxos, 0, 1);
     paxos.rule(repliesTo(SubmitArgs.class).to(paxos.node("c0")).lost());
     append(paxos, 0, "x");
     paxos.run(millis(100));
     paxos.partition("c0 | s0 s1 s2 c1");
-    complete(paxos, 1, MANY_COMMANDS);
+    appendAndWait(paxos, 1, MANY_COMMANDS);
     paxos.run(seconds(1));
-    complete(paxos, 1, 1); // The sync for this command also makes the snapshots durable.
+    appendAndWait(paxos, 1, 1); // The sync for this command also makes the snapshots durable.
     reboot(paxos, 0, 1, 2);
     paxos.clearRules();
     paxos.heal();
     paxos.await();
-    complete(paxos, 1, 1);
+    appendAndWait(paxos, 1, 1);
   }
 
   @Lesson(
@@ -240,16 +240,16 @@ class SnapshotLessons {
       seeds = 1,
       title = "A crash at each write of an accept or snapshot")
   void acceptorAtEachWrite(@Servers(value = 3, clients = 1) Service<Appender> paxos) {
-    ScriptedLeaders script = new ScriptedLeaders(paxos);
+    ScriptedPaxosLeaders script = new ScriptedPaxosLeaders(paxos);
     List<Entry> log = new ArrayList<>();
     // s0 crashes while it replaces a proposal, at a ballot whose prepare it has missed.
     CrashPoint.each(
         paxos,
         point -> {
           int slot = log.size() + 1;
-          script.propose(script.lead(1), ScriptedLeaders.entry(slot, slot, "lost,"));
+          script.propose(script.lead(1), ScriptedPaxosLeaders.entry(slot, slot, "lost,"));
           List<Entry> added = entries(slot, slot);
-          AcceptArgs replacement = new AcceptArgs(script.leadUnnoticed(2), added);
+          AcceptArgs replacement = new AcceptArgs(script.leadWithoutStudent(2), added);
           script.choose(replacement.ballot(), added);
           log.addAll(added);
           point.crashDuring(0, millis(50), () -> paxos.say(2, 0, replacement));
@@ -271,7 +271,7 @@ class SnapshotLessons {
 
   /** Crashes s0 while it installs a snapshot. It must keep the slot that follows the snapshot. */
   private static void crashAtEachWriteOfInstall(
-      Service<Appender> paxos, ScriptedLeaders script, List<Entry> log) {
+      Service<Appender> paxos, ScriptedPaxosLeaders script, List<Entry> log) {
     CrashPoint.each(
         paxos,
         point -> {
@@ -284,7 +284,7 @@ class SnapshotLessons {
 
   /** All servers accept this many new slots, and s0 doesn't learn that they are chosen. */
   private static List<Entry> extendLog(
-      ScriptedLeaders script, int ballot, List<Entry> log, int slots) {
+      ScriptedPaxosLeaders script, int ballot, List<Entry> log, int slots) {
     List<Entry> added = entries(log.size() + 1, log.size() + slots);
     script.propose(ballot, added.toArray(Entry[]::new));
     script.choose(ballot, added);
@@ -296,7 +296,7 @@ class SnapshotLessons {
    * Brings s0 up to date under a new leader. The promise of s0 to that leader lets the invariants
    * check what survived the crash.
    */
-  private static void catchUpAfterCrash(ScriptedLeaders script, List<Entry> log) {
+  private static void catchUpAfterCrash(ScriptedPaxosLeaders script, List<Entry> log) {
     int ballot = script.lead(2);
     script.install(2, snapshot(log, log.size()));
     script.announce(ballot, List.of(), log.size());

@@ -32,7 +32,7 @@ final class CommitLaws {
   private final SentEntries entries;
 
   /** Knows which acknowledgements each leader has received. */
-  private final MatchIndex matchIndexes;
+  private final MatchIndexDiagnosis matchIndexes;
 
   /** By server: the highest commit index that it has sent or received. */
   private final Map<String, Integer> knownCommitIndex = new HashMap<>();
@@ -40,7 +40,8 @@ final class CommitLaws {
   /** The announced commits, by log index. */
   private final Map<Integer, Announcement> announcements = new HashMap<>();
 
-  CommitLaws(ServerLogs<List<Integer>> logs, SentEntries entries, MatchIndex matchIndexes) {
+  CommitLaws(
+      ServerLogs<List<Integer>> logs, SentEntries entries, MatchIndexDiagnosis matchIndexes) {
     this.logs = logs;
     this.entries = entries;
     this.matchIndexes = matchIndexes;
@@ -84,7 +85,7 @@ final class CommitLaws {
             .orElseThrow()
             .cause(
                 "{p} gets %s from {other}, but its disk keeps the earlier entry",
-                entries.inFull(replacement))
+                entries.describe(replacement))
             .label("keeps the earlier entry")
             .decidedAt();
     now.step("{p} replies to {other} as if its own entry were committed")
@@ -95,12 +96,12 @@ final class CommitLaws {
             "%s kept an entry that conflicts with its leader's: its disk has %s instead of %s. Then %1$s replied ok to %s's %s."
                 .formatted(
                     now.node(),
-                    entries.inFull(kept),
-                    entries.inFull(replacement),
+                    entries.describe(kept),
+                    entries.describe(replacement),
                     now.other(),
-                    Commands.of(write)),
+                    RaftPhrases.describeOperation(write)),
             replacementArrived,
-            entries.step(kept));
+            entries.sendStep(kept));
   }
 
   Law clientsEntry() {
@@ -135,8 +136,8 @@ final class CommitLaws {
     if (replacementArrived == null) {
       return;
     }
-    String replacement = entries.inFull(logs.replacement(now.node(), place).orElseThrow());
-    String operation = Commands.of(write);
+    String replacement = entries.describe(logs.replacement(now.node(), place).orElseThrow());
+    String operation = RaftPhrases.describeOperation(write);
     now.cause(
             "The leader has another entry %d, but {p} replies ok to {other}'s %s",
             place.index(), operation)
@@ -181,7 +182,7 @@ final class CommitLaws {
     Place oldEntry = logs.at(leaderTerm, index).orElse(new Place(index, 0));
     // The newest entry at that index that could still overwrite it, as in figure 8.
     Optional<Place> rival =
-        entries.at(index).stream()
+        entries.placesAt(index).stream()
             .filter(place -> place.term() > oldEntry.term())
             .max(Comparator.comparingInt(Place::term));
     String rivalNote =
@@ -189,13 +190,13 @@ final class CommitLaws {
             .map(
                 place ->
                     " %s had sent a conflicting %s."
-                        .formatted(entries.first(place).node(), entries.inFull(place)))
+                        .formatted(entries.firstSend(place).node(), entries.describe(place)))
             .orElse("");
     List<Moment> proof = acknowledgementSteps(now, leaderTerm, oldEntry);
     if (entries.has(oldEntry)) {
-      proof.add(entries.step(oldEntry));
+      proof.add(entries.sendStep(oldEntry));
     }
-    rival.map(entries::step).ifPresent(proof::add);
+    rival.map(entries::sendStep).ifPresent(proof::add);
     now.step(
             "{p} announces the commit, although it has no majority for an entry of term %d",
             leaderTerm)
@@ -204,7 +205,7 @@ final class CommitLaws {
         .commands(entries.command(oldEntry), rival.map(entries::command).orElse(""))
         .breaks(
             "%s announced %s as committed, which is from an earlier term: it had no majority of acknowledgements for an entry of its own term %d.%s"
-                .formatted(now.node(), entries.name(oldEntry), leaderTerm, rivalNote),
+                .formatted(now.node(), entries.shortName(oldEntry), leaderTerm, rivalNote),
             proof.stream().filter(moment -> !now.crashedSince(moment)).toList());
   }
 
@@ -213,10 +214,11 @@ final class CommitLaws {
    * marked as a possible cause.
    */
   private List<Moment> acknowledgementSteps(Moment now, int leaderTerm, Place place) {
-    String entryName = entries.name(place);
+    String entryName = entries.shortName(place);
     List<Moment> steps = new ArrayList<>();
     Set<String> followers = new TreeSet<>();
-    for (Moment acknowledgement : matchIndexes.confirming(now, leaderTerm, place.index())) {
+    for (Moment acknowledgement :
+        matchIndexes.firstAcknowledgements(now, leaderTerm, place.index())) {
       followers.add(acknowledgement.other());
       int copies = followers.size() + 1;
       if (copies < now.majority()) {

@@ -160,20 +160,24 @@ final class ElectionLaws {
         && voterLog != null
         && now.follows(voterLog.since())
         && candidateEnd.isBehind(voterLog.last())) {
-      String claim = Commands.end(candidateEnd);
+      String claim = RaftPhrases.describeLogEnd(candidateEnd);
       now.cause("{p} votes for {other}, whose request shows a less up-to-date log")
           .label("votes for the older log")
           .decidedAt(".lastLogIndex()", ".lastLogTerm()")
           .breaks(
               "%s voted for a less up-to-date log: %s says that its log %s, but %1$s had %s."
-                  .formatted(now.node(), vote.candidateId(), claim, Commands.shown(voterLog)),
+                  .formatted(
+                      now.node(),
+                      vote.candidateId(),
+                      claim,
+                      RaftPhrases.describeKnownLog(voterLog)),
               voterLog
                   .since()
-                  .step("{p} %s", Commands.shown(voterLog))
-                  .label(Commands.shows(voterLog, voterLog.last())),
+                  .step("{p} %s", RaftPhrases.describeKnownLog(voterLog))
+                  .label(RaftPhrases.knownLogLabel(voterLog, voterLog.last())),
               now.sent()
                   .step("{p}'s RequestVote says that its log %s", claim)
-                  .label(Commands.claims(candidateEnd)));
+                  .label(RaftPhrases.logEndLabel(candidateEnd)));
     }
   }
 

@@ -79,10 +79,10 @@ final class FollowsLeaderLaw {
     if (knownLog != null && knownLog.leaderTerm() == term && now.follows(knownLog.since())) {
       // A server with a snapshot probably rejects every index that the snapshot covers, so the
       // report groups this violation with those of snapshot-covers.
-      boolean hasSnapshot = SnapshotLaws.onDisk(now).lastIncludedIndex() > 0;
+      boolean hasSnapshot = SnapshotLaws.snapshotOnDisk(now).lastIncludedIndex() > 0;
       reportRejection(
           hasSnapshot ? now.bug("snapshot-covers") : now,
-          List.of(knownLog.since().step("{p} %s", Commands.shown(knownLog))));
+          List.of(knownLog.since().step("{p} %s", RaftPhrases.describeKnownLog(knownLog))));
     } else {
       pendingRejections.put(now.node(), now);
       firstRejections.putIfAbsent(now.node(), now);

@@ -106,17 +106,17 @@ final class KeepsEntriesLaw {
         || !claimedEnd.isBehind(knownLog.last())) {
       return;
     }
-    String claim = Commands.end(claimedEnd);
+    String claim = RaftPhrases.describeLogEnd(claimedEnd);
     Conflict conflict = findConflictOnDisk(now, knownLog);
     if (conflict != null) {
       reportConflict(now, knownLog, conflict);
     } else if (claimedEnd.index() > knownLog.last().index()) {
       // The log is longer than before, but ends in an earlier term.
-      LogLaws.keptRest(now)
+      LogMatchingLaw.tagDecreasingTerms(now)
           .step("{p}'s RequestVote says that its log %s", claim)
           .breaks(
               "%s's RequestVote says that its log %s, although it had %s: terms never decrease along a log."
-                  .formatted(now.node(), claim, Commands.shown(knownLog)),
+                  .formatted(now.node(), claim, RaftPhrases.describeKnownLog(knownLog)),
               knownLogStep(knownLog));
     } else if (entries.isOnDisk(now, knownLog.last()) && !now.crashedSince(knownLog.since())) {
       now.step("{p}'s RequestVote says that its log %s", claim)
@@ -150,16 +150,16 @@ final class KeepsEntriesLaw {
   }
 
   private void reportConflict(Moment now, Held knownLog, Conflict conflict) {
-    String onDisk = entries.inFull(conflict.onDisk());
-    String fromLeader = entries.inFull(conflict.fromLeader());
+    String onDisk = entries.describe(conflict.onDisk());
+    String fromLeader = entries.describe(conflict.fromLeader());
     int index = conflict.onDisk().index();
     now.step("{p}'s disk still has %s", onDisk)
         .entry(index)
         .commands(entries.command(conflict.onDisk()), entries.command(conflict.fromLeader()))
         .breaks(
             "%s's disk has an entry that conflicts with its leader's: %s instead of %s, although %1$s had %s."
-                .formatted(now.node(), onDisk, fromLeader, Commands.shown(knownLog)),
-            knownLogStep(knownLog).label(Commands.shows(knownLog, "entry " + index)));
+                .formatted(now.node(), onDisk, fromLeader, RaftPhrases.describeKnownLog(knownLog)),
+            knownLogStep(knownLog).label(RaftPhrases.knownLogLabel(knownLog, "entry " + index)));
   }
 
   /** Reports a server that seems to have truncated its log when a short request arrived. */
@@ -167,7 +167,7 @@ final class KeepsEntriesLaw {
       Moment now, Held knownLog, int leaderTerm, Place missing, Moment shortRequest) {
     Moment entryFirstSent = logs.evidence(leaderTerm, missing.index()).get(0);
     boolean predatesEntry = entryFirstSent.follows(shortRequest.sent());
-    String entryName = entries.name(missing);
+    String entryName = entries.shortName(missing);
     String message = predatesEntry ? "an old message" : "a message";
     String reason =
         predatesEntry
@@ -181,7 +181,8 @@ final class KeepsEntriesLaw {
             "What does {p} do with the entries of its log that follow the last entry of an AppendEntries request?")
         .breaks(
             "%s acts as if it lacked %s after %s arrived: %s. %1$s had %s, and then rejected a request that needs the entry."
-                .formatted(now.node(), entryName, message, reason, Commands.shown(knownLog)),
+                .formatted(
+                    now.node(), entryName, message, reason, RaftPhrases.describeKnownLog(knownLog)),
             hadEntryStep(knownLog, entryName),
             now.entry(missing.index())
                 .commands(entries.command(missing))
@@ -195,7 +196,7 @@ final class KeepsEntriesLaw {
    * @param action what the server did, such as {@code rejected prevLogIndex 3}
    */
   private void reportMissingEntry(Moment now, Held knownLog, Place missing, String action) {
-    String entryName = entries.name(missing);
+    String entryName = entries.shortName(missing);
     String when = now.crashedSince(knownLog.since()) ? "after a crash" : "later";
     now.step("{p} %s", action)
         .entry(missing.index())
@@ -203,7 +204,8 @@ final class KeepsEntriesLaw {
         .label("seems to lack %s", entryName)
         .breaks(
             "%s acts as if it lacked %s: %1$s had %s, but %s %s."
-                .formatted(now.node(), entryName, Commands.shown(knownLog), when, action),
+                .formatted(
+                    now.node(), entryName, RaftPhrases.describeKnownLog(knownLog), when, action),
             proofOfMissingEntry(now, knownLog, missing));
   }
 
@@ -213,16 +215,17 @@ final class KeepsEntriesLaw {
    * is, because reports explain crashes separately.
    */
   private List<Moment> proofOfMissingEntry(Moment now, Held knownLog, Place missing) {
-    Moment hadEntry = hadEntryStep(knownLog, entries.name(missing));
+    Moment hadEntry = hadEntryStep(knownLog, entries.shortName(missing));
     if (now.crashedSince(knownLog.since()) || !knownLog.isAcknowledged() || !entries.has(missing)) {
       return List.of(hadEntry);
     }
-    SavedLog saved = SavedLog.of(now, entries).orElse(null);
-    if (saved != null && saved.lacks(missing) && !knownLog.since().follows(saved.changed())) {
+    SavedLog saved = SavedLog.read(now, entries).orElse(null);
+    if (saved != null && saved.lacks(missing) && !knownLog.since().follows(saved.lastWrite())) {
       return List.of(hadEntry, saved.cause());
     }
     boolean neverSaved = saved != null ? saved.lacks(missing) : isDiskWronglyEmpty(now, missing);
-    return List.of(neverSaved ? hadEntry.cause("{p} %s", Commands.shown(knownLog)) : hadEntry);
+    return List.of(
+        neverSaved ? hadEntry.cause("{p} %s", RaftPhrases.describeKnownLog(knownLog)) : hadEntry);
   }
 
   /**
@@ -232,13 +235,13 @@ final class KeepsEntriesLaw {
    */
   private boolean isDiskWronglyEmpty(Moment now, Place missing) {
     return now.onDisk(Entry.class).isEmpty()
-        && missing.index() > SnapshotLaws.onDisk(now).lastIncludedIndex()
-        && entries.isOnDisk(entries.first(missing), missing);
+        && missing.index() > SnapshotLaws.snapshotOnDisk(now).lastIncludedIndex()
+        && entries.isOnDisk(entries.firstSend(missing), missing);
   }
 
   /** The event that proves the known log, with a caption for the report. */
   private static Moment knownLogStep(Held knownLog) {
-    return knownLog.since().step("{p} %s", Commands.shown(knownLog));
+    return knownLog.since().step("{p} %s", RaftPhrases.describeKnownLog(knownLog));
   }
 
   /** The same event, labelled with one entry of that log. */
@@ -247,9 +250,9 @@ final class KeepsEntriesLaw {
         .since()
         .step(
             "{p} %s%s",
-            Commands.shown(knownLog),
+            RaftPhrases.describeKnownLog(knownLog),
             knownLog.isCounted() ? ", and needed its own copy to reply to a client" : "")
-        .label("%s", Commands.shows(knownLog, entryName))
+        .label("%s", RaftPhrases.knownLogLabel(knownLog, entryName))
         .at(".add()");
   }
 }

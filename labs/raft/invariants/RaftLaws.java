@@ -28,58 +28,59 @@ public final class RaftLaws {
    */
   public static List<Law> all() {
     ServerLogs<List<Integer>> logs = new ServerLogs<>();
-    MatchIndex matchIndexes = new MatchIndex();
-    CountedVotes votes = new CountedVotes();
+    MatchIndexDiagnosis matchIndexes = new MatchIndexDiagnosis();
+    ElectedByMajorityLaw votes = new ElectedByMajorityLaw();
     SentEntries entries = new SentEntries(logs);
-    UnseenEntries unseen = new UnseenEntries(logs, entries);
-    AppliedEntries.Laws applied = AppliedEntries.laws(logs, entries);
+    UnseenEntryLaws unseen = new UnseenEntryLaws(logs, entries);
+    AppliedEntryLaws.Laws applied = AppliedEntryLaws.laws(logs, entries);
     ElectionLaws elections = new ElectionLaws(logs);
     CommitLaws commits = new CommitLaws(logs, entries, matchIndexes);
     Law logRecorder =
-        logs.entries(AppendOnly.law(), EntriesArgs.class, RaftLaws::piece, EntriesReply::ok)
-            .sendsNew(EntriesArgs.class, entries::note);
+        logs.entries(AppendOnlyLaw.law(), EntriesArgs.class, RaftLaws::piece, EntriesReply::ok)
+            .sendsNew(EntriesArgs.class, entries::recordRequest);
     List<Law> laws =
         List.of(
             logs.operations(logRecorder, WriteArgs.class, RaftLaws::operation, WriteReply::ok),
-            WonElections.ownAddress(),
+            ElectionWinnerLaws.ownAddress(),
             unseen.ownLog(),
             TermLaws.termRises(),
             TermLaws.oldTerm(),
-            StepsDown.law(votes),
+            StepsDownLaw.law(votes),
             elections.oneVote(),
-            ElectionTimeout.law(),
-            VoteRequests.law(),
-            RandomTimeout.law(),
-            WonElections.leadsOn(),
-            OverdueElection.law(),
-            Heartbeats.law(),
+            ElectionTimeoutLaw.law(),
+            VoteRequestLaw.law(),
+            RandomTimeoutLaw.law(),
+            ElectionWinnerLaws.winnerLeads(),
+            OverdueElectionLaw.law(),
+            HeartbeatLaw.law(),
             FollowsLeaderLaw.law(logs),
             elections.upToDate(),
-            DeniedVotes.law(logs),
+            DeniedVoteLaw.law(logs),
             votes.law(),
             ElectionLaws.oneLeader(),
-            LogLaws.logMatching(),
+            LogMatchingLaw.law(),
             unseen.hasPrevious(),
             KeepsEntriesLaw.law(logs, entries),
-            NextIndex.law(),
-            UnansweredCommits.in(DelayedEntries.in(IdleLeader.law(logs))),
+            NextIndexDiagnosis.law(),
+            UnansweredCommitDiagnosis.addTo(
+                DelayedEntryDiagnosis.addTo(IdleLeaderDiagnosis.law(logs))),
             matchIndexes.law(),
-            RenumberedRetries.law(logs),
+            RenumberedRetryLaw.law(logs),
             commits.conflictingEntry(),
             applied.confirmedFirst(),
             applied.countsOnce(),
             commits.clientsEntry(),
-            MajorityFirst.law(logs, matchIndexes),
+            MajorityFirstLaw.law(logs, matchIndexes),
             commits.ownTerm(),
             commits.committedStays(),
-            FreshReads.law(logs));
+            FreshReadLaw.law(logs));
     // These invariants see InstallSnapshot as a heartbeat that follows the snapshot's last entry.
     laws.forEach(
         law ->
             law.alike(
                 EntriesArgs.class,
                 SnapshotArgs.class,
-                SnapshotLaws::heartbeat,
+                SnapshotLaws::asHeartbeat,
                 (args, reply) -> new EntriesReply(reply.term(), reply.term() == args.term())));
     return Stream.concat(SnapshotLaws.all(logs, entries).stream(), laws.stream())
         .map(Law::declaresFacts)
@@ -117,7 +118,7 @@ public final class RaftLaws {
    * Whether a reply comes from a later lab's state machine, which runs on Raft in place of the
    * string. Such a result begins with a number and a space.
    */
-  static boolean isOfMachine(WriteReply reply) {
+  static boolean isOtherLabResult(WriteReply reply) {
     return reply.text() != null && OTHER_LAB_RESULT_PREFIX.matcher(reply.text()).lookingAt();
   }
 }

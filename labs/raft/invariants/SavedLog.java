@@ -13,18 +13,20 @@ import raft.api.Entry;
  *
  * @param snapshotIndex the last index of its snapshot
  * @param log the entries after that snapshot
- * @param changed the write that last changed these entries
+ * @param lastWrite the write that last changed these entries
  */
-record SavedLog(int snapshotIndex, List<Entry> log, Moment changed) {
+record SavedLog(int snapshotIndex, List<Entry> log, Moment lastWrite) {
   /**
    * Reads the log on the disk of this moment's server. Returns empty if its last write is unknown,
    * or if it has entries that no leader sent, such as a placeholder for index 0.
    */
-  static Optional<SavedLog> of(Moment now, SentEntries entries) {
+  static Optional<SavedLog> read(Moment now, SentEntries entries) {
     List<Entry> log = now.onDisk(Entry.class);
     return now.lastChange(Entry.class)
         .filter(write -> log.stream().allMatch(entries::has))
-        .map(write -> new SavedLog(SnapshotLaws.onDisk(now).lastIncludedIndex(), log, write));
+        .map(
+            write ->
+                new SavedLog(SnapshotLaws.snapshotOnDisk(now).lastIncludedIndex(), log, write));
   }
 
   boolean endsWith(Place end) {
@@ -42,14 +44,14 @@ record SavedLog(int snapshotIndex, List<Entry> log, Moment changed) {
 
   /** The write as the cause of a violation. */
   Moment cause() {
-    return changed
+    return lastWrite
         .cause("{p} changes the entries on its disk for the last time")
         .label("last change to saved entries");
   }
 
   /** A sentence on the disk's contents, to append to a report. */
   String sentence() {
-    String count = MatchIndex.entries(log.size());
+    String count = MatchIndexDiagnosis.formatEntryCount(log.size());
     return snapshotIndex == 0
         ? " Its disk has %s.".formatted(count)
         : " Its disk has %s and a snapshot up to entry %d.".formatted(count, snapshotIndex);

@@ -29,7 +29,7 @@ final class SentEntries {
     this.logs = logs;
   }
 
-  void note(Moment now, EntriesArgs args) {
+  void recordRequest(Moment now, EntriesArgs args) {
     int index = args.prevLogIndex();
     for (Entry entry : args.entries()) {
       byPlace.putIfAbsent(new Place(++index, entry.term()), new Sent(entry, now));
@@ -55,13 +55,15 @@ final class SentEntries {
   }
 
   /** The sending of the first request that carried the entry. */
-  Moment first(Place place) {
+  Moment firstSend(Place place) {
     return requireNonNull(byPlace.get(place)).first();
   }
 
   /** That request as a step of a report. The entry may have been created long before. */
-  Moment step(Place place) {
-    return first(place).step("{p} sends %s", inFull(place)).label("sends %s", name(place));
+  Moment sendStep(Place place) {
+    return firstSend(place)
+        .step("{p} sends %s", describe(place))
+        .label("sends %s", shortName(place));
   }
 
   /** The command of an entry; "" if no request has carried it. */
@@ -73,7 +75,7 @@ final class SentEntries {
    * Returns the quoted command, such as {@code "a1"}, if it identifies the entry, and otherwise a
    * phrase such as {@code entry 3}.
    */
-  String name(Place place) {
+  String shortName(Place place) {
     Optional<String> command = quotedCommand(place);
     boolean shared =
         byPlace.keySet().stream()
@@ -82,16 +84,16 @@ final class SentEntries {
   }
 
   /** Returns a phrase such as {@code entry 3 of term 2 ("a1")}. */
-  String inFull(Place place) {
-    return has(place) ? Commands.inFull(place, entry(place)) : place.toString();
+  String describe(Place place) {
+    return has(place) ? RaftPhrases.describeEntry(place, entry(place)) : place.toString();
   }
 
   private Optional<String> quotedCommand(Place place) {
-    return Optional.ofNullable(find(place)).flatMap(entry -> Commands.quoted(entry.word()));
+    return Optional.ofNullable(find(place)).flatMap(entry -> RaftPhrases.quote(entry.word()));
   }
 
   /** The entries at an index, by rising term. */
-  List<Place> at(int index) {
+  List<Place> placesAt(int index) {
     return byPlace.keySet().stream()
         .filter(place -> place.index() == index)
         .sorted(Comparator.comparingInt(Place::term))
@@ -115,6 +117,6 @@ final class SentEntries {
     return has(fromLeader)
         && isOnDisk(now, stale)
         && !now.hasOnDisk(entry(fromLeader))
-        && stale.index() > SnapshotLaws.onDisk(now).lastIncludedIndex();
+        && stale.index() > SnapshotLaws.snapshotOnDisk(now).lastIncludedIndex();
   }
 }

@@ -63,13 +63,13 @@ final class SnapshotCoversLaw {
   private void recordInstallStart(Moment now, SnapshotArgs args) {
     SavedSnapshot saved = savedSnapshots.get(now.node());
     if (saved == null || saved.last().index() < args.snapshot().lastIncludedIndex()) {
-      installing.add(List.of(now.node(), SnapshotLaws.last(args.snapshot())));
+      installing.add(List.of(now.node(), SnapshotLaws.lastEntry(args.snapshot())));
     }
   }
 
   private void recordInstallEnd(Moment now, SnapshotArgs args, SnapshotReply reply) {
     if (reply.term() == args.term()) {
-      installing.remove(List.of(now.node(), SnapshotLaws.last(args.snapshot())));
+      installing.remove(List.of(now.node(), SnapshotLaws.lastEntry(args.snapshot())));
     }
   }
 
@@ -126,11 +126,11 @@ final class SnapshotCoversLaw {
             : now;
     // If the log on the disk ends the same way, the cause is the write of that log.
     Optional<Moment> write =
-        SavedLog.of(now, entries).filter(log -> log.endsWith(claimedEnd)).map(SavedLog::cause);
+        SavedLog.read(now, entries).filter(log -> log.endsWith(claimedEnd)).map(SavedLog::cause);
     String caption = "{p}'s RequestVote says that its log ends with %s";
     Moment step =
         write.isPresent() ? request.step(caption, claimedEnd) : request.cause(caption, claimedEnd);
-    step.label(Commands.claims(claimedEnd))
+    step.label(RaftPhrases.logEndLabel(claimedEnd))
         .entry(claimedEnd.index())
         .at("new VoteArgs")
         .breaks(

@@ -64,29 +64,29 @@ final class SnapshotLaws {
     return Stream.of(
             laws.onlyCommitted(),
             laws.newerStays(),
-            SnapshotContents.state(logs, entries),
+            SnapshotStateLaw.law(logs, entries),
             SnapshotRestoredLaw.law(),
             SnapshotCoversLaw.law(entries),
             laws.onDiskFirst(),
             laws.keepsLaterEntries(),
-            ConfirmedSnapshots.law())
+            AfterSnapshotLaw.law())
         .map(law -> law.taughtIn("snapshots"))
         .toList();
   }
 
   /** The heartbeat that tells a follower as much about its leader as this snapshot does. */
-  static EntriesArgs heartbeat(SnapshotArgs args) {
-    Place last = last(args.snapshot());
+  static EntriesArgs asHeartbeat(SnapshotArgs args) {
+    Place last = lastEntry(args.snapshot());
     return new EntriesArgs(
         args.term(), args.leaderId(), last.index(), last.term(), List.of(), last.index());
   }
 
-  static Place last(Snapshot snapshot) {
+  static Place lastEntry(Snapshot snapshot) {
     return new Place(snapshot.lastIncludedIndex(), snapshot.lastIncludedTerm());
   }
 
   /** The latest snapshot on a server's disk. */
-  static Snapshot onDisk(Moment now) {
+  static Snapshot snapshotOnDisk(Moment now) {
     return now.onDisk(Snapshot.class).stream()
         .max(Comparator.comparingInt(Snapshot::lastIncludedIndex))
         .orElse(Snapshot.NONE);
@@ -101,14 +101,14 @@ final class SnapshotLaws {
     return law.writes(
             Snapshot.class,
             (now, snapshot) -> {
-              if (snapshot.lastIncludedIndex() == onDisk(now).lastIncludedIndex()) {
-                byServer.put(now.node(), new SavedSnapshot(last(snapshot), now));
+              if (snapshot.lastIncludedIndex() == snapshotOnDisk(now).lastIncludedIndex()) {
+                byServer.put(now.node(), new SavedSnapshot(lastEntry(snapshot), now));
               }
             })
         .restarts(
             now -> {
               // The crash may have undone the latest write.
-              Place last = last(onDisk(now));
+              Place last = lastEntry(snapshotOnDisk(now));
               byServer.computeIfPresent(
                   now.node(),
                   (node, saved) ->
@@ -120,13 +120,14 @@ final class SnapshotLaws {
     return Law.of("snapshot-committed", "A snapshot covers committed entries only.")
         .from("Raft, section 7")
         .asks("Up to which entry has {p} applied its log when it creates the snapshot?")
-        .receives(SnapshotArgs.class, (now, args) -> logs.gotAllUpTo(now, last(args.snapshot())))
+        .receives(
+            SnapshotArgs.class, (now, args) -> logs.gotAllUpTo(now, lastEntry(args.snapshot())))
         .writes(Snapshot.class, this::checkCommitted)
         .sends(SnapshotArgs.class, (now, args) -> checkCommitted(now, args.snapshot()));
   }
 
   private void checkCommitted(Moment now, Snapshot snapshot) {
-    Place last = last(snapshot);
+    Place last = lastEntry(snapshot);
     if (last.index() == 0) {
       return;
     }
@@ -152,7 +153,7 @@ final class SnapshotLaws {
             .asks("What does {p} compare before it installs a snapshot, or writes one to its disk?")
             .receives(
                 SnapshotArgs.class,
-                (now, args) -> arrivals.put(List.of(now.node(), last(args.snapshot())), now))
+                (now, args) -> arrivals.put(List.of(now.node(), lastEntry(args.snapshot())), now))
             .writes(Snapshot.class, this::checkNotOlder);
     return trackSavedSnapshots(law, savedSnapshots);
   }
@@ -160,13 +161,13 @@ final class SnapshotLaws {
   private void checkNotOlder(Moment now, Snapshot snapshot) {
     SavedSnapshot previous = savedSnapshots.get(now.node());
     int index = snapshot.lastIncludedIndex();
-    if (previous == null || onDisk(now).lastIncludedIndex() >= previous.last().index()) {
+    if (previous == null || snapshotOnDisk(now).lastIncludedIndex() >= previous.last().index()) {
       return;
     }
     String sentence =
         "{p} went back to an older snapshot: {p} had a snapshot up to entry %d, "
             .formatted(previous.last().index());
-    Moment arrival = arrivals.get(List.of(now.node(), last(snapshot)));
+    Moment arrival = arrivals.get(List.of(now.node(), lastEntry(snapshot)));
     if (arrival != null && arrival.follows(previous.since())) {
       sentence += "and replaced it with a stale snapshot up to %d.";
       now.cause("{p} gets a stale snapshot up to entry %d, and installs it", index)
@@ -189,11 +190,11 @@ final class SnapshotLaws {
   }
 
   private void checkSavedBeforeReply(Moment now, SnapshotArgs args, SnapshotReply reply) {
-    Place last = last(args.snapshot());
+    Place last = lastEntry(args.snapshot());
     // A follower that already has the snapshot's last entry need not save the snapshot.
     if (reply.term() == args.term()
         && !logs.gotAsEntry(now.node(), last)
-        && onDisk(now).lastIncludedIndex() < last.index()) {
+        && snapshotOnDisk(now).lastIncludedIndex() < last.index()) {
       now.step("{p} acknowledges the snapshot, but its disk doesn't hold it")
           .label("not on its disk")
           .involves(now.other())
@@ -227,7 +228,7 @@ final class SnapshotLaws {
       return;
     }
     int acknowledgedIndex = knownLog.last().index();
-    Place snapshotEnd = last(onDisk(now));
+    Place snapshotEnd = lastEntry(snapshotOnDisk(now));
     if (acknowledgedIndex > snapshotEnd.index()
         && now.onDisk(Entry.class).isEmpty()
         && !conflicts(knownLog, snapshotEnd)) {
@@ -264,7 +265,7 @@ final class SnapshotLaws {
     if (!reply.ok() || !serversSavingEntries.contains(now.node())) {
       return;
     }
-    int snapshotIndex = onDisk(now).lastIncludedIndex();
+    int snapshotIndex = snapshotOnDisk(now).lastIncludedIndex();
     if (snapshotIndex <= args.leaderCommit()
         && snapshotIndex < lastIndex
         && now.onDisk(Entry.class).isEmpty()) {

@@ -9,7 +9,7 @@ import raft.api.SnapshotArgs;
 import raft.api.SnapshotReply;
 import raft.api.WriteArgs;
 import raft.api.WriteReply;
-import raft.invariants.SnapshotContents.LoadedSnapshot;
+import raft.invariants.SnapshotStateLaw.LoadedSnapshot;
 
 /**
  * Detects a server that doesn't restore its state from a snapshot that it has installed, or has
@@ -48,7 +48,7 @@ final class SnapshotRestoredLaw {
         reply.term() > args.term()
             && previous != null
             && previous.snapshot().equals(args.snapshot());
-    if (!rejected && SnapshotLaws.onDisk(now).equals(args.snapshot())) {
+    if (!rejected && SnapshotLaws.snapshotOnDisk(now).equals(args.snapshot())) {
       loadedSnapshots.put(now.node(), LoadedSnapshot.fromLeader(now, args));
     }
   }
@@ -78,7 +78,7 @@ final class SnapshotRestoredLaw {
 
   /** The replicated string only grows, so of any two states, one must begin with the other. */
   private static boolean diverges(String savedState, String result) {
-    return !SnapshotContents.isOtherLabState(savedState)
+    return !SnapshotStateLaw.isOtherLabState(savedState)
         && !result.startsWith(savedState)
         && !savedState.startsWith(result);
   }
@@ -87,12 +87,13 @@ final class SnapshotRestoredLaw {
     now.step("{p} answered {other} with a different result")
         .breaks(
             "{p}'s reply contradicts its snapshot: %s %s. That snapshot records %s's %s as executed, but %1$s didn't return the recorded result."
-                .formatted(now.node(), loaded.action(), now.other(), Commands.of(write)),
+                .formatted(
+                    now.node(), loaded.action(), now.other(), RaftPhrases.describeOperation(write)),
             loaded
                 .moment()
                 .cause(
                     "{p} %s; the snapshot records the %s as executed",
-                    loaded.action(), Commands.of(write))
+                    loaded.action(), RaftPhrases.describeOperation(write))
                 .label("snapshot has the result")
                 .involves(loaded.moment().other())
                 .entry(loaded.snapshot().lastIncludedIndex())
@@ -102,8 +103,8 @@ final class SnapshotRestoredLaw {
 
   private static void reportDivergence(Moment now, String result, LoadedSnapshot loaded) {
     String savedState = loaded.snapshot().text();
-    String savedExcerpt = SnapshotContents.quoteAtDifference(savedState, result);
-    String resultExcerpt = SnapshotContents.quoteAtDifference(result, savedState);
+    String savedExcerpt = SnapshotStateLaw.quoteAtDifference(savedState, result);
+    String resultExcerpt = SnapshotStateLaw.quoteAtDifference(result, savedState);
     now.step("{p} answered {other} with %s", resultExcerpt)
         .breaks(
             "{p}'s reply contradicts its snapshot: %s %s. That snapshot's state is %s, but %1$s then answered %s with %s."

@@ -57,7 +57,8 @@ public final class ChildBench {
     double childCpu = childWatch.cpuSeconds() + hosts.cpuSeconds();
     double wall = childWatch.wallSeconds();
     String label = tests.size() + " tests of a submission graded, visible seeds";
-    String children = hosts.started() + (hosts.started() == 1 ? " child" : " children");
+    String children =
+        hosts.startedChildren() + (hosts.startedChildren() == 1 ? " child" : " children");
     String ratioLabel = "the same compared with peers in this JVM";
     return List.of(
         new Figure(label, childCpu, "CPU-s", childCpu, wall, children),

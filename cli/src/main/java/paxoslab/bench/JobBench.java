@@ -71,14 +71,14 @@ public final class JobBench {
       // A process that has ended keeps its last reading.
       handle.info().totalCpuDuration().ifPresent(time -> cpuTimeByPid.put(handle.pid(), time));
       if (handle.pid() != process.pid()) {
-        bytes += resident(Path.of("/proc", String.valueOf(handle.pid()))).orElse(0);
+        bytes += residentBytes(Path.of("/proc", String.valueOf(handle.pid()))).orElse(0);
       }
     }
     peakBytes = Math.max(peakBytes, bytes);
   }
 
   /** The memory of a process in bytes, by its directory in {@code /proc}; empty once it is gone. */
-  static OptionalLong resident(Path process) {
+  static OptionalLong residentBytes(Path process) {
     try {
       Matcher resident = RESIDENT.matcher(Files.readString(process.resolve("status")));
       return resident.find()

@@ -24,7 +24,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import paxoslab.net.Launcher;
+import paxoslab.net.ClusterLauncher;
 import paxoslab.solution.Solution;
 
 /**
@@ -89,8 +89,8 @@ public record RunBench(Solution solution, Path folder, int operations) {
   public List<Figure> measure() throws IOException, InterruptedException, ExecutionException {
     Set<ProcessHandle> before = MeasuredStore.childProcesses();
     Stopwatch watch = new Stopwatch();
-    try (Launcher launcher =
-        Launcher.start(folder.resolve("lab"), solution, true, SERVERS, 0, notice -> {})) {
+    try (ClusterLauncher launcher =
+        ClusterLauncher.start(folder.resolve("lab"), solution, true, SERVERS, 0, notice -> {})) {
       double wall = watch.wallSeconds();
       MeasuredStore ours = new MeasuredStore("the lab", new LabRequests(launcher), before);
       double cpu = ours.cpuSeconds();
@@ -174,7 +174,7 @@ public record RunBench(Solution solution, Path folder, int operations) {
   }
 
   /** Requests to the solution's store. The clients are spread evenly over its servers. */
-  private record LabRequests(Launcher launcher) implements Requests {
+  private record LabRequests(ClusterLauncher launcher) implements Requests {
     @Override
     public HttpRequest put(int client, String value) {
       return HttpRequest.newBuilder(uri(client)).PUT(BodyPublishers.ofString(value)).build();
@@ -187,7 +187,7 @@ public record RunBench(Solution solution, Path folder, int operations) {
 
     private URI uri(int client) {
       return URI.create(
-          "http://127.0.0.1:%d/k%d".formatted(launcher.port(client % SERVERS), client));
+          "http://127.0.0.1:%d/k%d".formatted(launcher.httpPort(client % SERVERS), client));
     }
   }
 

@@ -136,8 +136,8 @@ final class BenchCommand extends LabCommand {
                       new RunBench(reference, folder, quick ? FEW_OPERATIONS : OPERATIONS)
                           .measure()));
       benches.put("the debugger", new DebuggerBench(pool, root())::measure);
-      benches.put("schedules", schedules::speed);
-      benches.put("searches", () -> schedules.search(classicFaults()));
+      benches.put("schedules", schedules::measureSpeed);
+      benches.put("searches", () -> schedules.measureBugSearches(classicFaults()));
       benches.put("instances", harness::throughput);
       benches.put("growth", () -> harness.growth(quick ? LONGEST_QUICK : LONGEST));
     }
@@ -159,7 +159,7 @@ final class BenchCommand extends LabCommand {
   private List<Figure> gradingJob(Path folder) throws IOException, InterruptedException {
     FaultTrial correct = FaultTrial.of(FaultsCommand.sources(root()), List.of());
     Path submission = FaultsCommand.write(folder.resolve("correct"), correct.sources());
-    List<String> command = new ArrayList<>(WorkerCommands.lab(surroundings(), "-Xmx256m"));
+    List<String> command = new ArrayList<>(WorkerCommands.javaCommand(surroundings(), "-Xmx256m"));
     command.addAll(List.of("grade", JvmArguments.encode(submission.toString())));
     command.addAll(List.of("--out", JvmArguments.encode(folder.resolve("out").toString())));
     return new JobBench(command).measure();
@@ -171,7 +171,7 @@ final class BenchCommand extends LabCommand {
       InstalledLab lab = Assignment.of(name, root()).lab();
       String bug = FaultsCommand.known(lab, root()).get(0).name();
       Path solution = FaultsCommand.written(bug, lab, surroundings());
-      List<String> program = WorkerCommands.lab(surroundings(), "-Xmx1g");
+      List<String> program = WorkerCommands.javaCommand(surroundings(), "-Xmx1g");
       figures.addAll(
           new WatchBench(program, name, solution, quick ? FEW_ROUNDS : ROUNDS).measure());
     }
@@ -192,14 +192,14 @@ final class BenchCommand extends LabCommand {
   }
 
   /** The faults used to compare searches; "agreement" before a name: no other rule counts. */
-  private List<ScheduleBench.Known> classicFaults() throws IOException {
-    List<ScheduleBench.Known> faults = new ArrayList<>();
+  private List<ScheduleBench.BuggySolution> classicFaults() throws IOException {
+    List<ScheduleBench.BuggySolution> faults = new ArrayList<>();
     FaultTrial trial = FaultTrial.of(FaultsCommand.sources(root()), List.of());
     Path catalogue = FaultsCommand.catalogue(root());
     for (String line : Files.readAllLines(catalogue.resolve(CLASSIC))) {
       String name = line.substring(line.indexOf(' ') + 1);
       Solution broken = trial.broken(FaultFile.read(catalogue.resolve(name + ".fault")));
-      faults.add(new ScheduleBench.Known(name, broken, line.startsWith("agreement ")));
+      faults.add(new ScheduleBench.BuggySolution(name, broken, line.startsWith("agreement ")));
     }
     return faults;
   }

@@ -51,10 +51,10 @@ record CourseHelp(Path root, List<LabContents> taught) {
 
   private static final Pattern PAGE = Pattern.compile("docs/[\\w/-]+\\.md");
 
-  static CourseHelp in(Path root) {
+  static CourseHelp ofProject(Path root) {
     try {
       boolean staff = Files.exists(root.resolve("reference-solution"));
-      return new CourseHelp(root, staff ? List.of() : TaughtLabs.named(root));
+      return new CourseHelp(root, staff ? List.of() : TaughtLabs.listed(root));
     } catch (IOException | CourseException e) {
       // The command itself will report the error in the course's file.
       return new CourseHelp(root, List.of());
@@ -69,7 +69,7 @@ record CourseHelp(Path root, List<LabContents> taught) {
     return taught.stream().anyMatch(lab -> lab.name().equals(name));
   }
 
-  void fit(CommandLine commandLine) {
+  void adapt(CommandLine commandLine) {
     commandLine
         .getSubcommands()
         .values()
@@ -133,7 +133,7 @@ record CourseHelp(Path root, List<LabContents> taught) {
    */
   private void describeBaseOption(CommandSpec command) {
     String references =
-        Labs.handedOut(Labs.courseFile(root), root).stream()
+        Labs.handedOutProtocols(Labs.courseFile(root), root).stream()
             .map(ConsensusProtocol::title)
             .collect(Collectors.joining(" or "));
     OptionSpec base = command.findOption(BASE_OPTION);
@@ -191,7 +191,7 @@ record CourseHelp(Path root, List<LabContents> taught) {
   }
 
   /** Makes a footer's examples use the course's tests, and drops lines on absent labs or pages. */
-  String fitted(String footer) {
+  String adaptFooter(String footer) {
     if (taught.isEmpty()) {
       return footer;
     }
@@ -199,7 +199,7 @@ record CourseHelp(Path root, List<LabContents> taught) {
       String examples =
           teaches(Part.A)
               ? footer
-              : CourseExamples.of(CourseFile.in(root).labs().get(0)).in(footer);
+              : CourseExamples.of(CourseFile.ofProject(root).labs().get(0)).rewrite(footer);
       return examples.lines().filter(this::appliesToCourse).collect(Collectors.joining("\n"));
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.opentest4j.AssertionFailedError;
 import paxoslab.bundle.TestSources;
-import paxoslab.cli.CourseRun.Outcome;
+import paxoslab.cli.JUnitBridge.Outcome;
 import paxoslab.cli.MavenOutput.Section;
 import paxoslab.cli.common.CourseFile;
 import paxoslab.cli.common.ExitStatus;
@@ -31,7 +31,7 @@ import paxoslab.store.Part;
 /**
  * The JUnit test class that grades a solution when a student runs {@code mvn test}. It translates
  * Maven's {@code -D} properties into options of {@code ./lab test} and runs that command, so that
- * both give the same report. {@link CourseRun} turns each of the command's results into a JUnit
+ * both give the same report. {@link JUnitBridge} turns each of the command's results into a JUnit
  * dynamic test.
  */
 final class CourseLessons {
@@ -42,7 +42,7 @@ final class CourseLessons {
   private final LabProperties properties = LabProperties.fromSystem();
 
   /** The tests that the user selected, by id, prefix or method name; empty to run all tests. */
-  private final List<String> selectedIds = LessonFilter.wanted();
+  private final List<String> selectedIds = LessonFilter.selectedNames();
 
   /** The value of {@code -Dlab.part}, which is empty unless the user names a lab. */
   private final String requestedLab = System.getProperty("lab.part", "").strip();
@@ -52,7 +52,7 @@ final class CourseLessons {
   Stream<DynamicNode> lessons() throws IOException {
     String requestedSolution = properties.solution();
     String solution =
-        requestedSolution == null ? DefaultSolution.of(gradedLab(), root) : requestedSolution;
+        requestedSolution == null ? DefaultSolution.choose(gradedLab(), root) : requestedSolution;
     List<String> selection = new ArrayList<>();
     if (!requestedLab.isEmpty()) {
       selection.addAll(List.of("--lab", requestedLab));
@@ -93,10 +93,10 @@ final class CourseLessons {
     if (!selectedIds.isEmpty()) {
       return Stream.empty();
     }
-    CourseFile course = CourseFile.in(root);
+    CourseFile course = CourseFile.ofProject(root);
     Assignment lab = gradedLab();
     List<String> ids = new ArrayList<>();
-    for (LessonMethod test : course.ungraded(lab.lab(), root)) {
+    for (LessonMethod test : course.ungradedOwnTests(lab.lab(), root)) {
       if (!TestSources.isExample(test.method().getDeclaringClass(), root)) {
         ids.add(test.id());
       }
@@ -105,8 +105,9 @@ final class CourseLessons {
       return Stream.empty();
     }
     String solution =
-        Objects.requireNonNullElseGet(properties.solution(), () -> DefaultSolution.of(lab, root));
-    CourseRun run =
+        Objects.requireNonNullElseGet(
+            properties.solution(), () -> DefaultSolution.choose(lab, root));
+    JUnitBridge run =
         startTestCommand(solution, List.of("--keep-report", "--only", String.join(",", ids)));
     return followedBy(run, outcome -> errorOfOwnTests(ids, outcome));
   }
@@ -120,20 +121,20 @@ final class CourseLessons {
   }
 
   private Assignment gradedLab() throws IOException {
-    CourseFile course = CourseFile.in(root);
+    CourseFile course = CourseFile.ofProject(root);
     if (!requestedLab.isEmpty()) {
-      return course.asked(requestedLab, root);
+      return course.resolveLab(requestedLab, root);
     } else if (!selectedIds.isEmpty()) {
       return labOf(LessonChoice.of(root, selectedIds).get(0));
     }
-    return course.latest(DefaultSolution.STUB, root);
+    return course.latestBegunLab(DefaultSolution.STUB, root);
   }
 
   private static Assignment labOf(LessonMethod test) {
     return test.lab() == null ? Assignment.of(Part.A) : new Assignment(null, test.lab());
   }
 
-  private CourseRun startTestCommand(String solution, List<String> selection) {
+  private JUnitBridge startTestCommand(String solution, List<String> selection) {
     if (properties.traceFile() != null) {
       throw new UserError("-Dlab.trace needs the class of the recorded test; or use ./lab replay");
     }
@@ -148,7 +149,7 @@ final class CourseLessons {
     if (properties.hints() != null) {
       command.add("--hints=" + properties.hints());
     }
-    return CourseRun.start(root, command);
+    return JUnitBridge.start(root, command);
   }
 
   /**
@@ -167,7 +168,7 @@ final class CourseLessons {
    * more tests.
    */
   private static Stream<DynamicNode> followedBy(
-      CourseRun run, Function<Outcome, Stream<DynamicNode>> afterRun) {
-    return Stream.concat(run.tests(), Stream.of(run).map(CourseRun::outcome).flatMap(afterRun));
+      JUnitBridge run, Function<Outcome, Stream<DynamicNode>> afterRun) {
+    return Stream.concat(run.tests(), Stream.of(run).map(JUnitBridge::outcome).flatMap(afterRun));
   }
 }

@@ -16,7 +16,7 @@ final class DefaultSolution {
 
   private DefaultSolution() {}
 
-  static String of(Assignment lab, Path root) {
+  static String choose(Assignment lab, Path root) {
     boolean isCheckout = MavenOutput.isUsed() && SolutionFinder.hasDurable(root);
     return isCheckout && isUntouched(lab, root) ? InstalledLab.REFERENCE : STUB;
   }

@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.ServiceLoader;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import paxoslab.bundle.Leftovers;
+import paxoslab.bundle.UpdateLeftovers;
 import paxoslab.child.ChildStartException;
 import paxoslab.cli.bundle.AutograderCommand;
 import paxoslab.cli.bundle.BundleCommand;
@@ -84,7 +84,7 @@ public final class Main implements Runnable, RootCommand {
   private static final int LEAST_HELP = 55;
 
   private final Surroundings surroundings;
-  private final WorkerCommands.Maker workers;
+  private final WorkerCommands.Factory workers;
 
   private ResultListener results = new ResultListener() {};
 
@@ -95,7 +95,7 @@ public final class Main implements Runnable, RootCommand {
   }
 
   /** The lab with other workers than processes of their own. */
-  public Main(Surroundings surroundings, WorkerCommands.Maker workers) {
+  public Main(Surroundings surroundings, WorkerCommands.Factory workers) {
     this.surroundings = surroundings;
     this.workers = workers;
   }
@@ -105,7 +105,7 @@ public final class Main implements Runnable, RootCommand {
   }
 
   @Override
-  public ResultListener results() {
+  public ResultListener resultListener() {
     return results;
   }
 
@@ -115,21 +115,21 @@ public final class Main implements Runnable, RootCommand {
   }
 
   @Override
-  public WorkerCommands.Maker workers() {
+  public WorkerCommands.Factory workers() {
     return workers;
   }
 
   public static void main(String[] args) throws IOException {
     Surroundings process = Surroundings.ofProcess();
-    ClassArchive.deleteUnfit(process.output(), System.getProperty("java.vm.info", ""));
-    Leftovers.delete(process.root());
+    ClassArchive.deleteIfUnusable(process.output(), System.getProperty("java.vm.info", ""));
+    UpdateLeftovers.delete(process.root());
     // A peer's output must not mix with output that a program reads.
     System.setOut(System.err);
     new OutOfMemory(process).install(args);
     Stream<String> words = Stream.of(withoutComment(args, Shell.ofProcess()));
     int status = new Main(process).run(words.map(JvmArguments::decode).toArray(String[]::new));
     process.out().flush();
-    ClassArchive.makeAfterwards();
+    ClassArchive.makeAfterExit();
     System.exit(status);
   }
 
@@ -155,7 +155,7 @@ public final class Main implements Runnable, RootCommand {
   }
 
   @Override
-  public boolean has(String command) {
+  public boolean hasCommand(String command) {
     return commandLine().getSubcommands().containsKey(command);
   }
 
@@ -169,10 +169,10 @@ public final class Main implements Runnable, RootCommand {
     for (Object command : commands) {
       line.addSubcommand(command);
     }
-    new StaffHelp(Files.exists(surroundings.root().resolve("reference-solution"))).fit(line);
+    new StaffHelp(Files.exists(surroundings.root().resolve("reference-solution"))).adapt(line);
     addOptions(line);
-    CourseHelp help = CourseHelp.in(surroundings.root());
-    help.fit(line);
+    CourseHelp help = CourseHelp.ofProject(surroundings.root());
+    help.adapt(line);
     return line.registerConverter(Hints.class, Main::hints)
         .setOut(surroundings.out())
         .setErr(surroundings.err())
@@ -189,7 +189,7 @@ public final class Main implements Runnable, RootCommand {
   }
 
   private static Hints hints(String text) {
-    return Hints.named(text)
+    return Hints.fromName(text)
         .orElseThrow(
             () -> new TypeConversionException("'" + text + "' is not one of " + Hints.NAMES));
   }
@@ -225,7 +225,8 @@ public final class Main implements Runnable, RootCommand {
     sections.put(
         CommandLine.Model.UsageMessageSpec.SECTION_KEY_FOOTER,
         help ->
-            course.fitted(String.join("\n", help.commandSpec().usageMessage().footer())) + "\n");
+            course.adaptFooter(String.join("\n", help.commandSpec().usageMessage().footer()))
+                + "\n");
     sections.put(CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandGroup::list);
     return sections;
   }
@@ -323,7 +324,7 @@ public final class Main implements Runnable, RootCommand {
     try {
       return new CommandLine.RunLast().execute(parsed);
     } catch (RuntimeException | Error e) {
-      if (!OutOfMemory.caused(e)) {
+      if (!OutOfMemory.isCauseOf(e)) {
         throw e;
       }
       List<CommandLine> commands = parsed.asCommandLineList();
@@ -370,7 +371,7 @@ public final class Main implements Runnable, RootCommand {
     }
     Throwable cause = e instanceof UncheckedIOException ? e.getCause() : e;
     return cause instanceof IOException trouble
-        ? FileErrors.inWords(trouble)
+        ? FileErrors.describe(trouble)
         : String.valueOf(e.getMessage());
   }
 

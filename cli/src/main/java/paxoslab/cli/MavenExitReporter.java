@@ -44,7 +44,7 @@ public final class MavenExitReporter {
     }
     String mavenClassPath = System.setProperty("java.class.path", classPath.toString());
     try {
-      return MavenWarnings.rejection(root);
+      return MavenWarnings.graderCompileErrors(root);
     } finally {
       System.setProperty("java.class.path", mavenClassPath);
     }
@@ -62,7 +62,8 @@ public final class MavenExitReporter {
     Printer(Path root) throws IOException, URISyntaxException {
       compileErrors = compileLikeGrader(root);
       warnings =
-          MavenWarnings.editedTests(root) + MavenWarnings.selection(System.getProperty("test", ""));
+          MavenWarnings.editedTests(root)
+              + MavenWarnings.ambiguousSelection(System.getProperty("test", ""));
       ownTests = createEmptyFile(root, Section.OWN_TESTS);
       grade = createEmptyFile(root, Section.GRADE);
       ownFailures = createEmptyFile(root, Section.OWN_FAILURES);

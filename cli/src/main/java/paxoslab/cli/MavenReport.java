@@ -69,7 +69,7 @@ public final class MavenReport implements LessonListener {
       new TestFailures(Boolean.getBoolean("lab.brief"), Terminal.ofProject()::adapt);
 
   /** By lesson that failed: its explanation, which needs the events of its runs. */
-  private final Map<String, WhyFile.Steps> why = new LinkedHashMap<>();
+  private final Map<String, WhyFile.HintSeries> why = new LinkedHashMap<>();
 
   private final CourseFile course;
   private final List<String> editedTests;
@@ -90,7 +90,7 @@ public final class MavenReport implements LessonListener {
   MavenReport(PrintStream out) {
     this.out = out;
     try {
-      course = CourseFile.in(root);
+      course = CourseFile.ofProject(root);
       editedTests = TestSources.edited(root);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -100,7 +100,7 @@ public final class MavenReport implements LessonListener {
   @Override
   public Optional<LessonMethod> taught(LessonMethod lesson) {
     return course.grades(lesson)
-        ? course.taught(List.of(lesson)).stream()
+        ? course.includedTests(List.of(lesson)).stream()
             .findFirst()
             .map(one -> counts(one) ? one : one.with(0, one.seeds(), one.partial(), one.bounds()))
         : Optional.of(lesson);
@@ -136,14 +136,14 @@ public final class MavenReport implements LessonListener {
 
   @Override
   public String defaultSolution() {
-    String solution = DefaultSolution.of(Assignment.of(Part.A), root);
+    String solution = DefaultSolution.choose(Assignment.of(Part.A), root);
     boolean needsDisk = System.getProperty("lab.part", "").equals(Part.D.name());
     return needsDisk && !solution.equals(DefaultSolution.STUB) ? SolutionFinder.DURABLE : solution;
   }
 
   @Override
   public Throwable failure(LessonResult result, Solution solution) {
-    return failures.of(result, solution, report(result.runs().get(0).trace().header()));
+    return failures.toException(result, solution, report(result.runs().get(0).trace().header()));
   }
 
   @Override
@@ -156,12 +156,12 @@ public final class MavenReport implements LessonListener {
     }
     IOException trouble = unwritten;
     if (trouble != null) {
-      throw new UncheckedIOException(FileErrors.inWords(trouble), trouble);
+      throw new UncheckedIOException(FileErrors.describe(trouble), trouble);
     }
   }
 
   /** Writes a file of the report. If that fails the student still gets the report. */
-  private void write(FileErrors.Work file) {
+  private void write(FileErrors.IoAction file) {
     try {
       file.run();
     } catch (IOException e) {

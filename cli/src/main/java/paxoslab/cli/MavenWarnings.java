@@ -25,10 +25,10 @@ final class MavenWarnings {
    * the first that fails; empty if all compile. Maven's own errors can mislead, because it takes
    * its options from the pom, sees more classes, and advises a newer Java.
    */
-  static String rejection(Path root) throws IOException {
+  static String graderCompileErrors(Path root) throws IOException {
     Set<String> labs = new LinkedHashSet<>();
     String sources = SolutionFinder.SKELETON_SOURCES + "/";
-    for (String path : TreeUpdate.edited(root)) {
+    for (String path : TreeUpdate.editedFiles(root)) {
       if (path.startsWith(sources)) {
         int slash = path.indexOf('/', sources.length());
         // Each lab has a subfolder, except for Paxos, whose name here is the empty string.
@@ -54,7 +54,7 @@ final class MavenWarnings {
   /** The commands for the begun labs that do compile; empty if there are none. */
   private static String suggestLabsThatCompile(Path root) throws IOException {
     StringBuilder commands = new StringBuilder();
-    for (Assignment lab : CourseFile.in(root).begun("skeleton", root)) {
+    for (Assignment lab : CourseFile.ofProject(root).begunLabs("skeleton", root)) {
       if (compiles(lab, root)) {
         commands.append("  ./lab test --lab ").append(lab.name()).append('\n');
       }
@@ -80,7 +80,7 @@ final class MavenWarnings {
    *
    * @param tests the value of {@code -Dtest}
    */
-  static String selection(String tests) {
+  static String ambiguousSelection(String tests) {
     List<String> parts = List.of(tests.split(","));
     List<String> ids = parts.stream().filter(part -> part.matches("[A-Za-z](\\d+\\*?)?")).toList();
     if (tests.matches("[A-Za-z]\\*")) {

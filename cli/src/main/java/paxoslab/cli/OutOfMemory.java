@@ -89,7 +89,7 @@ final class OutOfMemory implements Thread.UncaughtExceptionHandler {
    * True if an {@link OutOfMemoryError} is in the chain of causes. Reflection, futures and class
    * initializers wrap it.
    */
-  static boolean caused(Throwable thrown) {
+  static boolean isCauseOf(Throwable thrown) {
     Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
     for (Throwable cause = thrown; cause != null && seen.add(cause); cause = cause.getCause()) {
       if (cause instanceof OutOfMemoryError) {
@@ -122,7 +122,7 @@ final class OutOfMemory implements Thread.UncaughtExceptionHandler {
    */
   @Override
   public void uncaughtException(Thread thread, Throwable thrown) {
-    if (!caused(thrown)) {
+    if (!isCauseOf(thrown)) {
       surroundings.err().print("Exception in thread \"" + thread.getName() + "\" ");
       thrown.printStackTrace(surroundings.err());
       surroundings.err().flush();

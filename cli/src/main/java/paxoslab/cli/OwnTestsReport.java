@@ -117,7 +117,8 @@ public final class OwnTestsReport implements TestExecutionListener {
     if (failure == null) {
       passed += isOwn ? 1 : 0;
     } else if (isOwn) {
-      failures.add(new Failure(FAIL + LineWrap.at(FAIL.length(), firstLine(failure)), false));
+      failures.add(
+          new Failure(FAIL + LineWrap.hangingIndent(FAIL.length(), firstLine(failure)), false));
     } else if (!(failure instanceof AssertionFailedError)) {
       errors.add(message(failure));
     }
@@ -140,7 +141,7 @@ public final class OwnTestsReport implements TestExecutionListener {
             .findFirst()
             .map(frame -> " (%s:%d)".formatted(frame.getFileName(), frame.getLineNumber()))
             .orElse("");
-    String message = MARGIN + LineWrap.at(FAIL.length(), firstLine(failure));
+    String message = MARGIN + LineWrap.hangingIndent(FAIL.length(), firstLine(failure));
     String thrownAt =
         Stream.of(failure.getStackTrace())
             .takeWhile(frame -> !frame.getClassName().startsWith(type.getName()))

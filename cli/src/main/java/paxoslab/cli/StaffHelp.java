@@ -22,7 +22,7 @@ record StaffHelp(boolean shown) {
    * Adapts the help of a command and its subcommands. Staff commands are hidden rather than
    * removed, so that a student who calls one learns why it can't run.
    */
-  void fit(CommandLine line) {
+  void adapt(CommandLine line) {
     CommandSpec command = line.getCommandSpec();
     if (!shown && CommandGroup.isForStaff(command.name())) {
       command.usageMessage().hidden(true);
@@ -46,7 +46,7 @@ record StaffHelp(boolean shown) {
                 .build());
       }
     }
-    line.getSubcommands().values().forEach(this::fit);
+    line.getSubcommands().values().forEach(this::adapt);
   }
 
   private String resolveMarks(String text) {

@@ -66,7 +66,7 @@ class ChildBenchTest {
     Files.writeString(
         folder.resolve("status"), "Name:\tx\nVmHWM:\t 4096 kB\nVmRSS:\t    2048 kB\n");
 
-    assertThat(JobBench.resident(folder)).hasValue(2 << 20);
-    assertThat(JobBench.resident(folder.resolve("gone"))).isEmpty();
+    assertThat(JobBench.residentBytes(folder)).hasValue(2 << 20);
+    assertThat(JobBench.residentBytes(folder.resolve("gone"))).isEmpty();
   }
 }

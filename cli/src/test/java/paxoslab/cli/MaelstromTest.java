@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.net.CorrectStore;
-import paxoslab.net.Maelstrom;
+import paxoslab.net.MaelstromNode;
 
 /**
  * Runs the store as Maelstrom nodes. The test acts as Maelstrom's network, using its public
@@ -72,7 +72,7 @@ class MaelstromTest {
 
     assertThatThrownBy(
             () ->
-                Maelstrom.serve(
+                MaelstromNode.serve(
                     () -> {
                       throw new IllegalStateException("compiling after " + out);
                     },

@@ -10,11 +10,11 @@ class MavenWarningsTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "B05,g", "AcceptorTest,OneProposerLessons#freshPeer"})
   void selectionThatRunsInFullGetsNoWarning(String tests) {
-    assertThat(MavenWarnings.selection(tests)).isEmpty();
+    assertThat(MavenWarnings.ambiguousSelection(tests)).isEmpty();
   }
 
   @Test
   void idsThatRunNoTestAreNamed() {
-    assertThat(MavenWarnings.selection("B05,AcceptorTest")).contains("B05");
+    assertThat(MavenWarnings.ambiguousSelection("B05,AcceptorTest")).contains("B05");
   }
 }

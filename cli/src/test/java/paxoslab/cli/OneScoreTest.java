@@ -140,7 +140,7 @@ class OneScoreTest {
     Map<String, String> correct =
         lab.lab() == null
             ? FaultTrial.student(lab.sources("reference", PROJECT).files())
-            : lab.lab().referenceAsStudents(PROJECT).files();
+            : lab.lab().referenceInStudentPackage(PROJECT).files();
 
     assertOneScore(name, bug.apply(correct), ids.subList(0, TestLevel.NIGHTLY ? 6 : 3));
   }
@@ -151,7 +151,8 @@ class OneScoreTest {
     Lab lab = new Lab(root);
     String folder = lab.solution("submissions/ada", sources).toString();
     Assignment assignment = Assignment.of(name, root);
-    List<LessonMethod> tests = new ArrayList<>(CourseFile.in(root).taught(assignment));
+    List<LessonMethod> tests =
+        new ArrayList<>(CourseFile.ofProject(root).includedTests(assignment));
     Grader grader = new Grader(assignment.solution(folder, root), RunOptions.defaults());
     Map<String, Integer> alone = new TreeMap<>();
     tests.forEach(test -> alone.putAll(points(grader, List.of(test))));
@@ -162,7 +163,7 @@ class OneScoreTest {
       assertThat(lab.run("test", "--solution", folder, option)).isEqualTo(ExitStatus.FAILED);
       assertThat(savedPoints()).as(option).isEqualTo(alone);
     }
-    CourseRun maven = CourseRun.start(root, List.of("test", "--maven", "--solution", folder));
+    JUnitBridge maven = JUnitBridge.start(root, List.of("test", "--maven", "--solution", folder));
     assertThat(maven.outcome().status()).isEqualTo(ExitStatus.FAILED);
     assertThat(savedPoints()).as("as Maven runs them").isEqualTo(alone);
     WatchingStudent student = new WatchingStudent();

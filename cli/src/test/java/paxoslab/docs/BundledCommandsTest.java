@@ -39,10 +39,10 @@ class BundledCommandsTest {
     tree.withCourse();
     Files.writeString(root.resolve("course.json"), "{\"labs\": \"counter backup A B\"}");
     Map<String, byte[]> files =
-        tree.bundled(StudentsCourse.files(root), StudentsCourse.untaught(root));
+        tree.bundled(StudentsCourse.files(root), StudentsCourse.untaughtLabFiles(root));
     Commands known = new Commands(ProjectRoot.ofProcess());
 
-    for (LabContents lab : TaughtLabs.in(root)) {
+    for (LabContents lab : TaughtLabs.listedOrAll(root)) {
       String text = new String(files.get(lab.handout()), StandardCharsets.UTF_8);
       // The list of all labs precedes the Paxos handout.
       Markdown page =

@@ -84,7 +84,9 @@ class CourseFilesTest {
     for (Markdown.Block plan : plans) {
       Path file = Files.writeString(folder.resolve("course.json"), plan.text());
       assertThat(
-              CourseLabs.in(file).weights().values().stream().mapToInt(Optional::orElseThrow).sum())
+              CourseLabs.read(file).weights().values().stream()
+                  .mapToInt(Optional::orElseThrow)
+                  .sum())
           .as(plan.place())
           .isEqualTo(100);
     }

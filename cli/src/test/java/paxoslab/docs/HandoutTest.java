@@ -27,7 +27,7 @@ import paxoslab.check.ballots.RoundFloodDetector;
 import paxoslab.diagnose.Hints;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.GoodPeer;
-import paxoslab.host.Limits;
+import paxoslab.host.NodeLimits;
 import paxoslab.host.NodeList;
 import paxoslab.host.PeerSource;
 import paxoslab.host.Stage;
@@ -102,7 +102,7 @@ class HandoutTest {
   @Test
   void everyLessonItNamesExists() {
     List<String> known =
-        Stream.concat(LESSONS.stream(), OwnLessons.of(PagesTest.ROOT).stream())
+        Stream.concat(LESSONS.stream(), OwnLessons.load(PagesTest.ROOT).stream())
             .map(LessonMethod::id)
             .toList();
     String text = String.join("\n", page.prose());
@@ -117,18 +117,24 @@ class HandoutTest {
     String text = String.join("\n", page.prose());
     assertThat(
             IntStream.of(
-                    Limits.MOST_TOLD, Limits.MOST_SENT, Limits.LONGEST_LINE, Encoder.MOST_LETTERS)
+                    NodeLimits.MAX_PRINTED_PER_TURN,
+                    NodeLimits.MAX_SENT_PER_RUN,
+                    NodeLimits.MAX_LINE_LENGTH,
+                    Encoder.MOST_LETTERS)
                 .mapToObj(limit -> String.format(Locale.ROOT, "%,d", limit)))
         .allMatch(text::contains);
     Map<String, List<Integer>> rows =
         Map.of(
             "one value", List.of(Encoder.MOST_LETTERS, Encoder.MOST_NESTING),
-            "sends or writes", List.of(Limits.MOST_SENT, Limits.MOST_SENT_AT_ONCE),
-            "loop iterations", List.of(Limits.MOST_STEPS),
-            "disk operations", List.of(Limits.MOST_EFFECTS),
+            "sends or writes", List.of(NodeLimits.MAX_SENT_PER_RUN, NodeLimits.MAX_SENT_PER_TURN),
+            "loop iterations", List.of(NodeLimits.MAX_STEPS_PER_TURN),
+            "disk operations", List.of(NodeLimits.MAX_EFFECTS_PER_TURN),
             "waiting tasks",
-                List.of(Limits.WAITING_AT_FIRST, Limits.WAITING_PER_TURN, Limits.MOST_WAITING),
-            "rounds that", List.of(RoundFloodDetector.MOST_IN_A_SECOND));
+                List.of(
+                    NodeLimits.INITIAL_MAX_WAITING,
+                    NodeLimits.WAITING_PER_TURN,
+                    NodeLimits.MAX_WAITING_TASKS),
+            "rounds that", List.of(RoundFloodDetector.MAX_ROUNDS_PER_SECOND));
     rows.forEach(
         (resource, limits) ->
             assertThat(page.prose())

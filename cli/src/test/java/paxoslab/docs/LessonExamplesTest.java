@@ -53,7 +53,7 @@ class LessonExamplesTest {
   }
 
   private void assertAllPass(int count, Solution solution) {
-    List<LessonMethod> lessons = OwnLessons.of(root);
+    List<LessonMethod> lessons = OwnLessons.load(root);
     assertThat(lessons).hasSize(count);
     try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner = new LessonRunner(solution, pool);
@@ -92,7 +92,7 @@ class LessonExamplesTest {
         write(example);
       }
     }
-    List<LessonMethod> lessons = OwnLessons.of(root);
+    List<LessonMethod> lessons = OwnLessons.load(root);
     assertThat(lessons).filteredOn(LessonMethod::isStore).hasSize(1);
     try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner = new LessonRunner(GoodPeer.solution(), pool);

@@ -110,7 +110,7 @@ final class Snippets {
     List<String> options = Javac.options();
     List<JavaFileObject> files = new ArrayList<>();
     sources.forEach((name, text) -> files.add(new Source(name, text)));
-    try (JavaFileManager manager = memory.over(Javac.libraries(compiler))) {
+    try (JavaFileManager manager = memory.over(Javac.borrowFileManager(compiler))) {
       boolean compiled = compiler.getTask(null, manager, found, options, null, files).call();
       return compiled ? Optional.empty() : Optional.of(inWords(found));
     } catch (IOException e) {

@@ -52,10 +52,10 @@ public record Autograder(SortedMap<String, byte[]> files) {
     // The autograder doesn't need the visualizer.
     for (JarKind kind : List.of(JarKind.API, JarKind.HARNESS)) {
       List<Path> entries =
-          Objects.requireNonNull(lab.parts().get(kind), "this code is in one of them");
-      SortedMap<String, byte[]> classes = JarKind.compiled(entries);
+          Objects.requireNonNull(lab.ownEntries().get(kind), "this code is in one of them");
+      SortedMap<String, byte[]> classes = JarKind.readClasses(entries);
       classes.keySet().removeIf(path -> path.endsWith(".java"));
-      autograder.files.put(LIBRARIES + kind.jar + ".jar", ZipFile.compress(classes));
+      autograder.files.put(LIBRARIES + kind.baseName + ".jar", ZipFile.compress(classes));
     }
     if (rubric != null) {
       autograder.files.put("rubric.json", rubric);
@@ -77,13 +77,13 @@ public record Autograder(SortedMap<String, byte[]> files) {
    * Returns a copy that includes these labs, without their solutions. They are precompiled, because
    * Gradescope starts a fresh container for each submission.
    */
-  public Autograder with(List<InstalledLab> labs) throws IOException {
+  public Autograder withLabs(List<InstalledLab> labs) throws IOException {
     Autograder extended = new Autograder(new TreeMap<>(files));
     // A lab needs the one that it continues, and the one that it builds on.
     List<Path> folders =
         labs.stream()
-            .flatMap(lab -> Stream.concat(Stream.of(lab), Stream.ofNullable(lab.below())))
-            .flatMap(lab -> Stream.of(lab.folder(), lab.origin()))
+            .flatMap(lab -> Stream.concat(Stream.of(lab), Stream.ofNullable(lab.baseLab())))
+            .flatMap(lab -> Stream.of(lab.folder(), lab.originFolder()))
             .distinct()
             .toList();
     for (Path folder : folders) {
@@ -105,12 +105,12 @@ public record Autograder(SortedMap<String, byte[]> files) {
    *
    * @param lab null for part B of the Paxos lab
    */
-  public Autograder withReferenceBelow(@Nullable InstalledLab lab, Path root) {
-    InstalledLab baseLab = lab == null ? null : lab.below();
+  public Autograder withReferenceBase(@Nullable InstalledLab lab, Path root) {
+    InstalledLab baseLab = lab == null ? null : lab.baseLab();
     Map<String, byte[]> classes =
         baseLab == null
-            ? ReferencePeers.classes(root, lab != null && !lab.durable().isEmpty())
-            : ReferencePeers.classes(baseLab.asCarrier(InstalledLab.REFERENCE, root));
+            ? ReferencePeers.compilePaxos(root, lab != null && !lab.durableServers().isEmpty())
+            : ReferencePeers.compileLab(baseLab.sourcesAsBase(InstalledLab.REFERENCE, root));
     Autograder extended = new Autograder(new TreeMap<>(files));
     extended.files.put(
         ReferencePeers.jar(baseLab == null ? LabKit.PAXOS : baseLab.kit()),

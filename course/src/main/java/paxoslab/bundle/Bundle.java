@@ -62,7 +62,7 @@ public record Bundle(
       throw new IOException(
           "there is no reference solution in " + root + "; only the staff's tree makes bundles");
     }
-    LabJars jars = LabJars.of(classPath, root, JavaFxJars.in(toolkit));
+    LabJars jars = LabJars.of(classPath, root, JavaFxJars.repack(toolkit));
     return of(root, others, untaught, jars, Instant.now());
   }
 
@@ -77,40 +77,40 @@ public record Bundle(
     for (String path : ProjectFiles.of(root)) {
       if (isHandedOut(path, untaught)) {
         byte[] content = Files.readAllBytes(root.resolve(path));
-        files.put(StudentTree.placeOf(path), project.fitted(path, content));
+        files.put(StudentTree.placeOf(path), project.adapt(path, content));
       } else if (!JarKind.isPacked(path)) {
         leftOut.merge(part(path), 1, Integer::sum);
       }
     }
     for (Map.Entry<String, byte[]> other : others.entrySet()) {
-      files.put(other.getKey(), project.fitted(other.getKey(), other.getValue()));
+      files.put(other.getKey(), project.adapt(other.getKey(), other.getValue()));
     }
     for (Map.Entry<String, byte[]> page : files.entrySet()) {
       if (page.getKey().endsWith(".md")) {
-        String text = FileTexts.of(page.getValue());
-        page.setValue(untaught.fitted(page.getKey(), text).getBytes(StandardCharsets.UTF_8));
+        String text = FileTexts.decode(page.getValue());
+        page.setValue(untaught.filterPage(page.getKey(), text).getBytes(StandardCharsets.UTF_8));
       }
     }
     leftOut.keySet().removeAll(others.keySet());
     StaffTexts staff = StaffTexts.of(root);
     LeakCheck leaks = new LeakCheck(staff);
     List<Problem> problems = problems(files, jars, leaks);
-    if (!files.containsKey(PEER) && !untaught.has(PEER)) {
+    if (!files.containsKey(PEER) && !untaught.excludes(PEER)) {
       problems.add(new Problem(PEER, 0, "missing; put the stub back"));
     }
     List<String> unreadable = List.copyOf(leaks.unreadable());
     files.putAll(jars.files());
     PrecompiledLabs.addTo(files, jars);
-    LabFiles listed = LabFiles.of(files, Optional.of(made));
+    BundleManifest listed = BundleManifest.of(files, Optional.of(made));
     String folder = folder(files, listed);
-    files.put(LabFiles.NAME, listed.text());
+    files.put(BundleManifest.NAME, listed.text());
     List<String> untracked =
         ProjectFiles.untracked(root).stream().filter(path -> isHandedOut(path, untaught)).toList();
     return new Bundle(folder, files, leftOut, problems, untracked, unreadable, staff.files());
   }
 
   private static boolean isHandedOut(String path, ExcludedLabFiles untaught) {
-    return StudentTree.holds(path) && !untaught.has(StudentTree.placeOf(path));
+    return StudentTree.holds(path) && !untaught.excludes(StudentTree.placeOf(path));
   }
 
   private static List<Problem> problems(Map<String, byte[]> files, LabJars jars, LeakCheck leaks)
@@ -123,10 +123,11 @@ public record Bundle(
         problems.addAll(leaks.check(path, file.getValue()));
       }
       if (path.startsWith(STUB) && path.endsWith(".java")) {
-        problems.addAll(StubCheck.check(path, FileTexts.of(file.getValue())));
+        problems.addAll(StubCheck.check(path, FileTexts.decode(file.getValue())));
       }
     }
-    Parallel.map(jars.own().entrySet(), file -> leaks.checkInJar(file.getKey(), file.getValue()))
+    Parallel.map(
+            jars.ownFiles().entrySet(), file -> leaks.checkInJar(file.getKey(), file.getValue()))
         .forEach(problems::addAll);
     return problems;
   }
@@ -162,7 +163,7 @@ public record Bundle(
     return contents.keySet();
   }
 
-  private static String folder(Map<String, byte[]> files, LabFiles listed) {
+  private static String folder(Map<String, byte[]> files, BundleManifest listed) {
     String version =
         StudentProject.version(files.getOrDefault(StudentProject.POM, new byte[0]))
             .map(number -> "-" + number)

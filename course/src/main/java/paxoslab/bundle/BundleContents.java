@@ -22,17 +22,18 @@ import java.util.zip.ZipException;
  * folder.
  *
  * @param from the zip or folder
- * @param lab the bundle's list of files and their checksums
+ * @param manifest the bundle's list of files and their checksums
  * @param files the contents by path
  */
-record BundleContents(Path from, LabFiles lab, SortedMap<String, byte[]> files) {
+record BundleContents(Path from, BundleManifest manifest, SortedMap<String, byte[]> files) {
   static BundleContents read(Path from) throws IOException {
     if (Files.isDirectory(from)) {
       return read(from, from);
     }
     try (FileSystem zip = FileSystems.newFileSystem(from);
         Stream<Path> manifests =
-            Files.find(zip.getPath("/"), 3, (path, attributes) -> path.endsWith(LabFiles.NAME))) {
+            Files.find(
+                zip.getPath("/"), 3, (path, attributes) -> path.endsWith(BundleManifest.NAME))) {
       return read(from, manifests.findFirst().map(Path::getParent).orElse(zip.getPath("/")));
     } catch (ZipException | ProviderNotFoundException e) {
       throw new IOException(from + " is not a zip file, or it is damaged; download it again", e);
@@ -40,15 +41,15 @@ record BundleContents(Path from, LabFiles lab, SortedMap<String, byte[]> files) 
   }
 
   private static BundleContents read(Path from, Path top) throws IOException {
-    LabFiles lab = LabFiles.in(top);
-    if (lab.sums().isEmpty()) {
+    BundleManifest lab = BundleManifest.readFromTree(top);
+    if (lab.checksums().isEmpty()) {
       throw new IOException(
           from
               + " is not a lab bundle, or lacks its list of files. If it is an older one that"
               + " you worked in, run ./lab update --from FOLDER in the new lab");
     }
     SortedMap<String, byte[]> files = new TreeMap<>();
-    for (String path : lab.sums().keySet()) {
+    for (String path : lab.checksums().keySet()) {
       Path file = top.resolve(path);
       files.put(path, Files.isRegularFile(file) ? Files.readAllBytes(file) : new byte[0]);
       if (!lab.isUntouched(path, files.get(path))) {
@@ -65,7 +66,7 @@ record BundleContents(Path from, LabFiles lab, SortedMap<String, byte[]> files) 
    * Finds the newest bundle next to a student's project folder: a zip, or a folder that nobody has
    * worked in.
    */
-  static Optional<BundleContents> beside(Path tree) throws IOException {
+  static Optional<BundleContents> findBeside(Path tree) throws IOException {
     Path folder = tree.toAbsolutePath().normalize();
     Path parent = folder.getParent();
     if (parent == null) {
@@ -75,7 +76,7 @@ record BundleContents(Path from, LabFiles lab, SortedMap<String, byte[]> files) 
     try (DirectoryStream<Path> entries = Files.newDirectoryStream(parent)) {
       for (Path path : entries) {
         boolean isCandidate =
-            path.toString().endsWith(".zip") || Files.exists(path.resolve(LabFiles.NAME));
+            path.toString().endsWith(".zip") || Files.exists(path.resolve(BundleManifest.NAME));
         if (isCandidate && !path.equals(folder)) {
           try {
             found.add(read(path));
@@ -88,7 +89,8 @@ record BundleContents(Path from, LabFiles lab, SortedMap<String, byte[]> files) 
     }
     return found.stream()
         .max(
-            Comparator.comparing((BundleContents bundle) -> bundle.lab.made().orElse(Instant.MIN))
+            Comparator.comparing(
+                    (BundleContents bundle) -> bundle.manifest.createdAt().orElse(Instant.MIN))
                 .thenComparing(BundleContents::from, Comparator.reverseOrder()));
   }
 }

@@ -12,14 +12,14 @@ final class Changelog {
   private Changelog() {}
 
   /** The headings, paragraphs and list items that are new or changed, each joined into one line. */
-  static List<String> news(byte[] before, byte[] after) {
+  static List<String> newEntries(byte[] before, byte[] after) {
     List<String> known = entries(before);
     return entries(after).stream().filter(entry -> !known.contains(entry)).toList();
   }
 
   private static List<String> entries(byte[] content) {
     return ENTRY_BOUNDARY
-        .splitAsStream(FileTexts.of(content))
+        .splitAsStream(FileTexts.decode(content))
         .map(entry -> entry.strip().replaceAll("\\s+", " "))
         .filter(entry -> !entry.isEmpty())
         .toList();

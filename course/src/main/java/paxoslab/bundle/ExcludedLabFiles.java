@@ -14,10 +14,10 @@ import java.util.regex.Pattern;
  * Files and sections of pages that students don't get, because they belong to labs that their
  * course doesn't teach.
  *
- * @param begins the prefixes of the excluded paths. An entry {@code PAGE#HEADING} excludes the
+ * @param prefixes the prefixes of the excluded paths. An entry {@code PAGE#HEADING} excludes the
  *     sections of a Markdown page whose headings begin that way.
  */
-public record ExcludedLabFiles(List<String> begins) {
+public record ExcludedLabFiles(List<String> prefixes) {
   /** Excludes nothing, for a course that teaches every lab. */
   public static final ExcludedLabFiles NOTHING = new ExcludedLabFiles(List.of());
 
@@ -26,25 +26,25 @@ public record ExcludedLabFiles(List<String> begins) {
   private static final String FENCE = "```";
 
   public ExcludedLabFiles {
-    begins = List.copyOf(begins);
+    prefixes = List.copyOf(prefixes);
   }
 
   /** These exclusions, plus the sources of the Paxos tests with these ids. */
   public ExcludedLabFiles withTests(List<String> ids) {
-    List<String> all = new ArrayList<>(begins);
+    List<String> all = new ArrayList<>(prefixes);
     ids.forEach(id -> all.add(TestSources.FOLDER + "#" + id));
     return new ExcludedLabFiles(all);
   }
 
-  public boolean has(String path) {
-    return begins.stream().anyMatch(path::startsWith);
+  public boolean excludes(String path) {
+    return prefixes.stream().anyMatch(path::startsWith);
   }
 
   /**
    * Removes the excluded sections from a page, and the list items and table rows with dead links.
    */
-  public String fitted(String page, String text) {
-    if (begins.isEmpty()) {
+  public String filterPage(String page, String text) {
+    if (prefixes.isEmpty()) {
       return text;
     }
     Map<String, Boolean> isKeptByAnchor = new HashMap<>();
@@ -57,7 +57,7 @@ public record ExcludedLabFiles(List<String> begins) {
       if (!inCodeBlock && heading.matches()) {
         int depth = heading.group(1).length();
         if (excludedDepth == 0 || depth <= excludedDepth) {
-          excludedDepth = has(page + "#" + heading.group(2)) ? depth : 0;
+          excludedDepth = excludes(page + "#" + heading.group(2)) ? depth : 0;
         }
         isKeptByAnchor.merge(
             "#" + anchor(heading.group(2)), excludedDepth == 0, Boolean::logicalOr);
@@ -109,7 +109,7 @@ public record ExcludedLabFiles(List<String> begins) {
   }
 
   private boolean isWithheld(String path) {
-    return has(path) || StudentTree.isStaffs(path);
+    return excludes(path) || StudentTree.isStaffs(path);
   }
 
   private static String resolveLink(String page, String target) {

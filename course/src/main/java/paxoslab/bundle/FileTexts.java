@@ -27,10 +27,10 @@ public final class FileTexts {
   private FileTexts() {}
 
   /** Decodes text in any common encoding, and converts its line endings to line feeds. */
-  static String of(byte[] content) {
+  static String decode(byte[] content) {
     // Dropping zeros makes ASCII text readable even in a stretch of UTF-16 or UTF-32 within the
     // file.
-    return DecodedText.of(content)
+    return DecodedText.decode(content)
         .text()
         .replace("\0", "")
         .replace("\r\n", "\n")
@@ -38,14 +38,14 @@ public final class FileTexts {
   }
 
   public static String read(Path file) throws IOException {
-    return of(Files.readAllBytes(file));
+    return decode(Files.readAllBytes(file));
   }
 
   /** All decodings of a file that could reveal copied source code; each keeps the line numbers. */
-  static List<String> readings(byte[] content) {
+  static List<String> possibleDecodings(byte[] content) {
     // A shell may append text in another encoding, so the first bytes don't settle the encoding.
     String bytewise = new String(content, StandardCharsets.ISO_8859_1).replace("\0", "");
-    String decoded = of(content);
+    String decoded = decode(content);
     boolean onlyUtf8 = Arrays.equals(decoded.getBytes(StandardCharsets.UTF_8), content);
     return Stream.of(decoded, onlyUtf8 ? decoded : bytewise)
         .distinct()
@@ -94,7 +94,7 @@ public final class FileTexts {
 
   /** False for an image, a document or an archive, whose text can't be searched. */
   static boolean isText(byte[] content) {
-    String text = of(content);
+    String text = decode(content);
     // Text has no use for these control characters; a PDF may lack them and still be unreadable.
     for (char c : text.toCharArray()) {
       if (c <= 0x07 || (c >= 0x0e && c <= 0x19)) {

@@ -33,13 +33,13 @@ enum JarKind {
   private static final String METADATA_PREFIX = "META-INF/M";
 
   /** The jar's file name, without the version and extension. */
-  final String jar;
+  final String baseName;
 
   /** The modules in the jar, each with a class file that identifies it on the class path. */
   private final Map<String, String> modules;
 
   JarKind(String jar, Map<String, String> modules) {
-    this.jar = jar;
+    this.baseName = jar;
     this.modules = modules;
   }
 
@@ -62,7 +62,7 @@ enum JarKind {
    * The jar to which a class path entry (a directory or a jar) belongs; empty for a third-party
    * library.
    */
-  static Optional<JarKind> in(Path classPathEntry) throws IOException {
+  static Optional<JarKind> forClassPathEntry(Path classPathEntry) throws IOException {
     if (Files.isDirectory(classPathEntry)) {
       return identify(classPathEntry);
     }
@@ -78,7 +78,7 @@ enum JarKind {
   }
 
   /** Reads the classes and resources in these directories or jars, by path. */
-  static SortedMap<String, byte[]> compiled(List<Path> classPathEntries) throws IOException {
+  static SortedMap<String, byte[]> readClasses(List<Path> classPathEntries) throws IOException {
     SortedMap<String, byte[]> files = new TreeMap<>();
     for (Path entry : classPathEntries) {
       if (Files.isDirectory(entry)) {

@@ -44,7 +44,7 @@ record JavaFxJars(String folder, SortedMap<String, byte[]> files) {
   }
 
   /** Reads the jars of all systems, as Maven names them, from one folder. */
-  static JavaFxJars in(Path folder) throws IOException {
+  static JavaFxJars repack(Path folder) throws IOException {
     Map<String, SortedMap<String, RawEntry>> bySystem = new TreeMap<>();
     SortedMap<String, ZipFile> jars = new TreeMap<>();
     String version = "";

@@ -15,10 +15,10 @@ import java.util.regex.Pattern;
 /**
  * Splits this process's class path into the project's own code and third-party libraries.
  *
- * @param parts the project's own entries, grouped by the jar that they are packed into
+ * @param ownEntries the project's own entries, grouped by the jar that they are packed into
  * @param libraries the third-party jars by name, without JavaFX
  */
-record LabClassPath(Map<JarKind, List<Path>> parts, SortedMap<String, byte[]> libraries) {
+record LabClassPath(Map<JarKind, List<Path>> ownEntries, SortedMap<String, byte[]> libraries) {
   /**
    * The entries to leave out: JavaFX, which is packed separately; the Markdown libraries, which
    * only a source checkout uses; and jars of sources or unit tests.
@@ -32,7 +32,7 @@ record LabClassPath(Map<JarKind, List<Path>> parts, SortedMap<String, byte[]> li
     for (Path entry : classPath) {
       String name = String.valueOf(entry.getFileName());
       if (Files.exists(entry) && !IGNORED.matcher(name).matches()) {
-        Optional<JarKind> part = JarKind.in(entry);
+        Optional<JarKind> part = JarKind.forClassPathEntry(entry);
         if (part.isPresent()) {
           parts.computeIfAbsent(part.get(), kind -> new ArrayList<>()).add(entry);
         } else if (Files.isRegularFile(entry)) {

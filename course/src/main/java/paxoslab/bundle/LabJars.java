@@ -22,10 +22,10 @@ import java.util.stream.Collectors;
  *
  * @param folder the folder of the lab's own jars, below {@code lib}
  * @param files the contents by path; each path begins with {@code lib/}
- * @param own the uncompressed contents of the project's own jars by {@code JAR/PATH}, which {@link
- *     LeakCheck} searches for copies of a solution
+ * @param ownFiles the uncompressed contents of the project's own jars by {@code JAR/PATH}, which
+ *     {@link LeakCheck} searches for copies of a solution
  */
-record LabJars(String folder, SortedMap<String, byte[]> files, SortedMap<String, byte[]> own) {
+record LabJars(String folder, SortedMap<String, byte[]> files, SortedMap<String, byte[]> ownFiles) {
   static final String LIB = "lib/";
 
   /** The file that names the folders of the project's jars and of JavaFX. */
@@ -45,14 +45,14 @@ record LabJars(String folder, SortedMap<String, byte[]> files, SortedMap<String,
     SortedMap<String, byte[]> jars = new TreeMap<>(lab.libraries());
     String manifestClassPath =
         String.join(" ", jars.keySet())
-            + lab.parts().keySet().stream()
+            + lab.ownEntries().keySet().stream()
                 .filter(part -> part != JarKind.HARNESS)
-                .map(part -> " " + part.jar + "-" + version + ".jar")
+                .map(part -> " " + part.baseName + "-" + version + ".jar")
                 .collect(Collectors.joining());
     SortedMap<String, byte[]> ownContents = new TreeMap<>();
-    for (var part : lab.parts().entrySet()) {
-      String name = part.getKey().jar + "-" + version;
-      SortedMap<String, byte[]> classes = JarKind.compiled(part.getValue());
+    for (var part : lab.ownEntries().entrySet()) {
+      String name = part.getKey().baseName + "-" + version;
+      SortedMap<String, byte[]> classes = JarKind.readClasses(part.getValue());
       SortedMap<String, byte[]> sources = part.getKey().sources(root);
       classes.forEach((path, content) -> ownContents.put(name + ".jar/" + path, content));
       sources.forEach((path, content) -> ownContents.put(name + "-sources.jar/" + path, content));
@@ -70,7 +70,7 @@ record LabJars(String folder, SortedMap<String, byte[]> files, SortedMap<String,
     // The class path contains the libraries' versions, so it must affect the checksum too.
     SortedMap<String, byte[]> checksumInput = new TreeMap<>(ownContents);
     checksumInput.put(manifestClassPath, new byte[0]);
-    String folder = "lab-" + LabFiles.checksum(checksumInput);
+    String folder = "lab-" + BundleManifest.checksum(checksumInput);
     SortedMap<String, byte[]> files = new TreeMap<>();
     jars.forEach((name, content) -> files.put(LIB + folder + "/" + name, content));
     javaFx

@@ -105,7 +105,7 @@ final class LeakCheck {
   List<Problem> check(String path, byte[] content) {
     if (startsWith(content, CLASS)) {
       return List.of(new Problem(path, 0, "a compiled class; hand out sources"));
-    } else if (path.endsWith("/" + HarnessCompiler.COMPILED)) {
+    } else if (path.endsWith("/" + HarnessCompiler.COMPILED_JAR)) {
       return jar(path, content);
     } else if (startsWith(content, ZIP)) {
       return List.of(new Problem(path, 0, "an archive, which can't be checked; unpack it"));
@@ -114,7 +114,7 @@ final class LeakCheck {
     } else if (!FileTexts.isText(content)) {
       unreadable.add(path);
     }
-    return FileTexts.readings(content).stream()
+    return FileTexts.possibleDecodings(content).stream()
         .map(text -> text(path, text))
         .filter(problems -> !problems.isEmpty())
         .findFirst()

@@ -50,7 +50,7 @@ final class PrecompiledLabs {
   private static Map<String, byte[]> compile(Path folder, Path root) throws IOException {
     try {
       LabClasses classes = new LabClasses(folder);
-      return Map.of(classes.fileName(), classes.pack(OutputFolder.of(root)));
+      return Map.of(classes.fileName(), classes.pack(OutputFolder.locate(root)));
     } catch (SolutionException unfinished) {
       // Staff may pack a lab that they are still writing. Any command that uses it reports this.
       return Map.of();

@@ -37,7 +37,7 @@ final class RulesPage {
 
   private RulesPage() {}
 
-  static String of(InstalledLab lab) {
+  static String render(InstalledLab lab) {
     String invariantsSection =
         lab.taughtLaws().isEmpty()
             ? ""

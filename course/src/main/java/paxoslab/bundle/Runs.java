@@ -42,7 +42,7 @@ final class Runs {
     TextTokens words = new TextTokens(text);
     for (int length = SHORTEST; length <= LENGTH; length++) {
       for (int i = 0; i + length <= words.size(); i++) {
-        common.add(words.run(i, length));
+        common.add(words.phrase(i, length));
       }
     }
   }
@@ -56,7 +56,7 @@ final class Runs {
     }
     Map<String, String> runs = originByRun.computeIfAbsent(length, l -> new LinkedHashMap<>());
     for (int i = 0; i + length <= words.size(); i++) {
-      String run = words.run(i, length);
+      String run = words.phrase(i, length);
       if (!common.contains(run)) {
         runs.putIfAbsent(run, origin + ":" + words.line(i));
         addToFilter(words, i, length);
@@ -70,7 +70,7 @@ final class Runs {
     addToFilter(words, 0, words.size());
     originByRun
         .computeIfAbsent(words.size(), l -> new LinkedHashMap<>())
-        .putIfAbsent(words.run(0, words.size()), origin);
+        .putIfAbsent(words.phrase(0, words.size()), origin);
   }
 
   private void addToFilter(TextTokens words, int from, int length) {
@@ -82,7 +82,7 @@ final class Runs {
   void guardFile(String origin, String text) {
     TextTokens words = new TextTokens(text);
     if (words.size() >= LENGTH) {
-      originByFile.putIfAbsent(words.run(0, words.size()), origin);
+      originByFile.putIfAbsent(words.phrase(0, words.size()), origin);
       addToFilter(words, 0, words.size());
     }
   }
@@ -96,7 +96,7 @@ final class Runs {
       for (Map.Entry<Integer, Map<String, String>> runs : originByRun.entrySet()) {
         int length = runs.getKey();
         if (i + length <= words.size() && filter.get(bit(words, i, length))) {
-          String run = words.run(i, length);
+          String run = words.phrase(i, length);
           String origin = runs.getValue().get(run);
           if (origin != null) {
             return Optional.of(new Hit(words.line(i), "\"" + run + "\" is from " + origin));
@@ -105,7 +105,7 @@ final class Runs {
       }
     }
     return filter.get(bit(words, 0, words.size()))
-        ? Optional.ofNullable(originByFile.get(words.run(0, words.size())))
+        ? Optional.ofNullable(originByFile.get(words.phrase(0, words.size())))
             .map(file -> new Hit(0, "a copy of " + file))
         : Optional.empty();
   }

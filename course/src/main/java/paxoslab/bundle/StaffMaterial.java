@@ -16,7 +16,7 @@ public final class StaffMaterial {
    * @param root the staff's tree
    * @return the reasons why the folder must not be published; empty if it may
    */
-  public static List<Problem> in(Path folder, Path root) throws IOException {
+  public static List<Problem> findLeaks(Path folder, Path root) throws IOException {
     LeakCheck leaks = new LeakCheck(StaffTexts.of(root));
     List<Problem> problems = new ArrayList<>();
     Parallel.map(

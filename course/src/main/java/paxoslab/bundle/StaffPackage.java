@@ -46,7 +46,7 @@ public record StaffPackage(String folder, SortedMap<String, byte[]> files) {
    */
   public static StaffPackage of(Path root, List<Path> classPath, Path javaFxFolder)
       throws IOException {
-    LabJars jars = LabJars.of(classPath, root, JavaFxJars.in(javaFxFolder));
+    LabJars jars = LabJars.of(classPath, root, JavaFxJars.repack(javaFxFolder));
     SortedMap<String, byte[]> files = new TreeMap<>(jars.files());
     Set<String> paths = ProjectFiles.of(root);
     paths.addAll(ProjectFiles.ofGrader(root));

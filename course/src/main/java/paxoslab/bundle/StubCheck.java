@@ -49,7 +49,7 @@ public final class StubCheck {
     }
     List<JavaFileObject> sources = List.of(source(text));
     this.path = path;
-    try (JavaFileManager libraries = Javac.libraries(compiler)) {
+    try (JavaFileManager libraries = Javac.borrowFileManager(compiler)) {
       JavacTask task =
           (JavacTask)
               compiler.getTask(

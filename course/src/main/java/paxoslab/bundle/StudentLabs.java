@@ -54,7 +54,7 @@ public final class StudentLabs {
       Map<String, byte[]> files, InstalledLab lab, List<InstalledLab> taught, Path root)
       throws IOException {
     String folder = Labs.FOLDER + "/" + lab.name() + "/";
-    files.put(folder + RulesPage.NAME, RulesPage.of(lab).getBytes(StandardCharsets.UTF_8));
+    files.put(folder + RulesPage.NAME, RulesPage.render(lab).getBytes(StandardCharsets.UTF_8));
     List<String> untaught = untaughtClasses(lab, taught);
     boolean hidesLaterLab = !untaught.isEmpty();
 
@@ -70,7 +70,7 @@ public final class StudentLabs {
         classFiles(lab, type -> hidesLaterLab && isServerInterface(type, lab));
     jar.putAll(compiledOnly);
     if (!jar.isEmpty()) {
-      files.put(folder + HarnessCompiler.COMPILED, ZipFile.compress(jar));
+      files.put(folder + HarnessCompiler.COMPILED_JAR, ZipFile.compress(jar));
     }
 
     for (String path : ProjectFiles.found(lab.folder())) {
@@ -96,7 +96,8 @@ public final class StudentLabs {
   }
 
   /** Only the files that other labs need to build on this one: its messages and invariants. */
-  public static Map<String, byte[]> rules(InstalledLab lab, Path root) throws IOException {
+  public static Map<String, byte[]> filesForDependentLabs(InstalledLab lab, Path root)
+      throws IOException {
     Map<String, byte[]> files = files(List.of(lab), root);
     String folder = Labs.FOLDER + "/" + lab.name() + "/";
     files
@@ -105,7 +106,7 @@ public final class StudentLabs {
             path ->
                 !path.startsWith(folder)
                     || path.startsWith(folder + InstalledLab.STUB)
-                    || Stream.of(".java", HarnessCompiler.COMPILED, ConsensusProtocol.FILE)
+                    || Stream.of(".java", HarnessCompiler.COMPILED_JAR, ConsensusProtocol.FILE)
                         .noneMatch(path::endsWith));
     return files;
   }
@@ -116,11 +117,11 @@ public final class StudentLabs {
    * qualified names.
    */
   private static List<String> untaughtClasses(InstalledLab lab, List<InstalledLab> taught) {
-    Path laterLab = Continuation.furthest(lab.folder());
+    Path laterLab = Continuation.lastLabFolder(lab.folder());
     return taught.stream().anyMatch(other -> other.folder().equals(laterLab))
         ? List.of()
-        : Continuation.of(laterLab).stream()
-            .flatMap(continuation -> continuation.brings().stream())
+        : Continuation.read(laterLab).stream()
+            .flatMap(continuation -> continuation.newClasses().stream())
             .flatMap(
                 name ->
                     lab.classes().stream()
@@ -147,7 +148,7 @@ public final class StudentLabs {
     SortedMap<String, byte[]> files = new TreeMap<>();
     for (Class<?> type : lab.classes()) {
       if (wanted.test(type) && type.getClassLoader() instanceof Loader loader) {
-        files.putAll(loader.files(type));
+        files.putAll(loader.classFilesOf(type));
       }
     }
     return files;
@@ -157,11 +158,11 @@ public final class StudentLabs {
   private static byte[] content(InstalledLab lab, String path, Path root) throws IOException {
     Path file = lab.folder().resolve(path);
     if (path.equals(InstalledLab.HANDOUT)) {
-      String page = lab.inCourse(FileTexts.read(file), ConsensusProtocol.all(root));
+      String page = lab.adaptPageToCourse(FileTexts.read(file), ConsensusProtocol.all(root));
       return withRulesLink(page).getBytes(StandardCharsets.UTF_8);
     }
     return path.endsWith(".java")
-        ? lab.sourceInCourse(Files.readString(file)).getBytes(StandardCharsets.UTF_8)
+        ? lab.adaptSourceToCourse(Files.readString(file)).getBytes(StandardCharsets.UTF_8)
         : Files.readAllBytes(file);
   }
 

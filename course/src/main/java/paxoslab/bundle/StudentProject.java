@@ -105,13 +105,13 @@ final class StudentProject {
   }
 
   /** Converts a file of the staff's tree to the student's version. */
-  byte[] fitted(String path, byte[] content) throws IOException {
+  byte[] adapt(String path, byte[] content) throws IOException {
     String text = new String(content, StandardCharsets.UTF_8);
     String adapted;
     if (path.equals(POM)) {
       adapted = fillTemplate(readResource("student/pom.xml"));
     } else if (TestSources.isOriginal(path)) {
-      return TestSources.fitted(content, untaught);
+      return TestSources.withoutExcludedTests(content, untaught);
     } else if (LOG_LEVELS.containsKey(path)) {
       // The student's project is a single module, so a parallel build is useless.
       adapted = text.replace("-T2\n", "").stripTrailing() + "\n" + LOG_LEVELS.get(path);

@@ -74,7 +74,7 @@ final class StudentTree {
   }
 
   static String placeOf(String path) {
-    return path.equals(README) ? "README.md" : TestSources.placeOf(path);
+    return path.equals(README) ? "README.md" : TestSources.studentPath(path);
   }
 
   static boolean isExecutable(String path) {

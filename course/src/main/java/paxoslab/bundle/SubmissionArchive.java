@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import paxoslab.intake.LeftOut;
-import paxoslab.intake.Limits;
+import paxoslab.intake.SubmissionLimits;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
 import paxoslab.solution.Solution;
@@ -44,7 +44,7 @@ public record SubmissionArchive(
 
   /** The same without the protocol that the lab builds on. */
   public static SubmissionArchive withoutBase(InstalledLab lab, String spec, Path root) {
-    return of(lab.name(), spec, lab.withoutPeers(spec, root), root);
+    return of(lab.name(), spec, lab.sourcesWithoutBase(spec, root), root);
   }
 
   private static SubmissionArchive of(String lab, String spec, Sources sources, Path root) {
@@ -59,7 +59,7 @@ public record SubmissionArchive(
       solution.refusals().forEach(refusal -> refusals.append("\n  ").append(refusal));
       throw new SolutionException(refusals.toString());
     }
-    InstalledLab below = lab.isEmpty() ? null : Labs.find(lab, root).below();
+    InstalledLab below = lab.isEmpty() ? null : Labs.find(lab, root).baseLab();
     return pack(sources, solution, below == null ? "part A" : below.name());
   }
 
@@ -79,7 +79,7 @@ public record SubmissionArchive(
               });
     }
     byte[] zip = ZipFile.pack(files, Set.of());
-    if (zip.length > Limits.MAX_BYTES) {
+    if (zip.length > SubmissionLimits.MAX_SOURCE_BYTES) {
       throw new SolutionException(
           sources.name() + ": the zip would be bigger than a submission may be; shorten it");
     }

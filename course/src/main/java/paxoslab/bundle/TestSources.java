@@ -34,7 +34,7 @@ public final class TestSources {
     return ORIGINAL.matcher(path).matches();
   }
 
-  static String placeOf(String original) {
+  static String studentPath(String original) {
     return ORIGINAL.matcher(original).replaceFirst(FOLDER + "$1");
   }
 
@@ -42,12 +42,12 @@ public final class TestSources {
    * Removes the bodies of the tests that the course leaves out or hides. The methods and all line
    * numbers stay, so that stack traces from the jar's classes point to the right lines.
    */
-  static byte[] fitted(byte[] source, ExcludedLabFiles untaught) {
+  static byte[] withoutExcludedTests(byte[] source, ExcludedLabFiles untaught) {
     return TEST_METHOD
-        .matcher(FileTexts.of(source))
+        .matcher(FileTexts.decode(source))
         .replaceAll(
             test -> {
-              if (!untaught.has(FOLDER + "#" + test.group(1))) {
+              if (!untaught.excludes(FOLDER + "#" + test.group(1))) {
                 return "$0";
               }
               String lineBreaks = test.group(2).replaceAll("[^\\n]", "");
@@ -60,7 +60,7 @@ public final class TestSources {
 
   /** The paths of the test sources that a student has edited or added. */
   public static List<String> edited(Path tree) throws IOException {
-    LabFiles handedOut = LabFiles.in(tree);
+    BundleManifest handedOut = BundleManifest.readFromTree(tree);
     List<String> edited = new ArrayList<>();
     for (String file : ProjectFiles.found(tree.resolve(FOLDER))) {
       String path = FOLDER + file;
@@ -78,7 +78,7 @@ public final class TestSources {
     Path file = tree.resolve(path);
     return test.getName().matches("My\\w*Lessons")
         && Files.isRegularFile(file)
-        && LabFiles.in(tree).isUntouched(path, Files.readAllBytes(file));
+        && BundleManifest.readFromTree(tree).isUntouched(path, Files.readAllBytes(file));
   }
 
   /** The path that the source of a test class has in a student's tree. */

@@ -86,7 +86,7 @@ final class TextTokens {
   }
 
   /** Some consecutive words, in lower case and with single spaces. */
-  String run(int from, int length) {
+  String phrase(int from, int length) {
     StringJoiner run = new StringJoiner(" ");
     for (int word = from; word < from + length; word++) {
       int end = starts[word];
@@ -98,7 +98,7 @@ final class TextTokens {
     return run.toString().toLowerCase(Locale.ROOT);
   }
 
-  /** A hash of consecutive words, which is equal whenever {@link #run} gives equal strings. */
+  /** A hash of consecutive words, which is equal whenever {@link #phrase} gives equal strings. */
   int hash(int from, int length) {
     int hash = 0;
     for (int word = from; word < from + length; word++) {

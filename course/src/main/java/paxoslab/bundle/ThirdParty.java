@@ -80,7 +80,7 @@ final class ThirdParty {
       if (fonts != null) {
         jarsByText.put(
             normalize(fonts.readAllBytes()),
-            List.of("IBM Plex Sans and IBM Plex Mono, in " + JarKind.WINDOW.jar + "-*.jar"));
+            List.of("IBM Plex Sans and IBM Plex Mono, in " + JarKind.WINDOW.baseName + "-*.jar"));
       }
     }
     jarsByText.put(normalize(ProjectFiles.resource("toolkit-licence.txt")), List.of("javafx*.jar"));

@@ -28,8 +28,8 @@ import paxoslab.solution.SolutionFinder;
  * an older tree, and undo either change.
  *
  * <p>A factory method plans the change in memory, and {@link #apply} carries it out. Each tree has
- * a manifest ({@link LabFiles}) with the checksums of the files as they were handed out, which
- * reveals the student's edits. A newer bundle leaves edited files alone in the folders where
+ * a manifest ({@link BundleManifest}) with the checksums of the files as they were handed out,
+ * which reveals the student's edits. A newer bundle leaves edited files alone in the folders where
  * students write, and replaces them elsewhere. Before the first file changes, all affected files
  * are saved in an {@link UpdateBackup}, so no work is lost.
  */
@@ -37,14 +37,14 @@ public final class TreeUpdate {
   /**
    * The folder that gets the bundle's version of each file in which the student's edits were kept.
    */
-  public static final String NEW = ".lab/new/";
+  public static final String NEW_VERSIONS_FOLDER = ".lab/new/";
 
   private static final String CHANGELOG = "CHANGELOG.md";
 
   private final Path tree;
 
   /** The bundle or older tree that supplies the files; null for an undo. */
-  private final @Nullable Path from;
+  private final @Nullable Path source;
 
   /** The files to write, by path; an empty value deletes the file. */
   private final SortedMap<String, Optional<byte[]>> plannedFiles = new TreeMap<>();
@@ -71,15 +71,15 @@ public final class TreeUpdate {
 
   private TreeUpdate(Path tree, @Nullable Path from) {
     this.tree = tree;
-    this.from = from;
+    this.source = from;
   }
 
   /**
    * Plans the update of a student's tree; without a bundle, uses the latest one next to the tree.
    */
-  public static TreeUpdate to(Optional<Path> bundle, Path tree) throws IOException {
-    LabFiles oldManifest = LabFiles.in(tree);
-    if (oldManifest.sums().isEmpty()) {
+  public static TreeUpdate planUpdate(Optional<Path> bundle, Path tree) throws IOException {
+    BundleManifest oldManifest = BundleManifest.readFromTree(tree);
+    if (oldManifest.checksums().isEmpty()) {
       throw new IOException(
           "this lab has no list of its files; unpack the new one beside it, and run"
               + " ./lab update --from OLD-FOLDER there");
@@ -87,7 +87,7 @@ public final class TreeUpdate {
     BundleContents contents =
         bundle.isPresent() ? BundleContents.read(bundle.get()) : findBundleBeside(tree);
     TreeUpdate update = new TreeUpdate(tree, contents.from());
-    boolean isSameBundle = contents.lab().sums().equals(oldManifest.sums());
+    boolean isSameBundle = contents.manifest().checksums().equals(oldManifest.checksums());
     if (isSameBundle) {
       update.planRestoringTests(contents, oldManifest);
     } else {
@@ -97,7 +97,7 @@ public final class TreeUpdate {
   }
 
   private static BundleContents findBundleBeside(Path tree) throws IOException {
-    Optional<BundleContents> bundle = BundleContents.beside(tree);
+    Optional<BundleContents> bundle = BundleContents.findBeside(tree);
     if (bundle.isEmpty()) {
       throw new IOException(
           "there is no other lab beside this folder; name the zip that your course hands out");
@@ -106,7 +106,8 @@ public final class TreeUpdate {
   }
 
   /** Restores the sources of the graded tests that the student has edited or deleted. */
-  private void planRestoringTests(BundleContents bundle, LabFiles manifest) throws IOException {
+  private void planRestoringTests(BundleContents bundle, BundleManifest manifest)
+      throws IOException {
     for (var file : bundle.files().entrySet()) {
       String path = file.getKey();
       Optional<byte[]> current = readIfExists(tree.resolve(path));
@@ -118,10 +119,10 @@ public final class TreeUpdate {
   }
 
   /** Takes the files of a newer bundle, and deletes the unedited files that it no longer has. */
-  private void planUpgrade(BundleContents bundle, LabFiles oldManifest) throws IOException {
+  private void planUpgrade(BundleContents bundle, BundleManifest oldManifest) throws IOException {
     // A bundle without a time is older than any that has one.
-    Instant bundleTime = bundle.lab().made().orElse(Instant.MIN);
-    if (bundleTime.isBefore(oldManifest.made().orElse(Instant.MIN))) {
+    Instant bundleTime = bundle.manifest().createdAt().orElse(Instant.MIN);
+    if (bundleTime.isBefore(oldManifest.createdAt().orElse(Instant.MIN))) {
       throw new IOException(
           "%s is older than this lab; to go back, use ./lab update --undo"
               .formatted(bundle.from()));
@@ -129,35 +130,35 @@ public final class TreeUpdate {
     for (var file : bundle.files().entrySet()) {
       planBundleFile(file.getKey(), file.getValue(), oldManifest);
     }
-    for (String path : oldManifest.sums().keySet()) {
+    for (String path : oldManifest.checksums().keySet()) {
       Optional<byte[]> current = readIfExists(tree.resolve(path));
       if (bundle.files().containsKey(path) || current.isEmpty()) {
         continue;
       }
       if (!isEdited(path, current, oldManifest)) {
         planDelete(path);
-      } else if (!LabFiles.isStudents(path)) {
+      } else if (!BundleManifest.isInStudentFolder(path)) {
         recordFate(Fate.EDIT_LEFT, path);
       }
     }
-    plannedFiles.put(LabFiles.NAME, Optional.of(bundle.lab().text()));
+    plannedFiles.put(BundleManifest.NAME, Optional.of(bundle.manifest().text()));
   }
 
   /** The paths of the provided files that the student has edited. */
-  public static List<String> edited(Path tree) throws IOException {
-    return LabFiles.in(tree).edited(tree);
+  public static List<String> editedFiles(Path tree) throws IOException {
+    return BundleManifest.readFromTree(tree).editedFiles(tree);
   }
 
   /** Plans copying a student's work from an older tree into this one. */
-  public static TreeUpdate from(Path older, Path tree) throws IOException {
+  public static TreeUpdate planCopyFrom(Path older, Path tree) throws IOException {
     if (!Files.isDirectory(older.resolve(SolutionFinder.SKELETON_SOURCES))) {
       throw new IOException(
           older + " holds no lab-skeleton with your peer; name the folder of the older lab");
     }
-    LabFiles oldManifest = LabFiles.in(older);
-    LabFiles newManifest = LabFiles.in(tree);
+    BundleManifest oldManifest = BundleManifest.readFromTree(older);
+    BundleManifest newManifest = BundleManifest.readFromTree(tree);
     TreeUpdate update = new TreeUpdate(tree, older);
-    for (String folder : LabFiles.STUDENTS) {
+    for (String folder : BundleManifest.STUDENT_FOLDERS) {
       for (String file : ProjectFiles.found(older.resolve(folder))) {
         String path = folder + file;
         byte[] content = Files.readAllBytes(older.resolve(path));
@@ -170,8 +171,8 @@ public final class TreeUpdate {
         }
       }
     }
-    for (String path : oldManifest.edited(older)) {
-      if (!LabFiles.isStudents(path)) {
+    for (String path : oldManifest.editedFiles(older)) {
+      if (!BundleManifest.isInStudentFolder(path)) {
         update.recordFate(Fate.EDIT_LEFT, path);
       }
     }
@@ -189,8 +190,8 @@ public final class TreeUpdate {
     TreeUpdate undo = new TreeUpdate(tree, null);
     Path zip = UpdateBackup.BEFORE_UPDATE.latest(tree);
     try (FileSystem backup = FileSystems.newFileSystem(zip)) {
-      LabFiles written = UpdateBackup.writtenFiles(backup);
-      for (String path : written.sums().keySet()) {
+      BundleManifest written = UpdateBackup.writtenFiles(backup);
+      for (String path : written.checksums().keySet()) {
         undo.planRevert(path, readIfExists(backup.getPath(path)), written);
       }
     }
@@ -205,11 +206,11 @@ public final class TreeUpdate {
    * @param original the file's old contents; empty if the update added it
    * @param written the checksums of the files as the update left them
    */
-  private void planRevert(String path, Optional<byte[]> original, LabFiles written)
+  private void planRevert(String path, Optional<byte[]> original, BundleManifest written)
       throws IOException {
     Optional<byte[]> current = readIfExists(tree.resolve(path));
     if (isEdited(path, current, written)) {
-      if (LabFiles.isStudents(path)) {
+      if (BundleManifest.isInStudentFolder(path)) {
         recordFate(Fate.EDIT_KEPT, path);
         return;
       }
@@ -228,13 +229,13 @@ public final class TreeUpdate {
 
   /** The zip with the old contents, relative to the tree; valid once the change was applied. */
   public Path backup() {
-    UpdateBackup backup = from == null ? UpdateBackup.BEFORE_UNDO : UpdateBackup.BEFORE_UPDATE;
+    UpdateBackup backup = source == null ? UpdateBackup.BEFORE_UNDO : UpdateBackup.BEFORE_UPDATE;
     return tree.relativize(backup.latest(tree));
   }
 
   /** The bundle or the older tree; empty if an update is undone. */
-  public Optional<Path> from() {
-    return Optional.ofNullable(from);
+  public Optional<Path> source() {
+    return Optional.ofNullable(source);
   }
 
   /** The paths of the files with this fate, sorted. */
@@ -300,7 +301,7 @@ public final class TreeUpdate {
 
   /**
    * Deletes a jar and then its folder when this process ends, because it may be running from it. A
-   * jar that another process still uses is left to {@link Leftovers}.
+   * jar that another process still uses is left to {@link UpdateLeftovers}.
    */
   private void deleteAtExit(Path jar) {
     Path relative = tree.relativize(jar);
@@ -324,12 +325,12 @@ public final class TreeUpdate {
   }
 
   /** Plans taking one file from the new bundle, or keeping the student's version of it. */
-  private void planBundleFile(String path, byte[] content, LabFiles oldManifest)
+  private void planBundleFile(String path, byte[] content, BundleManifest oldManifest)
       throws IOException {
     Optional<byte[]> current = readIfExists(tree.resolve(path));
     boolean wasEdited = isEdited(path, current, oldManifest);
-    boolean wasDeleted = current.isEmpty() && oldManifest.sums().containsKey(path);
-    if (!LabFiles.isStudents(path)) {
+    boolean wasDeleted = current.isEmpty() && oldManifest.checksums().containsKey(path);
+    if (!BundleManifest.isInStudentFolder(path)) {
       if (wasEdited && !hasContent(current, content)) {
         recordFate(Fate.EDIT_REPLACED, path);
       }
@@ -339,12 +340,12 @@ public final class TreeUpdate {
     } else if (!oldManifest.isUntouched(path, content) && !hasContent(current, content)) {
       // Both the student and the bundle changed the file, so offer the bundle's version separately.
       recordFate(Fate.EDIT_KEPT, path);
-      plannedFiles.put(NEW + path, Optional.of(content));
+      plannedFiles.put(NEW_VERSIONS_FOLDER + path, Optional.of(content));
     }
   }
 
   /** True if a file exists, and the manifest doesn't list it with these contents. */
-  private static boolean isEdited(String path, Optional<byte[]> current, LabFiles manifest) {
+  private static boolean isEdited(String path, Optional<byte[]> current, BundleManifest manifest) {
     return current.isPresent() && !manifest.isUntouched(path, current.get());
   }
 
@@ -355,7 +356,7 @@ public final class TreeUpdate {
     plannedFiles.put(path, Optional.of(content));
     recordFate(current.isPresent() ? Fate.CHANGED : Fate.ADDED, path);
     if (path.equals(CHANGELOG)) {
-      news.addAll(Changelog.news(current.orElse(new byte[0]), content));
+      news.addAll(Changelog.newEntries(current.orElse(new byte[0]), content));
     }
   }
 

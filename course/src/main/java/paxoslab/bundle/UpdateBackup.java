@@ -48,7 +48,7 @@ enum UpdateBackup {
       }
       newContents.put(planned.getKey(), planned.getValue().orElse(new byte[0]));
     }
-    entries.put(WRITTEN_FILES, LabFiles.of(newContents, Optional.empty()).text());
+    entries.put(WRITTEN_FILES, BundleManifest.of(newContents, Optional.empty()).text());
     ZipFile.write(zip, ZipFile.pack(entries, Set.of()), /* replace= */ false);
   }
 
@@ -66,8 +66,8 @@ enum UpdateBackup {
   }
 
   /** Reads, from an opened backup, the checksums of the files as its change left them. */
-  static LabFiles writtenFiles(FileSystem backup) throws IOException {
-    return LabFiles.read(backup.getPath(WRITTEN_FILES));
+  static BundleManifest writtenFiles(FileSystem backup) throws IOException {
+    return BundleManifest.read(backup.getPath(WRITTEN_FILES));
   }
 
   /** The files that any backed-up update or undo has written or deleted. */
@@ -76,7 +76,7 @@ enum UpdateBackup {
     for (UpdateBackup series : values()) {
       for (int number = series.count(tree); number > 0; number--) {
         try (FileSystem backup = FileSystems.newFileSystem(series.zip(tree, number))) {
-          writtenFiles(backup).sums().keySet().forEach(path -> files.add(tree.resolve(path)));
+          writtenFiles(backup).checksums().keySet().forEach(path -> files.add(tree.resolve(path)));
         }
       }
     }

@@ -21,12 +21,12 @@ import paxoslab.os.RegionalSettings;
  * names no zone, a time gets the offset of the nearest due date, so that every machine reads it the
  * same way.
  *
- * @param named the zone in the rubric, or null
+ * @param zoneId the zone in the rubric, or null
  * @param dueDates all of the course's due dates, with the offsets that the rubric gives them
  */
-public record CourseZone(@Nullable ZoneId named, List<OffsetDateTime> dueDates) {
+public record CourseZone(@Nullable ZoneId zoneId, List<OffsetDateTime> dueDates) {
   /** This machine's zone, for a course without dates. */
-  public static final CourseZone HERE = new CourseZone(null, List.of());
+  public static final CourseZone MACHINE_DEFAULT = new CourseZone(null, List.of());
 
   private static final DateTimeFormatter DATE_AND_TIME =
       DateTimeFormatter.ofPattern("EEEE d MMMM yyyy, HH:mm", Locale.ENGLISH);
@@ -36,7 +36,7 @@ public record CourseZone(@Nullable ZoneId named, List<OffsetDateTime> dueDates) 
 
   /** A note for the staff on how times are interpreted; empty if the rubric names a zone. */
   public Optional<String> assumedZoneNotice() {
-    if (named != null) {
+    if (zoneId != null) {
       return Optional.empty();
     }
     return Optional.of(
@@ -53,37 +53,37 @@ public record CourseZone(@Nullable ZoneId named, List<OffsetDateTime> dueDates) 
   }
 
   /** Converts a local time in the course's zone to an instant. */
-  public Instant moment(LocalDateTime time) {
+  public Instant toInstant(LocalDateTime time) {
     return time.atZone(zone(due -> Duration.between(due.toLocalDateTime(), time).abs()))
         .toInstant();
   }
 
   /** Formats a time, such as {@code Thursday 8 October 2026, 23:59 (UTC+02:00)}. */
-  public String text(Instant moment) {
-    OffsetDateTime time = at(moment);
+  public String format(Instant moment) {
+    OffsetDateTime time = toLocalTime(moment);
     String offset = time.getOffset().equals(ZoneOffset.UTC) ? "" : time.getOffset().getId();
     return DATE_AND_TIME.format(time) + " (UTC" + offset + ")";
   }
 
   /** Formats a due date taken from a valid rubric. */
-  public String text(String due) {
-    return text(DateColumn.withOffset(due).orElseThrow().toInstant());
+  public String format(String due) {
+    return format(DateColumn.parseWithOffset(due).orElseThrow().toInstant());
   }
 
   /** Formats a day, such as {@code 8 October 2026}. */
-  public String day(Instant moment) {
-    return DAY.format(at(moment));
+  public String formatDay(Instant moment) {
+    return DAY.format(toLocalTime(moment));
   }
 
   /** Converts an instant to the course's local time. */
-  public OffsetDateTime at(Instant moment) {
+  public OffsetDateTime toLocalTime(Instant moment) {
     return moment
         .atZone(zone(due -> Duration.between(due.toInstant(), moment).abs()))
         .toOffsetDateTime();
   }
 
   private ZoneId zone(Function<OffsetDateTime, Duration> distance) {
-    return Optional.ofNullable(named)
+    return Optional.ofNullable(zoneId)
         .or(
             () ->
                 dueDates.stream()

@@ -31,14 +31,14 @@ public final class CsvTable {
   public CsvTable row(List<String> cells, IntPredicate trusted) {
     List<String> safe = new ArrayList<>(cells);
     for (int i = 0; i < safe.size(); i++) {
-      safe.set(i, trusted.test(i) ? cells.get(i) : harmless(cells.get(i)));
+      safe.set(i, trusted.test(i) ? cells.get(i) : escapeCell(cells.get(i)));
     }
     text.append(CSVFormat.RFC4180.format(safe.toArray())).append("\r\n");
     return this;
   }
 
   /** Escapes a formula, and replaces null characters, which end the cell in some readers. */
-  public static String harmless(String cell) {
+  public static String escapeCell(String cell) {
     String clean = cell.replace('\0', ' ');
     String unindented = clean.stripLeading();
     boolean isFormula =
@@ -53,7 +53,7 @@ public final class CsvTable {
   }
 
   /** The file with a byte order mark, for opening in Excel. */
-  public byte[] forExcel() {
+  public byte[] bytesForExcel() {
     return (BYTE_ORDER_MARK + text).getBytes(StandardCharsets.UTF_8);
   }
 }

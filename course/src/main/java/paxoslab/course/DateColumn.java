@@ -23,12 +23,12 @@ import paxoslab.course.DateVocabulary.Meridiem;
  * Parses the times in one column of a table. Platforms format them for people, in the language of
  * whoever exports the table and without a zone.
  *
- * @param moments one per cell; null for an empty or unreadable cell
- * @param unread the indexes of the cells that are unreadable or ambiguous
+ * @param times one per cell; null for an empty or unreadable cell
+ * @param unreadableIndexes the indexes of the cells that are unreadable or ambiguous
  * @see <a href="https://github.com/moodle/moodle/blob/main/public/lib/classes/date.php">how Moodle
  *     writes dates</a>
  */
-public record DateColumn(List<@Nullable Instant> moments, Set<Integer> unread) {
+public record DateColumn(List<@Nullable Instant> times, Set<Integer> unreadableIndexes) {
   private static final Pattern CLOCK =
       Pattern.compile(
           "(?<![\\d.:])(\\d{1,2})[:.h](\\d\\d)(?:[:.](\\d\\d)(?:\\.\\d+)?)?(?![\\d.:])");
@@ -51,7 +51,7 @@ public record DateColumn(List<@Nullable Instant> moments, Set<Integer> unread) {
     MONTH_FIRST
   }
 
-  public static DateColumn of(List<String> cells, CourseZone zone) {
+  public static DateColumn parse(List<String> cells, CourseZone zone) {
     List<Optional<Instant>> dayFirst =
         cells.stream().map(cell -> parseCell(cell, DateOrder.DAY_FIRST, zone)).toList();
     List<Optional<Instant>> monthFirst =
@@ -70,7 +70,7 @@ public record DateColumn(List<@Nullable Instant> moments, Set<Integer> unread) {
         monthFirst.get(i).ifPresent(readings::add);
       }
       moments.add(readings.size() == 1 ? readings.iterator().next() : null);
-      if (readings.size() != 1 && !isNone(cells.get(i))) {
+      if (readings.size() != 1 && !isEmptyCell(cells.get(i))) {
         unread.add(i);
       }
     }
@@ -85,25 +85,25 @@ public record DateColumn(List<@Nullable Instant> moments, Set<Integer> unread) {
   }
 
   /** Parses a single time; empty if there is none or it is ambiguous. */
-  public static Optional<Instant> in(String text, CourseZone zone) {
-    return Optional.ofNullable(of(List.of(text), zone).moments.get(0));
+  public static Optional<Instant> parseTime(String text, CourseZone zone) {
+    return Optional.ofNullable(parse(List.of(text), zone).times.get(0));
   }
 
-  static boolean isNone(String cell) {
+  static boolean isEmptyCell(String cell) {
     return cell.isBlank() || cell.strip().equals("-");
   }
 
   private static Optional<Instant> parseCell(String cell, DateOrder order, CourseZone zone) {
-    return withOffset(cell)
+    return parseWithOffset(cell)
         .map(OffsetDateTime::toInstant)
-        .or(() -> local(cell, order).map(zone::moment));
+        .or(() -> parseLocal(cell, order).map(zone::toInstant));
   }
 
   /**
    * Parses a time with an offset. Gradescope writes 2026-09-25 17:58:22 -0500, and spreadsheets
    * change the separators.
    */
-  public static Optional<OffsetDateTime> withOffset(String text) {
+  public static Optional<OffsetDateTime> parseWithOffset(String text) {
     Matcher time = WITH_OFFSET.matcher(text.strip());
     String iso =
         time.matches()
@@ -124,8 +124,8 @@ public record DateColumn(List<@Nullable Instant> moments, Set<Integer> unread) {
   }
 
   /** Parses a local time without an offset. */
-  public static Optional<LocalDateTime> local(String cell, DateOrder order) {
-    String text = DateVocabulary.plain(cell);
+  public static Optional<LocalDateTime> parseLocal(String cell, DateOrder order) {
+    String text = DateVocabulary.normalize(cell);
     MatchResult clock =
         CLOCK.matcher(text).results().reduce((earlier, later) -> later).orElse(null);
     if (clock == null) {
@@ -136,7 +136,7 @@ public record DateColumn(List<@Nullable Instant> moments, Set<Integer> unread) {
         DateVocabulary.meridiem(before, text.substring(clock.end()).strip());
     Matcher numbers = NUMERIC_DATE.matcher(before);
     Optional<LocalDate> date =
-        numbers.matches() ? numericDate(numbers, order) : DateVocabulary.date(before);
+        numbers.matches() ? numericDate(numbers, order) : DateVocabulary.parseDate(before);
     int hour = Integer.parseInt(clock.group(1));
     // Some languages have no AM/PM marker, which makes 9:05 ambiguous.
     boolean looksLike24HourClock = numbers.matches() || clock.group(1).length() == 2;

@@ -13,15 +13,15 @@ import paxoslab.course.RosterTable.Row;
  *
  * @param isExtension true if the due date is from a learning platform and applies only if it is
  *     later than the course's
- * @param unreadTime the location and text of an unreadable submission time
- * @param unreadDue the location and text of an unreadable due date
- * @param delivered the submission time as a platform gave it; empty for a time from the staff
+ * @param unreadableTime the location and text of an unreadable submission time
+ * @param unreadableDue the location and text of an unreadable due date
+ * @param platformTime the submission time as a platform gave it; empty for a time from the staff
  */
 public record DateNotes(
     boolean isExtension,
-    @SerializedName("unreadTime") String unreadTime,
-    @SerializedName("unreadDue") String unreadDue,
-    @SerializedName("delivered") String delivered) {
+    @SerializedName("unreadTime") String unreadableTime,
+    @SerializedName("unreadDue") String unreadableDue,
+    @SerializedName("delivered") String platformTime) {
   public static final DateNotes NONE = new DateNotes(false, "", "", "");
 
   /** The columns that hold these notes in a results folder's saved roster. */
@@ -37,7 +37,7 @@ public record DateNotes(
   }
 
   /** Describes a cell's location and content for a message to the staff. */
-  public static String cell(RosterTable table, Row row, int column) {
+  public static String describeCell(RosterTable table, Row row, int column) {
     return "%s:%d: \"%s\" in the column \"%s\""
         .formatted(
             table.file().replaceFirst(".*[/\\\\]", ""),
@@ -53,11 +53,11 @@ public record DateNotes(
   }
 
   public List<String> cells() {
-    return List.of(String.valueOf(isExtension), unreadTime, unreadDue, delivered);
+    return List.of(String.valueOf(isExtension), unreadableTime, unreadableDue, platformTime);
   }
 
   /** Descriptions of the unreadable cells. */
-  public List<String> unread() {
-    return Stream.of(unreadTime, unreadDue).filter(cell -> !cell.isEmpty()).toList();
+  public List<String> unreadableCells() {
+    return Stream.of(unreadableTime, unreadableDue).filter(cell -> !cell.isEmpty()).toList();
   }
 }

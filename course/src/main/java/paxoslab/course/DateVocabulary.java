@@ -53,19 +53,19 @@ record DateVocabulary(
     Map<String, Month> months = new LinkedHashMap<>();
     for (Month month : Month.values()) {
       Stream.of(TextStyle.FULL, TextStyle.FULL_STANDALONE, TextStyle.SHORT)
-          .forEach(style -> months.put(plain(month.getDisplayName(style, language)), month));
+          .forEach(style -> months.put(normalize(month.getDisplayName(style, language)), month));
     }
     Map<DayOfWeek, String> days = new LinkedHashMap<>();
     for (DayOfWeek day : DayOfWeek.values()) {
-      days.put(day, plain(day.getDisplayName(TextStyle.FULL, language)));
+      days.put(day, normalize(day.getDisplayName(TextStyle.FULL, language)));
     }
     String[] amPmMarkers = new DateFormatSymbols(language).getAmPmStrings();
     return new DateVocabulary(
-        months, days, Stream.of(amPmMarkers).map(DateVocabulary::plain).toList());
+        months, days, Stream.of(amPmMarkers).map(DateVocabulary::normalize).toList());
   }
 
   /** Converts text to lower case and removes the dots of abbreviations. */
-  static String plain(String text) {
+  static String normalize(String text) {
     return Normalizer.normalize(text, Normalizer.Form.NFKC)
         .toLowerCase(Locale.ROOT)
         .replaceAll("(?<=\\p{L})\\.\\s*(?=\\p{L}(?:\\.|$))|(?<=\\p{L})\\.", "")
@@ -78,7 +78,7 @@ record DateVocabulary(
    *
    * @return empty if the month is unknown or ambiguous
    */
-  static Optional<LocalDate> date(String text) {
+  static Optional<LocalDate> parseDate(String text) {
     Matcher year = YEAR.matcher(text);
     if (!year.find()) {
       return Optional.empty();
@@ -87,7 +87,7 @@ record DateVocabulary(
     Matcher numbered = NUMBERED_MONTH.matcher(rest);
     if (numbered.find()) {
       String month = numbered.group(1) == null ? numbered.group(2) : numbered.group(1);
-      return date(year.group(), Integer.parseInt(month), numbered.replaceFirst(" "));
+      return parseDate(year.group(), Integer.parseInt(month), numbered.replaceFirst(" "));
     }
     Set<LocalDate> candidates = new TreeSet<>();
     String[] possibleMonths = rest.split("[^\\p{L}\\p{M}]+");
@@ -96,7 +96,7 @@ record DateVocabulary(
       for (String word : possibleMonths) {
         Month month = vocabulary.months.get(word);
         LocalDate date =
-            month == null ? null : date(year.group(), month.getValue(), rest).orElse(null);
+            month == null ? null : parseDate(year.group(), month.getValue(), rest).orElse(null);
         if (date != null && text.contains(vocabulary.days.getOrDefault(date.getDayOfWeek(), " "))) {
           return Optional.of(date);
         } else if (date != null) {
@@ -107,7 +107,7 @@ record DateVocabulary(
     return candidates.size() == 1 ? candidates.stream().findFirst() : Optional.empty();
   }
 
-  private static Optional<LocalDate> date(String year, int month, String rest) {
+  private static Optional<LocalDate> parseDate(String year, int month, String rest) {
     List<String> days = DAY.matcher(rest).results().map(day -> day.group()).toList();
     try {
       return days.size() == 1

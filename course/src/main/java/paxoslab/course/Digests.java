@@ -76,7 +76,7 @@ public final class Digests {
   }
 
   /** A digest of a folder with tests, such as a lab's, without its documents and lectures. */
-  public static String ofLessons(Path sources) throws IOException {
+  public static String ofTestFolder(Path sources) throws IOException {
     return ofText(digestsByPath(sources, Digests::mayAffectTests).toString()).substring(0, 12);
   }
 
@@ -125,7 +125,9 @@ public final class Digests {
    * version control metadata, which changes without a new submission.
    */
   public static String ofSubmission(Path path) {
-    return ofTree(path, file -> file.toString().isEmpty() || Intake.opens(file.toString()));
+    return ofTree(
+        path,
+        file -> file.toString().isEmpty() || Intake.isSourceOrSupportedArchive(file.toString()));
   }
 
   /** A digest of file names and contents. Skips hidden folders and doesn't follow links. */

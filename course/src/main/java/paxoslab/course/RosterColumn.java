@@ -41,18 +41,18 @@ public enum RosterColumn {
   private final List<String> names;
 
   RosterColumn(String... names) {
-    this.names = Stream.of(names).map(RosterColumn::plain).toList();
+    this.names = Stream.of(names).map(RosterColumn::normalize).toList();
   }
 
-  public static Optional<RosterColumn> named(String name) {
-    String normalized = plain(name);
+  public static Optional<RosterColumn> forHeader(String name) {
+    String normalized = normalize(name);
     return Stream.of(values()).filter(column -> column.names.contains(normalized)).findFirst();
   }
 
   /** The index of this column in a header; -1 if it isn't there. */
-  public int in(List<String> header) {
+  public int indexIn(List<String> header) {
     for (int index = 0; index < header.size(); index++) {
-      if (names.contains(plain(header.get(index)))) {
+      if (names.contains(normalize(header.get(index)))) {
         return index;
       }
     }
@@ -60,8 +60,8 @@ public enum RosterColumn {
   }
 
   /** Normalizes text for comparison, keeping only its case-folded letters and digits. */
-  public static String plain(String text) {
-    String lower = caseless(Normalizer.normalize(text, Normalizer.Form.NFKC));
+  public static String normalize(String text) {
+    String lower = foldCase(Normalizer.normalize(text, Normalizer.Form.NFKC));
     return Patterns.NOT_ALPHANUMERIC.matcher(lower).replaceAll("");
   }
 
@@ -69,11 +69,11 @@ public enum RosterColumn {
    * Folds case. Lower-casing alone would distinguish Strauß from STRAUSS, Yılmaz from YILMAZ, İnci
    * from inci, and a final sigma from any other.
    */
-  public static String caseless(String text) {
-    return Intake.folded(text.toLowerCase(Locale.ROOT)).replace('ς', 'σ').replace("i\u0307", "i");
+  public static String foldCase(String text) {
+    return Intake.foldCase(text.toLowerCase(Locale.ROOT)).replace('ς', 'σ').replace("i\u0307", "i");
   }
 
-  public static boolean isName(String name) {
-    return named(name).isPresent();
+  public static boolean isKnownHeader(String name) {
+    return forHeader(name).isPresent();
   }
 }

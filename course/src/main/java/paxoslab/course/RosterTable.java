@@ -61,7 +61,7 @@ public record RosterTable(String file, List<String> header, List<Row> rows) {
    * Reads a table that people edit. A separator typed inside a value shifts all later cells, so a
    * row with more cells than the header is rejected.
    */
-  public static RosterTable readTyped(Path file, Predicate<String> isColumnName)
+  public static RosterTable readHandEdited(Path file, Predicate<String> isColumnName)
       throws IOException {
     RosterTable table = parse(file.toString(), Files.readAllBytes(file), isColumnName);
     int columns = table.header.size();
@@ -100,7 +100,7 @@ public record RosterTable(String file, List<String> header, List<Row> rows) {
     if (bytes.length > 1 && bytes[0] == 'P' && bytes[1] == 'K') {
       throw new CourseException(file + ": a spreadsheet or a zip; save the table as CSV");
     }
-    String text = DecodedText.of(bytes).text();
+    String text = DecodedText.decode(bytes).text();
     List<Row> rowsFromHeader = List.of();
     long bestScore = 0;
     String problem = "an empty table";

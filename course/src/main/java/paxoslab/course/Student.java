@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param submission the name of the student's submission, such as {@code Jane Doe_12345}
  * @param name the student's name, or the submission's if unknown
  * @param id the learning platform's id: Canvas's "ID", or the number in Moodle's "Identifier". See
- *     also {@link #UNSURE}
+ *     also {@link #MOODLE_FOLDER_ID_PREFIX}
  * @param sisId the id in the university's student information system: Canvas's "SIS User ID"
  * @param login the user name, such as Canvas's "SIS Login ID"
  * @param submitted when the student submitted; null if unknown
@@ -47,7 +47,7 @@ public record Student(
    * Prefixes an id taken from a folder name in a Moodle download, because that number may be a
    * group's rather than the student's.
    */
-  public static final String UNSURE = "?";
+  public static final String MOODLE_FOLDER_ID_PREFIX = "?";
 
   /** Creates a student who hasn't been looked up in the course's list of people yet. */
   public Student(
@@ -110,8 +110,8 @@ public record Student(
   /**
    * The name plus an identifier that distinguishes namesakes: an email, an id or the submission.
    */
-  public String inFull() {
-    return isUnknown() && !isNameless() && !submission.isEmpty()
+  public String distinguishingName() {
+    return hasNoIdentifier() && !isNameless() && !submission.isEmpty()
         ? name + " (" + submission + ")"
         : nameWithIdentifier();
   }
@@ -125,18 +125,18 @@ public record Student(
   }
 
   /** The number in the id, such as 17 for {@code Participant 17}. */
-  public String number() {
+  public String idNumber() {
     return id.replaceFirst("^\\D+(?=\\d)", "");
   }
 
   /** True if the student comes from a Moodle download. */
   public boolean isFromMoodle() {
-    return id.startsWith(UNSURE);
+    return id.startsWith(MOODLE_FOLDER_ID_PREFIX);
   }
 
   /** True if Canvas has anonymized the student, as in {@code anon_aB3dE}. */
   public boolean isAnonymous() {
-    return replyTo.startsWith("anon_") && isUnknown();
+    return replyTo.startsWith("anon_") && hasNoIdentifier();
   }
 
   /**
@@ -144,7 +144,7 @@ public record Student(
    * {@code team7_12345} for Jane Doe. Canvas names a group's submission after the group and one
    * member's id.
    */
-  public boolean isOneOfAGroup() {
+  public boolean isCanvasGroupMember() {
     String nameInDownload = submission.replaceFirst("_\\d+$", "");
     return !replyTo.isEmpty()
         && !isAnonymous()
@@ -153,11 +153,11 @@ public record Student(
 
   /** A name's letters, sorted so that the order of its parts doesn't matter. */
   private static List<Integer> sortedLetters(String text) {
-    return RosterColumn.plain(text).codePoints().sorted().boxed().toList();
+    return RosterColumn.normalize(text).codePoints().sorted().boxed().toList();
   }
 
   /** True if the student has no id, login or email. */
-  public boolean isUnknown() {
+  public boolean hasNoIdentifier() {
     return (id + sisId + login + email).isEmpty();
   }
 
@@ -165,7 +165,7 @@ public record Student(
    * The due date that applies to this student; null if there is none. Their own date replaces the
    * course's, except that a platform's extension applies only if it is later.
    */
-  public @Nullable Instant dueOr(@Nullable Instant courseDue) {
+  public @Nullable Instant effectiveDue(@Nullable Instant courseDue) {
     boolean ownDateApplies =
         due != null && (!dateNotes.isExtension() || (courseDue != null && due.isAfter(courseDue)));
     return ownDateApplies ? due : courseDue;
@@ -179,7 +179,7 @@ public record Student(
    *     deliberate and stays empty, unless {@code other} has a platform's extension or an
    *     unreadable date there
    */
-  public Student dated(Student other, Set<RosterColumn> givenColumns) {
+  public Student withMissingDatesFrom(Student other, Set<RosterColumn> givenColumns) {
     Student timeSource = overridesTimeOf(other, givenColumns) ? this : other;
     Student dueSource = overridesDueOf(other, givenColumns) ? this : other;
     boolean overridesLateDays = lateDays != null || givenColumns.contains(RosterColumn.LATE_DAYS);
@@ -199,29 +199,30 @@ public record Student(
         doubt,
         new DateNotes(
             dueSource.dateNotes.isExtension(),
-            timeSource.dateNotes.unreadTime(),
-            dueSource.dateNotes.unreadDue(),
-            timeSource.dateNotes.delivered()));
+            timeSource.dateNotes.unreadableTime(),
+            dueSource.dateNotes.unreadableDue(),
+            timeSource.dateNotes.platformTime()));
   }
 
   private boolean overridesTimeOf(Student other, Set<RosterColumn> givenColumns) {
-    if (submitted != null || !dateNotes.unreadTime().isEmpty()) {
+    if (submitted != null || !dateNotes.unreadableTime().isEmpty()) {
       return true;
     }
-    return givenColumns.contains(RosterColumn.SUBMITTED) && other.dateNotes.unreadTime().isEmpty();
+    return givenColumns.contains(RosterColumn.SUBMITTED)
+        && other.dateNotes.unreadableTime().isEmpty();
   }
 
   private boolean overridesDueOf(Student other, Set<RosterColumn> givenColumns) {
     if (due != null) {
       // A platform's extension must not shorten a deadline that the staff have set.
       boolean otherHasFixedDue = other.due != null && !other.dateNotes.isExtension();
-      return !otherHasFixedDue || due.equals(dueOr(other.due));
+      return !otherHasFixedDue || due.equals(effectiveDue(other.due));
     }
     boolean clearsDue =
         givenColumns.contains(RosterColumn.DUE)
             && !other.dateNotes.isExtension()
-            && other.dateNotes.unreadDue().isEmpty();
-    return clearsDue || !dateNotes.unreadDue().isEmpty();
+            && other.dateNotes.unreadableDue().isEmpty();
+    return clearsDue || !dateNotes.unreadableDue().isEmpty();
   }
 
   /**
@@ -230,7 +231,7 @@ public record Student(
    * @param time null if it is unreadable
    * @param cell the location and text of that time
    */
-  public Student deliveredAt(@Nullable Instant time, String cell) {
+  public Student withPlatformTime(@Nullable Instant time, String cell) {
     if (time == null) {
       return withDates(null, due, DateNotes.forUnreadablePlatformTime(cell));
     }
@@ -257,12 +258,12 @@ public record Student(
   }
 
   /** Returns this student with a {@link #person} number and a {@link #doubt}. */
-  public Student in(int newPerson, String newDoubt) {
+  public Student withPerson(int newPerson, String newDoubt) {
     return withIdentity(submission, name, id, newPerson, newDoubt);
   }
 
   /** Returns this student with a different submission and name. */
-  public Student as(String newSubmission, String newName) {
+  public Student withSubmissionAndName(String newSubmission, String newName) {
     return withIdentity(newSubmission, newName, id, person, doubt);
   }
 

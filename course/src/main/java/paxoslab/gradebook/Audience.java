@@ -35,8 +35,8 @@ record Audience(boolean staff, Instant now, boolean published, @Nullable Instant
   }
 
   /** Recomputes a grade from only the test results that these readers may see. */
-  Grade view(Grade grade, CourseRubric rubric) {
-    return grade.only(part -> sees(rubric.visibility(part.lesson(), part.part())), rubric);
+  Grade visibleGrade(Grade grade, CourseRubric rubric) {
+    return grade.restrictedTo(part -> sees(rubric.visibility(part.lesson(), part.part())), rubric);
   }
 
   Hints hints(CourseRubric rubric) {

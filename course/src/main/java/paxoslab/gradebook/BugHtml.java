@@ -7,8 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
-import paxoslab.course.results.GradeResult.Failing;
 import paxoslab.course.results.GradeResult.FailureReport;
+import paxoslab.course.results.GradeResult.PartFailure;
 import paxoslab.course.results.GradedBug;
 import paxoslab.course.results.GradedPart;
 import paxoslab.course.results.ResultFolder;
@@ -30,47 +30,47 @@ import paxoslab.rules.Rules;
 record BugHtml(Hints hints, boolean staff, ResultFolder results) {
   /** A link to a bug's report, which browsers expand when following it. */
   static String link(int number, String text) {
-    return "<a href=\"#mistake-%d\">%s</a>".formatted(number, Html.text(text));
+    return "<a href=\"#mistake-%d\">%s</a>".formatted(number, GradeHtml.escape(text));
   }
 
   /** Renders the bug with this number on the page. */
-  String of(Grade grade, int number, GradedBug bug) throws IOException {
-    Failing failure = bug.failure();
+  String render(Grade grade, int number, GradedBug bug) throws IOException {
+    PartFailure failure = bug.failure();
     StringBuilder out = new StringBuilder("<details><summary>");
     out.append("Bug ").append(number).append(": ").append(bug.cost());
     out.append("</summary>\n<div class=\"mistake\" id=\"mistake-").append(number).append("\">\n");
     out.append("<p><strong>")
-        .append(Html.text(hints.permitted(failure.rule(), failure.text())))
+        .append(GradeHtml.escape(hints.redact(failure.rule(), failure.text())))
         .append("</strong></p>\n");
     if (hints != Hints.NONE) {
       out.append(violatedRule(failure, grade.result().graded()));
     }
     if (failure.attested()) {
-      out.append(Html.note(GradeText.ATTESTED));
+      out.append(GradeHtml.note(GradeText.ATTESTED_NOTE));
     }
-    FailureReport report = failure.told();
+    FailureReport report = failure.report();
     if (report != null) {
       out.append(explanation(grade, failure, report));
     }
     String download =
         report == null || report.trace() == null ? "" : traceDownload(grade, report.trace());
     out.append(download.isEmpty() ? rerunCommand(bug.first().lesson(), failure.seed()) : download);
-    out.append(Html.note("It failed " + String.join(", ", bug.lessonIds()) + "."));
+    out.append(GradeHtml.note("It failed " + String.join(", ", bug.lessonIds()) + "."));
     return out.append("</div></details>\n").toString();
   }
 
   /** States the violated rule: an invariant that the lab declares, or else a built-in rule. */
-  private static String violatedRule(Failing failure, @Nullable GradedPart graded) {
+  private static String violatedRule(PartFailure failure, @Nullable GradedPart graded) {
     String labInvariant = failure.law();
     if (labInvariant != null) {
-      return "<p class=\"rule\">" + Html.text(labInvariant) + "</p>\n";
+      return "<p class=\"rule\">" + GradeHtml.escape(labInvariant) + "</p>\n";
     }
     boolean hasBase = graded != null && graded.paxos() != null;
     RuleEntry entry = Rules.find(failure.rule(), hasBase).orElse(null);
     if (entry == null) {
       return "";
     }
-    boolean isOutsidePaxosLab = graded != null && graded.isOther();
+    boolean isOutsidePaxosLab = graded != null && graded.isNonPaxosLab();
     return ruleParagraph(isOutsidePaxosLab ? entry.inAnotherLab() : entry);
   }
 
@@ -78,14 +78,14 @@ record BugHtml(Hints hints, boolean staff, ResultFolder results) {
    * The step-by-step explanation with the diagram and text collapsed below it, or only those two if
    * there is no explanation.
    */
-  private String explanation(Grade grade, Failing failure, FailureReport report)
+  private String explanation(Grade grade, PartFailure failure, FailureReport report)
       throws IOException {
     boolean hasFullHints = hints == Hints.FULL;
     String wholeRun =
         hasFullHints && report.diagram() != null ? diagram(grade, report.diagram()) : "";
     String reportText = report.blocks().get(hints.toString());
     if (reportText != null && !reportText.strip().equals(failure.text().strip())) {
-      wholeRun += "<pre>" + Html.text(reportText) + "</pre>\n";
+      wholeRun += "<pre>" + GradeHtml.escape(reportText) + "</pre>\n";
     }
     // This is safe HTML: the grader generated it and escaped all student content.
     String steps =
@@ -100,7 +100,9 @@ record BugHtml(Hints hints, boolean staff, ResultFolder results) {
   private static String ruleParagraph(RuleEntry rule) {
     return "<p class=\"rule\">%s <small>%s%s</small></p>\n"
         .formatted(
-            Html.text(rule.sentence()), Html.text(rule.source()), Html.text(rule.section(" · ")));
+            GradeHtml.escape(rule.sentence()),
+            GradeHtml.escape(rule.source()),
+            GradeHtml.escape(rule.section(" · ")));
   }
 
   /** Embeds the diagram as an image, so that it can't contain active content. */
@@ -115,7 +117,7 @@ record BugHtml(Hints hints, boolean staff, ResultFolder results) {
 
   private String traceDownload(Grade grade, String file) throws IOException {
     String trace = hints == Hints.NONE ? "" : readAsBase64(grade, file);
-    String name = Html.text(file);
+    String name = GradeHtml.escape(file);
     if (trace.isEmpty()) {
       return "";
     }
@@ -126,7 +128,8 @@ record BugHtml(Hints hints, boolean staff, ResultFolder results) {
 
   /** The command that reruns a failed test, for a bug without a trace to download. */
   private String rerunCommand(String testId, long seed) {
-    return "<p>To run it: <code>%s</code></p>\n".formatted(GradeText.again(staff, testId, seed));
+    return "<p>To run it: <code>%s</code></p>\n"
+        .formatted(GradeText.rerunCommand(staff, testId, seed));
   }
 
   /**
@@ -146,7 +149,7 @@ record BugHtml(Hints hints, boolean staff, ResultFolder results) {
    * Reads a file in the result's folder, ignoring any directories in its name; empty if it is gone.
    */
   private byte[] readFile(Grade grade, String file) throws IOException {
-    Path path = results.of(grade.name()).resolve(Path.of(file).getFileName());
+    Path path = results.folderOf(grade.name()).resolve(Path.of(file).getFileName());
     return Files.isRegularFile(path) ? Files.readAllBytes(path) : new byte[0];
   }
 }

@@ -24,7 +24,7 @@ import paxoslab.course.people.Worksheet;
 import paxoslab.course.people.Worksheet.Platform;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.scores.Grade;
-import paxoslab.course.versions.CourseTables.Use;
+import paxoslab.course.versions.UploadPlanner.Upload;
 import paxoslab.gradebook.CourseTotal.Row;
 import paxoslab.intake.Intake;
 
@@ -43,24 +43,25 @@ import paxoslab.intake.Intake;
  * @param results the course's folder, with each lab's results in {@code labs/NAME}
  * @param assignment the course's name in page titles
  * @param total the table of grades; an {@code int lab} parameter is an index into its labs
- * @param later the grades that include results which students may not see yet
- * @param uses the assignments in Moodle or Canvas, each with the labs whose points it gets
- * @param person maps a student in a worksheet to their {@link Student#person} number
+ * @param partlyHidden the grades that include results which students may not see yet
+ * @param uploads the assignments in Moodle or Canvas, each with the labs whose points it gets
+ * @param personLookup maps a student in a worksheet to their {@link Student#person} number
  */
 public record CourseBook(
     ResultFolder results,
     String assignment,
     CourseTotal total,
-    Set<Grade> later,
-    List<Use> uses,
-    ToIntFunction<Student> person) {
+    Set<Grade> partlyHidden,
+    List<Upload> uploads,
+    ToIntFunction<Student> personLookup) {
   private static final String HTML_FOLDER = "html";
   private static final String NOT_SUBMITTED = "nothing handed in";
 
   /** Writes all files; returns their paths. */
   public List<Path> write() throws IOException {
     ExportFiles files = new ExportFiles(results);
-    List<Path> written = new ArrayList<>(files.table("grades.csv", total.csv().forExcel()));
+    List<Path> written =
+        new ArrayList<>(files.writeTable("grades.csv", total.csv().bytesForExcel()));
     Map<Row, String> folders = studentFolderNames();
     SortedMap<String, byte[]> pages = new TreeMap<>();
     pages.put("index.html", utf8(staffIndex(folders)));
@@ -70,13 +71,13 @@ public record CourseBook(
             .forEach((name, page) -> pages.put("students/" + folders.get(row) + "/" + name, page));
       }
     }
-    written.add(files.folder(HTML_FOLDER, pages).resolve("index.html"));
-    for (Use upload : uses) {
+    written.add(files.writeFolder(HTML_FOLDER, pages).resolve("index.html"));
+    for (Upload upload : uploads) {
       // The worksheet for a single lab is filled in by that lab's Gradebook.
       if (upload.labs().size() != 1) {
-        CourseTotal sum = upload.isTotal() ? total : total.only(upload.labs());
+        CourseTotal sum = upload.isTotal() ? total : total.restrictedTo(upload.labs());
         written.addAll(
-            new CourseBook(results, assignment, sum, later, uses, person)
+            new CourseBook(results, assignment, sum, partlyHidden, uploads, personLookup)
                 .writeUpload(files, upload));
       }
     }
@@ -88,13 +89,13 @@ public record CourseBook(
    *
    * @param folder the results folder of the course or of one of its labs
    */
-  public static void removeStale(ResultFolder course, ResultFolder folder, List<Use> uses)
+  public static void removeStaleUploads(ResultFolder course, ResultFolder folder, List<Upload> uses)
       throws IOException {
     List<Path> files =
         uses.stream().map(upload -> course.root().resolve(upload.file() + ".csv")).toList();
     for (Platform platform :
         uses.stream().map(upload -> upload.sheet().platform()).distinct().toList()) {
-      new ExportFiles(folder).removeUploads(ExportFormat.of(platform), files::contains);
+      new ExportFiles(folder).removeUploads(ExportFormat.forPlatform(platform), files::contains);
     }
   }
 
@@ -111,7 +112,8 @@ public record CourseBook(
     for (Row row : total.rows()) {
       Student student = row.student();
       boolean hasUniqueName = Collections.frequency(nameKeys, collisionKey(student.name())) == 1;
-      String preferred = toFolderName(hasUniqueName ? student.name() : student.inFull());
+      String preferred =
+          toFolderName(hasUniqueName ? student.name() : student.distinguishingName());
       String candidate = preferred;
       for (int i = 2; !taken.add(collisionKey(candidate)); i++) {
         candidate = preferred + "-" + i;
@@ -123,12 +125,12 @@ public record CourseBook(
 
   /** Makes a valid folder name. Some systems don't allow a leading or trailing dot. */
   private static String toFolderName(String name) {
-    return ExportFiles.plain(name).replaceAll("^\\.|[. ]+$", "_");
+    return ExportFiles.safeFileName(name).replaceAll("^\\.|[. ]+$", "_");
   }
 
   /** A key that is equal for names that some file systems treat as the same folder. */
   private static String collisionKey(String name) {
-    return Intake.folded(toFolderName(name));
+    return Intake.foldCase(toFolderName(name));
   }
 
   /** A student's pages by file name: the total, and a copy of their page for each lab. */
@@ -138,22 +140,22 @@ public record CourseBook(
     for (int lab = 0; lab < total.labs().size(); lab++) {
       CourseTotal.Lab column = total.labs().get(lab);
       Grade grade = row.grades().get(lab);
-      String title = Html.text(column.title());
+      String title = GradeHtml.escape(column.title());
       if (grade != null) {
         String file = column.name() + ".html";
         Path page = labHtmlFolder(column).resolve("students").resolve(grade.name() + ".html");
         if (Files.isRegularFile(page)) {
           pages.put(file, Files.readAllBytes(page));
-          title = "<a href=\"%s\">%s</a>".formatted(Html.link(file), title);
+          title = "<a href=\"%s\">%s</a>".formatted(GradeHtml.urlEncode(file), title);
         }
       }
-      table.row(
-          title + "<small>" + Html.text(labStatus(row, lab)) + "</small>",
+      table.addRow(
+          title + "<small>" + GradeHtml.escape(labStatus(row, lab)) + "</small>",
           weightedPointsText(row, lab));
     }
     String name = row.student().name();
     String totalPage =
-        Html.page(
+        GradeHtml.page(
             assignment + ": " + name,
             assignment + " · " + name,
             totalHeading(row),
@@ -169,9 +171,9 @@ public record CourseBook(
    */
   private String totalHeading(Row row) {
     boolean showsSum = row.isFinal() && row.grades().stream().noneMatch(this::isPartlyHidden);
-    String sum = showsSum ? CourseTotal.plain(total.total(row)) : "Incomplete";
-    BigDecimal maxSoFar = total.most(row);
-    boolean hasFutureLabs = maxSoFar.compareTo(total.most()) < 0;
+    String sum = showsSum ? CourseTotal.formatPoints(total.total(row)) : "Incomplete";
+    BigDecimal maxSoFar = total.maxPointsSoFar(row);
+    boolean hasFutureLabs = maxSoFar.compareTo(total.maxPoints()) < 0;
     return "%s of %s points%s"
         .formatted(sum, maxSoFar.toPlainString(), showsSum && hasFutureLabs ? " so far" : "");
   }
@@ -180,7 +182,9 @@ public record CourseBook(
   private String labStatus(Row row, int lab) {
     Grade grade = row.grades().get(lab);
     if (grade == null) {
-      return total.counts(row, lab) ? NOT_SUBMITTED : "due on " + total.labs().get(lab).due();
+      return total.isSubmittedOrDue(row, lab)
+          ? NOT_SUBMITTED
+          : "due on " + total.labs().get(lab).futureDueDay();
     } else if (!grade.isFinal()) {
       return "open until the staff have reviewed it";
     }
@@ -193,7 +197,7 @@ public record CourseBook(
   private String weightedPointsText(Row row, int lab) {
     Grade grade = row.grades().get(lab);
     String points;
-    if (!total.counts(row, lab) || isPartlyHidden(grade)) {
+    if (!total.isSubmittedOrDue(row, lab) || isPartlyHidden(grade)) {
       points = "–";
     } else if (grade == null) {
       points = "0";
@@ -204,7 +208,7 @@ public record CourseBook(
   }
 
   private boolean isPartlyHidden(@Nullable Grade grade) {
-    return grade != null && later.contains(grade);
+    return grade != null && partlyHidden.contains(grade);
   }
 
   private Path labHtmlFolder(CourseTotal.Lab lab) {
@@ -215,12 +219,14 @@ public record CourseBook(
   private String staffIndex(Map<Row, String> folders) {
     List<String> headings = new ArrayList<>(List.of("student"));
     total
-        .heads()
+        .headings()
         .forEach(
-            head -> headings.add(Html.text(head.name()) + "<small>" + head.outOf() + "</small>"));
+            head ->
+                headings.add(
+                    GradeHtml.escape(head.name()) + "<small>" + head.outOf() + "</small>"));
     HtmlTable table = new HtmlTable("total", headings.toArray(String[]::new));
     for (Row row : total.rows()) {
-      table.row(staffIndexCells(row, folders.getOrDefault(row, "")).toArray(String[]::new));
+      table.addRow(staffIndexCells(row, folders.getOrDefault(row, "")).toArray(String[]::new));
     }
     String labLinks =
         total.labs().stream()
@@ -228,16 +234,17 @@ public record CourseBook(
             .map(
                 lab ->
                     "<a href=\"../labs/%s/html/index.html\">%s</a>"
-                        .formatted(lab.name(), Html.text(lab.title())))
+                        .formatted(lab.name(), GradeHtml.escape(lab.title())))
             .collect(Collectors.joining(" · "));
     String navigation = "<p>" + labLinks + "</p>\n";
-    return Html.page(assignment + ": total", "for the staff", assignment, navigation, table.html());
+    return GradeHtml.page(
+        assignment + ": total", "for the staff", assignment, navigation, table.html());
   }
 
   private List<String> staffIndexCells(Row row, String studentFolder) {
     List<String> cells = new ArrayList<>();
-    String name = HtmlTable.two(row.student().name(), row.student().email());
-    String totalPage = "students/" + Html.link(studentFolder) + "/total.html";
+    String name = HtmlTable.withSubtitle(row.student().name(), row.student().email());
+    String totalPage = "students/" + GradeHtml.urlEncode(studentFolder) + "/total.html";
     cells.add(row.isEmpty() ? name : "<a href=\"" + totalPage + "\">" + name + "</a>");
     List<String> points = total.cells(row);
     for (int lab = 0; lab < total.labs().size(); lab++) {
@@ -247,7 +254,7 @@ public record CourseBook(
       } else {
         String staffPage =
             "../labs/%s/html/staff/%s.html"
-                .formatted(total.labs().get(lab).name(), Html.link(grade.name()));
+                .formatted(total.labs().get(lab).name(), GradeHtml.urlEncode(grade.name()));
         cells.add("<a href=\"%s\">%s</a>".formatted(staffPage, points.get(lab)));
       }
     }
@@ -260,29 +267,30 @@ public record CourseBook(
    * Fills the final totals into an assignment's worksheet. For Moodle, also zips the students'
    * pages as feedback. Returns the written files.
    */
-  private List<Path> writeUpload(ExportFiles files, Use upload) throws IOException {
+  private List<Path> writeUpload(ExportFiles files, Upload upload) throws IOException {
     Worksheet sheet = upload.sheet();
     Map<String, FilledWorksheet.Entry> entries = new HashMap<>();
     SortedMap<String, byte[]> feedback = new TreeMap<>();
     Map<Integer, Row> rowsByPerson = new HashMap<>();
     total.rows().forEach(row -> rowsByPerson.put(row.student().person(), row));
     for (Student student : sheet.people()) {
-      Row row = rowsByPerson.get(person.applyAsInt(student));
+      Row row = rowsByPerson.get(personLookup.applyAsInt(student));
       if (row != null && !row.isEmpty() && row.isFinal()) {
         entries.put(
             student.id(),
-            new FilledWorksheet.Entry(total.total(row), total.most(), worksheetComment(row)));
+            new FilledWorksheet.Entry(total.total(row), total.maxPoints(), worksheetComment(row)));
         for (Map.Entry<String, byte[]> page : studentPages(row).entrySet()) {
-          feedback.put(ExportFiles.forMoodle(student, page.getKey()), page.getValue());
+          feedback.put(ExportFiles.moodleFeedbackName(student, page.getKey()), page.getValue());
         }
       }
     }
     List<Path> written =
         new ArrayList<>(
-            files.table(upload.file() + ".csv", new FilledWorksheet(sheet, entries).bytes()));
+            files.writeTable(upload.file() + ".csv", new FilledWorksheet(sheet, entries).bytes()));
     // Canvas accepts feedback files only for a submission, and a total has none.
-    if (sheet.isMoodles() && !feedback.isEmpty()) {
-      written.add(files.file(upload.file() + "-feedback.zip", ZipFile.pack(feedback, Set.of())));
+    if (sheet.isFromMoodle() && !feedback.isEmpty()) {
+      written.add(
+          files.writeFile(upload.file() + "-feedback.zip", ZipFile.pack(feedback, Set.of())));
     }
     return written;
   }

@@ -27,13 +27,13 @@ public record CourseTotal(List<Lab> labs, List<Row> rows) {
    * One lab.
    *
    * @param weight its points in the total
-   * @param due the formatted due day if that is in the future; otherwise null
+   * @param futureDueDay the formatted due day if that is in the future; otherwise null
    */
-  public record Lab(String name, String title, BigDecimal weight, @Nullable String due) {}
+  public record Lab(String name, String title, BigDecimal weight, @Nullable String futureDueDay) {}
 
   /** A column heading: a lab or the total, and its points, such as {@code of 100}. */
-  public record Head(String name, String outOf) {
-    Head(String name, BigDecimal points) {
+  public record Heading(String name, String outOf) {
+    Heading(String name, BigDecimal points) {
       this(name, "of " + points.toPlainString());
     }
   }
@@ -59,7 +59,7 @@ public record CourseTotal(List<Lab> labs, List<Row> rows) {
   }
 
   /** This table with only the named labs. */
-  CourseTotal only(List<String> names) {
+  CourseTotal restrictedTo(List<String> names) {
     List<Integer> indices =
         IntStream.range(0, labs.size())
             .filter(i -> names.contains(labs.get(i).name))
@@ -73,7 +73,7 @@ public record CourseTotal(List<Lab> labs, List<Row> rows) {
   }
 
   /** A student's weighted points for a lab; empty if they have no grade in it. */
-  Optional<BigDecimal> counted(Row row, int lab) {
+  Optional<BigDecimal> weightedPoints(Row row, int lab) {
     Grade grade = row.grades().get(lab);
     if (grade == null) {
       return Optional.empty();
@@ -90,7 +90,7 @@ public record CourseTotal(List<Lab> labs, List<Row> rows) {
   public BigDecimal total(Row row) {
     BigDecimal total = BigDecimal.ZERO;
     for (int lab = 0; lab < labs.size(); lab++) {
-      total = total.add(counted(row, lab).orElse(BigDecimal.ZERO));
+      total = total.add(weightedPoints(row, lab).orElse(BigDecimal.ZERO));
     }
     return total;
   }
@@ -98,54 +98,54 @@ public record CourseTotal(List<Lab> labs, List<Row> rows) {
   /**
    * True if a lab already counts for a student: they submitted it, or it has no future due date.
    */
-  boolean counts(Row row, int lab) {
-    return row.grades().get(lab) != null || labs.get(lab).due() == null;
+  boolean isSubmittedOrDue(Row row, int lab) {
+    return row.grades().get(lab) != null || labs.get(lab).futureDueDay() == null;
   }
 
   /** The most points that a student can have so far. */
-  BigDecimal most(Row row) {
+  BigDecimal maxPointsSoFar(Row row) {
     return IntStream.range(0, labs.size())
-        .filter(lab -> counts(row, lab))
+        .filter(lab -> isSubmittedOrDue(row, lab))
         .mapToObj(lab -> labs.get(lab).weight())
         .reduce(BigDecimal.ZERO, BigDecimal::add);
   }
 
   /** The maximum total at the end of the course. */
-  public BigDecimal most() {
+  public BigDecimal maxPoints() {
     return labs.stream().map(Lab::weight).reduce(BigDecimal.ZERO, BigDecimal::add);
   }
 
   /** The headings after the student's column: each lab, then the total. */
-  public List<Head> heads() {
-    List<Head> heads = new ArrayList<>();
-    labs.forEach(lab -> heads.add(new Head(lab.name(), lab.weight())));
-    heads.add(new Head("total", most()));
+  public List<Heading> headings() {
+    List<Heading> heads = new ArrayList<>();
+    labs.forEach(lab -> heads.add(new Heading(lab.name(), lab.weight())));
+    heads.add(new Heading("total", maxPoints()));
     return heads;
   }
 
-  /** A row's cells under {@link #heads}; empty where nothing was submitted. */
+  /** A row's cells under {@link #headings}; empty where nothing was submitted. */
   public List<String> cells(Row row) {
     List<String> cells = new ArrayList<>();
     for (int lab = 0; lab < labs.size(); lab++) {
       Grade grade = row.grades().get(lab);
       boolean isOpen = grade != null && !grade.isFinal();
-      cells.add(isOpen ? OPEN : counted(row, lab).map(CourseTotal::plain).orElse(""));
+      cells.add(isOpen ? OPEN : weightedPoints(row, lab).map(CourseTotal::formatPoints).orElse(""));
     }
     if (!row.isFinal()) {
       cells.add(OPEN);
     } else {
-      cells.add(row.isEmpty() ? "" : plain(total(row)));
+      cells.add(row.isEmpty() ? "" : formatPoints(total(row)));
     }
     return cells;
   }
 
-  static String plain(BigDecimal points) {
+  static String formatPoints(BigDecimal points) {
     return points.signum() == 0 ? "0" : points.stripTrailingZeros().toPlainString();
   }
 
   CsvTable csv() {
     List<String> header = new ArrayList<>(List.of("name", "email"));
-    heads().forEach(head -> header.add(head.name() + " " + head.outOf()));
+    headings().forEach(head -> header.add(head.name() + " " + head.outOf()));
     CsvTable table = new CsvTable().row(header);
     Map<String, Long> nameCounts =
         rows.stream()
@@ -157,7 +157,8 @@ public record CourseTotal(List<Lab> labs, List<Row> rows) {
           !student.email().isEmpty() || nameCounts.getOrDefault(student.name(), 0L) == 1;
       List<String> cells =
           new ArrayList<>(
-              List.of(isUnambiguous ? student.name() : student.inFull(), student.email()));
+              List.of(
+                  isUnambiguous ? student.name() : student.distinguishingName(), student.email()));
       cells.addAll(cells(row));
       table.row(cells);
     }

@@ -24,13 +24,13 @@ record ExportFiles(ResultFolder results) {
   private static final String LEGACY_COPY_PREFIX = ".written-";
 
   /** Makes a person's name safe for a file name on every system, and removes underscores. */
-  static String plain(String name) {
+  static String safeFileName(String name) {
     return name.replaceAll("[_\\\\/:*?\"<>|\\p{Cntrl}]", " ").strip();
   }
 
   /** The file name by which Moodle finds a page's student: the id follows the first underscore. */
-  static String forMoodle(Student student, String page) {
-    return plain(student.name()) + "_" + student.number() + "_assignfeedback_file_" + page;
+  static String moodleFeedbackName(Student student, String page) {
+    return safeFileName(student.name()) + "_" + student.idNumber() + "_assignfeedback_file_" + page;
   }
 
   /** Opens the manifest of an exported file or folder, converting a legacy copy if there is one. */
@@ -45,14 +45,15 @@ record ExportFiles(ResultFolder results) {
   }
 
   /** True if an earlier command exported this file or folder, and it is still there. */
-  boolean has(String name) throws IOException {
+  boolean wasExported(String name) throws IOException {
     Path target = results.root().resolve(name);
     if (manifest(name).hasManifest()) {
       return Files.exists(target);
     }
     // Earlier releases kept no record of a folder, so recognize it by a file named after a result.
     for (Path file : Files.isDirectory(target) ? Folders.files(target, 2) : List.<Path>of()) {
-      if (Files.exists(results.file(file.getFileName().toString().replaceFirst("\\.\\w+$", "")))) {
+      if (Files.exists(
+          results.resultFile(file.getFileName().toString().replaceFirst("\\.\\w+$", "")))) {
         return true;
       }
     }
@@ -63,10 +64,10 @@ record ExportFiles(ResultFolder results) {
    * Writes a table. If someone has edited the old one, it is kept under another name. Returns the
    * table's path, followed by that of any kept file.
    */
-  List<Path> table(String name, byte[] content) throws IOException {
-    boolean isCurrent = WholeFile.has(results.root().resolve(name), content);
+  List<Path> writeTable(String name, byte[] content) throws IOException {
+    boolean isCurrent = WholeFile.hasContent(results.root().resolve(name), content);
     List<Path> written = new ArrayList<>(isCurrent ? List.of() : renameIfEdited(name));
-    written.add(0, file(name, content));
+    written.add(0, writeFile(name, content));
     return written;
   }
 
@@ -75,9 +76,9 @@ record ExportFiles(ResultFolder results) {
     if (!manifest(name).isEdited(table)) {
       return List.of();
     }
-    String newName = name.replace(".csv", Gradebook.CHANGED);
+    String newName = name.replace(".csv", Gradebook.EDITED_COPY_SUFFIX);
     for (int number = 2; Files.exists(results.root().resolve(newName)); number++) {
-      newName = name.replace(".csv", "-" + number + Gradebook.CHANGED);
+      newName = name.replace(".csv", "-" + number + Gradebook.EDITED_COPY_SUFFIX);
     }
     return List.of(HeldFiles.move(table, results.root().resolve(newName)));
   }
@@ -99,13 +100,13 @@ record ExportFiles(ResultFolder results) {
     }
   }
 
-  Path file(String name, byte[] content) throws IOException {
+  Path writeFile(String name, byte[] content) throws IOException {
     manifest(name).replace(results.root(), Map.of(name, content));
     return results.root().resolve(name);
   }
 
   /** Replaces the files that an earlier export wrote into a folder. */
-  Path folder(String name, Map<String, byte[]> contents) throws IOException {
+  Path writeFolder(String name, Map<String, byte[]> contents) throws IOException {
     Path folder = results.root().resolve(name);
     manifest(name).replace(folder, contents);
     // An export without files still has its folder.

@@ -34,7 +34,7 @@ public enum ExportFormat {
     return Stream.of(values()).filter(format -> format.toString().equals(name)).findFirst();
   }
 
-  public static ExportFormat of(Platform platform) {
+  public static ExportFormat forPlatform(Platform platform) {
     return platform == Platform.MOODLE ? MOODLE : CANVAS;
   }
 

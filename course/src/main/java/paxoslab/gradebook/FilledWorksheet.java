@@ -22,15 +22,15 @@ record FilledWorksheet(Worksheet sheet, Map<String, Entry> entries) {
   /**
    * One grade to fill in.
    *
-   * @param of the maximum points
+   * @param maxPoints the maximum points
    * @param comment the feedback for the student, used if the worksheet has a column for it
    */
-  record Entry(BigDecimal score, BigDecimal of, String comment) {}
+  record Entry(BigDecimal score, BigDecimal maxPoints, String comment) {}
 
   static FilledWorksheet of(Worksheet sheet, List<Grade> grades, Function<Grade, String> comment) {
     Map<String, Entry> entries = new HashMap<>();
     for (Grade grade : grades) {
-      String id = grade.student().number();
+      String id = grade.student().idNumber();
       if (!id.isEmpty() && grade.isFinal()) {
         BigDecimal points = BigDecimal.valueOf(grade.result().points());
         entries.put(id, new Entry(grade.score(), points, comment.apply(grade)));
@@ -41,18 +41,18 @@ record FilledWorksheet(Worksheet sheet, Map<String, Entry> entries) {
 
   /** The filled-in worksheet as a CSV file. */
   byte[] bytes() {
-    List<Integer> columns = sheet.columns();
-    int commentColumn = sheet.comments();
+    List<Integer> columns = sheet.uploadColumns();
+    int commentColumn = sheet.commentColumn();
     CsvTable table = new CsvTable().row(columns.stream().map(sheet.table().header()::get).toList());
     for (Row row : sheet.table().rows()) {
       List<String> cells = new ArrayList<>(row.cells());
       Entry entry = entries.get(sheet.id(row));
       if (entry != null) {
-        cells.set(sheet.grade(), score(entry));
+        cells.set(sheet.gradeColumn(), score(entry));
         if (commentColumn >= 0) {
-          cells.set(commentColumn, MoodleComment.in(cells.get(commentColumn), entry.comment()));
+          cells.set(commentColumn, MoodleComment.merge(cells.get(commentColumn), entry.comment()));
         }
-      } else if (sheet.isMoodles()) {
+      } else if (sheet.isFromMoodle()) {
         // Omit the row, because importing it would reset the grade and comment to the exported
         // ones.
         continue;
@@ -73,13 +73,16 @@ record FilledWorksheet(Worksheet sheet, Map<String, Entry> entries) {
   private String score(Entry entry) {
     BigDecimal platformMax = sheet.maximum();
     if (platformMax.signum() == 0) {
-      return CourseTotal.plain(entry.score());
+      return CourseTotal.formatPoints(entry.score());
     }
     BigDecimal scaled =
-        entry.of().compareTo(platformMax) <= 0 && !sheet.hasShares()
+        entry.maxPoints().compareTo(platformMax) <= 0 && !sheet.isScaled()
             ? entry.score()
-            : entry.score().multiply(platformMax).divide(entry.of(), 2, RoundingMode.HALF_UP);
+            : entry
+                .score()
+                .multiply(platformMax)
+                .divide(entry.maxPoints(), 2, RoundingMode.HALF_UP);
     // Platforms skip a grade above the maximum, which a bonus can cause.
-    return CourseTotal.plain(scaled.min(platformMax));
+    return CourseTotal.formatPoints(scaled.min(platformMax));
   }
 }

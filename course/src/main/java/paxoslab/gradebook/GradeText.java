@@ -3,7 +3,7 @@ package paxoslab.gradebook;
 import java.util.List;
 import java.util.stream.Collectors;
 import paxoslab.course.results.GradeResult;
-import paxoslab.course.results.GradeResult.Failing;
+import paxoslab.course.results.GradeResult.PartFailure;
 import paxoslab.course.results.GradeResult.PartResult;
 import paxoslab.course.results.GradedBug;
 import paxoslab.course.results.GradedPart;
@@ -19,7 +19,7 @@ import paxoslab.report.ScoredBug;
  */
 final class GradeText {
   /** The note for violations that the grader can't observe in messages. */
-  static final String ATTESTED =
+  static final String ATTESTED_NOTE =
       "This was reported by the process that runs the submission; the grader can't verify it.";
 
   private GradeText() {}
@@ -28,27 +28,29 @@ final class GradeText {
    * Says which lab was graded and, if it builds on a consensus protocol, on whose implementation.
    * Empty if the result doesn't record that.
    */
-  static String graded(GradeResult result) {
+  static String describeLab(GradeResult result) {
     GradedPart graded = result.graded();
     if (graded == null) {
       return "";
     } else if (graded.paxos() == null) {
       String subject = graded.equals(GradedPart.D) ? "crash recovery" : "Paxos";
-      return graded.isOther()
+      return graded.isNonPaxosLab()
           ? "Lab %s was graded.".formatted(graded.part())
           : "Part %s (%s) was graded.".formatted(graded.part(), subject);
     }
     String lab =
-        graded.isOther() ? "Lab " + graded.part() : "Part %s (the store)".formatted(graded.part());
+        graded.isNonPaxosLab()
+            ? "Lab " + graded.part()
+            : "Part %s (the store)".formatted(graded.part());
     // Results from earlier versions don't record the protocol that a lab other than B builds on.
-    String fallback = graded.isOther() ? "consensus protocol" : "Paxos";
+    String fallback = graded.isNonPaxosLab() ? "consensus protocol" : "Paxos";
     String protocol = graded.on() != null ? graded.on() : fallback;
     String base =
         graded.isOnOtherPeers()
             ? "the reference %s, so bugs in that layer of the submission cost nothing here"
             : "the submission's own %s";
     String better =
-        Base.BETTER.toString().equals(result.basis().base())
+        Base.BETTER.toString().equals(result.inputs().base())
             ? " The better result of the two counts."
             : "";
     return "%s was graded on %s.%s".formatted(lab, base.formatted(protocol), better);
@@ -65,7 +67,7 @@ final class GradeText {
    * The result's headline, and a numbered list of the bugs with their locations and costs. Empty if
    * no test ran.
    */
-  static String bugs(GradeResult result, Hints hints) {
+  static String bugList(GradeResult result, Hints hints) {
     if (result.parts().stream().noneMatch(PartResult::wasRun)) {
       return "";
     }
@@ -84,40 +86,40 @@ final class GradeText {
    * The command that reruns a test with one seed. The staff's command must also name the
    * submission.
    */
-  static String again(boolean staff, Object testId, Object seed) {
+  static String rerunCommand(boolean staff, Object testId, Object seed) {
     String solutionOption = staff ? " --solution SUBMISSION" : "";
     return "./lab test --only %s --seed %s%s".formatted(testId, seed, solutionOption);
   }
 
   /** Why a part failed, in one sentence that reveals no more than the hint level allows. */
-  static String why(PartResult part, Hints hints) {
-    Failing failure = part.failure();
+  static String failureSummary(PartResult part, Hints hints) {
+    PartFailure failure = part.failure();
     if (failure == null) {
       return part.passed() ? "" : "not run";
     }
-    return CodeLines.located(
-        hints.permitted(failure.rule(), failure.text()), failure.where(), hints);
+    return CodeLines.appendLocation(
+        hints.redact(failure.rule(), failure.text()), failure.where(), hints);
   }
 
-  /** Like {@link #why}, followed by the full report if this part has it. */
-  static String inFull(PartResult part, Hints hints) {
-    Failing failure = part.failure();
+  /** Like {@link #failureSummary}, followed by the full report if this part has it. */
+  static String failureDetails(PartResult part, Hints hints) {
+    PartFailure failure = part.failure();
     if (failure == null) {
-      return why(part, hints);
+      return failureSummary(part, hints);
     }
-    StringBuilder out = new StringBuilder(why(part, hints)).append('\n');
+    StringBuilder out = new StringBuilder(failureSummary(part, hints)).append('\n');
     int seeds = part.seeds().size();
     if (seeds > 1) {
-      out.append(ScoredBug.seeds(part.failedSeeds().size(), seeds)).append('\n');
+      out.append(ScoredBug.formatFailedSeeds(part.failedSeeds().size(), seeds)).append('\n');
     }
     if (failure.sameAs() != null) {
       out.append("The same bug as in ").append(failure.sameAs()).append(".\n");
     }
     if (failure.attested()) {
-      out.append(ATTESTED).append('\n');
+      out.append(ATTESTED_NOTE).append('\n');
     }
     String reportText =
-        failure.told() == null ? null : failure.told().blocks().get(hints.toString());
+        failure.report() == null ? null : failure.report().blocks().get(hints.toString());
     if (reportText != null && !reportText.strip().equals(failure.text().strip())) {
       out.append('\n').append(reportText);
     }

@@ -40,25 +40,25 @@ public record Gradebook(
     @Nullable Instant closes,
     List<Worksheet> worksheets) {
   /** The file name suffix for the kept copy of a manually edited table. */
-  public static final String CHANGED = "-changed.csv";
+  public static final String EDITED_COPY_SUFFIX = "-changed.csv";
 
   private Audience studentAudience() {
     return Audience.forStudents(now, published, closes);
   }
 
   /** True if students may now see all test results in a grade. */
-  public boolean isWhole(Grade grade) {
-    return studentAudience().view(grade, rubric).result().parts().size()
+  public boolean isFullyVisible(Grade grade) {
+    return studentAudience().visibleGrade(grade, rubric).result().parts().size()
         == grade.result().parts().size();
   }
 
   /**
    * The formats already exported to a folder. They would go stale unless they are exported again.
    */
-  public static Set<ExportFormat> written(ResultFolder results) throws IOException {
+  public static Set<ExportFormat> exportedFormats(ResultFolder results) throws IOException {
     Set<ExportFormat> written = EnumSet.noneOf(ExportFormat.class);
     for (ExportFormat format : ExportFormat.all()) {
-      if (new ExportFiles(results).has(format.target())) {
+      if (new ExportFiles(results).wasExported(format.target())) {
         written.add(format);
       }
     }
@@ -78,13 +78,16 @@ public record Gradebook(
       switch (format) {
         case CSV ->
             written.addAll(
-                files().table(format.target(), new GradesCsv(rubric).all(grades).bytes()));
+                files()
+                    .writeTable(format.target(), new GradesCsv(rubric).fullTable(grades).bytes()));
         case EXCEL ->
             written.addAll(
-                files().table(format.target(), new GradesCsv(rubric).all(grades).forExcel()));
+                files()
+                    .writeTable(
+                        format.target(), new GradesCsv(rubric).fullTable(grades).bytesForExcel()));
         case CANVAS -> written.addAll(writeUpload(format, Platform.CANVAS, grades));
         case MOODLE -> written.addAll(writeUpload(format, Platform.MOODLE, grades));
-        default -> written.add(files().folder(format.target(), renderFolder(format, grades)));
+        default -> written.add(files().writeFolder(format.target(), renderFolder(format, grades)));
       }
     }
     return written;
@@ -96,7 +99,7 @@ public record Gradebook(
   private List<Path> writeUpload(ExportFormat format, Platform platform, List<Grade> grades)
       throws IOException {
     byte[] table = uploadTable(platform, grades);
-    List<Path> written = new ArrayList<>(files().table(format.target(), table));
+    List<Path> written = new ArrayList<>(files().writeTable(format.target(), table));
     SortedMap<String, byte[]> feedback = new TreeMap<>();
     for (Grade grade : grades) {
       String name = feedbackName(platform, grade.student());
@@ -106,7 +109,7 @@ public record Gradebook(
       }
     }
     if (!feedback.isEmpty()) {
-      written.add(files().file(format + "-feedback.zip", ZipFile.pack(feedback, Set.of())));
+      written.add(files().writeFile(format + "-feedback.zip", ZipFile.pack(feedback, Set.of())));
     }
     return written;
   }
@@ -117,7 +120,8 @@ public record Gradebook(
   private byte[] uploadTable(Platform platform, List<Grade> grades) {
     for (Worksheet sheet : worksheets) {
       if (sheet.platform() == platform) {
-        Function<Grade, String> comment = grade -> studentAudience().view(grade, rubric).comment();
+        Function<Grade, String> comment =
+            grade -> studentAudience().visibleGrade(grade, rubric).comment();
         return FilledWorksheet.of(sheet, grades, comment).bytes();
       }
     }
@@ -133,7 +137,9 @@ public record Gradebook(
     if (platform == Platform.CANVAS) {
       return student.replyTo().isEmpty() ? null : student.replyTo() + "_feedback.html";
     }
-    return student.number().isEmpty() ? null : ExportFiles.forMoodle(student, "feedback.html");
+    return student.idNumber().isEmpty()
+        ? null
+        : ExportFiles.moodleFeedbackName(student, "feedback.html");
   }
 
   private ExportFiles files() {
@@ -154,7 +160,8 @@ public record Gradebook(
         case JUNIT ->
             texts.put(
                 name + ".xml",
-                new JUnitXml(studentAudience().view(grade, rubric), rubric.hints()).document());
+                new JUnitXml(studentAudience().visibleGrade(grade, rubric), rubric.hints())
+                    .document());
         case CLASSROOM -> {
           texts.put(name + ".json", platforms.classroom(grade));
           texts.put(name + ".txt", platforms.classroomOutput(grade));
@@ -176,6 +183,6 @@ public record Gradebook(
   }
 
   private String page(Audience audience, List<Grade> members) throws IOException {
-    return new StudentPage(rubric, audience, results).of(members);
+    return new StudentPage(rubric, audience, results).render(members);
   }
 }

@@ -23,7 +23,7 @@ record GradesCsv(CourseRubric rubric) {
    * each test's visible or secret seeds, and two that name the lab and the consensus implementation
    * that it ran on.
    */
-  CsvTable all(List<Grade> grades) {
+  CsvTable fullTable(List<Grade> grades) {
     Set<String> parts = new LinkedHashSet<>();
     Set<String> measures = new LinkedHashSet<>();
     for (Grade grade : grades) {
@@ -48,7 +48,7 @@ record GradesCsv(CourseRubric rubric) {
       row.put("earned", result.earned());
       row.put("points", result.points());
       row.put("days late", grade.daysLate());
-      row.put("passed", grade.passed());
+      row.put("passed", grade.partsPassed());
       row.put("comment", grade.comment());
       result.leaderboard().forEach(measure -> row.put(measure.name(), measure.value()));
       result.parts().stream()
@@ -116,7 +116,7 @@ record GradesCsv(CourseRubric rubric) {
               "Yes",
               "",
               "",
-              MoodleComment.of(readers.view(grade, rubric).comment())));
+              MoodleComment.wrap(readers.visibleGrade(grade, rubric).comment())));
     }
     return table.bytes();
   }

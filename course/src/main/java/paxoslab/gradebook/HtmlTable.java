@@ -7,15 +7,15 @@ final class HtmlTable {
   HtmlTable(String cssClass, String... headings) {
     out.append("<table class=\"").append(cssClass).append("\">\n");
     if (headings.length > 0) {
-      row("th scope=\"col\"", headings);
+      addRow("th scope=\"col\"", headings);
     }
   }
 
-  void row(String... cells) {
-    row("td", cells);
+  void addRow(String... cells) {
+    addRow("td", cells);
   }
 
-  private void row(String element, String... cells) {
+  private void addRow(String element, String... cells) {
     String closingTag = "</" + element.substring(0, 2) + ">";
     out.append("<tr>");
     for (int i = 0; i < cells.length; i++) {
@@ -31,12 +31,12 @@ final class HtmlTable {
   }
 
   /** Adds a heading row for the rows that follow. */
-  void head(String text, String points) {
+  void addGroupHeading(String text, String points) {
     out.append(
         """
         <tr class="topic"><th scope="rowgroup" colspan="2">%s</th><td class="points">%s</td></tr>
         """
-            .formatted(Html.text(text), Html.text(points)));
+            .formatted(GradeHtml.escape(text), GradeHtml.escape(points)));
   }
 
   String html() {
@@ -51,8 +51,8 @@ final class HtmlTable {
   }
 
   /** A cell's text with an optional line in small print below it. Both are escaped. */
-  static String two(String text, String subtitle) {
-    return Html.text(text)
-        + (subtitle.isEmpty() ? "" : "<small>" + Html.text(subtitle) + "</small>");
+  static String withSubtitle(String text, String subtitle) {
+    return GradeHtml.escape(text)
+        + (subtitle.isEmpty() ? "" : "<small>" + GradeHtml.escape(subtitle) + "</small>");
   }
 }

@@ -67,8 +67,8 @@ record JUnitXml(Grade grade, Hints hints) {
     return "<failure type=\"%s\" message=\"%s\">%s</failure>"
         .formatted(
             escape(part.failure().rule()),
-            escape(GradeText.why(part, hints)),
-            escape(GradeText.inFull(part, hints)));
+            escape(GradeText.failureSummary(part, hints)),
+            escape(GradeText.failureDetails(part, hints)));
   }
 
   /** Escapes text and replaces the control characters that XML can't contain. */

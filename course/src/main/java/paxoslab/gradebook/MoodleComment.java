@@ -36,18 +36,18 @@ final class MoodleComment {
   private MoodleComment() {}
 
   /** Wraps the grader's text so that a later export can find it again. */
-  static String of(String text) {
-    return "<p>" + AUTHOR + "\u201c" + Html.text(text.replace('\u201d', '"')) + "\u201d</p>";
+  static String wrap(String text) {
+    return "<p>" + AUTHOR + "\u201c" + GradeHtml.escape(text.replace('\u201d', '"')) + "\u201d</p>";
   }
 
   /** Replaces the grader's part of a comment and keeps the rest. */
-  static String in(String comment, String text) {
+  static String merge(String comment, String text) {
     String html =
         MARKUP.matcher(comment).find() ? comment : Markup.escape(comment).replaceAll("\\R", "<br>");
     Matcher graderPart = GRADER_COMMENT.matcher(html);
     if (graderPart.find()) {
-      return graderPart.replaceFirst(Matcher.quoteReplacement(of(text)));
+      return graderPart.replaceFirst(Matcher.quoteReplacement(wrap(text)));
     }
-    return LEGACY_COMMENT.matcher(comment.strip()).matches() ? of(text) : html + of(text);
+    return LEGACY_COMMENT.matcher(comment.strip()).matches() ? wrap(text) : html + wrap(text);
   }
 }

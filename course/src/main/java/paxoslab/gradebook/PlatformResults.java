@@ -45,7 +45,7 @@ record PlatformResults(CourseRubric rubric) {
   String gradescope(Grade original) {
     // An unreadable date normally puts a grade on hold. Gradescope requires a score, so waive the
     // late penalty instead.
-    Grade grade = original.unreadDates().isEmpty() ? original : original.withoutLateDays();
+    Grade grade = original.unreadableDates().isEmpty() ? original : original.withoutLateDays();
     Grade visible = visibleParts(grade);
     JsonObject json = new JsonObject();
     // Parse the text so that JSON has 10, not 1E+1.
@@ -61,7 +61,7 @@ record PlatformResults(CourseRubric rubric) {
     json.add("tests", gradescopeTests(grade));
     json.add("leaderboard", gradescopeLeaderboard(visible));
     JsonObject extra = new JsonObject();
-    extra.addProperty("lab", grade.result().basis().lab());
+    extra.addProperty("lab", grade.result().inputs().lab());
     extra.addProperty("days_late", grade.daysLate());
     extra.add("status", ResultsFile.GSON.toJsonTree(grade.result().status()));
     json.add("extra_data", extra);
@@ -76,7 +76,7 @@ record PlatformResults(CourseRubric rubric) {
       Visibility visibility = visibility(part);
       Predicate<PartResult> mayBeMentioned =
           other -> isVisible(other) || visibility(other) == visibility;
-      tests.add(gradescopeTest(grade.result().withoutOthers(part, mayBeMentioned)));
+      tests.add(gradescopeTest(grade.result().withoutHiddenReference(part, mayBeMentioned)));
     }
     return tests;
   }
@@ -108,7 +108,7 @@ record PlatformResults(CourseRubric rubric) {
     test.addProperty("score", part.earned());
     test.addProperty("max_score", part.points());
     test.addProperty("status", part.passed() ? "passed" : "failed");
-    test.addProperty("output", GradeText.inFull(part, rubric.hints()));
+    test.addProperty("output", GradeText.failureDetails(part, rubric.hints()));
     test.add("tags", ResultsFile.GSON.toJsonTree(List.of(part.topic())));
     test.addProperty("visibility", visibility(part).toString());
     return test;
@@ -119,7 +119,7 @@ record PlatformResults(CourseRubric rubric) {
   }
 
   private String summary(Grade grade) {
-    return GradeText.bugs(grade.result(), rubric.hints()) + submissionNotes(grade);
+    return GradeText.bugList(grade.result(), rubric.hints()) + submissionNotes(grade);
   }
 
   /**
@@ -145,16 +145,19 @@ record PlatformResults(CourseRubric rubric) {
     if (grade.daysLate() == 0) {
       return "";
     }
-    String days = ScoredBug.counted(grade.daysLate(), "day") + " late";
+    String days = ScoredBug.formatCount(grade.daysLate(), "day") + " late";
     int earned = grade.result().earned();
     return earned == 0
         ? days + ".\n"
-        : "%s: %s of %d points remain.\n".formatted(days, grade.inTime().toPlainString(), earned);
+        : "%s: %s of %d points remain.\n"
+            .formatted(days, grade.pointsAfterPenalty().toPlainString(), earned);
   }
 
   private static String manualChangeNotes(Grade grade) {
     return grade.changes().stream()
-        .map(change -> "Changed by the staff: %s, %s\n".formatted(change.signed(), change.reason()))
+        .map(
+            change ->
+                "Changed by the staff: %s, %s\n".formatted(change.signedPoints(), change.reason()))
         .collect(Collectors.joining());
   }
 
@@ -195,10 +198,10 @@ record PlatformResults(CourseRubric rubric) {
     test.addProperty("score", part.earned());
     test.addProperty("max_score", part.points());
     String message =
-        part.wasRun() ? GradeText.inFull(part, rubric.hints()) : submissionNotes(grade);
+        part.wasRun() ? GradeText.failureDetails(part, rubric.hints()) : submissionNotes(grade);
     test.addProperty("message", part.passed() ? null : message);
     test.addProperty("test_code", "./lab test --only " + part.lesson());
-    Optional<Place> place = Place.of(permittedLocation(part));
+    Optional<Place> place = Place.parse(permittedLocation(part));
     test.addProperty("filename", place.map(Place::file).orElse(""));
     test.addProperty("line_no", place.map(Place::line).orElse(0));
     test.addProperty("execution_time", 0);
@@ -212,7 +215,7 @@ record PlatformResults(CourseRubric rubric) {
   }
 
   private Grade visibleParts(Grade grade) {
-    return grade.only(this::isVisible, rubric);
+    return grade.restrictedTo(this::isVisible, rubric);
   }
 
   private boolean isVisible(PartResult part) {
@@ -245,7 +248,7 @@ record PlatformResults(CourseRubric rubric) {
     String reason =
         part.passed()
             ? ""
-            : "  " + GradeText.why(part, rubric.hints()).lines().findFirst().orElse("");
+            : "  " + GradeText.failureSummary(part, rubric.hints()).lines().findFirst().orElse("");
     return "%s  %-10s %3d / %-3d  %s%s"
         .formatted(
             part.passed() ? "ok  " : "FAIL",

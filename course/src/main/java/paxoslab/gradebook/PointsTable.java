@@ -1,6 +1,6 @@
 package paxoslab.gradebook;
 
-import static paxoslab.report.ScoredBug.counted;
+import static paxoslab.report.ScoredBug.formatCount;
 
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -30,7 +30,7 @@ final class PointsTable {
   }
 
   private String formatTime(@Nullable Instant time) {
-    return time == null ? "unknown" : rubric.zone().text(time);
+    return time == null ? "unknown" : rubric.zone().format(time);
   }
 
   /**
@@ -39,9 +39,9 @@ final class PointsTable {
    * @param members the grades of the submission's authors; each gets a sum if they differ
    * @param sumLabel the label of the sum
    */
-  String of(List<Grade> members, String sumLabel) {
+  String render(List<Grade> members, String sumLabel) {
     GradeResult result = members.get(0).result();
-    int testCount = result.lessons();
+    int testCount = result.testCount();
     addRow("", testCount == 1 ? "The test" : "All " + testCount + " tests", result.points());
     int number = 1;
     for (GradedBug bug : result.bugs()) {
@@ -51,7 +51,7 @@ final class PointsTable {
     if (!notRun.isEmpty()) {
       long testsNotRun = notRun.stream().map(PartResult::lesson).distinct().count();
       int points = notRun.stream().mapToInt(PartResult::points).sum();
-      addRow("", counted(testsNotRun, "test") + " not run", minus(points));
+      addRow("", formatCount(testsNotRun, "test") + " not run", minus(points));
     }
     boolean membersAgree =
         members.stream()
@@ -62,7 +62,7 @@ final class PointsTable {
     if (membersAgree) {
       addSumRows(members.get(0), sumLabel);
     } else {
-      members.forEach(member -> addSumRows(member, Html.text(member.student().name())));
+      members.forEach(member -> addSumRows(member, GradeHtml.escape(member.student().name())));
     }
     return "<table class=\"adds\">\n" + rows + "</table>\n";
   }
@@ -73,29 +73,32 @@ final class PointsTable {
       addLateRow(grade);
     }
     for (PointChange change : grade.changes()) {
-      addRow("", HtmlTable.two("Changed by the staff", change.reason()), change.signed());
+      addRow(
+          "",
+          HtmlTable.withSubtitle("Changed by the staff", change.reason()),
+          change.signedPoints());
     }
     addRow("sum", sumLabel, grade.scoreText());
   }
 
   private void addBugRow(int number, GradedBug bug) {
     String location = bug.line(hints);
-    String failedTests = counted(bug.lessonIds().size(), "test");
+    String failedTests = formatCount(bug.lessonIds().size(), "test");
     String linkText = bug.isUnwritten() ? "See the tests" : "See how it happened";
     addRow(
         "cause",
         "<span class=\"no\">%d</span><span class=\"short\">%s</span><small>%s. %s</small>"
             .formatted(
                 number,
-                Html.text(bug.failure().text()),
-                failedTests + (location.isEmpty() ? "" : ", " + Html.text(location)),
+                GradeHtml.escape(bug.failure().text()),
+                failedTests + (location.isEmpty() ? "" : ", " + GradeHtml.escape(location)),
                 BugHtml.link(number, linkText)),
         minus(bug.lost()));
   }
 
   static String lateCost(Grade grade) {
     return BigDecimal.valueOf(grade.result().earned())
-        .subtract(grade.inTime())
+        .subtract(grade.pointsAfterPenalty())
         .stripTrailingZeros()
         .toPlainString();
   }
@@ -106,7 +109,7 @@ final class PointsTable {
         "",
         "%s late<small>Due %s; handed in %s.</small><small>%s</small>"
             .formatted(
-                counted(grade.daysLate(), "day"),
+                formatCount(grade.daysLate(), "day"),
                 formatTime(grade.due()),
                 formatTime(grade.student().submitted()),
                 explainPenalty(grade, cost)),
@@ -120,16 +123,17 @@ final class PointsTable {
   private String explainPenalty(Grade grade, String cost) {
     LatePolicy late = rubric.late();
     int days = grade.daysLate();
-    if (days > late.mostDays()) {
-      return "More than %s late earns nothing.".formatted(counted(late.mostDays(), "day"));
+    if (days > late.maxDays()) {
+      return "More than %s late earns nothing.".formatted(formatCount(late.maxDays(), "day"));
     }
     int freeDays = Math.min(days, late.freeDaysOf(grade.student()));
-    String penalizedDays = counted(days - freeDays, "day");
+    String penalizedDays = formatCount(days - freeDays, "day");
     String calculation =
         freeDays == 0
             ? penalizedDays
             : "%s − %s = %s"
-                .formatted(counted(days, "day"), counted(freeDays, "free day"), penalizedDays);
+                .formatted(
+                    formatCount(days, "day"), formatCount(freeDays, "free day"), penalizedDays);
     int percent = Math.min(100, (days - freeDays) * late.percentPerDay());
     return "%s, at %d%% a day: %d%% of %d is %s."
         .formatted(calculation, late.percentPerDay(), percent, grade.result().earned(), cost);

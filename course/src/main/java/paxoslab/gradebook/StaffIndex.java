@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import paxoslab.course.results.GradeResult.Failing;
+import paxoslab.course.results.GradeResult.PartFailure;
 import paxoslab.course.results.GradeResult.PartResult;
 import paxoslab.course.results.GradeResult.Status;
 import paxoslab.course.rubric.CourseRubric;
@@ -23,10 +23,10 @@ import paxoslab.report.ScoredBug;
  * Renders the staff's overview page for one lab: the distribution of scores, the hardest tests, the
  * violated rules, and a link to each submission's page.
  *
- * @param students one grade per student
+ * @param studentGrades one grade per student
  * @param grades one grade per submission, so that a team counts once in the statistics
  */
-record StaffIndex(CourseRubric rubric, List<Grade> students, List<Grade> grades) {
+record StaffIndex(CourseRubric rubric, List<Grade> studentGrades, List<Grade> grades) {
   private static final int HISTOGRAM_BARS = 10;
   private static final int MAX_HARDEST_TESTS = 20;
 
@@ -47,26 +47,29 @@ record StaffIndex(CourseRubric rubric, List<Grade> students, List<Grade> grades)
             + "</div>\n"
             + section("Submissions", submissions());
     String assignment = rubric.assignment();
-    return Html.page(assignment + ": results", "for the staff", assignment, keyFigures(), main);
+    return GradeHtml.page(
+        assignment + ": results", "for the staff", assignment, keyFigures(), main);
   }
 
   private static String section(String title, String content) {
-    return "<section><h2>" + Html.text(title) + "</h2>\n" + content + "</section>\n";
+    return "<section><h2>" + GradeHtml.escape(title) + "</h2>\n" + content + "</section>\n";
   }
 
   private String keyFigures() {
     long passedAll =
-        grades.stream().filter(grade -> grade.passed() == grade.result().parts().size()).count();
+        grades.stream()
+            .filter(grade -> grade.partsPassed() == grade.result().parts().size())
+            .count();
     String median = Grade.median(grades).map(points -> " · median " + points).orElse("");
     return "<p>%s%s · %d passed everything</p>\n"
-        .formatted(ScoredBug.counted(grades.size(), "submission"), median, passedAll);
+        .formatted(ScoredBug.formatCount(grades.size(), "submission"), median, passedAll);
   }
 
   private String gradedLabNotes() {
     return grades.stream()
-        .map(grade -> GradeText.graded(grade.result()))
+        .map(grade -> GradeText.describeLab(grade.result()))
         .distinct()
-        .map(Html::note)
+        .map(GradeHtml::note)
         .collect(Collectors.joining());
   }
 
@@ -79,14 +82,16 @@ record StaffIndex(CourseRubric rubric, List<Grade> students, List<Grade> grades)
             .collect(Collectors.joining("; "));
     return reasons.isEmpty()
         ? ""
-        : alertSection("Sandbox warning", "<p>" + Html.text(reasons) + ".</p>");
+        : alertSection("Sandbox warning", "<p>" + GradeHtml.escape(reasons) + ".</p>");
   }
 
   private String incompleteGradings() {
     String items =
         grades.stream()
             .filter(grade -> grade.result().status() != Status.GRADED)
-            .map(grade -> "<li>" + link(grade) + ": " + Html.text(grade.comment()) + "</li>\n")
+            .map(
+                grade ->
+                    "<li>" + link(grade) + ": " + GradeHtml.escape(grade.comment()) + "</li>\n")
             .collect(Collectors.joining());
     return items.isEmpty() ? "" : alertSection("Not graded in full", "<ul>\n" + items + "</ul>");
   }
@@ -108,7 +113,7 @@ record StaffIndex(CourseRubric rubric, List<Grade> students, List<Grade> grades)
       String from = bar * 100 / HISTOGRAM_BARS + " % to ";
       String to =
           bar == HISTOGRAM_BARS - 1 ? "100 %" : "below " + (bar + 1) * 100 / HISTOGRAM_BARS + " %";
-      table.row(from + to, HtmlTable.bar(counts[bar], maxCount), String.valueOf(counts[bar]));
+      table.addRow(from + to, HtmlTable.bar(counts[bar], maxCount), String.valueOf(counts[bar]));
     }
     return table.html();
   }
@@ -148,8 +153,8 @@ record StaffIndex(CourseRubric rubric, List<Grade> students, List<Grade> grades)
             .toList();
     HtmlTable table = new HtmlTable("bars", "test", "failed by", "of those run");
     for (TestTally test : hardest) {
-      table.row(
-          HtmlTable.two(test.id, test.title),
+      table.addRow(
+          HtmlTable.withSubtitle(test.id, test.title),
           HtmlTable.bar(test.failed.size(), test.ran.size()),
           test.failed.size() + " of " + test.ran.size());
     }
@@ -167,7 +172,7 @@ record StaffIndex(CourseRubric rubric, List<Grade> students, List<Grade> grades)
     Set<String> attested = new HashSet<>();
     for (Grade grade : grades) {
       for (PartResult part : grade.result().parts()) {
-        Failing failure = part.failure();
+        PartFailure failure = part.failure();
         if (failure != null) {
           violatorsByRule
               .computeIfAbsent(failure.rule(), rule -> new TreeMap<>())
@@ -189,8 +194,8 @@ record StaffIndex(CourseRubric rubric, List<Grade> students, List<Grade> grades)
           violators.stream()
               .map(StaffIndex::link)
               .collect(Collectors.joining(", ", "<small>", "</small>"));
-      table.row(
-          HtmlTable.two(id, descriptions.getOrDefault(id, ""))
+      table.addRow(
+          HtmlTable.withSubtitle(id, descriptions.getOrDefault(id, ""))
               + (attested.contains(id) ? " <em>attested</em>" : ""),
           HtmlTable.bar(violators.size(), grades.size()) + links,
           String.valueOf(violators.size()));
@@ -203,10 +208,10 @@ record StaffIndex(CourseRubric rubric, List<Grade> students, List<Grade> grades)
     for (Grade grade : grades) {
       String name = grade.student().name().equals(grade.name()) ? "" : grade.student().name();
       List<Grade> members =
-          students.stream().filter(member -> member.name().equals(grade.name())).toList();
-      table.row(
-          link(grade) + (name.isEmpty() ? "" : "<small>" + Html.text(name) + "</small>"),
-          Html.text(grade.comment()),
+          studentGrades.stream().filter(member -> member.name().equals(grade.name())).toList();
+      table.addRow(
+          link(grade) + (name.isEmpty() ? "" : "<small>" + GradeHtml.escape(name) + "</small>"),
+          GradeHtml.escape(grade.comment()),
           (grade.isFinal() ? GradeText.scores(members) : "open") + " / " + grade.result().points());
     }
     return table.html();
@@ -214,6 +219,6 @@ record StaffIndex(CourseRubric rubric, List<Grade> students, List<Grade> grades)
 
   private static String link(Grade grade) {
     return "<a href=\"staff/%s.html\">%s</a>"
-        .formatted(Html.link(grade.name()), Html.text(grade.name()));
+        .formatted(GradeHtml.urlEncode(grade.name()), GradeHtml.escape(grade.name()));
   }
 }

@@ -26,9 +26,10 @@ import paxoslab.course.results.ResultFolder;
  *
  * @param name the name of the stage's folder
  * @param scores each student's score, which is empty while their grade is on hold
- * @param most the stage's maximum points
+ * @param maxPoints the stage's maximum points
  */
-public record StageSum(String name, Map<Student, Optional<BigDecimal>> scores, BigDecimal most) {
+public record StageSum(
+    String name, Map<Student, Optional<BigDecimal>> scores, BigDecimal maxPoints) {
   private static final List<String> COLUMNS =
       List.of("submission", "name", "email", "score", "points");
 
@@ -44,13 +45,14 @@ public record StageSum(String name, Map<Student, Optional<BigDecimal>> scores, B
       throws IOException {
     List<StageSum> stages = read(folders);
     List<String> header = new ArrayList<>(List.of("name", "email"));
-    stages.forEach(stage -> header.add(stage.name + " of " + stage.most));
+    stages.forEach(stage -> header.add(stage.name + " of " + stage.maxPoints));
     header.add(
-        "sum of " + stages.stream().map(StageSum::most).reduce(BigDecimal.ZERO, BigDecimal::add));
+        "sum of "
+            + stages.stream().map(StageSum::maxPoints).reduce(BigDecimal.ZERO, BigDecimal::add));
     CsvTable sums = new CsvTable().row(header);
     // Register the students of all stages first, because a later stage may show that two records
     // are the same person.
-    stages.forEach(stage -> people.people(List.copyOf(stage.scores.keySet())));
+    stages.forEach(stage -> people.addPeople(List.copyOf(stage.scores.keySet())));
     List<Map<Integer, Optional<BigDecimal>>> scores = new ArrayList<>();
     for (StageSum stage : stages) {
       scores.add(stage.scoresByPerson(people));
@@ -71,12 +73,12 @@ public record StageSum(String name, Map<Student, Optional<BigDecimal>> scores, B
       row.add(isOpen ? CourseTotal.OPEN : sum.toPlainString());
       sums.row(row);
     }
-    return new ExportFiles(results).file("sum.csv", sums.forExcel());
+    return new ExportFiles(results).writeFile("sum.csv", sums.bytesForExcel());
   }
 
   /** This stage's scores by {@link Student#person} number. */
   private Map<Integer, Optional<BigDecimal>> scoresByPerson(CoursePeople people) {
-    Iterator<Integer> personNumbers = people.people(List.copyOf(scores.keySet())).iterator();
+    Iterator<Integer> personNumbers = people.addPeople(List.copyOf(scores.keySet())).iterator();
     Map<Integer, Optional<BigDecimal>> byPerson = new LinkedHashMap<>();
     scores.values().forEach(score -> byPerson.put(personNumbers.next(), score));
     return byPerson;
@@ -90,9 +92,9 @@ public record StageSum(String name, Map<Student, Optional<BigDecimal>> scores, B
       if (!Files.isRegularFile(file)) {
         throw new CourseException(file + ": no such file; grade that stage with the format csv");
       }
-      RosterTable table = RosterTable.readTyped(file, COLUMNS::contains);
+      RosterTable table = RosterTable.readHandEdited(file, COLUMNS::contains);
       Path rosterFile = folder.resolve(".roster.csv");
-      Roster roster = Files.isRegularFile(rosterFile) ? Roster.written(rosterFile) : Roster.EMPTY;
+      Roster roster = Files.isRegularFile(rosterFile) ? Roster.readSaved(rosterFile) : Roster.EMPTY;
       Map<Student, Optional<BigDecimal>> scores = new LinkedHashMap<>();
       BigDecimal maxPoints = BigDecimal.ZERO;
       for (RosterTable.Row row : table.rows()) {

@@ -38,9 +38,9 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
    *
    * @param members the grades of the submission's authors
    */
-  String of(List<Grade> members) throws IOException {
+  String render(List<Grade> members) throws IOException {
     List<Grade> visibleGrades =
-        members.stream().map(member -> audience.view(member, rubric)).toList();
+        members.stream().map(member -> audience.visibleGrade(member, rubric)).toList();
     Grade teamGrade = Grade.bySubmission(visibleGrades).get(0);
     GradeResult result = teamGrade.result();
     boolean anyTestRan = result.parts().stream().anyMatch(PartResult::wasRun);
@@ -53,11 +53,11 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
             + details(teamGrade)
             + footer(teamGrade);
     String name = teamGrade.student().name();
-    return Html.page(
+    return GradeHtml.page(
         rubric.assignment() + ": " + name,
         rubric.assignment() + " · " + name + (audience.staff() ? " · for the staff" : ""),
         "%s of %d points".formatted(GradeText.scores(visibleGrades), result.points()),
-        "<p>" + Html.text(summary(visibleGrades)) + "</p>\n",
+        "<p>" + GradeHtml.escape(summary(visibleGrades)) + "</p>\n",
         main);
   }
 
@@ -66,7 +66,7 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
     // Only the staff see the details of a grader crash.
     boolean showsReason = audience.staff() || result.status() != Status.CRASHED;
     return showsReason && result.reason() != null
-        ? "<pre>" + Html.text(result.reason()) + "</pre>\n"
+        ? "<pre>" + GradeHtml.escape(result.reason()) + "</pre>\n"
         : "";
   }
 
@@ -77,8 +77,8 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
             : " A failed test counts once, under the first bug that it hit.";
     String sumLabel = audience.staff() ? "Points" : "Your points";
     return "<h2>How the points add up</h2>\n"
-        + Html.note(GradeText.graded(result) + countingNote)
-        + new PointsTable(rubric, audience.hints(rubric)).of(members, sumLabel);
+        + GradeHtml.note(GradeText.describeLab(result) + countingNote)
+        + new PointsTable(rubric, audience.hints(rubric)).render(members, sumLabel);
   }
 
   /**
@@ -95,15 +95,16 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
           case OUT_OF_TIME -> "This submission ran out of time. " + grade.result().headline();
           case GRADED -> grade.result().headline();
         };
-    String late = ScoredBug.counted(grade.daysLate(), "day");
-    boolean hasSamePenalty = members.stream().map(Grade::inTime).distinct().count() == 1;
-    return grade.reduced() && hasSamePenalty
+    String late = ScoredBug.formatCount(grade.daysLate(), "day");
+    boolean hasSamePenalty =
+        members.stream().map(Grade::pointsAfterPenalty).distinct().count() == 1;
+    return grade.hasLatePenalty() && hasSamePenalty
         ? "%s Handing in %s late cost %s.".formatted(headline, late, PointsTable.lateCost(grade))
         : headline;
   }
 
   private static String onHoldNotice(List<Grade> members) {
-    if (members.stream().anyMatch(member -> !member.unreadDates().isEmpty())) {
+    if (members.stream().anyMatch(member -> !member.unreadableDates().isEmpty())) {
       return "<p><b>This is not a grade yet: the staff must first check its dates.</b></p>\n";
     }
     return members.stream().allMatch(member -> member.student().doubt().isEmpty())
@@ -121,8 +122,8 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
                 visibility ->
                     visibility == Visibility.AFTER_DUE_DATE && !audience.sees(visibility));
     return hasHiddenResults && closes != null
-        ? Html.note(
-            "More is shown after " + rubric.zone().text(closes) + ", when submissions close.")
+        ? GradeHtml.note(
+            "More is shown after " + rubric.zone().format(closes) + ", when submissions close.")
         : "";
   }
 
@@ -132,7 +133,7 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
     int number = 1;
     BugHtml bugs = new BugHtml(audience.hints(rubric), audience.staff(), results);
     for (GradedBug bug : result.bugs()) {
-      out.append(bugs.of(grade, number++, bug));
+      out.append(bugs.render(grade, number++, bug));
     }
     out.append(collapsedSection("All tests", testTable(result)));
     out.append(collapsedSection("Warnings, which cost no points", warningList(result)));
@@ -150,7 +151,8 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
     Stream<String> rules =
         result.parts().stream().flatMap(part -> part.advice().stream()).distinct().sorted();
     return bulletList(
-        rules.map(id -> HtmlTable.two(Rules.find(id).map(RuleEntry::sentence).orElse(id), id)));
+        rules.map(
+            id -> HtmlTable.withSubtitle(Rules.find(id).map(RuleEntry::sentence).orElse(id), id)));
   }
 
   /** Lists the notes on submitted files that the grader ignored or repaired. */
@@ -159,7 +161,7 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
     return bulletList(
             notes.stream()
                 .limit(MAX_FILE_NOTES)
-                .map(note -> "<code>" + Html.text(note) + "</code>"))
+                .map(note -> "<code>" + GradeHtml.escape(note) + "</code>"))
         + (omitted > 0 ? "<p>and " + omitted + " more</p>\n" : "");
   }
 
@@ -175,16 +177,18 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
         .leaderboard()
         .forEach(
             measure ->
-                out.append(Html.text(measure.name()))
+                out.append(GradeHtml.escape(measure.name()))
                     .append(": ")
                     .append(measure.value())
                     .append(". "));
-    out.append("Submission ").append(Html.text(grade.name())).append(", graded by Paxos Lab ");
-    out.append(Html.text(grade.result().basis().lab())).append(".");
+    out.append("Submission ")
+        .append(GradeHtml.escape(grade.name()))
+        .append(", graded by Paxos Lab ");
+    out.append(GradeHtml.escape(grade.result().inputs().lab())).append(".");
     String sandbox = grade.result().sandbox();
     // Students must not learn how the grading machine is protected.
     if (sandbox != null && audience.staff()) {
-      out.append(" Sandbox: ").append(Html.text(sandbox)).append(".");
+      out.append(" Sandbox: ").append(GradeHtml.escape(sandbox)).append(".");
     }
     return out.append("</footer>\n").toString();
   }
@@ -197,12 +201,12 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
             (topic, parts) -> {
               int earned = earned(parts);
               int points = points(parts);
-              table.row(
-                  Html.text(parts.get(0).heading()),
+              table.addRow(
+                  GradeHtml.escape(parts.get(0).heading()),
                   HtmlTable.bar(earned, points),
                   earned + " of " + points);
             });
-    String testCount = ScoredBug.counted(result.lessons(), "test");
+    String testCount = ScoredBug.formatCount(result.testCount(), "test");
     return "<h2>What works: %d of %s</h2>\n".formatted(result.testsPassed(), testCount)
         + table.html();
   }
@@ -213,10 +217,10 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
         .byTopic()
         .forEach(
             (topic, parts) -> {
-              table.head(parts.get(0).heading(), earned(parts) + " / " + points(parts));
+              table.addGroupHeading(parts.get(0).heading(), earned(parts) + " / " + points(parts));
               parts.forEach(part -> addTestRow(table, result, part));
             });
-    String rerunCommand = GradeText.again(audience.staff(), "ID", "SEED");
+    String rerunCommand = GradeText.rerunCommand(audience.staff(), "ID", "SEED");
     boolean hasFailure = result.parts().stream().anyMatch(part -> part.failure() != null);
     String rerunNote =
         hasFailure
@@ -227,15 +231,15 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
         "attested: these %d points can't be verified from messages; they rely on reports from the process that runs the submission.";
     return rerunNote
         + table.html()
-        + (attestedPoints == 0 ? "" : Html.note(attestedNote.formatted(attestedPoints)));
+        + (attestedPoints == 0 ? "" : GradeHtml.note(attestedNote.formatted(attestedPoints)));
   }
 
   private static void addTestRow(HtmlTable table, GradeResult result, PartResult part) {
     String secret = part.part() == SeedKind.SECRET ? " <em>secret seeds</em>" : "";
     String attested = part.attested() ? " <em>attested</em>" : "";
-    table.row(
-        Html.text(part.lesson()),
-        Html.text(part.title()) + secret + attested + failureNote(result, part),
+    table.addRow(
+        GradeHtml.escape(part.lesson()),
+        GradeHtml.escape(part.title()) + secret + attested + failureNote(result, part),
         part.earned() + " / " + part.points());
   }
 

@@ -17,9 +17,9 @@ import paxoslab.course.results.ResultFolder;
 import paxoslab.course.rubric.CourseLabs;
 import paxoslab.course.rubric.CourseRubric;
 import paxoslab.course.versions.AttemptDetector;
-import paxoslab.course.versions.CourseTables;
-import paxoslab.course.versions.CourseTables.Use;
 import paxoslab.course.versions.InspectedSubmission;
+import paxoslab.course.versions.UploadPlanner;
+import paxoslab.course.versions.UploadPlanner.Upload;
 
 /**
  * The labs that {@code ./lab grade} grades into one results folder.
@@ -46,8 +46,8 @@ public record Course(
   }
 
   /** The rubric and options that earlier commands saved in the top folder. */
-  public SavedGradingInputs saved() {
-    return hasTotal() ? new SavedGradingInputs(results) : labs.get(0).saved();
+  public SavedGradingInputs savedInputs() {
+    return hasTotal() ? new SavedGradingInputs(results) : labs.get(0).savedInputs();
   }
 
   /** Each lab's rubric by its key, in course order. */
@@ -69,15 +69,15 @@ public record Course(
   /**
    * Loads the list of people from {@link #results}, or from another folder with the same layout.
    */
-  CoursePeople people(ResultFolder folder) throws IOException {
+  CoursePeople loadPeople(ResultFolder folder) throws IOException {
     Map<String, ResultFolder> folders = new LinkedHashMap<>();
-    labs.forEach(lab -> folders.put(lab.key(), lab.in(folder)));
-    return CoursePeople.in(folder, folders, new SavedWorksheets(folder).all());
+    labs.forEach(lab -> folders.put(lab.key(), lab.folderIn(folder)));
+    return CoursePeople.load(folder, folders, new SavedWorksheets(folder).all());
   }
 
   public boolean hasResults(ResultFolder folder) throws IOException {
     for (CourseLab lab : labs) {
-      if (!lab.in(folder).names().isEmpty()) {
+      if (!lab.folderIn(folder).names().isEmpty()) {
         return true;
       }
     }
@@ -96,25 +96,28 @@ public record Course(
             .filter(CourseLab::isChosen)
             .map(lab -> new AttemptDetector(lab.name(), lab.assignment().lab()))
             .toList();
-    return InspectedSubmission.all(detectors, submissions);
+    return InspectedSubmission.inspectAll(detectors, submissions);
   }
 
   /**
    * Matches each assignment in the saved Moodle and Canvas worksheets to the labs whose points it
    * gets.
    */
-  List<Use> uploads(CoursePeople people) throws IOException {
+  List<Upload> uploads(CoursePeople people) throws IOException {
     List<Worksheet> sheets = new SavedWorksheets(results).all();
     if (!hasTotal()) {
       Map<Worksheet.Platform, Worksheet> newest = new LinkedHashMap<>();
       sheets.forEach(sheet -> newest.putIfAbsent(sheet.platform(), sheet));
       return newest.values().stream()
-          .map(sheet -> new Use(sheet.of(rubric.assignment()), List.of(CourseLab.SINGLE_LAB_KEY)))
+          .map(
+              sheet ->
+                  new Upload(
+                      sheet.forAssignment(rubric.assignment()), List.of(CourseLab.SINGLE_LAB_KEY)))
           .toList();
     }
 
     BigDecimal maxTotal = BigDecimal.valueOf(labs.stream().mapToInt(CourseLab::weight).sum());
-    return new CourseTables(people, rubric.assignment(), rubrics(), maxTotal).uses(sheets);
+    return new UploadPlanner(people, rubric.assignment(), rubrics(), maxTotal).plan(sheets);
   }
 
   /**
@@ -123,10 +126,10 @@ public record Course(
    */
   Map<String, Optional<Integer>> savedWeights() throws IOException {
     Map<String, Optional<Integer>> weights = new LinkedHashMap<>();
-    Optional<Path> previousRubric = saved().rubric();
+    Optional<Path> previousRubric = savedInputs().rubric();
     if (previousRubric.isPresent()) {
       for (Map.Entry<String, Optional<Integer>> lab :
-          CourseLabs.in(previousRubric.get()).weights().entrySet()) {
+          CourseLabs.read(previousRubric.get()).weights().entrySet()) {
         // A rubric may write the one-letter names of the Paxos parts in lower case.
         String name =
             lab.getKey().length() == 1 ? lab.getKey().toUpperCase(Locale.ROOT) : lab.getKey();

@@ -39,10 +39,10 @@ public record CourseLab(
    */
   public interface Options {
     /** The tests, seeds and limits with which submissions are graded. */
-    GradingSettings job() throws IOException;
+    GradingSettings settings() throws IOException;
 
     /** Reads another rubric file for this lab. */
-    CourseRubric rubric(Path file) throws IOException;
+    CourseRubric readRubric(Path file) throws IOException;
 
     /** The ids of all tests that the course could grade. */
     List<String> knownTests();
@@ -68,16 +68,16 @@ public record CourseLab(
   }
 
   /** This lab's folder within another results folder of the same course, such as a shard's. */
-  public ResultFolder in(ResultFolder top) {
+  public ResultFolder folderIn(ResultFolder top) {
     return isGradedAlone() ? top : top.lab(key);
   }
 
-  SavedGradingInputs saved() {
+  SavedGradingInputs savedInputs() {
     return new SavedGradingInputs(results, name());
   }
 
   /** Selects the submissions that contain this lab; none if the command doesn't grade this lab. */
-  List<SubmissionId> select(List<InspectedSubmission> submissions) {
+  List<SubmissionId> selectSubmissions(List<InspectedSubmission> submissions) {
     return submissions.stream()
         .filter(submission -> isChosen && submission.labs().containsKey(key))
         .map(InspectedSubmission::id)
@@ -92,11 +92,11 @@ public record CourseLab(
     Optional<Path> file = new SavedGradingInputs(folder, name()).rubric();
     CourseRubric oldRubric;
     try {
-      oldRubric = file.isPresent() ? options.rubric(file.get()) : CourseRubric.SUITE;
+      oldRubric = file.isPresent() ? options.readRubric(file.get()) : CourseRubric.DEFAULT;
     } catch (CourseException e) {
       // The old rubric names something that no longer exists, so more than points has changed.
       oldRubric = rubric;
     }
-    return new Repricing(options.job(), oldRubric, scope);
+    return new Repricing(options.settings(), oldRubric, scope);
   }
 }

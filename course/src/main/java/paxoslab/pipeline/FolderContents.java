@@ -19,7 +19,7 @@ import paxoslab.course.versions.LabSchedule;
  * disk.
  */
 final class FolderContents {
-  final ResultFolder top;
+  final ResultFolder topFolder;
 
   /** The students, the versions that they submitted, and their personal deadlines. */
   final CourseFacts facts;
@@ -31,11 +31,11 @@ final class FolderContents {
   private final Map<String, ChangesFile> changes = new HashMap<>();
 
   FolderContents(Course course, ResultFolder top) throws IOException {
-    this.top = top;
-    facts = new CourseFacts(course.people(top), new LabSchedule(course.rubrics()));
+    this.topFolder = top;
+    facts = new CourseFacts(course.loadPeople(top), new LabSchedule(course.rubrics()));
     for (CourseLab lab : course.labs()) {
-      stores.put(lab.key(), new ResultStore(lab.in(top), facts, lab.key()));
-      changes.put(lab.key(), new ChangesFile(lab.in(top)));
+      stores.put(lab.key(), new ResultStore(lab.folderIn(top), facts, lab.key()));
+      changes.put(lab.key(), new ChangesFile(lab.folderIn(top)));
     }
   }
 
@@ -48,7 +48,7 @@ final class FolderContents {
   }
 
   /** Computes the grades from the current contents, and returns them by lab key. */
-  Map<String, LabOutcome> outcomes() throws IOException {
+  Map<String, LabOutcome> computeOutcomes() throws IOException {
     Map<String, LabResults> results = new HashMap<>();
     for (Map.Entry<String, ResultStore> store : stores.entrySet()) {
       results.put(store.getKey(), store.getValue().results());
@@ -58,7 +58,7 @@ final class FolderContents {
     return GradeCalculator.calculate(facts, results, rows);
   }
 
-  LabOutcome outcome(CourseLab lab) throws IOException {
-    return Objects.requireNonNull(outcomes().get(lab.key()));
+  LabOutcome computeOutcome(CourseLab lab) throws IOException {
+    return Objects.requireNonNull(computeOutcomes().get(lab.key()));
   }
 }

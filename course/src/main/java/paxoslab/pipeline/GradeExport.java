@@ -23,8 +23,8 @@ import paxoslab.course.results.ResultFolder;
 import paxoslab.course.scores.Grade;
 import paxoslab.course.scores.ScoreChange;
 import paxoslab.course.scores.ScoreHistory;
-import paxoslab.course.versions.CourseTables.Use;
 import paxoslab.course.versions.LabOutcome;
+import paxoslab.course.versions.UploadPlanner.Upload;
 import paxoslab.course.versions.VersionVerdict;
 import paxoslab.gradebook.CourseBook;
 import paxoslab.gradebook.CourseTotal;
@@ -48,35 +48,45 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
    * @param uploads the course's assignments in Moodle or Canvas
    */
   LabGrades writeLab(
-      Course course, CourseLab lab, LabOutcome outcome, FolderContents contents, List<Use> uploads)
+      Course course,
+      CourseLab lab,
+      LabOutcome outcome,
+      FolderContents contents,
+      List<Upload> uploads)
       throws IOException {
     ResultFolder folder = lab.results();
-    lab.saved().keep(outcome.roster());
+    lab.savedInputs().saveRoster(outcome.roster());
     new UngradedList(folder).write(outcome.decisions(VersionVerdict.UNGRADED), lab.rubric().zone());
     if (course.hasTotal()) {
-      CourseBook.removeStale(course.results(), folder, uploads);
+      CourseBook.removeStaleUploads(course.results(), folder, uploads);
     }
 
     List<Worksheet> sheets =
         uploads.stream()
             .filter(upload -> upload.labs().equals(List.of(lab.key())))
-            .map(Use::sheet)
+            .map(Upload::sheet)
             .toList();
     Set<ExportFormat> allFormats = formatsToWrite(folder, sheets);
     Roster roster = withPlatformIds(outcome.roster(), sheets, contents.facts.people);
     List<Grade> grades = withIdsFromRoster(outcome.grades(), roster);
     rememberPublication(course, lab, outcome);
-    boolean isPublished = publish || lab.saved().isPublished();
+    boolean isPublished = publish || lab.savedInputs().isPublished();
 
     Instant now = Instant.now();
     List<ResultFolder> backups = folder.earlier().recent();
-    ScoreHistory history = ScoreHistory.of(folder, backups.isEmpty() ? null : backups.get(0));
+    ScoreHistory history = ScoreHistory.open(folder, backups.isEmpty() ? null : backups.get(0));
     Gradebook book =
         new Gradebook(
-            folder, lab.rubric(), now, isPublished, lab.rubric().closes(roster.students()), sheets);
+            folder,
+            lab.rubric(),
+            now,
+            isPublished,
+            lab.rubric().closingTime(roster.students()),
+            sheets);
     List<Path> files = book.write(allFormats, grades);
     List<ScoreChange> scoreChanges =
-        history.add(grades, lab.rubric().zone().at(now), System.getProperty("user.name"));
+        history.append(
+            grades, lab.rubric().zone().toLocalTime(now), System.getProperty("user.name"));
     folder.earlier().closeRecent();
     return new LabGrades(
         lab,
@@ -93,9 +103,9 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
   /** The requested formats, plus those exported earlier and those of the worksheets' platforms. */
   private Set<ExportFormat> formatsToWrite(ResultFolder folder, List<Worksheet> sheets)
       throws IOException {
-    Set<ExportFormat> allFormats = Gradebook.written(folder);
+    Set<ExportFormat> allFormats = Gradebook.exportedFormats(folder);
     allFormats.addAll(formats);
-    sheets.forEach(sheet -> allFormats.add(ExportFormat.of(sheet.platform())));
+    sheets.forEach(sheet -> allFormats.add(ExportFormat.forPlatform(sheet.platform())));
     return allFormats;
   }
 
@@ -104,8 +114,8 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
       Roster students, List<Worksheet> sheets, CoursePeople people) {
     Roster roster = students;
     for (Worksheet sheet : sheets) {
-      if (sheet.isMoodles() || sheets.size() == 1) {
-        roster = students.numbered(sheet, people);
+      if (sheet.isFromMoodle() || sheets.size() == 1) {
+        roster = students.withIdsFrom(sheet, people);
       }
     }
     return roster;
@@ -132,12 +142,12 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
     boolean isSubmitted =
         course.isLabNamed() || outcome.decisions().stream().anyMatch(version -> !version.isDraft);
     if (publish && lab.isChosen() && isSubmitted) {
-      lab.saved().savePublished();
+      lab.savedInputs().savePublished();
     }
   }
 
   private List<Path> earlierStages(Course course) throws IOException {
-    return stages.isEmpty() ? course.saved().earlierStages() : stages;
+    return stages.isEmpty() ? course.savedInputs().earlierStages() : stages;
   }
 
   /** Throws if the grades of an earlier stage are missing or unreadable. */
@@ -146,7 +156,9 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
       if (stages.isEmpty() && !Files.isDirectory(stage)) {
         throw new CourseException(
             "the earlier stage %s is gone; name byLab folder with --after, or delete %s"
-                .formatted(stage, course.results().root().resolve(SavedGradingInputs.AFTER)));
+                .formatted(
+                    stage,
+                    course.results().root().resolve(SavedGradingInputs.EARLIER_STAGES_FILE)));
       }
     }
     var unused = StageSum.read(earlierStages(course));
@@ -158,13 +170,14 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
     if (folders.isEmpty()) {
       return Optional.empty();
     }
-    course.saved().saveEarlierStages(folders);
+    course.savedInputs().saveEarlierStages(folders);
     folders.add(course.results().root());
     return Optional.of(StageSum.write(course.results(), folders, people));
   }
 
   /** Adds up each student's labs. */
-  CourseBook total(Course course, List<LabGrades> labs, CoursePeople people, List<Use> uploads) {
+  CourseBook buildCourseBook(
+      Course course, List<LabGrades> labs, CoursePeople people, List<Upload> uploads) {
     Map<Integer, Map<String, Grade>> byPerson = new LinkedHashMap<>();
     Set<Grade> partlyHidden = new HashSet<>();
     for (LabGrades lab : labs) {
@@ -172,7 +185,7 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
         byPerson
             .computeIfAbsent(grade.student().person(), person -> new HashMap<>())
             .put(lab.lab().key(), grade);
-        if (!lab.book().isWhole(grade)) {
+        if (!lab.book().isFullyVisible(grade)) {
           partlyHidden.add(grade);
         }
       }
@@ -188,7 +201,7 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
     for (CourseLab lab : course.labs()) {
       Instant due = lab.rubric().due();
       String futureDueDay =
-          due == null || due.isBefore(Instant.now()) ? null : course.rubric().zone().day(due);
+          due == null || due.isBefore(Instant.now()) ? null : course.rubric().zone().formatDay(due);
       columns.add(
           new CourseTotal.Lab(
               lab.name(), lab.title(), BigDecimal.valueOf(lab.weight()), futureDueDay));
@@ -199,6 +212,6 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
         new CourseTotal(columns, rows),
         partlyHidden,
         uploads,
-        people::person);
+        people::findPerson);
   }
 }

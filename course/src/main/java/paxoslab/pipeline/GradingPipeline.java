@@ -19,12 +19,12 @@ import paxoslab.course.people.SavedWorksheets;
 import paxoslab.course.people.Worksheet;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.versions.CourseFacts;
-import paxoslab.course.versions.CourseTables.Use;
 import paxoslab.course.versions.Delivery;
 import paxoslab.course.versions.DeliveryRecorder;
 import paxoslab.course.versions.InspectedSubmission;
 import paxoslab.course.versions.LabOutcome;
 import paxoslab.course.versions.SubmissionId;
+import paxoslab.course.versions.UploadPlanner.Upload;
 import paxoslab.gradebook.CourseBook;
 
 /**
@@ -94,7 +94,9 @@ public final class GradingPipeline implements Closeable {
       // The roster may be a platform's worksheet. For a single lab, select its assignment now,
       // because that throws if the worksheet has no suitable one.
       Worksheet.read(file)
-          .map(sheet -> course.hasTotal() ? sheet : sheet.of(course.rubric().assignment()))
+          .map(
+              sheet ->
+                  course.hasTotal() ? sheet : sheet.forAssignment(course.rubric().assignment()))
           .ifPresent(worksheets::add);
     }
     new DeliveryRecorder(contents.facts, delivery, roster, course.namedLab()).record();
@@ -112,7 +114,7 @@ public final class GradingPipeline implements Closeable {
   }
 
   /** The labs that have a submission or a folder. */
-  List<CourseLab> begunLabs() {
+  List<CourseLab> activeLabs() {
     return course.labs().stream()
         .filter(lab -> lab.results().exists() || !contents.facts.submissions(lab.key()).isEmpty())
         .toList();
@@ -128,13 +130,13 @@ public final class GradingPipeline implements Closeable {
   void commit(Repricing.Scope repricingScope) throws IOException {
     // Read the old rubrics before the new ones overwrite them.
     Map<CourseLab, Repricing> repricings = new LinkedHashMap<>();
-    for (CourseLab lab : begunLabs()) {
+    for (CourseLab lab : activeLabs()) {
       repricings.put(lab, lab.repricing(lab.results(), repricingScope));
     }
     checkManualChanges();
     export.checkStages(course);
 
-    for (CourseLab lab : begunLabs()) {
+    for (CourseLab lab : activeLabs()) {
       if (course.hasTotal()) {
         locks.add(lab.results().lock());
       }
@@ -143,11 +145,11 @@ public final class GradingPipeline implements Closeable {
     handedIn.commit(listener::note);
     contents.facts.save(course.results());
     for (Worksheet sheet : worksheets) {
-      new SavedWorksheets(course.results()).keep(sheet);
+      new SavedWorksheets(course.results()).save(sheet);
     }
     if (course.hasTotal()) {
       listener.weightsReplaced(course.savedWeights());
-      course.saved().saveRubric(course.rubricFile());
+      course.savedInputs().saveRubric(course.rubricFile());
     }
     for (Map.Entry<CourseLab, Repricing> entry : repricings.entrySet()) {
       CourseLab lab = entry.getKey();
@@ -155,7 +157,7 @@ public final class GradingPipeline implements Closeable {
       if (repricing.changesOnlyPoints() && contents.store(lab).reprice(repricing)) {
         listener.note(lab.title() + ": the rubric changes only points, so no test is run again");
       }
-      lab.options().save(lab.saved());
+      lab.options().save(lab.savedInputs());
       contents.changes(lab).save();
     }
   }
@@ -172,7 +174,7 @@ public final class GradingPipeline implements Closeable {
               .formatted(misplaced, ResultFolder.LABS, ResultFolder.CHANGES));
     }
     // Computing the grades throws if a row can't be applied.
-    var unused = contents.outcomes();
+    var unused = contents.computeOutcomes();
   }
 
   /**
@@ -181,15 +183,15 @@ public final class GradingPipeline implements Closeable {
    */
   List<LabGrades> writeGrades() throws IOException {
     CourseFacts facts = contents.facts;
-    Map<String, LabOutcome> outcomes = contents.outcomes();
+    Map<String, LabOutcome> outcomes = contents.computeOutcomes();
     // Save where the results will go before moving them, in case the command is interrupted.
     outcomes.forEach(facts::recordResultNames);
     facts.save(course.results());
 
-    List<Use> uploads = course.uploads(facts.people);
+    List<Upload> uploads = course.uploads(facts.people);
     List<LabGrades> labs = new ArrayList<>();
     Map<SubmissionId, InspectedSubmission> notGraded = new LinkedHashMap<>(delivered);
-    for (CourseLab lab : begunLabs()) {
+    for (CourseLab lab : activeLabs()) {
       LabOutcome outcome = Objects.requireNonNull(outcomes.get(lab.key()));
       contents.store(lab).makeCurrent(outcome.counting());
       LabGrades grades = export.writeLab(course, lab, outcome, contents, uploads);
@@ -200,8 +202,8 @@ public final class GradingPipeline implements Closeable {
     }
     listener.notGraded(List.copyOf(notGraded.values()));
     if (course.hasTotal()) {
-      CourseBook book = export.total(course, labs, facts.people, uploads);
-      CourseBook.removeStale(course.results(), course.results(), uploads);
+      CourseBook book = export.buildCourseBook(course, labs, facts.people, uploads);
+      CourseBook.removeStaleUploads(course.results(), course.results(), uploads);
       listener.totalWritten(book, book.write());
     } else {
       export.writeStageSum(course, facts.people).ifPresent(listener::stageSumWritten);

@@ -18,8 +18,8 @@ import paxoslab.gradebook.Gradebook;
  * @param results the lab's current results, including those from earlier commands
  * @param grades the outcome's grades, with each student's id on the learning platform
  * @param files the exported files and folders
- * @param changed the scores that differ from the previous export
- * @param replaced the backup folders with the results that this command replaced, oldest first
+ * @param scoreChanges the scores that differ from the previous export
+ * @param backups the backup folders with the results that this command replaced, oldest first
  */
 public record LabGrades(
     CourseLab lab,
@@ -29,5 +29,5 @@ public record LabGrades(
     Gradebook book,
     Set<ExportFormat> formats,
     List<Path> files,
-    List<ScoreChange> changed,
-    List<ResultFolder> replaced) {}
+    List<ScoreChange> scoreChanges,
+    List<ResultFolder> backups) {}

@@ -25,7 +25,7 @@ public final class MergedFolders {
   final List<ResultFolder> unrecorded = new ArrayList<>();
 
   /** The target folder's own backups of replaced results ({@code earlier/N}), to be restored. */
-  final List<ResultFolder> earlier = new ArrayList<>();
+  final List<ResultFolder> backups = new ArrayList<>();
 
   private final Course course;
   private final PipelineListener listener;
@@ -48,10 +48,10 @@ public final class MergedFolders {
       if (shards.isEmpty()) {
         throw noResultsError(folder);
       }
-      listener.notAPart(folder);
+      listener.folderWithoutResults(folder);
     }
     boolean hasResults =
-        !shards.isEmpty() || !earlier.isEmpty() || course.hasResults(course.results());
+        !shards.isEmpty() || !backups.isEmpty() || course.hasResults(course.results());
     for (ResultFolder folder : unrecorded) {
       hasResults |= course.hasResults(folder);
     }
@@ -67,14 +67,14 @@ public final class MergedFolders {
   private void classify(ResultFolder folder) throws IOException {
     for (CourseLab lab : course.labs()) {
       boolean isBackup = lab.results().earlier().contains(folder);
-      ResultFolder labFolder = isBackup ? folder : lab.in(folder);
-      for (String name : labFolder.damaged()) {
+      ResultFolder labFolder = isBackup ? folder : lab.folderIn(folder);
+      for (String name : labFolder.damagedSubmissions()) {
         throw new CourseException(
             "%s is damaged; grade %s there again with --regrade %2$s, or delete its folder"
-                .formatted(labFolder.file(name), name));
+                .formatted(labFolder.resultFile(name), name));
       }
       if (isBackup) {
-        earlier.add(folder);
+        backups.add(folder);
         return;
       }
     }

@@ -79,10 +79,10 @@ public final class PartMerge {
     checkIncoming();
 
     pipeline.commit(Repricing.Scope.ALL);
-    for (CourseLab lab : pipeline.begunLabs()) {
+    for (CourseLab lab : pipeline.activeLabs()) {
       restoreBackups(lab);
       if (isNewFolder) {
-        ScoreHistory.merge(lab.results(), folders.unrecorded.stream().map(lab::in).toList());
+        ScoreHistory.merge(lab.results(), folders.unrecorded.stream().map(lab::folderIn).toList());
       }
     }
     for (PartResults results : incoming) {
@@ -93,7 +93,10 @@ public final class PartMerge {
       warnAboutOldPoints(grades);
     }
     for (MergedDownload download : downloads) {
-      download.shards.explain(findMissingResults(download, labs)).forEach(listener::missing);
+      download
+          .shards
+          .groupByShard(findMissingResults(download, labs))
+          .forEach(listener::resultsMissing);
     }
   }
 
@@ -102,11 +105,11 @@ public final class PartMerge {
    */
   private void addRoster(Path roster) throws IOException {
     CoursePeople people = pipeline.contents.facts.people;
-    int knownLines = people.lineCount();
+    int knownLines = people.mentionCount();
     pipeline.add(Delivery.rosterOnly(roster));
     // The list of people only grows, and a person's number is the index of their first line in it.
     List<String> newNames =
-        people.listed().stream()
+        people.peopleOnClassList().stream()
             .filter(person -> person >= knownLines)
             .map(person -> people.student(person).name())
             .toList();
@@ -126,7 +129,7 @@ public final class PartMerge {
         results.addRemaining(part);
       }
     }
-    listener.unrecorded(folders.unrecorded);
+    listener.shardRecordsMissing(folders.unrecorded);
   }
 
   /** Adds the shards' downloads to the pipeline, oldest first, and collects their results. */
@@ -135,18 +138,19 @@ public final class PartMerge {
     Deque<ShardedDownload> newerDownloads = new ArrayDeque<>(ShardedDownload.group(folders.shards));
     while (!newerDownloads.isEmpty()) {
       ShardedDownload download = newerDownloads.removeFirst();
-      Delivery delivery = download.deliver(pipeline, roster);
+      Delivery delivery = download.toDelivery(pipeline, roster);
       // A delivery is the pipeline's input: submissions with the roster that dates them.
       // The user's roster has one submission time per name, which must be that of the newest files.
       // So files that were resubmitted later keep the roster that their shards were given.
       Set<String> resubmitted = roster == null ? Set.of() : download.namesReusedIn(newerDownloads);
       if (!resubmitted.isEmpty()) {
         pipeline.add(
-            delivery.part(
+            delivery.subset(
                 submission -> resubmitted.contains(submission.name()), download.roster()));
       }
       pipeline.add(
-          delivery.part(submission -> !resubmitted.contains(submission.name()), delivery.roster()));
+          delivery.subset(
+              submission -> !resubmitted.contains(submission.name()), delivery.roster()));
       merged.add(
           new MergedDownload(
               download,
@@ -171,7 +175,7 @@ public final class PartMerge {
   private List<PartResults> collectResults(
       List<FolderContents> parts, List<InspectedSubmission> submissions) throws IOException {
     List<PartResults> byLab = new ArrayList<>();
-    for (CourseLab lab : pipeline.begunLabs()) {
+    for (CourseLab lab : pipeline.activeLabs()) {
       PartResults results = new PartResults(lab);
       for (FolderContents part : parts) {
         results.addListed(part, submissions);
@@ -204,7 +208,7 @@ public final class PartMerge {
       if (sample != null) {
         lab.results()
             .requireReplaceable(
-                existing, sample.graded(), sample.basis(), lab.options().knownTests());
+                existing, sample.graded(), sample.inputs(), lab.options().knownTests());
         existing.add(sample);
       }
     }
@@ -217,29 +221,29 @@ public final class PartMerge {
   private void restoreBackups(CourseLab lab) throws IOException {
     Map<String, StoredResult> restored = new TreeMap<>();
     List<ResultImporter> importers = new ArrayList<>();
-    for (ResultFolder backup : folders.earlier) {
+    for (ResultFolder backup : folders.backups) {
       if (lab.results().earlier().contains(backup)) {
         Map<String, String> digests = new HashMap<>();
-        StoredResult.in(backup)
+        StoredResult.readAll(backup)
             .forEach(
                 (name, stored) -> {
                   if (restored.putIfAbsent(name, stored) == null) {
-                    digests.put(name, stored.result().basis().submission());
+                    digests.put(name, stored.result().inputs().submission());
                   }
                 });
         // The roster that was saved with the backup has the submission times of its results.
         SavedGradingInputs savedInputs =
-            Files.exists(backup.roster()) ? new SavedGradingInputs(backup) : lab.saved();
+            Files.exists(backup.rosterFile()) ? new SavedGradingInputs(backup) : lab.savedInputs();
         ResultImporter importer =
             new ResultImporter(pipeline.contents.facts, lab.key(), savedInputs.roster());
         importer.restore(digests, lab.results().names());
         importers.add(importer);
       }
     }
-    pipeline.contents.store(lab).replace(restored);
+    pipeline.contents.store(lab).replaceCurrent(restored);
     // If a student's newer version would still count instead of the restored one, set it aside.
     for (ResultImporter importer : importers) {
-      importer.enforceRestored(pipeline.contents.outcome(lab));
+      importer.enforceRestored(pipeline.contents.computeOutcome(lab));
     }
   }
 
@@ -254,11 +258,13 @@ public final class PartMerge {
     labs.forEach(grades -> relevantByLab.put(grades.lab().key(), grades.outcome().relevantFiles()));
     Set<String> names = new HashSet<>();
     for (PartResults results : download.results) {
-      Map<SubmissionId, StoredResult> stored = pipeline.contents.store(results.lab).all();
-      for (SubmissionId version : results.lab.select(download.submissions)) {
+      Map<SubmissionId, StoredResult> stored =
+          pipeline.contents.store(results.lab).resultsByVersion();
+      for (SubmissionId version : results.lab.selectSubmissions(download.submissions)) {
         boolean hasResult =
             results.found.containsKey(version)
-                || (stored.containsKey(version) && results.fits(stored.get(version).result()));
+                || (stored.containsKey(version)
+                    && results.hasSameSettings(stored.get(version).result()));
         if (!hasResult
             && relevantByLab.getOrDefault(results.lab.key(), Set.of()).contains(version)) {
           names.add(version.name());
@@ -274,7 +280,7 @@ public final class PartMerge {
     List<GradeResult> counting =
         Grade.bySubmission(grades.grades()).stream().map(Grade::result).toList();
     long count =
-        new Repricing(lab.options().job(), lab.rubric(), Repricing.Scope.ALL)
+        new Repricing(lab.options().settings(), lab.rubric(), Repricing.Scope.ALL)
             .countOutdated(counting);
     if (count > 0) {
       listener.warn(

@@ -68,7 +68,7 @@ public record PartRecord(
       @Nullable Path roster)
       throws IOException {
     Set<String> share = new TreeSet<>();
-    shard.of(submissions).forEach(submission -> share.add(submission.name()));
+    shard.select(submissions).forEach(submission -> share.add(submission.name()));
     Instant listed = Instant.now();
     String rosterName = "";
     boolean isReused = course.hasResults(course.results());
@@ -98,7 +98,7 @@ public record PartRecord(
   /** Writes the record, and a copy of the shard's roster. */
   void begin(ResultFolder folder, @Nullable Path rosterFile) throws IOException {
     if (rosterFile != null) {
-      WholeFile.writeSafely(
+      WholeFile.writeDurably(
           folder.root().resolve(ROSTER_FOLDER).resolve(roster), Files.readAllBytes(rosterFile));
     }
     write(folder);
@@ -128,7 +128,7 @@ public record PartRecord(
   }
 
   private void write(ResultFolder folder) throws IOException {
-    WholeFile.writeSafely(
+    WholeFile.writeDurably(
         folder.root().resolve(FILE),
         InstantJson.GSON.toJson(this).getBytes(StandardCharsets.UTF_8));
   }

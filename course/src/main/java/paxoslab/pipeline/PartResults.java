@@ -43,12 +43,12 @@ final class PartResults {
    * complete result wins.
    */
   void addListed(FolderContents part, List<InspectedSubmission> submissions) throws IOException {
-    readRepriced(part, lab.select(submissions))
+    readRepriced(part, lab.selectSubmissions(submissions))
         .forEach(
             (version, stored) -> {
               if (sample == null) {
                 sample = stored.result();
-              } else if (!fits(stored.result())) {
+              } else if (!hasSameSettings(stored.result())) {
                 throw new CourseException(
                     "%s and %s were graded with different labs, rubrics, secret seeds or tests; grade one again"
                         .formatted(sample.submission(), version.name()));
@@ -68,14 +68,14 @@ final class PartResults {
   }
 
   /** True if a result was graded with the same grader, rubric, tests and secret as the sample. */
-  boolean fits(GradeResult result) {
-    return sample == null || sample.basis().differencesTo(result.basis()).isEmpty();
+  boolean hasSameSettings(GradeResult result) {
+    return sample == null || sample.inputs().differencesTo(result.inputs()).isEmpty();
   }
 
   private Map<SubmissionId, StoredResult> readRepriced(
       FolderContents part, Collection<SubmissionId> wanted) throws IOException {
     ResultStore store = part.store(lab);
-    Map<SubmissionId, StoredResult> known = store.all();
+    Map<SubmissionId, StoredResult> known = store.resultsByVersion();
     Map<SubmissionId, StoredResult> results = new LinkedHashMap<>();
     for (SubmissionId version : wanted) {
       Optional<StoredResult> stored =
@@ -83,7 +83,7 @@ final class PartResults {
       stored.ifPresent(result -> results.put(version, result));
     }
     if (!results.isEmpty()) {
-      Repricing repricing = lab.repricing(lab.in(part.top), Repricing.Scope.ALL);
+      Repricing repricing = lab.repricing(lab.folderIn(part.topFolder), Repricing.Scope.ALL);
       if (repricing.changesOnlyPoints()) {
         results.replaceAll((version, stored) -> stored.repriced(repricing));
       }

@@ -42,7 +42,7 @@ public interface PipelineListener {
   default void testsBegin(CourseLab lab) {}
 
   /** Returns a listener for the progress of the next batch of submissions. */
-  default RoundListener round() {
+  default RoundListener newRoundListener() {
     return new RoundListener() {};
   }
 
@@ -68,17 +68,17 @@ public interface PipelineListener {
    * These merged folders don't record which shard they are, so only a roster can show who is
    * missing.
    */
-  default void unrecorded(List<ResultFolder> parts) {}
+  default void shardRecordsMissing(List<ResultFolder> parts) {}
 
   /**
    * A shard's results for these submissions aren't merged, because a shard that started later
    * didn't find the same files.
    */
-  default void superseded(ResultFolder part, List<String> submissions) {}
+  default void submissionsSuperseded(ResultFolder part, List<String> submissions) {}
 
   /** After a merge, some submissions of a shard still have no result. */
-  default void missing(MissingResults results) {}
+  default void resultsMissing(MissingResults results) {}
 
   /** A folder that the user named among the shards to merge is no results folder. */
-  default void notAPart(ResultFolder folder) {}
+  default void folderWithoutResults(ResultFolder folder) {}
 }

@@ -19,7 +19,7 @@ final class RegradeNames {
    * this rejoins names such as {@code Doe, Jane}, trying the longest match first.
    */
   static List<String> resolve(List<String> fragments, List<String> names) {
-    Map<String, String> known = new TreeMap<>(Comparator.comparing(Intake::folded));
+    Map<String, String> known = new TreeMap<>(Comparator.comparing(Intake::foldCase));
     names.forEach(name -> known.put(name, name));
     List<String> found = new ArrayList<>();
     int from = 0;

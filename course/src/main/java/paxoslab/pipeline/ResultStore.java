@@ -67,7 +67,7 @@ final class ResultStore {
     this.otherVersions = folder.otherVersions();
     this.facts = facts;
     this.lab = lab;
-    current.putAll(StoredResult.in(folder));
+    current.putAll(StoredResult.readAll(folder));
     Map<String, GradeResult> results = new HashMap<>();
     current.forEach((name, stored) -> results.put(name, stored.result()));
     new ResultImporter(facts, lab, new SavedGradingInputs(folder).roster())
@@ -103,7 +103,7 @@ final class ResultStore {
   }
 
   /** The result of each version that has one. */
-  Map<SubmissionId, StoredResult> all() throws IOException {
+  Map<SubmissionId, StoredResult> resultsByVersion() throws IOException {
     Map<SubmissionId, String> currentNames = currentNames();
     Map<SubmissionId, StoredResult> results = new LinkedHashMap<>();
     for (SubmissionId version : facts.submissions(lab).keySet()) {
@@ -117,7 +117,7 @@ final class ResultStore {
 
   LabResults results() throws IOException {
     Map<SubmissionId, GradeResult> results = new HashMap<>();
-    all().forEach((version, stored) -> results.put(version, stored.result()));
+    resultsByVersion().forEach((version, stored) -> results.put(version, stored.result()));
     return new LabResults(results, currentNames());
   }
 
@@ -126,7 +126,7 @@ final class ResultStore {
    * release.
    */
   Optional<StoredResult> findByName(SubmissionId version) throws IOException {
-    String indexedName = facts.people.works().place(lab, version.name());
+    String indexedName = facts.people.submissions().resultName(lab, version.name());
     for (String name : List.of(indexedName, version.name())) {
       StoredResult stored = current.get(name);
       if (stored != null && version.produced(stored.result())) {
@@ -183,13 +183,13 @@ final class ResultStore {
    * this version has an archived result, that moves into the slot.
    */
   private Slot prepareOtherSlot(SubmissionId version) throws IOException {
-    Path slot = otherVersions.of(version.name());
+    Path slot = otherVersions.folderOf(version.name());
     Optional<GradeResult> occupant = otherVersions.read(version.name());
     if (occupant.isPresent() && !version.produced(occupant.get())) {
-      String occupantDigest = occupant.get().basis().submission();
-      move(slot, archiveFolder(occupantDigest).of(version.name()));
+      String occupantDigest = occupant.get().inputs().submission();
+      move(slot, archiveFolder(occupantDigest).folderOf(version.name()));
     }
-    Path archived = archiveFolder(version.digest()).of(version.name());
+    Path archived = archiveFolder(version.digest()).folderOf(version.name());
     if (Files.exists(archived) && !Files.exists(slot)) {
       move(archived, slot);
     }
@@ -198,7 +198,7 @@ final class ResultStore {
 
   private static void move(Path result, Path target) throws IOException {
     if (Files.exists(target)) {
-      WrittenFiles.setAside(target);
+      WrittenFiles.renameAsKept(target);
     }
     Files.createDirectories(target.getParent());
     HeldFiles.move(result, target);
@@ -209,7 +209,7 @@ final class ResultStore {
    * stored.
    */
   void add(Map<SubmissionId, StoredResult> incoming) throws IOException {
-    Map<SubmissionId, StoredResult> existing = all();
+    Map<SubmissionId, StoredResult> existing = resultsByVersion();
     Deque<SubmissionId> toCopy = new ArrayDeque<>();
     incoming.forEach(
         (version, candidate) -> {
@@ -231,7 +231,7 @@ final class ResultStore {
    * True if the candidate was graded with other settings than the old result, or is more complete.
    */
   private static boolean supersedes(StoredResult candidate, StoredResult old) {
-    return !old.result().basis().equals(candidate.result().basis())
+    return !old.result().inputs().equals(candidate.result().inputs())
         || old.completeness() < candidate.completeness();
   }
 
@@ -255,7 +255,7 @@ final class ResultStore {
    * true if any result was rewritten.
    */
   boolean reprice(Repricing repricing) throws IOException {
-    Map<SubmissionId, StoredResult> repriced = all();
+    Map<SubmissionId, StoredResult> repriced = resultsByVersion();
     repriced.replaceAll((version, stored) -> stored.repriced(repricing));
     repriced.values().removeIf(stored -> !stored.isRepriced());
     Map<SubmissionId, String> currentNames = currentNames();
@@ -264,12 +264,12 @@ final class ResultStore {
       String name = currentNames.get(entry.getKey());
       if (name == null) {
         ResultFolder.write(
-            ResultFolder.fileIn(entry.getValue().files()), entry.getValue().result());
+            ResultFolder.resultFileIn(entry.getValue().directory()), entry.getValue().result());
       } else {
         repricedCurrent.put(name, entry.getValue());
       }
     }
-    replace(repricedCurrent);
+    replaceCurrent(repricedCurrent);
     return !repriced.isEmpty();
   }
 
@@ -285,7 +285,7 @@ final class ResultStore {
         incoming.put(entry.getKey(), findInOtherVersions(entry.getValue()).orElseThrow());
       }
     }
-    replace(incoming);
+    replaceCurrent(incoming);
   }
 
   /**
@@ -293,7 +293,7 @@ final class ResultStore {
    * another version, it is first copied to {@code other-versions}, because it may count again
    * later.
    */
-  void replace(Map<String, StoredResult> incoming) throws IOException {
+  void replaceCurrent(Map<String, StoredResult> incoming) throws IOException {
     for (Map.Entry<SubmissionId, String> entry : currentNames().entrySet()) {
       SubmissionId version = entry.getKey();
       StoredResult replacement = incoming.get(entry.getValue());

@@ -34,7 +34,7 @@ public final class SavedGradingInputs {
   private static final String NAMED_RUBRIC_FILE = ".rubric-named";
 
   /** A file with the folders that {@code --after} named, one per line. */
-  static final String AFTER = ".after";
+  static final String EARLIER_STAGES_FILE = ".after";
 
   /** An empty file, present once {@code --publish} was given. */
   private static final String PUBLISHED_FILE = ".published";
@@ -56,7 +56,7 @@ public final class SavedGradingInputs {
   public SavedGradingInputs(ResultFolder results, String labName) {
     this.results = results;
     rubric = results.root().resolve(".rubric-" + labName + ".json");
-    roster = results.roster();
+    roster = results.rosterFile();
   }
 
   /** The rubric that the user named for a folder earlier, which overrides the project's default. */
@@ -67,9 +67,9 @@ public final class SavedGradingInputs {
   }
 
   /** Remembers that the user named the rubric. */
-  public void nameRubric() throws IOException {
+  public void markRubricAsNamed() throws IOException {
     String name = String.valueOf(rubric.getFileName());
-    WholeFile.writeSafely(
+    WholeFile.writeDurably(
         results.root().resolve(NAMED_RUBRIC_FILE), name.getBytes(StandardCharsets.UTF_8));
   }
 
@@ -98,7 +98,7 @@ public final class SavedGradingInputs {
   /** Saves the stage's name; null keeps the old one. */
   public void saveStage(@Nullable String name) throws IOException {
     if (name != null) {
-      WholeFile.writeSafely(
+      WholeFile.writeDurably(
           results.root().resolve(STAGE_FILE), name.getBytes(StandardCharsets.UTF_8));
     }
   }
@@ -120,7 +120,7 @@ public final class SavedGradingInputs {
       return isStillValid ? Optional.of(chosen) : Optional.empty();
     }
     // Earlier releases recorded the choice only in the results.
-    return results.all().stream()
+    return results.readAll().stream()
         .flatMap(result -> Stream.ofNullable(result.graded()))
         .filter(graded -> !isStated && graded.isOnOtherPeers())
         .map(GradedPart::paxos)
@@ -130,25 +130,25 @@ public final class SavedGradingInputs {
   /** Saves the base; {@code chosen} is null if the user didn't override the course file. */
   public void saveBase(@Nullable String chosen, String courseBase) throws IOException {
     String lines = (chosen == null ? courseBase : chosen) + "\n" + courseBase + "\n";
-    WholeFile.writeSafely(
+    WholeFile.writeDurably(
         results.root().resolve(BASE_FILE), lines.getBytes(StandardCharsets.UTF_8));
   }
 
   /** Saves the rubric's text; null keeps the old one. */
   public void saveRubric(byte @Nullable [] text) throws IOException {
     if (text != null) {
-      WholeFile.writeSafely(rubric, text);
+      WholeFile.writeDurably(rubric, text);
     }
   }
 
   /** The roster that the last run wrote. */
   Roster roster() throws IOException {
-    return Files.isRegularFile(roster) ? Roster.written(roster) : Roster.EMPTY;
+    return Files.isRegularFile(roster) ? Roster.readSaved(roster) : Roster.EMPTY;
   }
 
-  void keep(Roster students) throws IOException {
+  void saveRoster(Roster students) throws IOException {
     if (!students.students().isEmpty()) {
-      WholeFile.writeSafely(roster, students.csv());
+      WholeFile.writeDurably(roster, students.toCsv());
     }
   }
 
@@ -157,12 +157,12 @@ public final class SavedGradingInputs {
   }
 
   void savePublished() throws IOException {
-    WholeFile.writeSafely(results.root().resolve(PUBLISHED_FILE), new byte[0]);
+    WholeFile.writeDurably(results.root().resolve(PUBLISHED_FILE), new byte[0]);
   }
 
   /** The results folders whose grades {@code sum.csv} adds to this one's, as absolute paths. */
   public List<Path> earlierStages() throws IOException {
-    return read(results, AFTER)
+    return read(results, EARLIER_STAGES_FILE)
         .orElse("")
         .lines()
         .map(line -> results.root().toAbsolutePath().resolve(line).normalize())
@@ -182,7 +182,8 @@ public final class SavedGradingInputs {
           Objects.equals(absolute.getRoot(), root.getRoot()) ? root.relativize(absolute) : absolute;
       lines.append(saved.toString().replace(File.separatorChar, '/')).append('\n');
     }
-    WholeFile.writeSafely(
-        results.root().resolve(AFTER), lines.toString().getBytes(StandardCharsets.UTF_8));
+    WholeFile.writeDurably(
+        results.root().resolve(EARLIER_STAGES_FILE),
+        lines.toString().getBytes(StandardCharsets.UTF_8));
   }
 }

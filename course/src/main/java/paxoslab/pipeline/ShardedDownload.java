@@ -91,7 +91,7 @@ record ShardedDownload(List<Part> parts) {
    *
    * @param roster overrides the shards' roster unless it is null
    */
-  Delivery deliver(GradingPipeline pipeline, @Nullable Path roster) throws IOException {
+  Delivery toDelivery(GradingPipeline pipeline, @Nullable Path roster) throws IOException {
     Course course = pipeline.course;
     Part newest = parts.get(0);
     Path effectiveRoster = roster == null ? roster() : roster;
@@ -138,13 +138,13 @@ record ShardedDownload(List<Part> parts) {
     Set<SubmissionId> current = submissionIds();
     HandedInFolder archives = new HandedInFolder(part.folder);
     List<String> superseded = new ArrayList<>();
-    for (InspectedSubmission listed : part.record.shard().of(part.record.submissions())) {
-      if (!current.contains(listed.id()) && archives.repaired(listed.name()).isEmpty()) {
+    for (InspectedSubmission listed : part.record.shard().select(part.record.submissions())) {
+      if (!current.contains(listed.id()) && archives.repairedCopy(listed.name()).isEmpty()) {
         superseded.add(listed.name());
       }
     }
     if (!superseded.isEmpty()) {
-      listener.superseded(part.folder, superseded);
+      listener.submissionsSuperseded(part.folder, superseded);
     }
     if (part.record.isReused() && !course.hasResults(course.results())) {
       listener.warn(
@@ -165,7 +165,7 @@ record ShardedDownload(List<Part> parts) {
     Optional<Path> archive = newest.archive(name);
     // A reused folder may still have an earlier download's archive of this name.
     if (archive.isEmpty()
-        || !Digests.ofSubmission(newest.repaired(name).orElse(archive.get()))
+        || !Digests.ofSubmission(newest.repairedCopy(name).orElse(archive.get()))
             .equals(listed.digest())) {
       return Optional.empty();
     }
@@ -175,9 +175,9 @@ record ShardedDownload(List<Part> parts) {
     }
     for (Part part : parts) {
       HandedInFolder archives = new HandedInFolder(part.folder);
-      if (archives.repaired(name).isPresent()
+      if (archives.repairedCopy(name).isPresent()
           && Files.mismatch(archives.archive(name).orElse(archiveOrRepair), archiveOrRepair) < 0) {
-        return archives.repaired(name);
+        return archives.repairedCopy(name);
       }
     }
     return Optional.empty();
@@ -198,12 +198,12 @@ record ShardedDownload(List<Part> parts) {
   }
 
   /** Groups the names of submissions without a result by the shard that would grade them now. */
-  List<MissingResults> explain(Set<String> missing) {
+  List<MissingResults> groupByShard(Set<String> missing) {
     PartRecord newest = parts.get(0).record;
     List<MissingResults> byShard = new ArrayList<>();
     for (int index = 1; index <= newest.shard().of(); index++) {
       Shard shard = new Shard(index, newest.shard().of());
-      List<String> names = shard.of(newest.names()).stream().filter(missing::contains).toList();
+      List<String> names = shard.select(newest.names()).stream().filter(missing::contains).toList();
       Optional<Part> part =
           parts.stream().filter(candidate -> candidate.record.shard().equals(shard)).findFirst();
       if (!names.isEmpty()) {

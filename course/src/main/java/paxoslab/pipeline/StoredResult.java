@@ -7,19 +7,19 @@ import java.util.Optional;
 import java.util.TreeMap;
 import paxoslab.course.grading.Repricing;
 import paxoslab.course.results.GradeResult;
-import paxoslab.course.results.Replacement;
 import paxoslab.course.results.ResultFolder;
+import paxoslab.course.results.ResultReplacer;
 
 /**
  * A submission's test result, and the directory in which it is stored.
  *
- * @param files the directory with {@code result.json} and the failures' traces
+ * @param directory the directory with {@code result.json} and the failures' traces
  * @param isRepriced true if the points were recomputed for a new rubric, so that {@code
  *     result.json} is out of date
  */
-record StoredResult(GradeResult result, Path files, boolean isRepriced) {
+record StoredResult(GradeResult result, Path directory, boolean isRepriced) {
   /** Reads all results in a folder, by name. */
-  static Map<String, StoredResult> in(ResultFolder folder) throws IOException {
+  static Map<String, StoredResult> readAll(ResultFolder folder) throws IOException {
     Map<String, StoredResult> results = new TreeMap<>();
     for (String name : folder.names()) {
       read(folder, name).ifPresent(stored -> results.put(name, stored));
@@ -28,7 +28,7 @@ record StoredResult(GradeResult result, Path files, boolean isRepriced) {
   }
 
   static Optional<StoredResult> read(ResultFolder folder, String name) throws IOException {
-    return folder.read(name).map(result -> new StoredResult(result, folder.of(name), false));
+    return folder.read(name).map(result -> new StoredResult(result, folder.folderOf(name), false));
   }
 
   /**
@@ -37,8 +37,8 @@ record StoredResult(GradeResult result, Path files, boolean isRepriced) {
    */
   StoredResult repriced(Repricing repricing) {
     return repricing
-        .of(result)
-        .map(repriced -> new StoredResult(repriced, files, true))
+        .reprice(result)
+        .map(repriced -> new StoredResult(repriced, directory, true))
         .orElse(this);
   }
 
@@ -56,14 +56,14 @@ record StoredResult(GradeResult result, Path files, boolean isRepriced) {
 
   /** Copies results into a folder, each under its key. */
   static void copy(Map<String, StoredResult> results, ResultFolder into) throws IOException {
-    try (Replacement replacement = new Replacement(into, results.keySet())) {
+    try (ResultReplacer replacement = new ResultReplacer(into, results.keySet())) {
       for (Map.Entry<String, StoredResult> entry : results.entrySet()) {
-        Path copy = replacement.begin(entry.getKey(), entry.getValue().files);
+        Path copy = replacement.begin(entry.getKey(), entry.getValue().directory);
         GradeResult result = entry.getValue().result;
         if (entry.getValue().isRepriced || !result.submission().equals(entry.getKey())) {
-          ResultFolder.write(ResultFolder.fileIn(copy), result.named(entry.getKey()));
+          ResultFolder.write(ResultFolder.resultFileIn(copy), result.withName(entry.getKey()));
         }
-        replacement.put(entry.getKey());
+        replacement.commit(entry.getKey());
       }
     }
   }

@@ -42,7 +42,7 @@ public record SubmittedFiles(
    */
   public void requireApartFrom(ResultFolder results) throws IOException {
     for (Path path : Stream.concat(paths.stream(), downloads.stream()).toList()) {
-      Submissions.requireApart(path, results.root());
+      Submissions.requireSeparateFolders(path, results.root());
     }
   }
 
@@ -69,10 +69,10 @@ public record SubmittedFiles(
     Delivery delivery =
         shardRecord == null
             ? whole
-            : whole.part(submission -> shardRecord.share().contains(submission.name()), roster);
+            : whole.subset(submission -> shardRecord.share().contains(submission.name()), roster);
     pipeline.add(delivery);
-    WorkerResults workers = new WorkerResults(pipeline, delivery, pathsByName, jobs);
-    workers.check();
+    DeliveryGrader workers = new DeliveryGrader(pipeline, delivery, pathsByName, jobs);
+    workers.checkSettings();
 
     pipeline.commit(Repricing.Scope.UP_TO_DATE);
     if (shardRecord == null) {
@@ -103,18 +103,18 @@ public record SubmittedFiles(
             .toList();
     List<Path> allPaths = new ArrayList<>(paths);
     for (Path path : paths) {
-      if (new ResultFolder(path).hasOwnFiles()) {
+      if (new ResultFolder(path).hasGraderFiles()) {
         listener.warn(path + " is graded as a submission; --merge combines results");
       }
     }
     for (Path download : downloads) {
       Submissions.Found found =
-          Submissions.in(download, pipeline.handedIn, course.rubric().zone(), mainClasses);
+          Submissions.findIn(download, pipeline.handedIn, course.rubric().zone(), mainClasses);
       allPaths.addAll(found.paths());
       students.addAll(found.students());
       found.notes().forEach(listener::note);
     }
-    List<Submission> found = Submissions.of(allPaths);
+    List<Submission> found = Submissions.fromPaths(allPaths);
     Set<String> namesWithAuthor =
         new HashSet<>(students.stream().map(Student::submission).toList());
     for (Submission submission : found) {

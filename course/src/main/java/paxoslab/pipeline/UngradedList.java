@@ -24,10 +24,10 @@ public record UngradedList(ResultFolder results) {
   }
 
   public static String describe(VersionDecision version, CourseZone zone) {
-    return version.student.inFull()
+    return version.student.distinguishingName()
         + ": "
         + version.files().name()
-        + version.submitted().map(time -> " of " + zone.day(time)).orElse("");
+        + version.submitted().map(time -> " of " + zone.formatDay(time)).orElse("");
   }
 
   /** Writes the file, or removes it if the list is empty. */

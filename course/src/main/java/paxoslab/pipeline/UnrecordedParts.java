@@ -42,19 +42,21 @@ record UnrecordedParts(List<FolderContents> parts) {
         facts.addToNewFolder(part.facts);
       }
       if (pipeline.worksheets.isEmpty() && new SavedWorksheets(course.results()).all().isEmpty()) {
-        new SavedWorksheets(part.top).all().forEach(sheet -> pipeline.worksheets.add(0, sheet));
+        new SavedWorksheets(part.topFolder)
+            .all()
+            .forEach(sheet -> pipeline.worksheets.add(0, sheet));
       }
     }
     List<Student> students =
         submissions.stream()
             .map(InspectedSubmission::name)
             .distinct()
-            .map(SubmissionIndex::entry)
+            .map(SubmissionIndex::inferEntry)
             .toList();
     // Adding the submissions records them as one download, so restore their original grouping.
-    List<SubmissionIndex.Work> indexBeforeMerge = facts.people.works().all();
+    List<SubmissionIndex.LabSubmission> indexBeforeMerge = facts.people.submissions().all();
     pipeline.add(new Delivery(submissions, students, roster, Set.of(), Instant.now()));
-    facts.people.works().restoreDownloads(indexBeforeMerge);
+    facts.people.submissions().restoreDownloads(indexBeforeMerge);
     return submissions;
   }
 
@@ -75,7 +77,7 @@ record UnrecordedParts(List<FolderContents> parts) {
               && !digestsByLabAndName.get(key).contains(submission.digest())) {
             throw new CourseException(
                 "%s and another part have different versions of %s; merge them one at a time, the older first"
-                    .formatted(part.top.root(), submission.name()));
+                    .formatted(part.topFolder.root(), submission.name()));
           }
           inPart.computeIfAbsent(key, absent -> new HashSet<>()).add(submission.digest());
         }

@@ -17,8 +17,9 @@ class ExcludedLabFilesTest {
   void excludedSectionsAreRemovedWithTheirSubsections() {
     String page = "# H\n\n## 3. A\na\n\n## 4. B\nb\n\n### Deeper\nc\n\n## 14. C\nd\n";
 
-    assertThat(STORE.fitted("handout.md", page)).isEqualTo("# H\n\n## 3. A\na\n\n## 14. C\nd\n");
-    assertThat(STORE.fitted("other.md", page)).isEqualTo(page);
+    assertThat(STORE.filterPage("handout.md", page))
+        .isEqualTo("# H\n\n## 3. A\na\n\n## 14. C\nd\n");
+    assertThat(STORE.filterPage("other.md", page)).isEqualTo(page);
   }
 
   @Test
@@ -38,7 +39,7 @@ class ExcludedLabFilesTest {
         A [store](docs/store.md).
         """;
 
-    assertThat(STORE.fitted("handout.md", page))
+    assertThat(STORE.filterPage("handout.md", page))
         .isEqualTo(
             """
             ## 5. Env
@@ -54,7 +55,7 @@ class ExcludedLabFilesTest {
   void headingInACodeBlockIsIgnored() {
     String page = "```sh\n## 4. no\n```\n";
 
-    assertThat(STORE.fitted("handout.md", page)).isEqualTo(page);
+    assertThat(STORE.filterPage("handout.md", page)).isEqualTo(page);
   }
 
   /** Each link to a section is understood. */
@@ -64,7 +65,7 @@ class ExcludedLabFilesTest {
     for (String path : ProjectFiles.of(root)) {
       if (path.endsWith(".md") && StudentTree.holds(path)) {
         String text = Files.readString(root.resolve(path));
-        assertThat(STORE.fitted("x/" + path, text)).as(path).isEqualTo(text);
+        assertThat(STORE.filterPage("x/" + path, text)).as(path).isEqualTo(text);
       }
     }
   }
@@ -73,6 +74,6 @@ class ExcludedLabFilesTest {
   void itemWithALinkToTheTitleOrAMistypedOneStays() {
     String page = "# Lab\n- Work alone ([top](#lab), [rules](#ruels))\n";
 
-    assertThat(STORE.fitted("handout.md", page)).isEqualTo(page);
+    assertThat(STORE.filterPage("handout.md", page)).isEqualTo(page);
   }
 }

@@ -124,7 +124,7 @@ class StudentLabsTest {
   @Test
   void gradescopeGetsTheLabWithoutItsSolutionAndSeededBugs() throws IOException {
     InstalledLab counter = Labs.find("counter", ProjectRoot.ofProcess());
-    assertThat(new Autograder(new TreeMap<>()).with(List.of(counter)).files().keySet())
+    assertThat(new Autograder(new TreeMap<>()).withLabs(List.of(counter)).files().keySet())
         .contains("labs/counter/CounterLessons.java", "labs/counter/api/AddArgs.java")
         .noneMatch(path -> path.contains("reference") || path.contains("faults"));
   }
@@ -134,7 +134,7 @@ class StudentLabsTest {
   void gradescopeGetsALabsPrerequisites() throws IOException {
     for (String name : List.of("snapshots", "kv")) {
       InstalledLab lab = Labs.find(name, ProjectRoot.ofProcess());
-      assertThat(new Autograder(new TreeMap<>()).with(List.of(lab)).files())
+      assertThat(new Autograder(new TreeMap<>()).withLabs(List.of(lab)).files())
           .containsKey("labs/raft/RaftLab.java");
     }
   }

@@ -37,7 +37,7 @@ class StudentProjectTest {
   }
 
   private static String fitted(String path) throws IOException {
-    byte[] content = project().fitted(path, Files.readAllBytes(ROOT.resolve(path)));
+    byte[] content = project().adapt(path, Files.readAllBytes(ROOT.resolve(path)));
     return new String(content, StandardCharsets.UTF_8);
   }
 

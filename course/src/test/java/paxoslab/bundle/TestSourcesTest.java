@@ -30,10 +30,12 @@ class TestSourcesTest {
               .replace("tests/", "tests/src/main/");
       byte[] source = Files.readAllBytes(ProjectRoot.ofProcess().resolve(path));
       assertThat(StudentTree.holds(path)).as(path).isTrue();
-      assertThat(TestSources.fitted(source, ExcludedLabFiles.NOTHING)).isEqualTo(source);
+      assertThat(TestSources.withoutExcludedTests(source, ExcludedLabFiles.NOTHING))
+          .isEqualTo(source);
 
       byte[] fitted =
-          TestSources.fitted(source, ExcludedLabFiles.NOTHING.withTests(List.of(test.id())));
+          TestSources.withoutExcludedTests(
+              source, ExcludedLabFiles.NOTHING.withTests(List.of(test.id())));
 
       assertThat(new String(fitted, UTF_8))
           .hasLineCount((int) new String(source, UTF_8).lines().count())
@@ -60,7 +62,7 @@ class TestSourcesTest {
     Files.writeString(tree.resolve("pom.xml"), "edited");
     assertThat(TestSources.edited(tree)).containsExactly(COPY);
 
-    TreeUpdate update = TreeUpdate.to(Optional.of(unpackedBundle("again")), tree);
+    TreeUpdate update = TreeUpdate.planUpdate(Optional.of(unpackedBundle("again")), tree);
     update.apply();
 
     assertThat(update.paths(Fate.EDIT_REPLACED)).containsExactly(COPY);
@@ -73,7 +75,7 @@ class TestSourcesTest {
     Path old = unpackedBundle("old");
     ZipFile.write(old.resolve("src/test/java/MyTest.java"), new byte[] {1}, false);
 
-    assertThat(TreeUpdate.from(old, unpackedBundle("new")).paths(Fate.ADDED))
+    assertThat(TreeUpdate.planCopyFrom(old, unpackedBundle("new")).paths(Fate.ADDED))
         .containsExactly("src/test/java/MyTest.java");
   }
 }

@@ -61,7 +61,7 @@ class TreeUpdateTest {
   private static SortedMap<String, byte[]> handedOut(Map<String, String> texts) {
     SortedMap<String, byte[]> files = new TreeMap<>();
     texts.forEach((path, text) -> files.put(path, text.getBytes(StandardCharsets.UTF_8)));
-    files.put(LabFiles.NAME, LabFiles.of(files, Optional.empty()).text());
+    files.put(BundleManifest.NAME, BundleManifest.of(files, Optional.empty()).text());
     return files;
   }
 
@@ -94,17 +94,18 @@ class TreeUpdateTest {
   void folderWithADamagedManifestIsNotUsedAsABundle() throws IOException {
     Path tree = unpacked("mine", FIRST);
     Path other = Files.createDirectories(folder.resolve("other"));
-    Files.writeString(other.resolve(LabFiles.NAME), "made yesterday\n");
+    Files.writeString(other.resolve(BundleManifest.NAME), "made yesterday\n");
 
-    assertThat(BundleContents.beside(tree)).isEmpty();
+    assertThat(BundleContents.findBeside(tree)).isEmpty();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"../x", "docs/..", "/x", "\\x", "docs\\..\\..\\x", "C:/x", "c:x"})
   void manifestWithPathsOutsideTheTreeIsRejected(String path) throws IOException {
-    Files.writeString(folder.resolve(LabFiles.NAME), "0 " + path + "\n");
+    Files.writeString(folder.resolve(BundleManifest.NAME), "0 " + path + "\n");
 
-    assertThatThrownBy(() -> LabFiles.in(folder)).hasMessageEndingWith("outside the lab: " + path);
+    assertThatThrownBy(() -> BundleManifest.readFromTree(folder))
+        .hasMessageEndingWith("outside the lab: " + path);
   }
 
   @Test
@@ -113,7 +114,7 @@ class TreeUpdateTest {
     Files.writeString(tree.resolve(PEER), "my work");
     ZipFile.write(tree.resolve(OWN_TEST), "my test".getBytes(StandardCharsets.UTF_8), true);
 
-    TreeUpdate update = TreeUpdate.to(Optional.of(zip("new.zip", SECOND)), tree);
+    TreeUpdate update = TreeUpdate.planUpdate(Optional.of(zip("new.zip", SECOND)), tree);
     update.apply();
 
     Map<String, String> expected = new TreeMap<>(SECOND);
@@ -121,12 +122,13 @@ class TreeUpdateTest {
     expected.put(OWN_TEST, "my test");
     assertThat(texts(tree)).isEqualTo(expected);
     assertThat(update.paths(Fate.EDIT_KEPT)).containsExactly(PEER);
-    assertThat(tree.resolve(TreeUpdate.NEW + PEER)).hasContent("better stub");
+    assertThat(tree.resolve(TreeUpdate.NEW_VERSIONS_FOLDER + PEER)).hasContent("better stub");
     assertThat(update.paths(Fate.DELETED))
         .containsExactly("docs/gone.md", "labs/raft/api/Raft.java");
     assertThat(tree.resolve("labs")).doesNotExist();
     assertThat(update.news()).containsExactly("B05 is fairer.");
-    assertThat(TreeUpdate.to(Optional.of(folder.resolve("new.zip")), tree).isEmpty()).isTrue();
+    assertThat(TreeUpdate.planUpdate(Optional.of(folder.resolve("new.zip")), tree).isEmpty())
+        .isTrue();
   }
 
   /** Such as the files of a lab that the course doesn't teach any more. */
@@ -137,7 +139,7 @@ class TreeUpdateTest {
       Files.writeString(tree.resolve(path), "mine");
     }
     TreeUpdate update =
-        TreeUpdate.to(
+        TreeUpdate.planUpdate(
             Optional.of(zip("new.zip", Map.of("handout.md", "new\n", "lab", "#!"))), tree);
     update.apply();
 
@@ -154,7 +156,7 @@ class TreeUpdateTest {
     Files.writeString(tree.resolve("handout.md"), "old\nmy note\n");
     Map<String, String> before = texts(tree);
 
-    TreeUpdate update = TreeUpdate.to(Optional.of(unpacked("new", SECOND)), tree);
+    TreeUpdate update = TreeUpdate.planUpdate(Optional.of(unpacked("new", SECOND)), tree);
     update.apply();
     assertThat(update.backup()).isEqualTo(Path.of(".lab/before-update-1.zip"));
     assertThat(update.paths(Fate.EDIT_REPLACED)).containsExactly("handout.md");
@@ -168,11 +170,11 @@ class TreeUpdateTest {
   @Test
   void undoKeepsWorkDoneSinceTheUpdate() throws IOException {
     Path tree = unpacked("mine", FIRST);
-    TreeUpdate.to(Optional.of(zip("new.zip", SECOND)), tree).apply();
+    TreeUpdate.planUpdate(Optional.of(zip("new.zip", SECOND)), tree).apply();
     Files.writeString(tree.resolve(STORE), "my store");
 
     assertThat(TreeUpdate.undo(tree).orElseThrow().paths(Fate.EDIT_KEPT)).containsExactly(STORE);
-    TreeUpdate.to(Optional.of(folder.resolve("new.zip")), tree).apply();
+    TreeUpdate.planUpdate(Optional.of(folder.resolve("new.zip")), tree).apply();
 
     assertThat(tree.resolve(STORE)).hasContent("my store");
   }
@@ -180,7 +182,7 @@ class TreeUpdateTest {
   @Test
   void undoReportsAndBacksUpTheEditsThatItReplaces() throws IOException {
     Path tree = unpacked("mine", FIRST);
-    TreeUpdate.to(Optional.of(zip("new.zip", SECOND)), tree).apply();
+    TreeUpdate.planUpdate(Optional.of(zip("new.zip", SECOND)), tree).apply();
     Files.writeString(tree.resolve("docs/come.md"), "my notes");
 
     TreeUpdate undone = TreeUpdate.undo(tree).orElseThrow();
@@ -200,7 +202,7 @@ class TreeUpdateTest {
     }
     Files.writeString(tree.resolve(PEER), "today");
 
-    TreeUpdate update = TreeUpdate.from(old, tree);
+    TreeUpdate update = TreeUpdate.planCopyFrom(old, tree);
 
     assertThat(update.paths(Fate.EDIT_REPLACED)).containsExactly(PEER);
     assertThat(update.paths(Fate.EDIT_LEFT)).containsExactly("handout.md");
@@ -214,7 +216,8 @@ class TreeUpdateTest {
     Path tree = unpacked("mine", Map.of("CHANGELOG.md", before));
 
     assertThat(
-            TreeUpdate.to(Optional.of(zip("new.zip", Map.of("CHANGELOG.md", after))), tree).news())
+            TreeUpdate.planUpdate(Optional.of(zip("new.zip", Map.of("CHANGELOG.md", after))), tree)
+                .news())
         .containsExactly("## Week 5", "A vote is fairer.", "- Traces are tiny.");
   }
 
@@ -224,9 +227,10 @@ class TreeUpdateTest {
     Path annas = unpacked("paxos-lab-anna", SECOND);
     Files.writeString(annas.resolve(STORE), "Anna's store");
 
-    assertThatThrownBy(() -> TreeUpdate.to(Optional.of(annas), tree))
+    assertThatThrownBy(() -> TreeUpdate.planUpdate(Optional.of(annas), tree))
         .hasMessageContaining("KvServer.java was edited");
-    assertThatThrownBy(() -> TreeUpdate.to(Optional.empty(), tree)).hasMessageContaining("beside");
+    assertThatThrownBy(() -> TreeUpdate.planUpdate(Optional.empty(), tree))
+        .hasMessageContaining("beside");
   }
 
   @Test
@@ -236,9 +240,10 @@ class TreeUpdateTest {
     made(tree, "2026-12-02T00:00:00Z");
     made(old, "2026-12-01T00:00:00Z");
 
-    assertThatThrownBy(() -> TreeUpdate.to(Optional.of(old), tree))
+    assertThatThrownBy(() -> TreeUpdate.planUpdate(Optional.of(old), tree))
         .hasMessageContaining("is older than this lab");
-    assertThat(TreeUpdate.to(Optional.of(tree), old).paths(Fate.CHANGED)).contains("handout.md");
+    assertThat(TreeUpdate.planUpdate(Optional.of(tree), old).paths(Fate.CHANGED))
+        .contains("handout.md");
   }
 
   @Test
@@ -246,7 +251,7 @@ class TreeUpdateTest {
     Path tree = unpacked("mine", SECOND);
     made(tree, "2026-12-02T00:00:00Z");
 
-    assertThatThrownBy(() -> TreeUpdate.to(Optional.of(unpacked("old", FIRST)), tree))
+    assertThatThrownBy(() -> TreeUpdate.planUpdate(Optional.of(unpacked("old", FIRST)), tree))
         .hasMessageContaining("is older than this lab");
   }
 
@@ -258,13 +263,13 @@ class TreeUpdateTest {
     Path tree = unpacked("mine", first);
     Map<String, String> before = texts(tree);
 
-    TreeUpdate.to(Optional.of(zip("new.zip", second)), tree).apply();
+    TreeUpdate.planUpdate(Optional.of(zip("new.zip", second)), tree).apply();
     assertThat(tree.resolve("lib/lab-1/a.jar")).exists();
-    Leftovers.delete(tree);
+    UpdateLeftovers.delete(tree);
 
     assertThat(texts(tree)).isEqualTo(second);
     TreeUpdate.undo(tree);
-    Leftovers.delete(tree);
+    UpdateLeftovers.delete(tree);
     assertThat(texts(tree)).isEqualTo(before);
   }
 
@@ -278,7 +283,7 @@ class TreeUpdateTest {
     }
     Files.createDirectories(tree.resolve("visualizer/target"));
 
-    Leftovers.delete(tree);
+    UpdateLeftovers.delete(tree);
 
     assertThat(texts(tree)).containsOnlyKeys("lib/jars.txt", PEER, "tests/notes.txt", OWN_TEST);
     assertThat(tree.resolve("target/lab")).isDirectoryNotContaining("glob:**/lib");
@@ -287,7 +292,7 @@ class TreeUpdateTest {
   }
 
   private static void made(Path tree, String time) throws IOException {
-    Path list = tree.resolve(LabFiles.NAME);
+    Path list = tree.resolve(BundleManifest.NAME);
     Files.writeString(list, "made " + time + "\n" + Files.readString(list));
   }
 
@@ -296,35 +301,41 @@ class TreeUpdateTest {
     Path tree = unpacked("mine", FIRST);
     Files.writeString(tree.resolve("handout.md"), "old\r\n");
 
-    assertThat(TreeUpdate.to(Optional.of(zip("new.zip", SECOND)), tree).paths(Fate.EDIT_REPLACED))
+    assertThat(
+            TreeUpdate.planUpdate(Optional.of(zip("new.zip", SECOND)), tree)
+                .paths(Fate.EDIT_REPLACED))
         .isEmpty();
   }
 
   @Test
   void workIsCopiedFromATreeWithoutAManifest() throws IOException {
     Path old = unpacked("old", FIRST);
-    Files.delete(old.resolve(LabFiles.NAME));
+    Files.delete(old.resolve(BundleManifest.NAME));
     Files.writeString(old.resolve(PEER), "my work");
     Files.writeString(old.resolve(STORE), StaffTree.STUB_TEXT + "// my notes");
     Path tree = unpacked("new", SECOND);
 
-    TreeUpdate.from(old, tree).apply();
+    TreeUpdate.planCopyFrom(old, tree).apply();
 
     assertThat(tree.resolve(PEER)).hasContent("my work");
     assertThat(tree.resolve(STORE)).content().endsWith("// my notes");
     assertThat(tree.resolve("handout.md")).hasContent("new");
-    assertThatThrownBy(() -> TreeUpdate.from(folder, tree)).hasMessageContaining("lab-skeleton");
-    assertThatThrownBy(() -> TreeUpdate.to(Optional.of(old), tree)).hasMessageContaining("--from");
-    assertThatThrownBy(() -> TreeUpdate.to(Optional.of(tree), old)).hasMessageContaining("--from");
+    assertThatThrownBy(() -> TreeUpdate.planCopyFrom(folder, tree))
+        .hasMessageContaining("lab-skeleton");
+    assertThatThrownBy(() -> TreeUpdate.planUpdate(Optional.of(old), tree))
+        .hasMessageContaining("--from");
+    assertThatThrownBy(() -> TreeUpdate.planUpdate(Optional.of(tree), old))
+        .hasMessageContaining("--from");
   }
 
   @Test
   void latestBundleBesideTheTreeIsFound() throws IOException {
     Path tree = unpacked("paxos-lab-1", FIRST);
-    assertThatThrownBy(() -> TreeUpdate.to(Optional.empty(), tree)).hasMessageContaining("beside");
+    assertThatThrownBy(() -> TreeUpdate.planUpdate(Optional.empty(), tree))
+        .hasMessageContaining("beside");
     Path zip = zip("renamed.zip", SECOND);
 
-    assertThat(TreeUpdate.to(Optional.empty(), tree).from()).contains(zip);
+    assertThat(TreeUpdate.planUpdate(Optional.empty(), tree).source()).contains(zip);
   }
 
   /** Three ways in which courses hand the lab out, with the same fix in week five. */
@@ -343,11 +354,11 @@ class TreeUpdateTest {
       commit(student, "My peer");
     }
 
-    TreeUpdate.to(Optional.of(zip("new.zip", SECOND)), course).apply();
+    TreeUpdate.planUpdate(Optional.of(zip("new.zip", SECOND)), course).apply();
     Files.writeString(course.resolve(PEER), "stub");
     commit(course, "Correct lesson B05");
     git(clone, "pull", "-q", "--no-rebase", "--no-edit");
-    TreeUpdate.to(Optional.of(folder.resolve("new.zip")), copy).apply();
+    TreeUpdate.planUpdate(Optional.of(folder.resolve("new.zip")), copy).apply();
     commit(copy, "Update the lab");
 
     for (Path student : List.of(clone, copy)) {

@@ -57,7 +57,7 @@ class SentBytesTest {
     readEveryFrame(sent);
     assertThat(stimuli).isPositive();
     List<Long> seeds = result.runs().stream().map(run -> run.seed()).toList();
-    assertThat(seeds).containsAll(SEEDS.of("B05", 1));
+    assertThat(seeds).containsAll(SEEDS.seedsFor("B05", 1));
     assertThat(seeds.stream().flatMap(seed -> ofPeers(lesson, seed).stream()))
         .isSubsetOf(peerSeeds);
 
@@ -73,7 +73,7 @@ class SentBytesTest {
 
   private LessonResult play(LessonMethod lesson, Jail jail) {
     RunOptions options =
-        RunOptions.seeds(Map.of(lesson.id(), SEEDS.of(lesson.id(), lesson.seeds())));
+        RunOptions.seeds(Map.of(lesson.id(), SEEDS.seedsFor(lesson.id(), lesson.seeds())));
     try (CarrierPool pool = new CarrierPool();
         ChildHosts hosts = new ChildHosts(solution, jail, ChildLimits.DEFAULT)) {
       GradedHosts graded =
@@ -87,7 +87,9 @@ class SentBytesTest {
   }
 
   private static List<Long> ofPeers(LessonMethod lesson, long seed) {
-    return IntStream.range(0, lesson.peers()).mapToObj(peer -> PeerSeeds.of(seed, peer)).toList();
+    return IntStream.range(0, lesson.peers())
+        .mapToObj(peer -> PeerSeeds.derive(seed, peer))
+        .toList();
   }
 
   /** Replaces the sandbox: records the bytes that go through the pipe, and runs the program. */
@@ -133,7 +135,7 @@ class SentBytesTest {
             assertThat(frame.list(FrameReader::text)).as("clients").isEmpty();
             peerSeeds.addAll(frame.list(FrameReader::i64));
           }
-          case Frame.TELL -> {
+          case Frame.STIMULUS -> {
             assertThat(frame.i32()).isBetween(0, 9);
             assertThat(frame.i64()).isNotNegative();
             HostCodecs.STIMULUS.read(frame);
@@ -142,7 +144,7 @@ class SentBytesTest {
           case Frame.ASK_TASKS, Frame.ASK_SNAPSHOTS -> assertThat(frame.i32()).isBetween(0, 9);
           default -> assertThat(frame.kind).isEqualTo(Frame.CLOSE);
         }
-        frame.end();
+        frame.requireEnd();
       }
     }
   }

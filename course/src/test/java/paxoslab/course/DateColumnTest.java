@@ -50,7 +50,7 @@ class DateColumnTest {
         "2026-10-10 15:07:00 +0200"
       })
   void timeIsParsedInEachExportLanguage(String cell) {
-    assertThat(DateColumn.of(List.of(cell, "-", ""), BERLIN))
+    assertThat(DateColumn.parse(List.of(cell, "-", ""), BERLIN))
         .isEqualTo(
             new DateColumn(
                 Arrays.asList(Instant.parse("2026-10-10T13:07:00Z"), null, null), Set.of()));
@@ -59,25 +59,26 @@ class DateColumnTest {
   @Test
   void twelvePmIsNoonAndTwelveAmIsMidnight() {
     assertThat(
-            DateColumn.of(
+            DateColumn.parse(
                     List.of(
                         "Saturday, 10 October 2026, 12:00 PM",
                         "Saturday, 10 October 2026, 12:59 AM"),
                     BERLIN)
-                .moments())
+                .times())
         .containsExactly(
             Instant.parse("2026-10-10T10:00:00Z"), Instant.parse("2026-10-09T22:59:00Z"));
   }
 
   @Test
   void aMorningHourNeedsNoLeadingZero() {
-    assertThat(DateColumn.in("Saturday, 10 October 2026, 3:07 AM", BERLIN))
+    assertThat(DateColumn.parseTime("Saturday, 10 October 2026, 3:07 AM", BERLIN))
         .contains(Instant.parse("2026-10-10T01:07:00Z"));
   }
 
   @Test
   void aDateWithoutATimeIsUnreadable() {
-    assertThat(DateColumn.of(List.of("2026-10-10"), BERLIN).unread()).containsExactly(0);
+    assertThat(DateColumn.parse(List.of("2026-10-10"), BERLIN).unreadableIndexes())
+        .containsExactly(0);
   }
 
   @Test
@@ -85,37 +86,39 @@ class DateColumnTest {
     LocalDateTime september = LocalDateTime.parse("2026-09-10T08:00");
     LocalDateTime october = LocalDateTime.parse("2026-10-09T08:00");
 
-    assertThat(DateColumn.local("10.09.2026 08:00", DateColumn.DateOrder.MONTH_FIRST))
+    assertThat(DateColumn.parseLocal("10.09.2026 08:00", DateColumn.DateOrder.MONTH_FIRST))
         .contains(september);
-    assertThat(DateColumn.local("10/09/2026 08:00", DateColumn.DateOrder.DAY_FIRST))
+    assertThat(DateColumn.parseLocal("10/09/2026 08:00", DateColumn.DateOrder.DAY_FIRST))
         .contains(september);
-    assertThat(DateColumn.local("10/09/2026 08:00", DateColumn.DateOrder.MONTH_FIRST))
+    assertThat(DateColumn.parseLocal("10/09/2026 08:00", DateColumn.DateOrder.MONTH_FIRST))
         .contains(october);
   }
 
   @Test
   void unambiguousRowDecidesTheDateOrderOfTheColumn() {
-    assertThat(DateColumn.of(List.of("10/09/2026 08:00", "10/13/2026 08:00"), BERLIN).moments())
+    assertThat(DateColumn.parse(List.of("10/09/2026 08:00", "10/13/2026 08:00"), BERLIN).times())
         .startsWith(Instant.parse("2026-10-09T06:00:00Z"));
-    assertThat(DateColumn.of(List.of("10/09/2026 08:00", "13/09/2026 08:00"), BERLIN).moments())
+    assertThat(DateColumn.parse(List.of("10/09/2026 08:00", "13/09/2026 08:00"), BERLIN).times())
         .startsWith(Instant.parse("2026-09-10T06:00:00Z"));
   }
 
   @Test
   void ambiguousTimeIsReportedAsUnreadable() {
-    assertThat(DateColumn.of(List.of("", "10/09/2026 08:00"), BERLIN))
+    assertThat(DateColumn.parse(List.of("", "10/09/2026 08:00"), BERLIN))
         .isEqualTo(new DateColumn(Arrays.asList(null, null), Set.of(1)));
-    assertThat(DateColumn.of(List.of("s\u00E1bado, 10 de outubro de 2026, 3:07"), BERLIN).unread())
+    assertThat(
+            DateColumn.parse(List.of("s\u00E1bado, 10 de outubro de 2026, 3:07"), BERLIN)
+                .unreadableIndexes())
         .as("before or after noon")
         .containsExactly(0);
-    assertThat(DateColumn.of(List.of("10 Vendemiaire 235, 15:07", "2026-10-10 15:07"), BERLIN))
+    assertThat(DateColumn.parse(List.of("10 Vendemiaire 235, 15:07", "2026-10-10 15:07"), BERLIN))
         .as("the other cells still count")
         .isEqualTo(
             new DateColumn(Arrays.asList(null, Instant.parse("2026-10-10T13:07:00Z")), Set.of(0)));
     assertThat(
-            DateColumn.of(
+            DateColumn.parse(
                     List.of("13/09/2026 08:00", "09/13/2026 08:00", "10/09/2026 08:00"), BERLIN)
-                .unread())
+                .unreadableIndexes())
         .as("a column in both orders")
         .containsExactly(2);
   }
@@ -129,12 +132,12 @@ class DateColumnTest {
                 OffsetDateTime.parse("2026-10-08T23:59:00+02:00"),
                 OffsetDateTime.parse("2027-02-15T23:59:00+01:00")));
 
-    assertThat(zone.moment(LocalDateTime.parse("2026-10-10T12:00")))
+    assertThat(zone.toInstant(LocalDateTime.parse("2026-10-10T12:00")))
         .isEqualTo(Instant.parse("2026-10-10T10:00:00Z"));
-    assertThat(zone.moment(LocalDateTime.parse("2027-02-10T12:00")))
+    assertThat(zone.toInstant(LocalDateTime.parse("2027-02-10T12:00")))
         .isEqualTo(Instant.parse("2027-02-10T11:00:00Z"));
-    assertThat(zone.text(Instant.parse("2026-10-08T21:59:00Z")))
+    assertThat(zone.format(Instant.parse("2026-10-08T21:59:00Z")))
         .isEqualTo("Thursday 8 October 2026, 23:59 (UTC+02:00)");
-    assertThat(zone.day(Instant.parse("2026-10-08T22:00:00Z"))).isEqualTo("9 October 2026");
+    assertThat(zone.formatDay(Instant.parse("2026-10-08T22:00:00Z"))).isEqualTo("9 October 2026");
   }
 }

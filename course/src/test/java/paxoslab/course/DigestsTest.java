@@ -41,12 +41,12 @@ class DigestsTest {
   @Test
   void digestOfALabIgnoresRecordedRunsButCoversAllSources() throws IOException {
     Path gallery = Files.createDirectory(folder.resolve("gallery"));
-    String before = Digests.ofLessons(folder);
+    String before = Digests.ofTestFolder(folder);
 
     Files.writeString(gallery.resolve("01-election.jsonl"), "{}");
-    assertThat(Digests.ofLessons(folder)).isEqualTo(before);
+    assertThat(Digests.ofTestFolder(folder)).isEqualTo(before);
     Files.writeString(gallery.resolve("MoreLessons.java"), "class MoreLessons {}");
-    assertThat(Digests.ofLessons(folder)).isNotEqualTo(before);
+    assertThat(Digests.ofTestFolder(folder)).isNotEqualTo(before);
   }
 
   /** Otherwise grades from before a corrected invariant would count as current. */
@@ -136,10 +136,10 @@ class DigestsTest {
         "hidden/gallery/Scenes.java"
       })
   void digestOfALabIgnoresItsHandoutAndLectures(String file) throws IOException {
-    String before = Digests.ofLessons(folder);
+    String before = Digests.ofTestFolder(folder);
 
     WholeFile.write(folder.resolve(file), "Office hours are on Tuesday.");
 
-    assertThat(Digests.ofLessons(folder)).isEqualTo(before);
+    assertThat(Digests.ofTestFolder(folder)).isEqualTo(before);
   }
 }

@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import paxoslab.course.results.GradeResult;
-import paxoslab.course.results.GradeResult.Failing;
+import paxoslab.course.results.GradeResult.PartFailure;
 import paxoslab.course.results.GradeResult.PartResult;
 import paxoslab.course.rubric.CourseRubric;
 import paxoslab.diagnose.Hints;
@@ -20,12 +20,12 @@ class ClassroomLocationTest {
   private static String location(@Nullable String where, Hints hints) {
     CourseRubric rubric = Graded.rubric(hints);
     GradeResult result = Graded.result("ada");
-    Failing failure =
-        new Failing("agreement", "hard", "wrong", where, 2, null, null, false, null, null);
+    PartFailure failure =
+        new PartFailure("agreement", "hard", "wrong", where, 2, null, null, false, null, null);
     PartResult failed = result.parts().get(1).with(5, 0, failure);
     String json =
         new PlatformResults(rubric)
-            .classroom(Graded.grade(result.with(result.basis(), List.of(failed)), rubric, null));
+            .classroom(Graded.grade(result.with(result.inputs(), List.of(failed)), rubric, null));
     JsonObject test =
         JsonParser.parseString(json)
             .getAsJsonObject()

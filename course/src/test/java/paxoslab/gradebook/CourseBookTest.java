@@ -18,7 +18,7 @@ import paxoslab.course.Student;
 import paxoslab.course.people.Worksheet;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.scores.Grade;
-import paxoslab.course.versions.CourseTables.Use;
+import paxoslab.course.versions.UploadPlanner.Upload;
 import paxoslab.diagnose.Hints;
 
 class CourseBookTest {
@@ -39,7 +39,7 @@ class CourseBookTest {
                 "Course",
                 total,
                 Set.of(),
-                worksheets.stream().map(sheet -> new Use(sheet, List.of())).toList(),
+                worksheets.stream().map(sheet -> new Upload(sheet, List.of())).toList(),
                 Student::person)
             .write();
   }

@@ -76,7 +76,7 @@ class FilledWorksheetTest {
             GRADE.student(),
             GRADE.due(),
             GRADE.daysLate(),
-            GRADE.inTime(),
+            GRADE.pointsAfterPenalty(),
             List.of(bonus),
             List.of());
     String head = "Identifier,Full name,Status,Grade,Maximum Grade,Grade can be changed,";
@@ -121,7 +121,7 @@ class FilledWorksheetTest {
   void commentsThatTheExportStrippedStayText() {
     String exported = "Use List<String>.\nRayPaxos Lab: \u201c1 of 2 lessons passed\u201dSee me";
 
-    assertThat(MoodleComment.in(exported, "Well done"))
+    assertThat(MoodleComment.merge(exported, "Well done"))
         .isEqualTo("Use List&lt;String&gt;.<br>Ray<p>Paxos Lab: \u201cWell done\u201d</p>See me");
   }
 
@@ -143,7 +143,7 @@ class FilledWorksheetTest {
 
   @Test
   void commentEscapesHtmlCharacters() {
-    assertThat(MoodleComment.of("List<String> & more"))
+    assertThat(MoodleComment.wrap("List<String> & more"))
         .isEqualTo("<p>Paxos Lab: \u201cList&lt;String&gt; &amp; more\u201d</p>");
   }
 
@@ -166,7 +166,7 @@ class FilledWorksheetTest {
 
     assertThat(sheet.newZeros(Worksheet.read(filled).orElseThrow()))
         .containsExactly("Ada (17)", "Cy (19), who has 4");
-    assertThat(sheet.replaced(Worksheet.read(filled).orElseThrow()))
+    assertThat(sheet.overwrittenGrades(Worksheet.read(filled).orElseThrow()))
         .containsExactly("Cy (19), who has 4");
   }
 
@@ -181,7 +181,7 @@ class FilledWorksheetTest {
 
   @Test
   void canvasGetsOnlyTheColumnOfTheAssignment() throws IOException {
-    assertThat(filled(sheet(CANVAS).of("Paxos")))
+    assertThat(filled(sheet(CANVAS).forAssignment("Paxos")))
         .containsExactly(
             "Student,ID,SIS User ID,SIS Login ID,Section,Paxos (4711)",
             "\"\",,,,,Manual Posting",
@@ -194,14 +194,14 @@ class FilledWorksheetTest {
   void canvasTableWithMovedColumnsKeepsItsMaximum() throws IOException {
     String moved = "Paxos (4711),Section,ID,Student\n10,,,Points\u00a0Possible\n,B,17,Ada\n";
 
-    assertThat(filled(sheet(moved).of("Paxos"))).endsWith("Ada,17,B,2.25");
+    assertThat(filled(sheet(moved).forAssignment("Paxos"))).endsWith("Ada,17,B,2.25");
   }
 
   @Test
   void gradesOfAnotherAssignmentAreNotReplaced() throws IOException {
     Worksheet sheet = sheet(CANVAS.replace("Paxos (4711)", "Raft (4711)"));
 
-    assertThatThrownBy(() -> sheet.of("Paxos"))
+    assertThatThrownBy(() -> sheet.forAssignment("Paxos"))
         .hasMessageContaining("no column is clearly that of \"Paxos\"")
         .hasMessageEndingWith("in the rubric: Quiz (1), Raft (4711)");
   }

@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseZone;
 import paxoslab.course.Student;
 import paxoslab.course.results.GradeResult;
-import paxoslab.course.results.GradeResult.Failing;
 import paxoslab.course.results.GradeResult.FailureReport;
 import paxoslab.course.results.GradeResult.Measure;
+import paxoslab.course.results.GradeResult.PartFailure;
 import paxoslab.course.results.GradeResult.PartResult;
 import paxoslab.course.results.GradeResult.Status;
 import paxoslab.course.results.GradedPart;
@@ -39,11 +39,11 @@ final class Graded {
         new LatePolicy(0, 10, 5, 0),
         hints,
         Visibility.VISIBLE,
-        CourseRubric.SUITE.secret(),
-        CourseRubric.SUITE.attestedShare(),
-        CourseRubric.SUITE.soloPeers(),
-        CourseRubric.SUITE.bounds(),
-        CourseRubric.SUITE.laws(),
+        CourseRubric.DEFAULT.secret(),
+        CourseRubric.DEFAULT.attestedShare(),
+        CourseRubric.DEFAULT.soloPeers(),
+        CourseRubric.DEFAULT.bounds(),
+        CourseRubric.DEFAULT.laws(),
         Set.of(),
         List.of(),
         Map.of(),
@@ -83,14 +83,14 @@ final class Graded {
     parts.add(notRun("B05", SeedKind.SECRET, 5));
     return new GradeResult(
         name,
-        all.basis(),
+        all.inputs(),
         all.graded(),
         Status.OUT_OF_TIME,
         "after 540 s B05 secret had not begun; 4 of 5 parts were run",
         all.solutionSha256(),
         all.leftOut(),
         all.sandbox(),
-        all.playedAlone(),
+        all.soloReplays(),
         parts,
         List.of());
   }
@@ -106,14 +106,14 @@ final class Graded {
     GradeResult all = result(name);
     return new GradeResult(
         name,
-        all.basis(),
+        all.inputs(),
         all.graded(),
         all.status(),
         null,
         all.solutionSha256(),
         all.leftOut(),
         all.sandbox(),
-        all.playedAlone(),
+        all.soloReplays(),
         List.of(
             part("B05", SeedKind.VISIBLE, 5, 0, failing("promise-kept", "HIDDEN-TEXT", null)),
             part("B06", SeedKind.VISIBLE, 5, 0, failing("promise-kept", "seen", "B05")),
@@ -180,7 +180,7 @@ final class Graded {
   }
 
   private static PartResult part(
-      String id, SeedKind part, int points, int earned, @Nullable Failing failure) {
+      String id, SeedKind part, int points, int earned, @Nullable PartFailure failure) {
     List<Long> failed = failure == null ? List.of() : List.of(2L);
     return new PartResult(
         id,
@@ -198,7 +198,7 @@ final class Graded {
         id.startsWith("A") ? null : "Competing proposers");
   }
 
-  private static Failing failing(String rule, String text, @Nullable String sameAs) {
+  private static PartFailure failing(String rule, String text, @Nullable String sameAs) {
     FailureReport told =
         new FailureReport(
             Map.of(
@@ -208,7 +208,7 @@ final class Graded {
             "B05-2.jsonl.gz",
             "B05-2.svg",
             "B05-2.html");
-    return new Failing(
+    return new PartFailure(
         rule,
         "hard",
         text + EVIL,

@@ -32,20 +32,20 @@ class GradesCsvTest {
   @ParameterizedTest
   @ValueSource(strings = {"=1+1", "+1", "-1", "@SUM(A1)", "\t=1", "\r=1", "\n=1", "  =1+1"})
   void cellThatLooksLikeAFormulaIsEscaped(String cell) {
-    assertThat(CsvTable.harmless(cell)).isEqualTo("'" + cell);
+    assertThat(CsvTable.escapeCell(cell)).isEqualTo("'" + cell);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "12.5", "Lovelace, Ada", "a=b", "    Points Possible"})
   void otherCellsAreLeftAlone(String cell) {
-    assertThat(CsvTable.harmless(cell)).isEqualTo(cell);
+    assertThat(CsvTable.escapeCell(cell)).isEqualTo(cell);
   }
 
   @Test
   void everyCellThatComesFromAStudentIsHarmless() throws IOException {
     GradesCsv csv = new GradesCsv(RUBRIC);
     for (byte[] file :
-        List.of(csv.all(GRADES).bytes(), csv.canvas(GRADES), csv.moodle(GRADES, STUDENTS))) {
+        List.of(csv.fullTable(GRADES).bytes(), csv.canvas(GRADES), csv.moodle(GRADES, STUDENTS))) {
       for (CSVRecord row : rows(file)) {
         assertThat(row.toList()).noneMatch(cell -> cell.matches("(?s)\\s*[=+@-].*"));
       }
@@ -54,7 +54,7 @@ class GradesCsvTest {
 
   @Test
   void plainTableHasAColumnForEachPart() throws IOException {
-    List<CSVRecord> rows = rows(new GradesCsv(RUBRIC).all(GRADES).bytes());
+    List<CSVRecord> rows = rows(new GradesCsv(RUBRIC).fullTable(GRADES).bytes());
 
     assertThat(rows.get(0).toList())
         .startsWith("submission", "name", "email", "status", "score", "earned", "points")

@@ -36,10 +36,10 @@ class PagesOfGradesTest {
   @BeforeEach
   void attachments() throws IOException {
     results = new ResultFolder(root);
-    Files.createDirectories(results.of(NAME));
-    Files.writeString(results.of(NAME).resolve("B05-2.jsonl.gz"), "a run");
-    Files.writeString(results.of(NAME).resolve("B05-2.svg"), "<svg/>");
-    Files.writeString(results.of(NAME).resolve("B05-2.html"), "<ol>STORY</ol>");
+    Files.createDirectories(results.folderOf(NAME));
+    Files.writeString(results.folderOf(NAME).resolve("B05-2.jsonl.gz"), "a run");
+    Files.writeString(results.folderOf(NAME).resolve("B05-2.svg"), "<svg/>");
+    Files.writeString(results.folderOf(NAME).resolve("B05-2.html"), "<ol>STORY</ol>");
   }
 
   private void write(Hints hints, Instant now, boolean published) throws IOException {
@@ -48,7 +48,7 @@ class PagesOfGradesTest {
         List.of(
             Graded.grade(Graded.result(NAME), rubric, null),
             Graded.grade(Graded.refused("bob"), rubric, null));
-    new Gradebook(results, rubric, now, published, rubric.closes(List.of()), List.of())
+    new Gradebook(results, rubric, now, published, rubric.closingTime(List.of()), List.of())
         .write(Set.of(ExportFormat.HTML), grades);
   }
 
@@ -98,7 +98,7 @@ class PagesOfGradesTest {
             Graded.grade(Graded.result(NAME), rubric, late),
             Graded.grade(Graded.outOfTime("zoe"), rubric, null),
             Graded.grade(Graded.refused("bob"), rubric, late));
-    new Gradebook(results, rubric, before(), false, rubric.closes(List.of()), List.of())
+    new Gradebook(results, rubric, before(), false, rubric.closingTime(List.of()), List.of())
         .write(Set.of(ExportFormat.HTML), grades);
 
     for (String name : List.of(NAME, "zoe", "bob")) {
@@ -196,7 +196,7 @@ class PagesOfGradesTest {
     assertThat(page("students", NAME))
         .containsSubsequence("mistake-1", "<ol>STORY</ol>", "The whole run", "FULL-BLOCK");
 
-    Files.delete(results.of(NAME).resolve("B05-2.html"));
+    Files.delete(results.folderOf(NAME).resolve("B05-2.html"));
     write(Hints.FULL, before(), false);
     assertThat(page("students", NAME)).contains("FULL-BLOCK").doesNotContain("The whole run");
   }
@@ -266,7 +266,7 @@ class PagesOfGradesTest {
 
   @Test
   void pagesOfRemovedSubmissionsAreDeleted() throws IOException {
-    new ExportFiles(results).folder("html", Map.of("students/zoe.html", new byte[1]));
+    new ExportFiles(results).writeFolder("html", Map.of("students/zoe.html", new byte[1]));
     Path stale = root.resolve("html/students/zoe.html");
 
     write(Hints.FULL, before(), false);
@@ -300,7 +300,7 @@ class PagesOfGradesTest {
     write(Hints.FULL, before(), false);
     Map<String, byte[]> pages = new TreeMap<>(Map.of("a", new byte[1], "a/b", new byte[1]));
 
-    assertThatThrownBy(() -> new ExportFiles(results).folder("html", pages))
+    assertThatThrownBy(() -> new ExportFiles(results).writeFolder("html", pages))
         .isInstanceOf(IOException.class);
     assertThat(root.resolve("html/index.html")).exists();
     assertThat(root.resolve("html/a")).doesNotExist();

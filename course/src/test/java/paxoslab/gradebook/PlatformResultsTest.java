@@ -131,7 +131,8 @@ class PlatformResultsTest {
             some.autolab(out),
             some.classroom(out),
             new JUnitXml(
-                    Audience.forStudents(Graded.DUE, false, null).view(out, rubric), Hints.FULL)
+                    Audience.forStudents(Graded.DUE, false, null).visibleGrade(out, rubric),
+                    Hints.FULL)
                 .document())) {
       assertThat(read).doesNotContain("B05", "of 5 parts", "of 20", "of 5 points", "secret");
     }
@@ -177,7 +178,7 @@ class PlatformResultsTest {
     GradeResult crashed =
         new GradeResult(
             "bob",
-            all.basis(),
+            all.inputs(),
             all.graded(),
             Status.CRASHED,
             "the worker ended with status 2: /staff/secret",

@@ -59,7 +59,7 @@ class StageSumTest {
     Path first = stage("week1", "a1,Jane Doe,jd@u,5,5,5\r\na2,Bob,bob@u,5,5,5\r\n");
     Path second = stage("week2", "b1,Jane Doe,jane@v,5,5,5\r\nb2,Bob,bob@u,5,5,5\r\n");
     CoursePeople people = new CoursePeople();
-    people.handedIn("", List.of(Student.of("b1", "Jane Doe", "jane@v")), null, List.of());
+    people.recordDownload("", List.of(Student.of("b1", "Jane Doe", "jane@v")), null, List.of());
 
     assertThat(StageSum.write(new ResultFolder(second), List.of(first, second), people))
         .content()

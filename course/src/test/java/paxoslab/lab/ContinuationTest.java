@@ -46,7 +46,7 @@ class ContinuationTest {
   void missingEarlierLabIsReported(@TempDir Path labs) throws IOException {
     Path folder = Files.createDirectories(labs.resolve("more"));
     Files.writeString(folder.resolve(Continuation.FILE), "lab = gone\r\nbegunWith = More\r\n");
-    assertThatThrownBy(() -> Continuation.of(folder))
+    assertThatThrownBy(() -> Continuation.read(folder))
         .hasMessageStartingWith("labs/more/continues.properties: there is no lab gone ");
   }
 }

@@ -176,10 +176,10 @@ class OnPaxosTest {
     }
     Files.writeString(root.resolve("course.json"), "{\"labs\": \"raft lock\"}");
     InstalledLab lock = Labs.find("lock", root);
-    assertThat(lock.below().name()).isEqualTo("raft");
-    Solution servers = SolutionCompiler.compile(lock.withoutPeers("skeleton", root));
+    assertThat(lock.baseLab().name()).isEqualTo("raft");
+    Solution servers = SolutionCompiler.compile(lock.sourcesWithoutBase("skeleton", root));
     try (CarrierPool pool = new CarrierPool()) {
-      Solution onRaft = servers.onPeersOf(lock.carrier(InstalledLab.REFERENCE, root));
+      Solution onRaft = servers.onPeersOf(lock.compileBase(InstalledLab.REFERENCE, root));
       LessonRunner runner = new LessonRunner(onRaft, pool);
       assertThat(lessons())
           .allSatisfy(lesson -> assertThat(runner.run(lesson, 1).failure()).isEmpty());
@@ -235,13 +235,13 @@ class OnPaxosTest {
         .hasMessageContaining("doesn't hand out the reference Paxos");
 
     SortedMap<String, byte[]> jar = new TreeMap<>();
-    ReferencePeers.classes(PROJECT, false)
+    ReferencePeers.compilePaxos(PROJECT, false)
         .forEach((name, bytes) -> jar.put(name.replace('.', '/') + ".class", bytes));
     assertThat(jar)
         .containsKey("paxoslab/reference/PaxosPeer.class")
         .doesNotContainKey("paxoslab/reference/KvServer.class");
-    Files.createDirectories(root.resolve(ReferencePeers.PATH).getParent());
-    Files.write(root.resolve(ReferencePeers.PATH), ZipFile.pack(jar, Set.of()));
+    Files.createDirectories(root.resolve(ReferencePeers.PAXOS_JAR).getParent());
+    Files.write(root.resolve(ReferencePeers.PAXOS_JAR), ZipFile.pack(jar, Set.of()));
     Solution onStaffs = lock.solution("skeleton", "reference", root);
     assertThat(onStaffs.name()).isEqualTo("skeleton on the peers of reference");
     try (CarrierPool pool = new CarrierPool()) {

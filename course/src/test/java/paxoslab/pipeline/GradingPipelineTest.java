@@ -188,16 +188,16 @@ class GradingPipelineTest {
   }
 
   /** Workers that read the points off the sources, and are interrupted when none are left. */
-  private record PreparedResults(GradingSettings job, AtomicInteger left)
+  private record PreparedResults(GradingSettings settings, AtomicInteger left)
       implements CourseLab.Options {
     @Override
-    public CourseRubric rubric(Path file) {
-      return job.rubric();
+    public CourseRubric readRubric(Path file) {
+      return settings.rubric();
     }
 
     @Override
     public List<String> knownTests() {
-      return job.basis("").lessonIds();
+      return settings.inputs("").lessonIds();
     }
 
     @Override
@@ -206,7 +206,8 @@ class GradingPipelineTest {
         if (left.getAndDecrement() <= 0) {
           return EndedProcess.stopped();
         }
-        ResultFolder.write(out, Verdicts.pointsIn(job, submission, job.graded().part()));
+        ResultFolder.write(
+            out, Verdicts.pointsIn(settings, submission, settings.gradedPart().part()));
         return EndedProcess.doing(secret -> {});
       };
     }

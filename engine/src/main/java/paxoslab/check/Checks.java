@@ -27,7 +27,7 @@ import paxoslab.trace.TraceEvent;
 public final class Checks {
   private final BallotBook book;
   private final PaxosChecks paxos;
-  private final Claims claims;
+  private final ClaimCheck claims;
   private long configurations;
   private final @Nullable StoreChecks store;
 
@@ -48,14 +48,14 @@ public final class Checks {
     book = new BallotBook(header);
     // They name the crash and the lost write by which a peer went back on its word.
     CrashExplainer lives = new CrashExplainer(header, book.events, book.run);
-    Consumer<Finding> sink = finding -> to.accept(lives.explained(finding));
+    Consumer<Finding> sink = finding -> to.accept(lives.addCause(finding));
     isPaxos = header.lab().isEmpty();
     store =
-        isPaxos && StoreChecks.isFor(header)
+        isPaxos && StoreChecks.hasClients(header)
             ? new StoreChecks(header, book.run, sink, more -> configurations += more)
             : null;
     paxos = new PaxosChecks(book, sink);
-    claims = new Claims(header, to);
+    claims = new ClaimCheck(header, to);
   }
 
   public BallotBook book() {

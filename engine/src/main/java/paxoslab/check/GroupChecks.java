@@ -71,7 +71,7 @@ final class GroupChecks {
     CrashExplainer crashExplainer = new CrashExplainer(header, book.events, book.run);
     this.checks =
         new PaxosChecks(
-            book, finding -> findings.accept(toRunNumbering(crashExplainer.explained(finding))));
+            book, finding -> findings.accept(toRunNumbering(crashExplainer.addCause(finding))));
   }
 
   void on(TraceEvent event) {

@@ -66,19 +66,19 @@ final class ChildChannel {
     return FrameReader.read(in, maxFrameBytes, null).fromParent();
   }
 
-  void hello() throws IOException {
+  void sendHello() throws IOException {
     reply(Frame.HELLO, 0, body -> {});
   }
 
-  void done(long token) throws IOException {
+  void sendDone(long token) throws IOException {
     reply(Frame.DONE, token, body -> {});
   }
 
-  void runEnded(long token, long work) throws IOException {
+  void sendRunEnded(long token, long work) throws IOException {
     reply(Frame.DONE, token, body -> body.i64(work));
   }
 
-  void effects(long token, List<Effect> effects) throws IOException {
+  void sendEffects(long token, List<Effect> effects) throws IOException {
     try {
       reply(Frame.EFFECTS, token, body -> HostCodecs.EFFECTS.write(body, effects));
     } catch (FrameWriter.TooLongException e) {
@@ -88,28 +88,28 @@ final class ChildChannel {
     }
   }
 
-  void compiled(long token, Map<String, byte[]> classes) throws IOException {
+  void sendClasses(long token, Map<String, byte[]> classes) throws IOException {
     try {
       reply(Frame.COMPILED, token, body -> HostCodecs.CLASSES.write(body.bool(true), classes));
     } catch (FrameWriter.TooLongException e) {
-      notCompiled(token, "compiles to more than " + (maxFrameBytes >> 20) + " MB of classes");
+      sendCompileError(token, "compiles to more than " + (maxFrameBytes >> 20) + " MB of classes");
     }
   }
 
-  void tape(long token, Tape tape) throws IOException {
+  void sendTape(long token, Tape tape) throws IOException {
     reply(Frame.TAPE, token, body -> ChildRecorder.write(body, tape));
   }
 
   /** Reports why there are no classes. */
-  void notCompiled(long token, String reason) throws IOException {
+  void sendCompileError(long token, String reason) throws IOException {
     reply(Frame.COMPILED, token, body -> body.bool(false).text(reason));
   }
 
-  void snapshots(long token, Host host) throws IOException {
+  void sendSnapshots(long token, Host host) throws IOException {
     reply(Frame.TASKS, token, body -> HostCodecs.SNAPSHOTS.write(body, host.snapshots()));
   }
 
-  void tasks(long token, Host host) throws IOException {
+  void sendTasks(long token, Host host) throws IOException {
     reply(
         Frame.TASKS,
         token,
@@ -117,7 +117,7 @@ final class ChildChannel {
   }
 
   /** Sends the child's last reply. Later ones are dropped, in case the stuck task resumes. */
-  synchronized void stuck(long token, Effect.Fault fault) throws IOException {
+  synchronized void sendStuck(long token, Effect.Fault fault) throws IOException {
     reply(Frame.STUCK, token, body -> HostCodecs.EFFECTS.write(body, List.of(fault)));
     closed = true;
   }

@@ -78,7 +78,7 @@ public final class ChildCompiler implements AutoCloseable {
     child = running;
     try {
       Map<String, byte[]> classes =
-          running.ask(
+          running.request(
               Frame.COMPILE,
               body -> HostCodecs.SOURCES.write(body, sources),
               Frame.COMPILED,

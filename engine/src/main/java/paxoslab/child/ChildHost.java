@@ -40,7 +40,8 @@ final class ChildHost implements Host {
     Consumer<FrameWriter> body =
         out -> HostCodecs.STIMULUS.write(out.i32(peer).i64(nowMicros), stimulus);
     try {
-      effects = child.ask(Frame.TELL, body, Frame.EFFECTS, in -> readEffects(in, nowMicros));
+      effects =
+          child.request(Frame.STIMULUS, body, Frame.EFFECTS, in -> readEffects(in, nowMicros));
     } catch (LostChildException e) {
       String reason = String.valueOf(e.getMessage());
       effects = List.of(new Effect.Fault(ChildHosts.RULE, reason, null, List.of()));
@@ -87,9 +88,9 @@ final class ChildHost implements Host {
     return ask(Frame.ASK_TASKS, ChildHost::readTasks);
   }
 
-  private <T> T ask(int requestKind, Codec.Reading<T> decoder) {
+  private <T> T ask(int requestKind, Codec.FrameDecoder<T> decoder) {
     try {
-      return child.ask(requestKind, out -> out.i32(peer), Frame.TASKS, decoder);
+      return child.request(requestKind, out -> out.i32(peer), Frame.TASKS, decoder);
     } catch (LostChildException e) {
       throw new LostHostException(peer, String.valueOf(e.getMessage()));
     }

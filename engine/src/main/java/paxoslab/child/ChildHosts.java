@@ -71,12 +71,12 @@ public final class ChildHosts implements HostFactory, AutoCloseable {
       startedChildren++;
       loaded = null;
     }
-    Solution variant = copy.of(solution);
+    Solution variant = copy.variantOf(solution);
     if (variant != loaded) {
       tryToLoad(running, variant);
     }
     try {
-      running.open(
+      running.openRun(
           body ->
               body.bool(copy == ClassCopy.OTHER)
                   .list(nodes.names(), FrameWriter::text)
@@ -92,7 +92,7 @@ public final class ChildHosts implements HostFactory, AutoCloseable {
     return hosts;
   }
 
-  public int started() {
+  public int startedChildren() {
     return startedChildren;
   }
 

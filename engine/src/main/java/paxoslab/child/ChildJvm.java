@@ -51,7 +51,9 @@ final class ChildJvm {
         "--add-opens",
         "java.base/java.util.concurrent=ALL-UNNAMED",
         "-cp",
-        classPath().stream().map(PathArguments::of).collect(Collectors.joining(File.pathSeparator)),
+        classPath().stream()
+            .map(PathArguments::format)
+            .collect(Collectors.joining(File.pathSeparator)),
         ChildMain.class.getName(),
         String.valueOf(limits.frameBytes()));
   }

@@ -22,7 +22,7 @@ import paxoslab.solution.bytecode.CodePlaces;
 public final class ChildMain {
   // Exit statuses, which the parent turns into error messages.
   static final int OUT_OF_MEMORY = 77;
-  static final int BROKEN = 78;
+  static final int INTERNAL_ERROR = 78;
   static final int THREAD_REFUSED = 79;
 
   private ChildMain() {}
@@ -35,14 +35,14 @@ public final class ChildMain {
       ChildChannel channel = new ChildChannel(Integer.parseInt(arguments[0]));
       // Load the libraries now, so that an unreadable one fails the start and not a student's test.
       CodePlaces.LIBRARIES.forEach(Objects::requireNonNull);
-      channel.hello();
+      channel.sendHello();
       serve(channel);
     } catch (EOFException parentIsGone) {
       status = 0;
     } catch (ThreadRefusedException e) {
       status = THREAD_REFUSED;
     } catch (Throwable t) {
-      status = isOutOfMemory(t) ? OUT_OF_MEMORY : BROKEN;
+      status = isOutOfMemory(t) ? OUT_OF_MEMORY : INTERNAL_ERROR;
     }
     // Without shutdown hooks: a student's hook may never end.
     Runtime.getRuntime().halt(status);
@@ -64,14 +64,14 @@ public final class ChildMain {
       FrameReader frame = channel.read();
       if (frame.kind == Frame.LOAD) {
         factory = new LocalHosts(HostCodecs.SOLUTION.read(frame));
-        channel.done(frame.token);
+        channel.sendDone(frame.token);
       } else if (frame.kind == Frame.OPEN && factory != null) {
         ClassCopy copy = frame.bool() ? ClassCopy.OTHER : ClassCopy.ANY;
         NodeList nodes = new NodeList(frame.list(FrameReader::text), frame.list(FrameReader::text));
         List<Long> seeds = frame.list(FrameReader::i64);
-        new ChildRun(channel, pool, factory, nodes, seeds, copy).play(frame.token);
+        new ChildRun(channel, pool, factory, nodes, seeds, copy).serve(frame.token);
       } else if (frame.kind == Frame.RECORD) {
-        channel.tape(frame.token, ChildRecorder.serve(frame, pool));
+        channel.sendTape(frame.token, ChildRecorder.serve(frame, pool));
       } else if (frame.kind == Frame.COMPILE) {
         compile(frame, channel);
         // Release javac's tens of megabytes before this process runs peers.
@@ -85,9 +85,9 @@ public final class ChildMain {
   private static void compile(FrameReader frame, ChildChannel channel) throws IOException {
     Sources sources = HostCodecs.SOURCES.read(frame);
     try {
-      channel.compiled(frame.token, SolutionCompiler.classes(sources));
+      channel.sendClasses(frame.token, SolutionCompiler.classes(sources));
     } catch (SolutionException e) {
-      channel.notCompiled(frame.token, String.valueOf(e.getMessage()));
+      channel.sendCompileError(frame.token, String.valueOf(e.getMessage()));
     }
   }
 }

@@ -22,10 +22,10 @@ import paxoslab.host.WorkMeter;
 /**
  * The grader's connection to one child JVM, which compiles or runs a student's code.
  *
- * <p>They communicate in <i>exchanges</i>, one at a time: {@link #ask} writes a request {@link
+ * <p>They communicate in <i>exchanges</i>, one at a time: {@link #request} writes a request {@link
  * Frame} to the child's standard input, and blocks until the reply arrives on its standard output.
- * Meanwhile a watchdog thread kills the child if it misses its {@link Deadline}, which also ends
- * the blocked read.
+ * Meanwhile a watchdog thread kills the child if it misses its {@link ReplyDeadline}, which also
+ * ends the blocked read.
  *
  * <p>A child that exits, is late or sends an invalid reply is <i>lost</i>. It is killed, and this
  * request and all later ones throw a {@link LostChildException} with a one-sentence reason. If the
@@ -87,7 +87,7 @@ final class ChildProcess implements AutoCloseable {
   /** True once the child has been sent a student's classes to run as peers. */
   private boolean hasPeers;
 
-  /** True between {@link #open} and {@link #endRun}. */
+  /** True between {@link #openRun} and {@link #endRun}. */
   private boolean isRunOpen;
 
   private long bytesReceivedInRun;
@@ -143,7 +143,7 @@ final class ChildProcess implements AutoCloseable {
   }
 
   /** Begins one run of a test in the child; {@code body} writes the run's nodes and seeds. */
-  void open(Consumer<FrameWriter> body) throws LostChildException {
+  void openRun(Consumer<FrameWriter> body) throws LostChildException {
     bytesReceivedInRun = 0;
     isRunOpen = true;
     command(Frame.OPEN, body);
@@ -151,7 +151,7 @@ final class ChildProcess implements AutoCloseable {
 
   /** Sends a request that has no result, and waits until the child acknowledges it. */
   void command(int requestKind, Consumer<FrameWriter> body) throws LostChildException {
-    ask(requestKind, body, Frame.DONE, emptyReply -> emptyReply);
+    request(requestKind, body, Frame.DONE, emptyReply -> emptyReply);
   }
 
   /**
@@ -166,7 +166,7 @@ final class ChildProcess implements AutoCloseable {
     try {
       // The amount only limits the effort spent on explaining failures, so a lie gains no points.
       return Math.min(
-          ask(Frame.CLOSE, body -> {}, Frame.DONE, FrameReader::i64), WorkMeter.LOST_RUN);
+          request(Frame.CLOSE, body -> {}, Frame.DONE, FrameReader::i64), WorkMeter.LOST_RUN);
     } catch (LostChildException e) {
       // The verdict is known, and the next run gets a new child.
       return WorkMeter.LOST_RUN;
@@ -182,7 +182,8 @@ final class ChildProcess implements AutoCloseable {
    *     decoded, but the child is lost afterwards.
    * @param decoder decodes the reply's whole body
    */
-  <T> T ask(int requestKind, Consumer<FrameWriter> body, int replyKind, Codec.Reading<T> decoder)
+  <T> T request(
+      int requestKind, Consumer<FrameWriter> body, int replyKind, Codec.FrameDecoder<T> decoder)
       throws LostChildException {
     if (lossReason != null) {
       throw new LostChildException(lossReason);
@@ -203,8 +204,8 @@ final class ChildProcess implements AutoCloseable {
       throw abandonForProtocolError("more than " + (limits.runBytes() >> 20) + " MB in one run");
     }
     try {
-      T result = decoder.from(reply);
-      reply.end();
+      T result = decoder.decode(reply);
+      reply.requireEnd();
       if (reply.kind == Frame.STUCK) {
         abandon("a task of the peers is stuck");
       }
@@ -267,7 +268,7 @@ final class ChildProcess implements AutoCloseable {
     int signal = status - SIGNAL_STATUS_BASE;
     if (status == ChildMain.OUT_OF_MEMORY) {
       return "ran out of memory (its heap has " + limits.heapMegabytes() + " MB)";
-    } else if (status == ChildMain.BROKEN) {
+    } else if (status == ChildMain.INTERNAL_ERROR) {
       return "lost its way: something outside of the peers' own methods failed in it";
     } else if (signal > 0 && signal <= MAX_SIGNAL) {
       return "was killed by signal " + signal + SIGNAL_HINTS.getOrDefault(signal, "");
@@ -288,7 +289,7 @@ final class ChildProcess implements AutoCloseable {
 
   /** The watchdog's loop, which runs until the child is closed or has missed its deadline. */
   private void enforceDeadline() {
-    Deadline deadline = new Deadline(limits);
+    ReplyDeadline deadline = new ReplyDeadline(limits);
     long exchange = NO_EXCHANGE;
     while (!closed) {
       LockSupport.parkNanos(WATCHDOG_POLL_NANOS);

@@ -6,8 +6,8 @@ import paxoslab.host.CarrierPool;
 import paxoslab.host.LostHostException;
 import paxoslab.host.NodeList;
 import paxoslab.recorder.NodeInput;
-import paxoslab.recorder.Recorder;
 import paxoslab.recorder.Tape;
+import paxoslab.recorder.TapeRecorder;
 import paxoslab.solution.Solution;
 
 /** Records a node for the debugger in a child JVM. Only numbers and strings come back. */
@@ -15,7 +15,7 @@ public final class ChildRecorder {
   private ChildRecorder() {}
 
   /**
-   * As {@link Recorder#record}, in a new child.
+   * As {@link TapeRecorder#record}, in a new child.
    *
    * @throws ChildStartException if no child starts
    * @throws LostHostException if the child ends, takes too long or breaks the protocol
@@ -23,7 +23,7 @@ public final class ChildRecorder {
   public static Tape record(Solution traced, NodeInput input, Jail jail, ChildLimits limits) {
     List<String> command = jail.command(ChildJvm.command(limits));
     try (ChildProcess child = ChildProcess.start("the debugger's process", command, limits)) {
-      return child.ask(
+      return child.request(
           Frame.RECORD, body -> write(body, traced, input), Frame.TAPE, ChildRecorder::read);
     } catch (LostChildException e) {
       throw new LostHostException(input.node(), String.valueOf(e.getMessage()));
@@ -36,13 +36,13 @@ public final class ChildRecorder {
         .list(input.nodes().clients(), FrameWriter::text)
         .i32(input.node())
         .i64(input.seed())
-        .list(input.openPackages(), FrameWriter::text)
+        .list(input.visiblePackages(), FrameWriter::text)
         .list(input.turns(), ChildRecorder::write);
   }
 
   private static void write(FrameWriter out, NodeInput.Turn turn) {
     HostCodecs.STIMULUS.write(out.i64(turn.nowMicros()), turn.stimulus());
-    out.bool(turn.answers());
+    out.bool(turn.recordsPolls());
   }
 
   /** Runs in the child: decodes the request that {@link #record} sent, and records the node. */
@@ -57,7 +57,7 @@ public final class ChildRecorder {
             in.list(
                 turn ->
                     new NodeInput.Turn(turn.i64(), HostCodecs.STIMULUS.read(turn), turn.bool())));
-    return Recorder.record(traced, input, pool);
+    return TapeRecorder.record(traced, input, pool);
   }
 
   static void write(FrameWriter out, Tape tape) {

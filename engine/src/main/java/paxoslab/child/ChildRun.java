@@ -44,19 +44,19 @@ final class ChildRun implements Conductor {
   }
 
   /** Acknowledges the request that opened the run, and serves until the parent closes the run. */
-  void play(long openToken) throws IOException {
+  void serve(long openToken) throws IOException {
     long workBefore = stage.work().total();
-    channel.done(openToken);
+    channel.sendDone(openToken);
     try {
       stage.run(this);
       stage.stop(hosts);
     } catch (StuckTaskException e) {
-      channel.stuck(token, e.why());
+      channel.sendStuck(token, e.why());
       // The active thread is stuck, so this process can't continue.
       Runtime.getRuntime().halt(0);
     }
     hosts.forEach(Host::release);
-    channel.runEnded(token, stage.work().total() - workBefore);
+    channel.sendRunEnded(token, stage.work().total() - workBefore);
   }
 
   @Override
@@ -69,12 +69,12 @@ final class ChildRun implements Conductor {
           return null;
         }
         Host host = hosts.get(frame.i32());
-        if (frame.kind == Frame.TELL) {
+        if (frame.kind == Frame.STIMULUS) {
           return new Cue(host, frame.i64(), HostCodecs.STIMULUS.read(frame));
         } else if (frame.kind == Frame.ASK_TASKS) {
-          channel.tasks(token, host);
+          channel.sendTasks(token, host);
         } else if (frame.kind == Frame.ASK_SNAPSHOTS) {
-          channel.snapshots(token, host);
+          channel.sendSnapshots(token, host);
         } else {
           throw new BrokenFrameException("a frame of unexpected kind " + frame.kind);
         }
@@ -87,7 +87,8 @@ final class ChildRun implements Conductor {
   @Override
   public void ended(Host host, List<Effect> effects) {
     try {
-      channel.effects(token, disks.computeIfAbsent(host, node -> new DiskPatches()).pack(effects));
+      channel.sendEffects(
+          token, disks.computeIfAbsent(host, node -> new DiskPatches()).pack(effects));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

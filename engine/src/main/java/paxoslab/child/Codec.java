@@ -26,14 +26,14 @@ public final class Codec<T> {
   private final Class<?> type;
 
   private final BiConsumer<FrameWriter, T> encoder;
-  private final Reading<T> decoder;
+  private final FrameDecoder<T> decoder;
 
   /** Decodes one value from a frame. */
-  interface Reading<T> {
-    T from(FrameReader in) throws BrokenFrameException;
+  interface FrameDecoder<T> {
+    T decode(FrameReader in) throws BrokenFrameException;
   }
 
-  Codec(Class<?> type, BiConsumer<FrameWriter, T> encoder, Reading<T> decoder) {
+  Codec(Class<?> type, BiConsumer<FrameWriter, T> encoder, FrameDecoder<T> decoder) {
     this.type = type;
     this.encoder = encoder;
     this.decoder = decoder;
@@ -44,25 +44,25 @@ public final class Codec<T> {
   }
 
   T read(FrameReader in) throws BrokenFrameException {
-    return decoder.from(in);
+    return decoder.decode(in);
   }
 
   /** Encodes a value without a frame header. */
-  public byte[] bytes(T value) {
+  public byte[] encode(T value) {
     FrameWriter out = new FrameWriter(Integer.MAX_VALUE - 64).begin(0, 0);
     write(out, value);
     return out.body();
   }
 
   /**
-   * Decodes the result of {@link #bytes}.
+   * Decodes the result of {@link #encode}.
    *
    * @throws BrokenFrameException if the bytes are malformed
    */
-  public T of(byte[] bytes) throws BrokenFrameException {
+  public T decode(byte[] bytes) throws BrokenFrameException {
     FrameReader in = new FrameReader(bytes);
     T value = read(in);
-    in.end();
+    in.requireEnd();
     return value;
   }
 
@@ -93,7 +93,7 @@ public final class Codec<T> {
   static <T> Codec<List<T>> list(Codec<T> codec) {
     // Created once: without the optimizing compiler, capturing lambdas are slow to create.
     BiConsumer<FrameWriter, T> write = codec::write;
-    Reading<T> read = codec::read;
+    FrameDecoder<T> read = codec::read;
     return new Codec<>(List.class, (out, items) -> out.list(items, write), in -> in.list(read));
   }
 
@@ -133,7 +133,7 @@ public final class Codec<T> {
             components[i] = componentCodecs[i].read(in);
           }
           try {
-            return (R) recordClass.make(components);
+            return (R) recordClass.newInstance(components);
           } catch (ReflectiveOperationException e) {
             throw new BrokenFrameException("no " + type.getSimpleName() + ": " + e.getCause());
           }
@@ -161,7 +161,7 @@ public final class Codec<T> {
       types.add(codec.type);
     }
     List<Codec<? extends T>> alternatives = List.of(codecs);
-    Reading<T> readAlternative = in -> in.oneOf(alternatives, unionName).read(in);
+    FrameDecoder<T> readAlternative = in -> in.oneOf(alternatives, unionName).read(in);
     return new Codec<>(
         Object.class,
         (out, value) -> {

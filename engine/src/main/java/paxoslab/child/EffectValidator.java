@@ -8,7 +8,7 @@ import java.util.Set;
 import paxoslab.api.Fate;
 import paxoslab.api.Request;
 import paxoslab.host.Effect;
-import paxoslab.host.Limits;
+import paxoslab.host.NodeLimits;
 import paxoslab.host.NodeList;
 import paxoslab.host.Stimulus;
 import paxoslab.rules.HostRules;
@@ -24,7 +24,7 @@ import paxoslab.wire.Messages;
  */
 final class EffectValidator {
   /** The rules whose violation a host may report. */
-  static final Set<String> FAULTS =
+  static final Set<String> REPORTABLE_RULES =
       Set.of(
           HostRules.BUSY_LOOP.id(),
           HostRules.DEEP_RECURSION.id(),
@@ -82,11 +82,11 @@ final class EffectValidator {
 
   private void check(Effect effect, long nowMicros) throws BrokenFrameException {
     if (effect instanceof Effect.Fault f) {
-      require(FAULTS.contains(f.rule()), "a fault by an unknown rule");
+      require(REPORTABLE_RULES.contains(f.rule()), "a fault by an unknown rule");
       return;
     } else if (effect instanceof Effect.LogLine) {
       // A host may exceed the limit by one line, which says that the output was truncated.
-      require(logLines++ <= Limits.MOST_LINES, "more output than a host keeps");
+      require(logLines++ <= NodeLimits.MAX_OUTPUT_LINES, "more output than a host keeps");
       return;
     }
     require(!dead, "a dead peer speaks");

@@ -18,7 +18,7 @@ final class Frame {
   static final int OPEN = 2;
 
   /** A stimulus for one peer; answered by EFFECTS or STUCK. */
-  static final int TELL = 3;
+  static final int STIMULUS = 3;
 
   /** A question about the waiting tasks of one peer; answered by TASKS. */
   static final int ASK_TASKS = 4;

@@ -79,7 +79,7 @@ final class FrameReader {
     return bytes.capacity();
   }
 
-  void end() throws BrokenFrameException {
+  void requireEnd() throws BrokenFrameException {
     if (bytes.hasRemaining()) {
       throw new BrokenFrameException(bytes.remaining() + " bytes after the end of a frame");
     }
@@ -137,8 +137,8 @@ final class FrameReader {
       return new String(chars);
     }
     byte[] latin1 = bytes(length);
-    return interner != null && length >= StringInterner.LEAST_CHARACTERS
-        ? interner.textOf(latin1)
+    return interner != null && length >= StringInterner.MIN_LENGTH
+        ? interner.intern(latin1)
         : new String(latin1, StandardCharsets.ISO_8859_1);
   }
 
@@ -152,24 +152,24 @@ final class FrameReader {
   }
 
   /** Reads a recursive structure, and limits its depth. */
-  <T> T nested(String typeName, Codec.Reading<T> decoder) throws BrokenFrameException {
+  <T> T nested(String typeName, Codec.FrameDecoder<T> decoder) throws BrokenFrameException {
     countPart();
     if (++nesting > MAX_NESTING) {
       throw new BrokenFrameException("a " + typeName + " nested too deeply");
     }
-    T value = decoder.from(this);
+    T value = decoder.decode(this);
     nesting--;
     return value;
   }
 
-  <T> List<T> list(Codec.Reading<T> decoder) throws BrokenFrameException {
+  <T> List<T> list(Codec.FrameDecoder<T> decoder) throws BrokenFrameException {
     int length = i32();
     // Each item takes a byte at least.
     requireRemaining(length);
     List<T> items = new ArrayList<>(Math.min(length, 1_000));
     for (int i = 0; i < length; i++) {
       countPart();
-      items.add(decoder.from(this));
+      items.add(decoder.decode(this));
     }
     return items;
   }

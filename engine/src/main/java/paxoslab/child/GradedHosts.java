@@ -22,7 +22,7 @@ import paxoslab.host.Stage;
  */
 public final class GradedHosts implements HostFactory {
   /** The size limit of a peer's recording. Of a longer run, only the beginning is replayed. */
-  static final int MOST_BYTES = 16 << 20;
+  static final int MAX_RECORDING_BYTES = 16 << 20;
 
   private static final int NO_PEER = -1;
 
@@ -39,7 +39,7 @@ public final class GradedHosts implements HostFactory {
   private int replayCount;
 
   private record RecordedPeer(
-      Recording recording, TokenHost host, Stage stage, NodeList nodes, List<Long> seeds) {}
+      SoloRecording recording, TokenHost host, Stage stage, NodeList nodes, List<Long> seeds) {}
 
   /**
    * Wraps a factory.
@@ -68,13 +68,15 @@ public final class GradedHosts implements HostFactory {
 
   @Override
   public List<Host> hosts(Stage stage, NodeList nodes, List<Long> seeds, ClassCopy copy) {
-    Tokens tokens = new Tokens(new Hmac(tokenHmac.of("values/" + testId + "/" + seed)));
+    StringTokens tokens =
+        new StringTokens(new Hmac(tokenHmac.hash("values/" + testId + "/" + seed)));
     int peerToRecord = plan.peer(testId, seed).orElse(NO_PEER);
     recordedPeer = null;
     List<Host> hosts = new ArrayList<>();
     for (Host peer : delegate.hosts(stage, nodes, seeds, copy)) {
       int index = hosts.size();
-      Recording recording = index == peerToRecord ? new Recording(index, MOST_BYTES) : null;
+      SoloRecording recording =
+          index == peerToRecord ? new SoloRecording(index, MAX_RECORDING_BYTES) : null;
       TokenHost host = new TokenHost(peer, tokens, recording);
       if (recording != null) {
         recordedPeer = new RecordedPeer(recording, host, stage, nodes, seeds);
@@ -85,7 +87,7 @@ public final class GradedHosts implements HostFactory {
   }
 
   @Override
-  public Optional<SoloDifference> playAlone() {
+  public Optional<SoloDifference> replayAlone() {
     RecordedPeer recorded = recordedPeer;
     if (recorded == null) {
       return Optional.empty();
@@ -98,13 +100,13 @@ public final class GradedHosts implements HostFactory {
     seeds.set(peer, recorded.seeds.get(peer));
     Host host = soloHosts.hosts(recorded.stage, recorded.nodes, seeds, ClassCopy.ANY).get(peer);
     try {
-      return recorded.recording.replayTo(host, recorded.host::detokenized);
+      return recorded.recording.replayTo(host, recorded.host::detokenize);
     } finally {
       host.release();
     }
   }
 
-  public int replayed() {
+  public int replayCount() {
     return replayCount;
   }
 }

@@ -24,7 +24,7 @@ public final class Hmac {
   }
 
   /** The 32-byte hash of a string, in which an unpaired surrogate counts as a question mark. */
-  public byte[] of(String text) {
+  public byte[] hash(String text) {
     return mac.doFinal(text.getBytes(StandardCharsets.UTF_8));
   }
 }

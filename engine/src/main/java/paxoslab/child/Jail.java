@@ -64,13 +64,13 @@ public final class Jail {
       List.of("/usr", "/lib", "/lib64", "/lib32", "/etc/ld.so.cache");
 
   /** The beginning of {@link #describe} if nothing confines the child. */
-  static final String NOT = "NOT SANDBOXED";
+  static final String NOT_SANDBOXED = "NOT SANDBOXED";
 
   /**
    * The beginning of {@link #describe} if the child runs as another user, and has no other
    * protection.
    */
-  static final String PARTLY = "PARTLY SANDBOXED";
+  static final String PARTLY_SANDBOXED = "PARTLY SANDBOXED";
 
   // The tools' executables, each null if this sandbox doesn't use it.
   private final @Nullable Path bwrap;
@@ -131,7 +131,8 @@ public final class Jail {
         if (failure.isEmpty()) {
           return jail;
         }
-        noBwrapReason = "bwrap does not work here: " + failure.get() + remedy(APPARMOR_RESTRICTION);
+        noBwrapReason =
+            "bwrap does not work here: " + failure.get() + appArmorRemedy(APPARMOR_RESTRICTION);
       }
     }
     Optional<String> lastFailure = Optional.empty();
@@ -151,7 +152,7 @@ public final class Jail {
    * Instructions for a machine on which AppArmor forbids namespaces to programs without a profile,
    * as Ubuntu does from 24.04 on; empty elsewhere.
    */
-  static String remedy(Path restriction) {
+  static String appArmorRemedy(Path restriction) {
     try {
       return Files.readString(restriction).strip().equals("1") ? APPARMOR_INSTRUCTIONS : "";
     } catch (IOException e) {
@@ -206,7 +207,7 @@ public final class Jail {
     if (isSandboxed()) {
       return "the peers' process is sandboxed by bwrap" + andPrlimit;
     } else if (isOtherUser()) {
-      return PARTLY
+      return PARTLY_SANDBOXED
           + " by setpriv"
           + andPrlimit
           + ": "
@@ -215,7 +216,7 @@ public final class Jail {
           + NOBODY
           + "'s, and can read what everybody may read, and use the network";
     }
-    return NOT
+    return NOT_SANDBOXED
         + ": "
         + noBwrapReason
         + "; the peers' process can read and write whatever you can, so run only submissions"
@@ -224,7 +225,7 @@ public final class Jail {
 
   /** True if a line of {@link #describe} is about a child that isn't sandboxed, or only partly. */
   public static boolean isWarning(String description) {
-    return description.startsWith(NOT) || description.startsWith(PARTLY);
+    return description.startsWith(NOT_SANDBOXED) || description.startsWith(PARTLY_SANDBOXED);
   }
 
   /** Returns the command line that runs a program inside this sandbox. */
@@ -250,7 +251,7 @@ public final class Jail {
     List<String> command = new ArrayList<>();
     command.addAll(List.of(bwrap.toString(), "--unshare-all", "--die-with-parent"));
     command.addAll(List.of("--new-session", "--cap-drop", "ALL"));
-    for (Path path : readable()) {
+    for (Path path : readablePaths()) {
       command.addAll(List.of("--ro-bind", path.toString(), path.toString()));
     }
     command.addAll(List.of("--proc", "/proc", "--dev", "/dev", "--remount-ro", "/"));
@@ -259,7 +260,7 @@ public final class Jail {
   }
 
   /** All files that the child may read: libraries, Java, its class path. */
-  static Collection<Path> readable() {
+  static Collection<Path> readablePaths() {
     Set<Path> paths = new LinkedHashSet<>();
     LIBRARIES.stream().map(Path::of).filter(Files::exists).forEach(paths::add);
     paths.add(ChildJvm.javaHome());

@@ -15,7 +15,7 @@ import java.util.Deque;
  */
 final class StringInterner {
   /** The shortest string that is reused. Comparing a shorter one is faster than looking it up. */
-  static final int LEAST_CHARACTERS = 512;
+  static final int MIN_LENGTH = 512;
 
   private static final int MAX_BYTES = 8 << 20;
 
@@ -26,7 +26,7 @@ final class StringInterner {
   private int totalBytes;
 
   /** Decodes Latin-1 bytes, and reuses the string of an earlier call if it is still cached. */
-  String textOf(byte[] bytes) {
+  String intern(byte[] bytes) {
     for (Entry entry : entries) {
       String text = entry.text.get();
       if (text != null && Arrays.equals(entry.bytes, bytes)) {

@@ -17,14 +17,14 @@ import paxoslab.wire.Patch;
 import paxoslab.wire.Value;
 
 /**
- * Wraps a host so that its peer sees unguessable {@link Tokens} instead of the test's strings. It
- * replaces the strings in each stimulus, and restores them in each effect. It can also record the
- * peer's stimuli and effects.
+ * Wraps a host so that its peer sees unguessable {@link StringTokens} instead of the test's
+ * strings. It replaces the strings in each stimulus, and restores them in each effect. It can also
+ * record the peer's stimuli and effects.
  */
 final class TokenHost implements Host {
   private final Host delegate;
-  private final Tokens tokens;
-  private final @Nullable Recording recording;
+  private final StringTokens tokens;
+  private final @Nullable SoloRecording recording;
   private final Map<String, DiskValue> diskValues = new HashMap<>();
   private long now;
   private Stimulus currentStimulus = new Stimulus.Created();
@@ -34,7 +34,7 @@ final class TokenHost implements Host {
   private record DiskValue(Value tokenized, Value plain) {}
 
   /** Records the turns as the wrapped host sees them, if a recording is given. */
-  TokenHost(Host delegate, Tokens tokens, @Nullable Recording recording) {
+  TokenHost(Host delegate, StringTokens tokens, @Nullable SoloRecording recording) {
     this.delegate = delegate;
     this.tokens = tokens;
     this.recording = recording;
@@ -49,7 +49,7 @@ final class TokenHost implements Host {
 
   private Stimulus tokenize(Stimulus stimulus) {
     if (stimulus instanceof Stimulus.Start s) {
-      return new Stimulus.Start(s.seq(), s.value().withTexts(tokens::given));
+      return new Stimulus.Start(s.seq(), s.value().withTexts(tokens::tokenFor));
     } else if (stimulus instanceof Stimulus.Deliver d) {
       return new Stimulus.Deliver(d.delivery(), translateStrings(tokens::toChild, d.request()));
     } else if (stimulus instanceof Stimulus.ReplyArrived r) {
@@ -84,12 +84,12 @@ final class TokenHost implements Host {
   }
 
   /**
-   * Like {@link #detokenized}, but translates only the changed parts of a disk value, so that its
+   * Like {@link #detokenize}, but translates only the changed parts of a disk value, so that its
    * versions still share the other parts.
    */
   private Effect forSimulator(Effect effect) {
     if (!(effect instanceof Effect.DiskWrite write) || write.value() == null) {
-      return detokenized(effect);
+      return detokenize(effect);
     }
     DiskValue before = diskValues.get(write.name());
     Value patch = Patch.between(before == null ? null : before.tokenized, write.value());
@@ -108,7 +108,7 @@ final class TokenHost implements Host {
   }
 
   /** Replaces the tokens in an effect by the test's strings. */
-  Effect detokenized(Effect effect) {
+  Effect detokenize(Effect effect) {
     if (effect instanceof Effect.SendRequest s) {
       return new Effect.SendRequest(
           s.call(), s.to(), translateStrings(tokens::toParent, s.request()), s.at());
@@ -122,9 +122,10 @@ final class TokenHost implements Host {
       Value value = w.value() == null ? null : w.value().withTexts(tokens::toParent);
       return new Effect.DiskWrite(tokens.toParent(w.name()), value, w.at());
     } else if (effect instanceof Effect.LogLine l) {
-      return new Effect.LogLine(tokens.readable(l.text()), l.at());
+      return new Effect.LogLine(tokens.detokenizeOutput(l.text()), l.at());
     } else if (effect instanceof Effect.Fault f) {
-      return new Effect.Fault(f.rule(), tokens.readable(f.text()), f.where(), f.stack(), f.cause());
+      return new Effect.Fault(
+          f.rule(), tokens.detokenizeOutput(f.text()), f.where(), f.stack(), f.cause());
     }
     return effect;
   }

@@ -66,12 +66,12 @@ public final class JsonFile {
   }
 
   /** A value without the spaces around it. */
-  public static String stripped(String text) {
+  public static String strip(String text) {
     return OUTER_SPACE.matcher(text).replaceAll("");
   }
 
   /** The names in a string that separates them by spaces or commas. */
-  public static List<String> words(String text) {
+  public static List<String> splitNames(String text) {
     return SEPARATOR.splitAsStream(text).filter(word -> !word.isEmpty()).toList();
   }
 
@@ -98,12 +98,12 @@ public final class JsonFile {
       this.description = description;
       this.fallback = fallback;
       if (json != null && !json.isJsonObject()) {
-        source.problem(path, description + " is not an object, { … }");
+        source.addProblem(path, description + " is not an object, { … }");
       }
     }
 
     /** Returns these fields, with defaults for missing ones from a fallback object. */
-    public Fields or(Fields other) {
+    public Fields withFallback(Fields other) {
       return new Fields(json, path, description, other);
     }
 
@@ -133,8 +133,8 @@ public final class JsonFile {
     }
 
     /** Records an error at a field, or at the object if it has no such field. */
-    public void wrong(String name, String message) {
-      source.problem(pathOf(name), message);
+    public void reportError(String name, String message) {
+      source.addProblem(pathOf(name), message);
     }
 
     /** The line of a field, or of the object if it has no such field. */
@@ -143,10 +143,11 @@ public final class JsonFile {
     }
 
     /** Records an error for each field that isn't one of these, and returns this. */
-    public Fields only(Set<String> known) {
+    public Fields allowOnly(Set<String> known) {
       for (String name : json.keySet()) {
         if (!known.contains(name)) {
-          wrong(name, description + " has no field " + name + "; " + suggestField(name, known));
+          reportError(
+              name, description + " has no field " + name + "; " + suggestField(name, known));
         }
       }
       return this;
@@ -163,10 +164,10 @@ public final class JsonFile {
     }
 
     /** Records an error for each of these fields that is missing, and returns this. */
-    public Fields with(String... names) {
+    public Fields require(String... names) {
       Stream.of(names)
           .filter(name -> !has(name))
-          .forEach(name -> wrong(name, description + " has no " + name + "; add it"));
+          .forEach(name -> reportError(name, description + " has no " + name + "; add it"));
       return this;
     }
 
@@ -180,8 +181,8 @@ public final class JsonFile {
       return objectWith(name).json.get(name) instanceof JsonNull;
     }
 
-    /** The fallback object that {@link #or} has added. */
-    public Optional<Fields> general() {
+    /** The fallback object that {@link #withFallback} has added. */
+    public Optional<Fields> fallback() {
       return Optional.ofNullable(fallback);
     }
 
@@ -203,7 +204,7 @@ public final class JsonFile {
           items.add(new Fields(element, itemPath, itemDescription, /* fallback= */ null));
         }
       } else if (has(name)) {
-        wrong(name, name + " is not a list, [ … ]");
+        reportError(name, name + " is not a list, [ … ]");
       }
       return items;
     }
@@ -215,7 +216,7 @@ public final class JsonFile {
      *
      * @param key the name of the abbreviated objects' only field
      */
-    public List<Fields> named(String name, String key, String itemDescription) {
+    public List<Fields> abbreviatedItems(String name, String key, String itemDescription) {
       JsonElement value = get(name);
       if (!(value instanceof JsonArray) && !(value instanceof JsonPrimitive)) {
         return items(name, itemDescription);
@@ -237,7 +238,7 @@ public final class JsonFile {
       if (!element.isJsonPrimitive()) {
         return List.of(element);
       }
-      List<String> names = words(element.getAsString());
+      List<String> names = splitNames(element.getAsString());
       List<JsonElement> objects = new ArrayList<>();
       // A blank string becomes a blank name, which is reported when it is read.
       for (String name : names.isEmpty() ? List.of("") : names) {
@@ -281,10 +282,10 @@ public final class JsonFile {
         String name, JsonElement value, String remedy, Function<String, Optional<T>> parser) {
       Optional<T> parsed =
           value instanceof JsonPrimitive primitive
-              ? parser.apply(stripped(primitive.getAsString()))
+              ? parser.apply(strip(primitive.getAsString()))
               : Optional.empty();
       if (parsed.isEmpty()) {
-        wrong(name, "%s is %s; %s".formatted(name, describe(value), remedy));
+        reportError(name, "%s is %s; %s".formatted(name, describe(value), remedy));
       }
       return parsed.orElse(null);
     }
@@ -313,12 +314,12 @@ public final class JsonFile {
     }
 
     /** An integer from {@code min} to one million. */
-    public @Nullable Integer whole(String name, int min) {
-      return whole(name, min, DEFAULT_MAX_INT);
+    public @Nullable Integer integer(String name, int min) {
+      return integer(name, min, DEFAULT_MAX_INT);
     }
 
     /** An integer within inclusive bounds. */
-    public @Nullable Integer whole(String name, int min, int max) {
+    public @Nullable Integer integer(String name, int min, int max) {
       return value(
           name,
           "use a whole number from %d to %d".formatted(min, max),
@@ -334,7 +335,7 @@ public final class JsonFile {
 
     /** The {@link Hints} level that the field {@code hints} names. */
     public @Nullable Hints hints() {
-      return value("hints", "use one of " + Hints.NAMES, Hints::named);
+      return value("hints", "use one of " + Hints.NAMES, Hints::fromName);
     }
 
     /**
@@ -345,11 +346,11 @@ public final class JsonFile {
      */
     public Map<String, Set<String>> laws(List<RuleEntry> rules) {
       Fields laws = object("laws");
-      laws.only(rules.stream().map(RuleEntry::id).collect(toSet()));
+      laws.allowOnly(rules.stream().map(RuleEntry::id).collect(toSet()));
       Map<String, Set<String>> testsByRule = new TreeMap<>();
       for (String rule : laws.json.keySet()) {
         String ids = laws.text(rule);
-        testsByRule.put(rule, ids == null ? Set.of() : Set.copyOf(words(ids)));
+        testsByRule.put(rule, ids == null ? Set.of() : Set.copyOf(splitNames(ids)));
       }
       return testsByRule;
     }

@@ -62,7 +62,7 @@ final class JsonSource {
     try {
       JsonElement root = JsonParser.parseReader(json);
       if (json.peek() != JsonToken.END_DOCUMENT) {
-        problem(Position.parse(json.toString()), "something follows the end; remove it");
+        addProblem(Position.parse(json.toString()), "something follows the end; remove it");
       }
       return root;
     } catch (JsonParseException | IOException e) {
@@ -70,17 +70,17 @@ final class JsonSource {
           e instanceof EOFException || e.getCause() instanceof EOFException
               ? "the file ends too early; a brace or bracket is missing"
               : "this is not JSON; look for a comma or quote before it";
-      problem(Position.parse(e.getMessage()), message);
+      addProblem(Position.parse(e.getMessage()), message);
       throw new IllegalArgumentException(message(), e);
     }
   }
 
   /** Records an error at a JSON path, or at the nearest enclosing one that the file has. */
-  void problem(String path, String text) {
-    problem(positionOf(path), text);
+  void addProblem(String path, String text) {
+    addProblem(positionOf(path), text);
   }
 
-  private void problem(Position position, String text) {
+  private void addProblem(Position position, String text) {
     problems.add(new Problem(position, text));
   }
 
@@ -143,7 +143,7 @@ final class JsonSource {
       Position position = nextPosition();
       String name = super.nextName();
       if (positions.putIfAbsent(getPath(), position) != null) {
-        problem(position, name + " appears twice; remove one");
+        addProblem(position, name + " appears twice; remove one");
       }
       return name;
     }

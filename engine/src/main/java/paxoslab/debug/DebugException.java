@@ -4,18 +4,18 @@ package paxoslab.debug;
 public final class DebugException extends Exception {
   private static final long serialVersionUID = 1L;
 
-  private final transient Notice notice;
+  private final transient DebugNotice notice;
 
-  public DebugException(Notice.Kind kind, String text) {
+  public DebugException(DebugNotice.Kind kind, String text) {
     super(text);
-    this.notice = new Notice(kind, text);
+    this.notice = new DebugNotice(kind, text);
   }
 
-  public DebugException(Notice notice) {
+  public DebugException(DebugNotice notice) {
     this(notice.kind(), notice.text());
   }
 
-  public Notice notice() {
+  public DebugNotice notice() {
     return notice;
   }
 }

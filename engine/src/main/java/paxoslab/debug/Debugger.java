@@ -22,8 +22,8 @@ import paxoslab.host.LostHostException;
 import paxoslab.host.NodeList;
 import paxoslab.host.local.LocalHosts;
 import paxoslab.recorder.NodeInput;
-import paxoslab.recorder.Recorder;
 import paxoslab.recorder.Tape;
+import paxoslab.recorder.TapeRecorder;
 import paxoslab.rules.Cause;
 import paxoslab.rules.LabRules;
 import paxoslab.rules.Rules;
@@ -49,8 +49,8 @@ import paxoslab.wire.Place;
  *       calls that the node received.
  *   <li>To {@linkplain #record record} a node, it feeds those stimuli to that node alone, using
  *       classes that are instrumented to write each line and value to a {@link Tape}.
- *   <li>It parses the tape into a {@link Recording}, with {@link Notice}s that tell the user what
- *       is missing.
+ *   <li>It parses the tape into a {@link Recording}, with {@link DebugNotice}s that tell the user
+ *       what is missing.
  * </ol>
  *
  * <p>All this happens on demand, and in a sandboxed child JVM if the code is untrusted. This class
@@ -66,7 +66,7 @@ public final class Debugger {
    * @param jail the sandbox; null if the code runs in this JVM
    */
   private record ReplayedRun(
-      Replay replay, Solution tracedSolution, TracedClasses code, @Nullable Jail jail) {}
+      ReplayedStimuli replay, Solution tracedSolution, TracedClasses code, @Nullable Jail jail) {}
 
   private final Debuggee debuggee;
   private final Trace trace;
@@ -99,18 +99,18 @@ public final class Debugger {
   }
 
   /** The notices that apply to all nodes. */
-  public List<Notice> notices() {
-    List<Notice> notices = new ArrayList<>();
+  public List<DebugNotice> notices() {
+    List<DebugNotice> notices = new ArrayList<>();
     if (debuggee.changed()) {
       notices.add(
-          new Notice(
-              Notice.Kind.CHANGED_CODE,
+          new DebugNotice(
+              DebugNotice.Kind.CHANGED_CODE,
               "The code has changed since this run, so the lines and values are those of the new code."));
     }
     if (trace.failure().isPresent() && debuggee.hints() == Hints.NONE) {
       notices.add(
-          new Notice(
-              Notice.Kind.HINTS,
+          new DebugNotice(
+              DebugNotice.Kind.HINTS,
               "Your course's hints setting leaves it to you to find the failing step. Choose any event to see its lines."));
     }
     return notices;
@@ -128,7 +128,7 @@ public final class Debugger {
       return OptionalInt.empty();
     }
     RunIndex run = new RunIndex(trace.events());
-    int eventOfLine = run.eventOfLine(failure);
+    int eventOfLine = run.eventOfBlamedLine(failure);
     // If the blamed line returned a result of max(), that result may have been correct at the time,
     // and only become outdated later. Then show the event of the violation instead.
     boolean outdated =
@@ -141,14 +141,14 @@ public final class Debugger {
   }
 
   /**
-   * The {@link Step} to look at first; empty if there is no {@link #failingEvent}. It records
+   * The {@link NodeStep} to look at first; empty if there is no {@link #failingEvent}. It records
    * nodes, so it may take seconds.
    */
   public Optional<FailingStep> failingStep() throws DebugException {
     OptionalInt event = failingEvent();
     return event.isEmpty()
         ? Optional.empty()
-        : Optional.of(new FailureSearch(this, trace).from(event.getAsInt()));
+        : Optional.of(new FailingStepSearch(this, trace).searchFrom(event.getAsInt()));
   }
 
   /**
@@ -159,7 +159,7 @@ public final class Debugger {
     return trace
         .failure()
         .filter(any -> debuggee.hints() != Hints.NONE && !debuggee.changed())
-        .flatMap(failure -> Place.of(failure.line()))
+        .flatMap(failure -> Place.parse(failure.line()))
         .filter(place -> sources.containsKey(place.file()));
   }
 
@@ -171,7 +171,7 @@ public final class Debugger {
         recording = createRecording(node, replayOnce());
       } catch (ChildStartException | LostHostException e) {
         throw new DebugException(
-            Notice.Kind.NOT_REPLAYABLE, "The sandbox failed: " + e.getMessage());
+            DebugNotice.Kind.NOT_REPLAYABLE, "The sandbox failed: " + e.getMessage());
       }
     }
     recordings.put(node, recording);
@@ -188,21 +188,23 @@ public final class Debugger {
    * @param event the client's call, its result, or any of its events between them; or a server's
    *     reply to it
    */
-  public synchronized Optional<Applied> applied(int event) throws DebugException {
+  public synchronized Optional<AppliedOperation> findAppliedOperation(int event)
+      throws DebugException {
     TraceEvent selected = new RunIndex(trace.events()).event(event).orElse(null);
     if (selected instanceof TraceEvent.Reply reply && isClient(reply.to())) {
       Recording server = record(reply.from());
-      return OperationSearch.ofReply(trace, reply).flatMap(search -> search.before(reply, server));
+      return OperationSearch.forReply(trace, reply)
+          .flatMap(search -> search.findBeforeReply(reply, server));
     }
     if (selected == null || !isClient(selected.peer())) {
       return Optional.empty();
     }
-    OperationSearch search = OperationSearch.of(trace, selected).orElse(null);
+    OperationSearch search = OperationSearch.forClientEvent(trace, selected).orElse(null);
     if (search == null) {
       return Optional.empty();
     }
     for (int server : search.servers()) {
-      Optional<Applied> applied = search.in(record(server));
+      Optional<AppliedOperation> applied = search.findIn(record(server));
       if (applied.isPresent()) {
         return applied;
       }
@@ -219,7 +221,7 @@ public final class Debugger {
       try (CarrierPool pool = new CarrierPool()) {
         replayedRun = debuggee.sandboxed() ? replayInChild(pool) : replayInThisJvm(pool);
       } catch (SolutionException e) {
-        throw new DebugException(Notice.Kind.NOT_COMPILED, String.valueOf(e.getMessage()));
+        throw new DebugException(DebugNotice.Kind.NOT_COMPILED, String.valueOf(e.getMessage()));
       }
     }
     return replayedRun;
@@ -244,13 +246,13 @@ public final class Debugger {
       throws DebugException {
     if (!solution.refusals().isEmpty()) {
       throw new DebugException(
-          Notice.Kind.NOT_COMPILED,
+          DebugNotice.Kind.NOT_COMPILED,
           "The solution has forbidden code: " + solution.refusals().get(0));
     }
-    Replay.Listener stimuli = new Replay.Listener();
+    ReplayedStimuli.Listener stimuli = new ReplayedStimuli.Listener();
     Trace replayedTrace = debuggee.scenario().replay(solution, pool, hosts, stimuli);
     TracedClasses code =
-        TracedClasses.of(
+        TracedClasses.instrument(
             solution.classes(),
             type -> NodeInput.isIn(visiblePackages, type),
             solution.kit().api());
@@ -261,17 +263,17 @@ public final class Debugger {
             code.classes(),
             solution.withoutWait(),
             solution.kit());
-    return new ReplayedRun(new Replay(trace, replayedTrace, stimuli), traced, code, jail);
+    return new ReplayedRun(new ReplayedStimuli(trace, replayedTrace, stimuli), traced, code, jail);
   }
 
   private Recording createRecording(int node, ReplayedRun run) throws DebugException {
-    List<Replay.Received> allStimuli = run.replay.of(node);
+    List<ReplayedStimuli.Received> allStimuli = run.replay.receivedBy(node);
     // A test may take over a node and script its messages. The student's code stops running then.
-    List<Replay.Received> studentStimuli =
+    List<ReplayedStimuli.Received> studentStimuli =
         allStimuli.stream().takeWhile(stimulus -> !stimulus.beginsScript()).toList();
     TapeReader tape = recordAndParse(node, run, studentStimuli);
 
-    List<Notice> notices = new ArrayList<>();
+    List<DebugNotice> notices = new ArrayList<>();
     int firstUncoveredEvent = run.replay.divergence.orElse(Integer.MAX_VALUE);
     String name = nodes().name(node);
     int recordedCount = tape.turns.size();
@@ -279,7 +281,7 @@ public final class Debugger {
       firstUncoveredEvent =
           Math.min(firstUncoveredEvent, studentStimuli.get(recordedCount).event());
       notices.add(
-          tape.differs
+          tape.diverged
               ? nondeterminismNotice(name, firstUncoveredEvent)
               : fullTapeNotice(name, firstUncoveredEvent));
     } else if (studentStimuli.size() < allStimuli.size()) {
@@ -301,20 +303,20 @@ public final class Debugger {
   }
 
   /** Replays a node alone, followed by the twin check if it failed that, and parses the tape. */
-  private TapeReader recordAndParse(int node, ReplayedRun run, List<Replay.Received> runStimuli)
-      throws DebugException {
-    List<Replay.Received> stimuli = new ArrayList<>(runStimuli);
+  private TapeReader recordAndParse(
+      int node, ReplayedRun run, List<ReplayedStimuli.Received> runStimuli) throws DebugException {
+    List<ReplayedStimuli.Received> stimuli = new ArrayList<>(runStimuli);
     if (!runStimuli.isEmpty() && failedTwinCheck(node)) {
-      stimuli.add(runStimuli.get(runStimuli.size() - 1).thenTwinCheck());
+      stimuli.add(runStimuli.get(runStimuli.size() - 1).followingTwinCheck());
     }
     NodeList nodes = nodes();
     NodeInput input =
         new NodeInput(
             nodes,
             node,
-            PeerSeeds.of(trace.header().seed(), node),
+            PeerSeeds.derive(trace.header().seed(), node),
             visiblePackages,
-            stimuli.stream().map(Replay.Received::turn).toList());
+            stimuli.stream().map(ReplayedStimuli.Received::turn).toList());
     TapeReader reader =
         new TapeReader(
             recordTape(run, input), run.code, mainClass(run.tracedSolution, nodes, node), stimuli);
@@ -341,65 +343,66 @@ public final class Debugger {
       return ChildRecorder.record(run.tracedSolution, input, run.jail, ChildLimits.DEFAULT);
     }
     try (CarrierPool pool = new CarrierPool()) {
-      return Recorder.record(run.tracedSolution, input, pool);
+      return TapeRecorder.record(run.tracedSolution, input, pool);
     }
   }
 
-  private static Notice nondeterminismNotice(String nodeName, int event) {
-    return new Notice(
-        Notice.Kind.DIVERGES,
+  private static DebugNotice nondeterminismNotice(String nodeName, int event) {
+    return new DebugNotice(
+        DebugNotice.Kind.DIVERGES,
         "%s behaves differently in each replay from event %d on, so its code is not deterministic."
             .formatted(nodeName, event));
   }
 
-  private static Notice fullTapeNotice(String nodeName, int event) {
-    return new Notice(
-        Notice.Kind.TRUNCATED,
+  private static DebugNotice fullTapeNotice(String nodeName, int event) {
+    return new DebugNotice(
+        DebugNotice.Kind.TRUNCATED,
         "The recording of %s is full at event %d. Debug a shorter run.".formatted(nodeName, event));
   }
 
-  private static Notice scriptedNotice(String nodeName) {
-    return new Notice(
-        Notice.Kind.NO_CODE,
+  private static DebugNotice scriptedNotice(String nodeName) {
+    return new DebugNotice(
+        DebugNotice.Kind.NO_CODE,
         "The test acts as %s, so none of your code runs there.".formatted(nodeName));
   }
 
-  private static Notice takeoverNotice(String nodeName, int event) {
-    return new Notice(
-        Notice.Kind.NO_CODE,
+  private static DebugNotice takeoverNotice(String nodeName, int event) {
+    return new DebugNotice(
+        DebugNotice.Kind.NO_CODE,
         "From event %d on, the test acts as %s, so your code no longer runs there."
             .formatted(event, nodeName));
   }
 
-  private Notice divergenceNotice(int event, Replay replay) {
+  private DebugNotice divergenceNotice(int event, ReplayedStimuli replay) {
     if (replay.isOfOtherVersion) {
-      return new Notice(
-          Notice.Kind.DIVERGES,
+      return new DebugNotice(
+          DebugNotice.Kind.DIVERGES,
           "From event %d on, the replay differs, so only earlier events can be shown. %s Use that version, or run the test again for a new trace."
-              .formatted(event, OtherVersion.CAUSE));
+              .formatted(event, VersionMismatch.CAUSE));
     }
     String text =
         "From event %d on, the code (%s) behaves differently from the recorded run, so only earlier events can be shown. Test it again to get a new trace, or name the run's code with --solution.";
-    return new Notice(Notice.Kind.DIVERGES, text.formatted(event, debuggee.sources().name()));
+    return new DebugNotice(
+        DebugNotice.Kind.DIVERGES, text.formatted(event, debuggee.sources().name()));
   }
 
-  private List<Notice> codeNotices(ReplayedRun run) {
-    List<Notice> notices = new ArrayList<>();
+  private List<DebugNotice> codeNotices(ReplayedRun run) {
+    List<DebugNotice> notices = new ArrayList<>();
     if (!NodeInput.isIn(visiblePackages, run.tracedSolution.peerClass())) {
       notices.add(
-          new Notice(
-              Notice.Kind.REFERENCE,
+          new DebugNotice(
+              DebugNotice.Kind.REFERENCE,
               "The code below your servers is private: its lines and variables are not shown."));
     }
     if (!run.code.tooLarge().isEmpty()) {
       notices.add(
-          new Notice(
-              Notice.Kind.TRUNCATED,
+          new DebugNotice(
+              DebugNotice.Kind.TRUNCATED,
               "Too large to trace: %s. Split it to see its lines."
                   .formatted(String.join(", ", run.code.tooLarge()))));
     }
     if (run.jail != null) {
-      notices.add(new Notice(Notice.Kind.SANDBOX, run.jail.describe()));
+      notices.add(new DebugNotice(DebugNotice.Kind.SANDBOX, run.jail.describe()));
     }
     return notices;
   }

@@ -47,19 +47,20 @@ public record Difference(String label, @Nullable String before, @Nullable String
     }
     int[] oldSlots = before.slots();
     int[] newSlots = after.slots();
-    int slotsPerPart = after.stride();
+    int slotsPerPart = after.slotsPerPart();
     // Skip the common prefix and suffix, so that an element that shifts in a list is no difference.
     int prefixLength = 0;
     int suffixLength = 0;
     int commonLength = Math.min(oldSlots.length, newSlots.length);
     while (prefixLength < commonLength
-        && HeapValue.same(before.of(oldSlots[prefixLength]), after.of(newSlots[prefixLength]))) {
+        && HeapValue.contentEquals(
+            before.resolve(oldSlots[prefixLength]), after.resolve(newSlots[prefixLength]))) {
       prefixLength++;
     }
     while (prefixLength + suffixLength < commonLength
-        && HeapValue.same(
-            before.of(oldSlots[oldSlots.length - 1 - suffixLength]),
-            after.of(newSlots[newSlots.length - 1 - suffixLength]))) {
+        && HeapValue.contentEquals(
+            before.resolve(oldSlots[oldSlots.length - 1 - suffixLength]),
+            after.resolve(newSlots[newSlots.length - 1 - suffixLength]))) {
       suffixLength++;
     }
     prefixLength -= prefixLength % slotsPerPart;
@@ -71,9 +72,10 @@ public record Difference(String label, @Nullable String before, @Nullable String
     for (HeapValue.Part part :
         after.parts(newSlots, prefixLength, newSlots.length - suffixLength)) {
       HeapValue oldValue = unmatchedOldParts.remove(part.label());
-      if (oldValue == null && after.has(Shape.SET)) {
+      if (oldValue == null && after.hasShape(Shape.SET)) {
         differences.add(new Difference(label + part.label(), null, ""));
-      } else if (differences.size() <= MAX_PARTS && !HeapValue.same(oldValue, part.value())) {
+      } else if (differences.size() <= MAX_PARTS
+          && !HeapValue.contentEquals(oldValue, part.value())) {
         collect(label + part.label(), oldValue, part.value(), depth - 1, differences);
       }
     }
@@ -82,7 +84,7 @@ public record Difference(String label, @Nullable String before, @Nullable String
   }
 
   private static boolean isComparedByParts(HeapValue before, HeapValue after) {
-    if (!before.isObject() || !after.has(before.type().shape()) || after.has(Shape.BOX)) {
+    if (!before.isObject() || !after.hasShape(before.type().shape()) || after.hasShape(Shape.BOX)) {
       return false;
     }
     return after.hasFields()

@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link Step} of the student's code at which a failure appears.
+ * The {@link NodeStep} of the student's code at which a failure appears.
  *
  * @param at the step's node and event. Its line is the one that the report names, if the step ran
  *     that; otherwise the one that applied the operation or sent the message, if any.

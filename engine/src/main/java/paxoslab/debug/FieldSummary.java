@@ -57,7 +57,7 @@ final class FieldSummary {
       // The student may have named the field differently. Then show the whole item.
       String text = selectWithin(item, names).orElseGet(item::text);
       if (!text.isEmpty()) {
-        boolean showsKey = value.has(Shape.MAP) && !item.isMutableObject();
+        boolean showsKey = value.hasShape(Shape.MAP) && !item.isMutableObject();
         items.add(showsKey ? key(item) + "=" + text : text);
       }
     }

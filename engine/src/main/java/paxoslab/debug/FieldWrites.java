@@ -23,7 +23,7 @@ final class FieldWrites {
   FieldWrites(List<Turn> turns) {
     this.turns = turns;
     for (Turn turn : turns) {
-      if (!turn.constructs) {
+      if (!turn.constructsNode) {
         turn.writes.forEach(write -> write.paths().forEach(path -> add(path, turn)));
       }
     }
@@ -53,12 +53,12 @@ final class FieldWrites {
    * microsecond. They count as one step, because an animation shows nothing between them. Returns
    * the turn before each of them, latest first.
    */
-  List<Turn> beforeLastStep(Turn current) {
+  List<Turn> turnsBeforeLatestChange(Turn current) {
     List<Turn> before = new ArrayList<>();
     long micros = 0;
     for (int i = Math.min(current.index, turns.size() - 1); i > 0; i--) {
       Turn turn = turns.get(i);
-      if (turn.constructs || (!before.isEmpty() && turn.clockMicros != micros)) {
+      if (turn.constructsNode || (!before.isEmpty() && turn.clockMicros != micros)) {
         break;
       } else if (!turn.writes.isEmpty()) {
         micros = turn.clockMicros;

@@ -22,7 +22,8 @@ final class FieldsRead {
    * references to mutable objects.
    */
   static Set<String> by(Turn turn, Place place) {
-    List<RecordedLine> lines = Stream.concat(turn.earlier.stream(), turn.lines.stream()).toList();
+    List<RecordedLine> lines =
+        Stream.concat(turn.earlierLines.stream(), turn.lines.stream()).toList();
     int last = lines.stream().map(RecordedLine::place).toList().lastIndexOf(place);
     if (last < 0) {
       return Set.of();
@@ -56,7 +57,7 @@ final class FieldsRead {
       if (candidate.task() == line.task()) {
         backwards.add(candidate);
         boolean isLambdaOfLine = line.place().equals(candidate.caller());
-        if (candidate.depth() <= line.depth() && candidate.entry() && !isLambdaOfLine) {
+        if (candidate.depth() <= line.depth() && candidate.isMethodEntry() && !isLambdaOfLine) {
           break;
         }
       }
@@ -65,14 +66,16 @@ final class FieldsRead {
   }
 
   private static Set<String> pathsIn(
-      List<RecordedLine> lines, Turn turn, BiPredicate<RecordedLine, RecordedLine.Held> filter) {
+      List<RecordedLine> lines,
+      Turn turn,
+      BiPredicate<RecordedLine, RecordedLine.NamedValue> filter) {
     Set<String> paths = new LinkedHashSet<>();
     Set<String> seen = new HashSet<>();
     for (RecordedLine line : lines) {
-      for (RecordedLine.Held read : line.values()) {
-        HeapValue owner = read.value().of(read.owner());
-        if (owner.has(Shape.OBJECT)
-            && !read.value().has(Shape.OBJECT)
+      for (RecordedLine.NamedValue read : line.values()) {
+        HeapValue owner = read.value().resolve(read.owner());
+        if (owner.hasShape(Shape.OBJECT)
+            && !read.value().hasShape(Shape.OBJECT)
             && filter.test(line, read)
             && seen.add(read.owner() + read.label())) {
           WriteFinder.paths(owner, turn.roots).stream()

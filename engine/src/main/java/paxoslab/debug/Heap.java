@@ -69,7 +69,7 @@ final class Heap {
     }
     int[] slots = version.applyTo(object.latest);
     for (int value : middle) {
-      check(value);
+      checkValue(value);
       List<Integer> holders = value < 0 ? null : objects.get(value).holders;
       if (holders != null && (holders.isEmpty() || holders.get(holders.size() - 1) != id)) {
         holders.add(id);
@@ -83,16 +83,16 @@ final class Heap {
   }
 
   /** Throws if the tape has no such string or object. */
-  void check(int value) {
+  void checkValue(int value) {
     Objects.checkIndex(value < 0 ? ~value : value, value < 0 ? texts.size() : objects.size());
   }
 
   /** The number of slots that all versions hold. */
-  long stored() {
+  long storedSlots() {
     return storedSlots;
   }
 
-  HeapValue now(int value) {
+  HeapValue currentValue(int value) {
     return new HeapValue(this, value, time);
   }
 

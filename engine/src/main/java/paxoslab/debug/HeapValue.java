@@ -29,7 +29,7 @@ record HeapValue(Heap heap, int value, int time) {
   record Part(String label, HeapValue value) {}
 
   /** True if a path leads to a variable or into it. */
-  static boolean contains(String variablePath, String path) {
+  static boolean containsPath(String variablePath, String path) {
     return path.startsWith(variablePath)
         && (path.length() == variablePath.length()
             || ".[".indexOf(path.charAt(variablePath.length())) >= 0);
@@ -43,22 +43,24 @@ record HeapValue(Heap heap, int value, int time) {
     return heap.type(value);
   }
 
-  boolean has(Shape shape) {
+  boolean hasShape(Shape shape) {
     return isObject() && type().shape() == shape;
   }
 
   boolean hasFields() {
-    return has(Shape.OBJECT) || has(Shape.RECORD);
+    return hasShape(Shape.OBJECT) || hasShape(Shape.RECORD);
   }
 
   boolean isCollection() {
-    return has(Shape.LIST) || has(Shape.SET) || has(Shape.MAP);
+    return hasShape(Shape.LIST) || hasShape(Shape.SET) || hasShape(Shape.MAP);
   }
 
   /** True for a collection of objects other than records. Only its last item is checked. */
   boolean holdsMutableObjects() {
     int[] slots = slots();
-    return isCollection() && slots.length > 0 && of(slots[slots.length - 1]).has(Shape.OBJECT);
+    return isCollection()
+        && slots.length > 0
+        && resolve(slots[slots.length - 1]).hasShape(Shape.OBJECT);
   }
 
   /** The recorded text of a value that is no object. */
@@ -78,13 +80,13 @@ record HeapValue(Heap heap, int value, int time) {
   }
 
   /** The value that a slot refers to, at the same time as this one. */
-  HeapValue of(int slotValue) {
+  HeapValue resolve(int slotValue) {
     return new HeapValue(heap, slotValue, time);
   }
 
   /** The number of slots per part: two in a map, else one. */
-  int stride() {
-    return has(Shape.MAP) ? 2 : 1;
+  int slotsPerPart() {
+    return hasShape(Shape.MAP) ? 2 : 1;
   }
 
   List<Part> parts() {
@@ -95,8 +97,8 @@ record HeapValue(Heap heap, int value, int time) {
   /** The parts in a range of this object's slots. */
   List<Part> parts(int[] slots, int from, int to) {
     List<Part> parts = new ArrayList<>();
-    for (int i = from; i + stride() <= to; i += stride()) {
-      parts.add(new Part(label(slots, i), of(slots[i + stride() - 1])));
+    for (int i = from; i + slotsPerPart() <= to; i += slotsPerPart()) {
+      parts.add(new Part(label(slots, i), resolve(slots[i + slotsPerPart() - 1])));
     }
     return parts;
   }
@@ -106,7 +108,7 @@ record HeapValue(Heap heap, int value, int time) {
     return switch (type().shape()) {
       case OBJECT, RECORD -> "." + type().fields().get(index);
       case LIST -> "[" + index + "]";
-      case SET, MAP -> "[" + HeapValueFormatter.formatKey(of(slots[index])) + "]";
+      case SET, MAP -> "[" + HeapValueFormatter.formatKey(resolve(slots[index])) + "]";
       case OPTIONAL, BOX -> ".value";
     };
   }
@@ -117,11 +119,11 @@ record HeapValue(Heap heap, int value, int time) {
       return this;
     }
     int[] slots = slots();
-    for (int i = 0; i + stride() <= slots.length; i += stride()) {
+    for (int i = 0; i + slotsPerPart() <= slots.length; i += slotsPerPart()) {
       String label = label(slots, i);
       HeapValue found =
-          contains(label, path)
-              ? of(slots[i + stride() - 1]).find(path.substring(label.length()))
+          containsPath(label, path)
+              ? resolve(slots[i + slotsPerPart() - 1]).find(path.substring(label.length()))
               : null;
       if (found != null) {
         return found;
@@ -131,11 +133,11 @@ record HeapValue(Heap heap, int value, int time) {
   }
 
   /** True if both exist and have equal content, or neither exists. */
-  static boolean same(@Nullable HeapValue a, @Nullable HeapValue b) {
-    return a == null || b == null ? a == null && b == null : a.same(b, new HashSet<>(), 0);
+  static boolean contentEquals(@Nullable HeapValue a, @Nullable HeapValue b) {
+    return a == null || b == null ? a == null && b == null : a.contentEquals(b, new HashSet<>(), 0);
   }
 
-  private boolean same(HeapValue other, Set<List<Integer>> compared, int depth) {
+  private boolean contentEquals(HeapValue other, Set<List<Integer>> compared, int depth) {
     if (!isObject() || !other.isObject() || depth > MAX_COMPARISON_DEPTH) {
       return value == other.value;
     } else if (!compared.add(List.of(value, other.value))) {
@@ -149,7 +151,7 @@ record HeapValue(Heap heap, int value, int time) {
             && slots.length == otherSlots.length
             && size() == other.size();
     for (int i = 0; same && i < slots.length; i++) {
-      same = of(slots[i]).same(other.of(otherSlots[i]), compared, depth + 1);
+      same = resolve(slots[i]).contentEquals(other.resolve(otherSlots[i]), compared, depth + 1);
     }
     return same;
   }
@@ -163,11 +165,11 @@ record HeapValue(Heap heap, int value, int time) {
     if (!isObject()) {
       return List.of(plainText());
     }
-    return !has(Shape.RECORD) || depth > MAX_LEAF_DEPTH
+    return !hasShape(Shape.RECORD) || depth > MAX_LEAF_DEPTH
         ? List.of()
         : Arrays.stream(slots())
             .boxed()
-            .flatMap(slot -> of(slot).leaves(depth + 1).stream())
+            .flatMap(slot -> resolve(slot).leaves(depth + 1).stream())
             .toList();
   }
 
@@ -178,7 +180,7 @@ record HeapValue(Heap heap, int value, int time) {
 
   /** Like {@link #text}, but gives a record more room, because any of its fields may matter. */
   String longText() {
-    return has(Shape.RECORD)
+    return hasShape(Shape.RECORD)
         ? HeapValueFormatter.format(this, 3 * HeapValueFormatter.LINE_WIDTH)
         : text();
   }

@@ -41,7 +41,7 @@ final class HeapValueFormatter {
       boolean isNonEmptyString = text.length() > 2 && text.startsWith("\"");
       return isNonEmptyString ? text.substring(1, text.length() - 1) : text;
     }
-    if (!key.has(Shape.OBJECT)) {
+    if (!key.hasShape(Shape.OBJECT)) {
       String text = new HeapValueFormatter().formatValue(key, KEY_WIDTH, FieldNames.OMITTED);
       if (!text.contains("…")) {
         return text;
@@ -59,9 +59,9 @@ final class HeapValueFormatter {
       return "<" + type + ">"; // The object could not be read.
     }
     int[] slots = value.slots();
-    boolean boxesPlainValue = value.has(Shape.BOX) && slots.length == 1 && slots[0] < 0;
+    boolean boxesPlainValue = value.hasShape(Shape.BOX) && slots.length == 1 && slots[0] < 0;
     if (boxesPlainValue) {
-      return formatValue(value.of(slots[0]), width, names);
+      return formatValue(value.resolve(slots[0]), width, names);
     } else if (!enclosingObjects.add(value.value())) {
       return "<cycle>";
     }
@@ -84,16 +84,16 @@ final class HeapValueFormatter {
 
   /** Joins an object's fields, elements or entries with commas, until the width is used up. */
   private String formatParts(HeapValue object, int[] slots, int width, FieldNames names) {
-    int slotsPerPart = object.stride();
+    int slotsPerPart = object.slotsPerPart();
     // The content of an Optional still counts as the outermost object.
-    FieldNames partNames = object.has(Shape.OPTIONAL) ? names : FieldNames.OMITTED;
+    FieldNames partNames = object.hasShape(Shape.OPTIONAL) ? names : FieldNames.OMITTED;
     StringBuilder text = new StringBuilder();
     for (int i = 0; i + slotsPerPart <= slots.length; i += slotsPerPart) {
       text.append(i == 0 ? "" : ", ");
       if (text.length() >= width) {
         return text + (object.hasFields() ? "…" : "… " + object.size() + " in all");
-      } else if (object.has(Shape.MAP)) {
-        HeapValue key = object.of(slots[i]);
+      } else if (object.hasShape(Shape.MAP)) {
+        HeapValue key = object.resolve(slots[i]);
         String keyText =
             key.isObject()
                 ? formatValue(key, width - text.length(), FieldNames.OMITTED)
@@ -102,7 +102,7 @@ final class HeapValueFormatter {
       } else if (names == FieldNames.SHOWN && object.hasFields()) {
         text.append(object.type().fields().get(i)).append('=');
       }
-      HeapValue part = object.of(slots[i + slotsPerPart - 1]);
+      HeapValue part = object.resolve(slots[i + slotsPerPart - 1]);
       text.append(formatValue(part, width - text.length(), partNames));
     }
     boolean hasUnrecordedParts = object.size() * slotsPerPart > slots.length;

@@ -61,7 +61,7 @@ public final class NodeFields {
   }
 
   /** Why there are no fields at an event; empty if there are. */
-  public Optional<Notice> gap(int event) {
+  public Optional<DebugNotice> whyUnavailable(int event) {
     return recording.covers(event) ? Optional.empty() : recording.notices().stream().findFirst();
   }
 
@@ -70,13 +70,13 @@ public final class NodeFields {
    * collections of objects last, and recently written fields first. A row whose path is in {@code
    * expandedPaths} is followed by rows for its parts.
    */
-  public List<Field> at(int event, Set<String> expandedPaths) {
+  public List<Field> rowsAt(int event, Set<String> expandedPaths) {
     Turn current = recording.turn(event).orElse(null);
     if (current == null) {
       return List.of();
     }
     List<EarlierState> earlier =
-        writes.beforeLastStep(current).stream()
+        writes.turnsBeforeLatestChange(current).stream()
             .map(turn -> new EarlierState(flatVariables(turn)))
             .toList();
     List<Variable> variables = flatVariables(current);
@@ -228,7 +228,7 @@ public final class NodeFields {
   public boolean hasChanged(String selector, int event) {
     Optional<String> current = select(selector, event);
     return recording.turn(event).stream()
-        .flatMap(turn -> writes.beforeLastStep(turn).stream())
+        .flatMap(turn -> writes.turnsBeforeLatestChange(turn).stream())
         .anyMatch(turn -> !FieldSummary.select(selector, flatVariables(turn)).equals(current));
   }
 
@@ -240,7 +240,7 @@ public final class NodeFields {
     Stream<Variable> fields =
         flatVariables(event).stream()
             .filter(field -> writes.isEverWritten(field.path()))
-            .filter(field -> Deadlines.micros(field.text()).isEmpty());
+            .filter(field -> NodeTimeouts.parseDurationMicros(field.text()).isEmpty());
     return fields
         .sorted(
             Comparator.comparing((Variable field) -> field.value().isObject())
@@ -250,9 +250,9 @@ public final class NodeFields {
   }
 
   /** The paths of the fields that hold a {@link java.time.Duration}. */
-  List<String> durations(int event) {
+  List<String> durationPaths(int event) {
     return flatVariables(event).stream()
-        .filter(field -> Deadlines.micros(field.text()).isPresent())
+        .filter(field -> NodeTimeouts.parseDurationMicros(field.text()).isPresent())
         .map(Variable::path)
         .toList();
   }

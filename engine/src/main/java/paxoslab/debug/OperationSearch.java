@@ -52,7 +52,7 @@ final class OperationSearch {
   /**
    * The search for the operation that an event of a client belongs to; empty if it sent nothing.
    */
-  static Optional<OperationSearch> of(Trace trace, TraceEvent event) {
+  static Optional<OperationSearch> forClientEvent(Trace trace, TraceEvent event) {
     List<TraceEvent.Send> sent = new ArrayList<>();
     for (TraceEvent candidate : trace.events()) {
       if (candidate.peer() == event.peer() && candidate instanceof TraceEvent.Call) {
@@ -68,7 +68,7 @@ final class OperationSearch {
   }
 
   /** The search for the request that a server's reply belongs to. */
-  static Optional<OperationSearch> ofReply(Trace trace, TraceEvent.Reply reply) {
+  static Optional<OperationSearch> forReply(Trace trace, TraceEvent.Reply reply) {
     return trace.events().stream()
         .flatMap(event -> event instanceof TraceEvent.Send send ? Stream.of(send) : Stream.empty())
         .filter(send -> send.rpc() == reply.rpc())
@@ -77,7 +77,7 @@ final class OperationSearch {
   }
 
   /** Finds where the state machine last applied the request between its arrival and the reply. */
-  Optional<Applied> before(TraceEvent.Reply reply, Recording server) {
+  Optional<AppliedOperation> findBeforeReply(TraceEvent.Reply reply, Recording server) {
     int arrivalEvent =
         trace.events().stream()
             .filter(
@@ -89,12 +89,12 @@ final class OperationSearch {
     return server.turns().stream()
         .filter(turn -> arrivalEvent <= turn.event && turn.event <= reply.id())
         .flatMap(turn -> turn.lines.stream())
-        .filter(line -> line.entry() && line.method().applies())
+        .filter(line -> line.isMethodEntry() && line.method().applies())
         .filter(line -> recordArguments(line).anyMatch(this::hasRequestValues))
         .reduce((earlier, later) -> later)
         .map(
             line ->
-                new Applied(
+                new AppliedOperation(
                     server.node(),
                     line.turn().event,
                     line.place(),
@@ -111,7 +111,7 @@ final class OperationSearch {
     }
     if (value instanceof Value.Text string) {
       return Stream.of(string.text())
-          .filter(text -> text.length() <= Tape.LONGEST_TEXT)
+          .filter(text -> text.length() <= Tape.MAX_TEXT_LENGTH)
           .map(text -> TapeReader.printable('"' + text + '"'));
     }
     return value instanceof Value.Sequence ? Stream.of() : Stream.of(value.toString());
@@ -131,23 +131,24 @@ final class OperationSearch {
   }
 
   /** Searches one server's recording for the best match; see the class comment. */
-  Optional<Applied> in(Recording server) {
+  Optional<AppliedOperation> findIn(Recording server) {
     int replyEvent = replyEventOf(server.node());
-    Applied firstApply = null;
-    Applied lastWriter = null;
-    Applied lastBeforeReply = null;
+    AppliedOperation firstApply = null;
+    AppliedOperation lastWriter = null;
+    AppliedOperation lastBeforeReply = null;
     for (Turn turn : server.turns()) {
       if (turn.event <= requests.get(0).id()) {
         continue;
       }
       for (int i = 0; i < turn.lines.size(); i++) {
         RecordedLine line = turn.lines.get(i);
-        if (!line.entry() || recordArguments(line).noneMatch(this::hasRequestValues)) {
+        if (!line.isMethodEntry() || recordArguments(line).noneMatch(this::hasRequestValues)) {
           continue;
         }
         boolean isApply = line.method().applies();
         boolean exact = isApply && recordArguments(line).anyMatch(this::isRequest);
-        Applied match = new Applied(server.node(), turn.event, line.place(), exact);
+        AppliedOperation match =
+            new AppliedOperation(server.node(), turn.event, line.place(), exact);
         if (exact) {
           return Optional.of(match);
         } else if (isApply && firstApply == null) {
@@ -182,7 +183,7 @@ final class OperationSearch {
   }
 
   private static Stream<HeapValue> recordArguments(RecordedLine line) {
-    return line.arguments().filter(value -> value.has(Shape.RECORD));
+    return line.arguments().filter(value -> value.hasShape(Shape.RECORD));
   }
 
   private boolean isRequest(HeapValue argument) {
@@ -206,7 +207,7 @@ final class OperationSearch {
     int depth = lines.get(entry).depth();
     for (int i = entry; i < lines.size(); i++) {
       RecordedLine line = lines.get(i);
-      if (i > entry && (line.depth() < depth || (line.depth() == depth && line.entry()))) {
+      if (i > entry && (line.depth() < depth || (line.depth() == depth && line.isMethodEntry()))) {
         return false;
       } else if (!line.writes().isEmpty()) {
         return true;

@@ -14,8 +14,8 @@ import paxoslab.wire.Place;
 /**
  * One execution of a source line, with the values that it used and the writes that it made.
  *
- * @param entry true if it begins its method
- * @param asked true if it ran in the host's own call of status, min or max
+ * @param isMethodEntry true if it begins its method
+ * @param inPoll true if it ran in the host's own call of status, min or max
  */
 record RecordedLine(
     Turn turn,
@@ -24,9 +24,9 @@ record RecordedLine(
     @Nullable Place caller,
     int task,
     int depth,
-    boolean entry,
-    boolean asked,
-    List<Held> values,
+    boolean isMethodEntry,
+    boolean inPoll,
+    List<NamedValue> values,
     List<Write> writes) {
 
   /**
@@ -34,7 +34,7 @@ record RecordedLine(
    *
    * @param owner the object whose field it is; negative if it is no field, or a constant
    */
-  record Held(String name, HeapValue value, Role role, int owner) {
+  record NamedValue(String name, HeapValue value, Role role, int owner) {
     /** The last label of a field's path, such as {@code .term}. */
     String label() {
       return "." + name.substring(name.lastIndexOf('.') + 1);
@@ -42,45 +42,47 @@ record RecordedLine(
   }
 
   Stream<HeapValue> arguments() {
-    return values.stream().filter(recorded -> recorded.role == Role.ARGUMENT).map(Held::value);
+    return values.stream()
+        .filter(recorded -> recorded.role == Role.ARGUMENT)
+        .map(NamedValue::value);
   }
 
   boolean beginsRestore() {
-    return entry && method.restores();
+    return isMethodEntry && method.restores();
   }
 
-  /** Builds the public view, which merges the values of each name into one {@link Local}. */
-  Line line() {
-    Map<String, List<Held>> byName = new LinkedHashMap<>();
+  /** Builds the public view, which merges the values of each name into one {@link LineValue}. */
+  ExecutedLine toExecutedLine() {
+    Map<String, List<NamedValue>> byName = new LinkedHashMap<>();
     values.forEach(
         recorded -> byName.computeIfAbsent(recorded.name, any -> new ArrayList<>()).add(recorded));
-    List<Local> locals = new ArrayList<>();
+    List<LineValue> locals = new ArrayList<>();
     byName.forEach(
         (name, occurrences) -> {
           HeapValue first = occurrences.get(0).value;
           HeapValue last = occurrences.get(occurrences.size() - 1).value;
-          boolean unchanged = occurrences.size() == 1 || HeapValue.same(first, last);
+          boolean unchanged = occurrences.size() == 1 || HeapValue.contentEquals(first, last);
           boolean hasPart =
               unchanged && byName.keySet().stream().anyMatch(part -> isPart(part, name));
           if (occurrences.stream().anyMatch(occurrence -> isShown(occurrence, hasPart))) {
             locals.add(
-                new Local(
+                new LineValue(
                     name, last.text(), unchanged ? List.of() : Difference.between(first, last)));
           }
         });
-    return new Line(
+    return new ExecutedLine(
         place,
         method.name(),
         task,
         depth,
         turn.event,
-        asked,
+        inPoll,
         List.copyOf(locals),
-        writes.stream().map(Write::change).toList());
+        writes.stream().map(Write::toChange).toList());
   }
 
   private static boolean isPart(String part, String whole) {
-    return !part.equals(whole) && HeapValue.contains(whole, part);
+    return !part.equals(whole) && HeapValue.containsPath(whole, part);
   }
 
   /**
@@ -88,18 +90,18 @@ record RecordedLine(
    * mutable object, or if the line also shows a part of it ({@code hasPart}), or shows it as a
    * result or a change.
    */
-  private boolean isShown(Held recorded, boolean hasPart) {
+  private boolean isShown(NamedValue recorded, boolean hasPart) {
     // A lambda's arguments include the variables that it captured.
     Role role = recorded.role == Role.ARGUMENT && method.lambda() ? Role.READ : recorded.role;
     return switch (role) {
       case ARGUMENT, RESULT -> true;
       case PASSED_ON -> false;
-      case READ -> !hasPart && !recorded.value.has(Shape.OBJECT) && !changes(recorded);
+      case READ -> !hasPart && !recorded.value.hasShape(Shape.OBJECT) && !changes(recorded);
     };
   }
 
   /** True if the line also changes the field that it reads, or the collection in it. */
-  boolean changes(Held recorded) {
+  boolean changes(NamedValue recorded) {
     return writes.stream()
         .anyMatch(
             write ->

@@ -21,8 +21,8 @@ import paxoslab.wire.Place;
  *
  * <p>The recording is a sequence of <i>steps</i>. In each, the node handles one stimulus, such as a
  * message or a timer. A step is stored as a {@link Turn}, and presented to callers as a {@link
- * Step}. Callers select a step by the id of an event in the trace, and a variable by a path such as
- * {@code log[2].term}. Internally, paths begin with a dot.
+ * NodeStep}. Callers select a step by the id of an event in the trace, and a variable by a path
+ * such as {@code log[2].term}. Internally, paths begin with a dot.
  *
  * <p>Two kinds of execution get special treatment. <i>Polls</i> are the simulator's own calls of a
  * Paxos peer's status, min and max, and are mostly hidden. The <i>twin check</i> compares a state
@@ -42,8 +42,8 @@ public final class Recording {
   /** The line that the failure report names, if any. */
   private final @Nullable Place failingLine;
 
-  private final List<TapeReader.Waiting> waits;
-  private final List<Notice> notices;
+  private final List<TapeReader.WaitInterval> waits;
+  private final List<DebugNotice> notices;
   private final int firstUncoveredEvent;
   private final Map<Integer, Turn> turnsByEvent = new HashMap<>();
 
@@ -58,7 +58,7 @@ public final class Recording {
       TapeReader tape,
       RunIndex run,
       int firstUncoveredEvent,
-      List<Notice> notices,
+      List<DebugNotice> notices,
       @Nullable Place failingLine) {
     this.node = node;
     this.methods = tape.code.methods();
@@ -74,11 +74,11 @@ public final class Recording {
         last != null
             && last.events.isEmpty()
             && last.lines.stream()
-                .anyMatch(line -> line.asked() && line.place().equals(failingLine));
+                .anyMatch(line -> line.inPoll() && line.place().equals(failingLine));
     this.failedPoll = failedInPoll ? last : null;
     for (Turn turn : tape.turns) {
       turn.events.forEach(event -> turnsByEvent.put(event, turn));
-      if (turn.constructs || !turn.events.isEmpty() || !turn.writes.isEmpty()) {
+      if (turn.constructsNode || !turn.events.isEmpty() || !turn.writes.isEmpty()) {
         turnsByFirstEvent.put(turn.event, turn);
       }
     }
@@ -89,7 +89,7 @@ public final class Recording {
   }
 
   /** Notices on what the recording lacks, and why. */
-  public List<Notice> notices() {
+  public List<DebugNotice> notices() {
     return notices;
   }
 
@@ -111,14 +111,14 @@ public final class Recording {
   }
 
   /**
-   * The node's {@link Step} that contains the event, or else its last one before the event. It
+   * The node's {@link NodeStep} that contains the event, or else its last one before the event. It
    * includes a poll only if that matters to the event or the failure.
    */
-  public Optional<Step> step(int event) {
+  public Optional<NodeStep> step(int event) {
     return turn(event).map(turn -> step(turn, run.event(event).orElse(null)));
   }
 
-  private Step step(Turn turn, @Nullable TraceEvent selectedEvent) {
+  private NodeStep step(Turn turn, @Nullable TraceEvent selectedEvent) {
     Stream<RecordedLine> lines = turn.lines.stream();
     if (failedPoll != null && turn.events.contains(failedPoll.event)) {
       // The failed poll caused no event, so it is dated to the preceding one and shown in that
@@ -126,26 +126,28 @@ public final class Recording {
       // It replaces the step's own polls, because it repeats them.
       lines =
           Stream.concat(
-              lines.filter(line -> !line.asked()),
-              failedPoll.lines.stream().filter(RecordedLine::asked));
+              lines.filter(line -> !line.inPoll()),
+              failedPoll.lines.stream().filter(RecordedLine::inPoll));
     }
     String truncationText =
         "This step is too long to record in full: some of its lines are missing, and its later changes have no line.";
-    return new Step(
+    return new NodeStep(
         turn.event,
         turn.events,
-        turn.earlier.stream().map(RecordedLine::line).toList(),
-        Polls.without(lines.toList(), selectedEvent, failingLine).stream()
-            .map(RecordedLine::line)
+        turn.earlierLines.stream().map(RecordedLine::toExecutedLine).toList(),
+        PollFilter.withoutIrrelevantPolls(lines.toList(), selectedEvent, failingLine).stream()
+            .map(RecordedLine::toExecutedLine)
             .toList(),
-        turn.writes.stream().map(Write::change).toList(),
-        turn.cut ? List.of(new Notice(Notice.Kind.TRUNCATED, truncationText)) : List.of());
+        turn.writes.stream().map(Write::toChange).toList(),
+        turn.truncated
+            ? List.of(new DebugNotice(DebugNotice.Kind.TRUNCATED, truncationText))
+            : List.of());
   }
 
   /** The first event of each step that ran the student's code, in order. Polls don't count. */
   public List<Integer> steps() {
     return turnsByFirstEvent.values().stream()
-        .filter(turn -> turn.cut || turn.lines.stream().anyMatch(line -> !line.asked()))
+        .filter(turn -> turn.truncated || turn.lines.stream().anyMatch(line -> !line.inPoll()))
         .map(turn -> turn.event)
         .toList();
   }
@@ -164,7 +166,10 @@ public final class Recording {
     for (Turn.Root root : turn.roots) {
       Variable object =
           new Variable(
-              /* parent= */ null, root.label(), new HeapValue(heap, root.id(), turn.time), turn);
+              /* parent= */ null,
+              root.label(),
+              new HeapValue(heap, root.id(), turn.heapTime),
+              turn);
       if (root.isMain()) {
         fields.addAll(object.children());
       } else if (!object.children().isEmpty() && !WriteFinder.isHeld(root, turn.roots, heap)) {
@@ -178,29 +183,32 @@ public final class Recording {
    * Each change of a variable or of a part of it, across crashes. The node's construction or
    * restart counts as one change, to the value that the constructor left.
    */
-  public List<Change> history(String path) {
+  public List<VariableChange> history(String path) {
     String dottedPath = "." + path;
-    List<Change> history = new ArrayList<>();
+    List<VariableChange> history = new ArrayList<>();
     for (Turn turn : turns) {
       List<Write> writes =
-          turn.writes.stream().map(write -> write.of(dottedPath)).filter(Objects::nonNull).toList();
-      HeapValue initialValue = turn.constructs ? valueAfter(turn, dottedPath) : null;
-      boolean lostInRestart = turn.constructs && initialValue == null && !history.isEmpty();
+          turn.writes.stream()
+              .map(write -> write.narrowTo(dottedPath))
+              .filter(Objects::nonNull)
+              .toList();
+      HeapValue initialValue = turn.constructsNode ? valueAfter(turn, dottedPath) : null;
+      boolean lostInRestart = turn.constructsNode && initialValue == null && !history.isEmpty();
       if (initialValue != null || lostInRestart) {
         history.add(initialization(turn, path, initialValue, writes));
       } else {
-        writes.forEach(write -> history.add(write.change()));
+        writes.forEach(write -> history.add(write.toChange()));
       }
     }
     return history;
   }
 
   /** Combines a constructor's writes into one change, attributed to the line of the last. */
-  private static Change initialization(
+  private static VariableChange initialization(
       Turn turn, String path, @Nullable HeapValue value, List<Write> writes) {
     RecordedLine line = writes.isEmpty() ? null : writes.get(writes.size() - 1).line();
     boolean isRestart = turn.event >= 0; // The first construction has no event.
-    return new Change(
+    return new VariableChange(
         turn.event,
         path,
         Difference.between(/* before= */ null, value),
@@ -210,16 +218,17 @@ public final class Recording {
   }
 
   /** A variable's value after each step that changes its text. */
-  public List<Sample> values(String path) {
+  public List<VariableSample> values(String path) {
     String dottedPath = "." + path;
-    List<Sample> samples = new ArrayList<>();
+    List<VariableSample> samples = new ArrayList<>();
     String previousText = null;
     for (Turn turn : turns) {
-      if (turn.constructs || turn.writes.stream().anyMatch(write -> write.concerns(dottedPath))) {
+      if (turn.constructsNode
+          || turn.writes.stream().anyMatch(write -> write.concerns(dottedPath))) {
         HeapValue value = valueAfter(turn, dottedPath);
         String text = value == null ? null : value.text();
         if (!Objects.equals(previousText, text)) {
-          samples.add(new Sample(turn.event, text));
+          samples.add(new VariableSample(turn.event, text));
         }
         previousText = text;
       }
@@ -229,10 +238,10 @@ public final class Recording {
 
   private @Nullable HeapValue valueAfter(Turn turn, String path) {
     return turn.roots.stream()
-        .filter(root -> HeapValue.contains(root.label(), path))
+        .filter(root -> HeapValue.containsPath(root.label(), path))
         .map(
             root ->
-                new HeapValue(heap, root.id(), turn.time)
+                new HeapValue(heap, root.id(), turn.heapTime)
                     .find(path.substring(root.label().length())))
         .filter(Objects::nonNull)
         .findFirst()
@@ -256,11 +265,12 @@ public final class Recording {
   }
 
   /** Each execution of a line, like the hits of a breakpoint. */
-  public List<Line> executions(Place place) {
-    return Stream.concat(turns.stream(), Stream.ofNullable(turnsByFirstEvent.get(Step.TWIN_CHECK)))
+  public List<ExecutedLine> executions(Place place) {
+    return Stream.concat(
+            turns.stream(), Stream.ofNullable(turnsByFirstEvent.get(NodeStep.TWIN_CHECK)))
         .flatMap(turn -> turn.lines.stream())
         .filter(line -> line.place().equals(place))
-        .map(RecordedLine::line)
+        .map(RecordedLine::toExecutedLine)
         .toList();
   }
 
@@ -287,7 +297,7 @@ public final class Recording {
 
   /** True if the recording includes the twin check, and the check got as far as calling restore. */
   boolean hasTwinCheck() {
-    Turn check = covers(Step.TWIN_CHECK) ? turnsByFirstEvent.get(Step.TWIN_CHECK) : null;
+    Turn check = covers(NodeStep.TWIN_CHECK) ? turnsByFirstEvent.get(NodeStep.TWIN_CHECK) : null;
     return check != null && check.lines.stream().anyMatch(RecordedLine::beginsRestore);
   }
 

@@ -40,12 +40,12 @@ final class TapeReader {
   private static final long MAX_SLOTS = 30_000_000;
 
   /** A task's wait, with the indexes of the turns in which it began and ended. */
-  static final class Waiting {
+  static final class WaitInterval {
     final Wait wait;
     final int from;
     int until = Integer.MAX_VALUE;
 
-    Waiting(Wait wait, int from) {
+    WaitInterval(Wait wait, int from) {
       this.wait = wait;
       this.from = from;
     }
@@ -64,7 +64,7 @@ final class TapeReader {
      */
     final List<List<RecordedLine>> segments = new ArrayList<>(List.of(new ArrayList<>()));
 
-    @Nullable Waiting waiting;
+    @Nullable WaitInterval waiting;
 
     Task(int number, @Nullable String request) {
       this.number = number;
@@ -75,10 +75,10 @@ final class TapeReader {
   final TracedClasses code;
   final Heap heap;
   final List<Turn> turns = new ArrayList<>();
-  final List<Waiting> waits = new ArrayList<>();
+  final List<WaitInterval> waits = new ArrayList<>();
 
   /** True if the node, replayed alone, sent different requests than in the run. */
-  boolean differs;
+  boolean diverged;
 
   private final IntBuffer words;
 
@@ -88,7 +88,7 @@ final class TapeReader {
   private final String mainClass;
 
   /** The stimulus of each turn. */
-  private final List<Replay.Received> stimuli;
+  private final List<ReplayedStimuli.Received> stimuli;
 
   private final List<Heap.Type> types = new ArrayList<>();
   private final List<Task> tasks = new ArrayList<>();
@@ -105,7 +105,8 @@ final class TapeReader {
   private boolean inPoll;
 
   /** {@code mainClass} is the simple name of the class whose fields are shown without a prefix. */
-  TapeReader(Tape tape, TracedClasses code, String mainClass, List<Replay.Received> stimuli) {
+  TapeReader(
+      Tape tape, TracedClasses code, String mainClass, List<ReplayedStimuli.Received> stimuli) {
     this.words = tape.words().duplicate();
     this.heap = new Heap(tape.texts().stream().map(TapeReader::printable).toList());
     this.code = code;
@@ -138,12 +139,12 @@ final class TapeReader {
    */
   void read() throws DebugException {
     try {
-      while (words.hasRemaining() && !differs && heap.stored() < MAX_SLOTS) {
+      while (words.hasRemaining() && !diverged && heap.storedSlots() < MAX_SLOTS) {
         readEntry(OPS[words.get()]);
       }
     } catch (IndexOutOfBoundsException | BufferUnderflowException e) {
       throw new DebugException(
-          Notice.Kind.NOT_REPLAYABLE, "The recording of the node is damaged: " + e);
+          DebugNotice.Kind.NOT_REPLAYABLE, "The recording of the node is damaged: " + e);
     }
   }
 
@@ -151,8 +152,8 @@ final class TapeReader {
     switch (op) {
       case TURN -> beginTurn();
       case END -> endTurn(readList());
-      case CUT -> requireTurn().cut = true;
-      case QUESTIONS -> inPoll = true;
+      case TRUNCATED -> requireTurn().truncated = true;
+      case POLLS -> inPoll = true;
       case TASK -> readTask();
       case WAIT -> readWait();
       case RESUME -> resume(tasks.get(words.get()));
@@ -180,9 +181,9 @@ final class TapeReader {
   }
 
   private void beginTurn() {
-    Replay.Received received = stimuli.get(turns.size());
+    ReplayedStimuli.Received received = stimuli.get(turns.size());
     currentTurn = new Turn(turns.size(), received);
-    roots = currentTurn.constructs ? List.of() : roots;
+    roots = currentTurn.constructsNode ? List.of() : roots;
     currentTurn.roots = roots;
     inPoll = false;
     Stimulus stimulus = received.turn().stimulus();
@@ -197,12 +198,12 @@ final class TapeReader {
    */
   private void endTurn(int[] receivers) {
     List<Integer> originalReceivers = stimuli.get(turns.size()).receivers();
-    differs = originalReceivers.size() > receivers.length;
-    for (int i = 0; !differs && i < originalReceivers.size(); i++) {
-      differs = originalReceivers.get(i) != receivers[i];
+    diverged = originalReceivers.size() > receivers.length;
+    for (int i = 0; !diverged && i < originalReceivers.size(); i++) {
+      diverged = originalReceivers.get(i) != receivers[i];
     }
-    requireTurn().time = heap.time();
-    if (!differs) {
+    requireTurn().heapTime = heap.time();
+    if (!diverged) {
       turns.add(requireTurn());
     }
     currentTurn = null;
@@ -233,7 +234,8 @@ final class TapeReader {
     }
     name = currentTask.request == null ? name : "the handler of " + currentTask.request;
     currentTask.waiting =
-        new Waiting(new Wait(name, kind, requireTurn().event, List.copyOf(stack)), turns.size());
+        new WaitInterval(
+            new Wait(name, kind, requireTurn().event, List.copyOf(stack)), turns.size());
     waits.add(currentTask.waiting);
     if (kind == Wait.Kind.SLEEP) {
       currentTask.segments.clear();
@@ -251,7 +253,7 @@ final class TapeReader {
     if (currentTask.waiting != null) {
       currentTask.waiting.until = turns.size();
       if (currentTask.waiting.from < turns.size()) {
-        currentTask.segments.forEach(requireTurn().earlier::addAll);
+        currentTask.segments.forEach(requireTurn().earlierLines::addAll);
       }
       currentTask.waiting = null;
     }
@@ -297,17 +299,17 @@ final class TapeReader {
   private void readThrow() {
     RecordedLine line = lines.get(words.get());
     int exceptionName = ~words.get(); // As a value, a text is the complement of its index.
-    addValue(line, Local.THROWS, exceptionName, Tape.Role.RESULT, Tape.NONE);
+    addValue(line, LineValue.THROWS, exceptionName, Tape.Role.RESULT, Tape.NONE);
   }
 
   private void addValue(RecordedLine line, String name, int value, Tape.Role role, int owner) {
-    heap.check(value);
+    heap.checkValue(value);
     if (owner != Tape.NONE) {
-      heap.check(owner);
+      heap.checkValue(owner);
     }
     // For a switch on an enum, javac generates a lookup in an array of this name.
     if (!name.startsWith("$SwitchMap$")) {
-      line.values().add(new RecordedLine.Held(name, heap.now(value), role, owner));
+      line.values().add(new RecordedLine.NamedValue(name, heap.currentValue(value), role, owner));
     }
   }
 
@@ -330,11 +332,11 @@ final class TapeReader {
     int[] changedSlots = readList();
 
     boolean isChange = heap.hasContent(id);
-    HeapValue old = heap.now(id);
+    HeapValue old = heap.currentValue(id);
     heap.set(id, size, keptPrefix, keptSuffix, changedSlots);
-    HeapValue updated = heap.now(id);
+    HeapValue updated = heap.currentValue(id);
     // A map has two slots for each item.
-    int maxSlots = updated.hasFields() ? updated.type().fields().size() : 2 * Tape.MOST_ITEMS;
+    int maxSlots = updated.hasFields() ? updated.type().fields().size() : 2 * Tape.MAX_ITEMS;
     Objects.checkIndex(updated.slots().length, maxSlots + 1);
     if (isChange) {
       RecordedLine writingLine = line == Tape.NONE ? null : lines.get(line);

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A node's execution after one stimulus, as recorded on the tape; {@link Step} is its public view.
- * {@link TapeReader} fills it in, and it never changes afterwards.
+ * A node's execution after one stimulus, as recorded on the tape; {@link NodeStep} is its public
+ * view. {@link TapeReader} fills it in, and it never changes afterwards.
  */
 final class Turn {
   /**
@@ -32,33 +32,33 @@ final class Turn {
   final List<Integer> events;
 
   /** True if the turn creates or restarts the node. */
-  final boolean constructs;
+  final boolean constructsNode;
 
   /** The time on the node's clock. */
   final long clockMicros;
 
   /** The lines that this turn's tasks ran in earlier turns, before they waited. */
-  final List<RecordedLine> earlier = new ArrayList<>(0);
+  final List<RecordedLine> earlierLines = new ArrayList<>(0);
 
   final List<RecordedLine> lines = new ArrayList<>(0);
   final List<Write> writes = new ArrayList<>(0);
   List<Root> roots = List.of();
 
   /** The heap's time at the end of the turn. */
-  int time;
+  int heapTime;
 
   /** True if some or all of the turn's lines were not recorded. */
-  boolean cut;
+  boolean truncated;
 
   boolean isTwinCheck() {
-    return event == Step.TWIN_CHECK;
+    return event == NodeStep.TWIN_CHECK;
   }
 
-  Turn(int index, Replay.Received received) {
+  Turn(int index, ReplayedStimuli.Received received) {
     this.index = index;
     this.event = received.event();
     this.events = received.events();
-    this.constructs = received.constructs();
+    this.constructsNode = received.constructs();
     this.clockMicros = received.turn().nowMicros();
   }
 }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.recorder.Tape;
 import paxoslab.recorder.Tape.Shape;
 
-/** A field, element or map entry in a node's state, with its value after one {@link Step}. */
+/** A field, element or map entry in a node's state, with its value after one {@link NodeStep}. */
 public final class Variable {
   private final @Nullable Variable parent;
   private final String label;
@@ -35,7 +35,7 @@ public final class Variable {
 
   /** True if a path leads to this variable or into it. */
   public boolean contains(String other) {
-    return HeapValue.contains(path(), other);
+    return HeapValue.containsPath(path(), other);
   }
 
   /** The value on one line, shortened if it is long. */
@@ -49,13 +49,14 @@ public final class Variable {
 
   /** True if the step changed it, or a part of it. */
   public boolean changed() {
-    return turn.writes.stream().anyMatch(write -> write.of(path) != null);
+    return turn.writes.stream().anyMatch(write -> write.narrowTo(path) != null);
   }
 
   /** Its fields, elements or entries; none for a plain value or at the end of a cycle. */
   public List<Variable> children() {
     boolean plain =
-        value.has(Shape.BOX) && value.parts().stream().noneMatch(part -> part.value().isObject());
+        value.hasShape(Shape.BOX)
+            && value.parts().stream().noneMatch(part -> part.value().isObject());
     return plain || ancestorWithSameObject() != null
         ? List.of()
         : value.parts().stream()
@@ -65,29 +66,29 @@ public final class Variable {
 
   /** True for an object of a class other than a record, whose fields may change. */
   public boolean isMutableObject() {
-    return value.has(Shape.OBJECT);
+    return value.hasShape(Shape.OBJECT);
   }
 
   /** Why some or all of its children are missing. */
-  public Optional<Notice> notice() {
+  public Optional<DebugNotice> notice() {
     Variable ancestor = ancestorWithSameObject();
     if (ancestor != null) {
       String ancestorPath = ancestor.path.isEmpty() ? "this" : ancestor.path();
       return Optional.of(
-          new Notice(
-              Notice.Kind.CYCLE,
+          new DebugNotice(
+              DebugNotice.Kind.CYCLE,
               "A cycle: this is the same object as %s.".formatted(ancestorPath)));
     } else if (value.isObject() && value.size() == Tape.NONE) {
       return Optional.of(
-          new Notice(
-              Notice.Kind.UNREADABLE,
+          new DebugNotice(
+              DebugNotice.Kind.UNREADABLE,
               "Not read: it is a stale view, or reading it would run one of your methods."));
-    } else if (value.isObject() && value.size() > Tape.MOST_ITEMS) {
+    } else if (value.isObject() && value.size() > Tape.MAX_ITEMS) {
       String text = "Only the first %,d of its %,d items are recorded.";
       return Optional.of(
-          new Notice(
-              Notice.Kind.HUGE_COLLECTION,
-              String.format(Locale.ROOT, text, Tape.MOST_ITEMS, value.size())));
+          new DebugNotice(
+              DebugNotice.Kind.HUGE_COLLECTION,
+              String.format(Locale.ROOT, text, Tape.MAX_ITEMS, value.size())));
     }
     return Optional.empty();
   }

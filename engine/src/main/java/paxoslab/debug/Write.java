@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A recorded change of one variable of a node. {@link #change} formats it on demand.
+ * A recorded change of one variable of a node. {@link #toChange} formats it on demand.
  *
  * @param paths the paths from the node's roots to the changed variable, shortest first
  * @param object the object whose slots changed
@@ -22,21 +22,22 @@ record Write(
     return paths.stream()
         .anyMatch(
             writtenPath ->
-                HeapValue.contains(writtenPath, path) || HeapValue.contains(path, writtenPath));
+                HeapValue.containsPath(writtenPath, path)
+                    || HeapValue.containsPath(path, writtenPath));
   }
 
   /**
    * Narrows this write to the variable at a path; null if the write doesn't change that variable.
    */
-  @Nullable Write of(String path) {
+  @Nullable Write narrowTo(String path) {
     for (String writtenPath : paths) {
-      if (HeapValue.contains(path, writtenPath)) {
+      if (HeapValue.containsPath(path, writtenPath)) {
         return new Write(turn, line, object, List.of(writtenPath), before, after);
-      } else if (HeapValue.contains(writtenPath, path)) {
+      } else if (HeapValue.containsPath(writtenPath, path)) {
         String rest = path.substring(writtenPath.length());
         HeapValue oldPart = before == null ? null : before.find(rest);
         HeapValue newPart = after == null ? null : after.find(rest);
-        return HeapValue.same(oldPart, newPart)
+        return HeapValue.contentEquals(oldPart, newPart)
             ? null
             : new Write(turn, line, object, List.of(path), oldPart, newPart);
       }
@@ -44,8 +45,8 @@ record Write(
     return null;
   }
 
-  Change change() {
-    return new Change(
+  VariableChange toChange() {
+    return new VariableChange(
         turn.event,
         paths.get(0).substring(1),
         Difference.between(before, after),

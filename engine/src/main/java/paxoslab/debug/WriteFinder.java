@@ -62,12 +62,13 @@ final class WriteFinder {
     int[] before = old.slots();
     int[] after = updated.slots();
     List<ChangedPart> whole = List.of(new ChangedPart("", old, updated));
-    boolean shifted = updated.has(Shape.LIST) && keptSuffix > 0 && before.length != after.length;
-    if (shifted || updated.has(Shape.SET) || updated.has(Shape.BOX)) {
+    boolean shifted =
+        updated.hasShape(Shape.LIST) && keptSuffix > 0 && before.length != after.length;
+    if (shifted || updated.hasShape(Shape.SET) || updated.hasShape(Shape.BOX)) {
       return whole;
     }
-    int from = keptPrefix - keptPrefix % updated.stride();
-    int alignedSuffix = keptSuffix - keptSuffix % updated.stride();
+    int from = keptPrefix - keptPrefix % updated.slotsPerPart();
+    int alignedSuffix = keptSuffix - keptSuffix % updated.slotsPerPart();
     Map<String, HeapValue> unmatchedOldParts = new LinkedHashMap<>();
     old.parts(before, from, before.length - alignedSuffix)
         .forEach(part -> unmatchedOldParts.put(part.label(), part.value()));
@@ -77,7 +78,7 @@ final class WriteFinder {
       // An object that stays in its slot reports its own changes.
       if (oldValue == null
           || (oldValue.value() != part.value().value()
-              && !HeapValue.same(oldValue, part.value()))) {
+              && !HeapValue.contentEquals(oldValue, part.value()))) {
         changedParts.add(new ChangedPart(part.label(), oldValue, part.value()));
       }
     }
@@ -105,7 +106,7 @@ final class WriteFinder {
       roots.stream()
           .filter(root -> root.id() == partial.from)
           .forEach(root -> paths.add(root.label() + partial.path));
-      if (pathByClass == null && object.of(partial.from).has(Shape.OBJECT)) {
+      if (pathByClass == null && object.resolve(partial.from).hasShape(Shape.OBJECT)) {
         pathByClass = "." + heap.type(partial.from).name() + partial.path;
       }
       if (roots.stream().anyMatch(root -> root.id() == partial.from && root.isMain())) {
@@ -113,7 +114,7 @@ final class WriteFinder {
       }
       for (int holder : heap.holders(partial.from)) {
         if (seen.size() < MAX_HOLDERS && seen.add(holder)) {
-          labels(object.of(holder), partial.from)
+          labels(object.resolve(holder), partial.from)
               .forEach(label -> pending.add(new PartialPath(holder, label + partial.path)));
         }
       }
@@ -128,7 +129,7 @@ final class WriteFinder {
 
   private static boolean startsAtHeldRoot(String path, List<Turn.Root> roots, Heap heap) {
     return roots.stream()
-        .anyMatch(root -> isHeld(root, roots, heap) && HeapValue.contains(root.label(), path));
+        .anyMatch(root -> isHeld(root, roots, heap) && HeapValue.containsPath(root.label(), path));
   }
 
   /** True for a root that is also a field of the main root, and so is shown as that field. */
@@ -143,7 +144,7 @@ final class WriteFinder {
     List<String> labels = new ArrayList<>();
     for (int i = 0; i < slots.length && labels.size() < MAX_PATHS; i++) {
       if (slots[i] == id) {
-        labels.add(holder.label(slots, i - i % holder.stride()));
+        labels.add(holder.label(slots, i - i % holder.slotsPerPart()));
       }
     }
     return labels;

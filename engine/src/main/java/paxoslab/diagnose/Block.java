@@ -36,12 +36,12 @@ record Block(Explanation told) {
   }
 
   private String breach() {
-    String broke = headline() + paragraph("What broke", told.hints.permitted(told.finding));
+    String broke = headline() + paragraph("What broke", told.hints.redact(told.finding));
     return told.hints == Hints.NONE
         ? broke
         : broke
             + paragraph("The rule", told.isAssertion() ? "" : told.rule())
-            + paragraph(told.label().words, told.where())
+            + paragraph(told.label().text, told.where())
             + paragraph("", told.isSymptom() ? SYMPTOM : "");
   }
 
@@ -88,7 +88,7 @@ record Block(Explanation told) {
 
   /** The last lines that the failing node logged or printed. */
   private String output() {
-    List<String> all = new Output(told.trace).before(told.finding);
+    List<String> all = new PrintedLines(told.trace).linesBefore(told.finding);
     int hidden = Math.max(0, all.size() - MOST_OUTPUT);
     String which =
         hidden == 0

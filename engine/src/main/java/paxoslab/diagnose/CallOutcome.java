@@ -46,23 +46,28 @@ public record CallOutcome(
 
   /** Determines the outcome of a request from the run's later events. */
   public static CallOutcome of(Send request, RunIndex run) {
-    DeliverReply arrival = run.about(request, DeliverReply.class).findFirst().orElse(null);
+    DeliverReply arrival =
+        run.eventsOfRequest(request, DeliverReply.class).findFirst().orElse(null);
     if (arrival != null) {
       Reply reply = run.reply(arrival).orElseThrow();
       boolean rejectsBallot = Messages.ballot(request.msg()) >= 0 && !Messages.isYes(reply.msg());
       return new CallOutcome(
-          request, rejectsBallot || rejects(reply) ? Kind.REJECTED : Kind.ANSWERED, reply, arrival);
+          request,
+          rejectsBallot || isRejection(reply) ? Kind.REJECTED : Kind.ANSWERED,
+          reply,
+          arrival);
     }
-    Reply reply = run.about(request, Reply.class).findFirst().orElse(null);
-    Timeout timeout = run.about(request, Timeout.class).findFirst().orElse(null);
+    Reply reply = run.eventsOfRequest(request, Reply.class).findFirst().orElse(null);
+    Timeout timeout = run.eventsOfRequest(request, Timeout.class).findFirst().orElse(null);
     boolean dropped =
-        run.about(request, Drop.class).anyMatch(drop -> drop.why() != TraceEvent.Why.LATE);
+        run.eventsOfRequest(request, Drop.class)
+            .anyMatch(drop -> drop.why() != TraceEvent.Why.LATE);
     Kind kind;
     if (timeout == null) {
       kind = Kind.IN_FLIGHT;
     } else if (reply != null) {
       kind = dropped ? Kind.REPLY_LOST : Kind.LATE;
-    } else if (run.about(request, Deliver.class).findAny().isPresent()) {
+    } else if (run.eventsOfRequest(request, Deliver.class).findAny().isPresent()) {
       kind = Kind.UNANSWERED;
     } else {
       kind = dropped ? Kind.LOST : Kind.LATE;
@@ -71,7 +76,7 @@ public record CallOutcome(
   }
 
   /** Counts the calls by outcome, as in {@code 3 rejected; 2 lost, timed out}. */
-  public static String counted(List<CallOutcome> calls) {
+  public static String summarize(List<CallOutcome> calls) {
     Map<Kind, Integer> counts = new EnumMap<>(Kind.class);
     calls.forEach(call -> counts.merge(call.kind, 1, Integer::sum));
     return counts.entrySet().stream()
@@ -80,7 +85,7 @@ public record CallOutcome(
   }
 
   /** True if a store's or a lab's server rejects a request with this reply. */
-  public static boolean rejects(Reply reply) {
-    return StoreText.isRefusal(reply.msg()) || Messages.result(reply.msg()) == KvResult.RETRY;
+  public static boolean isRejection(Reply reply) {
+    return StoreText.isRejection(reply.msg()) || Messages.result(reply.msg()) == KvResult.RETRY;
   }
 }

@@ -32,11 +32,11 @@ public record Diagnosis(
     this(cause, text, peer, evidence, where, List.of(), null);
   }
 
-  public Diagnosis with(Finding.Step... proof) {
+  public Diagnosis withSteps(Finding.Step... proof) {
     return new Diagnosis(cause, text, peer, evidence, where, List.of(proof), headline);
   }
 
-  public Diagnosis headed(String newHeadline) {
+  public Diagnosis withHeadline(String newHeadline) {
     return new Diagnosis(cause, text, peer, evidence, where, steps, newHeadline);
   }
 

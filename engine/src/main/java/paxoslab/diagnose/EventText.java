@@ -21,9 +21,9 @@ import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Brief;
 import paxoslab.wire.LabRequest;
 import paxoslab.wire.Messages;
+import paxoslab.wire.RecordLabels;
 import paxoslab.wire.Value;
 import paxoslab.wire.ValueText;
-import paxoslab.wire.Words;
 
 /** One event in plain words, with the request that a reply answers. */
 public final class EventText {
@@ -122,7 +122,7 @@ public final class EventText {
     } else if (event instanceof TraceEvent.Deaf d) {
       return who + (d.deaf() ? " hears no requests from now on" : " hears requests again");
     } else if (event instanceof TraceEvent.Kill) {
-      return who + (inReport || index.comesBack(event) ? " crashes" : " is killed");
+      return who + (inReport || index.restartsLater(event) ? " crashes" : " is killed");
     } else if (event instanceof TraceEvent.Restart r) {
       if (inReport) {
         return who + (r.memory() ? " resumes with its state" : " restarts (volatile state lost)");
@@ -156,7 +156,7 @@ public final class EventText {
     if (!(write.value() instanceof Value.Struct record)) {
       return values.apply(write.value());
     }
-    return inReport ? WrittenValue.of(write, record, index) : Brief.parts(record);
+    return inReport ? WrittenValue.format(write, record, index) : Brief.parts(record);
   }
 
   private String inSentence(Send send, String instance) {
@@ -180,7 +180,9 @@ public final class EventText {
   String request(Request<?> msg, String instance) {
     if (msg instanceof LabRequest lab) {
       String words = StoreText.request(ValueText.forDisplay(lab));
-      return !Words.areSentence(lab.body()) || words.contains("\"") ? words : '"' + words + '"';
+      return !RecordLabels.isSentence(lab.body()) || words.contains("\"")
+          ? words
+          : '"' + words + '"';
     } else if (Messages.isOfStore(msg)) {
       return StoreText.request(msg);
     }
@@ -265,7 +267,7 @@ public final class EventText {
       case DEAD ->
           inReport
               ? "is lost to a crash"
-              : "reaches a dead " + (StoreChecks.isFor(index.header) ? "server" : "peer");
+              : "reaches a dead " + (StoreChecks.hasClients(index.header) ? "server" : "peer");
       case LATE -> inReport ? "arrives after the call ended" : "comes too late";
     };
   }

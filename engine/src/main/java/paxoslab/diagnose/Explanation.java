@@ -64,8 +64,10 @@ public final class Explanation {
     this.index = new TraceIndex(trace);
     this.words = new EventText(index);
     this.evidence = finding.evidence().stream().flatMap(id -> index.event(id).stream()).toList();
-    this.quorums = QuorumSummary.of(finding, trace, words);
-    this.story = Story.ofKeyEvents(finding, KeyEvents.of(finding, evidence, trace), words);
+    this.quorums = QuorumSummary.describe(finding, trace, words);
+    this.story =
+        StoryBuilder.rowsForKeyEvents(
+            finding, KeyEventSelector.select(finding, evidence, trace), words);
   }
 
   /** Explains a finding by its evidence. Events that the trace lacks are left out of the story. */
@@ -78,7 +80,9 @@ public final class Explanation {
     Finding none =
         new Finding("", Severity.ADVICE, TraceEvent.NONE, TraceEvent.NONE, "", List.of(), null);
     Explanation told = new Explanation(none, trace, new Heading("", "", "", 0));
-    return new StoryTable(told.withStory(Story.of(none, trace, told.words)).story(), "").text();
+    return new StoryTable(
+            told.withStory(StoryBuilder.rowsUpToViolation(none, trace, told.words)).story(), "")
+        .text();
   }
 
   /**
@@ -106,8 +110,10 @@ public final class Explanation {
   public Explanation withWholeStory() {
     // A missed deadline is also about what came after the last evidence.
     List<Step> all =
-        finding.facts().waited() > 0 ? Story.toTheEnd(finding, trace, words) : List.of();
-    all = fits(all) ? all : Story.of(finding, trace, words);
+        finding.facts().waited() > 0
+            ? StoryBuilder.rowsForWholeRun(finding, trace, words)
+            : List.of();
+    all = fits(all) ? all : StoryBuilder.rowsUpToViolation(finding, trace, words);
     whole = fits(all);
     story = whole ? all : story;
     return this;
@@ -157,7 +163,7 @@ public final class Explanation {
    * If the breach of another rule was the cause, it is that one.
    */
   public String rule() {
-    boolean ofStore = StoreChecks.isFor(trace.header());
+    boolean ofStore = StoreChecks.hasClients(trace.header());
     return Optional.ofNullable(finding.cause())
         .flatMap(cause -> Rules.find(cause, ofStore))
         .or(() -> finding.ruleInWords(ofStore))
@@ -191,7 +197,7 @@ public final class Explanation {
   }
 
   LineLabel label() {
-    return LineLabel.of(finding, index);
+    return LineLabel.choose(finding, index);
   }
 
   private static String cite(RuleEntry rule) {
@@ -201,7 +207,7 @@ public final class Explanation {
 
   /** The student's line and the event, or empty. */
   public String where() {
-    return new LineText(finding, index).text(label());
+    return new ViolationLocationText(finding, index).text(label());
   }
 
   /** The whole run, or the events that prove the finding, in order; the last is where it shows. */
@@ -262,7 +268,7 @@ public final class Explanation {
 
   /** The heading of the rows, unless they are the whole run. */
   String keyEvents() {
-    return KeyEvents.heading(finding, evidence, trace);
+    return KeyEventSelector.heading(finding, evidence, trace);
   }
 
   /** Explains the numbers behind clients' requests, if a row has one; else empty. */
@@ -299,14 +305,15 @@ public final class Explanation {
   /** The histories of the client's operations and of the disk record in the evidence. */
   String histories() {
     // A missed deadline is also about what came after the last evidence.
-    int end = finding.facts().waited() > 0 ? index.lastEvent() : Story.end(finding);
-    List<TraceEvent> past = index.before(end + 1, TraceEvent.class).toList();
+    int end =
+        finding.facts().waited() > 0 ? index.lastEvent() : StoryBuilder.lastRelevantEvent(finding);
+    List<TraceEvent> past = index.eventsBefore(end + 1, TraceEvent.class).toList();
     return new OperationHistory(evidence, past, index).text()
-        + new RecordHistory(evidence, past, index).text();
+        + new DiskRecordHistory(evidence, past, index).text();
   }
 
   List<String> requests() {
-    return SentRequests.of(finding, index);
+    return SentRequests.describe(finding, index);
   }
 
   /** The servers that run none of the student's code, or empty. */
@@ -321,7 +328,7 @@ public final class Explanation {
 
   /** A question that leads on, or empty. */
   public String question() {
-    return Question.of(finding, index);
+    return GuidingQuestion.compose(finding, index);
   }
 
   /** The earlier answer that an acceptor's bad answer contradicts, or empty. */

@@ -25,20 +25,20 @@ public enum Hints {
   public static final String NAMES = "none, rule, steps, full";
 
   /** Returns the level with this name, such as {@code rule}. */
-  public static Optional<Hints> named(String name) {
+  public static Optional<Hints> fromName(String name) {
     return Stream.of(values()).filter(level -> level.toString().equals(name)).findFirst();
   }
 
   /** Returns the violation's sentence as students may see it at this level. */
-  public String permitted(Finding finding) {
-    return permitted(finding.rule(), finding.text());
+  public String redact(Finding finding) {
+    return redact(finding.rule(), finding.text());
   }
 
   /**
    * At level {@link #NONE}, hides the source locations in a sentence, unless the violation is about
    * unimplemented or forbidden code.
    */
-  public String permitted(String rule, String sentence) {
+  public String redact(String rule, String sentence) {
     boolean mayHideLines =
         !rule.equals(HostRules.NOT_IMPLEMENTED.id()) && !rule.equals(HostRules.REFUSED.id());
     return this == NONE && mayHideLines ? Place.replaceAll(sentence, "[line hidden]") : sentence;

@@ -20,21 +20,21 @@ public enum LineLabel {
   /** Any other line: that of an earlier event, or one that a search suggests. */
   RELATED("Related code");
 
-  final String words;
+  final String text;
 
   LineLabel(String words) {
-    this.words = words;
+    this.text = words;
   }
 
   /** Chooses the label for a violation in a run of the current code. */
-  public static LineLabel of(Finding finding, RunIndex run) {
+  public static LineLabel choose(Finding finding, RunIndex run) {
     String line = finding.line();
     if (line == null) {
       return DETECTED;
     } else if (finding.origin().proved()) {
       return CAUSE;
     }
-    return isOfTask(finding) || violationHappenedAt(line, finding, run) ? DETECTED : RELATED;
+    return isTaskViolation(finding) || violationHappenedAt(line, finding, run) ? DETECTED : RELATED;
   }
 
   /** True if the violating event, or the reply to it, was produced by this line. */
@@ -52,8 +52,9 @@ public enum LineLabel {
       return false; // The line is where the handler returned, which is after the delivery.
     }
     return finding.evidence().contains(finding.at())
-        && run.eventOfLine(finding) == finding.at()
-        && Stream.concat(run.event(finding.at()).stream(), run.answer(finding.at()).stream())
+        && run.eventOfBlamedLine(finding) == finding.at()
+        && Stream.concat(
+                run.event(finding.at()).stream(), run.replyToDelivery(finding.at()).stream())
             .flatMap(event -> Stream.ofNullable(event.at()))
             .anyMatch(line::endsWith);
   }
@@ -62,13 +63,13 @@ public enum LineLabel {
    * True if the violation is about how a task of the student's code ran, such as an exception or an
    * endless wait.
    */
-  public static boolean isOfTask(Finding finding) {
+  public static boolean isTaskViolation(Finding finding) {
     return finding.law() == null
         && HostRules.ALL.stream().anyMatch(rule -> rule.id().equals(finding.rule()));
   }
 
   /** Puts this label before a line, as in {@code Detected at PaxosPeer.java:41}. */
-  public String before(String line) {
-    return words + (this == DETECTED ? " " : ": ") + line;
+  public String prependTo(String line) {
+    return text + (this == DETECTED ? " " : ": ") + line;
   }
 }

@@ -7,7 +7,7 @@ public final class Names {
   private Names() {}
 
   /** Returns a list such as {@code a, b and c}. */
-  public static String listed(List<String> names) {
+  public static String joinWithAnd(List<String> names) {
     int last = names.size() - 1;
     return last < 1
         ? String.join("", names)

@@ -21,10 +21,11 @@ import paxoslab.wire.Value;
  */
 record OperationHistory(List<TraceEvent> evidence, List<TraceEvent> past, TraceIndex index) {
   String text() {
-    if (!StoreChecks.isFor(index.header) || !index.header.lab().isEmpty()) {
+    if (!StoreChecks.hasClients(index.header) || !index.header.lab().isEmpty()) {
       return "";
     }
-    List<StoreChecks.LogEntry> entries = StoreChecks.after(index.header, past).entriesOf(evidence);
+    List<StoreChecks.LogEntry> entries =
+        StoreChecks.forFinishedRun(index.header, past).entriesOf(evidence);
     List<String> rows = entries.stream().map(entry -> row(entry, entries)).toList();
     return Block.history("where each operation was chosen, and applied (done)", rows);
   }
@@ -35,9 +36,9 @@ record OperationHistory(List<TraceEvent> evidence, List<TraceEvent> past, TraceI
    */
   private String row(StoreChecks.LogEntry entry, List<StoreChecks.LogEntry> entries) {
     Optional<Reply> lastReply =
-        RunIndex.all(evidence, Reply.class).reduce((earlier, later) -> later);
+        RunIndex.eventsOfType(evidence, Reply.class).reduce((earlier, later) -> later);
     String applied =
-        RunIndex.all(past, Call.class)
+        RunIndex.eventsOfType(past, Call.class)
             .filter(call -> call.op().equals("done") && call.seq() >= entry.seq())
             .filter(done -> lastReply.isEmpty() || done.peer() == lastReply.get().from())
             .findFirst()
@@ -53,7 +54,7 @@ record OperationHistory(List<TraceEvent> evidence, List<TraceEvent> past, TraceI
             .toList();
     String operation =
         entry.operation()
-            + (entry.again() ? " again" : "")
+            + (entry.isRepeat() ? " again" : "")
             + Brief.difference(entry.value(), lookalikes);
     return "instance %-3d %-38s %s".formatted(entry.seq(), operation, applied);
   }

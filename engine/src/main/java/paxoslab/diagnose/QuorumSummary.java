@@ -61,7 +61,7 @@ record QuorumSummary(EventText eventText, int majority) {
    * Returns a line per ballot, then lines on the shared acceptors; empty if the rule isn't about
    * quorums.
    */
-  static List<String> of(Finding finding, Trace trace, EventText eventText) {
+  static List<String> describe(Finding finding, Trace trace, EventText eventText) {
     TraceIndex index = eventText.index;
     Optional<TraceEvent> violatingEvent = index.event(finding.at());
     if (!QUORUM_RULES.contains(finding.rule()) || violatingEvent.isEmpty()) {
@@ -197,7 +197,7 @@ record QuorumSummary(EventText eventText, int majority) {
   }
 
   private String names(Set<Integer> peers) {
-    return peers.isEmpty() ? "nobody" : Names.listed(peers.stream().map(this::name).toList());
+    return peers.isEmpty() ? "nobody" : Names.joinWithAnd(peers.stream().map(this::name).toList());
   }
 
   private String name(int peer) {

@@ -32,11 +32,11 @@ public final class Reachability {
 
   public static Reachability after(List<TraceEvent> events, int peers) {
     Reachability network = new Reachability(peers);
-    events.forEach(network::see);
+    events.forEach(network::apply);
     return network;
   }
 
-  public void see(TraceEvent event) {
+  public void apply(TraceEvent event) {
     if (event instanceof TraceEvent.Kill kill) {
       dead.put(kill.peer(), kill);
     } else if (event instanceof TraceEvent.Restart restart) {
@@ -60,7 +60,7 @@ public final class Reachability {
    * True if no partition separates two nodes. A peer that the partition doesn't list is isolated,
    * and an unlisted client reaches every node.
    */
-  public boolean join(int node, int other) {
+  public boolean areConnected(int node, int other) {
     int nodeSide = sides.groupOf(node);
     int otherSide = sides.groupOf(other);
     return partition == null
@@ -71,14 +71,14 @@ public final class Reachability {
   }
 
   /** Returns the kill or partition that keeps a client from reaching a server, or null. */
-  public @Nullable TraceEvent parted(int client, int server) {
+  public @Nullable TraceEvent separatingFault(int client, int server) {
     TraceEvent killed = dead.get(server);
-    return killed == null && !join(client, server) ? partition : killed;
+    return killed == null && !areConnected(client, server) ? partition : killed;
   }
 
   /** The number of live peers that a peer reaches, itself included. */
-  public long reached(int peer) {
-    return IntStream.range(0, peers).filter(p -> !isDead(p) && join(peer, p)).count();
+  public long countReachable(int peer) {
+    return IntStream.range(0, peers).filter(p -> !isDead(p) && areConnected(peer, p)).count();
   }
 
   /** The partition in force, or null. */

@@ -70,7 +70,7 @@ final class ReplicatedCommands {
           && send.msg() instanceof LabRequest request
           && latestCallByClient.containsKey(send.from())) {
         String client = trace.header().nodes().get(send.from()).name();
-        String encoded = ValueText.of(request.body().unqualified(), "");
+        String encoded = ValueText.encode(request.body().unqualified(), "");
         String operation = client + "'s " + StoreText.call(latestCallByClient.get(send.from()));
         operations.merge(
             encoded,
@@ -202,7 +202,7 @@ final class ReplicatedCommands {
   }
 
   private String name(Value command) {
-    return operations.getOrDefault(ValueText.of(command.unqualified(), ""), Brief.of(command));
+    return operations.getOrDefault(ValueText.encode(command.unqualified(), ""), Brief.of(command));
   }
 
   private String name(String record) {

@@ -25,25 +25,25 @@ public final class RunFaults {
    * Describes the faults of the explained run, or returns "" if the explanation already lists the
    * whole run.
    */
-  public static String besideTheRowsOf(Explanation explanation) {
-    return explanation.whole ? "" : of(explanation.trace);
+  public static String describeUnlessListed(Explanation explanation) {
+    return explanation.whole ? "" : describe(explanation.trace);
   }
 
   /** Describes all faults, as in {@code the crash of s1 (event 12) and 3 lost messages}. */
-  static String of(Trace trace) {
+  static String describe(Trace trace) {
     List<TraceEvent> events = trace.events();
     Function<TraceEvent, String> nodeName =
         event -> trace.header().nodes().get(event.peer()).name();
     List<String> faults = new ArrayList<>();
 
-    List<Kill> crashes = RunIndex.all(events, Kill.class).toList();
+    List<Kill> crashes = RunIndex.eventsOfType(events, Kill.class).toList();
     faults.addAll(
         nameOrCount(crashes, crash -> "the crash of " + nodeName.apply(crash), "crashes"));
     List<TraceEvent> cuts = events.stream().filter(RunFaults::cutsLinks).toList();
     faults.addAll(nameOrCount(cuts, cut -> "a partition", "partitions"));
 
     List<String> delayed =
-        RunIndex.all(events, Note.class)
+        RunIndex.eventsOfType(events, Note.class)
             .filter(note -> note.peer() != TraceEvent.NONE)
             .map(nodeName)
             .distinct()
@@ -53,14 +53,14 @@ public final class RunFaults {
       faults.add("pauses or slow syncs (" + String.join(", ", delayed) + ")");
     }
     faults.addAll(describeMessageFaults(events));
-    return Names.listed(faults);
+    return Names.joinWithAnd(faults);
   }
 
   /**
    * Describes the crashes and network cuts that are still in force at the end of a run, and counts
    * the lost and duplicated messages.
    */
-  public static String inForce(Trace trace) {
+  public static String describeActive(Trace trace) {
     List<TraceEvent> active = new ArrayList<>();
     for (TraceEvent event : trace.events()) {
       active.removeIf(fault -> ends(event, fault));
@@ -88,10 +88,13 @@ public final class RunFaults {
 
   private static List<String> describeMessageFaults(List<TraceEvent> events) {
     long lost =
-        RunIndex.all(events, Drop.class).filter(drop -> drop.why() == TraceEvent.Why.LOSS).count();
+        RunIndex.eventsOfType(events, Drop.class)
+            .filter(drop -> drop.why() == TraceEvent.Why.LOSS)
+            .count();
     List<String> faults = new ArrayList<>(countUnlessZero(lost, "lost message"));
     faults.addAll(
-        countUnlessZero(RunIndex.all(events, TraceEvent.Duplicate.class).count(), "duplicate"));
+        countUnlessZero(
+            RunIndex.eventsOfType(events, TraceEvent.Duplicate.class).count(), "duplicate"));
     return faults;
   }
 

@@ -24,12 +24,12 @@ final class SentRequests {
   private SentRequests() {}
 
   /** Returns a sentence on each operation's last request; empty for other kinds of violation. */
-  static List<String> of(Finding finding, TraceIndex index) {
+  static List<String> describe(Finding finding, TraceIndex index) {
     if (finding.kind() != Finding.Kind.WRONG_ANSWER || finding.cause() != null) {
       return List.of();
     }
     List<Result> results =
-        TraceIndex.all(
+        TraceIndex.eventsOfType(
                 finding.evidence().stream().flatMap(id -> index.event(id).stream()).toList(),
                 Result.class)
             .filter(Result::isStores)
@@ -43,7 +43,7 @@ final class SentRequests {
 
   private static Optional<Send> lastRequest(Result result, TraceIndex index) {
     return index
-        .before(result.id(), TraceEvent.class)
+        .eventsBefore(result.id(), TraceEvent.class)
         .filter(event -> event instanceof Send || event instanceof Call)
         .filter(event -> event.peer() == result.peer())
         .reduce((earlier, later) -> later)

@@ -12,14 +12,14 @@ public final class ShownMessage {
   private ShownMessage() {}
 
   /** Returns empty unless the event sends a lab's request or reply. */
-  public static Optional<Record> of(TraceEvent event, TraceIndex index) {
+  public static Optional<Record> decode(TraceEvent event, TraceIndex index) {
     if (event instanceof Send send && send.msg() instanceof LabRequest lab) {
-      return Optional.of(lab.with(index.commands().request(send, lab.body())));
+      return Optional.of(lab.withBody(index.commands().request(send, lab.body())));
     } else if (event instanceof Reply reply && reply.msg() instanceof LabReply lab) {
       return index
           .request(reply)
-          .filter(send -> !lab.isRefusal())
-          .map(send -> lab.with(index.commands().reply(send, lab.body())));
+          .filter(send -> !lab.isRejection())
+          .map(send -> lab.withBody(index.commands().reply(send, lab.body())));
     }
     return Optional.empty();
   }

@@ -43,15 +43,15 @@ public record StalledTask(
   /** How a task relates to the work that the test waits for, from most to least relevant. */
   public enum Relevance {
     /** It handles a client's request. */
-    SERVES,
+    SERVES_CLIENT,
     /** It made calls for the awaited work, or began to wait right after them. */
-    WORKS,
-    /** Like {@link #WORKS}, but the task has ended. */
-    WORKED,
+    DOES_AWAITED_WORK,
+    /** Like {@link #DOES_AWAITED_WORK}, but the task has ended. */
+    ENDED_AFTER_WORK,
     /** It made no calls, so it may be waiting for its turn. */
-    UNKNOWN,
+    NO_CALLS,
     /** It made only other calls. */
-    OTHER
+    UNRELATED_WORK
   }
 
   /** The line at which it waits or last waited; null if none is known. */
@@ -60,7 +60,7 @@ public record StalledTask(
   }
 
   /** The length of its sleep or timer in microseconds; 0 if it isn't asleep. */
-  public long sleep() {
+  public long sleepMicros() {
     return task != null && (task.state() == State.SLEEP || task.state() == State.TIMER)
         ? task.length()
         : 0;
@@ -97,7 +97,7 @@ public record StalledTask(
     if (task != null && calls.isEmpty()) {
       long time = task.state() == State.ENDED ? task.since() : task.firstWait();
       List<TraceEvent> inputs =
-          run.before(Integer.MAX_VALUE, TraceEvent.class)
+          run.eventsBefore(Integer.MAX_VALUE, TraceEvent.class)
               .filter(event -> event.peer() == node && event.t() == time)
               .filter(event -> event instanceof TraceEvent.Timer || event.send() != TraceEvent.NONE)
               .toList();
@@ -136,14 +136,15 @@ public record StalledTask(
     String name = eventText.index.name(node);
     if (task == null) {
       return "%s's task or callback ended after its call at %s, made at %s"
-          .formatted(name, lastCall().at(), VirtualTime.of(lastCall().t()));
+          .formatted(name, lastCall().at(), VirtualTime.format(lastCall().t()));
     }
-    String since = VirtualTime.of(task.state() == State.GROUP ? task.firstWait() : task.since());
-    String limit = task.length() == 0 ? "" : " up to " + VirtualTime.of(task.length());
+    String since =
+        VirtualTime.format(task.state() == State.GROUP ? task.firstWait() : task.since());
+    String limit = task.length() == 0 ? "" : " up to " + VirtualTime.format(task.length());
     String action =
         switch (task.state()) {
-          case SLEEP -> "sleeps for " + VirtualTime.of(task.length());
-          case TIMER -> "has a timer of " + VirtualTime.of(task.length());
+          case SLEEP -> "sleeps for " + VirtualTime.format(task.length());
+          case TIMER -> "has a timer of " + VirtualTime.format(task.length());
           case REPLY -> "waits" + limit + " for a reply";
           case FUTURE -> "waits" + limit + " for a future";
           case DISK -> "waits for the disk";
@@ -160,7 +161,7 @@ public record StalledTask(
               Locale.ROOT,
               " (%,d waits there since %s)",
               task.waits(),
-              VirtualTime.of(task.firstWait()));
+              VirtualTime.format(task.firstWait()));
     }
     return count == 1 ? text : text + "; " + count + " tasks wait there";
   }
@@ -170,7 +171,7 @@ public record StalledTask(
     StringJoiner text = new StringJoiner(" from ");
     String file = null;
     for (Place frame :
-        stack.stream().limit(MAX_FRAMES).flatMap(line -> Place.of(line).stream()).toList()) {
+        stack.stream().limit(MAX_FRAMES).flatMap(line -> Place.parse(line).stream()).toList()) {
       text.add(frame.file().equals(file) ? String.valueOf(frame.line()) : frame.toString());
       file = frame.file();
     }
@@ -195,7 +196,7 @@ public record StalledTask(
     }
     long sameOutcomeCount = series.stream().filter(other -> other.kind() == call.kind()).count();
     if (task != null && task.since() - call.request().t() > STALE_MICROS) {
-      text += ", back at " + VirtualTime.of(call.request().t());
+      text += ", back at " + VirtualTime.format(call.request().t());
     }
     if (sameOutcomeCount > 1) {
       text += String.format(Locale.ROOT, " (%,d such calls)", sameOutcomeCount);

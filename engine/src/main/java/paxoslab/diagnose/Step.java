@@ -12,8 +12,8 @@ import paxoslab.wire.Brief;
 import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
 import paxoslab.wire.Messages;
+import paxoslab.wire.RecordLabels;
 import paxoslab.wire.Value;
-import paxoslab.wire.Words;
 
 /**
  * One line of the story: an event in columns.
@@ -101,22 +101,22 @@ public record Step(int id, String who, String what, String outcome, String line,
     if (!(send.msg() instanceof LabRequest lab)) {
       return words.request(send.msg(), " for instance ");
     }
-    LabRequest shown = lab.with(words.index.commands().request(send, lab.body()));
-    return Words.inReports(shown.body())
+    LabRequest shown = lab.withBody(words.index.commands().request(send, lab.body()));
+    return RecordLabels.reportLabel(shown.body())
         .filter(label -> !lab.own())
         .orElseGet(() -> words.request(shown));
   }
 
   static String label(Reply reply, EventText words) {
     Send send = words.index.request(reply).orElse(null);
-    if (send == null || StoreText.isRefusal(reply.msg())) {
+    if (send == null || StoreText.isRejection(reply.msg())) {
       return words.outcome(reply);
     }
     if (!(reply.msg() instanceof LabReply lab)) {
       return ofPaxos(reply, send).orElseGet(() -> words.outcome(reply));
     }
-    LabReply shown = lab.with(words.index.commands().reply(send, lab.body()));
-    return Words.inReports(shown.body())
+    LabReply shown = lab.withBody(words.index.commands().reply(send, lab.body()));
+    return RecordLabels.reportLabel(shown.body())
         .filter(label -> !lab.own())
         .orElseGet(() -> StoreText.outcome(shown));
   }

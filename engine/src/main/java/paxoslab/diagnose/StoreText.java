@@ -20,8 +20,8 @@ import paxoslab.wire.FieldLabel;
 import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
 import paxoslab.wire.Messages;
+import paxoslab.wire.RecordLabels;
 import paxoslab.wire.Value;
-import paxoslab.wire.Words;
 
 /**
  * Formats client calls and client-server messages briefly, such as {@code append(k, "a")}. The
@@ -47,7 +47,7 @@ public final class StoreText {
     Value.Struct body = ((LabRequest) msg).body();
     return FieldLabel.of(msg)
         .map(FieldLabel::text)
-        .or(() -> Words.of(body))
+        .or(() -> RecordLabels.label(body))
         .orElseGet(() -> request(body));
   }
 
@@ -72,8 +72,8 @@ public final class StoreText {
   /** True if {@link #request} ends with the operation's number. */
   static boolean showsOpId(Request<?> msg) {
     return msg instanceof LabRequest lab
-        ? Words.of(lab.body()).isEmpty()
-            && Words.inReports(lab.body()).isEmpty()
+        ? RecordLabels.label(lab.body()).isEmpty()
+            && RecordLabels.reportLabel(lab.body()).isEmpty()
             && lab.body().fields().stream().anyMatch(field -> field.name().equals("opId"))
         : Messages.isOfStore(msg);
   }
@@ -94,8 +94,8 @@ public final class StoreText {
   }
 
   /** True for a lab's reply whose field {@code ok} is false. */
-  public static boolean isRefusal(Record msg) {
-    return msg instanceof LabReply reply && reply.isRefusal();
+  public static boolean isRejection(Record msg) {
+    return msg instanceof LabReply reply && reply.isRejection();
   }
 
   /** Formats a server's reply: {@code done}, {@code retry}, or the value that was read. */
@@ -107,11 +107,11 @@ public final class StoreText {
     } else if (msg instanceof LabReply reply && reply.own()) {
       return FieldLabel.of(reply).orElseThrow().text();
     } else if (msg instanceof LabReply reply) {
-      if (reply.isRefusal() && !Words.hasRejectionLabel(reply.body())) {
+      if (reply.isRejection() && !RecordLabels.hasRejectionLabel(reply.body())) {
         return "rejected" + rejectionNumbers(reply.body());
       }
       List<String> fields = visibleFields(reply.body());
-      return Words.of(reply.body())
+      return RecordLabels.label(reply.body())
           .orElseGet(() -> fields.isEmpty() ? "done" : String.join(", ", fields));
     }
     return resultName(((AppendReply) msg).result());

@@ -67,8 +67,9 @@ public final class TraceIndex extends RunIndex {
         free.add(name(node));
       }
     }
-    String except = free.isEmpty() ? "" : ", except for " + Names.listed(free);
-    NetworkCut all = cut instanceof NetworkCut.Sides sides ? sides.withLone(servers) : cut;
+    String except = free.isEmpty() ? "" : ", except for " + Names.joinWithAnd(free);
+    NetworkCut all =
+        cut instanceof NetworkCut.Sides sides ? sides.withIsolatedServers(servers) : cut;
     return "the network is partitioned: " + groups(all) + except;
   }
 }

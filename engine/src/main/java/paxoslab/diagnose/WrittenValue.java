@@ -17,7 +17,7 @@ final class WrittenValue {
 
   private WrittenValue() {}
 
-  static String of(Disk write, Value.Struct written, RunIndex run) {
+  static String format(Disk write, Value.Struct written, RunIndex run) {
     String whole = Brief.allParts(written);
     Value.Struct before =
         whole.length() <= MAX_FULL_LENGTH ? null : previousRecord(write, written, run).orElse(null);
@@ -35,7 +35,7 @@ final class WrittenValue {
   /** Returns the record that a write replaces; empty also after a deletion or a lost write. */
   private static Optional<Value.Struct> previousRecord(
       Disk write, Value.Struct written, RunIndex run) {
-    return run.before(write.id(), Disk.class)
+    return run.eventsBefore(write.id(), Disk.class)
         .filter(other -> other.peer() == write.peer() && Objects.equals(other.name(), write.name()))
         .reduce((earlier, later) -> later)
         .filter(last -> last.op() == DiskOp.WRITE && write.op() == DiskOp.WRITE)

@@ -9,16 +9,16 @@ import paxoslab.sim.World;
  * strategy that the seed selects.
  *
  * <pre>{@code
- * Adversary adversary = Adversary.inTime(world);
+ * Adversary adversary = Adversary.latencyBased(world);
  * world.channel(adversary.channel());
- * for (int fault = 0; fault < Adversary.FAULTS; fault++) {
- *   adversary.fault(fault);
+ * for (int fault = 0; fault < Adversary.MAX_FAULTS; fault++) {
+ *   adversary.scheduleFault(fault);
  * }
  * }</pre>
  */
 public final class Adversary {
   /** The maximum number of partitions or clogged links in a run. */
-  public static final int FAULTS = 3;
+  public static final int MAX_FAULTS = 3;
 
   private static final long MILLI = 1_000;
 
@@ -35,8 +35,8 @@ public final class Adversary {
    * Returns an adversary whose strategy, drawn from the world's choices, works by latencies and not
    * by picking the next message.
    */
-  public static Adversary inTime(World world) {
-    return new Adversary(world, Strategy.inTime(world.choices()));
+  public static Adversary latencyBased(World world) {
+    return new Adversary(world, Strategy.chooseLatencyBased(world.choices()));
   }
 
   /** The latencies of messages. */
@@ -54,7 +54,7 @@ public final class Adversary {
    *
    * @param number identifies the fault's random choices; use each number only once
    */
-  public void fault(int number) {
+  public void scheduleFault(int number) {
     boolean partitions = strategy == Strategy.PARTITIONS;
     if (world.peers() == 1 || !(partitions || strategy == Strategy.CLOGGED_LINKS)) {
       return;

@@ -45,18 +45,18 @@ final class CheckingRecorder implements Consumer<TraceEvent> {
   }
 
   /** From now on, a violation of this rule is only a warning. */
-  void switchOff(String rule) {
+  void downgradeToWarning(String rule) {
     warningOnlyRule = rule;
   }
 
   /** Collects the coverage of a run with this strategy from now on. */
-  RunCoverage cover(Strategy strategy) {
+  RunCoverage startCoverage(Strategy strategy) {
     coverage = new RunCoverage(strategy, checks.book());
     return coverage;
   }
 
   /** Sets the world that this recorder stops at a violation. */
-  void watch(World watched) {
+  void attachTo(World watched) {
     world = watched;
     // Querying all peers is cheap here, because there are few instances and it needs no thread
     // switch.

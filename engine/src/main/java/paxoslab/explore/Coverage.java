@@ -33,7 +33,7 @@ public final class Coverage {
       abandoned += run.coverage().abandoned ? 1 : 0;
       states.addAll(run.coverage().states);
       run.coverage()
-          .happened
+          .situations
           .forEach(situation -> runsBySituation.merge(situation, 1, Integer::sum));
       runsByStrategy.merge(run.coverage().strategy.description, 1, Integer::sum);
     }
@@ -67,12 +67,12 @@ public final class Coverage {
   }
 
   /** For each required situation, the number of runs that reached it. */
-  public Map<RequiredCoverage, Integer> sometimes() {
+  public Map<RequiredCoverage, Integer> runsBySituation() {
     return Collections.unmodifiableMap(runsBySituation);
   }
 
   /** The number of runs of each strategy. */
-  public Map<String, Integer> strategies() {
+  public Map<String, Integer> runsByStrategy() {
     return Collections.unmodifiableMap(runsByStrategy);
   }
 }

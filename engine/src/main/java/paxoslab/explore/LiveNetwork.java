@@ -18,14 +18,14 @@ import java.util.stream.IntStream;
  */
 public record LiveNetwork(int servers, List<SortedSet<Integer>> sides, List<LiveStep> cuts) {
   /** A network without faults. */
-  public static LiveNetwork whole(int servers) {
+  public static LiveNetwork connected(int servers) {
     SortedSet<Integer> all = new TreeSet<>(IntStream.range(0, servers).boxed().toList());
     return new LiveNetwork(servers, List.of(all), List.of());
   }
 
   LiveNetwork after(LiveStep step) {
     return switch (step.kind()) {
-      case HEAL -> whole(servers);
+      case HEAL -> connected(servers);
       case CUTOFF, PARTITION -> new LiveNetwork(servers, step.sides(servers), List.of());
       case CUT -> withCuts(List.of(step));
       default -> this;
@@ -42,7 +42,7 @@ public record LiveNetwork(int servers, List<SortedSet<Integer>> sides, List<Live
     return sides.size() > 1;
   }
 
-  public boolean isWhole() {
+  public boolean isConnected() {
     return !isPartitioned() && cuts.isEmpty();
   }
 
@@ -76,12 +76,12 @@ public record LiveNetwork(int servers, List<SortedSet<Integer>> sides, List<Live
   }
 
   /** Gives a node its own side. */
-  public LiveNetwork isolating(int node) {
+  public LiveNetwork withIsolated(int node) {
     return withNodeMoved(node, sides.size());
   }
 
   /** Moves a node to the largest side that it isn't on, or to its own if there is none. */
-  public LiveNetwork switching(int node) {
+  public LiveNetwork withSideSwitched(int node) {
     int largest =
         IntStream.range(0, sides.size())
             .filter(side -> side != sideOf(node) && isPartitioned())
@@ -102,11 +102,12 @@ public record LiveNetwork(int servers, List<SortedSet<Integer>> sides, List<Live
 
   private LiveNetwork withSides(List<SortedSet<Integer>> next) {
     List<SortedSet<Integer>> nonEmpty = next.stream().filter(side -> !side.isEmpty()).toList();
-    return new LiveNetwork(servers, nonEmpty.size() > 1 ? nonEmpty : whole(servers).sides, cuts);
+    return new LiveNetwork(
+        servers, nonEmpty.size() > 1 ? nonEmpty : connected(servers).sides, cuts);
   }
 
   /** Cuts both directions of a link, or restores them if one is cut. */
-  public LiveNetwork toggling(int first, int second) {
+  public LiveNetwork withLinkToggled(int first, int second) {
     List<LiveStep> link = List.of(LiveStep.cut(first, second), LiveStep.cut(second, first));
     List<LiveStep> rest = cuts.stream().filter(cut -> !link.contains(cut)).toList();
     return rest.equals(cuts) ? withCuts(link) : new LiveNetwork(servers, sides, rest);

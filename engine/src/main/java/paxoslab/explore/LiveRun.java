@@ -18,15 +18,15 @@ import paxoslab.trace.Trace;
 /**
  * An interactive run of Paxos peers, in which every message waits until the user delivers it. The
  * user's actions are stored as choices in the run's trace. To continue the run, a caller adds a
- * choice, such as the one from {@link #next}, and {@linkplain #replay replays} the trace from the
- * beginning.
+ * choice, such as the one from {@link #stepChoice}, and {@linkplain #replay replays} the trace from
+ * the beginning.
  */
 public final class LiveRun {
   /** The scenario's name in a trace. */
   public static final String SCENARIO = "LIVE";
 
   /** The largest number of peers. */
-  public static final int MOST_PEERS = 9;
+  public static final int MAX_PEERS = 9;
 
   private static final String PEERS_PARAM = "peers";
   private static final String DISABLED_RULE_PARAM = "without";
@@ -51,20 +51,20 @@ public final class LiveRun {
       Map<String, String> params,
       long seed,
       Map<String, Long> choiceValues) {
-    int count = Scope.number(params, PEERS_PARAM);
+    int count = Scope.intParam(params, PEERS_PARAM);
     Scope.requirePeers(count);
     this.disabledRule = params.get(DISABLED_RULE_PARAM);
     String title = "A run by hand" + (disabledRule == null ? "" : " without " + disabledRule);
     this.peers = new SolutionPeers(solution, pool, SCENARIO, title, count, params);
     this.seed = seed;
     this.choiceValues = choiceValues;
-    this.script = LiveScript.of(choiceValues, count);
+    this.script = LiveScript.fromChoices(choiceValues, count);
   }
 
   /**
    * Begins a live run, and returns its trace before any step.
    *
-   * @param peers the number of peers, 1 to {@link #MOST_PEERS}
+   * @param peers the number of peers, 1 to {@link #MAX_PEERS}
    * @throws IllegalArgumentException if it is another number
    */
   public static Trace begin(Solution solution, CarrierPool pool, int peers) {
@@ -83,7 +83,7 @@ public final class LiveRun {
     if (disabledRule != null) {
       params.put(DISABLED_RULE_PARAM, disabledRule);
     }
-    return new LiveRun(solution, pool, params, SEED, Map.of(Choices.HELD, 1L)).play();
+    return new LiveRun(solution, pool, params, SEED, Map.of(Choices.HELD, 1L)).execute();
   }
 
   /**
@@ -106,25 +106,26 @@ public final class LiveRun {
     LiveRun run =
         new LiveRun(solution, pool, header.params(), header.seed(), recorded.choiceValues());
     run.peers.listen(listener);
-    return run.play();
+    return run.execute();
   }
 
   /** The virtual time that a live run has reached, in microseconds. */
   public static long now(Trace run) {
-    return LiveScript.end(run.choiceValues());
+    return LiveScript.endMicros(run.choiceValues());
   }
 
   /** The choice that lets virtual time pass up to a moment, in microseconds. */
-  public static Choice until(long micros) {
-    return LiveScript.until(micros);
+  public static Choice endChoice(long micros) {
+    return LiveScript.endChoice(micros);
   }
 
   /** The choice that makes a step the next one of a run, at its current time. */
-  public static Choice next(Trace run, LiveStep step) {
-    return LiveScript.of(run.choiceValues(), run.header().nodes().size()).next(step, now(run));
+  public static Choice stepChoice(Trace run, LiveStep step) {
+    return LiveScript.fromChoices(run.choiceValues(), run.header().nodes().size())
+        .stepChoice(step, now(run));
   }
 
-  private Trace play() {
+  private Trace execute() {
     Choices choices = Choices.recorded(choiceValues);
     CheckingRecorder recorder =
         new CheckingRecorder(
@@ -132,14 +133,14 @@ public final class LiveRun {
             rule -> disabledRule == null || AGREEMENT_RULES.contains(rule),
             Integer.MAX_VALUE);
     if (disabledRule != null) {
-      recorder.switchOff(disabledRule);
+      recorder.downgradeToWarning(disabledRule);
     }
-    peers.play(
+    peers.run(
         seed,
         choices,
         recorder,
         null,
-        world -> script.play(choices, new PeerDriver(world, recorder)));
+        world -> script.run(choices, new PeerDriver(world, recorder)));
     return recorder.trace(choices);
   }
 
@@ -152,7 +153,7 @@ public final class LiveRun {
 
     @Override
     public void take(LiveStep step) {
-      step.play(world);
+      step.applyTo(world);
     }
   }
 }

@@ -15,14 +15,14 @@ import paxoslab.trace.Choice;
  *
  * @param steps in the order in which they happen
  */
-public record LiveScript(List<Planned> steps) {
+public record LiveScript(List<TimedStep> steps) {
   private static final String STEP_KEY_PREFIX = "live/";
 
   /** The key of the choice whose value is the run's end: its virtual microsecond plus one. */
   private static final String END_KEY = "live/until";
 
   /** A step with its number, its time in virtual microseconds, and the key of its choice. */
-  public record Planned(int number, long at, String key, LiveStep step) {}
+  public record TimedStep(int number, long at, String key, LiveStep step) {}
 
   /** The run in which the steps happen. */
   public interface Driver {
@@ -38,26 +38,26 @@ public record LiveScript(List<Planned> steps) {
    * @param nodes the number of servers and clients
    * @throws IllegalArgumentException if a step is malformed, or names a node that doesn't exist
    */
-  public static LiveScript of(Map<String, Long> choices, int nodes) {
-    List<Planned> steps = new ArrayList<>();
+  public static LiveScript fromChoices(Map<String, Long> choices, int nodes) {
+    List<TimedStep> steps = new ArrayList<>();
     choices.forEach(
         (key, value) -> {
           if (key.startsWith(STEP_KEY_PREFIX) && !key.equals(END_KEY)) {
             steps.add(parseStep(key, value - 1, nodes));
           }
         });
-    steps.sort(Comparator.comparingInt(Planned::number));
+    steps.sort(Comparator.comparingInt(TimedStep::number));
     return new LiveScript(List.copyOf(steps));
   }
 
-  private static Planned parseStep(String key, long at, int nodes) {
+  private static TimedStep parseStep(String key, long at, int nodes) {
     int number = numberOf(key);
-    LiveStep step = LiveStep.of(key.substring(key.indexOf('/', STEP_KEY_PREFIX.length()) + 1));
+    LiveStep step = LiveStep.parse(key.substring(key.indexOf('/', STEP_KEY_PREFIX.length()) + 1));
     if (step.highestPeer() >= nodes) {
       throw new IllegalArgumentException(
           "the choice \"%s\" is about peer %d of %d".formatted(key, step.highestPeer(), nodes));
     }
-    return new Planned(number, at, key, step);
+    return new TimedStep(number, at, key, step);
   }
 
   private static int numberOf(String key) {
@@ -70,17 +70,17 @@ public record LiveScript(List<Planned> steps) {
   }
 
   /** The virtual microsecond at which a run with these choices ends. */
-  public static long end(Map<String, Long> choices) {
+  public static long endMicros(Map<String, Long> choices) {
     return Math.max(0, choices.getOrDefault(END_KEY, 0L) - 1);
   }
 
   /** The choice that lets virtual time pass up to a microsecond. */
-  public static Choice until(long micros) {
+  public static Choice endChoice(long micros) {
     return new Choice(END_KEY, micros + 1);
   }
 
   /** The choice that appends a step. */
-  public Choice next(LiveStep step, long micros) {
+  public Choice stepChoice(LiveStep step, long micros) {
     int number = steps.isEmpty() ? 0 : steps.get(steps.size() - 1).number() + 1;
     return new Choice(STEP_KEY_PREFIX + number + '/' + step.key(), micros + 1);
   }
@@ -91,14 +91,14 @@ public record LiveScript(List<Planned> steps) {
   }
 
   /** The steps of one kind. */
-  public List<LiveStep> all(LiveStep.Kind kind) {
-    return steps.stream().map(Planned::step).filter(step -> step.kind() == kind).toList();
+  public List<LiveStep> stepsOfKind(LiveStep.Kind kind) {
+    return steps.stream().map(TimedStep::step).filter(step -> step.kind() == kind).toList();
   }
 
   /** True if a server is down after the last step. */
   public boolean isDown(int server) {
     boolean down = false;
-    for (Planned planned : steps) {
+    for (TimedStep planned : steps) {
       if (planned.step().peer() == server) {
         switch (planned.step().kind()) {
           case KILL, CRASH -> down = true;
@@ -112,16 +112,16 @@ public record LiveScript(List<Planned> steps) {
 
   /** The network after the last step. */
   public LiveNetwork network(int servers) {
-    LiveNetwork network = LiveNetwork.whole(servers);
-    for (Planned planned : steps) {
+    LiveNetwork network = LiveNetwork.connected(servers);
+    for (TimedStep planned : steps) {
       network = network.after(planned.step());
     }
     return network;
   }
 
   /** Takes each step at its time, and records it in the run's choices. */
-  public void play(Choices choices, Driver driver) {
-    for (Planned planned : steps) {
+  public void run(Choices choices, Driver driver) {
+    for (TimedStep planned : steps) {
       if (!driver.runUntil(planned.at())) {
         return;
       }

@@ -15,7 +15,7 @@ import paxoslab.wire.Value;
 /**
  * One action of the user in an interactive (<em>live</em>) run: a call of the application, a crash
  * or restart, or a change of the network. A trace stores the step as its {@link #key}, such as
- * {@code cut/0/2}, which {@link #of} parses for a replay.
+ * {@code cut/0/2}, which {@link #parse} parses for a replay.
  *
  * <p>The meaning of the components depends on the kind, so use the factory methods. A component
  * that the kind doesn't use is 0 or empty.
@@ -126,7 +126,7 @@ public record LiveStep(Kind kind, int peer, int number, String value) {
    *
    * @throws IllegalArgumentException if the key is malformed
    */
-  public static LiveStep of(String key) {
+  public static LiveStep parse(String key) {
     try {
       LiveStep step = parseLeniently(key);
       // The parser is lenient, so check that the step has exactly this key.
@@ -196,7 +196,7 @@ public record LiveStep(Kind kind, int peer, int number, String value) {
   }
 
   /** The step in words, such as {@code p0 start(1, "x")}. */
-  public String text() {
+  public String description() {
     return String.format(Locale.ROOT, kind.descriptionFormat, peer, number, value);
   }
 
@@ -211,7 +211,7 @@ public record LiveStep(Kind kind, int peer, int number, String value) {
    * @throws IllegalArgumentException for a {@link Kind#REQUEST}, which the caller must queue at a
    *     client instead
    */
-  public void play(World world) {
+  public void applyTo(World world) {
     switch (kind) {
       case START -> world.start(peer, number, new Value.Text(value));
       case DONE -> world.done(peer, number);

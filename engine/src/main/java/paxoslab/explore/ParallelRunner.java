@@ -29,7 +29,7 @@ final class ParallelRunner implements AutoCloseable {
 
   private final ExecutorService threads;
   private final Queue<CarrierPool> pools = new ConcurrentLinkedQueue<>();
-  private final ThreadLocal<Schedules> schedules;
+  private final ThreadLocal<ScheduleRunner> schedules;
   private final Queue<Future<List<RunResult>>> pendingBatches = new ArrayDeque<>();
   private final int maxPendingBatches;
   private final int seedStep;
@@ -41,9 +41,9 @@ final class ParallelRunner implements AutoCloseable {
    *
    * @param seedStep the distance from one seed to the next
    */
-  ParallelRunner(int threadCount, Schedules schedules, long firstSeed, int seedStep) {
+  ParallelRunner(int threadCount, ScheduleRunner schedules, long firstSeed, int seedStep) {
     this.threads = Executors.newFixedThreadPool(threadCount, ParallelRunner::newDaemonThread);
-    this.schedules = ThreadLocal.withInitial(() -> schedules.on(newPool()));
+    this.schedules = ThreadLocal.withInitial(() -> schedules.withPool(newPool()));
     this.maxPendingBatches = threadCount * PENDING_BATCHES_PER_THREAD;
     this.seedStep = seedStep;
     this.nextSeed = firstSeed;
@@ -94,7 +94,7 @@ final class ParallelRunner implements AutoCloseable {
   private List<RunResult> runBatch(long firstSeed) {
     List<RunResult> runs = new ArrayList<>(BATCH_SIZE);
     for (int i = 0; i < BATCH_SIZE; i++) {
-      runs.add(schedules.get().play(firstSeed + (long) i * seedStep));
+      runs.add(schedules.get().run(firstSeed + (long) i * seedStep));
     }
     return runs;
   }

@@ -27,7 +27,7 @@ public enum RequiredCoverage {
   }
 
   /** Describes the situation in a clause. */
-  public String words() {
+  public String description() {
     return description;
   }
 }

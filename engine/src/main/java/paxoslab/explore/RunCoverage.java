@@ -21,7 +21,7 @@ final class RunCoverage {
   private static final long HASH_MULTIPLIER = 0x9E3779B97F4A7C15L;
 
   final Strategy strategy;
-  final Set<RequiredCoverage> happened = EnumSet.noneOf(RequiredCoverage.class);
+  final Set<RequiredCoverage> situations = EnumSet.noneOf(RequiredCoverage.class);
 
   /**
    * A 64-bit hash of each combined state of the acceptors that the run reached. An acceptor's state
@@ -61,7 +61,7 @@ final class RunCoverage {
     } else if (event instanceof TraceEvent.Drop drop && book.run.reply(drop).isPresent()) {
       recordIf(RequiredCoverage.REPLY_LOST, drop.why() != TraceEvent.Why.DEAD);
     } else if (event instanceof TraceEvent.Restart) {
-      happened.add(RequiredCoverage.CAME_BACK);
+      situations.add(RequiredCoverage.CAME_BACK);
     } else if (event instanceof TraceEvent.Call call && call.value() != null && !call.isStores()) {
       ownValueByPeer[call.peer()] = call.value();
     }
@@ -109,7 +109,7 @@ final class RunCoverage {
 
   private void recordIf(RequiredCoverage situation, boolean happens) {
     if (happens) {
-      happened.add(situation);
+      situations.add(situation);
     }
   }
 }

@@ -148,7 +148,7 @@ final class ScheduleTree {
   }
 
   /** Restarts the current run from its beginning. */
-  void again() {
+  void restartRun() {
     depth = 0;
     analyzedDepth = path.size();
     blocked = false;
@@ -174,7 +174,7 @@ final class ScheduleTree {
   }
 
   /** The number of runs that reached their end without being {@linkplain #isBlocked blocked}. */
-  long traces() {
+  long completedRuns() {
     return completedRuns;
   }
 

@@ -37,23 +37,23 @@ public record Scope(int peers, int proposers, int ballots, boolean crashes) {
   }
 
   static void requirePeers(int peers) {
-    if (peers < 1 || peers > LiveRun.MOST_PEERS) {
+    if (peers < 1 || peers > LiveRun.MAX_PEERS) {
       throw new IllegalArgumentException(
-          "peers must be 1 to " + LiveRun.MOST_PEERS + ", not " + peers);
+          "peers must be 1 to " + LiveRun.MAX_PEERS + ", not " + peers);
     }
   }
 
   /** The scope of a recorded run. */
-  static Scope of(Map<String, String> params) {
+  static Scope fromParams(Map<String, String> params) {
     return new Scope(
-        number(params, "peers"),
-        number(params, "proposers"),
-        number(params, "ballots"),
+        intParam(params, "peers"),
+        intParam(params, "proposers"),
+        intParam(params, "ballots"),
         params.containsKey("crashes"));
   }
 
   /** A number among the parameters of a recorded run. */
-  static int number(Map<String, String> params, String name) {
+  static int intParam(Map<String, String> params, String name) {
     String text = params.getOrDefault(name, "");
     try {
       return Integer.parseInt(text);

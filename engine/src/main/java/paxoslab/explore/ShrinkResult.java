@@ -18,7 +18,7 @@ public record ShrinkResult(Trace trace, int runs, boolean complete) {
   /**
    * Orders runs by their steps, events, number of choices and size of choices, the simplest first.
    */
-  static final Comparator<Trace> ORDER =
+  static final Comparator<Trace> SIMPLEST_FIRST =
       Comparator.comparingInt(ShrinkResult::stepsIn)
           .thenComparingInt(Trace::length)
           .thenComparingInt(run -> run.choices().size())

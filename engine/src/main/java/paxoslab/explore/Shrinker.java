@@ -12,7 +12,7 @@ import paxoslab.rules.HostRules;
 import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
 import paxoslab.sim.Choices;
-import paxoslab.sim.Losses;
+import paxoslab.sim.DroppableMessages;
 import paxoslab.trace.Choice;
 import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
@@ -36,7 +36,7 @@ import paxoslab.wire.Value;
  */
 public final class Shrinker {
   /** The default budget in events, which takes about three seconds. */
-  public static final long MOST_EVENTS = 1_000_000;
+  public static final long DEFAULT_BUDGET_EVENTS = 1_000_000;
 
   /** Values are lowered only in runs with at most this many choices, which a reader can follow. */
   private static final int MAX_CHOICES_TO_LOWER = 100;
@@ -69,11 +69,11 @@ public final class Shrinker {
      *
      * @param maxEvents a longer run is abandoned, and doesn't count as a failure
      */
-    RunResult play(Map<String, Long> choices, int maxEvents);
+    RunResult run(Map<String, Long> choices, int maxEvents);
 
-    /** As {@link #play}, but a scenario with a seed draws its random choices from it again. */
+    /** As {@link #run}, but a scenario with a seed draws its random choices from it again. */
     default RunResult redraw(Map<String, Long> choices, int maxEvents) {
-      return play(choices, maxEvents);
+      return run(choices, maxEvents);
     }
   }
 
@@ -90,10 +90,11 @@ public final class Shrinker {
   /** The shortest failing run so far. */
   private RunResult best;
 
-  private final Budget budget;
+  private final EventBudget budget;
   private int runs;
 
-  private Shrinker(Experiment experiment, RunResult failing, Finding violation, Budget budget) {
+  private Shrinker(
+      Experiment experiment, RunResult failing, Finding violation, EventBudget budget) {
     this.budget = budget;
     this.experiment = experiment;
     this.violation = violation;
@@ -106,11 +107,11 @@ public final class Shrinker {
    * @throws IllegalArgumentException if the run passed
    */
   public static ShrinkResult shrink(Experiment experiment, RunResult failing) {
-    return shrink(experiment, failing, new Budget(MOST_EVENTS));
+    return shrink(experiment, failing, new EventBudget(DEFAULT_BUDGET_EVENTS));
   }
 
   /** As {@link #shrink(Experiment, RunResult)}, within a budget. */
-  public static ShrinkResult shrink(Experiment experiment, RunResult failing, Budget budget) {
+  public static ShrinkResult shrink(Experiment experiment, RunResult failing, EventBudget budget) {
     Finding violation =
         failing.failure().orElseThrow(() -> new IllegalArgumentException("this run passed"));
     Shrinker shrinker = new Shrinker(experiment, failing, violation, budget);
@@ -133,19 +134,19 @@ public final class Shrinker {
    * The cost of replaying a run, in events and not in time, so that decisions based on it are the
    * same on every machine.
    */
-  public static long price(Trace trace) {
-    return trace.length() + letters(trace) / CHARACTERS_PER_EVENT;
+  public static long replayCost(Trace trace) {
+    return trace.length() + valueCharacters(trace) / CHARACTERS_PER_EVENT;
   }
 
   /** The length of all strings that applications proposed or wrote. */
-  public static long letters(Trace trace) {
-    return RunIndex.all(trace.events(), TraceEvent.Call.class)
+  public static long valueCharacters(Trace trace) {
+    return RunIndex.eventsOfType(trace.events(), TraceEvent.Call.class)
         .mapToLong(call -> call.value() instanceof Value.Text text ? text.text().length() : 0)
         .sum();
   }
 
   /** True if the violation still proves a bug in a run that omits steps or messages. */
-  public static boolean leavesOutSteps(Finding violation) {
+  public static boolean mayOmitSteps(Finding violation) {
     return violation.severity() == Severity.HARD && !EXPECTATION_RULES.contains(violation.rule());
   }
 
@@ -168,7 +169,7 @@ public final class Shrinker {
       removeInChunks(
           run -> earlierParts(run, kindIndex), chunkCount, Shrinker::withOmitted, runner);
     }
-    if (leavesOutSteps(violation)) {
+    if (mayOmitSteps(violation)) {
       removeInChunks(run -> allButLast(run.steps()), chunkCount, Shrinker::withOmitted, runner);
     }
   }
@@ -200,13 +201,13 @@ public final class Shrinker {
     do {
       before = best.trace();
       resetChoices();
-      if (leavesOutSteps(violation)) {
+      if (mayOmitSteps(violation)) {
         omitSteps();
         silencePeers();
         dropMessages();
       }
       lowerValues();
-    } while (ShrinkResult.ORDER.compare(best.trace(), before) < 0 && !budget.isSpent());
+    } while (ShrinkResult.SIMPLEST_FIRST.compare(best.trace(), before) < 0 && !budget.isSpent());
   }
 
   /**
@@ -215,8 +216,8 @@ public final class Shrinker {
    * of budget before they reached single faults. Unlike them, this phase accepts a run that is up
    * to a quarter longer.
    */
-  private void removeFaults(Budget faultBudget, int originalLength) {
-    List<String> keys = new ArrayList<>(leavesOutSteps(violation) ? best.steps() : List.of());
+  private void removeFaults(EventBudget faultBudget, int originalLength) {
+    List<String> keys = new ArrayList<>(mayOmitSteps(violation) ? best.steps() : List.of());
     keys.addAll(randomChoices(best));
     keys.removeIf(key -> !FAULT_KEY.matcher(key).lookingAt());
     int maxEvents = Math.min(originalLength - 1, best.trace().length() * 5 / 4);
@@ -224,9 +225,9 @@ public final class Shrinker {
       List<String> key = List.of(keys.get(i));
       Map<String, Long> choices =
           Choices.isRandom(keys.get(i)) ? withReset(best, key) : withOmitted(best, key);
-      RunResult attempt = experiment.play(choices, maxEvents);
+      RunResult attempt = experiment.run(choices, maxEvents);
       runs++;
-      faultBudget.spend(COST_OF_A_RUN + price(attempt.trace()));
+      faultBudget.spend(COST_OF_A_RUN + replayCost(attempt.trace()));
       if (failsTheSameWay(attempt)) {
         best = attempt;
       }
@@ -248,7 +249,10 @@ public final class Shrinker {
 
   private void dropMessages() {
     removeInShrinkingChunks(
-        attempt -> Losses.of(attempt.trace().events()).stream().map(Losses.Loss::key).toList(),
+        attempt ->
+            DroppableMessages.list(attempt.trace().events()).stream()
+                .map(DroppableMessages.Loss::key)
+                .toList(),
         Shrinker::withOmitted);
   }
 
@@ -365,11 +369,12 @@ public final class Shrinker {
     if (budget.isSpent()) {
       return false;
     }
-    RunResult attempt = runner.play(choices, best.trace().length() + 1);
+    RunResult attempt = runner.run(choices, best.trace().length() + 1);
     runs++;
-    budget.spend(COST_OF_A_RUN + choices.size() + price(attempt.trace()));
+    budget.spend(COST_OF_A_RUN + choices.size() + replayCost(attempt.trace()));
     boolean better =
-        failsTheSameWay(attempt) && ShrinkResult.ORDER.compare(attempt.trace(), best.trace()) < 0;
+        failsTheSameWay(attempt)
+            && ShrinkResult.SIMPLEST_FIRST.compare(attempt.trace(), best.trace()) < 0;
     if (better) {
       best = attempt;
     }

@@ -77,7 +77,7 @@ final class SolutionPeers {
   }
 
   /** Executes one run from its beginning to its end. */
-  void play(
+  void run(
       long seed,
       Choices choices,
       CheckingRecorder recorder,
@@ -86,10 +86,10 @@ final class SolutionPeers {
     Stage stage = new Stage(pool);
     List<RestartableHost> hosts = new ArrayList<>();
     for (int peer = 0; peer < names.size(); peer++) {
-      hosts.add(new RestartableHost(stage, solution, nodeList, peer, PeerSeeds.of(seed, peer)));
+      hosts.add(new RestartableHost(stage, solution, nodeList, peer, PeerSeeds.derive(seed, peer)));
     }
     try (World world = new World(stage, hosts, hosts.size(), choices, recorder, picker)) {
-      recorder.watch(world);
+      recorder.attachTo(world);
       world.listen(stimulus -> listener.accept(stimulus, world.nextEvent()));
       // Scheduling this call, instead of making it directly, saves a thread switch.
       world.at(0, world::begin);

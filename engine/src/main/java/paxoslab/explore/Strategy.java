@@ -24,7 +24,7 @@ enum Strategy {
   PARTITIONS("partitions", 2),
   /** Links that hold all messages back for a while, each in one direction. */
   CLOGGED_LINKS("clogged links", 1),
-  /** See {@link Pctcp}. */
+  /** See {@link PctcpPicker}. */
   PCTCP("priorities (PCTCP)", 3);
 
   /**
@@ -55,16 +55,17 @@ enum Strategy {
   }
 
   /** The strategy of a seed, or of a recorded run; the first one if its number is unknown. */
-  static Strategy of(Choices choices) {
+  static Strategy choose(Choices choices) {
     long number = choices.drawn(KEY, Strategy::pickByWeight);
     return number >= 0 && number < ALL.size() ? ALL.get((int) number) : FEW_DELAYS;
   }
 
   /**
-   * As {@link #of}, but never {@link #PCTCP}, which picks messages instead of drawing latencies.
+   * As {@link #choose}, but never {@link #PCTCP}, which picks messages instead of drawing
+   * latencies.
    */
-  static Strategy inTime(Choices choices) {
-    Strategy strategy = of(choices);
+  static Strategy chooseLatencyBased(Choices choices) {
+    Strategy strategy = choose(choices);
     return strategy == PCTCP ? RANDOM_WALK : strategy;
   }
 
@@ -82,7 +83,7 @@ enum Strategy {
    * The time within which proposers may start, in virtual microseconds: no longer than a message
    * takes, or the first would finish before the second begins.
    */
-  long startsWithin() {
+  long startWindowMicros() {
     return switch (this) {
       case FEW_DELAYS -> 4 * MILLI;
       case RANDOM_WALK -> 100 * MILLI;

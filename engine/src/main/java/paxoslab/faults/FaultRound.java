@@ -32,7 +32,7 @@ public record FaultRound(FaultTrial trial) {
    * @throws paxoslab.solution.SolutionException before any trial, if a modified solution doesn't
    *     compile
    */
-  public List<FaultVerdict> play(
+  public List<FaultVerdict> run(
       List<FaultFile> faults, boolean runAllTests, Consumer<FaultVerdict> listener)
       throws InterruptedException {
     ExecutorService pool =

@@ -214,7 +214,7 @@ public final class FaultTrial {
       try (CarrierPool pool = new CarrierPool()) {
         LessonRunner runner = new LessonRunner(SolutionCompiler.compile(correct), pool);
         lessons.forEach(
-            lesson -> prices.put(lesson, Shrinker.price(runner.run(lesson, 1).trace())));
+            lesson -> prices.put(lesson, Shrinker.replayCost(runner.run(lesson, 1).trace())));
       }
       cheapFirst = turns();
       // A stable sort: what costs the same stays in the suite's order.

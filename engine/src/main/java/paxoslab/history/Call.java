@@ -33,13 +33,13 @@ record Call(int index, Operation operation, Model model, Model.Effect effect) {
   }
 
   /** These calls, with another operation in the place of one of them. */
-  static List<Call> with(List<Call> calls, Call replaced, Operation replacement) {
+  static List<Call> replace(List<Call> calls, Call replaced, Operation replacement) {
     Call other = new Call(replaced.index, replacement, replaced.model);
     return calls.stream().map(call -> call.equals(replaced) ? other : call).toList();
   }
 
   /** The other operations that had been invoked when this one completed. */
-  List<Call> knownAmong(List<Call> calls) {
+  List<Call> invokedBeforeCompletion(List<Call> calls) {
     return calls.stream()
         .filter(call -> !call.equals(this) && call.operation.begin() <= operation.end())
         .toList();
@@ -47,7 +47,7 @@ record Call(int index, Operation operation, Model model, Model.Effect effect) {
 
   /** The same operation without its result, so that any result is allowed. */
   Call withoutResult() {
-    return isAnswered() ? new Call(index, operation.withoutResult(), model) : this;
+    return hasResult() ? new Call(index, operation.withoutResult(), model) : this;
   }
 
   String key() {
@@ -58,11 +58,11 @@ record Call(int index, Operation operation, Model model, Model.Effect effect) {
   boolean precedes(Call other) {
     long end = operation.end();
     long otherBegin = other.operation.begin();
-    return end < otherBegin || (end == otherBegin && isProgramOrder(other));
+    return end < otherBegin || (end == otherBegin && precedesInSameClient(other));
   }
 
   /** True if both are of one client, and this one is the earlier. */
-  boolean isProgramOrder(Call other) {
+  boolean precedesInSameClient(Call other) {
     return operation.client() == other.operation.client()
         && index < other.index
         && !operation.isPending();
@@ -73,19 +73,19 @@ record Call(int index, Operation operation, Model model, Model.Effect effect) {
    * at the same position, the one listed first counts as earlier. An operation without a result
    * always counts as earlier then, because requiring it can't make any result impossible.
    */
-  boolean isOverBefore(Call other) {
+  boolean completesBefore(Call other) {
     long end = operation.end();
     long otherEnd = other.operation.end();
-    return end < otherEnd || (end == otherEnd && (!isAnswered() || index < other.index));
+    return end < otherEnd || (end == otherEnd && (!hasResult() || index < other.index));
   }
 
   /** True if the read's result may reflect this write. */
-  boolean isShownIn(Call read) {
-    return model.mayShow(read.operation, operation);
+  boolean mayBeObservedBy(Call read) {
+    return model.mayObserve(read.operation, operation);
   }
 
   /** True if it has a result, which constrains the order of operations. */
-  boolean isAnswered() {
+  boolean hasResult() {
     return operation.answer() != null;
   }
 

@@ -38,9 +38,9 @@ record ChangedReply(
    * @param wrongOperation the operation whose result made the check fail; it may be the suspect
    */
   static Optional<ChangedReply> find(
-      AnswerChecks checks, ClientOperation suspect, ClientOperation wrongOperation) {
+      ClientResultChecks checks, ClientOperation suspect, ClientOperation wrongOperation) {
     Reply first = firstAcknowledgement(suspect).orElse(null);
-    Reply last = AnswerChecks.lastReply(suspect);
+    Reply last = ClientResultChecks.lastReply(suspect);
     Value lastResult = suspect.result().value();
     if (first == null || last == null || lastResult == null || first.from() != last.from()) {
       return Optional.empty();
@@ -58,7 +58,7 @@ record ChangedReply(
     Value firstResult = fieldValue(first, resultField);
     if (firstResult == null
         || firstResult.equals(lastResult)
-        || !checks.fits(wrongOperation, suspect, firstResult)) {
+        || !checks.isLinearizableWithResult(wrongOperation, suspect, firstResult)) {
       return Optional.empty();
     }
     return Optional.of(
@@ -66,7 +66,7 @@ record ChangedReply(
   }
 
   /** Rewrites a violation to show both replies, and to point at the line that sent the last one. */
-  Finding blameServer(Finding violation, AnswerChecks checks) {
+  Finding blameServer(Finding violation, ClientResultChecks checks) {
     Optional<ClientOperation> intervening = findInterveningOperation(checks.operations());
     List<Integer> replyEvents = new ArrayList<>(List.of(firstReply.id(), lastReply.id()));
     intervening
@@ -90,8 +90,8 @@ record ChangedReply(
   }
 
   /** Sets the violation's sentence, and the captions that a diagram shows at the two replies. */
-  private Finding withText(Finding violation, AnswerChecks checks, String remark) {
-    String server = checks.name(lastReply.from());
+  private Finding withText(Finding violation, ClientResultChecks checks, String remark) {
+    String server = checks.nodeName(lastReply.from());
     String call = checks.describe(operation);
     String first = Brief.beside(firstResult, lastResult);
     String last = Brief.beside(lastResult, firstResult);

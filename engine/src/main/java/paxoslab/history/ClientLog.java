@@ -26,7 +26,7 @@ public final class ClientLog {
   }
 
   /** The operations of a recorded run, in the order of their calls. */
-  public static List<ClientOperation> of(List<TraceEvent> events) {
+  public static List<ClientOperation> operationsIn(List<TraceEvent> events) {
     ClientLog log = new ClientLog(new RunIndex(events));
     events.forEach(log::on);
     return log.all();

@@ -26,7 +26,7 @@ import paxoslab.wire.Value;
 /** A client's operation, with its call, requests, replies and result in the trace. */
 public final class ClientOperation {
   /** The names of the request fields that identify an operation. */
-  static final List<String> NUMBERS = List.of("opId", "clientId");
+  static final List<String> ID_FIELDS = List.of("opId", "clientId");
 
   private final Call call;
   private final RunIndex run;
@@ -52,41 +52,44 @@ public final class ClientOperation {
   /**
    * All sends of the operation's main request, which is the one that arrived most often. The client
    * may have sent other requests too, for example to find a server. Sends count as the same request
-   * if they differ only in the {@link #NUMBERS}.
+   * if they differ only in the {@link #ID_FIELDS}.
    */
-  List<Send> repeated() {
+  List<Send> mainRequestSends() {
     Map<Object, List<Send>> sendsByContent = new LinkedHashMap<>();
     List<Send> sendsWithId =
         sends.stream()
             .filter(
                 send ->
                     Messages.body(send.msg()).fields().stream()
-                        .anyMatch(field -> NUMBERS.contains(field.name())))
+                        .anyMatch(field -> ID_FIELDS.contains(field.name())))
             .toList();
     for (Send send : sendsWithId.isEmpty() ? sends : sendsWithId) {
       Value.Struct body = Messages.body(send.msg());
       List<Object> content = new ArrayList<>(List.of(body.type()));
-      body.fields().stream().filter(field -> !NUMBERS.contains(field.name())).forEach(content::add);
+      body.fields().stream()
+          .filter(field -> !ID_FIELDS.contains(field.name()))
+          .forEach(content::add);
       sendsByContent.computeIfAbsent(content, any -> new ArrayList<>()).add(send);
     }
     return sendsByContent.values().stream()
-        .reduce((best, other) -> arrivals(other) > arrivals(best) ? other : best)
+        .reduce((best, other) -> countArrivals(other) > countArrivals(best) ? other : best)
         .orElse(List.of());
   }
 
-  /** The fields of a request with this name, which is one of the {@link #NUMBERS}. */
-  static Stream<Value.Field> numbers(Send send, String name) {
+  /** The fields of a request with this name, which is one of the {@link #ID_FIELDS}. */
+  static Stream<Value.Field> idFields(Send send, String name) {
     return Messages.body(send.msg()).fields().stream().filter(field -> field.name().equals(name));
   }
 
-  int arrivals(List<Send> requests) {
-    return (int) requests.stream().flatMap(send -> run.about(send, Deliver.class)).count();
+  int countArrivals(List<Send> requests) {
+    return (int)
+        requests.stream().flatMap(send -> run.eventsOfRequest(send, Deliver.class)).count();
   }
 
   /** The arrivals at servers of the request that the client repeated, and of its duplicates. */
   List<Deliver> arrivals() {
-    return repeated().stream()
-        .flatMap(send -> run.about(send, Deliver.class))
+    return mainRequestSends().stream()
+        .flatMap(send -> run.eventsOfRequest(send, Deliver.class))
         .sorted(Comparator.comparingInt(TraceEvent::id))
         .toList();
   }
@@ -100,32 +103,35 @@ public final class ClientOperation {
     return eventsOfRequests(Reply.class).toList();
   }
 
-  /** The servers' replies to the {@linkplain #repeated main request} and its retries, in order. */
+  /**
+   * The servers' replies to the {@linkplain #mainRequestSends main request} and its retries, in
+   * order.
+   */
   List<Reply> repliesToRetries() {
-    List<Integer> rpcs = repeated().stream().map(Send::rpc).toList();
+    List<Integer> rpcs = mainRequestSends().stream().map(Send::rpc).toList();
     return replies().stream().filter(reply -> rpcs.contains(reply.rpc())).toList();
   }
 
   /** True if a lab's server says in this reply that it rejects the request. */
   static boolean isRejection(Reply reply) {
-    return reply.msg() instanceof LabReply message && message.isRefusal();
+    return reply.msg() instanceof LabReply message && message.isRejection();
   }
 
   /** True if a lab's server rejected this copy of the request without waiting for anything. */
-  boolean isTurnedAway(Deliver arrival) {
-    return run.answer(arrival.id())
+  boolean wasRejectedImmediately(Deliver arrival) {
+    return run.replyToDelivery(arrival.id())
         .filter(reply -> reply.t() == arrival.t())
         .filter(ClientOperation::isRejection)
         .isPresent();
   }
 
   /** The event at which a reply was dropped, if it was. */
-  Optional<Drop> loss(Reply reply) {
+  Optional<Drop> findDrop(Reply reply) {
     return eventsOfRequests(Drop.class).filter(drop -> drop.send() == reply.id()).findFirst();
   }
 
   /** The replies that reached the client before the operation was complete. */
-  public List<Reply> received() {
+  public List<Reply> receivedReplies() {
     return eventsOfRequests(DeliverReply.class)
         .filter(arrival -> result == null || arrival.id() < result.id())
         .flatMap(arrival -> run.reply(arrival).stream())
@@ -135,7 +141,7 @@ public final class ClientOperation {
 
   private <T extends TraceEvent> Stream<T> eventsOfRequests(Class<T> type) {
     return sends.stream()
-        .flatMap(send -> run.about(send, type))
+        .flatMap(send -> run.eventsOfRequest(send, type))
         .sorted(Comparator.comparingInt(TraceEvent::id));
   }
 

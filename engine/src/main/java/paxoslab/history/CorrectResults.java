@@ -46,7 +46,8 @@ final class CorrectResults {
     this.wrongCall = wrongCall;
     this.calls = calls.stream().filter(call -> call.key().equals(wrongCall.key())).toList();
     this.limits = limits;
-    this.correctResults = wrongCall.model().unseen() == null ? findCorrectResults() : Set.of();
+    this.correctResults =
+        wrongCall.model().unobservedState() == null ? findCorrectResults() : Set.of();
   }
 
   private Set<Value> findCorrectResults() {
@@ -64,7 +65,7 @@ final class CorrectResults {
    * still right and the wrong one is still wrong. Empty if no right result is known.
    */
   Optional<List<Call>> dependencies() {
-    List<Call> kept = new ArrayList<>(wrongCall.knownAmong(calls));
+    List<Call> kept = new ArrayList<>(wrongCall.invokedBeforeCompletion(calls));
     if (correctResults.isEmpty() || kept.size() > MAX_DEPENDENCIES) {
       return Optional.empty();
     }
@@ -111,7 +112,9 @@ final class CorrectResults {
         && correctResults.stream()
             .allMatch(
                 result ->
-                    search(Call.with(subset, wrongCall, wrongCall.operation().answered(result)))
+                    search(
+                            Call.replace(
+                                subset, wrongCall, wrongCall.operation().withResult(result)))
                         == Outcome.LINEARIZABLE);
   }
 
@@ -123,12 +126,12 @@ final class CorrectResults {
   private List<String> formattedResults() {
     return correctResults.stream()
         .limit(MAX_NAMED)
-        .map(value -> OperationText.beside(value, wrongCall.operation().answer()))
+        .map(value -> OperationText.contrastedWith(value, wrongCall.operation().answer()))
         .toList();
   }
 
   /** Describes the correct results in a clause. */
-  String onOneMachine() {
+  String describe() {
     if (correctResults.isEmpty()) {
       return "no order of the operations gives that result";
     }

@@ -19,7 +19,7 @@ public record History(Model model, List<Operation> operations) {
   /** Rejects operations of one client that overlap or are out of order. */
   public History {
     operations = List.copyOf(operations);
-    Clients clients = new Clients();
+    ClientOrderValidator clients = new ClientOrderValidator();
     for (Operation operation : operations) {
       clients.add(operation);
     }
@@ -49,7 +49,7 @@ public record History(Model model, List<Operation> operations) {
   }
 
   /** Checks that each client's operations follow one another without overlapping. */
-  static final class Clients {
+  static final class ClientOrderValidator {
     private final Map<Integer, Operation> last = new HashMap<>();
 
     /** Adds the next operation of its client; rejects it if the one before isn't over. */

@@ -23,7 +23,7 @@ public final class HistoryReader {
   private HistoryReader() {}
 
   /** Reads the header: returns the lab whose operations follow, or "" for the key/value store. */
-  public static String lab(JsonLines lines) throws IOException {
+  public static String readLabName(JsonLines lines) throws IOException {
     lines.next();
     checkHeader(lines.line());
     return lines.line().has("lab") ? lines.line().string("lab") : "";
@@ -35,8 +35,8 @@ public final class HistoryReader {
    *
    * @throws TraceFormatException if a line is not an operation; names line and column
    */
-  public static History operations(JsonLines lines) throws IOException {
-    return operations(lines, KeyValueStore.MODEL, HistoryReader::readStoreOperation);
+  public static History readOperations(JsonLines lines) throws IOException {
+    return readOperations(lines, KeyValueStore.MODEL, HistoryReader::readStoreOperation);
   }
 
   /**
@@ -44,19 +44,19 @@ public final class HistoryReader {
    *
    * @param client the interface of its clients
    */
-  public static History operations(JsonLines lines, Model model, Class<?> client)
+  public static History readOperations(JsonLines lines, Model model, Class<?> client)
       throws IOException {
-    return operations(lines, model, line -> readLabOperation(line, client));
+    return readOperations(lines, model, line -> readLabOperation(line, client));
   }
 
   private interface LineReader {
     Operation read(JsonValue line) throws TraceFormatException;
   }
 
-  private static History operations(JsonLines lines, Model model, LineReader reader)
+  private static History readOperations(JsonLines lines, Model model, LineReader reader)
       throws IOException {
     List<Operation> operations = new ArrayList<>();
-    History.Clients clients = new History.Clients();
+    History.ClientOrderValidator clients = new History.ClientOrderValidator();
     while (lines.next()) {
       Operation operation = reader.read(lines.line());
       try {
@@ -73,7 +73,7 @@ public final class HistoryReader {
     if (!line.isString("format") || !line.string("format").equals(FORMAT)) {
       throw line.error("format", EXPECTED_HEADER);
     }
-    long version = line.whole("version");
+    long version = line.longValue("version");
     if (version != VERSION) {
       String remedy = version > VERSION ? "update Paxos Lab" : "record the history again";
       throw line.error(
@@ -87,7 +87,7 @@ public final class HistoryReader {
         findOperation(line, candidates, candidate -> candidate.name().toLowerCase(Locale.ROOT));
     int client = client(line);
     String key = line.string("key");
-    long invoked = line.whole("invoked");
+    long invoked = line.longValue("invoked");
     long completed = completed(line, invoked);
     boolean isPendingGet = op == KeyValueStore.Op.GET && completed == Operation.PENDING;
     if (isPendingGet && line.has("value")) {
@@ -108,18 +108,18 @@ public final class HistoryReader {
     }
     List<Value> arguments = new ArrayList<>();
     for (int i = 0; i < types.length; i++) {
-      arguments.add(given.get(i).value(types[i]));
+      arguments.add(given.get(i).toValue(types[i]));
     }
-    long invoked = line.whole("invoked");
+    long invoked = line.longValue("invoked");
     long completed = completed(line, invoked);
     boolean hasResult = op.getReturnType() != void.class && completed != Operation.PENDING;
-    Value answer = hasResult ? line.get("answer").value(op.getReturnType()) : null;
+    Value answer = hasResult ? line.get("answer").toValue(op.getReturnType()) : null;
     return new Operation(
         client(line), op.getName(), Operation.NO_KEY, arguments, answer, invoked, completed);
   }
 
   private static int client(JsonValue line) throws TraceFormatException {
-    long client = line.whole("client");
+    long client = line.longValue("client");
     if (client < 0 || client > Integer.MAX_VALUE) {
       throw line.error("client", "expected a number from 0 to 2147483647, found " + client);
     }
@@ -127,7 +127,7 @@ public final class HistoryReader {
   }
 
   private static long completed(JsonValue line, long invoked) throws TraceFormatException {
-    long completed = line.has("completed") ? line.whole("completed") : Operation.PENDING;
+    long completed = line.has("completed") ? line.longValue("completed") : Operation.PENDING;
     if (completed < invoked) {
       throw line.error("completed", completed + " is before \"invoked\", " + invoked);
     }

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * The verdict on a history. It is linearizable if the operations of each key are (Herlihy and Wing,
  * Linearizability: A Correctness Condition for Concurrent Objects, 1990, theorem 1), and if the
- * orders of different keys don't form {@linkplain Cycles a cycle}.
+ * orders of different keys don't form {@linkplain CrossKeyCycles a cycle}.
  *
  * @param keys one verdict for each key, in the order in which the keys were first named
  */

@@ -14,7 +14,7 @@ final class KeyState implements Model.State {
   /**
    * The state of a key whose value no get will observe. Appends keep this state; a put leaves it.
    */
-  static final KeyState UNSEEN = new KeyState();
+  static final KeyState UNOBSERVED = new KeyState();
 
   private static final int HASH_MULTIPLIER = 31;
 

@@ -62,14 +62,14 @@ public final class KeyValueStore implements Model {
   }
 
   @Override
-  public boolean mayShow(Operation read, Operation write) {
+  public boolean mayObserve(Operation read, Operation write) {
     return effect(write) == Effect.RESETS
         ? text(read).startsWith(text(write))
         : text(read).contains(text(write));
   }
 
   @Override
-  public State unseen() {
-    return KeyState.UNSEEN;
+  public State unobservedState() {
+    return KeyState.UNOBSERVED;
   }
 }

@@ -17,8 +17,8 @@ public sealed interface KeyVerdict {
   /**
    * No order explains all results.
    *
-   * @param misfit the first operation with a wrong result: a valid order exists until it completes,
-   *     but not afterwards
+   * @param wrongOperation the first operation with a wrong result: a valid order exists until it
+   *     completes, but not afterwards
    * @param text the reason, in a sentence
    * @param expected some results that would have been right, if the text names them
    * @param subHistory the smallest set of operations found that proves the failure, in the order of
@@ -33,7 +33,7 @@ public sealed interface KeyVerdict {
    */
   record NotLinearizable(
       String key,
-      Operation misfit,
+      Operation wrongOperation,
       String text,
       List<String> expected,
       List<Operation> subHistory,

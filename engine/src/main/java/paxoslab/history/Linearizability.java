@@ -40,7 +40,7 @@ public final class Linearizability {
       byKey.computeIfAbsent(call.key(), key -> new ArrayList<>()).add(call);
     }
     Map<String, KeyVerdict> verdicts = new LinkedHashMap<>();
-    JointSearch joint = new JointSearch(limits);
+    MultiKeySearch joint = new MultiKeySearch(limits);
     byKey.forEach(
         (key, calls) -> {
           progress.accept(verdicts.size(), byKey.size());
@@ -55,13 +55,13 @@ public final class Linearizability {
 
   /** Only the outcome, which is faster than a full verdict if the history isn't linearizable. */
   public static Outcome outcome(History history, SearchLimits limits) {
-    return JointSearch.of(LinearizationProblem.whole(history.model(), Call.all(history)), limits)
+    return MultiKeySearch.of(LinearizationProblem.whole(history.model(), Call.all(history)), limits)
         .run();
   }
 
   /** Checks a key by itself; an order that is found goes to the joint search. */
   private static KeyVerdict checkKey(
-      String key, List<Call> calls, SearchLimits limits, JointSearch joint) {
+      String key, List<Call> calls, SearchLimits limits, MultiKeySearch joint) {
     LinearizationProblem problem = LinearizationProblem.whole(calls.get(0).model(), calls);
     LinearizationSearch search = new LinearizationSearch(problem, limits);
     switch (search.run()) {
@@ -80,9 +80,9 @@ public final class Linearizability {
 
   /** The verdicts that change because orders of several keys must agree. */
   private static List<KeyVerdict> checkKeysJointly(
-      JointSearch joint, Map<String, List<Call>> byKey, SearchLimits limits) {
+      MultiKeySearch joint, Map<String, List<Call>> byKey, SearchLimits limits) {
     Outcome outcome = joint.run();
-    List<String> keys = List.copyOf(joint.involved);
+    List<String> keys = List.copyOf(joint.conflictingKeys);
     return switch (outcome) {
       case LINEARIZABLE ->
           keys.stream()
@@ -105,14 +105,14 @@ public final class Linearizability {
   }
 
   private static String describeExceededLimit(LinearizationSearch search, SearchLimits limits) {
-    Long crowdedAt = search.times.crowdedAt;
+    Long crowdedAt = search.timetable.tooConcurrentAt;
     return crowdedAt == null
         ? String.format(
             Locale.ROOT,
             "more than %,d configurations would have to be searched",
             limits.configurations())
         : "more than %d of its operations are concurrent, first at %s"
-            .formatted(limits.concurrent(), VirtualTime.exact(crowdedAt));
+            .formatted(limits.concurrent(), VirtualTime.formatExact(crowdedAt));
   }
 
   /**
@@ -120,9 +120,10 @@ public final class Linearizability {
    */
   private static KeyVerdict explainFailure(List<Call> calls, SearchLimits limits) {
     List<Call> callsWithResults =
-        calls.stream().filter(Call::isAnswered).sorted(Call.BY_COMPLETION).toList();
+        calls.stream().filter(Call::hasResult).sorted(Call.BY_COMPLETION).toList();
     int wrongIndex =
-        first(callsWithResults.size(), i -> failsAt(callsWithResults.get(i), calls, limits));
+        firstIndexWhere(
+            callsWithResults.size(), i -> failsAt(callsWithResults.get(i), calls, limits));
     Call wrongCall = callsWithResults.get(wrongIndex);
     CorrectResults correctResults = new CorrectResults(wrongCall, calls, limits.forExplaining());
     Optional<List<Call>> dependencies = correctResults.dependencies();
@@ -138,7 +139,7 @@ public final class Linearizability {
         explainer.sentence(),
         correctResults.expected(),
         operations(smallest.calls()),
-        operations(wrongCall.knownAmong(dependencies.orElse(List.of()))),
+        operations(wrongCall.invokedBeforeCompletion(dependencies.orElse(List.of()))),
         smallest.minimal,
         validPrefix(callsWithResults, wrongIndex, calls, limits.forExplaining()));
   }
@@ -146,7 +147,7 @@ public final class Linearizability {
   /**
    * Binary search for the first index at which a monotonic condition holds; it holds at the last.
    */
-  static int first(int size, IntPredicate holds) {
+  static int firstIndexWhere(int size, IntPredicate holds) {
     int first = 0;
     int last = size - 1;
     while (first < last) {
@@ -163,15 +164,16 @@ public final class Linearizability {
   /** True if the history up to and including this operation's result is not linearizable. */
   private static boolean failsAt(Call last, List<Call> calls, SearchLimits limits) {
     LinearizationProblem problem = LinearizationProblem.upToAndIncluding(last, calls);
-    return JointSearch.of(problem, limits).run() == Outcome.NOT_LINEARIZABLE;
+    return MultiKeySearch.of(problem, limits).run() == Outcome.NOT_LINEARIZABLE;
   }
 
   /** A valid order up to the wrong result, or up to an earlier one if that exceeds the limits. */
   private static List<Operation> validPrefix(
       List<Call> callsWithResults, int wrongIndex, List<Call> calls, SearchLimits limits) {
     for (int i = wrongIndex; i >= 0 && !limits.isSpent(); i--) {
-      JointSearch search =
-          JointSearch.of(LinearizationProblem.justBefore(callsWithResults.get(i), calls), limits);
+      MultiKeySearch search =
+          MultiKeySearch.of(
+              LinearizationProblem.justBefore(callsWithResults.get(i), calls), limits);
       if (search.run() == Outcome.LINEARIZABLE) {
         return operations(search.order(callsWithResults.get(wrongIndex).key()));
       }

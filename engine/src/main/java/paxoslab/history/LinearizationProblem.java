@@ -53,7 +53,7 @@ record LinearizationProblem(
     List<Call> optional = new ArrayList<>();
     long now = last.operation().end();
     for (Call call : calls) {
-      if (call.isOverBefore(last) || (requiresLast && call.index() == last.index())) {
+      if (call.completesBefore(last) || (requiresLast && call.index() == last.index())) {
         required.add(call);
       } else if (!call.isRead() && call.operation().begin() <= now) {
         optional.add(call.withoutResult());

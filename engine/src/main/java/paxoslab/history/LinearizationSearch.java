@@ -55,7 +55,7 @@ final class LinearizationSearch {
     }
   }
 
-  final Timetable times;
+  final Timetable timetable;
 
   /** The writes that may take effect at any time, and any number of times. */
   private final List<Entry> freeWrites;
@@ -95,19 +95,19 @@ final class LinearizationSearch {
   private final @Nullable State unobservedState;
 
   LinearizationSearch(LinearizationProblem problem, SearchLimits limits) {
-    times = new Timetable(problem, limits.concurrent());
+    timetable = new Timetable(problem, limits.concurrent());
     state = problem.model().initial();
-    unobservedState = problem.model().unseen();
+    unobservedState = problem.model().unobservedState();
     freeWrites =
         problem.free().stream()
             .map(Entry::new)
-            .filter(write -> write.reset || changesState(write))
+            .filter(write -> write.isPut || changesState(write))
             .toList();
-    hasFreePut = freeWrites.stream().anyMatch(write -> write.reset);
+    hasFreePut = freeWrites.stream().anyMatch(write -> write.isPut);
     this.limits = limits;
     if (!freeWrites.isEmpty()) {
-      for (int i = times.nextRead[0]; i < times.size(); i = times.nextRead[i + 1]) {
-        reads.add(times.events[i]);
+      for (int i = timetable.nextRead[0]; i < timetable.size(); i = timetable.nextRead[i + 1]) {
+        reads.add(timetable.events[i]);
       }
     }
   }
@@ -119,19 +119,19 @@ final class LinearizationSearch {
 
   /** Searches; call it only once. */
   Outcome run() {
-    if (times.crowdedAt != null || limits.isSpent()) {
+    if (timetable.tooConcurrentAt != null || limits.isSpent()) {
       return Outcome.UNKNOWN;
     }
     Outcome outcome = search();
     // A lab's model copies its whole state at each step, and that state grows with the history.
-    long weight = unobservedState == null ? 1 + times.size() / EVENTS_PER_WEIGHT : 1;
+    long weight = unobservedState == null ? 1 + timetable.size() / EVENTS_PER_WEIGHT : 1;
     limits.spend(weight * configurations);
     return outcome;
   }
 
   private Outcome search() {
     advance();
-    while (position < times.size()) {
+    while (position < timetable.size()) {
       if (unobservedState != null && !isUnobserved() && !mayBeObserved()) {
         state = unobservedState;
       }
@@ -163,10 +163,12 @@ final class LinearizationSearch {
    * their order doesn't matter. Returns true if the walk can now continue.
    */
   private boolean linearizeUnobservedWrites() {
-    Entry due = times.events[position];
+    Entry due = timetable.events[position];
     for (long bits = open & ~linearized & ~openReads; bits != 0; bits &= bits - 1) {
       Entry write = firstOf(bits);
-      if (write.deadline < times.size() && isReady(write) && !times.isShown(write)) {
+      if (write.completionIndex < timetable.size()
+          && isReady(write)
+          && !timetable.mayBeObserved(write)) {
         linearized |= write.bit;
         order.add(write.call);
       }
@@ -219,7 +221,7 @@ final class LinearizationSearch {
       boolean helpsRead = target != null && leadsTowards(entry, target);
       if (best == null
           || (helpsRead && !bestHelpsRead)
-          || (helpsRead == bestHelpsRead && entry.deadline < best.deadline)) {
+          || (helpsRead == bestHelpsRead && entry.completionIndex < best.completionIndex)) {
         best = entry;
         bestHelpsRead = helpsRead;
       }
@@ -236,12 +238,12 @@ final class LinearizationSearch {
    */
   private void markTried(Entry tried, Branch branch) {
     branch.untriedWrites &= ~tried.bit;
-    if (times.ties) {
+    if (timetable.hasPredecessors) {
       return;
     }
     for (long bits = branch.untriedWrites; bits != 0; bits &= bits - 1) {
       Entry other = firstOf(bits);
-      if (other.operation.isAlike(tried.operation)) {
+      if (other.operation.hasSameCallAndResult(tried.operation)) {
         branch.untriedWrites &= ~other.bit;
       }
     }
@@ -270,13 +272,13 @@ final class LinearizationSearch {
   }
 
   private boolean isLinearized(Entry entry) {
-    return entry.deadline < position
+    return entry.completionIndex < position
         || ((linearized & entry.bit) != 0 && firstOf(entry.bit) == entry);
   }
 
   /** True if all operations that must precede this one are linearized. */
   private boolean isReady(Entry entry) {
-    for (Entry earlier : entry.after) {
+    for (Entry earlier : entry.predecessors) {
       if (!isLinearized(earlier)) {
         return false;
       }
@@ -295,16 +297,16 @@ final class LinearizationSearch {
       }
     }
     Entry next = nextRead();
-    return next != null && next.begin >= position && !canStillReturn(next);
+    return next != null && next.invocationIndex >= position && !canStillReturn(next);
   }
 
   /** The read that completes first among those that aren't linearized, or null. */
   private @Nullable Entry nextRead() {
-    int read = times.nextRead[position];
-    while (read < times.size() && isLinearized(times.events[read])) {
-      read = times.nextRead[read + 1];
+    int read = timetable.nextRead[position];
+    while (read < timetable.size() && isLinearized(timetable.events[read])) {
+      read = timetable.nextRead[read + 1];
     }
-    return read < times.size() ? times.events[read] : null;
+    return read < timetable.size() ? timetable.events[read] : null;
   }
 
   /**
@@ -315,15 +317,15 @@ final class LinearizationSearch {
       return true;
     }
     for (long bits = openPuts & ~linearized; bits != 0; bits &= bits - 1) {
-      if (firstOf(bits).call.isShownIn(read.call)) {
+      if (firstOf(bits).call.mayBeObservedBy(read.call)) {
         return true;
       }
     }
-    int put = times.nextPut[position];
-    while (put < read.deadline && !times.events[put].call.isShownIn(read.call)) {
-      put = times.nextPut[put + 1];
+    int put = timetable.nextPut[position];
+    while (put < read.completionIndex && !timetable.events[put].call.mayBeObservedBy(read.call)) {
+      put = timetable.nextPut[put + 1];
     }
-    return put < read.deadline;
+    return put < read.completionIndex;
   }
 
   /** True if some read may observe this state, or an extension of it, before a put replaces it. */
@@ -333,28 +335,28 @@ final class LinearizationSearch {
         return true;
       }
     }
-    int event = times.nextReadOrPut[position];
-    while (event < times.size()) {
-      Entry entry = times.events[event];
-      if (entry.reset && !isLinearized(entry)) {
+    int event = timetable.nextReadOrPut[position];
+    while (event < timetable.size()) {
+      Entry entry = timetable.events[event];
+      if (entry.isPut && !isLinearized(entry)) {
         return false;
       }
-      if (entry.read && state.mayLeadTo(entry.operation)) {
+      if (entry.isRead && state.mayLeadTo(entry.operation)) {
         return true;
       }
-      event = times.nextReadOrPut[event + 1];
+      event = timetable.nextReadOrPut[event + 1];
     }
     return false;
   }
 
   /** Walks to the next completion of an operation that isn't linearized. */
   private void advance() {
-    while (position < times.size()) {
-      Entry entry = times.events[position];
-      if (times.invocations[position]) {
+    while (position < timetable.size()) {
+      Entry entry = timetable.events[position];
+      if (timetable.isInvocation[position]) {
         markOpen(entry);
         position++;
-        if (entry.read) {
+        if (entry.isRead) {
           linearizeMatchingReads();
         }
       } else if ((linearized & entry.bit) != 0) {
@@ -371,10 +373,10 @@ final class LinearizationSearch {
     Configuration target = branch.configuration;
     while (position > target.position) {
       position--;
-      if (times.invocations[position]) {
-        markClosed(times.events[position]);
+      if (timetable.isInvocation[position]) {
+        markClosed(timetable.events[position]);
       } else {
-        markOpen(times.events[position]);
+        markOpen(timetable.events[position]);
       }
     }
     linearized = target.linearized;
@@ -387,8 +389,8 @@ final class LinearizationSearch {
   private void markOpen(Entry entry) {
     byBit[Long.numberOfTrailingZeros(entry.bit)] = entry;
     open |= entry.bit;
-    openReads |= entry.read ? entry.bit : 0;
-    openPuts |= entry.reset ? entry.bit : 0;
+    openReads |= entry.isRead ? entry.bit : 0;
+    openPuts |= entry.isPut ? entry.bit : 0;
   }
 
   private void markClosed(Entry entry) {
@@ -407,7 +409,7 @@ final class LinearizationSearch {
         if (state.after(read.operation) != null && isReady(read)) {
           linearized |= read.bit;
           order.add(read.call);
-          mayUnblockOthers = times.ties;
+          mayUnblockOthers = timetable.hasPredecessors;
         }
       }
     } while (mayUnblockOthers);

@@ -21,7 +21,7 @@ final class LostWrite {
    *
    * @param history the operations called before the wrong result
    */
-  static Optional<Operation> before(
+  static Optional<Operation> find(
       Operation wrong, History history, Predicate<List<Operation>> isLinearizable) {
     List<Operation> operations = history.operations();
     List<Operation> candidates =

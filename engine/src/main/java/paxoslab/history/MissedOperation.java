@@ -21,13 +21,13 @@ record MissedOperation(Anomaly anomaly, Operation operation) {
    *
    * @param history the operations called before the wrong result
    */
-  static Optional<MissedOperation> by(
+  static Optional<MissedOperation> find(
       Operation wrong, History history, Predicate<List<Operation>> isLinearizable) {
     Optional<Operation> ignored = findIgnored(wrong, history.operations(), isLinearizable);
     if (ignored.isPresent() && history.onlyReadsAfter(ignored.get().begin(), wrong)) {
       return Optional.of(new MissedOperation(Anomaly.STALE_READ, ignored.get()));
     }
-    return LostWrite.before(wrong, history, isLinearizable)
+    return LostWrite.find(wrong, history, isLinearizable)
         .or(() -> ignored)
         .map(lost -> new MissedOperation(Anomaly.LOST_WRITE, lost));
   }
@@ -49,14 +49,15 @@ record MissedOperation(Anomaly anomaly, Operation operation) {
       return Optional.empty();
     }
     int latest =
-        Linearizability.first(earlier.size(), i -> isCorrectIfConcurrent.test(earlier.get(i)));
+        Linearizability.firstIndexWhere(
+            earlier.size(), i -> isCorrectIfConcurrent.test(earlier.get(i)));
     return Optional.of(earlier.get(latest));
   }
 
   private static List<Operation> backdated(
       Operation wrong, long begin, List<Operation> operations) {
     return operations.stream()
-        .map(other -> other.equals(wrong) ? other.begunAt(begin, FICTITIOUS_CLIENT) : other)
+        .map(other -> other.equals(wrong) ? other.asInvokedAt(begin, FICTITIOUS_CLIENT) : other)
         .toList();
   }
 }

@@ -20,7 +20,7 @@ public interface Model {
   }
 
   /** False if the result of a read shows that a write can't have led to it. */
-  default boolean mayShow(Operation read, Operation write) {
+  default boolean mayObserve(Operation read, Operation write) {
     return true;
   }
 
@@ -28,7 +28,7 @@ public interface Model {
    * The state that represents all states that no result will reveal; null if this model can't infer
    * from a result which writes it reflects.
    */
-  default @Nullable State unseen() {
+  default @Nullable State unobservedState() {
     return null;
   }
 

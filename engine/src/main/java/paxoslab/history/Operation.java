@@ -62,7 +62,7 @@ public record Operation(
    * @param call the request
    * @param result the result's event, or null while the operation is pending
    */
-  public Operation between(TraceEvent call, @Nullable TraceEvent result) {
+  public Operation withEventPositions(TraceEvent call, @Nullable TraceEvent result) {
     long last = result == null ? PENDING : result.id();
     return new Operation(client, op, key, arguments, answer, invoked, completed, call.id(), last);
   }
@@ -73,28 +73,28 @@ public record Operation(
 
   /** The same operation without its result, so that any result is allowed. */
   Operation withoutResult() {
-    return answered(null);
+    return withResult(null);
   }
 
   /** The same operation with another result. */
-  Operation answered(@Nullable Value result) {
+  Operation withResult(@Nullable Value result) {
     return new Operation(client, op, key, arguments, result, invoked, completed, begin, end);
   }
 
   /** A second execution of the operation, as a pending operation of a fictitious client. */
-  Operation again(int fictitiousClient) {
+  Operation asRepeatBy(int fictitiousClient) {
     return new Operation(
         fictitiousClient, op, key, arguments, null, invoked, PENDING, begin, PENDING);
   }
 
   /** The same operation if another client had requested it at this position. */
-  Operation begunAt(long position, int otherClient) {
+  Operation asInvokedAt(long position, int otherClient) {
     return new Operation(
         otherClient, op, key, arguments, answer, invoked, completed, position, end);
   }
 
   /** True if the other one would do the same, and got the same result. */
-  boolean isAlike(Operation other) {
+  boolean hasSameCallAndResult(Operation other) {
     return op.equals(other.op)
         && arguments.equals(other.arguments)
         && Objects.equals(answer, other.answer);

@@ -18,7 +18,7 @@ public final class OperationText {
   private OperationText() {}
 
   /** Rounds microseconds to a multiple of 1,000, except for times within the first millisecond. */
-  static long rounded(long micros) {
+  static long roundToMillis(long micros) {
     return micros < 1000 ? micros : Math.round(micros / 1e3) * 1000;
   }
 
@@ -36,7 +36,7 @@ public final class OperationText {
   }
 
   /** True if the string is short enough to be shown in full. */
-  static boolean isWhole(String value) {
+  static boolean isShownInFull(String value) {
     return value.length() <= MAX_LENGTH;
   }
 
@@ -49,7 +49,7 @@ public final class OperationText {
    * Formats a correct result. If it would look like the wrong one when shortened, adds how they
    * differ.
    */
-  static String beside(Value correct, @Nullable Value wrong) {
+  static String contrastedWith(Value correct, @Nullable Value wrong) {
     if (wrong == null || !value(correct).equals(value(wrong))) {
       return value(correct);
     }

@@ -40,7 +40,7 @@ final class RepeatedExecutionReport {
   /** The claim that an operation was repeated, in full and as a short headline. */
   private record Hypothesis(String text, String shortHeadline) {}
 
-  private final AnswerChecks checks;
+  private final ClientResultChecks checks;
 
   /** The rule that an operation takes effect exactly once. */
   private final RuleEntry onceRule;
@@ -48,7 +48,8 @@ final class RepeatedExecutionReport {
   /** The operation whose wrong result reveals the repetition. */
   private final ClientOperation wrongOperation;
 
-  RepeatedExecutionReport(AnswerChecks checks, RuleEntry onceRule, ClientOperation wrongOperation) {
+  RepeatedExecutionReport(
+      ClientResultChecks checks, RuleEntry onceRule, ClientOperation wrongOperation) {
     this.checks = checks;
     this.onceRule = onceRule;
     this.wrongOperation = wrongOperation;
@@ -60,20 +61,21 @@ final class RepeatedExecutionReport {
    * @param symptom how the wrong operation reveals the repetition, such as {@code returned 10}
    */
   Finding violation(ClientOperation repeated, String symptom) {
-    List<Send> sends = repeated.repeated();
+    List<Send> sends = repeated.mainRequestSends();
     List<TraceEvent> evidence = new ArrayList<>(sends);
     evidence.add(repeated.call());
     ChangedId changedId = findChangedId(sends);
-    String retryText = describeSends(repeated, changedId) + checks.handling(repeated, evidence);
+    String retryText =
+        describeSends(repeated, changedId) + checks.describeServerHandling(repeated, evidence);
     return changedId == null
         ? blameServers(repeated, symptom, retryText, evidence)
         : blameClient(repeated, symptom, retryText, evidence);
   }
 
   private static @Nullable ChangedId findChangedId(List<Send> sends) {
-    for (String field : ClientOperation.NUMBERS) {
+    for (String field : ClientOperation.ID_FIELDS) {
       long distinctValues =
-          sends.stream().flatMap(send -> ClientOperation.numbers(send, field)).distinct().count();
+          sends.stream().flatMap(send -> ClientOperation.idFields(send, field)).distinct().count();
       if (distinctValues > 1) {
         return new ChangedId(field, distinctValues);
       }
@@ -84,7 +86,7 @@ final class RepeatedExecutionReport {
   /** Points at the source line of the second execution, or else at that of the server's reply. */
   private Finding blameServers(
       ClientOperation repeated, String symptom, String retryText, List<TraceEvent> evidence) {
-    TraceEvent secondExecution = checks.appliedAgain(repeated, wrongOperation);
+    TraceEvent secondExecution = checks.findSecondExecution(repeated, wrongOperation);
     if (secondExecution != null) {
       evidence.add(secondExecution);
     }
@@ -94,7 +96,7 @@ final class RepeatedExecutionReport {
         "%s: %s %s. %s.".formatted(headline, nameWrongOperation(repeated), symptom, retryText);
     Finding finding =
         checks
-            .finding(onceRule, wrongOperation, /* blamedRequest= */ null, text, evidence)
+            .createViolation(onceRule, wrongOperation, /* blamedRequest= */ null, text, evidence)
             .saying(text, List.of(new Step(repeated.call().id(), retryText), resultStep(symptom)))
             .headed(headline, hypothesis.shortHeadline());
     if (secondExecution != null) {
@@ -106,9 +108,10 @@ final class RepeatedExecutionReport {
   /** Points at the source line that sent the client's last retry. */
   private Finding blameClient(
       ClientOperation repeated, String symptom, String retryText, List<TraceEvent> evidence) {
-    List<Send> sends = repeated.repeated();
+    List<Send> sends = repeated.mainRequestSends();
     Send lastRetry = sends.get(sends.size() - 1);
-    String headline = checks.name(repeated.call().peer()) + " retried an operation with a new id";
+    String headline =
+        checks.nodeName(repeated.call().peer()) + " retried an operation with a new id";
     String text =
         "%s, and results are %s: %s %s. %s."
             .formatted(
@@ -118,7 +121,7 @@ final class RepeatedExecutionReport {
                 symptom,
                 retryText);
     return checks
-        .finding(onceRule, wrongOperation, lastRetry, text, evidence)
+        .createViolation(onceRule, wrongOperation, lastRetry, text, evidence)
         .saying(text, List.of(new Step(lastRetry.id(), retryText), resultStep(symptom)))
         .headed(headline)
         .because(Cause.RENUMBERED.id())
@@ -143,8 +146,8 @@ final class RepeatedExecutionReport {
   }
 
   private Optional<Operation> findLostWrite() {
-    History history = new History(checks.model, checks.until(wrongOperation));
-    return LostWrite.before(checks.operation(wrongOperation), history, checks::fits);
+    History history = new History(checks.model, checks.historyUpTo(wrongOperation));
+    return LostWrite.find(checks.historyEntry(wrongOperation), history, checks::isLinearizable);
   }
 
   private String nameWrongOperation(ClientOperation repeated) {
@@ -159,7 +162,7 @@ final class RepeatedExecutionReport {
   private List<Integer> highlightedEvents(
       ClientOperation repeated, List<TraceEvent> evidence, TraceEvent... additional) {
     return Stream.concat(
-            checks.marked(repeated, evidence, wrongOperation).stream(), Stream.of(additional))
+            checks.eventsToMark(repeated, evidence, wrongOperation).stream(), Stream.of(additional))
         .map(TraceEvent::id)
         .distinct()
         .sorted()
@@ -168,11 +171,12 @@ final class RepeatedExecutionReport {
 
   /** Returns a clause such as {@code c0 sent add(5) 3 times over 12 s with 2 different opIds}. */
   private String describeSends(ClientOperation repeated, @Nullable ChangedId changedId) {
-    List<Send> sends = repeated.repeated();
+    List<Send> sends = repeated.mainRequestSends();
     String howOften = sends.size() == 1 ? "once" : sends.size() + " times";
     String text =
         "%s sent %s %s"
-            .formatted(checks.name(repeated.call().peer()), checks.call(repeated), howOften);
+            .formatted(
+                checks.nodeName(repeated.call().peer()), checks.describeCall(repeated), howOften);
     long micros = sends.isEmpty() ? 0 : sends.get(sends.size() - 1).t() - sends.get(0).t();
     long seconds = micros / 1_000_000;
     if (seconds >= MIN_MENTIONED_RETRY_SECONDS) {
@@ -181,7 +185,7 @@ final class RepeatedExecutionReport {
     if (changedId != null) {
       text += " with %d different %ss".formatted(changedId.distinctValues(), changedId.field());
     }
-    int arrivals = repeated.arrivals(sends);
+    int arrivals = repeated.countArrivals(sends);
     if (arrivals > sends.size()) {
       text += ", and the network delivered it %d times".formatted(arrivals);
     }

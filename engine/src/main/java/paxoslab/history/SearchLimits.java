@@ -14,15 +14,16 @@ import org.jspecify.annotations.Nullable;
  * @param budget a total that this search shares with others, or null; no search begins once it is
  *     spent
  */
-public record SearchLimits(int concurrent, int configurations, @Nullable SearchBudget budget) {
+public record SearchLimits(
+    int concurrent, int configurations, @Nullable ConfigurationBudget budget) {
   /** The number of bits in which a set of operations is stored. */
-  static final int MOST_CONCURRENT = Long.SIZE;
+  static final int MAX_CONCURRENT = Long.SIZE;
 
   /** The least budget for an explanation; it takes a second or two. */
   private static final int MIN_EXPLANATION_BUDGET = 300_000;
 
   /** Limits that suit a present-day machine. */
-  public static final SearchLimits DEFAULT = new SearchLimits(MOST_CONCURRENT, 1_000_000);
+  public static final SearchLimits DEFAULT = new SearchLimits(MAX_CONCURRENT, 1_000_000);
 
   /** Limits for each search by itself. */
   public SearchLimits(int concurrent, int configurations) {
@@ -30,8 +31,9 @@ public record SearchLimits(int concurrent, int configurations, @Nullable SearchB
   }
 
   /** The same limits for searches that report their configurations. */
-  public SearchLimits metered(LongConsumer meter) {
-    return new SearchLimits(concurrent, configurations, new SearchBudget(Long.MAX_VALUE, meter));
+  public SearchLimits withMeter(LongConsumer meter) {
+    return new SearchLimits(
+        concurrent, configurations, new ConfigurationBudget(Long.MAX_VALUE, meter));
   }
 
   /** The same limits with a new budget, for all searches that explain one wrong result. */
@@ -39,10 +41,10 @@ public record SearchLimits(int concurrent, int configurations, @Nullable SearchB
     return new SearchLimits(
         concurrent,
         configurations,
-        new SearchBudget(Math.max(configurations, MIN_EXPLANATION_BUDGET), this::spend));
+        new ConfigurationBudget(Math.max(configurations, MIN_EXPLANATION_BUDGET), this::spend));
   }
 
-  SearchLimits atMost(int maxConfigurations) {
+  SearchLimits withMaxConfigurations(int maxConfigurations) {
     return new SearchLimits(concurrent, Math.min(configurations, maxConfigurations), budget);
   }
 

@@ -38,10 +38,9 @@ import paxoslab.wire.Value;
  * requests and replies between clients and servers, because a lab may use any protocol among its
  * servers.
  */
-public final class ServiceChecks extends AnswerChecks {
+public final class ServiceChecks extends ClientResultChecks {
   /** Lower than the default, because each result may need its own search. */
-  private static final SearchLimits LIMITS =
-      new SearchLimits(SearchLimits.MOST_CONCURRENT, 100_000);
+  private static final SearchLimits LIMITS = new SearchLimits(SearchLimits.MAX_CONCURRENT, 100_000);
 
   /** The number of servers, which is also the node index of the first client. */
   private final int servers;
@@ -69,7 +68,7 @@ public final class ServiceChecks extends AnswerChecks {
    */
   public ServiceChecks(
       Header header, RunIndex run, Model model, Consumer<Finding> sink, LongConsumer meter) {
-    super(header, run, model, LabRules.ONCE, LabRules.LINEARIZABLE, LIMITS.metered(meter));
+    super(header, run, model, LabRules.ONCE, LabRules.LINEARIZABLE, LIMITS.withMeter(meter));
     this.servers = header.peers();
     this.sink = sink;
     this.state = model.initial();
@@ -84,7 +83,7 @@ public final class ServiceChecks extends AnswerChecks {
       return;
     }
     lastCompleted = completed;
-    state = state == null ? null : state.after(operation(completed));
+    state = state == null ? null : state.after(historyEntry(completed));
     if (state != null) {
       return;
     }
@@ -108,7 +107,7 @@ public final class ServiceChecks extends AnswerChecks {
 
   /** Searches for a valid order of all operations so far, and updates {@link #state} from it. */
   private Outcome search() {
-    List<Operation> all = operations().stream().map(this::operation).toList();
+    List<Operation> all = operations().stream().map(this::historyEntry).toList();
     LinearizationSearch search =
         new LinearizationSearch(
             LinearizationProblem.whole(model, Call.all(new History(model, all))), limits);
@@ -119,7 +118,7 @@ public final class ServiceChecks extends AnswerChecks {
   }
 
   @Override
-  protected Operation operation(ClientOperation operation, int event) {
+  protected Operation historyEntry(ClientOperation operation, int event) {
     boolean pending = !operation.isCompleteBy(event);
     Value result = pending ? null : operation.result().value();
     return new Operation(
@@ -130,7 +129,7 @@ public final class ServiceChecks extends AnswerChecks {
             result == null ? null : result.unqualified(),
             operation.call().t(),
             pending ? Operation.PENDING : operation.result().t())
-        .between(operation.call(), pending ? null : operation.result());
+        .withEventPositions(operation.call(), pending ? null : operation.result());
   }
 
   /**
@@ -139,7 +138,7 @@ public final class ServiceChecks extends AnswerChecks {
    * most likely to have forgotten those.
    */
   @Override
-  protected Map<ClientOperation, Integer> mayRepeat(ClientOperation wrongOperation) {
+  protected Map<ClientOperation, Integer> repeatCandidates(ClientOperation wrongOperation) {
     // A duplicate that arrived after a server first sent the wrong result can't have caused it.
     int cutoffEvent = firstEventWithResult(wrongOperation);
     Map<ClientOperation, Integer> repeatCounts = new LinkedHashMap<>();
@@ -176,7 +175,8 @@ public final class ServiceChecks extends AnswerChecks {
     // To hide the missed operation, a duplicate must have been accepted after that operation began.
     List<Deliver> accepted =
         candidate.arrivals().stream()
-            .filter(arrival -> arrival.id() < cutoffEvent && !candidate.isTurnedAway(arrival))
+            .filter(
+                arrival -> arrival.id() < cutoffEvent && !candidate.wasRejectedImmediately(arrival))
             .toList();
     return accepted.size() > 1 && accepted.get(accepted.size() - 1).id() > missedCallEvent;
   }
@@ -186,7 +186,8 @@ public final class ServiceChecks extends AnswerChecks {
     return missedOperations.computeIfAbsent(
         wrongOperation,
         wrong ->
-            MissedOperation.by(operation(wrong), new History(model, until(wrong)), this::fits));
+            MissedOperation.find(
+                historyEntry(wrong), new History(model, historyUpTo(wrong)), this::isLinearizable));
   }
 
   @Override
@@ -208,12 +209,12 @@ public final class ServiceChecks extends AnswerChecks {
 
   /** Says that two replica groups acknowledged the operation, or that a duplicate arrived late. */
   @Override
-  protected String handling(ClientOperation repeated, List<TraceEvent> evidence) {
+  protected String describeServerHandling(ClientOperation repeated, List<TraceEvent> evidence) {
     evidence.addAll(executionEvidence(repeated));
     List<Reply> groupReplies = firstReplyPerGroup(repeated);
     if (groupReplies.size() >= 2) {
       return "; %s acknowledged it, and so did %s, in another group"
-          .formatted(name(groupReplies.get(0).from()), name(groupReplies.get(1).from()));
+          .formatted(nodeName(groupReplies.get(0).from()), nodeName(groupReplies.get(1).from()));
     }
     ClientOperation overtaking = overtakingOperation(repeated).orElse(null);
     if (overtaking == null) {
@@ -221,14 +222,14 @@ public final class ServiceChecks extends AnswerChecks {
     }
     evidence.addAll(List.of(overtaking.call(), lastArrival(repeated)));
     return "; the last copy arrived after %s had moved on to %s"
-        .formatted(name(overtaking.call().peer()), call(overtaking));
+        .formatted(nodeName(overtaking.call().peer()), describeCall(overtaking));
   }
 
   /** The servers' replies to an operation, and the events that show why the client retried. */
   private static List<TraceEvent> executionEvidence(ClientOperation repeated) {
     List<Reply> replies = repeated.repliesToRetries();
     List<TraceEvent> evidence = new ArrayList<>(replies);
-    replies.stream().findFirst().flatMap(repeated::loss).ifPresent(evidence::add);
+    replies.stream().findFirst().flatMap(repeated::findDrop).ifPresent(evidence::add);
     // If the first arrival has no reply, the server may have executed the request and then crashed.
     repeated.arrivals().stream()
         .findFirst()
@@ -270,11 +271,11 @@ public final class ServiceChecks extends AnswerChecks {
   }
 
   @Override
-  protected List<TraceEvent> marked(
+  protected List<TraceEvent> eventsToMark(
       ClientOperation repeated, List<TraceEvent> evidence, ClientOperation wrongOperation) {
     List<Reply> groupReplies = firstReplyPerGroup(repeated);
     return groupReplies.size() < 2
-        ? super.marked(repeated, evidence, wrongOperation)
+        ? super.eventsToMark(repeated, evidence, wrongOperation)
         : List.copyOf(groupReplies.subList(0, 2));
   }
 
@@ -284,7 +285,7 @@ public final class ServiceChecks extends AnswerChecks {
    * replied differently to a duplicate request. If it finds neither, it only describes the anomaly.
    */
   @Override
-  protected Finding explained(Finding finding, ClientOperation wrongOperation) {
+  protected Finding addCause(Finding finding, ClientOperation wrongOperation) {
     List<ClientOperation> suspects =
         operations().stream()
             .filter(
@@ -303,7 +304,8 @@ public final class ServiceChecks extends AnswerChecks {
         return changedReply.get().blameServer(finding, this);
       }
     }
-    return new WrongResultText(this, wrongOperation).of(finding, missedBy(wrongOperation), crashes);
+    return new WrongResultText(this, wrongOperation)
+        .describe(finding, missedBy(wrongOperation), crashes);
   }
 
   private static boolean wasAcknowledged(ClientOperation operation) {
@@ -319,7 +321,7 @@ public final class ServiceChecks extends AnswerChecks {
         operation.sends().isEmpty() ? null : operation.sends().get(operation.sends().size() - 1);
     String reason;
     if (rejection != null) {
-      reason = name(rejection.from()) + " rejected it";
+      reason = nodeName(rejection.from()) + " rejected it";
     } else if (lastRequest == null) {
       reason = "no request was sent for it";
     } else {
@@ -337,11 +339,11 @@ public final class ServiceChecks extends AnswerChecks {
   }
 
   @Override
-  protected Finding undecided(KeyVerdict.Unknown unknown) {
+  protected Finding undecidedFinding(KeyVerdict.Unknown unknown) {
     String text =
         "whether the results so far are linearizable is unknown: %s; give the test fewer clients, or fewer operations at a time"
             .formatted(unknown.reason());
-    return finding(
+    return createViolation(
         LabRules.UNDECIDED,
         Objects.requireNonNull(lastCompleted),
         /* blamedRequest= */ null,

@@ -54,10 +54,10 @@ final class SubHistory {
    */
   SubHistory(Call wrongCall, List<Call> calls, SearchLimits limits) {
     this.wrongCall = wrongCall;
-    this.limits = limits.atMost(MAX_CONFIGURATIONS);
+    this.limits = limits.withMaxConfigurations(MAX_CONFIGURATIONS);
     maxWork = Math.min(MAX_WORK, Math.max(MAX_CONFIGURATIONS, limits.configurations()));
     candidates = candidates(wrongCall, calls);
-    writeGroups = alike(candidates);
+    writeGroups = groupIdenticalWrites(candidates);
     kept = new HashSet<>(candidates);
     removeChunks();
     trySinglesAndPairs();
@@ -150,14 +150,14 @@ final class SubHistory {
     if (work > maxWork) {
       return Outcome.UNKNOWN;
     }
-    JointSearch search = JointSearch.of(problem(wrongCall, writeGroups, subset), limits);
+    MultiKeySearch search = MultiKeySearch.of(problem(wrongCall, writeGroups, subset), limits);
     Outcome outcome = search.run();
     work += 1 + search.configurations;
     return outcome;
   }
 
   /** Groups the writes among these operations by identical effect. */
-  static List<List<Call>> alike(List<Call> calls) {
+  static List<List<Call>> groupIdenticalWrites(List<Call> calls) {
     record Effect(String key, String op, List<Value> arguments) {}
     Map<Effect, List<Call>> result = new LinkedHashMap<>();
     for (Call call : calls) {
@@ -176,9 +176,9 @@ final class SubHistory {
   /**
    * Builds the search problem for a wrong result and some other operations.
    *
-   * @param writeGroups all writes, grouped by {@link #alike}. A write outside the subset may take
-   *     effect any number of times. With a lab's model, which can't prune such a search, it may
-   *     take effect at most once
+   * @param writeGroups all writes, grouped by {@link #groupIdenticalWrites}. A write outside the
+   *     subset may take effect any number of times. With a lab's model, which can't prune such a
+   *     search, it may take effect at most once
    */
   static LinearizationProblem problem(
       Call wrongCall, List<List<Call>> writeGroups, Set<Call> subset) {
@@ -187,13 +187,13 @@ final class SubHistory {
     List<Call> free = new ArrayList<>();
     required.add(wrongCall);
     for (Call call : subset) {
-      if (call.isOverBefore(wrongCall)) {
+      if (call.completesBefore(wrongCall)) {
         required.add(call);
       } else {
         optional.add(call.withoutResult());
       }
     }
-    boolean supportsFreeWrites = wrongCall.model().unseen() != null;
+    boolean supportsFreeWrites = wrongCall.model().unobservedState() != null;
     for (List<Call> identicalWrites : writeGroups) {
       for (Call write : identicalWrites) {
         if (subset.contains(write)) {

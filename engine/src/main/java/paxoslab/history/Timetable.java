@@ -24,10 +24,10 @@ final class Timetable {
     private static final Entry[] NONE = {};
 
     final Call call;
-    final boolean read;
+    final boolean isRead;
 
     /** True if the operation is a put. */
-    final boolean reset;
+    final boolean isPut;
 
     final Operation operation;
 
@@ -35,22 +35,22 @@ final class Timetable {
     long bit;
 
     /** The index of its invocation. */
-    int begin;
+    int invocationIndex;
 
     /** The index of its completion, by which it must take effect; the maximum if it has none. */
-    int deadline = Integer.MAX_VALUE;
+    int completionIndex = Integer.MAX_VALUE;
 
     /** The operations that must precede this one, although the events show them as concurrent. */
-    Entry[] after = NONE;
+    Entry[] predecessors = NONE;
 
-    /** Caches {@link Timetable#isShown}; null until it is computed. */
+    /** Caches {@link Timetable#mayBeObserved}; null until it is computed. */
     private @Nullable Boolean observed;
 
     Entry(Call call) {
       this.call = call;
       operation = call.operation();
-      read = call.isRead();
-      reset = call.isReset();
+      isRead = call.isRead();
+      isPut = call.isReset();
     }
   }
 
@@ -58,7 +58,7 @@ final class Timetable {
   final Entry[] events;
 
   /** By event: true if the operation is invoked there, false if it is completed. */
-  final boolean[] invocations;
+  final boolean[] isInvocation;
 
   /** By event: the first completion of a read at or after it. */
   final int[] nextRead;
@@ -72,11 +72,11 @@ final class Timetable {
   /** By event: the last completion of any read that was invoked before it, or 0. */
   private final int[] lastReadCompletion;
 
-  /** True if some entry has {@linkplain Entry#after predecessors}. */
-  boolean ties;
+  /** True if some entry has {@linkplain Entry#predecessors predecessors}. */
+  boolean hasPredecessors;
 
   /** The first time at which too many operations were concurrent; null if there was none. */
-  @Nullable Long crowdedAt;
+  @Nullable Long tooConcurrentAt;
 
   Timetable(LinearizationProblem problem, int maxConcurrent) {
     List<Entry> byInvocation = new ArrayList<>(problem.required().size());
@@ -86,14 +86,14 @@ final class Timetable {
       // An optional write that no result shows can be ignored.
       if (!call.isRead()
           && problem.required().stream()
-              .anyMatch(other -> other.isAnswered() && call.isShownIn(other))) {
+              .anyMatch(other -> other.hasResult() && call.mayBeObservedBy(other))) {
         byInvocation.add(new Entry(call));
       }
     }
     byInvocation.sort((a, b) -> Call.BY_INVOCATION.compare(a.call, b.call));
     Arrays.sort(byCompletion, (a, b) -> Call.BY_COMPLETION.compare(a.call, b.call));
     events = new Entry[byInvocation.size() + byCompletion.length];
-    invocations = new boolean[events.length];
+    isInvocation = new boolean[events.length];
     mergeEvents(byInvocation, byCompletion);
     if (!problem.precedences().isEmpty()) {
       addPrecedences(problem.precedences(), byInvocation);
@@ -116,13 +116,13 @@ final class Timetable {
               && (completedCount == byCompletion.length
                   || invocationTime(byInvocation.get(invokedCount))
                       <= byCompletion[completedCount].call.operation().end());
-      invocations[i] = invocation;
+      isInvocation[i] = invocation;
       if (invocation) {
         events[i] = byInvocation.get(invokedCount++);
-        events[i].begin = i;
+        events[i].invocationIndex = i;
       } else {
         events[i] = byCompletion[completedCount++];
-        events[i].deadline = i;
+        events[i].completionIndex = i;
         preserveClientOrder(events[i], byInvocation, invokedCount);
       }
     }
@@ -140,10 +140,10 @@ final class Timetable {
     long time = completed.call.operation().end();
     for (int i = invokedCount - 1; i >= 0 && invocationTime(byInvocation.get(i)) == time; i--) {
       Entry next = byInvocation.get(i);
-      if (completed.call.isProgramOrder(next.call)) {
+      if (completed.call.precedesInSameClient(next.call)) {
         // Simultaneous completions come in history order, so the direct predecessor is set last.
-        next.after = new Entry[] {completed};
-        ties = true;
+        next.predecessors = new Entry[] {completed};
+        hasPredecessors = true;
       }
     }
   }
@@ -159,9 +159,9 @@ final class Timetable {
       Entry earlier = byCall.get(pair.earlier());
       Entry later = byCall.get(pair.later());
       if (earlier != null && later != null) {
-        later.after = Arrays.copyOf(later.after, later.after.length + 1);
-        later.after[later.after.length - 1] = earlier;
-        ties = true;
+        later.predecessors = Arrays.copyOf(later.predecessors, later.predecessors.length + 1);
+        later.predecessors[later.predecessors.length - 1] = earlier;
+        hasPredecessors = true;
       }
     }
   }
@@ -171,10 +171,10 @@ final class Timetable {
     long usedBits = 0;
     for (int i = 0; i < events.length; i++) {
       Entry entry = events[i];
-      if (!invocations[i]) {
+      if (!isInvocation[i]) {
         usedBits &= ~entry.bit;
       } else if (Long.bitCount(usedBits) == maxConcurrent) {
-        crowdedAt = entry.operation.invoked();
+        tooConcurrentAt = entry.operation.invoked();
         return;
       } else {
         entry.bit = Long.lowestOneBit(~usedBits);
@@ -188,13 +188,13 @@ final class Timetable {
     nextReadOrPut[events.length] = events.length;
     nextPut[events.length] = events.length;
     for (int i = events.length - 1; i >= 0; i--) {
-      nextRead[i] = !invocations[i] && events[i].read ? i : nextRead[i + 1];
-      nextPut[i] = invocations[i] && events[i].reset ? i : nextPut[i + 1];
-      boolean readBeginsOrPutEnds = invocations[i] ? events[i].read : events[i].reset;
+      nextRead[i] = !isInvocation[i] && events[i].isRead ? i : nextRead[i + 1];
+      nextPut[i] = isInvocation[i] && events[i].isPut ? i : nextPut[i + 1];
+      boolean readBeginsOrPutEnds = isInvocation[i] ? events[i].isRead : events[i].isPut;
       nextReadOrPut[i] = readBeginsOrPutEnds ? i : nextReadOrPut[i + 1];
     }
     for (int i = 0; i < events.length; i++) {
-      int last = invocations[i] && events[i].read ? events[i].deadline : 0;
+      int last = isInvocation[i] && events[i].isRead ? events[i].completionIndex : 0;
       lastReadCompletion[i + 1] = Math.max(lastReadCompletion[i], last);
     }
   }
@@ -203,7 +203,7 @@ final class Timetable {
    * True if some read may observe a write: the read's result contains the written value, and the
    * read may have come before a later put replaced that value.
    */
-  boolean isShown(Entry write) {
+  boolean mayBeObserved(Entry write) {
     Boolean cached = write.observed;
     if (cached == null) {
       cached = computeObserved(write);
@@ -214,8 +214,10 @@ final class Timetable {
 
   private boolean computeObserved(Entry write) {
     int last = lastReadCompletion[overwrittenAt(write)];
-    for (int i = nextRead[write.begin]; i <= last && i < events.length; i = nextRead[i + 1]) {
-      if (write.call.isShownIn(events[i].call)) {
+    for (int i = nextRead[write.invocationIndex];
+        i <= last && i < events.length;
+        i = nextRead[i + 1]) {
+      if (write.call.mayBeObservedBy(events[i].call)) {
         return true;
       }
     }
@@ -227,11 +229,12 @@ final class Timetable {
    * begin after it can't observe the write.
    */
   private int overwrittenAt(Entry write) {
-    int put = write.deadline < events.length ? nextPut[write.deadline] : events.length;
-    while (put < events.length && events[put].deadline > events.length) {
+    int put =
+        write.completionIndex < events.length ? nextPut[write.completionIndex] : events.length;
+    while (put < events.length && events[put].completionIndex > events.length) {
       put = nextPut[put + 1];
     }
-    return put < events.length ? events[put].deadline : events.length;
+    return put < events.length ? events[put].completionIndex : events.length;
   }
 
   int size() {

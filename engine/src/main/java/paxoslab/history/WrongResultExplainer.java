@@ -63,7 +63,7 @@ final class WrongResultExplainer {
     this.calls = calls.stream().filter(this::isOnSameKey).toList();
     this.otherProofCalls = proof.stream().filter(call -> !call.equals(wrongCall)).toList();
     this.limits = limits;
-    this.resultsRevealWrites = wrongCall.model().unseen() != null;
+    this.resultsRevealWrites = wrongCall.model().unobservedState() != null;
     this.correctResults = correctResults;
   }
 
@@ -71,7 +71,7 @@ final class WrongResultExplainer {
   String sentence() {
     String sentence = composeSentence();
     useExactTimes =
-        mentionedTimes.stream().map(OperationText::rounded).distinct().count()
+        mentionedTimes.stream().map(OperationText::roundToMillis).distinct().count()
             < mentionedTimes.size();
     return useExactTimes ? composeSentence() : sentence;
   }
@@ -88,7 +88,7 @@ final class WrongResultExplainer {
 
   private String formatTime(long micros) {
     mentionedTimes.add(micros);
-    return VirtualTime.exact(useExactTimes ? micros : OperationText.rounded(micros));
+    return VirtualTime.formatExact(useExactTimes ? micros : OperationText.roundToMillis(micros));
   }
 
   /** The part of the sentence after "but". */
@@ -107,7 +107,7 @@ final class WrongResultExplainer {
             .or(this::explainReorderedWrites);
     return resultsRevealWrites
         ? detail.orElse("no order of the other operations gives that value")
-        : correctResults.onOneMachine() + detail.map(": "::concat).orElse("");
+        : correctResults.describe() + detail.map(": "::concat).orElse("");
   }
 
   private boolean isOnSameKey(Call call) {
@@ -127,7 +127,7 @@ final class WrongResultExplainer {
   private String describeMissingWrite(Call write) {
     StringBuilder text = new StringBuilder(describeCompletion(write));
     // A long result is shortened, so the reader can't see that an append is missing from it.
-    if (resultsRevealWrites && !write.isReset() && !OperationText.isWhole(wrongValue())) {
+    if (resultsRevealWrites && !write.isReset() && !OperationText.isShownInFull(wrongValue())) {
       text.append(" and is missing from that result");
     }
     lastReadThatSaw(write).ifPresent(read -> text.append(", and ").append(describeResult(read)));
@@ -146,7 +146,7 @@ final class WrongResultExplainer {
 
   private boolean isReflectedInResult(Call write) {
     return resultsRevealWrites
-        ? write.isShownIn(wrongCall)
+        ? write.mayBeObservedBy(wrongCall)
         : !isLinearizable(upToWrongResult(without(write)));
   }
 
@@ -161,7 +161,7 @@ final class WrongResultExplainer {
         .filter(call -> call.isRead() && call.precedes(wrongCall))
         .filter(call -> call.operation().end() >= write.operation().begin())
         .filter(call -> !KeyValueStore.text(write.operation()).isEmpty())
-        .filter(write::isShownIn)
+        .filter(write::mayBeObservedBy)
         .max(Call.BY_COMPLETION);
   }
 
@@ -182,7 +182,7 @@ final class WrongResultExplainer {
    */
   private Optional<String> explainFutureWrite() {
     return writes(otherProofCalls)
-        .filter(write -> wrongCall.precedes(write) && write.isShownIn(wrongCall))
+        .filter(write -> wrongCall.precedes(write) && write.mayBeObservedBy(wrongCall))
         .findFirst()
         .map(
             write ->
@@ -192,7 +192,7 @@ final class WrongResultExplainer {
 
   /** Describes another operation whose result contradicts this one. */
   private Optional<String> explainConflictingResult() {
-    List<Call> answered = otherProofCalls.stream().filter(Call::isAnswered).toList();
+    List<Call> answered = otherProofCalls.stream().filter(Call::hasResult).toList();
     String results = answered.size() == 1 ? "both results" : "all their results";
     String noOrder = ", and no order of the operations gives " + results;
     return answered.stream()
@@ -204,7 +204,7 @@ final class WrongResultExplainer {
   /** Describes a write whose second execution would make the result correct. */
   private Optional<String> explainRepeatedWrite() {
     return writes(otherProofCalls)
-        .filter(write -> write.isShownIn(wrongCall) && isLinearizableIfRepeated(write))
+        .filter(write -> write.mayBeObservedBy(wrongCall) && isLinearizableIfRepeated(write))
         .findFirst()
         .map(this::describeCallCount);
   }
@@ -213,7 +213,7 @@ final class WrongResultExplainer {
     Operation request = write.operation().withoutResult();
     long count =
         writes(callsInvokedBeforeResult())
-            .filter(other -> other.operation().withoutResult().isAlike(request))
+            .filter(other -> other.operation().withoutResult().hasSameCallAndResult(request))
             .count();
     String howOften = count == 1 ? "once, by c" + write.operation().client() : count + " times";
     return OperationText.call(write.operation()) + " had been called only " + howOften;
@@ -233,7 +233,7 @@ final class WrongResultExplainer {
     LinearizationProblem problem =
         SubHistory.problem(
             wrongCall,
-            SubHistory.alike(callsInvokedBeforeResult()),
+            SubHistory.groupIdenticalWrites(callsInvokedBeforeResult()),
             new HashSet<>(otherProofCalls));
     List<Call> free = new ArrayList<>(problem.free());
     free.add(duplicate);
@@ -244,19 +244,19 @@ final class WrongResultExplainer {
   /** True if the result would be correct with one operation replaced by another. */
   private boolean isLinearizableIfReplaced(Call replaced, Operation replacement) {
     return !limits.isSpent()
-        && isLinearizable(upToWrongResult(Call.with(calls, replaced, replacement)));
+        && isLinearizable(upToWrongResult(Call.replace(calls, replaced, replacement)));
   }
 
   /** Describes two non-overlapping writes that took effect in the wrong order. */
   private Optional<String> explainReorderedWrites() {
     for (Call first : writes(otherProofCalls).toList()) {
       if (!resultsRevealWrites
-          && !isLinearizableIfReplaced(first, first.operation().again(FICTITIOUS_CLIENT))) {
+          && !isLinearizableIfReplaced(first, first.operation().asRepeatBy(FICTITIOUS_CLIENT))) {
         continue; // Delaying this write indefinitely doesn't help, so no swap with a later one can.
       }
       for (Call second : writes(otherProofCalls).toList()) {
         Operation overlapping =
-            second.operation().begunAt(first.operation().begin(), FICTITIOUS_CLIENT);
+            second.operation().asInvokedAt(first.operation().begin(), FICTITIOUS_CLIENT);
         if (first.precedes(second)
             && (resultsRevealWrites || isLinearizableIfReplaced(second, overlapping))) {
           return Optional.of(describeOrder(first, second));
@@ -287,12 +287,13 @@ final class WrongResultExplainer {
     List<Call> later =
         writes(calls)
             .filter(call -> call.operation().begin() > wrongCall.operation().end())
-            .filter(call -> call.isShownIn(wrongCall))
+            .filter(call -> call.mayBeObservedBy(wrongCall))
             .sorted(Call.BY_INVOCATION)
             .toList();
     if (!later.isEmpty() && isProducibleWith(later)) {
       int last =
-          Linearizability.first(later.size(), i -> isProducibleWith(later.subList(0, i + 1)));
+          Linearizability.firstIndexWhere(
+              later.size(), i -> isProducibleWith(later.subList(0, i + 1)));
       Operation write = later.get(last).operation();
       return OperationText.call(write) + " was called only at " + formatTime(write.invoked());
     }
@@ -306,7 +307,8 @@ final class WrongResultExplainer {
   private boolean isProducibleWith(List<Call> later) {
     List<Call> writes = new ArrayList<>(callsInvokedBeforeResult());
     writes.addAll(later);
-    return isLinearizable(SubHistory.problem(wrongCall, SubHistory.alike(writes), Set.of()));
+    return isLinearizable(
+        SubHistory.problem(wrongCall, SubHistory.groupIdenticalWrites(writes), Set.of()));
   }
 
   /** The length of the value's longest prefix that the writes invoked so far can produce. */
@@ -343,7 +345,7 @@ final class WrongResultExplainer {
   }
 
   private List<Call> callsInvokedBeforeResult() {
-    return wrongCall.knownAmong(calls);
+    return wrongCall.invokedBeforeCompletion(calls);
   }
 
   private static Stream<Call> writes(List<Call> calls) {

@@ -15,14 +15,14 @@ import paxoslab.wire.Value;
  * the anomaly (a stale read or a lost write), the correct result and a related crash, as far as
  * these are known.
  */
-record WrongResultText(AnswerChecks checks, ClientOperation wrongOperation) {
+record WrongResultText(ClientResultChecks checks, ClientOperation wrongOperation) {
   /**
    * Returns the violation with that text and a headline.
    *
    * @param missed the earlier operation whose effect the result lacks, if there is one
    * @param crashes all crashes of the run so far
    */
-  Finding of(Finding finding, Optional<MissedOperation> missed, List<Kill> crashes) {
+  Finding describe(Finding finding, Optional<MissedOperation> missed, List<Kill> crashes) {
     return withCrash(
         missed
             .map(operation -> withAnomaly(finding, operation))
@@ -41,7 +41,7 @@ record WrongResultText(AnswerChecks checks, ClientOperation wrongOperation) {
     List<String> expected = finding.facts().expected();
     String returned = " returned " + OperationText.value(wrongOperation.result().value());
     String headline =
-        anomaly.before(checks.describe(wrongOperation) + returned)
+        anomaly.prependTitle(checks.describe(wrongOperation) + returned)
             + (expected.isEmpty() ? "" : " instead of " + String.join(" or ", expected));
     String text =
         "%s, although %s had %s before it began."
@@ -60,8 +60,8 @@ record WrongResultText(AnswerChecks checks, ClientOperation wrongOperation) {
         .with(Summary.NONE)
         .headed(
             headline,
-            anomaly.before(
-                checks.name(wrongOperation.call().peer())
+            anomaly.prependTitle(
+                checks.nodeName(wrongOperation.call().peer())
                     + "'s "
                     + wrongOperation.call().op()
                     + returned))
@@ -93,12 +93,16 @@ record WrongResultText(AnswerChecks checks, ClientOperation wrongOperation) {
       return finding;
     }
     List<String> names =
-        crashes.stream().map(crash -> checks.name(crash.peer())).distinct().toList();
+        crashes.stream().map(crash -> checks.nodeName(crash.peer())).distinct().toList();
     int last = names.size() - 1;
     String others = last == 0 ? "" : String.join(", ", names.subList(0, last)) + " and ";
-    String time = VirtualTime.exact(OperationText.rounded(crashes.get(0).t()));
+    String time = VirtualTime.formatExact(OperationText.roundToMillis(crashes.get(0).t()));
     return finding
-        .saying(finding.sentence().then(others + names.get(last) + " crashed at " + time).closed())
+        .saying(
+            finding
+                .sentence()
+                .followedBy(others + names.get(last) + " crashed at " + time)
+                .withFullStop())
         .shownBy(
             Stream.concat(finding.evidence().stream(), crashes.stream().map(Kill::id))
                 .sorted()

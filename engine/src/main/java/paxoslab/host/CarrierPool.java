@@ -147,13 +147,13 @@ public final class CarrierPool implements AutoCloseable {
 
   /** Hides the nodes' output, or shows it as it happens. */
   public void quiet(boolean now) {
-    console.quiet(now);
+    console.setQuiet(now);
   }
 
   /** Called when a run begins: keeps some memory free for its end. */
   void setMemoryAside() {
     // The garbage of earlier runs must not hide the memory that this one keeps.
-    if (filled || HeapWatch.used() > HeapWatch.MOST_BYTES) {
+    if (filled || HeapWatch.used() > HeapWatch.MAX_BYTES) {
       FullCollection.run();
     }
     if (filled) {

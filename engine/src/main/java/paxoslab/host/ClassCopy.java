@@ -23,7 +23,7 @@ public enum ClassCopy {
   STOPPING;
 
   /** The variant of the solution that provides this kind of copy. */
-  public Solution of(Solution solution) {
+  public Solution variantOf(Solution solution) {
     return this == STOPPING ? solution.stopping() : solution;
   }
 }

@@ -21,7 +21,7 @@ final class Console {
     return quiet;
   }
 
-  void quiet(boolean quiet) {
+  void setQuiet(boolean quiet) {
     this.quiet = quiet;
   }
 
@@ -36,7 +36,7 @@ final class Console {
       String notice = "lab: no more output is shown after %,d lines or %,d characters%n";
       stream.printf(Locale.ROOT, notice, MAX_LINES, MAX_CHARACTERS);
     } else {
-      OutputLine.of(micros, node, text).forEach(stream::println);
+      OutputLine.format(micros, node, text).forEach(stream::println);
     }
   }
 }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class HeapWatch {
   /** More than the peers and the simulator together need for the largest test. */
-  static final long MOST_BYTES = 500L << 20;
+  static final long MAX_BYTES = 500L << 20;
 
   private final long maxBytes;
   private final String limitMessage;
@@ -38,7 +38,7 @@ final class HeapWatch {
   HeapWatch(long maxBytes, boolean isOnlyRun) {
     this.usedBeforeRun = isOnlyRun ? used() : 0;
     this.maxBytes = maxBytes;
-    this.limitMessage = Limits.tooMuchMemory(maxBytes);
+    this.limitMessage = NodeLimits.memoryLimitMessage(maxBytes);
   }
 
   /**
@@ -48,7 +48,7 @@ final class HeapWatch {
    * @param currentTurn the number of the current {@linkplain Host turn}
    * @return true once the tasks retain too much
    */
-  boolean look(long currentTurn) {
+  boolean sample(long currentTurn) {
     try {
       measure(currentTurn);
     } catch (OutOfMemoryError e) {
@@ -90,7 +90,7 @@ final class HeapWatch {
       return limitMessage;
     }
     return used - usedBeforeTurn > maxBytes / 5
-        ? Limits.tooMuchMemory(maxBytes / 5) + ", taken while no time passed"
+        ? NodeLimits.memoryLimitMessage(maxBytes / 5) + ", taken while no time passed"
         : null;
   }
 

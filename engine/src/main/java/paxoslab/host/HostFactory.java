@@ -32,7 +32,7 @@ public interface HostFactory {
    *
    * @return the first difference in its behaviour; empty if there is none, or no peer was chosen
    */
-  default Optional<SoloDifference> playAlone() {
+  default Optional<SoloDifference> replayAlone() {
     return Optional.empty();
   }
 }

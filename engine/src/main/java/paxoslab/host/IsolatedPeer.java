@@ -35,8 +35,8 @@ public final class IsolatedPeer implements Conductor {
   }
 
   /** Runs these turns on a fresh host; returns the effects of each. */
-  public static List<List<Effect>> play(Stage stage, Host host, List<Turn> turns) {
-    return play(stage, host, effects -> turns.iterator());
+  public static List<List<Effect>> replay(Stage stage, Host host, List<Turn> turns) {
+    return replay(stage, host, effects -> turns.iterator());
   }
 
   /**
@@ -45,7 +45,7 @@ public final class IsolatedPeer implements Conductor {
    * @param turnSource supplies the turns; receives the list to which the effects of each turn are
    *     added
    */
-  public static List<List<Effect>> play(
+  public static List<List<Effect>> replay(
       Stage stage, Host host, Function<List<List<Effect>>, Iterator<Turn>> turnSource) {
     List<List<Effect>> effects = new ArrayList<>();
     stage.run(new IsolatedPeer(host, turnSource.apply(effects), effects));

@@ -68,8 +68,8 @@ public final class Stage {
         pool,
         new Watchdog(),
         LOOK_EVERY_NANOS,
-        pool.jobs() == 1 ? Limits.MOST_WAITING : MOST_PARALLEL_CARRIERS / pool.jobs(),
-        HeapWatch.MOST_BYTES);
+        pool.jobs() == 1 ? NodeLimits.MAX_WAITING_TASKS : MOST_PARALLEL_CARRIERS / pool.jobs(),
+        HeapWatch.MAX_BYTES);
   }
 
   Stage(
@@ -227,7 +227,7 @@ public final class Stage {
   }
 
   private void checkHeap(Host.@Nullable InThisJvm running) {
-    if (heap.look(turns.get())) {
+    if (heap.sample(turns.get())) {
       pool.makeRoom();
       if (running != null) {
         running.unwindAtOnce();
@@ -299,7 +299,8 @@ public final class Stage {
 
   /** True if no more tasks may wait: a run would take all of the machine's threads. */
   public boolean isFull() {
-    long soFar = Limits.WAITING_AT_FIRST + Limits.WAITING_PER_TURN * turns.get() / TICKS_A_TURN;
+    long soFar =
+        NodeLimits.INITIAL_MAX_WAITING + NodeLimits.WAITING_PER_TURN * turns.get() / TICKS_A_TURN;
     return held >= Math.min(mostCarriers, soFar);
   }
 

@@ -42,12 +42,12 @@ public final class ThreadRefusedException extends RuntimeException {
   }
 
   /** Returns a copy whose message names the test. */
-  public ThreadRefusedException in(String test) {
+  public ThreadRefusedException inTest(String test) {
     return new ThreadRefusedException(" in test " + test + circumstances);
   }
 
   /** Adds the number of waiting tasks and their most common line, which reveal a task leak. */
-  public ThreadRefusedException among(List<WaitingTask> tasks) {
+  public ThreadRefusedException withWaitingTasks(List<WaitingTask> tasks) {
     return tasks.stream()
         .map(WaitingTask::at)
         .filter(Objects::nonNull)

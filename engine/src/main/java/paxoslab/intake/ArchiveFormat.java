@@ -17,7 +17,7 @@ enum ArchiveFormat {
     this.suffixes = List.of(suffixes);
   }
 
-  static Optional<ArchiveFormat> of(String fileName) {
+  static Optional<ArchiveFormat> forFileName(String fileName) {
     String lowerCaseName = fileName.toLowerCase(Locale.ROOT);
     return Stream.of(values()).filter(format -> format.isSuffixOf(lowerCaseName)).findFirst();
   }

@@ -22,7 +22,7 @@ public record DecodedText(String text, String note, boolean guessed) {
   private static final String BYTE_ORDER_MARK = "\uFEFF";
 
   /** Decodes a file as UTF-8 or UTF-16, or else as Windows-1252, which never fails. */
-  public static DecodedText of(byte[] bytes) {
+  public static DecodedText decode(byte[] bytes) {
     Charset utf16 = detectUtf16(bytes);
     if (utf16 != null) {
       String text = new String(bytes, utf16);
@@ -52,7 +52,7 @@ public record DecodedText(String text, String note, boolean guessed) {
   }
 
   /** Returns the note if the encoding was guessed, and an empty string otherwise. */
-  public String doubt() {
+  public String encodingWarning() {
     return guessed ? note : "";
   }
 

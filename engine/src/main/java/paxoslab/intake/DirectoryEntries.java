@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import paxoslab.intake.Collector.EntryType;
+import paxoslab.intake.SubmissionCollector.EntryType;
 
 /** Reads a submission that is a directory. Links aren't followed, and only files are opened. */
 final class DirectoryEntries {
@@ -22,7 +22,7 @@ final class DirectoryEntries {
 
   private DirectoryEntries() {}
 
-  static void read(Path directory, Collector collector) throws IOException {
+  static void read(Path directory, SubmissionCollector collector) throws IOException {
     List<Entry> entries = new ArrayList<>();
     list(directory, "", entries);
     // Sort by name, because directory order differs between file systems.
@@ -36,7 +36,7 @@ final class DirectoryEntries {
    * Passes a file or directory to the collector. The prefix "./" keeps a name such as {@code C:x}
    * from being taken for a Windows drive.
    */
-  static void offer(String path, Path file, EntryType type, Collector collector)
+  static void offer(String path, Path file, EntryType type, SubmissionCollector collector)
       throws IOException {
     collector.offer("./" + path, type, maxBytes -> readContent(file, path, maxBytes));
   }
@@ -52,10 +52,10 @@ final class DirectoryEntries {
         EntryType type =
             type(Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS));
         entries.add(new Entry(path + name, file, type));
-        if (entries.size() > Limits.MAX_ENTRIES) {
+        if (entries.size() > SubmissionLimits.MAX_ENTRIES) {
           return;
         }
-        if (type == EntryType.DIRECTORY && EntryPath.hidden(name, true).isEmpty()) {
+        if (type == EntryType.DIRECTORY && EntryPath.hiddenPrefix(name, true).isEmpty()) {
           list(file, path + name + "/", entries);
         }
       }
@@ -90,9 +90,10 @@ final class DirectoryEntries {
     }
   }
 
-  private static RefusedException unreadable(String path, IOException e) {
+  private static RejectedSubmissionException unreadable(String path, IOException e) {
     String reason = e instanceof AccessDeniedException ? "access denied" : e.getMessage();
-    String subject = path.isEmpty() ? "can't" : Printable.of(path) + " can't";
-    return new RefusedException(subject + " be read (" + reason + "); fix its permissions");
+    String subject = path.isEmpty() ? "can't" : Printable.escape(path) + " can't";
+    return new RejectedSubmissionException(
+        subject + " be read (" + reason + "); fix its permissions");
   }
 }

@@ -19,9 +19,9 @@ final class EntryPath {
    * Normalizes a path: forward slashes, and no {@code .} or empty parts. Some Windows programs
    * write backslashes into zips.
    *
-   * @throws RefusedException if the path could lead out of the submission
+   * @throws RejectedSubmissionException if the path could lead out of the submission
    */
-  static String of(String raw) {
+  static String normalize(String raw) {
     String slashed = raw.replace('\\', '/');
     if (slashed.startsWith("/") || DRIVE.matcher(raw).matches()) {
       throw rejection(raw, "is an absolute path");
@@ -38,8 +38,9 @@ final class EntryPath {
     return String.join("/", parts);
   }
 
-  private static RefusedException rejection(String raw, String problem) {
-    return new RefusedException(Printable.of(raw) + " " + problem + "; pack it with ./lab submit");
+  private static RejectedSubmissionException rejection(String raw, String problem) {
+    return new RejectedSubmissionException(
+        Printable.escape(raw) + " " + problem + "; pack it with ./lab submit");
   }
 
   static String fileName(String path) {
@@ -51,7 +52,7 @@ final class EntryPath {
    * {@code lab/.git/config}; empty if no part is hidden. The folder that macOS adds to archives
    * counts as hidden.
    */
-  static Optional<String> hidden(String path, boolean isDirectory) {
+  static Optional<String> hiddenPrefix(String path, boolean isDirectory) {
     String fullPath = isDirectory ? path + "/" : path;
     Matcher hidden = HIDDEN.matcher(fullPath);
     return hidden.find() ? Optional.of(fullPath.substring(0, hidden.end())) : Optional.empty();

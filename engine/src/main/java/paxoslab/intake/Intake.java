@@ -9,7 +9,7 @@ import java.util.Locale;
 /** The outcome of reading a submission, which is accepted or rejected as a whole. */
 public sealed interface Intake {
   /** The most bytes that are ever read from one file. */
-  int MOST_BYTES = Limits.MAX_READ;
+  int MAX_BYTES_READ = SubmissionLimits.MAX_BYTES_READ;
 
   /**
    * A submission that contains the lab's main source.
@@ -37,32 +37,34 @@ public sealed interface Intake {
    *     {@code .tgz}, or a single source
    * @param packageName the solution's package; its sources may be in any folder
    */
-  static Intake of(Path path, String packageName) {
-    return of(path, SourceSpec.paxos(packageName));
+  static Intake read(Path path, String packageName) {
+    return read(path, SourceSpec.paxos(packageName));
   }
 
   /** Reads a submission for any lab. */
-  static Intake of(Path path, SourceSpec spec) {
-    Collector collector = new Collector(spec);
+  static Intake read(Path path, SourceSpec spec) {
+    SubmissionCollector collector = new SubmissionCollector(spec);
     try {
       SubmissionEntries.read(path, collector);
-      collector.openArchive();
-      return collector.accepted();
-    } catch (RefusedException e) {
+      collector.openNestedArchive();
+      return collector.finish();
+    } catch (RejectedSubmissionException e) {
       return new Refused(e.reason(), e.isMissing());
     } catch (IOException e) {
-      return new Refused("can't be read: " + Printable.of(String.valueOf(e.getMessage())), false);
+      return new Refused(
+          "can't be read: " + Printable.escape(String.valueOf(e.getMessage())), false);
     }
   }
 
   /** True for the name of a source or a supported archive. Other files are never opened. */
-  static boolean opens(String path) {
-    return Candidate.isJava(path) || ArchiveFormat.of(EntryPath.fileName(path)).isPresent();
+  static boolean isSourceOrSupportedArchive(String path) {
+    return CandidateSource.isJava(path)
+        || ArchiveFormat.forFileName(EntryPath.fileName(path)).isPresent();
   }
 
   /** True for the name of a Java source, even with a {@code .txt} that Windows has hidden. */
   static boolean isSource(String path) {
-    return Candidate.isJava(path);
+    return CandidateSource.isJava(path);
   }
 
   /**
@@ -82,7 +84,7 @@ public sealed interface Intake {
    * Normalizes a name's case and Unicode form, as some file systems do. Two names with equal
    * results may be the same file.
    */
-  static String folded(String name) {
+  static String foldCase(String name) {
     return Normalizer.normalize(name, Normalizer.Form.NFC)
         .toUpperCase(Locale.ROOT)
         .toLowerCase(Locale.ROOT);

@@ -56,7 +56,7 @@ final class JavaOutline {
   }
 
   /** Reads a source, which need not compile. */
-  static JavaOutline of(String text) {
+  static JavaOutline parse(String text) {
     return new JavaOutline(text);
   }
 

@@ -17,7 +17,7 @@ import java.util.Set;
  */
 record MainSourceCheck(
     SourceSpec spec,
-    List<Candidate> candidates,
+    List<CandidateSource> candidates,
     Map<String, String> skippedSources,
     Set<String> otherFiles) {
   private static final int MAX_LISTED_FILES = 3;
@@ -25,17 +25,18 @@ record MainSourceCheck(
   /**
    * Runs the check.
    *
-   * @throws RefusedException if the main source is missing, declares no class, or declares a class
-   *     with the wrong name
+   * @throws RejectedSubmissionException if the main source is missing, declares no class, or
+   *     declares a class with the wrong name
    */
   void run() {
     rejectRenamedClass();
-    List<Candidate> mainSources = candidates.stream().filter(spec::isMain).toList();
+    List<CandidateSource> mainSources = candidates.stream().filter(spec::isMain).toList();
     if (mainSources.isEmpty()) {
       throw missingMainSource();
     }
     if (mainSources.stream().allMatch(source -> source.outline().firstType().isEmpty())) {
-      throw new RefusedException(spec.main() + " declares no class; it may be empty, or cut off");
+      throw new RejectedSubmissionException(
+          spec.mainFile() + " declares no class; it may be empty, or cut off");
     }
   }
 
@@ -43,32 +44,34 @@ record MainSourceCheck(
    * Throws if no file declares the main class, and a file named after it declares another class.
    */
   private void rejectRenamedClass() {
-    String mainClass = spec.main().replace(".java", "");
+    String mainClass = spec.mainFile().replace(".java", "");
     if (candidates.stream().anyMatch(source -> source.outline().declares(mainClass))) {
       return;
     }
-    for (Candidate source : candidates) {
+    for (CandidateSource source : candidates) {
       Optional<String> declaredClass = source.outline().firstType();
       if (EntryPath.fileName(source.path()).startsWith(mainClass) && declaredClass.isPresent()) {
-        throw new RefusedException(
+        throw new RejectedSubmissionException(
             "%s declares the class %s, and the grader looks for %s; rename the class"
                 .formatted(
-                    Printable.of(source.path()), Printable.of(declaredClass.get()), mainClass));
+                    Printable.escape(source.path()),
+                    Printable.escape(declaredClass.get()),
+                    mainClass));
       }
     }
   }
 
-  private RefusedException missingMainSource() {
-    String problem = "no " + spec.main() + " of package " + spec.packageName();
+  private RejectedSubmissionException missingMainSource() {
+    String problem = "no " + spec.mainFile() + " of package " + spec.packageName();
     Optional<String> hint = hintAboutSkippedFile();
     return hint.isPresent()
-        ? new RefusedException(problem + "; " + hint.get())
-        : RefusedException.noSolution(problem + "; " + describeContents());
+        ? new RejectedSubmissionException(problem + "; " + hint.get())
+        : RejectedSubmissionException.noSolution(problem + "; " + describeContents());
   }
 
   /** Returns a hint about a skipped file that may be the main source, or may contain it. */
   private Optional<String> hintAboutSkippedFile() {
-    String mainFile = spec.main().toLowerCase(Locale.ROOT);
+    String mainFile = spec.mainFile().toLowerCase(Locale.ROOT);
     for (Map.Entry<String, String> skipped : skippedSources.entrySet()) {
       if (skipped.getKey().toLowerCase(Locale.ROOT).endsWith(mainFile)) {
         return Optional.of(
@@ -85,7 +88,7 @@ record MainSourceCheck(
   /** Lists the files that were found instead of the main source. */
   private String describeContents() {
     List<String> javaFiles = new ArrayList<>();
-    candidates.forEach(source -> javaFiles.add(Printable.of(source.path())));
+    candidates.forEach(source -> javaFiles.add(Printable.escape(source.path())));
     skippedSources.forEach((path, reason) -> javaFiles.add("%s (%s)".formatted(path, reason)));
     if (!javaFiles.isEmpty()) {
       return "found " + listFirstFew(javaFiles);

@@ -16,7 +16,7 @@ final class Printable {
    * Returns the text on one line. Characters that control a terminal or reverse the writing
    * direction are escaped, and the middle of a very long text is cut.
    */
-  static String of(String text) {
+  static String escape(String text) {
     String escaped =
         CONTROL
             .matcher(text)
@@ -29,7 +29,7 @@ final class Printable {
   }
 
   /** True if the text needs neither escaping nor shortening. */
-  static boolean is(String text) {
-    return of(text).equals(text);
+  static boolean isPrintable(String text) {
+    return escape(text).equals(text);
   }
 }

@@ -18,7 +18,8 @@ final class SkippedFilesSummary {
    *
    * @param chosen the solution's sources
    */
-  static Map<String, String> of(Map<String, String> reasonByPath, List<SourceFile> chosen) {
+  static Map<String, String> collapseFolders(
+      Map<String, String> reasonByPath, List<SourceFile> chosen) {
     Map<String, Integer> countByFolder = new TreeMap<>();
     for (String path : reasonByPath.keySet()) {
       for (int slash = path.indexOf('/'); slash >= 0; slash = path.indexOf('/', slash + 1)) {

@@ -20,21 +20,21 @@ public record SourceSpec(String packageName, List<String> files, String api) {
     return new SourceSpec(packageName, files, "paxoslab.api");
   }
 
-  String main() {
+  String mainFile() {
     return files.get(0);
   }
 
-  boolean isMain(Candidate candidate) {
-    return candidate.fileName().equals(main());
+  boolean isMain(CandidateSource candidate) {
+    return candidate.fileName().equals(mainFile());
   }
 
   /** The remedy for a submission that is too big. */
   String sizeRemedy() {
-    return "hand in only " + main() + " and the files that it needs";
+    return "hand in only " + mainFile() + " and the files that it needs";
   }
 
   /** True if an imported name is in the API or in the solution's own package. */
-  boolean has(String imported) {
+  boolean providesImport(String imported) {
     return List.of("paxoslab.api", api, packageName).stream()
         .anyMatch(available -> imported.startsWith(available + "."));
   }

@@ -11,28 +11,28 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Optional;
 import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
-import paxoslab.intake.Collector.EntryType;
+import paxoslab.intake.SubmissionCollector.EntryType;
 
 /** Recognizes a submission's format, and passes it to the matching reader. */
 final class SubmissionEntries {
   private SubmissionEntries() {}
 
   /** Offers all entries of a submission to a collector. */
-  static void read(Path path, Collector collector) throws IOException {
+  static void read(Path path, SubmissionCollector collector) throws IOException {
     BasicFileAttributes attributes = attributes(path);
     if (attributes.isDirectory()) {
       DirectoryEntries.read(path, collector);
       return;
     }
     String name = String.valueOf(path.getFileName());
-    if (attributes.isRegularFile() && Candidate.isJava(name)) {
+    if (attributes.isRegularFile() && CandidateSource.isJava(name)) {
       DirectoryEntries.offer(name, path, EntryType.FILE, collector);
       return;
     }
     Optional<ArchiveFormat> format =
-        attributes.isRegularFile() ? ArchiveFormat.of(name) : Optional.empty();
+        attributes.isRegularFile() ? ArchiveFormat.forFileName(name) : Optional.empty();
     if (format.isEmpty()) {
-      throw new RefusedException(
+      throw new RejectedSubmissionException(
           "neither a directory nor a .zip, .tar, .tar.gz, .tgz or .java; "
               + (NonSourceFiles.isArchive(name)
                   ? "unpack it into a directory"
@@ -45,12 +45,12 @@ final class SubmissionEntries {
   }
 
   /** Offers all entries of an archive that is in memory. */
-  static void unpack(ArchiveFormat format, byte[] packed, Collector collector) {
+  static void unpack(ArchiveFormat format, byte[] packed, SubmissionCollector collector) {
     unpack(format, new SeekableInMemoryByteChannel(packed), collector);
   }
 
   private static void unpack(
-      ArchiveFormat format, SeekableByteChannel packed, Collector collector) {
+      ArchiveFormat format, SeekableByteChannel packed, SubmissionCollector collector) {
     try {
       switch (format) {
         case ZIP -> ZipEntries.read(packed, collector);
@@ -58,7 +58,7 @@ final class SubmissionEntries {
         case TAR_GZ -> TarEntries.readCompressed(Channels.newInputStream(packed), collector);
       }
     } catch (IOException e) {
-      throw new RefusedException(
+      throw new RejectedSubmissionException(
           "not a "
               + format.displayName()
               + ", or damaged or cut off; pack it again with ./lab submit");
@@ -70,10 +70,11 @@ final class SubmissionEntries {
     try {
       attributes = Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
     } catch (NoSuchFileException e) {
-      throw new RefusedException("no such file or directory");
+      throw new RejectedSubmissionException("no such file or directory");
     }
     if (attributes.isSymbolicLink()) {
-      throw new RefusedException("is a link; give the file or directory that it leads to");
+      throw new RejectedSubmissionException(
+          "is a link; give the file or directory that it leads to");
     }
     return attributes;
   }

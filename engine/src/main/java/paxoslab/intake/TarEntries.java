@@ -9,17 +9,17 @@ import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
-import paxoslab.intake.Collector.EntryType;
+import paxoslab.intake.SubmissionCollector.EntryType;
 
 /** Reads a submission that is a tar, which may be compressed. */
 final class TarEntries {
   private TarEntries() {}
 
-  static void readCompressed(InputStream packed, Collector collector) throws IOException {
+  static void readCompressed(InputStream packed, SubmissionCollector collector) throws IOException {
     read(new GZIPInputStream(packed), collector);
   }
 
-  static void read(InputStream tar, Collector collector) throws IOException {
+  static void read(InputStream tar, SubmissionCollector collector) throws IOException {
     CheckedTarStream checkedStream = new CheckedTarStream(tar);
     TarArchiveInputStream in =
         new TarArchiveInputStream(checkedStream, StandardCharsets.UTF_8.name());
@@ -29,8 +29,8 @@ final class TarEntries {
       }
       if (entry.isSparse()) {
         // A sparse entry can declare any number of zeros, and skipping them could take forever.
-        throw new RefusedException(
-            Printable.of(entry.getName()) + " is a sparse file; pack it with ./lab submit");
+        throw new RejectedSubmissionException(
+            Printable.escape(entry.getName()) + " is a sparse file; pack it with ./lab submit");
       }
       collector.offer(entry.getName(), type(entry), in::readNBytes);
     }
@@ -65,10 +65,10 @@ final class TarEntries {
         }
       }
       bytesRead += Math.max(0, count);
-      if (bytesRead > Limits.MAX_TAR_BYTES) {
-        throw new RefusedException(
+      if (bytesRead > SubmissionLimits.MAX_TAR_BYTES) {
+        throw new RejectedSubmissionException(
             "more than %d MB, unpacked; hand in only the sources"
-                .formatted(Limits.MAX_TAR_BYTES / 1_000_000));
+                .formatted(SubmissionLimits.MAX_TAR_BYTES / 1_000_000));
       }
       return count;
     }

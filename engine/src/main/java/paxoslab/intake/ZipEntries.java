@@ -9,7 +9,7 @@ import java.util.zip.ZipEntry;
 import org.apache.commons.compress.archivers.zip.UnixStat;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
-import paxoslab.intake.Collector.EntryType;
+import paxoslab.intake.SubmissionCollector.EntryType;
 
 /**
  * Reads a submission that is a zip. It uses the central directory, because only that has the
@@ -18,7 +18,7 @@ import paxoslab.intake.Collector.EntryType;
 final class ZipEntries {
   private ZipEntries() {}
 
-  static void read(SeekableByteChannel packed, Collector collector) throws IOException {
+  static void read(SeekableByteChannel packed, SubmissionCollector collector) throws IOException {
     try (ZipFile zip = ZipFile.builder().setSeekableByteChannel(packed).get()) {
       for (ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
         collector.offer(
@@ -44,12 +44,12 @@ final class ZipEntries {
 
   private static byte[] readContent(ZipFile zip, ZipArchiveEntry entry, int maxBytes)
       throws IOException {
-    String name = Printable.of(entry.getName());
+    String name = Printable.escape(entry.getName());
     if (entry.getGeneralPurposeBit().usesEncryption()) {
-      throw new RefusedException(name + " is encrypted; pack it without a password");
+      throw new RejectedSubmissionException(name + " is encrypted; pack it without a password");
     }
     if (entry.getMethod() != ZipEntry.STORED && entry.getMethod() != ZipEntry.DEFLATED) {
-      throw new RefusedException(
+      throw new RejectedSubmissionException(
           "%s is compressed by method %d, which few programs know; pack it with ./lab submit"
               .formatted(name, entry.getMethod()));
     }
@@ -59,7 +59,7 @@ final class ZipEntries {
       crc.update(content);
       boolean isComplete = content.length < maxBytes;
       if (isComplete && (entry.getSize() != content.length || entry.getCrc() != crc.getValue())) {
-        throw new RefusedException(
+        throw new RejectedSubmissionException(
             "%s has %d bytes that don't match the size or checksum in the zip; pack it again with ./lab submit"
                 .formatted(name, content.length));
       }

@@ -20,7 +20,7 @@ public final class Answer<R> {
     this.onRead = onRead;
   }
 
-  void completed(@Nullable Value result, int eventId) {
+  void complete(@Nullable Value result, int eventId) {
     completionEventId = eventId;
     complete = true;
     value = result == null ? null : decoder.toObject(result);

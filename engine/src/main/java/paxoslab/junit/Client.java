@@ -16,18 +16,18 @@ public final class Client extends ServiceClient<KvClient> {
 
   /** Queues a put, which replaces the value of a key. */
   public void put(String key, String value) {
-    add(Invoke.of(0, Op.PUT, key, value), result -> {});
+    enqueue(Invoke.of(0, Op.PUT, key, value), result -> {});
   }
 
   /** Queues an append to the value of a key. */
   public void append(String key, String value) {
-    add(Invoke.of(0, Op.APPEND, key, value), result -> {});
+    enqueue(Invoke.of(0, Op.APPEND, key, value), result -> {});
   }
 
   /** Queues a get, and returns a handle to its result. */
   public Reading get(String key) {
     Reading reading = new Reading();
-    add(Invoke.of(0, Op.GET, key, null), reading::completed);
+    enqueue(Invoke.of(0, Op.GET, key, null), reading::complete);
     return reading;
   }
 
@@ -36,10 +36,10 @@ public final class Client extends ServiceClient<KvClient> {
    * store has a key, but {@link Invoke} treats an empty key as an ordinary argument.
    */
   @Override
-  void add(Invoke operation, Consumer<@Nullable Value> listener) {
+  void enqueue(Invoke operation, Consumer<@Nullable Value> listener) {
     List<Value> others = operation.others();
     int valueCount = operation.op().equals(Op.GET.word()) ? 0 : 1;
-    super.add(
+    super.enqueue(
         new Invoke(
             0,
             operation.op(),

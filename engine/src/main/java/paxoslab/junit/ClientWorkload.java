@@ -10,28 +10,28 @@ final class ClientWorkload implements StormWorkload {
   private final List<Integer> studentServers;
   private final List<Method> operations;
   private final LabKit kit;
-  private final OpenOperations allIdle;
+  private final ClientsIdleCondition allIdle;
 
   ClientWorkload(Service<?> service, List<Integer> studentServers) {
-    SearchSpace searchSpace = service.explored;
+    SearchSpace searchSpace = service.searchSpace;
     this.service = service;
     this.studentServers = studentServers;
     this.operations = service.operations();
     this.kit = searchSpace == null ? LabKit.PAXOS : searchSpace.lab().kit();
-    this.allIdle = new OpenOperations(service.clients);
+    this.allIdle = new ClientsIdleCondition(service.clients);
   }
 
   @Override
-  public void ask() {
+  public void mayStartRequests() {
     for (ServiceClient<?> client : service.clients) {
       if (client.isFree() && service.random().nextBoolean()) {
-        client.askRandom(operations, service.random());
+        client.queueRandom(operations, service.random());
       }
     }
   }
 
   @Override
-  public boolean isMet() {
+  public boolean isComplete() {
     return allIdle.getAsBoolean();
   }
 

@@ -110,7 +110,7 @@ public final class Cluster extends LessonNetwork {
 
     /** Its answer to {@code status(seq)}. */
     public Fate fate(int seq) {
-      player.always(() -> world.watch(seq));
+      player.runUnconditionally(() -> world.watch(seq));
       reads("status", result -> result.peer() == index && result.seq() == seq);
       return world().knowledge().fate(index, seq);
     }
@@ -135,11 +135,11 @@ public final class Cluster extends LessonNetwork {
    * From now on the network looks for trouble, as in a search for schedules; the seed decides how.
    */
   public void adversary() {
-    Adversary adversary = Adversary.inTime(world());
+    Adversary adversary = Adversary.latencyBased(world());
     channel(adversary.channel());
-    for (int fault = 0; fault < Adversary.FAULTS; fault++) {
+    for (int fault = 0; fault < Adversary.MAX_FAULTS; fault++) {
       int number = fault;
-      player.step("fault", () -> adversary.fault(number));
+      player.step("fault", () -> adversary.scheduleFault(number));
     }
   }
 
@@ -154,7 +154,7 @@ public final class Cluster extends LessonNetwork {
   }
 
   @Override
-  ScriptedServers played() {
+  ScriptedServers scriptedServers() {
     return played;
   }
 
@@ -162,7 +162,7 @@ public final class Cluster extends LessonNetwork {
 
   /** The number of peers that report the instance as chosen. */
   public int decidedCount(int seq) {
-    player.always(() -> world.watch(seq));
+    player.runUnconditionally(() -> world.watch(seq));
     reads("status", result -> result.isChosen() && result.seq() == seq);
     return world().knowledge().chosenCount(seq);
   }
@@ -211,7 +211,9 @@ public final class Cluster extends LessonNetwork {
   /** Waits until min has reached this number at each peer that is alive. */
   public void awaitMin(int min) {
     player.await(
-        new MinEverywhere(world(), min, names), player.bounds().min(), Rules.MIN_PROGRESS.id());
+        new MinReachedCondition(world(), min, names),
+        player.bounds().min(),
+        Rules.MIN_PROGRESS.id());
   }
 
   /** Waits for a condition, within the lesson's bound for decisions. */
@@ -226,7 +228,7 @@ public final class Cluster extends LessonNetwork {
    */
   public void awaitAccepted(int seq, int peers) {
     await(
-        new AcceptedAt(supervisor().events(), seq, peers, majority()),
+        new AcceptedCondition(supervisor().events(), seq, peers, majority()),
         Rules.DECIDES_AFTER_HEAL.id());
   }
 
@@ -323,12 +325,12 @@ public final class Cluster extends LessonNetwork {
 
   /** From now on follows the values given to peers, for {@link #expectValuesReleased}. */
   public void followValues() {
-    player.always(() -> world.tellAll(new Stimulus.AuditValues(true)));
+    player.runUnconditionally(() -> world.tellAll(new Stimulus.AuditValues(true)));
   }
 
   /** Expects that no live peer still holds a value of an instance below its min. */
   public void expectValuesReleased() {
-    player.always(() -> world.tellAll(new Stimulus.AuditValues(false)));
+    player.runUnconditionally(() -> world.tellAll(new Stimulus.AuditValues(false)));
   }
 
   /**
@@ -353,12 +355,13 @@ public final class Cluster extends LessonNetwork {
   private void reads(String method, Predicate<Result> which) {
     supervisor()
         .lastRead()
-        .is(event -> event instanceof Result it && it.op().equals(method) && which.test(it));
+        .recordRead(
+            event -> event instanceof Result it && it.op().equals(method) && which.test(it));
   }
 
   /** Makes the calls of {@code start} that still wait. */
   void catchUp() {
-    player.catchUp();
+    player.runDeferredStarts();
   }
 
   private World world() {

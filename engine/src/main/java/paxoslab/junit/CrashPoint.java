@@ -74,7 +74,7 @@ public final class CrashPoint {
 
   private void crashDuring(int server, Duration atMost, Runnable start, BooleanSupplier done) {
     World world = network.world;
-    network.player.catchUp();
+    network.player.runDeferredStarts();
     long writeLimit = world.writes(server) + keptWrites;
     long startTime = world.now();
     start.run();
@@ -120,7 +120,8 @@ public final class CrashPoint {
     int victim = role == Victim.LEADER ? leader : follower;
     int survivor = role == Victim.LEADER ? follower : leader;
     service.crash(absent);
-    crashDuring(victim, Duration.ofSeconds(2), operation, new OpenOperations(service.clients));
+    crashDuring(
+        victim, Duration.ofSeconds(2), operation, new ClientsIdleCondition(service.clients));
     service.crash(survivor);
     service.restart(absent);
     operation.run();
@@ -137,7 +138,7 @@ public final class CrashPoint {
     service.await();
     List<TraceEvent> events = service.supervisor.events();
     int[] requests = new int[service.world.nodes()];
-    RunIndex.all(events.subList(firstEvent, events.size()), TraceEvent.Send.class)
+    RunIndex.eventsOfType(events.subList(firstEvent, events.size()), TraceEvent.Send.class)
         .forEach(send -> requests[send.from()]++);
     return IntStream.range(0, service.servers())
         .boxed()

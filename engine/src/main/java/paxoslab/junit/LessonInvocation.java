@@ -28,18 +28,18 @@ public final class LessonInvocation {
   }
 
   /** Returns the swarm test of {@code ./lab explore}, with or without server crashes. */
-  public static Method swarm(boolean crashes) {
+  public static Method swarmTest(boolean crashes) {
     return scenarioMethod(crashes ? "swarmWithCrashes" : "swarm");
   }
 
   /** Returns an older test of {@code ./lab explore}, which is kept to replay its traces. */
-  public static Method randomOperations(boolean crashes) {
+  public static Method randomOperationsTest(boolean crashes) {
     return scenarioMethod(crashes ? "playWithCrashes" : "play");
   }
 
   /** Applies a step of a live run to the world, and ends the run if a rule is violated. */
-  public static void control(LessonNetwork network, Consumer<World> step) {
-    network.player.always(() -> step.accept(network.world));
+  public static void applyLiveStep(LessonNetwork network, Consumer<World> step) {
+    network.player.runUnconditionally(() -> step.accept(network.world));
   }
 
   /** See {@link Supervisor#interrupt}. */

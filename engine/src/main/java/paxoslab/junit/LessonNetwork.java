@@ -128,7 +128,7 @@ public abstract sealed class LessonNetwork permits Cluster, Service {
 
   /** Sets a {@linkplain #lossyChannel lossy channel} whose kinds of fault depend on the seed. */
   public void swarm() {
-    player.catchUp();
+    player.runDeferredStarts();
     lossyChannel(Channel.swarm(world.choices()));
   }
 
@@ -150,9 +150,9 @@ public abstract sealed class LessonNetwork permits Cluster, Service {
    * @param answers maps a request to its reply, both records of the API; null sends no reply
    */
   public void play(int server, Function<Record, @Nullable Record> answers) {
-    ScriptedServers scripted = played();
+    ScriptedServers scripted = scriptedServers();
     // A shrunk run can't omit this step, because the test still sends requests from this server.
-    player.always(() -> scripted.play(server, answers));
+    player.runUnconditionally(() -> scripted.script(server, answers));
   }
 
   /** Sends a request from a {@linkplain #play scripted} server. */
@@ -166,21 +166,21 @@ public abstract sealed class LessonNetwork permits Cluster, Service {
    * @param listener gets the reply, if one arrives within half a second
    */
   public void say(int from, int to, Record request, Consumer<Record> listener) {
-    ScriptedServers scripted = played();
+    ScriptedServers scripted = scriptedServers();
     player.step(
         "say/" + from + '/' + to,
         () -> {
           // If the test's next expectation fails, the report shows this request's outcome.
-          supervisor.lastRead().isNextExchange();
-          scripted.say(from, to, request, listener);
+          supervisor.lastRead().recordScriptedRequest();
+          scripted.send(from, to, request, listener);
         });
   }
 
-  abstract ScriptedServers played();
+  abstract ScriptedServers scriptedServers();
 
   /** Adds a note, which the visualizer shows as a caption. */
   public void note(String text) {
-    player.catchUp();
+    player.runDeferredStarts();
     world.note(text);
   }
 
@@ -207,7 +207,7 @@ public abstract sealed class LessonNetwork permits Cluster, Service {
    * added/NAME}. Older traces lack that choice, so they replay without these steps.
    */
   public void added(String name, Runnable steps) {
-    player.catchUp();
+    player.runDeferredStarts();
     if (world.choices().drawn("added/" + name, any -> 1) != 0) {
       steps.run();
     }
@@ -216,7 +216,7 @@ public abstract sealed class LessonNetwork permits Cluster, Service {
   /** Returns the virtual time since the run began. */
   public Duration now() {
     // An expectation about the time has no event that the report could show as evidence.
-    supervisor.lastRead().isNothing();
+    supervisor.lastRead().clear();
     return Duration.ofNanos(world.now() * 1_000);
   }
 }

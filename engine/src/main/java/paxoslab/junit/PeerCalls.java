@@ -21,21 +21,22 @@ public final class PeerCalls {
 
   /** Adds a call of {@code start}. */
   public PeerCalls start(int seq, Object value) {
-    if (world.isPlayed(peer) || player.takes("start/" + peer + '/' + seq)) {
-      calls.add(() -> player.always(() -> world.start(peer, seq, Encoder.proposal(value))));
+    if (world.isPlayed(peer) || player.takeStep("start/" + peer + '/' + seq)) {
+      calls.add(
+          () -> player.runUnconditionally(() -> world.start(peer, seq, Encoder.proposal(value))));
     }
     return this;
   }
 
   /** Adds a call of {@code done}. */
   public PeerCalls done(int seq) {
-    if (player.takes("done/" + peer + '/' + seq)) {
-      calls.add(() -> player.always(() -> world.done(peer, seq)));
+    if (player.takeStep("done/" + peer + '/' + seq)) {
+      calls.add(() -> player.runUnconditionally(() -> world.done(peer, seq)));
     }
     return this;
   }
 
   void execute() {
-    player.always(() -> world.inOneStep(peer, calls));
+    player.runUnconditionally(() -> world.inOneStep(peer, calls));
   }
 }

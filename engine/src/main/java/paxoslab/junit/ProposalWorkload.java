@@ -17,7 +17,7 @@ final class ProposalWorkload implements StormWorkload {
   }
 
   @Override
-  public void ask() {
+  public void mayStartRequests() {
     if (cluster.random().nextBoolean() && undecidedCount() < MAX_UNDECIDED) {
       cluster.decidedCount(startedCount); // Makes the simulator watch this instance.
       cluster.peer(peer).start(startedCount, "mine" + startedCount);
@@ -34,7 +34,7 @@ final class ProposalWorkload implements StormWorkload {
   }
 
   @Override
-  public boolean isMet() {
+  public boolean isComplete() {
     return undecidedCount() == 0;
   }
 

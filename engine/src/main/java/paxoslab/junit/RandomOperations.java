@@ -74,7 +74,7 @@ final class RandomOperations {
    * keep crashing or lose most of their messages need not make progress.
    */
   private static void awaitCompletion(Service<?> service) {
-    OpenOperations allIdle = new OpenOperations(service.clients);
+    ClientsIdleCondition allIdle = new ClientsIdleCondition(service.clients);
     for (int second = 0; second < SECONDS_OF_FAULTS && !allIdle.getAsBoolean(); second++) {
       service.run(Duration.ofSeconds(1));
     }
@@ -84,7 +84,7 @@ final class RandomOperations {
   }
 
   private static SearchSpace searchSpaceOf(Service<?> service) {
-    return Objects.requireNonNull(service.explored, "only a lab is explored in this way");
+    return Objects.requireNonNull(service.searchSpace, "only a lab is explored in this way");
   }
 
   private static void queueOperationsOnLossyNetwork(Service<?> service) {
@@ -93,7 +93,7 @@ final class RandomOperations {
     Random random = service.random();
     for (int round = 0; round < OPERATIONS_PER_CLIENT; round++) {
       for (int client = 0; client < service.clients(); client++) {
-        service.client(client).askRandom(operations, random);
+        service.client(client).queueRandom(operations, random);
       }
     }
   }

@@ -10,7 +10,7 @@ public final class Reading {
 
   Reading() {}
 
-  void completed(@Nullable Value result) {
+  void complete(@Nullable Value result) {
     value = result instanceof Value.Text text ? text.text() : String.valueOf(result);
   }
 

@@ -54,11 +54,13 @@ final class ResourceChecks {
   }
 
   /** The requests and replies so far from one node to another. */
-  Stream<Object> onNetwork() {
+  Stream<Object> networkMessages() {
     List<TraceEvent> events = supervisor.events();
     return Stream.concat(
-        RunIndex.all(events, Send.class).filter(send -> send.from() != send.to()).map(Send::msg),
-        RunIndex.all(events, Reply.class)
+        RunIndex.eventsOfType(events, Send.class)
+            .filter(send -> send.from() != send.to())
+            .map(Send::msg),
+        RunIndex.eventsOfType(events, Reply.class)
             .filter(reply -> reply.from() != reply.to())
             .map(Reply::msg));
   }
@@ -71,12 +73,12 @@ final class ResourceChecks {
     excessCalls(since, atMost).ifPresent(finding -> warn(finding, MANY_MESSAGES));
   }
 
-  void follow(List<String> values) {
+  void trackValues(List<String> values) {
     if (values.isEmpty() || values.contains("")) {
       throw new IllegalArgumentException("followValues needs strings that aren't empty: " + values);
     }
     isTrackingValues = true;
-    player.always(() -> world.tellAll(new Stimulus.FollowTexts(values)));
+    player.runUnconditionally(() -> world.tellAll(new Stimulus.FollowTexts(values)));
   }
 
   void expectReleased() {
@@ -127,7 +129,7 @@ final class ResourceChecks {
             "Servers sent each other %s%,d requests%s; the limit is %,d. %s %s.",
             exact ? "" : "about ",
             used,
-            exact ? " in " + VirtualTime.of(world.now() - sent.get(0).t()) : "",
+            exact ? " in " + VirtualTime.format(world.now() - sent.get(0).t()) : "",
             atMost,
             byType.size() == 1 ? "All are" : "The most frequent type is",
             Messages.name(last.msg()));
@@ -144,7 +146,7 @@ final class ResourceChecks {
     } else if (player.isPartial()) {
       return Optional.empty(); // Without some of the steps, a server may still need the values.
     }
-    player.always(() -> world.tellAll(audit));
+    player.runUnconditionally(() -> world.tellAll(audit));
     SortedMap<Integer, Effect.Holds> retainedByServer = world.knowledge().takeHeld();
     return retainedByServer.entrySet().stream()
         .findFirst()

@@ -49,9 +49,9 @@ final class ScriptedServers {
         names,
         message -> {
           if (message instanceof LabRequest request) {
-            return (Record) decoder.record(request.body());
+            return (Record) decoder.toRecord(request.body());
           } else if (message instanceof LabReply reply) {
-            return (Record) decoder.record(reply.body());
+            return (Record) decoder.toRecord(reply.body());
           }
           return message;
         },
@@ -74,7 +74,7 @@ final class ScriptedServers {
     return value instanceof Value wireValue ? wireValue : Encoder.proposal(value);
   }
 
-  void play(int server, Function<Record, @Nullable Record> handler) {
+  void script(int server, Function<Record, @Nullable Record> handler) {
     if (server < 0 || server >= world.peers()) {
       throw new IllegalArgumentException(
           "there is no server %d to script; they are 0 to %d".formatted(server, world.peers() - 1));
@@ -103,7 +103,7 @@ final class ScriptedServers {
             .orElseThrow();
   }
 
-  void say(int from, int to, Record request, Consumer<Record> listener) {
+  void send(int from, int to, Record request, Consumer<Record> listener) {
     if (!world.isPlayed(from)) {
       throw new IllegalStateException(
           "%s runs the student's code; call play(%d, …) before scripting it"

@@ -59,7 +59,7 @@ public sealed class Service<C> extends LessonNetwork permits Store {
   final List<ServiceClient<C>> clients = new ArrayList<>();
 
   /** The lab and solution under test; null for a {@link Store}, which belongs to the Paxos lab. */
-  final @Nullable SearchSpace explored;
+  final @Nullable SearchSpace searchSpace;
 
   /** Created on first use. */
   private @Nullable ScriptedServers labScriptedServers;
@@ -84,7 +84,7 @@ public sealed class Service<C> extends LessonNetwork permits Store {
     super(cluster);
     this.cluster = cluster;
     this.progressRuleId = progressRuleId;
-    this.explored = explored;
+    this.searchSpace = explored;
     this.disks = new DiskRecords(supervisor.events());
     this.resources = new ResourceChecks(world, supervisor, player);
     for (int node = world.peers(); node < world.nodes(); node++) {
@@ -95,7 +95,7 @@ public sealed class Service<C> extends LessonNetwork permits Store {
 
   private void onCompletion(Completion completion) {
     eventsAtLastSuccess = supervisor.events().size();
-    clients.get(completion.client() - world.peers()).completed(completion);
+    clients.get(completion.client() - world.peers()).onCompletion(completion);
   }
 
   /** Returns a client, to request operations. */
@@ -110,7 +110,7 @@ public sealed class Service<C> extends LessonNetwork permits Store {
 
   /** The operations that a randomized test may issue. */
   List<Method> operations() {
-    return explored == null ? Store.OPERATIONS : explored.operations();
+    return searchSpace == null ? Store.OPERATIONS : searchSpace.operations();
   }
 
   /** The number of servers, including dead ones. */
@@ -141,11 +141,11 @@ public sealed class Service<C> extends LessonNetwork permits Store {
   }
 
   @Override
-  ScriptedServers played() {
-    if (explored == null) {
-      return cluster.played();
+  ScriptedServers scriptedServers() {
+    if (searchSpace == null) {
+      return cluster.scriptedServers();
     } else if (labScriptedServers == null) {
-      labScriptedServers = ScriptedServers.ofLab(world, this::name, explored.lab());
+      labScriptedServers = ScriptedServers.ofLab(world, this::name, searchSpace.lab());
     }
     return labScriptedServers;
   }
@@ -190,7 +190,9 @@ public sealed class Service<C> extends LessonNetwork permits Store {
         sentByType.computeIfAbsent(type, any -> new SentRecords<>(supervisor.events(), type));
     Optional<M> found = sent.latest(message -> matches.test(type.cast(message))).map(type::cast);
     // If the test's next expectation fails, the report shows the event that sent this message.
-    supervisor.lastRead().is(event -> found.filter(message -> carries(event, message)).isPresent());
+    supervisor
+        .lastRead()
+        .recordRead(event -> found.filter(message -> carries(event, message)).isPresent());
     return found;
   }
 
@@ -213,13 +215,16 @@ public sealed class Service<C> extends LessonNetwork permits Store {
     // If the test's next expectation fails, the report shows the last change to these records.
     supervisor
         .lastRead()
-        .is(
+        .recordRead(
             event ->
                 event instanceof TraceEvent.Disk write
                     && write.peer() == server
                     && disks.lastChange(server, type).equals(Optional.of(write)));
     Decoder decoder = new Decoder(type.getClassLoader());
-    return disks.of(server, type).stream().map(decoder::record).map(type::cast).toList();
+    return disks.recordsOnDisk(server, type).stream()
+        .map(decoder::toRecord)
+        .map(type::cast)
+        .toList();
   }
 
   /** The number of requests so far, among servers and by clients, whether they arrived or not. */
@@ -229,7 +234,7 @@ public sealed class Service<C> extends LessonNetwork permits Store {
 
   /** The number of requests and replies so far, except those that a server sent to itself. */
   public long networkMessages() {
-    return resources.onNetwork().count();
+    return resources.networkMessages().count();
   }
 
   /**
@@ -237,7 +242,7 @@ public sealed class Service<C> extends LessonNetwork permits Store {
    * part counts 1.
    */
   public long networkSize() {
-    return resources.onNetwork().mapToLong(Messages::letters).sum();
+    return resources.networkMessages().mapToLong(Messages::letters).sum();
   }
 
   /** The size of the values on a server's disk, in the units of {@link #networkSize}. */
@@ -266,7 +271,7 @@ public sealed class Service<C> extends LessonNetwork permits Store {
 
   /** As {@link #remoteCalls()}, for one of the lab's request types. */
   public long remoteCalls(Class<? extends Record> type) {
-    return RunIndex.all(supervisor.events(), TraceEvent.Send.class)
+    return RunIndex.eventsOfType(supervisor.events(), TraceEvent.Send.class)
         .filter(send -> send.from() < servers() && send.to() < servers())
         .filter(send -> send.from() != send.to())
         .filter(
@@ -290,7 +295,7 @@ public sealed class Service<C> extends LessonNetwork permits Store {
    * before clients send them, and choose strings that have no other use in the run.
    */
   public void followValues(List<String> values) {
-    resources.follow(values);
+    resources.trackValues(values);
   }
 
   /**
@@ -345,7 +350,8 @@ public sealed class Service<C> extends LessonNetwork permits Store {
 
   /** As {@link #await(List)}, but adds {@code extra} to each operation's time limit. */
   void await(List<? extends ServiceClient<?>> awaited, Duration extra) {
-    player.await(new OpenOperations(awaited), player.bounds().decide().plus(extra), progressRuleId);
+    player.await(
+        new ClientsIdleCondition(awaited), player.bounds().decide().plus(extra), progressRuleId);
   }
 
   /**
@@ -353,7 +359,7 @@ public sealed class Service<C> extends LessonNetwork permits Store {
    * waited} as the time that they were given.
    */
   public void expectComplete(Duration waited) {
-    OpenOperations allIdle = new OpenOperations(clients);
+    ClientsIdleCondition allIdle = new ClientsIdleCondition(clients);
     if (!allIdle.getAsBoolean() && !player.isPartial()) {
       supervisor.missed(progressRuleId, waited, allIdle, 0, false);
     }
@@ -370,7 +376,7 @@ public sealed class Service<C> extends LessonNetwork permits Store {
     }
     // A solution that has sent nothing is reported as unfinished, unless it has no stubs left.
     String silenceMessage = "no node has sent a message, so " + failureMessage;
-    if (!condition && explored != null && !explored.hasStubs()) {
+    if (!condition && searchSpace != null && !searchSpace.hasStubs()) {
       cluster.expect(false, Rules.LESSON.id(), silenceMessage);
     } else {
       cluster.expect(

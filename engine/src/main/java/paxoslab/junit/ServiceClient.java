@@ -94,7 +94,7 @@ public sealed class ServiceClient<C> permits Client {
 
   /** Records that the test read a result. Its evidence is the last reply before the completion. */
   private void recordResultRead(int completionEventId) {
-    lastRead.is(
+    lastRead.recordRead(
         event ->
             event instanceof TraceEvent.DeliverReply reply
                 && reply.to() == node
@@ -102,15 +102,15 @@ public sealed class ServiceClient<C> permits Client {
   }
 
   /** Queues a call of a random one of these methods, with random arguments. */
-  void askRandom(List<Method> methods, Random random) {
-    askRandom(methods, random, this::unique);
+  void queueRandom(List<Method> methods, Random random) {
+    queueRandom(methods, random, this::makeUnique);
   }
 
   /**
-   * As {@link #askRandom(List, Random)}. If the method's only argument is a string, {@code
+   * As {@link #queueRandom(List, Random)}. If the method's only argument is a string, {@code
    * soleArgumentMapper} transforms it first.
    */
-  void askRandom(List<Method> methods, Random random, UnaryOperator<String> soleArgumentMapper) {
+  void queueRandom(List<Method> methods, Random random, UnaryOperator<String> soleArgumentMapper) {
     Method method = methods.get(random.nextInt(methods.size()));
     List<Value> arguments = new ArrayList<>();
     for (Class<?> parameterType : method.getParameterTypes()) {
@@ -119,14 +119,14 @@ public sealed class ServiceClient<C> permits Client {
     if (arguments.size() == 1 && arguments.get(0) instanceof Value.Text text) {
       arguments.set(0, new Value.Text(soleArgumentMapper.apply(text.text())));
     }
-    add(Invoke.of(0, method.getName(), arguments), result -> {});
+    enqueue(Invoke.of(0, method.getName(), arguments), result -> {});
   }
 
   /**
    * Queues a call of a method. {@code stringAtPosition} supplies each string argument from its
    * position, and the other arguments are random.
    */
-  void askWithTexts(Method method, Random random, IntFunction<String> stringAtPosition) {
+  void queueWithStrings(Method method, Random random, IntFunction<String> stringAtPosition) {
     List<Value> arguments = new ArrayList<>();
     for (Class<?> parameterType : method.getParameterTypes()) {
       arguments.add(
@@ -134,11 +134,11 @@ public sealed class ServiceClient<C> permits Client {
               ? new Value.Text(stringAtPosition.apply(arguments.size()))
               : randomArgument(parameterType, random));
     }
-    add(Invoke.of(0, method.getName(), arguments), result -> {});
+    enqueue(Invoke.of(0, method.getName(), arguments), result -> {});
   }
 
   /** Appends a number to a string, so that a result shows which operations came before it. */
-  String unique(String text) {
+  String makeUnique(String text) {
     return text + (uniqueStringCount++ * DISTINCT_ARGUMENTS + node - world.peers());
   }
 
@@ -170,9 +170,9 @@ public sealed class ServiceClient<C> permits Client {
             (proxy, method, arguments) -> {
               Object[] given = arguments == null ? new Object[0] : arguments;
               List<Value> encoded = Stream.of(given).map(Encoder::encode).toList();
-              add(
+              enqueue(
                   Invoke.of(0, method.getName(), encoded),
-                  result -> answer.completed(result, world.latestEvent()));
+                  result -> answer.complete(result, world.latestEvent()));
               return defaultValue(method.getReturnType());
             });
     return type.cast(client);
@@ -186,8 +186,8 @@ public sealed class ServiceClient<C> permits Client {
   }
 
   /** Queues an operation, unless this run is a shrunk replay that omits it. */
-  void add(Invoke invocation, Consumer<@Nullable Value> listener) {
-    if (player.takes(invocation.op() + '/' + node + '/' + invocation.key())) {
+  void enqueue(Invoke invocation, Consumer<@Nullable Value> listener) {
+    if (player.takeStep(invocation.op() + '/' + node + '/' + invocation.key())) {
       queue.add(new QueuedOperation(invocation, listener));
       startNextIfIdle();
     }
@@ -209,7 +209,7 @@ public sealed class ServiceClient<C> permits Client {
   }
 
   /** Describes its current operation, such as {@code append(k, "a")}; "nothing" if it is idle. */
-  String doing() {
+  String describeCurrentOperation() {
     QueuedOperation operation = current;
     if (operation == null) {
       return "nothing";
@@ -238,7 +238,7 @@ public sealed class ServiceClient<C> permits Client {
   }
 
   /** Passes the current operation's result to its listener, and starts the next operation. */
-  void completed(Completion completion) {
+  void onCompletion(Completion completion) {
     QueuedOperation finished = current;
     current = null;
     if (finished != null) {

@@ -116,7 +116,7 @@ public final class Storm {
 
   /** Runs the random faults, and then a reliable phase in which all operations must complete. */
   public void play() {
-    network.player.randomized();
+    network.player.markRandomized();
     injectFaults();
     recover();
   }
@@ -158,12 +158,13 @@ public final class Storm {
   private void recover() {
     network.channel(Channel.reliable().with(this::dropClientMessagesToRivals));
     mayStartOperations();
-    for (int attempt = 0; attempt < RECOVERY_ATTEMPTS && !workload.isMet(); attempt++) {
+    for (int attempt = 0; attempt < RECOVERY_ATTEMPTS && !workload.isComplete(); attempt++) {
       // The student's server may lag behind the others, and can't take over until it catches up.
       for (int server : scriptedServers.keySet()) {
         act(server, CATCH_UP_ACTIONS, /* maxGapMillis= */ 20);
       }
-      network.player.step("run", () -> network.world.runUntil(workload::isMet, RECOVERY_MICROS));
+      network.player.step(
+          "run", () -> network.world.runUntil(workload::isComplete, RECOVERY_MICROS));
     }
     workload.await();
   }
@@ -265,7 +266,7 @@ public final class Storm {
 
   private void mayStartOperations() {
     if (hasClients) {
-      workload.ask();
+      workload.mayStartRequests();
     }
   }
 

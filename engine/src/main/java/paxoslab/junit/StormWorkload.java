@@ -3,10 +3,10 @@ package paxoslab.junit;
 /** The application's requests to the student's servers in a {@link Storm}. */
 sealed interface StormWorkload permits ClientWorkload, ProposalWorkload {
   /** May start further requests, at random. */
-  void ask();
+  void mayStartRequests();
 
   /** Whether all requests so far are complete. */
-  boolean isMet();
+  boolean isComplete();
 
   /** Waits for all requests within the test's time limit, or fails the test. */
   void await();

@@ -69,11 +69,11 @@ public final class Swarm {
 
   private static Swarm of(Service<?> service, List<Method> operations) {
     SwarmRandom random = new SwarmRandom(service.random().nextLong());
-    SearchSpace space = service.explored;
+    SearchSpace space = service.searchSpace;
     return new Swarm(
         service,
         random,
-        new SwarmClients(service, operations, random.fork()),
+        new SwarmClientWorkload(service, operations, random.fork()),
         space == null ? List.of(servers(service)) : space.majorityGroups());
   }
 
@@ -81,7 +81,10 @@ public final class Swarm {
   public static Swarm of(Cluster cluster) {
     SwarmRandom random = new SwarmRandom(cluster.random().nextLong());
     return new Swarm(
-        cluster, random, new SwarmProposals(cluster, random.fork()), List.of(servers(cluster)));
+        cluster,
+        random,
+        new SwarmProposalWorkload(cluster, random.fork()),
+        List.of(servers(cluster)));
   }
 
   /**
@@ -104,12 +107,12 @@ public final class Swarm {
 
   /** Runs the test. Afterwards all servers are up, and the network is connected and reliable. */
   public void play() {
-    newRun().play(extras());
+    newRun().run(extras());
   }
 
   private Set<SwarmExtra> extras() {
-    if (network instanceof Service<?> service && service.explored != null) {
-      return service.explored.lab().declaration().swarmExtras();
+    if (network instanceof Service<?> service && service.searchSpace != null) {
+      return service.searchSpace.lab().declaration().swarmExtras();
     }
     return Set.of(SwarmExtra.values());
   }
@@ -121,7 +124,7 @@ public final class Swarm {
    * only if a client gets a wrong result. These faults cause that most often.
    */
   public void playRaces() {
-    newRun().playRaces();
+    newRun().runRaces();
   }
 
   private SwarmRun newRun() {

@@ -83,7 +83,7 @@ final class CandidateCauses {
   }
 
   /** Describes the operation of a client's request; "" for a message between servers. */
-  String words(TraceEvent message) {
+  String describeOperation(TraceEvent message) {
     return operation(message)
         .map(
             call ->
@@ -107,7 +107,7 @@ final class CandidateCauses {
   }
 
   /** Returns the suspected violation that caused a failure, or else the failure itself. */
-  Finding explained(Finding failure) {
+  Finding causeOf(Finding failure) {
     Optional<Finding> wrongIndex =
         suspectIndexes.stream()
             .filter(suspect -> suspect.node() == failure.peer())
@@ -136,7 +136,7 @@ final class CandidateCauses {
     int lastId = Math.max(cause.at(), exception.at());
     return cause
         .withSteps(new Finding.Step(lastId, "Then an index is out of bounds"))
-        .followedBy("Then " + exception.sentence().words())
+        .followedBy("Then " + exception.sentence().text())
         .at(lastId, cause.peer())
         .shownBy(cause.evidence(), exception.where())
         .because(cause.rule());
@@ -145,7 +145,7 @@ final class CandidateCauses {
   /** The client operation that a failure is about. The symptom is the event of the failure. */
   private Optional<Call> failedOperation(Finding failure, @Nullable TraceEvent symptom) {
     if (symptom instanceof Result result) {
-      return run.before(result.id(), Call.class)
+      return run.eventsBefore(result.id(), Call.class)
           .filter(call -> call.peer() == result.peer() && call.seq() == result.seq())
           .reduce((earlier, later) -> later);
     }
@@ -166,14 +166,14 @@ final class CandidateCauses {
 
   /** Whether this reply, or an equal one, arrived at the client before it returned its result. */
   private boolean reachedClientBefore(Reply suspect, TraceEvent result) {
-    return run.before(result.id(), DeliverReply.class)
+    return run.eventsBefore(result.id(), DeliverReply.class)
         .filter(arrival -> arrival.to() == suspect.to() && arrival.id() > suspect.id())
         .flatMap(arrival -> run.reply(arrival).stream())
         .anyMatch(reply -> reply.msg().equals(suspect.msg()));
   }
 
   private static boolean isRejection(Reply reply) {
-    return reply.msg() instanceof LabReply lab && lab.isRefusal();
+    return reply.msg() instanceof LabReply lab && lab.isRejection();
   }
 
   /** The operation that didn't complete in time, which is the first call in the evidence. */

@@ -38,9 +38,9 @@ record ConsensusChoice(List<String> offered) {
   }
 
   /** Reads a lab's consensus protocol from a course's file, which need not exist. */
-  static ConsensusChoice in(Path file, String lab, Path root) {
+  static ConsensusChoice read(Path file, String lab, Path root) {
     Fields course = readCourse(file);
-    List<Fields> labs = course.named("labs", "lab", "a lab");
+    List<Fields> labs = course.abbreviatedItems("labs", "lab", "a lab");
     // The lab's own "on" overrides the one for the whole course.
     Stream<Fields> labEntries =
         labs.stream().filter(entry -> lowerCaseField(entry, "lab").equals(lab));
@@ -104,7 +104,7 @@ record ConsensusChoice(List<String> offered) {
   /** True if a course hands out the reference of a protocol instead of teaching it. */
   static boolean usesReference(Path file, ConsensusProtocol protocol) {
     Fields course = readCourse(file);
-    List<Fields> labs = course.named("labs", "lab", "a lab");
+    List<Fields> labs = course.abbreviatedItems("labs", "lab", "a lab");
     List<String> teachingLabs =
         protocol.isPaxos() ? List.of(PART_A, PART_D) : List.of(protocol.name());
     return course.has(protocol.name())
@@ -124,7 +124,7 @@ record ConsensusChoice(List<String> offered) {
   private static Fields readCourse(Path file) {
     try {
       String text =
-          Files.isRegularFile(file) ? DecodedText.of(Files.readAllBytes(file)).text() : "{}";
+          Files.isRegularFile(file) ? DecodedText.decode(Files.readAllBytes(file)).text() : "{}";
       return JsonFile.read(FILE, text, fields -> fields);
     } catch (IOException | IllegalArgumentException e) {
       return JsonFile.read(FILE, "{}", fields -> fields);

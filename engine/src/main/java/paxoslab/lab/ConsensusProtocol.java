@@ -38,8 +38,8 @@ public record ConsensusProtocol(String name, String title, @Nullable String supe
    *
    * @param lab null for the key/value store on Paxos (part B), which has no lab folder
    */
-  public static ConsensusProtocol below(@Nullable InstalledLab lab) {
-    return lab == null || lab.below() == null ? PAXOS : read(lab.below().folder());
+  public static ConsensusProtocol baseOf(@Nullable InstalledLab lab) {
+    return lab == null || lab.baseLab() == null ? PAXOS : read(lab.baseLab().folder());
   }
 
   /**
@@ -51,8 +51,8 @@ public record ConsensusProtocol(String name, String title, @Nullable String supe
     Path file = folder.resolve(FILE);
     return new ConsensusProtocol(
         name,
-        Continuation.property(file, "name").orElseGet(() -> InstalledLab.title(folder, name)),
-        Continuation.property(file, "supersedes").orElse(null));
+        Continuation.readProperty(file, "name").orElseGet(() -> InstalledLab.title(folder, name)),
+        Continuation.readProperty(file, "supersedes").orElse(null));
   }
 
   public boolean isPaxos() {

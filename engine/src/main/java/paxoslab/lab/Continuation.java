@@ -17,12 +17,12 @@ import paxoslab.solution.SolutionException;
  * Describes a lab in which students extend their classes from an earlier lab. It has its own tests,
  * handout and reference, and uses the earlier lab's messages, invariants and stubs.
  *
- * @param base the folder of the earlier lab
+ * @param earlierLab the folder of the earlier lab
  * @param begunWith a string whose presence in a student's code shows that they have begun this lab
- * @param brings the classes of the earlier lab that only this one teaches, such as {@code
+ * @param newClasses the classes of the earlier lab that only this one teaches, such as {@code
  *     api.Snapshot}
  */
-public record Continuation(Path base, String begunWith, List<String> brings) {
+public record Continuation(Path earlierLab, String begunWith, List<String> newClasses) {
   /** The file in a lab's folder that declares the continuation. */
   static final String FILE = "continues.properties";
 
@@ -31,7 +31,7 @@ public record Continuation(Path base, String begunWith, List<String> brings) {
    *
    * @throws SolutionException if the file lacks a line, or the earlier lab isn't there
    */
-  public static Optional<Continuation> of(Path folder) {
+  public static Optional<Continuation> read(Path folder) {
     if (!Files.isRegularFile(folder.resolve(FILE))) {
       return Optional.empty();
     }
@@ -58,12 +58,12 @@ public record Continuation(Path base, String begunWith, List<String> brings) {
       return source.contains(begunWith);
     }
     // A class name must not match a part of a variable's name, such as logSnapshot.
-    boolean isClass = brings.contains(InstalledLab.API + "." + marker);
+    boolean isClass = newClasses.contains(InstalledLab.API + "." + marker);
     return Intake.tokens(source).contains(isClass ? " " + marker : marker);
   }
 
   /** The folder of a lab that continues this one and has a solution; else this folder itself. */
-  public static Path furthest(Path folder) {
+  public static Path lastLabFolder(Path folder) {
     String name = folder.getFileName().toString();
     try (Stream<Path> others = Files.list(folder.resolve("..").normalize())) {
       return others
@@ -79,17 +79,17 @@ public record Continuation(Path base, String begunWith, List<String> brings) {
   }
 
   private static Optional<String> setting(Path folder, String key) {
-    return property(folder.resolve(FILE), key);
+    return readProperty(folder.resolve(FILE), key);
   }
 
   /** Reads a value from a properties file; empty if the file or key is missing, or it is blank. */
-  static Optional<String> property(Path file, String key) {
+  static Optional<String> readProperty(Path file, String key) {
     if (!Files.isRegularFile(file)) {
       return Optional.empty();
     }
     Properties properties = new Properties();
     try {
-      properties.load(new StringReader(DecodedText.of(Files.readAllBytes(file)).text()));
+      properties.load(new StringReader(DecodedText.decode(Files.readAllBytes(file)).text()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

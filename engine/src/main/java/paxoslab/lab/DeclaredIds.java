@@ -22,15 +22,15 @@ public final class DeclaredIds {
 
   /** The ids in a lab's folder, in upper case. */
   public static Set<String> ofLab(String name, Path root) {
-    return in(Labs.folder(name, root));
+    return inFolder(Labs.folder(name, root));
   }
 
   /** The ids in the sources below a folder, in upper case. */
-  public static Set<String> in(Path folder) {
+  public static Set<String> inFolder(Path folder) {
     Set<String> ids = new HashSet<>();
     for (Path source : HarnessCompiler.sources(folder)) {
       try {
-        ID.matcher(DecodedText.of(Files.readAllBytes(source)).text())
+        ID.matcher(DecodedText.decode(Files.readAllBytes(source)).text())
             .results()
             .forEach(id -> ids.add(id.group(1).toUpperCase(Locale.ROOT)));
       } catch (IOException e) {

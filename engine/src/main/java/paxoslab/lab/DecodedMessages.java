@@ -70,7 +70,7 @@ final class DecodedMessages {
   /**
    * Whether an invariant checks this request's type. None checks a type that a student declared.
    */
-  boolean isWanted(Send send) {
+  boolean isChecked(Send send) {
     if (send.msg() instanceof LabRequest lab && lab.own()) {
       return false;
     }
@@ -104,31 +104,31 @@ final class DecodedMessages {
   }
 
   /** Whether a request equals the previous one on its link. Call once per request, in order. */
-  boolean repeats(Send send, Object request) {
+  boolean repeatsPrevious(Send send, Object request) {
     int link = send.from() * nodeCount + send.to();
     Object previous = lastRequests[link];
     lastRequests[link] = request;
     return request == previous || request.equals(previous);
   }
 
-  void restarted(int node) {
+  void onRestart(int node) {
     Arrays.fill(lastRequests, node * nodeCount, (node + 1) * nodeCount, null);
   }
 
-  Object of(Send send) {
+  Object decode(Send send) {
     return send.msg() instanceof LabRequest request
         ? decodeBody(send, request.body(), send.from() * nodeCount + send.to())
         : send.msg();
   }
 
-  Object of(Reply reply) {
+  Object decode(Reply reply) {
     return reply.msg() instanceof LabReply labReply
         ? decodeBody(reply, labReply.body(), reply.from() * nodeCount + reply.to())
         : reply.msg();
   }
 
   private Object decodeBody(TraceEvent sent, Value.Struct body, int link) {
-    int position = run.atOrBefore(sent.id());
+    int position = run.positionAtOrBefore(sent.id());
     while (records.size() <= position) {
       records.add(null);
     }
@@ -138,7 +138,7 @@ final class DecodedMessages {
     }
     Decoded decoded = lastDecoded[link];
     if (decoded == null || !decoded.body.equals(body)) {
-      decoded = new Decoded(body, decoder.record(body));
+      decoded = new Decoded(body, decoder.toRecord(body));
       lastDecoded[link] = decoded;
     }
     records.set(position, decoded.record);

@@ -19,7 +19,7 @@ import paxoslab.wire.Value;
  */
 record FailedLaw(Law law, RuntimeException thrown) {
   /** Returns the exception that reports a bug in the lab. */
-  SolutionException defect() {
+  SolutionException asLabBug() {
     return new SolutionException(
         "the lab's invariant %s ended with %s (%s); tell your staff"
             .formatted(law.rule().id(), thrown, line()));
@@ -41,7 +41,7 @@ record FailedLaw(Law law, RuntimeException thrown) {
     } else if (send.msg() instanceof LabRequest request) {
       return nullInRecord(request.body(), send, nodes);
     }
-    throw defect();
+    throw asLabBug();
   }
 
   /**
@@ -55,7 +55,7 @@ record FailedLaw(Law law, RuntimeException thrown) {
         || !(value instanceof Value.Struct record)
         || !hasNull(record)
         || nodes.isScripted(source.peer())) {
-      throw defect();
+      throw asLabBug();
     }
     String text =
         "%s %s %s with null in %s."

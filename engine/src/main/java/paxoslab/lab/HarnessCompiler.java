@@ -45,7 +45,7 @@ import paxoslab.trace.files.Folders;
  */
 public final class HarnessCompiler {
   /** The jar in a lab's folder that holds the classes whose sources students don't get. */
-  public static final String COMPILED = "compiled.jar";
+  public static final String COMPILED_JAR = "compiled.jar";
 
   private HarnessCompiler() {}
 
@@ -77,7 +77,7 @@ public final class HarnessCompiler {
   /** Compiles the sources of several folders. Error messages give paths relative to the first. */
   static Map<String, byte[]> compile(String displayName, List<Path> folders, List<Path> sources) {
     List<Path> jars =
-        folders.stream().map(folder -> folder.resolve(COMPILED)).filter(Files::exists).toList();
+        folders.stream().map(folder -> folder.resolve(COMPILED_JAR)).filter(Files::exists).toList();
     Map<String, byte[]> classes =
         runJavac(displayName, folders.get(0), sources, jars, /* sourcePath= */ List.of());
     jars.forEach(jar -> classes.putAll(ClassFiles.inJar(jar)));
@@ -114,7 +114,7 @@ public final class HarnessCompiler {
     try (StandardJavaFileManager files =
             compiler.getStandardFileManager(diagnostics, Locale.ROOT, StandardCharsets.UTF_8);
         InMemoryFileManager output =
-            new InMemoryFileManager(needsOnlyEngine ? Javac.libraries(compiler) : files)) {
+            new InMemoryFileManager(needsOnlyEngine ? Javac.borrowFileManager(compiler) : files)) {
       // Without a source path, javac would compile the sources that our jars hold for editors.
       files.setLocationFromPaths(StandardLocation.SOURCE_PATH, sourcePath);
       var units = files.getJavaFileObjectsFromPaths(sources);
@@ -140,7 +140,7 @@ public final class HarnessCompiler {
             .collect(joining());
     return new SolutionException(
         heading + errorLines,
-        heading + CompileErrorText.of(diagnostics, file -> relativePath(file, folder)));
+        heading + CompileErrorText.format(diagnostics, file -> relativePath(file, folder)));
   }
 
   private static String relativePath(JavaFileObject file, Path folder) {
@@ -167,7 +167,7 @@ public final class HarnessCompiler {
   public static class Loader extends ClassLoader {
     private final Map<String, byte[]> classes;
 
-    /** Further classes that this loader can load, but that {@link #all} doesn't list. */
+    /** Further classes that this loader can load, but that {@link #loadAll} doesn't list. */
     private final Map<String, byte[]> importedClasses = new LinkedHashMap<>();
 
     /** Makes further classes loadable, such as the messages of another lab. */
@@ -181,7 +181,7 @@ public final class HarnessCompiler {
     }
 
     /** The class files of a class and its nested classes, by their paths. */
-    public SortedMap<String, byte[]> files(Class<?> type) {
+    public SortedMap<String, byte[]> classFilesOf(Class<?> type) {
       SortedMap<String, byte[]> files = new TreeMap<>();
       classes.forEach(
           (name, bytes) -> {
@@ -193,7 +193,7 @@ public final class HarnessCompiler {
     }
 
     /** Loads all compiled classes, in order. */
-    public List<Class<?>> all() {
+    public List<Class<?>> loadAll() {
       return classes.keySet().stream().<Class<?>>map(this::loadCompiled).toList();
     }
 
@@ -237,12 +237,12 @@ public final class HarnessCompiler {
       if (bytes == null) {
         throw new ClassNotFoundException(name);
       }
-      byte[] loaded = rewritten(bytes);
+      byte[] loaded = rewrite(bytes);
       return defineClass(name, loaded, 0, loaded.length);
     }
 
     /** Lets a subclass instrument a class file before it is loaded. */
-    protected byte[] rewritten(byte[] compiled) {
+    protected byte[] rewrite(byte[] compiled) {
       return compiled;
     }
   }

@@ -15,7 +15,7 @@ import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import paxoslab.check.restart.UndoneWrite;
+import paxoslab.check.restart.UndoneWriteHint;
 import paxoslab.history.Model;
 import paxoslab.history.ServiceChecks;
 import paxoslab.intake.DecodedText;
@@ -59,9 +59,9 @@ import paxoslab.wire.Decoder;
  * @param client the interface of its clients
  * @param classes its compiled classes, including its tests
  * @param declaration the author's declaration
- * @param crashing the names of the server classes that a randomized search for bugs may crash;
- *     empty for all
- * @param below the lab that is this lab's base; null if the base is Paxos, or the servers aren't
+ * @param crashableServers the names of the server classes that a randomized search for bugs may
+ *     crash; empty for all
+ * @param baseLab the lab that is this lab's base; null if the base is Paxos, or the servers aren't
  *     replicated
  */
 public record InstalledLab(
@@ -73,8 +73,8 @@ public record InstalledLab(
     Class<?> client,
     List<Class<?>> classes,
     Lab declaration,
-    Set<String> crashing,
-    @Nullable InstalledLab below) {
+    Set<String> crashableServers,
+    @Nullable InstalledLab baseLab) {
   /** The folder of the messages and interfaces that students see; its package is NAME.api. */
   public static final String API = "api";
 
@@ -92,7 +92,7 @@ public record InstalledLab(
 
   public InstalledLab {
     classes = List.copyOf(classes);
-    crashing = Set.copyOf(crashing);
+    crashableServers = Set.copyOf(crashableServers);
   }
 
   /** The first heading of a handout, or else the name of the lab. */
@@ -102,7 +102,7 @@ public record InstalledLab(
       return name;
     }
     try {
-      return DecodedText.of(Files.readAllBytes(handout))
+      return DecodedText.decode(Files.readAllBytes(handout))
           .text()
           .lines()
           .filter(line -> line.startsWith("# "))
@@ -115,14 +115,15 @@ public record InstalledLab(
   }
 
   /** A copy of this lab in which a search may crash servers of these kinds. */
-  public InstalledLab crashing(Set<String> kinds) {
+  public InstalledLab withCrashableServers(Set<String> kinds) {
     return new InstalledLab(
-        name, title, folder, kit, model, client, classes, declaration, kinds, below);
+        name, title, folder, kit, model, client, classes, declaration, kinds, baseLab);
   }
 
   /** Whether a search may crash this server, given the number of servers. */
   public boolean mayCrash(int server, int serverNodes) {
-    return crashing.isEmpty() || crashing.contains(kit.role(server, serverNodes).simpleName());
+    return crashableServers.isEmpty()
+        || crashableServers.contains(kit.role(server, serverNodes).simpleName());
   }
 
   // ---- Checking runs ----
@@ -139,7 +140,7 @@ public record InstalledLab(
 
   /** All rules that its runs can violate, with its invariants first. */
   public List<RuleEntry> rules() {
-    return Stream.concat(laws().stream(), LabRules.ofEachLab().stream()).toList();
+    return Stream.concat(laws().stream(), LabRules.commonRules().stream()).toList();
   }
 
   /**
@@ -158,10 +159,10 @@ public record InstalledLab(
     LawChecks lawChecks = newLawChecks(declaration.laws(), header, run, sink);
     ServiceChecks resultChecks = new ServiceChecks(header, new RunIndex(run), model, sink, meter);
     List<Consumer<TraceEvent>> baseChecks =
-        below == null
+        baseLab == null
             ? List.of()
             : kit.groups(header.peers()).stream()
-                .map(group -> below.checksForGroup(header, group, run, sink))
+                .map(group -> baseLab.checksForGroup(header, group, run, sink))
                 .toList();
     return event -> {
       run.add(event);
@@ -195,7 +196,7 @@ public record InstalledLab(
    * caused it, if there is one. To find that, the finished run is passed through the invariants
    * again. Facts about rejected requests and about writes lost in a crash are added.
    */
-  public List<Finding> explained(List<Finding> findings, Header header, List<TraceEvent> run) {
+  public List<Finding> withCauses(List<Finding> findings, Header header, List<TraceEvent> run) {
     if (findings.stream().allMatch(finding -> finding.law() != null)) {
       return findings;
     }
@@ -207,9 +208,9 @@ public record InstalledLab(
       lawChecks.on(event);
     }
     return findings.stream()
-        .map(lawChecks::explained)
-        .map(finding -> RejectionContext.addedTo(finding, laws, header, run))
-        .map(finding -> UndoneWrite.addedTo(finding, header, run))
+        .map(lawChecks::causeOf)
+        .map(finding -> RejectionContext.addTo(finding, laws, header, run))
+        .map(finding -> UndoneWriteHint.addTo(finding, header, run))
         .toList();
   }
 
@@ -226,38 +227,38 @@ public record InstalledLab(
    *
    * @param protocols the protocols that the page may name
    */
-  public String inCourse(String page, List<ConsensusProtocol> protocols) {
+  public String adaptPageToCourse(String page, List<ConsensusProtocol> protocols) {
     return kit.needsPeers()
-        ? new BaseNames(protocols, ConsensusProtocol.below(this)).in(page)
+        ? new BaseNameRewriter(protocols, ConsensusProtocol.baseOf(this)).rewrite(page)
         : page;
   }
 
   /** Rewrites calls such as {@code .on("raft", 3)} in a source file to name the course's base. */
-  public String sourceInCourse(String source) {
+  public String adaptSourceToCourse(String source) {
     String callFormat = ".on(\"%s\",";
     return LabLoader.declaredBase(declaration)
         .map(callFormat::formatted)
         .map(
             declaredCall ->
                 source.replace(
-                    declaredCall, callFormat.formatted(ConsensusProtocol.below(this).name())))
+                    declaredCall, callFormat.formatted(ConsensusProtocol.baseOf(this).name())))
         .orElse(source);
   }
 
   // ---- Finding solutions ----
 
   /** The folder in which the student writes this lab's classes. */
-  public Path students(Path root) {
-    return root.resolve(SolutionFinder.SKELETON_SOURCES).resolve(kit.origin());
+  public Path studentFolder(Path root) {
+    return root.resolve(SolutionFinder.SKELETON_SOURCES).resolve(kit.apiLab());
   }
 
   /** The package of the student's own classes. */
   public String studentPackage() {
-    return "paxoslab.student." + kit.origin();
+    return "paxoslab.student." + kit.apiLab();
   }
 
   /** The reference solution, moved into the package of the student's files. */
-  public Sources referenceAsStudents(Path root) {
+  public Sources referenceInStudentPackage(Path root) {
     Sources reference = sources(REFERENCE, root);
     Map<String, String> files = new TreeMap<>();
     reference
@@ -270,7 +271,7 @@ public record InstalledLab(
   }
 
   /** The folder of the seeded bugs, each of which patches the reference solution. */
-  public Path faults() {
+  public Path seededBugFolder() {
     return folder.resolve("faults");
   }
 
@@ -281,7 +282,7 @@ public record InstalledLab(
    * @throws SolutionException if there is none, or it is rejected
    */
   public Sources sources(String spec, Path root) {
-    Sources service = withoutPeers(spec, root);
+    Sources service = sourcesWithoutBase(spec, root);
     if (!kit.needsPeers()) {
       return service;
     }
@@ -290,11 +291,11 @@ public record InstalledLab(
       return service.on(referenceBase.get(), false);
     }
     boolean inSameSubmission = !List.of("skeleton", REFERENCE).contains(spec);
-    if (below != null) {
-      return service.on(below.asCarrier(spec, root), inSameSubmission);
+    if (baseLab != null) {
+      return service.on(baseLab.sourcesAsBase(spec, root), inSameSubmission);
     }
     try {
-      return service.on(SolutionFinder.sources(peers(spec, root), root), inSameSubmission);
+      return service.on(SolutionFinder.sources(paxosSpec(spec, root), root), inSameSubmission);
     } catch (SolutionException e) {
       throw new SolutionException(
           "lab %s builds on the Paxos of part A: %s".formatted(name, e.getMessage()));
@@ -302,27 +303,27 @@ public record InstalledLab(
   }
 
   /** Compiles the consensus protocol that replicates this lab's servers: Paxos or another lab. */
-  public Solution carrier(String spec, Path root) {
-    if (below == null) {
-      return SolutionFinder.find(peers(spec, root), root);
-    } else if (spec.equals(REFERENCE) && !Files.isDirectory(below.folder.resolve(REFERENCE))) {
-      return ReferencePeers.of(below.kit, ConsensusProtocol.below(this).title(), root);
+  public Solution compileBase(String spec, Path root) {
+    if (baseLab == null) {
+      return SolutionFinder.find(paxosSpec(spec, root), root);
+    } else if (spec.equals(REFERENCE) && !Files.isDirectory(baseLab.folder.resolve(REFERENCE))) {
+      return ReferencePeers.loadLab(baseLab.kit, ConsensusProtocol.baseOf(this).title(), root);
     }
-    return SolutionFinder.compile(below.asCarrier(spec, root), root);
+    return SolutionFinder.compile(baseLab.sourcesAsBase(spec, root), root);
   }
 
   /**
    * Returns the spec of the Paxos solution to use as the base. Paxos has a second reference
    * solution that survives crashes, which is needed if servers may restart.
    */
-  public String peers(String spec, Path root) {
+  public String paxosSpec(String spec, Path root) {
     boolean needsDurableReference =
-        spec.equals(REFERENCE) && !durable().isEmpty() && SolutionFinder.hasDurable(root);
+        spec.equals(REFERENCE) && !durableServers().isEmpty() && SolutionFinder.hasDurable(root);
     return needsDurableReference ? SolutionFinder.DURABLE : spec;
   }
 
   /** The names of the server classes whose base must survive crashes. */
-  public Set<String> durable() {
+  public Set<String> durableServers() {
     return declaration.servers().stream()
         .filter(Role::durable)
         .map(Role::className)
@@ -330,29 +331,30 @@ public record InstalledLab(
   }
 
   /** As {@link #sources}, but without the sources of the base. */
-  public Sources withoutPeers(String spec, Path root) {
-    Path studentFolder = students(root);
+  public Sources sourcesWithoutBase(String spec, Path root) {
+    Path studentFolder = studentFolder(root);
     return switch (spec) {
       case "skeleton" ->
           Files.isDirectory(studentFolder)
               ? SolutionFinder.read(spec, studentFolder, studentPackage(), kit)
-              : SolutionFinder.read(spec, origin().resolve(STUB), kit.origin() + "." + STUB, kit);
+              : SolutionFinder.read(
+                  spec, originFolder().resolve(STUB), kit.apiLab() + "." + STUB, kit);
       case "reference" -> readReference(folder);
       default -> SolutionFinder.read(spec, Path.of(spec), studentPackage(), kit);
     };
   }
 
   /** The folder of this lab's origin, which holds the stubs and the API. */
-  public Path origin() {
-    return folder.resolveSibling(kit.origin());
+  public Path originFolder() {
+    return folder.resolveSibling(kit.apiLab());
   }
 
   /** Reads a lab's reference solution. A continuing lab's files replace those of its origin. */
   private Sources readReference(Path labFolder) {
-    String originPackage = kit.origin() + "." + REFERENCE;
+    String originPackage = kit.apiLab() + "." + REFERENCE;
     Sources originSources =
-        SolutionFinder.read(REFERENCE, origin().resolve(REFERENCE), originPackage, kit);
-    return labFolder.equals(origin())
+        SolutionFinder.read(REFERENCE, originFolder().resolve(REFERENCE), originPackage, kit);
+    return labFolder.equals(originFolder())
         ? originSources
         : originSources.continuedIn(
             labFolder.resolve(REFERENCE), labFolder.getFileName() + "." + REFERENCE);
@@ -362,9 +364,9 @@ public record InstalledLab(
    * This lab's solution as a base for other labs. The reference solution comes from the last lab
    * that continues this one.
    */
-  public Sources asCarrier(String spec, Path root) {
+  public Sources sourcesAsBase(String spec, Path root) {
     return spec.equals(REFERENCE)
-        ? readReference(Continuation.furthest(folder))
+        ? readReference(Continuation.lastLabFolder(folder))
         : sources(spec, root);
   }
 }

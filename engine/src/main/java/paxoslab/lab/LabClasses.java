@@ -30,17 +30,17 @@ public final class LabClasses {
       throw new SolutionException(
           displayPath() + " has no Java file; ./lab new NAME writes a whole lab");
     }
-    Path origin = Continuation.of(folder).map(Continuation::base).orElse(folder);
+    Path origin = Continuation.read(folder).map(Continuation::earlierLab).orElse(folder);
     folders = Stream.of(folder, origin).distinct().toList();
     sources = folders.stream().flatMap(labFolder -> LabLoader.sources(labFolder).stream()).toList();
     jars =
         folders.stream()
-            .map(labFolder -> labFolder.resolve(HarnessCompiler.COMPILED))
+            .map(labFolder -> labFolder.resolve(HarnessCompiler.COMPILED_JAR))
             .filter(Files::exists)
             .toList();
-    Map<String, String> texts = LabLoader.texts(folder, sources);
+    Map<String, String> texts = LabLoader.readSources(folder, sources);
     for (Path jar : jars) {
-      texts.put(LabLoader.relative(folder, jar), Digest.ofBytes(ClassFiles.inJar(jar)));
+      texts.put(LabLoader.relativePath(folder, jar), Digest.ofBytes(ClassFiles.inJar(jar)));
     }
     digest = Digest.ofTexts(texts);
   }
@@ -66,7 +66,7 @@ public final class LabClasses {
   }
 
   Optional<Map<String, byte[]>> packaged() {
-    return CompileCache.packaged(fileName(), digest);
+    return CompileCache.loadPackaged(fileName(), digest);
   }
 
   /** Class bytes by binary name. Nothing is cached unless the folder {@code cache} exists. */
@@ -75,15 +75,15 @@ public final class LabClasses {
   }
 
   private Map<String, byte[]> readCacheOrCompile(Path cache) {
-    return CompileCache.classes(
+    return CompileCache.loadOrCompile(
         cache.resolve(fileName()),
-        CompileCache.harness() + " " + digest,
-        () -> CompileCache.shared(() -> digest, this::compile));
+        CompileCache.buildId() + " " + digest,
+        () -> CompileCache.loadSharedOrCompile(() -> digest, this::compile));
   }
 
   private Map<String, byte[]> compile() {
     Map<String, byte[]> classes = HarnessCompiler.compile(displayPath(), folders, sources);
-    classes.replaceAll((type, bytes) -> RecordMethods.writtenOut(bytes));
+    classes.replaceAll((type, bytes) -> RecordMethods.rewrite(bytes));
     return classes;
   }
 

@@ -24,7 +24,7 @@ import paxoslab.lab.HarnessCompiler.Loader;
 import paxoslab.solution.LabKit;
 import paxoslab.solution.SolutionException;
 import paxoslab.solution.SolutionRole;
-import paxoslab.wire.Words;
+import paxoslab.wire.RecordLabels;
 
 /**
  * Turns a lab's folder into an {@link InstalledLab}. It compiles the sources, instantiates the one
@@ -59,13 +59,13 @@ final class LabLoader {
     String name = folder.getFileName().toString();
     String displayPath = Labs.FOLDER + "/" + name;
     // A lab that continues an earlier one is compiled with it, and uses its declaration and API.
-    Path origin = Continuation.of(folder).map(Continuation::base).orElse(folder);
+    Path origin = Continuation.read(folder).map(Continuation::earlierLab).orElse(folder);
     Map<String, byte[]> compiled = new LabClasses(folder).get(cache);
     Loader loader = new Loader(compiled);
-    Lab lab = declaration(displayPath, loader.all());
+    Lab lab = instantiateLab(displayPath, loader.loadAll());
     // The tests of a lab that this one continues don't belong to it.
     List<Class<?>> classes =
-        loader.all().stream()
+        loader.loadAll().stream()
             .filter(type -> origin.equals(folder) || type.getName().startsWith(name + "."))
             .toList();
     requireNonNullResults(displayPath, lab);
@@ -78,10 +78,10 @@ final class LabLoader {
             : loadBase(displayPath, folder.resolveSibling(baseName), cache);
     if (baseLab != null) {
       loader.add(baseLab.kit().api());
-      kit = kit.on(baseLab.kit());
+      kit = kit.builtOn(baseLab.kit());
     }
     Model model = new LabModel(displayPath, lab.model(), lab.client().type());
-    DeclaredLaws.check(displayPath, lab);
+    LawValidator.check(displayPath, lab);
     registerLabels(displayPath, lab);
     return new InstalledLab(
         name,
@@ -143,10 +143,16 @@ final class LabLoader {
 
   /** Validates the lab's message labels, and registers them for reports and diagrams. */
   static void registerLabels(String displayPath, Lab lab) {
-    Sentences.check(displayPath, lab);
-    lab.words().forEach((type, label) -> Words.keys(type).forEach(key -> Words.add(key, label)));
+    LabelTemplates.check(displayPath, lab);
+    lab.words()
+        .forEach(
+            (type, label) ->
+                RecordLabels.keys(type).forEach(key -> RecordLabels.register(key, label)));
     lab.reportWords()
-        .forEach((type, label) -> Words.keys(type).forEach(key -> Words.addForReports(key, label)));
+        .forEach(
+            (type, label) ->
+                RecordLabels.keys(type)
+                    .forEach(key -> RecordLabels.registerForReports(key, label)));
   }
 
   /** Lists the Java files of the lab itself. */
@@ -200,11 +206,11 @@ final class LabLoader {
   }
 
   /** Reads source files, and returns their contents by their paths relative to the folder. */
-  static Map<String, String> texts(Path folder, List<Path> sources) {
+  static Map<String, String> readSources(Path folder, List<Path> sources) {
     Map<String, String> texts = new TreeMap<>();
     for (Path source : sources) {
       try {
-        texts.put(relative(folder, source), Files.readString(source));
+        texts.put(relativePath(folder, source), Files.readString(source));
       } catch (CharacterCodingException e) {
         throw new SolutionException(source + " is not UTF-8; save it as UTF-8");
       } catch (IOException e) {
@@ -215,12 +221,12 @@ final class LabLoader {
   }
 
   /** A file's path from a folder, the same on every system. */
-  static String relative(Path folder, Path file) {
+  static String relativePath(Path folder, Path file) {
     return folder.relativize(file).toString().replace(File.separatorChar, '/');
   }
 
   /** Creates an instance of the one class that implements {@link Lab}. */
-  static Lab declaration(String displayPath, List<Class<?>> classes) {
+  static Lab instantiateLab(String displayPath, List<Class<?>> classes) {
     List<Class<?>> labs =
         classes.stream()
             .filter(type -> Lab.class.isAssignableFrom(type))
@@ -257,15 +263,15 @@ final class LabLoader {
 
   /** Checks that each method of a server's interface is a handler whose messages can be sent. */
   private static void requireHandlers(String displayPath, Class<?> type) {
-    MessageTypes messages = new MessageTypes(displayPath);
+    MessageTypeValidator messages = new MessageTypeValidator(displayPath);
     for (Method method : type.getMethods()) {
       if (!isHandler(method)) {
         throw new SolutionException(
             "%s: %s.%s is no handler; it needs one parameter, a Request<REPLY>, and returns REPLY"
                 .formatted(displayPath, type.getSimpleName(), method.getName()));
       }
-      messages.require(method.getParameterTypes()[0]);
-      messages.require(method.getReturnType());
+      messages.requireSendable(method.getParameterTypes()[0]);
+      messages.requireSendable(method.getReturnType());
     }
   }
 

@@ -27,14 +27,14 @@ record LabOutline(Lab declaration, Model model) {
    */
   static LabOutline load(Path folder, Path cache) {
     String displayPath = Labs.FOLDER + "/" + folder.getFileName();
-    Path origin = Continuation.of(folder).map(Continuation::base).orElse(folder);
+    Path origin = Continuation.read(folder).map(Continuation::earlierLab).orElse(folder);
     LabClasses wholeLab = new LabClasses(folder);
     Map<String, byte[]> outline =
         wholeLab.lacksSources()
             ? wholeLab.get(cache)
             : wholeLab.packaged().orElseGet(() -> compile(displayPath, origin, folder, cache));
     Loader loader = new OnDemandLoader(outline, () -> wholeLab.get(cache));
-    Lab lab = LabLoader.declaration(displayPath, loader.all());
+    Lab lab = LabLoader.instantiateLab(displayPath, loader.loadAll());
     LabLoader.registerLabels(displayPath, lab);
     return new LabOutline(lab, new LabModel(displayPath, lab.model(), lab.client().type()));
   }
@@ -46,22 +46,22 @@ record LabOutline(Lab declaration, Model model) {
             .distinct()
             .flatMap(labFolder -> LabLoader.sources(labFolder).stream())
             .toList();
-    Map<String, String> texts = LabLoader.texts(folder, sources);
+    Map<String, String> texts = LabLoader.readSources(folder, sources);
     List<Path> needed =
         sources.stream()
             .filter(
                 file ->
                     file.startsWith(origin.resolve(InstalledLab.API))
                         || IMPLEMENTS_LAB
-                            .matcher(texts.getOrDefault(LabLoader.relative(folder, file), ""))
+                            .matcher(texts.getOrDefault(LabLoader.relativePath(folder, file), ""))
                             .find())
             .toList();
     String digest = "outline-" + Digest.ofTexts(texts);
-    return CompileCache.classes(
+    return CompileCache.loadOrCompile(
         cache.resolve("compiled-outline-" + folder.getFileName()),
-        CompileCache.harness() + " " + digest,
+        CompileCache.buildId() + " " + digest,
         () ->
-            CompileCache.shared(
+            CompileCache.loadSharedOrCompile(
                 () -> digest, () -> HarnessCompiler.compileOnly(displayPath, folder, needed)));
   }
 

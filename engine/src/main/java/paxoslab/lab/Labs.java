@@ -118,21 +118,21 @@ public final class Labs {
    * Whether a course runs a lab's servers on the reference of their base, because its students
    * don't implement that protocol.
    */
-  public static boolean runsOnStaffs(@Nullable InstalledLab lab, Path courseFile) {
+  public static boolean runsOnReferenceBase(@Nullable InstalledLab lab, Path courseFile) {
     return (lab == null || lab.kit().needsPeers())
-        && ConsensusChoice.usesReference(courseFile, ConsensusProtocol.below(lab));
+        && ConsensusChoice.usesReference(courseFile, ConsensusProtocol.baseOf(lab));
   }
 
   /** The protocols whose reference a course gives to students. */
-  public static List<ConsensusProtocol> handedOut(Path courseFile, Path root) {
+  public static List<ConsensusProtocol> handedOutProtocols(Path courseFile, Path root) {
     return ConsensusProtocol.all(root).stream()
         .filter(protocol -> ConsensusChoice.handsOut(courseFile, protocol))
         .toList();
   }
 
   /** Whether a course gives students the reference solution of a lab's base. */
-  public static boolean handsOutStaffs(@Nullable InstalledLab lab, Path courseFile) {
-    return ConsensusChoice.handsOut(courseFile, ConsensusProtocol.below(lab));
+  public static boolean handsOutReferenceBase(@Nullable InstalledLab lab, Path courseFile) {
+    return ConsensusChoice.handsOut(courseFile, ConsensusProtocol.baseOf(lab));
   }
 
   /**
@@ -152,27 +152,29 @@ public final class Labs {
 
   /**
    * Returns placeholder sources that stand for the precompiled reference solution of a lab's base.
-   * The result is empty unless the project has that jar, and its course {@linkplain #runsOnStaffs
-   * runs the lab on it}.
+   * The result is empty unless the project has that jar, and its course {@linkplain
+   * #runsOnReferenceBase runs the lab on it}.
    */
   static Optional<Sources> referenceBase(@Nullable InstalledLab lab, Path root) {
-    LabKit baseKit = lab == null || lab.below() == null ? LabKit.PAXOS : lab.below().kit();
-    return ReferencePeers.standIn(baseKit, root)
-        .filter(referenceBase -> runsOnStaffs(lab, root.resolve(ConsensusChoice.FILE)));
+    LabKit baseKit = lab == null || lab.baseLab() == null ? LabKit.PAXOS : lab.baseLab().kit();
+    return ReferencePeers.placeholderSources(baseKit, root)
+        .filter(referenceBase -> runsOnReferenceBase(lab, root.resolve(ConsensusChoice.FILE)));
   }
 
-  /** As {@link #use(String, Path)}, for the lab and the base that a recorded run's header names. */
-  public static void use(Header run, Path root) {
+  /**
+   * As {@link #tryLoad(String, Path)}, for the lab and the base that a recorded run's header names.
+   */
+  public static void tryLoad(Header run, Path root) {
     try {
       find(run, root);
     } catch (RuntimeException e) {
       // The project may lack that base, and still have the lab's own labels.
-      use(run.lab(), root);
+      tryLoad(run.lab(), root);
     }
   }
 
   /** Loads a lab if possible, so that reports and diagrams of its runs use its labels. */
-  public static void use(String name, Path root) {
+  public static void tryLoad(String name, Path root) {
     try {
       find(name, root);
     } catch (RuntimeException e) {
@@ -181,19 +183,19 @@ public final class Labs {
   }
 
   /**
-   * Like {@link #use(Header, Path)}, but loads only what is needed to show the run, which is
+   * Like {@link #tryLoad(Header, Path)}, but loads only what is needed to show the run, which is
    * faster.
    */
-  public static void useToShow(Header run, Path root) {
+  public static void tryLoadForDisplay(Header run, Path root) {
     String baseName = run.params().getOrDefault(Header.ON, "");
     for (String name : List.of(run.lab(), baseName)) {
       Path folder = folders(root).get(name);
       if (folder != null && findLoaded(name).isEmpty()) {
         try {
-          OUTLINES.computeIfAbsent(name, any -> LabOutline.load(folder, OutputFolder.of(root)));
+          OUTLINES.computeIfAbsent(name, any -> LabOutline.load(folder, OutputFolder.locate(root)));
         } catch (RuntimeException e) {
           // The lab may be laid out so that only all of its sources compile together.
-          use(run, root);
+          tryLoad(run, root);
         }
       }
     }
@@ -221,7 +223,7 @@ public final class Labs {
   /** Finds a lab that has been loaded completely, by itself or as the base of another. */
   private static Optional<InstalledLab> findLoaded(String name) {
     for (InstalledLab lab : LOADED.values()) {
-      InstalledLab base = lab.below();
+      InstalledLab base = lab.baseLab();
       if (lab.name().equals(name)) {
         return Optional.of(lab);
       } else if (base != null && base.name().equals(name)) {
@@ -237,14 +239,14 @@ public final class Labs {
    * @throws SolutionException if there is none, or it can't be used
    */
   public static InstalledLab find(String name, Path root) {
-    return find(name, root, ConsensusChoice.in(courseFile(root), name, root));
+    return find(name, root, ConsensusChoice.read(courseFile(root), name, root));
   }
 
   /** As {@link #find(String, Path)}, with the base from this course file, if that offers one. */
   public static InstalledLab find(String name, Path root, Path course) {
-    ConsensusChoice bases = ConsensusChoice.in(course, name, root);
+    ConsensusChoice bases = ConsensusChoice.read(course, name, root);
     if (bases.equals(ConsensusChoice.NONE)) {
-      bases = ConsensusChoice.in(root.resolve(ConsensusChoice.FILE), name, root);
+      bases = ConsensusChoice.read(root.resolve(ConsensusChoice.FILE), name, root);
     }
     return find(name, root, bases);
   }
@@ -263,6 +265,7 @@ public final class Labs {
   private static InstalledLab find(String name, Path root, ConsensusChoice bases) {
     Path folder = folder(name, root);
     return LOADED.computeIfAbsent(
-        new CacheKey(folder, bases), key -> LabLoader.load(folder, OutputFolder.of(root), bases));
+        new CacheKey(folder, bases),
+        key -> LabLoader.load(folder, OutputFolder.locate(root), bases));
   }
 }

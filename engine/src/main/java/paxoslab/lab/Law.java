@@ -63,22 +63,22 @@ public final class Law {
    * A check, and the kind of event and type of request that trigger it.
    *
    * @param skipsRepeats true if it is skipped when a node repeats a request
-   * @param ofRequest the check if it takes only a request or a written record; else null
-   * @param ofAnswer the check if it also takes a reply; else null
+   * @param requestCheck the check if it takes only a request or a written record; else null
+   * @param replyCheck the check if it also takes a reply; else null
    */
   record Clause(
-      Class<? extends TraceEvent> when,
-      Class<?> type,
+      Class<? extends TraceEvent> eventType,
+      Class<?> recordType,
       boolean skipsRepeats,
-      @Nullable OfRequest<?> ofRequest,
-      @Nullable OfAnswer<?, ?> ofAnswer) {
+      @Nullable OfRequest<?> requestCheck,
+      @Nullable OfAnswer<?, ?> replyCheck) {
     /** Checks a request of this clause's type. The reply is null unless one is sent or arrives. */
     @SuppressWarnings("unchecked") // A lab's servers reply to a Request<A> with an A.
-    void judge(Moment now, Object request, @Nullable Object reply) {
-      if (ofRequest != null) {
-        ((OfRequest<Object>) ofRequest).judge(now, request);
+    void check(Moment now, Object request, @Nullable Object reply) {
+      if (requestCheck != null) {
+        ((OfRequest<Object>) requestCheck).judge(now, request);
       } else {
-        ((OfAnswer<Object, Object>) requireNonNull(ofAnswer))
+        ((OfAnswer<Object, Object>) requireNonNull(replyCheck))
             .judge(now, request, requireNonNull(reply));
       }
     }
@@ -86,15 +86,15 @@ public final class Law {
 
   // The registered checks. Clauses check messages and disk writes.
   final List<Clause> clauses = new ArrayList<>();
-  final List<Consumer<Moment>> restarts = new ArrayList<>();
-  final List<Consumer<Moment>> stalls = new ArrayList<>();
-  final List<Function<String, Optional<RejectionContext>>> contexts = new ArrayList<>();
+  final List<Consumer<Moment>> restartChecks = new ArrayList<>();
+  final List<Consumer<Moment>> stallChecks = new ArrayList<>();
+  final List<Function<String, Optional<RejectionContext>>> rejectionDescribers = new ArrayList<>();
 
   /** The invariant's id, severity and texts, as reports show them. */
   private RuleEntry rule;
 
   // The facts for the diagram of a violation. The methods that set them explain them.
-  final List<String> shown = new ArrayList<>();
+  final List<String> shownFields = new ArrayList<>();
   boolean declaresFacts;
   boolean countsVotes;
   boolean aboutDuplicates;
@@ -135,7 +135,7 @@ public final class Law {
 
   /** Names the message fields whose values the diagram of a violation should show. */
   public Law shows(String... fields) {
-    shown.addAll(List.of(fields));
+    shownFields.addAll(List.of(fields));
     return this;
   }
 
@@ -226,19 +226,20 @@ public final class Law {
       Function<? super R, Q> convertRequest,
       BiFunction<? super R, ? super B, A> convertReply) {
     for (Clause clause : List.copyOf(clauses)) {
-      if (clause.type() != type) {
+      if (clause.recordType() != type) {
         continue;
       }
-      if (clause.ofRequest() != null) {
+      if (clause.requestCheck() != null) {
         OfRequest<R> adapted =
-            (now, request) -> clause.judge(now, convertRequest.apply(request), /* reply= */ null);
-        clauses.add(new Clause(clause.when(), otherType, clause.skipsRepeats(), adapted, null));
+            (now, request) -> clause.check(now, convertRequest.apply(request), /* reply= */ null);
+        clauses.add(
+            new Clause(clause.eventType(), otherType, clause.skipsRepeats(), adapted, null));
       } else {
         OfAnswer<R, B> adapted =
             (now, request, reply) ->
-                clause.judge(
+                clause.check(
                     now, convertRequest.apply(request), convertReply.apply(request, reply));
-        addClause(clause.when(), otherType, adapted);
+        addClause(clause.eventType(), otherType, adapted);
       }
     }
     return this;
@@ -259,7 +260,7 @@ public final class Law {
 
   /** Adds a check for when a server restarts from its disk after a crash. */
   public Law restarts(Consumer<Moment> check) {
-    restarts.add(check);
+    restartChecks.add(check);
     return this;
   }
 
@@ -275,7 +276,7 @@ public final class Law {
    * partial credit.
    */
   public Law stalls(Consumer<Moment> check) {
-    stalls.add(check);
+    stallChecks.add(check);
     return this;
   }
 
@@ -285,7 +286,7 @@ public final class Law {
    * neither the violated rule nor the points.
    */
   public Law describesRejections(Function<String, Optional<RejectionContext>> context) {
-    contexts.add(context);
+    rejectionDescribers.add(context);
     return this;
   }
 
@@ -300,7 +301,7 @@ public final class Law {
   }
 
   /** Returns the rule with this question for the student, or unchanged if the question is null. */
-  RuleEntry asking(@Nullable String question) {
+  RuleEntry ruleWithQuestion(@Nullable String question) {
     return question == null ? rule : new Law(rule).asks(question).rule;
   }
 

@@ -32,7 +32,7 @@ record LawViolations(Header header, RunIndex index) {
    * Captures the evidence now. The returned supplier adds the facts, which is costly and is needed
    * only if the violation is reported.
    */
-  Supplier<Finding> of(Law law, Moment violating, String sentence, List<Moment> others) {
+  Supplier<Finding> prepare(Law law, Moment violating, String sentence, List<Moment> others) {
     TraceEvent violatingEvent = violating.event();
     List<Integer> evidence =
         Stream.concat(others.stream(), Stream.of(violating))
@@ -48,7 +48,7 @@ record LawViolations(Header header, RunIndex index) {
     Finding plain =
         Finding.of(law.rule(), text)
             .at(violatingEvent.id(), violatingEvent.peer())
-            .by(law.asking(violating.question));
+            .by(law.ruleWithQuestion(violating.question));
     // If only other moments have steps, withSteps makes the sentence the violating event's step.
     Finding described =
         violating.asStep().isPresent() || steps.isEmpty()
@@ -70,8 +70,8 @@ record LawViolations(Header header, RunIndex index) {
     List<Moment> proof = Stream.concat(Stream.of(violating), others.stream()).toList();
     Finding adapted =
         law.declaresFacts
-            ? TextOnlyFindings.summarized(finding, header, index)
-            : TextOnlyFindings.adapt(finding, header, index);
+            ? TextOnlyFindings.inferSummary(finding, header, index)
+            : TextOnlyFindings.inferFactsAndSummary(finding, header, index);
     return adapted.with(facts(law, proof, adapted.facts()));
   }
 
@@ -79,14 +79,14 @@ record LawViolations(Header header, RunIndex index) {
   private Facts facts(Law law, List<Moment> proof, Facts guessed) {
     Set<String> commands = new LinkedHashSet<>();
     Set<String> fields = new LinkedHashSet<>(guessed.fields());
-    fields.addAll(law.shown);
+    fields.addAll(law.shownFields);
     String bug = null;
     int entry = 0;
     for (Moment moment : proof) {
       commands.addAll(moment.commands);
-      fields.addAll(moment.shown);
+      fields.addAll(moment.shownFields);
       bug = bug != null ? bug : moment.bug;
-      entry = entry > 0 ? entry : moment.entry;
+      entry = entry > 0 ? entry : moment.logIndex;
     }
     commands.addAll(guessed.values());
     commands.removeIf(text -> Objects.toString(text, "").isEmpty()); // A solution may send null.
@@ -107,7 +107,7 @@ record LawViolations(Header header, RunIndex index) {
     boolean hasSteps = proof.stream().anyMatch(moment -> moment.asStep().isPresent());
     Set<String> names = new HashSet<>(Set.of(proof.get(0).node()));
     for (Moment moment : proof) {
-      names.addAll(moment.named);
+      names.addAll(moment.involvedNodes);
       if (!hasSteps) {
         names.addAll(List.of(moment.node(), moment.other()));
       }
@@ -125,13 +125,13 @@ record LawViolations(Header header, RunIndex index) {
 
   /** An event's source line. An unanswered request gets the line of the last reply to its type. */
   private @Nullable String line(TraceEvent event) {
-    String ownLine = index.answer(event.id()).map(Reply::at).orElse(event.at());
+    String ownLine = index.replyToDelivery(event.id()).map(Reply::at).orElse(event.at());
     if (ownLine != null || !(event instanceof Deliver)) {
       return ownLine;
     }
     String kind = Messages.name(request(event).msg());
     return index
-        .before(event.id(), Reply.class)
+        .eventsBefore(event.id(), Reply.class)
         .filter(reply -> reply.peer() == event.peer())
         .filter(reply -> Messages.name(request(reply).msg()).equals(kind))
         .reduce((earlier, later) -> later)

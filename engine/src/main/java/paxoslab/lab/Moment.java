@@ -56,10 +56,10 @@ public final class Moment {
   private Finding.Clue clue = Finding.Clue.NONE;
   @Nullable String question;
   @Nullable String bug;
-  List<String> shown = List.of();
+  List<String> shownFields = List.of();
   List<String> commands = List.of();
-  int entry;
-  List<String> named = List.of();
+  int logIndex;
+  List<String> involvedNodes = List.of();
 
   Moment(Law law, Context context) {
     this.law = law;
@@ -174,14 +174,14 @@ public final class Moment {
   /** This moment with further fields for the diagram, as in {@link Law#shows}. */
   public Moment shows(String... fields) {
     Moment copy = copy();
-    copy.shown = List.of(fields);
+    copy.shownFields = List.of(fields);
     return copy;
   }
 
   /** Returns this moment with the log index that the diagram of its proof highlights. */
   public Moment entry(int index) {
     Moment copy = copy();
-    copy.entry = index;
+    copy.logIndex = index;
     return copy;
   }
 
@@ -198,7 +198,7 @@ public final class Moment {
   /** Returns this moment with nodes that the diagram must keep, although no step involves them. */
   public Moment involves(String... nodes) {
     Moment copy = copy();
-    copy.named = Arrays.asList(nodes);
+    copy.involvedNodes = Arrays.asList(nodes);
     return copy;
   }
 
@@ -220,10 +220,10 @@ public final class Moment {
     copy.clue = clue;
     copy.question = question;
     copy.bug = bug;
-    copy.shown = shown;
+    copy.shownFields = shownFields;
     copy.commands = commands;
-    copy.entry = entry;
-    copy.named = named;
+    copy.logIndex = logIndex;
+    copy.involvedNodes = involvedNodes;
     return copy;
   }
 
@@ -250,7 +250,7 @@ public final class Moment {
    * message between servers.
    */
   public String operation() {
-    return context.checks.candidateCauses.words(context.event);
+    return context.checks.candidateCauses.describeOperation(context.event);
   }
 
   /** The method name of the {@link #operation}, such as {@code get}; "" between servers. */
@@ -394,12 +394,12 @@ public final class Moment {
 
   /** As {@link #breaks(String, Moment, Moment...)}, with any number of other moments. */
   public void breaks(String sentence, Collection<Moment> others) {
-    context.checks.broken(law, this, sentence, List.copyOf(others));
+    context.checks.reportViolation(law, this, sentence, List.copyOf(others));
   }
 
   /** Reports that this message violates the invariant on its own, without other evidence. */
   public void breaksByItself(String sentence) {
-    context.checks.broken(law, this, sentence, List.of());
+    context.checks.reportViolation(law, this, sentence, List.of());
   }
 
   /**

@@ -85,14 +85,14 @@ final class NodeStates {
 
   /** Implements {@link Moment#onDisk}. */
   <R extends Record> List<R> recordsOnDisk(int node, Class<R> type) {
-    return disks.of(node, type).stream().map(decoder::record).map(type::cast).toList();
+    return disks.recordsOnDisk(node, type).stream().map(decoder::toRecord).map(type::cast).toList();
   }
 
   /** Returns the records of a type that a write adds to its node's disk. */
   List<Object> recordsAddedBy(Disk write, Class<?> type) {
     List<Object> records = new ArrayList<>();
-    for (Value.Struct record : disks.added(write, type)) {
-      records.add(decoder.record(record));
+    for (Value.Struct record : disks.addedBy(write, type)) {
+      records.add(decoder.toRecord(record));
     }
     return records;
   }

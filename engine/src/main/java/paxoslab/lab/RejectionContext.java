@@ -29,7 +29,7 @@ public record RejectionContext(String text, List<Moment> evidence) {
    * If a violation says that servers rejected or ignored an operation, adds the first context that
    * an invariant offers.
    */
-  static Finding addedTo(Finding finding, List<Law> laws, Header header, List<TraceEvent> run) {
+  static Finding addTo(Finding finding, List<Law> laws, Header header, List<TraceEvent> run) {
     // After a warning the run continued, so its end says nothing about that operation.
     if (finding.severity() == Severity.ADVICE
         || finding.kind() != Finding.Kind.PROGRESS
@@ -37,25 +37,25 @@ public record RejectionContext(String text, List<Moment> evidence) {
       return finding;
     }
     Optional<String> client =
-        RunIndex.all(run, TraceEvent.Call.class)
+        RunIndex.eventsOfType(run, TraceEvent.Call.class)
             .filter(call -> finding.evidence().contains(call.id()))
             .findFirst()
             .map(call -> header.nodes().get(call.peer()).name());
     return laws.stream()
-        .flatMap(law -> law.contexts.stream())
+        .flatMap(law -> law.rejectionDescribers.stream())
         .flatMap(context -> client.flatMap(context).stream())
         .findFirst()
-        .map(context -> context.addedTo(finding))
+        .map(context -> context.addTo(finding))
         .orElse(finding);
   }
 
-  private Finding addedTo(Finding finding) {
+  private Finding addTo(Finding finding) {
     List<Integer> proof =
         Stream.concat(
                 finding.evidence().stream(), evidence.stream().map(moment -> moment.event().id()))
             .sorted()
             .distinct()
             .toList();
-    return finding.followedBy(Sentence.of(text).words()).shownBy(proof, finding.where());
+    return finding.followedBy(Sentence.of(text).text()).shownBy(proof, finding.where());
   }
 }

@@ -32,7 +32,7 @@ public final class BugKey {
    * own expectation by its text. Memory can run out at any line, and any request can be the one
    * that reuses an opId.
    */
-  public static List<String> of(Finding finding) {
+  public static List<String> compute(Finding finding) {
     if (Cause.MEMORY_FILLED.id().equals(finding.cause())
         || Cause.NUMBER_REUSED.id().equals(finding.cause())
         || Cause.ANSWERED_EARLY.id().equals(finding.cause())) {

@@ -32,7 +32,7 @@ final class BusiestNode {
   }
 
   /** The node with the most actions in these events; node 0 if there are none. */
-  static BusiestNode in(List<TraceEvent> events) {
+  static BusiestNode find(List<TraceEvent> events) {
     Map<Integer, BusiestNode> nodes = new TreeMap<>();
     for (TraceEvent event : events) {
       if (event instanceof Send send) {
@@ -54,8 +54,8 @@ final class BusiestNode {
   }
 
   /** Counts the same node's actions in other events. */
-  BusiestNode over(List<TraceEvent> events) {
-    return in(events.stream().filter(event -> event.peer() == node).toList());
+  BusiestNode recountIn(List<TraceEvent> events) {
+    return find(events.stream().filter(event -> event.peer() == node).toList());
   }
 
   private int actions() {
@@ -63,18 +63,18 @@ final class BusiestNode {
   }
 
   /** True if the dominant action is sending, and false if it is waking from timers. */
-  boolean sends() {
+  boolean mostlySends() {
     return MAX_TIMERS_PER_SEND * sendCount >= timerCount;
   }
 
   /**
    * The id of the latest event of the dominant action, or the given id if the node had no action.
    */
-  int latestOr(int event) {
+  int latestActionOr(int event) {
     if (actions() == 0) {
       return event;
     }
-    return sends() ? lastSend : lastTimer;
+    return mostlySends() ? lastSend : lastTimer;
   }
 
   /**
@@ -82,8 +82,8 @@ final class BusiestNode {
    *
    * @param waiting the node's waiting tasks; a timer has no line, but the sleep that set it does
    */
-  @Nullable String at(List<WaitingTask> waiting) {
-    return sends()
+  @Nullable String latestActionLine(List<WaitingTask> waiting) {
+    return mostlySends()
         ? lastSendLine
         : waiting.stream()
             .filter(task -> !task.plain() && task.at() != null)
@@ -93,8 +93,8 @@ final class BusiestNode {
   }
 
   /** The repeated action, as a clause. */
-  String action(String name) {
-    return sends()
+  String describeAction(String name) {
+    return mostlySends()
         ? String.format(Locale.ROOT, "%s sent %,d requests", name, sendCount)
         : String.format(Locale.ROOT, "%s's timers fired %,d times", name, timerCount);
   }
@@ -102,6 +102,7 @@ final class BusiestNode {
   /** The violation's sentence. */
   String text(String name, int events, long micros) {
     String template = "%s, and the simulator ended the run at its limit, after %,d events in %s";
-    return String.format(Locale.ROOT, template, action(name), events, VirtualTime.of(micros));
+    return String.format(
+        Locale.ROOT, template, describeAction(name), events, VirtualTime.format(micros));
   }
 }

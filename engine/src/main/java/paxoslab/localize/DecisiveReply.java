@@ -24,7 +24,7 @@ final class DecisiveReply {
   private DecisiveReply() {}
 
   /** Returns the violation with one reply blamed: the earliest that suffices, or else the first. */
-  static Finding in(FailedRun run) {
+  static Finding narrowBlame(FailedRun run) {
     Finding finding = run.finding;
     if (!(run.index.event(finding.at()).orElse(null) instanceof TraceEvent.Send wrongRequest)) {
       return finding;
@@ -59,18 +59,18 @@ final class DecisiveReply {
 
   /** True if the node sends the same wrong values though no reply arrives after this one. */
   private static boolean suffices(PeerReplay node, Step reply, TraceEvent.Send wrongRequest) {
-    int turn = node.turn(reply.event());
+    int turn = node.turnStartedBy(reply.event());
     int lastTurn = node.turnBefore(wrongRequest.id());
     List<Value.Field> values = fieldsNamedByClue(wrongRequest.msg(), reply.clue());
-    if (turn < 0 || lastTurn > BlamedLine.LATEST_TURN) {
+    if (turn < 0 || lastTurn > BlamedLineSearch.MAX_TURN) {
       return false;
     }
-    List<IsolatedPeer.Turn> turns = new ArrayList<>(node.upTo(turn));
+    List<IsolatedPeer.Turn> turns = new ArrayList<>(node.turnsUpTo(turn));
     IntStream.rangeClosed(turn + 1, lastTurn)
-        .mapToObj(node::heard)
+        .mapToObj(node::inputOf)
         .filter(input -> !(input.stimulus() instanceof Stimulus.ReplyArrived))
         .forEach(input -> turns.add(new IsolatedPeer.Turn(input.nowMicros(), input.stimulus())));
-    return node.untilFault(turns).stream()
+    return node.replayUntilFault(turns).stream()
         .skip(turn)
         .flatMap(List::stream)
         .anyMatch(

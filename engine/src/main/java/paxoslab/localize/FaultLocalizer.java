@@ -23,16 +23,19 @@ public final class FaultLocalizer {
    * @param finding a violation with a node and an event of the trace
    */
   public Finding explain(ReplayableTest test, Trace trace, Finding finding) {
-    return Causes.explain(failedRun(test, trace, finding));
+    return CauseRanking.explain(failedRun(test, trace, finding));
   }
 
   /** Adds the line of the step that a lab's invariant blames, if a line matches the step's clue. */
   public Finding blame(ReplayableTest test, Trace trace, Finding finding) {
-    return BlamedLine.in(failedRun(test, trace, finding), solution);
+    return BlamedLineSearch.locate(failedRun(test, trace, finding), solution);
   }
 
   private FailedRun failedRun(ReplayableTest test, Trace trace, Finding finding) {
     return new FailedRun(
-        () -> test.recorded(trace), trace, finding, found -> repairs.explain(test, trace, found));
+        () -> test.recordedRun(trace),
+        trace,
+        finding,
+        found -> repairs.explain(test, trace, found));
   }
 }

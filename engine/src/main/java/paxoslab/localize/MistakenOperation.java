@@ -41,12 +41,13 @@ final class MistakenOperation {
 
   /** Returns a wrong result's violation, with the operation that the reply belonged to. */
   static Optional<Finding> explain(FailedRun run) {
-    List<ClientOperation> operations = ClientLog.of(run.trace.events());
+    List<ClientOperation> operations = ClientLog.operationsIn(run.trace.events());
     return operations.stream()
         .filter(operation -> operation.isCompleteBy(run.finding.at()))
         .filter(operation -> operation.result().id() == run.finding.at())
         .flatMap(
-            operation -> operation.received().stream().reduce((earlier, later) -> later).stream())
+            operation ->
+                operation.receivedReplies().stream().reduce((earlier, later) -> later).stream())
         .flatMap(
             wrongReply ->
                 run.index.request(wrongReply).stream()
@@ -62,7 +63,7 @@ final class MistakenOperation {
   private Optional<Finding> explainByEarlierReply(List<ClientOperation> operations) {
     return operations.stream()
         .filter(other -> !other.sends().contains(request))
-        .flatMap(other -> other.received().stream())
+        .flatMap(other -> other.receivedReplies().stream())
         .filter(reply -> reply.from() == wrongReply.from() && reply.id() < wrongReply.id())
         .filter(
             reply -> hasSameClientAndOpId(requestOf(reply)) || reply.msg().equals(wrongReply.msg()))
@@ -89,9 +90,9 @@ final class MistakenOperation {
 
   private boolean repliesDifferentlyToNewOpId() {
     PeerReplay server = run.replay(wrongReply.from());
-    int turn = server.turn(wrongReply.cause());
+    int turn = server.turnStartedBy(wrongReply.cause());
     if (turn < 0
-        || !(server.heard(turn).stimulus() instanceof Stimulus.Deliver delivery)
+        || !(server.inputOf(turn).stimulus() instanceof Stimulus.Deliver delivery)
         || !(delivery.request() instanceof LabRequest original)) {
       return false;
     }
@@ -103,9 +104,9 @@ final class MistakenOperation {
                         ? new Value.Field(OP_ID_FIELD, UNUSED_OP_ID)
                         : field)
             .toList();
-    LabRequest renumbered = original.with(new Value.Struct(original.body().type(), fields));
+    LabRequest renumbered = original.withBody(new Value.Struct(original.body().type(), fields));
     return server
-        .hearing(
+        .replayWithStimulus(
             new Stimulus.Deliver(delivery.delivery(), renumbered),
             turn,
             server.turnBefore(wrongReply.id()))
@@ -149,7 +150,7 @@ final class MistakenOperation {
         .at(run.finding.at(), reused ? request.from() : wrongReply.from())
         .because((reused ? Cause.NUMBER_REUSED : Cause.TAKEN_FOR_ANOTHER).id())
         .shownBy(
-            FailedRun.with(
+            FailedRun.mergeEventIds(
                 run.finding.evidence(),
                 other.id(),
                 earlierReply.id(),

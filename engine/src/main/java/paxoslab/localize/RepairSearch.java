@@ -52,7 +52,7 @@ final class RepairSearch {
    * Returns the violation with the line whose mutation makes the test pass; empty if none is found.
    */
   Optional<Finding> explain(ReplayableTest test, Trace trace, Finding finding) {
-    List<String> bug = BugKey.of(finding);
+    List<String> bug = BugKey.compute(finding);
     int events = trace.length();
     boolean isNewSearch = !repairsByBug.containsKey(bug) && events <= MAX_SEARCHED_EVENTS;
     if (isNewSearch) {
@@ -78,7 +78,7 @@ final class RepairSearch {
   private static boolean passes(ReplayableTest test, Map<Integer, String> points, String line) {
     return points.keySet().stream()
         .filter(point -> line.equals(points.get(point)))
-        .map(point -> test.mutated(point, MAX_CONFIRMATION_EVENTS))
+        .map(point -> test.runMutated(point, MAX_CONFIRMATION_EVENTS))
         .anyMatch(run -> run.violated() == null && run.events() < MAX_CONFIRMATION_EVENTS);
   }
 
@@ -107,7 +107,7 @@ final class RepairSearch {
   private Map<Integer, String> mutationPoints(ReplayableTest test) {
     Map<Integer, String> points = new LinkedHashMap<>();
     for (int peer = 0; peer < test.peers(); peer++) {
-      ReplayableRun run = test.seeded();
+      ReplayableRun run = test.seededRun();
       List<IsolatedPeer.Turn> turns = new ArrayList<>();
       turns.add(new IsolatedPeer.Turn(0, new Stimulus.Survey()));
       run.record(peer)
@@ -138,7 +138,7 @@ final class RepairSearch {
   }
 
   private Outcome runWithinBudget(ReplayableTest test, int maxEvents, int point) {
-    Outcome run = test.mutated(point, maxEvents);
+    Outcome run = test.runMutated(point, maxEvents);
     remainingEvents -= run.events();
     return run;
   }

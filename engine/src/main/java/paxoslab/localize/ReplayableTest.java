@@ -19,10 +19,10 @@ public interface ReplayableTest {
   int peers();
 
   /** Prepares a run that repeats the random choices recorded in a trace. */
-  ReplayableRun recorded(Trace trace);
+  ReplayableRun recordedRun(Trace trace);
 
   /** Prepares a run whose random choices come from the test's seed. */
-  ReplayableRun seeded();
+  ReplayableRun seededRun();
 
   /**
    * Runs the test with one mutation of the solution.
@@ -30,7 +30,7 @@ public interface ReplayableTest {
    * @param step the number of the point in the code to mutate; see {@link Stimulus.Change}
    * @param maxEvents the number of events after which the run is abandoned
    */
-  Outcome mutated(int step, int maxEvents);
+  Outcome runMutated(int step, int maxEvents);
 
   /** The other tests of its class, under the same seed. */
   List<ReplayableTest> siblings();

@@ -42,7 +42,7 @@ public final class RunInspector {
    */
   public Finding explain(Finding missedDeadline, int instance, int node, int floodedSince) {
     Finding explained =
-        Causes.explain(new StoppedRun(missedDeadline, state, instance, node, floodedSince));
+        CauseRanking.explain(new StoppedRun(missedDeadline, state, instance, node, floodedSince));
     // Other clients may wait too, so the evidence must identify this client's call.
     if (!explained.evidence().isEmpty() || explained.kind() != Finding.Kind.PROGRESS) {
       return explained;
@@ -61,7 +61,7 @@ public final class RunInspector {
   public Finding withTasks(Finding finding, int instance, int node) {
     try {
       return StallReport.isStall(finding)
-          ? new StallReport(finding, state, instance, node).finding()
+          ? new StallReport(finding, state, instance, node).explain()
           : finding;
     } catch (LostHostException e) {
       return finding.followedByAside("Its tasks are unknown: " + e.getMessage());
@@ -69,17 +69,19 @@ public final class RunInspector {
   }
 
   /** The violation of a run that has too many events. */
-  public Finding tooLong() {
-    return Causes.tooLong(state, BusiestNode.in(state.events()));
+  public Finding eventLimitViolation() {
+    return CauseRanking.eventLimitViolation(state, BusiestNode.find(state.events()));
   }
 
   /** The violation of a run in which too many tasks wait, blaming the node that caused them. */
-  public Finding tooManyTasks(Finding violation) {
-    return TaskLimit.explain(violation, state);
+  public Finding explainTaskLimit(Finding violation) {
+    return TaskLimitExplainer.explain(violation, state);
   }
 
   /** Detects a handler that waits for a future that nothing will complete. */
-  public Optional<Finding> deadlock() {
-    return state.stuck().filter(stuck -> stuck.rule().equals(HostRules.HANDLER_DEADLOCK.id()));
+  public Optional<Finding> findDeadlock() {
+    return state
+        .findStuckTask()
+        .filter(stuck -> stuck.rule().equals(HostRules.HANDLER_DEADLOCK.id()));
   }
 }

@@ -23,7 +23,7 @@ record RunState(
   }
 
   Optional<StalledOperation> operationOf(int node) {
-    return StalledOperation.of(events, node, header, world.now());
+    return StalledOperation.find(events, node, header, world.now());
   }
 
   /** Creates a violation for a node, at the latest event. */
@@ -36,7 +36,7 @@ record RunState(
    * complete. Otherwise, detects any task that waits although no message or timer is left to wake
    * it.
    */
-  Optional<Finding> stuck() {
+  Optional<Finding> findStuckTask() {
     if (world.nodes() > world.peers()) {
       return Optional.empty(); // The run has clients, so it is normal for servers to wait.
     }
@@ -65,7 +65,7 @@ record RunState(
                 + " has been waiting"
                 + where
                 + " for "
-                + VirtualTime.of(world.now() - task.sinceMicros());
+                + VirtualTime.format(world.now() - task.sinceMicros());
     return finding(
         task.handler() ? HostRules.HANDLER_DEADLOCK : HostRules.STUCK, text, peer, task.at());
   }
@@ -74,8 +74,8 @@ record RunState(
   Finding withLoop(Finding finding, BusiestNode busiest) {
     return world
         .loops
-        .running(busiest.node)
-        .filter(send -> busiest.sends())
+        .loopingRequest(busiest.node)
+        .filter(send -> busiest.mostlySends())
         .map(send -> blameRepeatedRequest(finding, send))
         .orElse(finding);
   }

@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.api.SeqArgs;
 import paxoslab.check.restart.CrashExplainer;
 import paxoslab.diagnose.EventText;
-import paxoslab.diagnose.NodeTasks;
 import paxoslab.diagnose.StalledTask;
 import paxoslab.diagnose.StalledTask.Relevance;
+import paxoslab.diagnose.StalledTaskRanker;
 import paxoslab.diagnose.TraceIndex;
 import paxoslab.diagnose.service.StalledOperation;
 import paxoslab.diagnose.service.UndecidedInstance;
@@ -35,7 +35,7 @@ import paxoslab.wire.Messages;
  * Adds the state of the relevant tasks to a <i>stall</i>, a violation in which a test waited in
  * vain for progress. A task is a thread of the student's code.
  *
- * <p>The constructor determines the node that should have acted. {@link #finding()} then lists
+ * <p>The constructor determines the node that should have acted. {@link #explain()} then lists
  * where the tasks of that node and of the waiting client are blocked. Unless the stall is already
  * explained, the most relevant task also supplies a sentence, the events to show as evidence, and
  * the source line to report.
@@ -110,7 +110,7 @@ final class StallReport {
         finding.peer() != TraceEvent.NONE
             ? finding.peer()
             : stalled.flatMap(StalledOperation::slowestServer).orElse(awaitedNode);
-    undecided = isStalledServerOnPaxos() ? UndecidedInstance.at(node, index) : null;
+    undecided = isStalledServerOnPaxos() ? UndecidedInstance.find(node, index) : null;
     instance = undecided == null ? awaitedInstance : undecided.seq();
   }
 
@@ -131,7 +131,7 @@ final class StallReport {
   }
 
   /** Returns the violation with the information on the tasks added. */
-  Finding finding() {
+  Finding explain() {
     if (isAlreadyExplained() && isPaxosLab()) {
       return finding;
     }
@@ -153,7 +153,7 @@ final class StallReport {
   private boolean isAlreadyExplained() {
     String cause = finding.cause();
     return finding.law() != null
-        || CrashExplainer.explain(finding)
+        || CrashExplainer.hasPersistenceCause(finding)
         || (cause != null && (MESSAGE_CAUSES.contains(cause) || Rules.find(cause).isPresent()));
   }
 
@@ -181,7 +181,7 @@ final class StallReport {
       return false;
     }
     return isPaxosLab()
-        || RunIndex.all(run.events(), Call.class)
+        || RunIndex.eventsOfType(run.events(), Call.class)
             .anyMatch(call -> call.peer() == node && call.at() != null);
   }
 
@@ -198,12 +198,13 @@ final class StallReport {
             .max()
             .orElse(Long.MAX_VALUE);
     List<StalledTask> tasks =
-        new NodeTasks(owner, index, this::isAwaited, workBeganMicros)
-            .ranked(run.hosts().get(owner).snapshots());
+        new StalledTaskRanker(owner, index, this::isAwaited, workBeganMicros)
+            .rank(run.hosts().get(owner).snapshots());
     // If no task does the work, one that is busy with other work may be holding it up.
-    boolean hasWorker = tasks.stream().anyMatch(task -> task.relevance() == Relevance.WORKS);
+    boolean hasWorker =
+        tasks.stream().anyMatch(task -> task.relevance() == Relevance.DOES_AWAITED_WORK);
     return tasks.stream()
-        .filter(task -> !hasWorker || task.relevance() != Relevance.OTHER)
+        .filter(task -> !hasWorker || task.relevance() != Relevance.UNRELATED_WORK)
         .sorted(Comparator.comparing(task -> !sleepsTooLong(task)))
         .limit(MAX_TASKS_PER_NODE)
         .toList();
@@ -236,8 +237,8 @@ final class StallReport {
   private boolean sleepsTooLong(StalledTask task) {
     return finding.cause() != null
         && STOPPED_SENDING_CAUSES.contains(finding.cause())
-        && task.relevance() == Relevance.WORKS
-        && task.sleep() > finding.facts().waited() / MIN_SLEEPS_PER_WAIT;
+        && task.relevance() == Relevance.DOES_AWAITED_WORK
+        && task.sleepMicros() > finding.facts().waited() / MIN_SLEEPS_PER_WAIT;
   }
 
   /**
@@ -247,7 +248,7 @@ final class StallReport {
   private Finding explainByTasks(Finding withTaskList, List<StalledTask> tasks) {
     Set<Integer> evidence = new TreeSet<>(finding.evidence());
     tasks.stream()
-        .filter(task -> task.relevance() != Relevance.OTHER || task == tasks.get(0))
+        .filter(task -> task.relevance() != Relevance.UNRELATED_WORK || task == tasks.get(0))
         .filter(task -> !isRoutine(task))
         .limit(MAX_TASKS_IN_EVIDENCE)
         .flatMap(task -> task.evidence(index).stream())
@@ -266,7 +267,7 @@ final class StallReport {
   }
 
   private static boolean isInvolved(StalledTask task) {
-    return task.relevance() != Relevance.UNKNOWN && task.relevance() != Relevance.OTHER;
+    return task.relevance() != Relevance.NO_CALLS && task.relevance() != Relevance.UNRELATED_WORK;
   }
 
   /** Appends where the task waits. An overlong sleep also becomes the cause and the headline. */
@@ -277,7 +278,8 @@ final class StallReport {
     }
     return extended
         .because(Cause.LONG_SLEEP.id())
-        .headed("%s sleeps for %s".formatted(run.name(node), VirtualTime.of(task.sleep())));
+        .headed(
+            "%s sleeps for %s".formatted(run.name(node), VirtualTime.format(task.sleepMicros())));
   }
 
   /**
@@ -297,7 +299,7 @@ final class StallReport {
   private @Nullable String lineToReport(StalledTask task) {
     // A client waits where it chose the server; the request may have been built elsewhere.
     boolean waitMatters =
-        isClient(node) || sleepsTooLong(task) || task.relevance() == Relevance.SERVES;
+        isClient(node) || sleepsTooLong(task) || task.relevance() == Relevance.SERVES_CLIENT;
     if (task.line() != null && waitMatters) {
       return task.line();
     } else if (finding.where() != null) {
@@ -310,7 +312,7 @@ final class StallReport {
   private boolean isRoutine(StalledTask task) {
     return !isPaxosLab()
         && !isClient(node)
-        && task.relevance() == Relevance.WORKS
+        && task.relevance() == Relevance.DOES_AWAITED_WORK
         && !task.calls().isEmpty()
         && task.hasOnlySucceeded();
   }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.diagnose.Diagnosis;
 import paxoslab.diagnose.paxos.DonePropagation;
 import paxoslab.diagnose.paxos.FailedRounds;
-import paxoslab.diagnose.paxos.Flood;
+import paxoslab.diagnose.paxos.FloodDetector;
 import paxoslab.diagnose.paxos.InstanceLog;
 import paxoslab.diagnose.service.StalledOperation;
 import paxoslab.host.WaitingTask;
@@ -30,9 +30,9 @@ import paxoslab.wire.Messages;
  * still exist, so their tasks show at which lines they wait.
  *
  * <p>Each method that returns an {@code Optional} tests one possible cause, and is empty if the run
- * doesn't show it. {@link Causes} decides in which order they are tried. A method returns either
- * the explained violation, or a {@link Diagnosis} that {@link #withDiagnosis} merges into the
- * violation.
+ * doesn't show it. {@link CauseRanking} decides in which order they are tried. A method returns
+ * either the explained violation, or a {@link Diagnosis} that {@link #withDiagnosis} merges into
+ * the violation.
  *
  * <p>A run is <i>flooded</i> if the test's wait ended before its deadline because the nodes
  * produced too many events.
@@ -81,7 +81,7 @@ final class StoppedRun {
   }
 
   /** The Paxos activity for the awaited instance, which is collected on first use. */
-  InstanceLog log() {
+  InstanceLog instanceLog() {
     if (log == null) {
       log =
           new InstanceLog(events, instance, state.world().peers(), state.world().now(), this::name);
@@ -92,16 +92,16 @@ final class StoppedRun {
   // ---- causes found in the nodes' timers, calls and tasks
 
   /** The node that floods the run with timer events instead of messages. */
-  Optional<BusiestNode> timerFlood() {
-    return Optional.of(BusiestNode.in(events.subList(floodedSince, events.size())))
-        .filter(busiest -> !busiest.sends());
+  Optional<BusiestNode> findTimerFlood() {
+    return Optional.of(BusiestNode.find(events.subList(floodedSince, events.size())))
+        .filter(busiest -> !busiest.mostlySends());
   }
 
   /**
    * Finds the node that stalls the awaited client. It never blames a server that the test scripts,
    * which may be silent on purpose.
    */
-  Optional<Diagnosis> stalled() {
+  Optional<Diagnosis> diagnoseStalledOperation() {
     return state
         .operationOf(node)
         .flatMap(StalledOperation::diagnosis)
@@ -109,7 +109,7 @@ final class StoppedRun {
   }
 
   /** Points to the line at which most tasks wait. */
-  Optional<Finding> mostWait() {
+  Optional<Finding> blameCommonestWait() {
     Map<String, Integer> taskCountByLine = new LinkedHashMap<>();
     waitingTasks().forEach(task -> taskCountByLine.merge(task.at(), 1, Integer::sum));
     return taskCountByLine.entrySet().stream()
@@ -137,16 +137,16 @@ final class StoppedRun {
    * blames the earlier finding about a wrong {@code min()}. Only the first such finding is
    * recorded, so it may concern a lower instance.
    */
-  Optional<Finding> forgotten() {
+  Optional<Finding> blameEarlyForgetting() {
     boolean isForgotten =
         instance != TraceEvent.NONE
-            && RunIndex.all(events, TraceEvent.Result.class)
+            && RunIndex.eventsOfType(events, TraceEvent.Result.class)
                 .anyMatch(min -> min.op().equals("min") && min.number() > instance);
     return blameEarlierFinding(Rules.MIN_BOUND, any -> isForgotten);
   }
 
   /** Finds an earlier warning about a request for the same instance. */
-  Optional<Finding> earlierWarning(RuleEntry rule) {
+  Optional<Finding> blameEarlierWarning(RuleEntry rule) {
     RunIndex index = new RunIndex(events);
     return blameEarlierFinding(
         rule,
@@ -172,7 +172,8 @@ final class StoppedRun {
    * reported.
    */
   private Finding causedBy(Finding earlier) {
-    String text = earlier.sentence().then("Later, " + finding.sentence().words()).closed();
+    String text =
+        earlier.sentence().followedBy("Later, " + finding.sentence().text()).withFullStop();
     return finding
         .at(earlier.at(), earlier.peer())
         .saying(text, earlier.steps())
@@ -183,20 +184,20 @@ final class StoppedRun {
   // ---- causes that the events prove
 
   /** Applies a detector for a bug that affects each round of a proposer. */
-  Optional<Diagnosis> eachRound(Function<FailedRounds, Optional<Diagnosis>> detector) {
-    return FailedRounds.in(log(), detector);
+  Optional<Diagnosis> diagnoseRounds(Function<FailedRounds, Optional<Diagnosis>> detector) {
+    return FailedRounds.detect(instanceLog(), detector);
   }
 
   /**
    * Detects a flood of messages since the wait began, unless they serve a client that keeps asking.
    */
-  Optional<Diagnosis> flood() {
+  Optional<Diagnosis> diagnoseFlood() {
     if (state.operationOf(node).filter(StalledOperation::isServed).isPresent()) {
       return Optional.empty();
     }
     // A budget counts only the calls between peers, so a client can't be the one that exceeds it.
     boolean exceedsRpcBudget = finding.rule().equals(Rules.RPC_BUDGET.id());
-    return Flood.in(
+    return FloodDetector.detect(
         events,
         Math.max(0, floodedSince),
         send -> !exceedsRpcBudget || (send.from() < peers() && send.to() != send.from()),
@@ -204,12 +205,12 @@ final class StoppedRun {
   }
 
   /** Explains why {@code min()} hasn't risen at the awaited peer. */
-  Optional<Diagnosis> missingDone() {
+  Optional<Diagnosis> diagnoseMissingDone() {
     List<String> names = Stream.iterate(0, i -> i + 1).limit(peers()).map(this::name).toList();
     return node == TraceEvent.NONE
         ? Optional.empty()
         : Optional.of(
-            new DonePropagation(events, names, state.world().now()).missingAt(node, instance));
+            new DonePropagation(events, names, state.world().now()).diagnose(node, instance));
   }
 
   /** Returns the violation with the text, evidence, line and cause of a diagnosis. */

@@ -36,7 +36,7 @@ final class Http {
   }
 
   /** A plain-text response. */
-  record Answer(int status, String text) {}
+  record Response(int status, String text) {}
 
   /**
    * Reads a request to its end, because a client that is still sending would miss the response.
@@ -126,7 +126,7 @@ final class Http {
   }
 
   /** Writes a response; without its body if the client asked only for headers. */
-  static void write(OutputStream out, Answer response, boolean headersOnly) throws IOException {
+  static void write(OutputStream out, Response response, boolean headersOnly) throws IOException {
     byte[] text = response.text.getBytes(StandardCharsets.UTF_8);
     String headers =
         "HTTP/1.1 %d %s\r\nContent-Type: text/plain; charset=utf-8\r\nContent-Length: %d\r\nConnection: close\r\n\r\n"

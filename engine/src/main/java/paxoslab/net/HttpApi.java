@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.api.Fate;
 import paxoslab.host.Effect;
 import paxoslab.host.Stimulus;
-import paxoslab.net.Http.Answer;
+import paxoslab.net.Http.Response;
 import paxoslab.wire.Value;
 
 /**
@@ -46,11 +46,11 @@ import paxoslab.wire.Value;
  */
 record HttpApi(Reactor reactor, boolean isStore, int port, long timeoutMillis) {
   /** The longest value. Longer ones would exceed the RPC timeout, and be resent repeatedly. */
-  static final int MOST_BYTES = 64 << 10;
+  static final int MAX_VALUE_BYTES = 64 << 10;
 
   private static final int MAX_KEY_LENGTH = 1_000;
   private static final int READ_TIMEOUT_MILLIS = 10_000;
-  private static final int MAX_THREADS = 4 * Reactor.MOST_CLIENTS;
+  private static final int MAX_THREADS = 4 * Reactor.MAX_CLIENTS;
   private static final Pattern INSTANCE_PATH = Pattern.compile("/paxos/(\\d{1,9})");
   private static final Pattern INVALID_ESCAPE = Pattern.compile("%(?![0-9a-fA-F]{2}).{0,2}");
   private static final Pattern LOOPBACK_HOST =
@@ -76,7 +76,7 @@ record HttpApi(Reactor reactor, boolean isStore, int port, long timeoutMillis) {
               thread.setDaemon(true);
               return thread;
             });
-    Links.inBackground("http", () -> api.acceptConnections(listener, threads));
+    ServerLinks.startDaemon("http", () -> api.acceptConnections(listener, threads));
     return listener.getLocalPort();
   }
 
@@ -96,10 +96,10 @@ record HttpApi(Reactor reactor, boolean isStore, int port, long timeoutMillis) {
       client.setSoTimeout(READ_TIMEOUT_MILLIS);
       InputStream in = new BufferedInputStream(client.getInputStream());
       OutputStream out = client.getOutputStream();
-      Answer response;
+      Response response;
       boolean headersOnly = false;
       try {
-        Http.Request request = Http.read(in, out, MOST_BYTES);
+        Http.Request request = Http.read(in, out, MAX_VALUE_BYTES);
         headersOnly = request.method().equals("HEAD");
         response = respond(request);
       } catch (ProtocolException e) {
@@ -111,7 +111,7 @@ record HttpApi(Reactor reactor, boolean isStore, int port, long timeoutMillis) {
     }
   }
 
-  private Answer respond(Http.Request request) {
+  private Response respond(Http.Request request) {
     // Prevents DNS rebinding: a web page can point its own name at this machine, but it can't forge
     // the Host header.
     if (!LOOPBACK_HOST.matcher(request.host()).matches()) {
@@ -162,13 +162,13 @@ record HttpApi(Reactor reactor, boolean isStore, int port, long timeoutMillis) {
     return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
   }
 
-  private static Answer lineResponse(int status, String text) {
-    return new Answer(status, text + "\n");
+  private static Response lineResponse(int status, String text) {
+    return new Response(status, text + "\n");
   }
 
   // ---- a store ----
 
-  private Answer respondAsStore(String method, String path, String value) {
+  private Response respondAsStore(String method, String path, String value) {
     String key = path.startsWith("/") ? path.substring(1) : "";
     if (key.isEmpty()) {
       return lineResponse(400, "name a key, as in " + exampleUrl("greeting"));
@@ -188,7 +188,8 @@ record HttpApi(Reactor reactor, boolean isStore, int port, long timeoutMillis) {
               Stimulus.Op.GET,
               key,
               null,
-              stored -> stored.isEmpty() ? lineResponse(404, "no value") : new Answer(200, stored));
+              stored ->
+                  stored.isEmpty() ? lineResponse(404, "no value") : new Response(200, stored));
       case "PUT" -> execute(Stimulus.Op.PUT, key, value, unused -> lineResponse(200, "ok"));
       case "POST" -> execute(Stimulus.Op.APPEND, key, value, unused -> lineResponse(200, "ok"));
       default -> lineResponse(405, "a store knows GET, HEAD, PUT, and POST, which appends");
@@ -200,16 +201,16 @@ record HttpApi(Reactor reactor, boolean isStore, int port, long timeoutMillis) {
   }
 
   /** Has the student's client execute an operation, and converts its result to a response. */
-  private Answer execute(
-      Stimulus.Op op, String key, @Nullable String value, Function<String, Answer> toResponse) {
-    String busyMessage = Reactor.MOST_CLIENTS + " requests wait here already; try again later";
+  private Response execute(
+      Stimulus.Op op, String key, @Nullable String value, Function<String, Response> toResponse) {
+    String busyMessage = Reactor.MAX_CLIENTS + " requests wait here already; try again later";
     return reactor
-        .operate(op, key, value)
+        .submit(op, key, value)
         .map(result -> await(result, toResponse))
         .orElseGet(() -> lineResponse(503, busyMessage));
   }
 
-  private <T> Answer await(CompletableFuture<T> result, Function<T, Answer> toResponse) {
+  private <T> Response await(CompletableFuture<T> result, Function<T, Response> toResponse) {
     try {
       return toResponse.apply(result.get(timeoutMillis, TimeUnit.MILLISECONDS));
     } catch (TimeoutException e) {
@@ -225,7 +226,7 @@ record HttpApi(Reactor reactor, boolean isStore, int port, long timeoutMillis) {
 
   // ---- peers without a store ----
 
-  private Answer respondAsPeer(String method, String path, String value) {
+  private Response respondAsPeer(String method, String path, String value) {
     Matcher instance = INSTANCE_PATH.matcher(path);
     if (!instance.matches()) {
       return lineResponse(
@@ -242,7 +243,7 @@ record HttpApi(Reactor reactor, boolean isStore, int port, long timeoutMillis) {
     };
   }
 
-  private static Answer statusResponse(Effect.StatusIs status) {
+  private static Response statusResponse(Effect.StatusIs status) {
     String value =
         status.fate() == Fate.CHOSEN && status.value() instanceof Value.Text text
             ? " " + text.text()

@@ -23,9 +23,10 @@ import paxoslab.host.Stimulus;
  * @param node the server's index
  * @param number unique within the run; the first incarnations have their servers' indexes
  * @param seed the seed of the server's random numbers
- * @param first the server's first stimulus: its creation, or a restart with its disk
+ * @param firstStimulus the server's first stimulus: its creation, or a restart with its disk
  */
-record Incarnation(int servers, boolean store, int node, int number, long seed, Stimulus first) {
+record Incarnation(
+    int servers, boolean store, int node, int number, long seed, Stimulus firstStimulus) {
   static final Codec<Incarnation> CODEC =
       Codec.record(Incarnation.class, INT, BOOL, INT, INT, LONG, HostCodecs.STIMULUS);
 
@@ -35,22 +36,22 @@ record Incarnation(int servers, boolean store, int node, int number, long seed, 
   }
 
   /** The number of the server's host in its process; its clients follow. */
-  static final int SERVER = 0;
+  static final int SERVER_HOST = 0;
 
   /** The nodes that a host knows: all servers and, in a store, one client named after the host. */
   NodeList knownNodes(int host) {
     return store
-        ? new NodeList(NodeList.store(servers, 1).names(), List.of(client(host)))
+        ? new NodeList(NodeList.store(servers, 1).names(), List.of(clientId(host)))
         : NodeList.peers(servers);
   }
 
   /** A host's index among the nodes that it knows. */
-  int place(int host) {
-    return host == SERVER ? node : servers;
+  int nodeIndex(int host) {
+    return host == SERVER_HOST ? node : servers;
   }
 
   /** A client's id, which is unique within the run. */
-  String client(int host) {
+  String clientId(int host) {
     return "c" + number + (host <= 1 ? "" : "-" + host);
   }
 }

@@ -52,7 +52,7 @@ import paxoslab.wire.Value;
  */
 final class Reactor implements Conductor {
   /** The most concurrent operations in this process; each client executes one. */
-  static final int MOST_CLIENTS = 16;
+  static final int MAX_CLIENTS = 16;
 
   /** A disk sync takes as long as in the tests, so that a peer can be killed during one. */
   private static final long SYNC_MICROS = 2_000;
@@ -82,7 +82,7 @@ final class Reactor implements Conductor {
 
   private final Map<Integer, HostState> hostStates = new HashMap<>();
   private final HostState server;
-  private int nextClient = Incarnation.SERVER + 1;
+  private int nextClient = Incarnation.SERVER_HOST + 1;
   private final ArrayDeque<HostState> idleClients = new ArrayDeque<>();
   private final AtomicInteger pendingOperations = new AtomicInteger();
 
@@ -145,12 +145,12 @@ final class Reactor implements Conductor {
     this.log = log;
     this.clock = clock;
     this.transport = transport;
-    this.server = createHost(Incarnation.SERVER);
+    this.server = createHost(Incarnation.SERVER_HOST);
   }
 
   /** Restores the server's state by replaying the turns of an earlier process. */
-  Replay.Outcome restore(TurnFile.Reader earlierLog) throws IOException {
-    Replay replay = new Replay(this, earlierLog);
+  TurnReplay.Outcome restore(TurnFile.Reader earlierLog) throws IOException {
+    TurnReplay replay = new TurnReplay(this, earlierLog);
     drive(replay);
     replay.inFlight().forEach(this::receive);
     return replay.outcome();
@@ -165,7 +165,7 @@ final class Reactor implements Conductor {
   Effect.Fault run() throws IOException {
     if (currentInput == null) {
       // This runs before everything that is already in the inbox.
-      schedule(0, () -> toServer(incarnation.first()));
+      schedule(0, () -> toServer(incarnation.firstStimulus()));
     }
     return drive(this).orElseThrow();
   }
@@ -190,7 +190,7 @@ final class Reactor implements Conductor {
   }
 
   /** Records that a message was dropped. */
-  void lost(Envelope envelope, Why why) {
+  void recordDrop(Envelope envelope, Why why) {
     try {
       log.write(new TurnFile.Dropped(clock.getAsLong(), envelope.call(), envelope.isReply(), why));
     } catch (IOException e) {
@@ -206,11 +206,11 @@ final class Reactor implements Conductor {
    * Queues an operation for a client.
    *
    * @param value the value to put or append; null for a get
-   * @return the future result: the value read, or "" for a write; empty if {@link #MOST_CLIENTS}
-   *     are busy
+   * @return the future result: the value read, or "" for a write; empty if {@link #MAX_CLIENTS} are
+   *     busy
    */
-  Optional<CompletableFuture<String>> operate(Stimulus.Op op, String key, @Nullable String value) {
-    if (pendingOperations.incrementAndGet() > MOST_CLIENTS) {
+  Optional<CompletableFuture<String>> submit(Stimulus.Op op, String key, @Nullable String value) {
+    if (pendingOperations.incrementAndGet() > MAX_CLIENTS) {
       pendingOperations.decrementAndGet();
       return Optional.empty();
     }
@@ -254,7 +254,7 @@ final class Reactor implements Conductor {
   }
 
   /** Prepares a recorded turn of the server for replay. */
-  Cue cue(TurnFile.Turn recorded) {
+  Cue replayTurn(TurnFile.Turn recorded) {
     now = recorded.t();
     return beginTurn(new Input(server, recorded.stimulus(), recorded.call()));
   }
@@ -310,7 +310,7 @@ final class Reactor implements Conductor {
             stage,
             solution,
             incarnation.knownNodes(number),
-            incarnation.place(number),
+            incarnation.nodeIndex(number),
             incarnation.seed() + number);
     HostState state = new HostState(number, host);
     hostStates.put(number, state);
@@ -345,9 +345,10 @@ final class Reactor implements Conductor {
     if (envelope.stimulus() instanceof Stimulus.Deliver deliver) {
       return new Input(server, new Stimulus.Deliver(server.nextDelivery, deliver.request()), call);
     }
-    HostState caller = call.life() == incarnation.number() ? hostStates.get(call.host()) : null;
+    HostState caller =
+        call.incarnation() == incarnation.number() ? hostStates.get(call.host()) : null;
     if (caller == null || !caller.pendingCalls.contains(call.number())) {
-      lost(envelope, caller == null ? Why.DEAD : Why.LATE);
+      recordDrop(envelope, caller == null ? Why.DEAD : Why.LATE);
       return null;
     }
     return new Input(caller, envelope.stimulus(), call);
@@ -363,15 +364,15 @@ final class Reactor implements Conductor {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    happen(effects, this::send);
+    executeEffects(effects, this::send);
   }
 
-  boolean isHere(int server) {
+  boolean isLocal(int server) {
     return server == incarnation.node();
   }
 
   private void send(int to, Envelope envelope) {
-    if (isHere(to)) {
+    if (isLocal(to)) {
       // Use the inbox, so that a chain of messages to itself can't starve other input.
       receive(envelope);
     } else {
@@ -386,7 +387,7 @@ final class Reactor implements Conductor {
   }
 
   /** Executes the effects of the latest turn, sending its messages through the given transport. */
-  void happen(List<Effect> effects, Transport sender) {
+  void executeEffects(List<Effect> effects, Transport sender) {
     HostState from = Objects.requireNonNull(currentInput, "a turn has a stimulus").to;
     for (Effect effect : effects) {
       executeEffect(from, effect, sender);

@@ -43,7 +43,8 @@ public final class RunFolder {
   }
 
   private static boolean belongsToRun(Path file, Path folder) {
-    return List.of(trace(folder), solution(folder), folder.resolve(Control.FILE)).contains(file)
+    return List.of(trace(folder), solution(folder), folder.resolve(ControlSocket.FILE))
+            .contains(file)
         || file.getFileName().toString().matches("\\d+" + Pattern.quote(TURNS_SUFFIX));
   }
 
@@ -51,9 +52,9 @@ public final class RunFolder {
   public static boolean isReadable(Path folder) throws IOException {
     try {
       readSolution(folder);
-      for (Path file : turns(folder)) {
+      for (Path file : turnFiles(folder)) {
         TurnFile.Reader reader = new TurnFile.Reader(file);
-        while (reader.entry().isPresent()) {}
+        while (reader.nextEntry().isPresent()) {}
       }
       return true;
     } catch (BrokenFrameException e) {
@@ -62,16 +63,16 @@ public final class RunFolder {
   }
 
   static Solution readSolution(Path folder) throws IOException {
-    return HostCodecs.SOLUTION.of(Files.readAllBytes(solution(folder)));
+    return HostCodecs.SOLUTION.decode(Files.readAllBytes(solution(folder)));
   }
 
   /** The {@link TurnFile} of one incarnation. */
-  static Path turns(Path folder, int incarnation) {
+  static Path turnFile(Path folder, int incarnation) {
     return folder.resolve(incarnation + TURNS_SUFFIX);
   }
 
   /** The turn files of all incarnations, oldest first. */
-  static List<Path> turns(Path folder) throws IOException {
+  static List<Path> turnFiles(Path folder) throws IOException {
     try (Stream<Path> files = Files.list(folder)) {
       return files
           .filter(file -> file.toString().endsWith(TURNS_SUFFIX))

@@ -51,7 +51,7 @@ public final class ServerMain {
                   new FileInputStream(FileDescriptor.in), StandardCharsets.UTF_8)),
           replies);
     } catch (IOException | RuntimeException e) {
-      replies.println(ServerProcess.BROKE + e.getMessage());
+      replies.println(ServerProcess.FAILURE_PREFIX + e.getMessage());
     } finally {
       Runtime.getRuntime().halt(1);
     }
@@ -65,10 +65,10 @@ public final class ServerMain {
       Path turnFile, long startNanos, int port, BufferedReader commands, PrintStream replies)
       throws IOException {
     Solution solution = RunFolder.readSolution(turnFile.resolveSibling("."));
-    TurnFile log = TurnFile.resume(turnFile, TurnFile.MOST_BYTES);
+    TurnFile log = TurnFile.resume(turnFile, TurnFile.MAX_BYTES);
     TurnFile.Reader earlierTurns = new TurnFile.Reader(turnFile);
-    Incarnation incarnation = earlierTurns.life;
-    Links links = new Links(incarnation.servers(), commands.readLine());
+    Incarnation incarnation = earlierTurns.incarnation;
+    ServerLinks links = new ServerLinks(incarnation.servers(), commands.readLine());
     Reactor reactor =
         new Reactor(
             solution,
@@ -76,23 +76,23 @@ public final class ServerMain {
             log::write,
             () -> (System.nanoTime() - startNanos) / 1000,
             links);
-    if (!reactor.restore(earlierTurns).same()) {
+    if (!reactor.restore(earlierTurns).identical()) {
       throw new IOException("it did something else when its past was replayed");
     }
     links.open(reactor);
     int httpPort = HttpApi.open(reactor, incarnation.store(), port, REQUEST_TIMEOUT_MILLIS);
-    replies.println(ServerProcess.UP + httpPort + " " + links.port());
-    Links.inBackground("launcher", () -> listen(commands, links, replies));
+    replies.println(ServerProcess.UP_PREFIX + httpPort + " " + links.port());
+    ServerLinks.startDaemon("launcher", () -> listen(commands, links, replies));
     Effect.Fault fault = reactor.run();
     String location = fault.where() == null ? "" : " (" + fault.where() + ")";
-    replies.println(ServerProcess.BROKE + fault.text() + location);
+    replies.println(ServerProcess.FAILURE_PREFIX + fault.text() + location);
   }
 
   /**
    * Reads link commands, one per line: a server's index, its port, whether it is cut off, its
    * delay.
    */
-  private static void listen(BufferedReader commands, Links links, PrintStream replies) {
+  private static void listen(BufferedReader commands, ServerLinks links, PrintStream replies) {
     try {
       for (String line = commands.readLine(); line != null; line = commands.readLine()) {
         String[] fields = line.split(" ");
@@ -104,7 +104,7 @@ public final class ServerMain {
         replies.println("done");
       }
     } catch (IOException e) {
-      replies.println(ServerProcess.BROKE + e.getMessage());
+      replies.println(ServerProcess.FAILURE_PREFIX + e.getMessage());
     }
     // Skip the shutdown hooks, because they may never return.
     Runtime.getRuntime().halt(0);

@@ -15,10 +15,10 @@ import paxoslab.os.JvmArguments;
 /** The launcher's handle on a server's process: sends it commands, and reads its replies. */
 final class ServerProcess {
   /** Begins the line in which a process reports that it is up, with its HTTP and message ports. */
-  static final String UP = "up ";
+  static final String UP_PREFIX = "up ";
 
   /** Begins the line in which a process reports why it exits. */
-  static final String BROKE = "broke ";
+  static final String FAILURE_PREFIX = "broke ";
 
   private static final int TIMEOUT_SECONDS = 30;
 
@@ -30,7 +30,8 @@ final class ServerProcess {
   record Ports(int http, int messages) {}
 
   /**
-   * Starts a process, which connects to the others once {@link #link} has given it their ports.
+   * Starts a process, which connects to the others once {@link #updateLink} has given it their
+   * ports.
    *
    * @param name the server's name
    * @param turnFile the {@link TurnFile} of the incarnation that it begins or continues
@@ -65,7 +66,7 @@ final class ServerProcess {
     this.process =
         new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
     trySend(token);
-    Links.inBackground(name, () -> onExit.accept(this, listen()));
+    ServerLinks.startDaemon(name, () -> onExit.accept(this, listen()));
   }
 
   /**
@@ -76,8 +77,8 @@ final class ServerProcess {
     String reasonSuffix = " by itself";
     try (BufferedReader in = process.inputReader(StandardCharsets.UTF_8)) {
       for (String line = in.readLine(); line != null; line = in.readLine()) {
-        if (line.startsWith(BROKE)) {
-          reasonSuffix = ": " + line.substring(BROKE.length());
+        if (line.startsWith(FAILURE_PREFIX)) {
+          reasonSuffix = ": " + line.substring(FAILURE_PREFIX.length());
         } else {
           replies.add(line);
         }
@@ -117,10 +118,10 @@ final class ServerProcess {
   /** Waits until the process is up. */
   Ports awaitPorts() throws IOException {
     String reply = awaitReply();
-    if (!reply.startsWith(UP)) {
+    if (!reply.startsWith(UP_PREFIX)) {
       throw new IOException(name + " has stopped" + reply);
     }
-    String[] ports = reply.substring(UP.length()).split(" ");
+    String[] ports = reply.substring(UP_PREFIX.length()).split(" ");
     return new Ports(Integer.parseInt(ports[0]), Integer.parseInt(ports[1]));
   }
 
@@ -129,7 +130,7 @@ final class ServerProcess {
    *
    * @param port that server's message port; 0 if it is dead
    */
-  void link(int node, int port, boolean cut, long delayMicros) throws IOException {
+  void updateLink(int node, int port, boolean cut, long delayMicros) throws IOException {
     if (trySend("%d %d %b %d".formatted(node, port, cut, delayMicros))) {
       awaitReply();
     }

@@ -36,7 +36,7 @@ record TurnFile(FileChannel channel, long maxBytes) {
    * The size limit, which keeps the trace checkable: a day of an idle store, or some ten thousand
    * operations.
    */
-  static final long MOST_BYTES = 48L << 20;
+  static final long MAX_BYTES = 48L << 20;
 
   private static final Codec<Entry> ENTRY =
       Codec.anyOf(
@@ -71,20 +71,20 @@ record TurnFile(FileChannel channel, long maxBytes) {
       implements Entry {}
 
   /** A message that was dropped in this process. */
-  record Dropped(long t, CallId call, boolean reply, Why why) implements Entry {}
+  record Dropped(long t, CallId call, boolean isReply, Why why) implements Entry {}
 
   /** Creates an incarnation's file, and writes its header. */
   static void create(Path file, Incarnation incarnation) throws IOException {
     try (FileChannel channel =
         FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-      new TurnFile(channel, MOST_BYTES).write(Incarnation.CODEC.bytes(incarnation));
+      new TurnFile(channel, MAX_BYTES).write(Incarnation.CODEC.encode(incarnation));
     }
   }
 
   /** Opens a file for appending, and discards a truncated last entry. */
   static TurnFile resume(Path file, long maxBytes) throws IOException {
     Reader reader = new Reader(file);
-    while (reader.entry().isPresent()) {}
+    while (reader.nextEntry().isPresent()) {}
     int size = reader.buffer.position();
     FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE);
     return new TurnFile(channel.truncate(size).position(size), maxBytes);
@@ -94,27 +94,27 @@ record TurnFile(FileChannel channel, long maxBytes) {
    * The server's disk contents after its process was killed: everything that was synced. Empty if
    * the server never wrote to its disk.
    */
-  static Optional<Map<String, Value>> disk(Path file) throws IOException {
+  static Optional<Map<String, Value>> syncedDisk(Path file) throws IOException {
     DiskImage disk = new DiskImage();
     Map<Integer, Long> writeCountBySyncTimer = new HashMap<>();
     Reader reader = new Reader(file);
-    boolean usesDisk = reader.life.first() instanceof Stimulus.Restart;
-    if (reader.life.first() instanceof Stimulus.Restart restart) {
+    boolean usesDisk = reader.incarnation.firstStimulus() instanceof Stimulus.Restart;
+    if (reader.incarnation.firstStimulus() instanceof Stimulus.Restart restart) {
       restart.disk().forEach((name, value) -> disk.write(new DiskImage.Write(0, name, value)));
-      disk.synced(disk.written());
+      disk.syncUpTo(disk.writeCount());
     }
-    for (var entry = reader.entry(); entry.isPresent(); entry = reader.entry()) {
-      if (entry.get() instanceof Turn turn && turn.host() == Incarnation.SERVER) {
+    for (var entry = reader.nextEntry(); entry.isPresent(); entry = reader.nextEntry()) {
+      if (entry.get() instanceof Turn turn && turn.host() == Incarnation.SERVER_HOST) {
         if (turn.stimulus() instanceof Stimulus.TimerFired fired
             && writeCountBySyncTimer.containsKey(fired.timer())) {
-          disk.synced(writeCountBySyncTimer.remove(fired.timer()));
+          disk.syncUpTo(writeCountBySyncTimer.remove(fired.timer()));
         }
         for (Effect effect : turn.effects()) {
           if (effect instanceof Effect.DiskWrite write) {
             disk.write(new DiskImage.Write(0, write.name(), write.value()));
             usesDisk = true;
           } else if (effect instanceof Effect.DiskSync sync) {
-            writeCountBySyncTimer.put(sync.timer(), disk.written());
+            writeCountBySyncTimer.put(sync.timer(), disk.writeCount());
           }
         }
       }
@@ -123,7 +123,7 @@ record TurnFile(FileChannel channel, long maxBytes) {
   }
 
   synchronized void write(Entry entry) throws IOException {
-    write(ENTRY.bytes(entry));
+    write(ENTRY.encode(entry));
   }
 
   private void write(byte[] entry) throws IOException {
@@ -141,18 +141,18 @@ record TurnFile(FileChannel channel, long maxBytes) {
   /** Reads a file from the beginning, and ignores a truncated last entry. */
   static final class Reader {
     private final ByteBuffer buffer;
-    final Incarnation life;
+    final Incarnation incarnation;
 
     Reader(Path file) throws IOException {
       this.buffer = ByteBuffer.wrap(Files.readAllBytes(file));
-      this.life =
-          Incarnation.CODEC.of(
+      this.incarnation =
+          Incarnation.CODEC.decode(
               nextBlock().orElseThrow(() -> new IOException(file + " holds nothing")));
     }
 
-    Optional<Entry> entry() throws IOException {
+    Optional<Entry> nextEntry() throws IOException {
       Optional<byte[]> block = nextBlock();
-      return block.isEmpty() ? Optional.empty() : Optional.of(ENTRY.of(block.get()));
+      return block.isEmpty() ? Optional.empty() : Optional.of(ENTRY.decode(block.get()));
     }
 
     private Optional<byte[]> nextBlock() {

@@ -3,16 +3,16 @@
  *
  * <p>A {@link paxoslab.net.Reactor} feeds the hosts of one process with outside stimuli, and
  * executes their effects. {@link paxoslab.net.ServerMain} adds sockets and HTTP. The {@link
- * paxoslab.net.Launcher} controls each process through a {@link paxoslab.net.ServerProcess}, and
- * injects faults. Each process writes its turns to disk before their messages leave it; {@link
- * paxoslab.net.Merger} merges them into one trace, and {@link paxoslab.net.Replay} replays a
- * server's turns.
+ * paxoslab.net.ClusterLauncher} controls each process through a {@link paxoslab.net.ServerProcess},
+ * and injects faults. Each process writes its turns to disk before their messages leave it; {@link
+ * paxoslab.net.TraceMerger} merges them into one trace, and {@link paxoslab.net.TurnReplay} replays
+ * a server's turns.
  *
  * <p>Imports {@code child}, {@code host}, {@code host.local}, {@code os}, {@code rules}, {@code
  * sim}, {@code solution}, {@code trace}, {@code trace.files}, {@code wire}.
  *
  * <pre>{@code
- * Replay.Outcome outcome = Replay.of(Path.of("target/lab/run/1"), 1);
+ * Replay.Outcome outcome = TurnReplay.replayAll(Path.of("target/lab/run/1"), 1);
  * }</pre>
  */
 package paxoslab.net;

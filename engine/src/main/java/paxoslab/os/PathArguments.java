@@ -15,8 +15,8 @@ public final class PathArguments {
    * Formats a path for a JVM that has the same working directory as this one. The result is
    * relative if the code page lacks one of the path's characters.
    */
-  public static String of(Path path) {
-    return of(path, Path.of("").toAbsolutePath(), codePage());
+  public static String format(Path path) {
+    return format(path, Path.of("").toAbsolutePath(), codePage());
   }
 
   static Charset codePage() {
@@ -24,7 +24,7 @@ public final class PathArguments {
     return Charset.isSupported(name) ? Charset.forName(name) : Charset.defaultCharset();
   }
 
-  static String of(Path path, Path directory, Charset charset) {
+  static String format(Path path, Path directory, Charset charset) {
     if (charset.newEncoder().canEncode(path.toString())
         || !Objects.equals(path.getRoot(), directory.getRoot())) {
       return path.toString();

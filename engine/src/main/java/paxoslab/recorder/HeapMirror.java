@@ -99,14 +99,14 @@ final class HeapMirror {
   }
 
   /** The tape's value for an object, which is recorded first if it is new. */
-  int value(@Nullable Object object) {
+  int recordValue(@Nullable Object object) {
     int value = encode(object);
     readNewObjects();
     return value;
   }
 
   /** The id of an object, or {@link Tape#NONE} if it is not on the tape. */
-  int knownNumber(Object object) {
+  int idOf(Object object) {
     Mirror mirror = find(object);
     return mirror == null ? Tape.NONE : mirror.id;
   }
@@ -168,7 +168,7 @@ final class HeapMirror {
   /** Returns the tape's value. A new object gets an id, but its content is only queued. */
   private int encode(@Nullable Object object) {
     if (object == null || reader.layout(object).shape() == null) {
-      return ~tape.text(reader.text(object));
+      return ~tape.textIndex(reader.text(object));
     }
     Mirror known = find(object);
     return known != null ? known.id : add(object).id;
@@ -191,9 +191,9 @@ final class HeapMirror {
       return known;
     }
     int[] fieldNames =
-        layout.fields().stream().mapToInt(field -> tape.text(field.getName())).toArray();
+        layout.fields().stream().mapToInt(field -> tape.textIndex(field.getName())).toArray();
     int shape = Objects.requireNonNull(layout.shape()).ordinal();
-    tape.op(Op.TYPE).add(shape).add(tape.text(layout.name())).list(fieldNames);
+    tape.op(Op.TYPE).add(shape).add(tape.textIndex(layout.name())).list(fieldNames);
     typeIds.put(layout, typeIds.size());
     return typeIds.size() - 1;
   }

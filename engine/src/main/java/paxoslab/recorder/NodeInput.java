@@ -9,17 +9,17 @@ import paxoslab.host.Stimulus;
  * behaviour depends on nothing else.
  *
  * @param seed the seed of the node's own random numbers
- * @param openPackages the packages whose objects may be shown, such as {@code paxoslab.student}
+ * @param visiblePackages the packages whose objects may be shown, such as {@code paxoslab.student}
  */
 public record NodeInput(
-    NodeList nodes, int node, long seed, List<String> openPackages, List<Turn> turns) {
+    NodeList nodes, int node, long seed, List<String> visiblePackages, List<Turn> turns) {
   /**
    * One stimulus.
    *
-   * @param answers whether to record the lines of status, min and max, which the simulator polls
-   *     after the stimulus; true if the run has a new result from them
+   * @param recordsPolls whether to record the lines of status, min and max, which the simulator
+   *     polls after the stimulus; true if the run has a new result from them
    */
-  public record Turn(long nowMicros, Stimulus stimulus, boolean answers) {}
+  public record Turn(long nowMicros, Stimulus stimulus, boolean recordsPolls) {}
 
   /** True if a class, given by its binary name, belongs to one of the packages. */
   public static boolean isIn(List<String> packages, String className) {

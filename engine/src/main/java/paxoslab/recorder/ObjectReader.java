@@ -217,7 +217,7 @@ final class ObjectReader {
    */
   private static String abbreviate(String text) {
     int length = text.length();
-    return length <= Tape.LONGEST_TEXT
+    return length <= Tape.MAX_TEXT_LENGTH
         ? text
         : text.substring(0, KEPT_CHARS_PER_END)
             + "…("
@@ -240,7 +240,7 @@ final class ObjectReader {
       return readCollection(object);
     } else if (object.getClass().isArray()) {
       int length = Array.getLength(object);
-      for (int i = 0; i < Math.min(length, Tape.MOST_ITEMS); i++) {
+      for (int i = 0; i < Math.min(length, Tape.MAX_ITEMS); i++) {
         slots.add(Array.get(object, i));
       }
       return new Content(slots, length);
@@ -265,7 +265,7 @@ final class ObjectReader {
     Collection<?> items = isMap ? ((Map<?, ?>) collection).entrySet() : (Collection<?>) collection;
     Iterator<?> iterator = items.iterator();
     int count = 0;
-    for (; count < Tape.MOST_ITEMS && iterator.hasNext(); count++) {
+    for (; count < Tape.MAX_ITEMS && iterator.hasNext(); count++) {
       Object item = iterator.next();
       if (isMap) {
         slots.add(((Map.Entry<?, ?>) item).getKey());

@@ -24,10 +24,10 @@ import java.util.List;
  */
 public record Tape(IntBuffer words, List<String> texts) {
   /** The most items of a collection that are recorded. */
-  public static final int MOST_ITEMS = 5_000;
+  public static final int MAX_ITEMS = 5_000;
 
   /** A longer string is shortened. */
-  public static final int LONGEST_TEXT = 200;
+  public static final int MAX_TEXT_LENGTH = 200;
 
   /** Marks an absent line, site or text. */
   public static final int NONE = -1;
@@ -39,9 +39,9 @@ public record Tape(IntBuffer words, List<String> texts) {
     /** The turn ends: the list of the nodes to which it sent requests. */
     END,
     /** The rest of this turn's lines are not recorded. */
-    CUT,
+    TRUNCATED,
     /** The rest of this turn runs the host's calls of status, min and max. */
-    QUESTIONS,
+    POLLS,
     /** A task begins: the text that names its request, or NONE. */
     TASK,
     /** The running task waits: the ordinal of the reason, and the list of its sites. */

@@ -103,7 +103,7 @@ final class TapeTracer implements TaskTracer {
     }
     firstLineOfTurn = lineCount;
     stepsInTurn = 0;
-    recordsPolls = turn.answers();
+    recordsPolls = turn.recordsPolls();
     isTwinCheck = turn.stimulus() instanceof Stimulus.CompareTwins;
     recordingLines = true;
     truncated = false;
@@ -135,7 +135,7 @@ final class TapeTracer implements TaskTracer {
   }
 
   private void truncateTurn() {
-    tape.op(Op.CUT);
+    tape.op(Op.TRUNCATED);
     recordingLines = false;
     truncated = true;
   }
@@ -150,10 +150,10 @@ final class TapeTracer implements TaskTracer {
   }
 
   @Override
-  public void questionsBegin() {
+  public void pollingBegins() {
     recordingLines &= recordsPolls;
     if (inTurn && recordingLines) {
-      tape.op(Op.QUESTIONS);
+      tape.op(Op.POLLS);
     }
   }
 
@@ -188,14 +188,14 @@ final class TapeTracer implements TaskTracer {
   private void writeThrow(String exception) {
     if (!stack.isEmpty() && admitStep()) {
       int line = currentLine();
-      tape.op(Op.THROWS).add(line).add(tape.text(exception));
+      tape.op(Op.THROWS).add(line).add(tape.textIndex(exception));
     }
   }
 
   private void introduceTask() {
     if (task == Tape.NONE) {
       task = taskCount++;
-      tape.op(Op.TASK).add(request == null ? Tape.NONE : tape.text(request));
+      tape.op(Op.TASK).add(request == null ? Tape.NONE : tape.textIndex(request));
     }
   }
 
@@ -219,7 +219,7 @@ final class TapeTracer implements TaskTracer {
     }
     if (admitStep()) {
       // Put the receiver and the calling line on the tape, unless they are there already.
-      heap.value(self);
+      heap.recordValue(self);
       if (!stack.isEmpty()) {
         currentLine();
       }
@@ -332,13 +332,13 @@ final class TapeTracer implements TaskTracer {
       // The view's collection may have changed since the view was last read.
       heap.update(value, Tape.NONE);
     }
-    int number = heap.value(value);
+    int number = heap.recordValue(value);
     VersionedValue current = new VersionedValue(number, heap.version(value));
     VersionedValue previous = top().recordedValues.put(nameIndex, current);
     if (!current.equals(previous)) {
       int line = currentLine();
       tape.op(Op.LOCAL).add(line).add(nameIndex).add(number).add(role.ordinal());
-      tape.add(owner == null ? Tape.NONE : heap.knownNumber(owner));
+      tape.add(owner == null ? Tape.NONE : heap.idOf(owner));
     }
   }
 
@@ -366,7 +366,7 @@ final class TapeTracer implements TaskTracer {
 
   /** Records the new content for the running line's variables that hold a changed object. */
   private void rewriteVariablesHolding(Object changed) {
-    int number = heap.knownNumber(changed);
+    int number = heap.idOf(changed);
     if (number != Tape.NONE) {
       new TreeMap<>(top().recordedValues)
           .forEach(
@@ -392,7 +392,7 @@ final class TapeTracer implements TaskTracer {
 
   private void addRoot(Object root) {
     roots.add(root);
-    int number = heap.value(root);
+    int number = heap.recordValue(root);
     if (number >= 0) {
       tape.op(Op.ROOT).add(number);
     }

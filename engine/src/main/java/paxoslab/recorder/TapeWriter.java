@@ -51,7 +51,7 @@ final class TapeWriter {
   }
 
   /** Returns the number of a text, adding the text if it is new. */
-  int text(String text) {
+  int textIndex(String text) {
     Integer known = textIndexes.putIfAbsent(text, texts.size());
     if (known != null) {
       return known;

@@ -7,7 +7,7 @@
  * <p>Imports {@code guard}, {@code host}, {@code host.local}, {@code solution}.
  *
  * <pre>{@code
- * Tape tape = Recorder.record(solution, nodeInput, pool);
+ * Tape tape = TapeRecorder.record(solution, nodeInput, pool);
  * }</pre>
  */
 package paxoslab.recorder;

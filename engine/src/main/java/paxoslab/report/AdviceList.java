@@ -81,12 +81,15 @@ record AdviceList(Palette palette, Hints hints) {
     String sentence =
         rule.map(r -> r.sentence() + r.section(" (") + (r.handout().isEmpty() ? "" : ")"))
             .orElse("");
-    String lessons = alone ? "" : ", seen in " + ScoredBug.named(seen.lessons);
+    String lessons = alone ? "" : ", seen in " + ScoredBug.formatTestIds(seen.lessons);
     out.append("  ")
-        .append(LineWrap.at(2, CodeLines.located(hints.permitted(first), first.where(), hints)))
+        .append(
+            LineWrap.hangingIndent(
+                2, CodeLines.appendLocation(hints.redact(first), first.where(), hints)))
         .append('\n');
-    out.append("    ").append(LineWrap.at(4, sentence)).append('\n');
-    out.append(palette.faint("    " + LineWrap.at(4, first.rule() + lessons))).append('\n');
+    out.append("    ").append(LineWrap.hangingIndent(4, sentence)).append('\n');
+    out.append(palette.faint("    " + LineWrap.hangingIndent(4, first.rule() + lessons)))
+        .append('\n');
     // A law: no correct peer breaks it.
     if (rule.isPresent() && rule.get().severity() != Severity.ADVICE) {
       out.append("    It costs points only in the tests that check this behaviour.\n");

@@ -40,7 +40,7 @@ public final class BaseComparison {
       return;
     }
     Mistake failure = Mistake.of(result);
-    List<String> bug = BugKey.of(failure.finding());
+    List<String> bug = BugKey.compute(failure.finding());
     if (failure.isBrief()
         || StuckTaskException.isCause(failure.finding().cause())
         || storeBugs.contains(bug)) {
@@ -50,7 +50,7 @@ public final class BaseComparison {
       notes.put(
           test.id(),
           "%s passes with --base reference, so the cause may be in your %s."
-              .formatted(test.id(), ConsensusProtocol.below(test.lab()).title()));
+              .formatted(test.id(), ConsensusProtocol.baseOf(test.lab()).title()));
     } else {
       storeBugs.add(bug);
     }

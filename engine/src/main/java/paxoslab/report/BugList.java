@@ -6,7 +6,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import paxoslab.diagnose.Hints;
 import paxoslab.diagnose.LineLabel;
-import paxoslab.diagnose.Verdict;
+import paxoslab.diagnose.ViolationHeadline;
 import paxoslab.runner.LessonMethod;
 import paxoslab.trace.RunIndex;
 import paxoslab.wire.Brief;
@@ -26,14 +26,14 @@ import paxoslab.wire.Brief;
  * separate headline.
  *
  * @param palette the terminal's colours
- * @param again supplies the command that explains a bug in detail
+ * @param commands supplies the command that explains a bug in detail
  * @param hints how much the instructor lets the report reveal
  * @param code the student's source code, from which lines are quoted
  * @param notes gives an additional remark on a failed test, if there is one
  */
 record BugList(
     Palette palette,
-    RunAgain again,
+    RunAgain commands,
     Hints hints,
     CodeLines code,
     Function<LessonMethod, Optional<String>> notes) {
@@ -59,7 +59,7 @@ record BugList(
    * @param maxLines the most lines for each of their descriptions; a longer one is truncated
    * @param maxOneLine how many more bugs to show in one line each; the others are only counted
    */
-  String text(Grading grading, int maxFull, int maxLines, int maxOneLine) {
+  String formatSummary(Grading grading, int maxFull, int maxLines, int maxOneLine) {
     List<Mistake> bugs = grading.mistakes();
     StringBuilder out = heading(grading);
     int inFull = Math.min(maxFull, bugs.size());
@@ -78,7 +78,7 @@ record BugList(
   }
 
   /** Every bug in full, with the tests that it fails. */
-  String all(Grading grading) {
+  String formatAll(Grading grading) {
     List<Mistake> bugs = grading.mistakes();
     if (bugs.isEmpty()) {
       return "";
@@ -87,22 +87,24 @@ record BugList(
     for (int i = 0; i < bugs.size(); i++) {
       appendEntry(out, i + 1, bugs.get(i), Integer.MAX_VALUE, bugs.get(i).cost());
       String tests = "Fails " + String.join(" ", bugs.get(i).lessonIds());
-      out.append(" ".repeat(MARGIN)).append(palette.faint(LineWrap.at(MARGIN, tests))).append('\n');
+      out.append(" ".repeat(MARGIN))
+          .append(palette.faint(LineWrap.hangingIndent(MARGIN, tests)))
+          .append('\n');
     }
     return out.toString();
   }
 
   /** The first bugs of an incomplete grading, whose cost in points is unknown. */
-  String withoutPoints(Grading grading, int maxBugs, int maxLines) {
+  String formatWithoutPoints(Grading grading, int maxBugs, int maxLines) {
     List<Mistake> bugs = grading.mistakes();
     StringBuilder out = new StringBuilder();
     for (int i = 0; i < Math.min(maxBugs, bugs.size()); i++) {
-      String tests = "fails " + ScoredBug.named(bugs.get(i).lessonIds());
+      String tests = "fails " + ScoredBug.formatTestIds(bugs.get(i).lessonIds());
       appendEntry(out, i + 1, bugs.get(i), maxLines, Brief.fitWords(tests, TESTS_WIDTH));
     }
     if (bugs.size() > maxBugs) {
-      String more = ScoredBug.counted(bugs.size() - maxBugs, "more problem");
-      out.append("\n%s: %s\n".formatted(more, again.why()));
+      String more = ScoredBug.formatCount(bugs.size() - maxBugs, "more problem");
+      out.append("\n%s: %s\n".formatted(more, commands.why()));
     }
     return out.toString();
   }
@@ -111,7 +113,7 @@ record BugList(
    * Formats one bug in a few lines, without its cost. {@code number} is the text for the margin,
    * which may be blank.
    */
-  String brief(Mistake bug, String number) {
+  String formatBrief(Mistake bug, String number) {
     StringBuilder out = new StringBuilder();
     appendDescription(out, number, bug, Screen.BRIEF_LINES);
     return out.toString();
@@ -124,7 +126,7 @@ record BugList(
 
   /** Formats a bug and its cost in one line. */
   private String oneLineEntry(int number, Mistake bug) {
-    String cost = ScoredBug.counted(bug.lost(), "point");
+    String cost = ScoredBug.formatCount(bug.lost(), "point");
     int width = TEXT_WIDTH - cost.length() - MIN_GAP;
     String text = testPrefix(bug) + shortDescription(bug, width - testPrefix(bug).length());
     return margin(String.valueOf(number))
@@ -143,7 +145,8 @@ record BugList(
   }
 
   private String bugHeadline(Mistake bug) {
-    return hints.permitted(bug.finding().rule(), Verdict.inFull(bug.finding(), bug.told()));
+    return hints.redact(
+        bug.finding().rule(), ViolationHeadline.wideText(bug.finding(), bug.told()));
   }
 
   /**
@@ -151,7 +154,7 @@ record BugList(
    * too.
    */
   private String shortDescription(Mistake bug, int width) {
-    String sentence = hints.permitted(bug.finding());
+    String sentence = hints.redact(bug.finding());
     if (sentence.length() <= width) {
       return sentence;
     }
@@ -179,13 +182,13 @@ record BugList(
     if (count == 0) {
       subject = "Code that is not written yet";
     } else if (count < rest.size()) {
-      subject = ScoredBug.counted(count, "more problem") + ", and code that is not written yet";
+      subject = ScoredBug.formatCount(count, "more problem") + ", and code that is not written yet";
     } else {
-      subject = ScoredBug.counted(count, "more problem");
+      subject = ScoredBug.formatCount(count, "more problem");
     }
 
     int lost = rest.stream().mapToInt(Mistake::lost).sum();
-    return "%s, %s: %s\n".formatted(subject, ScoredBug.counted(lost, "point"), again.why());
+    return "%s, %s: %s\n".formatted(subject, ScoredBug.formatCount(lost, "point"), commands.why());
   }
 
   /**
@@ -197,11 +200,12 @@ record BugList(
     if (line.isEmpty()) {
       return List.of();
     }
-    String place = LineLabel.of(bug.finding(), new RunIndex(bug.told().events())).before(line);
-    String both = (place + "  " + code.at(line)).stripTrailing();
+    String place =
+        LineLabel.choose(bug.finding(), new RunIndex(bug.told().events())).prependTo(line);
+    String both = (place + "  " + code.codeAt(line)).stripTrailing();
     return MARGIN + both.length() <= Report.WIDTH
         ? List.of(both)
-        : List.of(place, Brief.fitWords("  " + code.at(line), TEXT_WIDTH));
+        : List.of(place, Brief.fitWords("  " + code.codeAt(line), TEXT_WIDTH));
   }
 
   /**
@@ -224,7 +228,7 @@ record BugList(
   /** Appends a bug's number, headline, description, notes and source location. */
   private void appendDescription(StringBuilder out, String number, Mistake bug, int maxLines) {
     String indent = " ".repeat(MARGIN);
-    String description = hints.permitted(bug.finding());
+    String description = hints.redact(bug.finding());
     String headline = bugHeadline(bug);
     out.append(margin(number));
     if (bug.isBrief() || description.startsWith(headline)) {
@@ -239,7 +243,8 @@ record BugList(
     }
     out.append('\n');
     bug.notes(notes)
-        .forEach(note -> out.append(indent).append(LineWrap.at(MARGIN, note)).append('\n'));
+        .forEach(
+            note -> out.append(indent).append(LineWrap.hangingIndent(MARGIN, note)).append('\n'));
     sourceLocation(bug).forEach(line -> out.append(indent).append(line).append('\n'));
   }
 
@@ -254,7 +259,7 @@ record BugList(
     out.append(cost);
     if (!bug.isUnwritten()) {
       String label = "more: ";
-      String command = again.why() + " " + number;
+      String command = commands.why() + " " + number;
       int gap = Report.WIDTH - cost.length() - label.length() - command.length();
       out.append(" ".repeat(Math.max(MIN_GAP, gap)));
       out.append(palette.faint(label)).append(command);

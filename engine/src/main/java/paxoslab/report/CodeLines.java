@@ -17,12 +17,12 @@ public record CodeLines(Map<String, String> files) {
   public static final CodeLines NONE = new CodeLines(Map.of());
 
   /** The code at a violation's location, without indentation; empty if it is unknown. */
-  String at(String where) {
+  String codeAt(String where) {
     return SourceLine.withCondition(where, files).orElse("");
   }
 
   /** Appends the location to a sentence, unless it is already there or the hint level hides it. */
-  public static String located(String text, @Nullable String where, Hints hints) {
+  public static String appendLocation(String text, @Nullable String where, Hints hints) {
     if (where == null || hints == Hints.NONE) {
       return text;
     }

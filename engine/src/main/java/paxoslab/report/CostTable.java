@@ -12,7 +12,7 @@ final class CostTable {
   private CostTable() {}
 
   /** The table; empty if no test measured anything. */
-  static String of(Grading grading, Palette palette) {
+  static String format(Grading grading, Palette palette) {
     List<Measurement> costs =
         grading.results().stream().flatMap(result -> result.measurements().stream()).toList();
     if (costs.isEmpty()) {

@@ -79,7 +79,7 @@ public record FailedTests(Path file) {
    * The seeds with which a solution failed these tests. The tests are in the order of the latest
    * report's problems.
    */
-  public Map<LessonMethod, List<Long>> among(List<LessonMethod> tests, String solution)
+  public Map<LessonMethod, List<Long>> failedSeeds(List<LessonMethod> tests, String solution)
       throws IOException {
     Map<String, LessonMethod> byKey = new HashMap<>();
     tests.forEach(test -> byKey.put(key(test), test));

@@ -17,7 +17,7 @@ import paxoslab.rules.HostRules;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 import paxoslab.sim.Choices;
-import paxoslab.sim.Losses;
+import paxoslab.sim.DroppableMessages;
 import paxoslab.trace.Choice;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
@@ -48,11 +48,11 @@ record FailureBlock(RunAgain again, Hints hints) {
     if (result.shortest() != null) {
       told = told.withWholeStory();
       String faults =
-          mistake.told().header().lab().isEmpty() ? "" : RunFaults.besideTheRowsOf(told);
+          mistake.told().header().lab().isEmpty() ? "" : RunFaults.describeUnlessListed(told);
       told = faults.isEmpty() ? told : told.withRun(length(mistake) + ". Its faults: " + faults);
     }
     if (trace.isPresent()) {
-      TestSource.of(lesson, again).ifPresent(told::withSource);
+      TestSource.find(lesson, again).ifPresent(told::withSource);
       List<String> debug = again.debug(trace.get(), lesson.id(), seed);
       if (again.hasPeers() && mistake.finding().rule().equals(HostRules.DETERMINISTIC.id())) {
         debug = debug.subList(0, 1); // The remark promises the same run every time.
@@ -88,7 +88,7 @@ record FailureBlock(RunAgain again, Hints hints) {
     String seeds =
         tried == 1
             ? ""
-            : ScoredBug.seeds(result.failedRuns(), tried)
+            : ScoredBug.formatFailedSeeds(result.failedRuns(), tried)
                 + (tried < result.lesson().seeds() ? ", later ones were not run" : "");
     if (events == 0) {
       return mistake.finding().rule().equals(HostRules.EXCEPTION_ESCAPED.id())
@@ -99,7 +99,7 @@ record FailureBlock(RunAgain again, Hints hints) {
         ? Explanation.length(mistake.told(), events, seeds) + shortening(mistake.told())
         : "%s (the original run%s)%s"
             .formatted(
-                ScoredBug.counted(events, "event"),
+                ScoredBug.formatCount(events, "event"),
                 seeds.isEmpty() ? "" : "; " + seeds,
                 truncation(mistake));
   }
@@ -115,10 +115,10 @@ record FailureBlock(RunAgain again, Hints hints) {
 
   /** Without this, a student looks for the run in a test that has other losses and steps. */
   private static String shortening(Trace shortened) {
-    int forced = Losses.forced(shortened.events(), shortened.choices());
+    int forced = DroppableMessages.countForcedDrops(shortened.events(), shortened.choices());
     List<String> changes = new ArrayList<>();
     if (forced > 0) {
-      changes.add("dropped " + ScoredBug.counted(forced, "message"));
+      changes.add("dropped " + ScoredBug.formatCount(forced, "message"));
     }
     if (shortened.choices().stream()
         .map(Choice::key)
@@ -126,6 +126,8 @@ record FailureBlock(RunAgain again, Hints hints) {
             key -> key.startsWith(Choices.OMIT + '/') || key.startsWith(Choices.SKIP + '/'))) {
       changes.add("skipped part of the test");
     }
-    return changes.isEmpty() ? "" : "; the simulator " + Names.listed(changes) + " to shorten it";
+    return changes.isEmpty()
+        ? ""
+        : "; the simulator " + Names.joinWithAnd(changes) + " to shorten it";
   }
 }

@@ -13,7 +13,7 @@ public final class FirstFailure {
   private boolean hasAnnouncedBug;
 
   /** The ids of the tests whose failures were announced, in order, for {@link Grading#numbered}. */
-  public List<String> numbered() {
+  public List<String> announcedTestIds() {
     return List.copyOf(announcedTests);
   }
 
@@ -22,7 +22,7 @@ public final class FirstFailure {
    * announced, and so is an unimplemented stub that is the first failure of all. Forbidden code is
    * not, because the final report follows immediately.
    */
-  public String of(LessonResult result, Report report) {
+  public String announce(LessonResult result, Report report) {
     if (result.passed() || hasAnnouncedBug) {
       return "";
     }

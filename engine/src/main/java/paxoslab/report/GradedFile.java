@@ -22,10 +22,10 @@ import paxoslab.wire.Place;
  * Names the graded solution in a report. For unimplemented code it names the exact file, because
  * the student may have edited another copy.
  *
- * @param again provides the solution's location
+ * @param paths provides the solution's location
  * @param code the graded sources
  */
-record GradedFile(RunAgain again, CodeLines code) {
+record GradedFile(RunAgain paths, CodeLines code) {
   /** The interface that the class of a file implements. */
   private static final Pattern INTERFACE = Pattern.compile("\\bimplements\\s+([\\w$.]+)");
 
@@ -49,12 +49,12 @@ record GradedFile(RunAgain again, CodeLines code) {
   private static final int MAX_OTHER_FILES = 2;
 
   /** Returns a line that names the solution, such as {@code graded your code}, with a line feed. */
-  String solution() {
+  String describeSolution() {
     String name =
-        switch (again.solution()) {
+        switch (paths.solution()) {
           case "skeleton" -> "your code";
           case "reference", SolutionFinder.DURABLE -> "the reference solution";
-          default -> again.solution();
+          default -> paths.solution();
         };
     return GRADED_LABEL + name + "\n";
   }
@@ -65,7 +65,7 @@ record GradedFile(RunAgain again, CodeLines code) {
    *
    * @param unwritten the line that reached unimplemented code
    */
-  String remark(Place unwritten) {
+  String describeFile(Place unwritten) {
     Path folder = solutionPath();
     if (folder == null) {
       return "";
@@ -103,7 +103,7 @@ record GradedFile(RunAgain again, CodeLines code) {
                         ? "|\\bimplements\\s[^{]*\\b" + Pattern.quote(implemented.group(1)) + "\\b"
                         : ""));
     StringBuilder out = new StringBuilder();
-    Stream.concat(sources(folder).stream(), sources(again.root()).stream())
+    Stream.concat(sources(folder).stream(), sources(paths.root()).stream())
         .distinct()
         .filter(file -> !file.equals(graded))
         .filter(
@@ -115,11 +115,11 @@ record GradedFile(RunAgain again, CodeLines code) {
   }
 
   private @Nullable Path solutionPath() {
-    if (again.solution().equals("skeleton")) {
-      return again.root().resolve("lab-skeleton");
+    if (paths.solution().equals("skeleton")) {
+      return paths.root().resolve("lab-skeleton");
     }
     try {
-      Path given = again.directory().resolve(again.solution()).normalize();
+      Path given = paths.directory().resolve(paths.solution()).normalize();
       return Files.exists(given) ? given : null;
     } catch (InvalidPathException e) {
       return null;

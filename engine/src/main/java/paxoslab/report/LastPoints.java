@@ -85,13 +85,13 @@ public record LastPoints(Path file) {
       if (!ids.isEmpty()) {
         String verb = ids.size() == 1 ? "now fails " : "now fail ";
         String fail = reasons.isEmpty() ? verb : "";
-        reasons.add("%s %sby problem %d".formatted(ScoredBug.named(ids), fail, i + 1));
+        reasons.add("%s %sby problem %d".formatted(ScoredBug.formatTestIds(ids), fail, i + 1));
       }
     }
     String text =
         ("%s fewer than last time: %s. Look at your last change first: it broke something, or your"
                 + " code now gets as far as an older bug (handout §8.1).")
-            .formatted(ScoredBug.counted(pointsLost, "point"), String.join(", ", reasons));
+            .formatted(ScoredBug.formatCount(pointsLost, "point"), String.join(", ", reasons));
     return String.join("\n", LineWrap.wrap(text, Report.WIDTH)) + "\n";
   }
 }

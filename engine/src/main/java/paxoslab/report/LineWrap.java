@@ -10,7 +10,7 @@ public final class LineWrap {
   private LineWrap() {}
 
   /** A text that begins at this column, with its further lines indented to it. */
-  public static String at(int column, String text) {
+  public static String hangingIndent(int column, String text) {
     return String.join("\n" + " ".repeat(column), wrap(text, WIDTH - column));
   }
 

@@ -43,15 +43,15 @@ record Mistake(
       if (!result.passed()) {
         Finding raw = result.firstFailure().flatMap(SeedRun::failure).orElseThrow();
         List<String> told =
-            shown.computeIfAbsent(BugKey.of(raw), k -> BugKey.of(of(result).finding));
+            shown.computeIfAbsent(BugKey.compute(raw), k -> BugKey.compute(of(result).finding));
         alike.computeIfAbsent(told, k -> new ArrayList<>()).add(result);
       }
     }
     Map<String, String> topics = new LinkedHashMap<>();
     results.forEach(result -> topics.put(result.lesson().id(), result.lesson().topic()));
-    return ScoredBug.toMend(
+    return ScoredBug.mergeAndSort(
         alike.values().stream().map(lessons -> of(lessons, results)).toList(),
-        ScoredBug.steps(topics),
+        ScoredBug.stepsByTest(topics),
         (a, b) -> of(Stream.concat(a.lessons.stream(), b.lessons.stream()).toList(), results));
   }
 
@@ -133,12 +133,12 @@ record Mistake(
     }
     String text = "Your test at %s:%d failed. Faults in force: %s.";
     return run.stack()
-        .in(first.lesson().method())
+        .testFrames(first.lesson().method())
         .findFirst()
         .map(
             at ->
                 text.formatted(
-                    at.getFileName(), at.getLineNumber(), RunFaults.inForce(run.trace())));
+                    at.getFileName(), at.getLineNumber(), RunFaults.describeActive(run.trace())));
   }
 
   private static boolean isOwn(LessonResult result) {

@@ -89,8 +89,10 @@ public record Report(
     }
     boolean unwritten = !mistakes.isEmpty() && mistakes.stream().allMatch(Mistake::isUnwritten);
     String file =
-        unwritten ? Place.of(mistakes.get(0).finding().where()).map(graded::remark).orElse("") : "";
-    String solution = file.isEmpty() ? graded.solution() : file;
+        unwritten
+            ? Place.parse(mistakes.get(0).finding().where()).map(graded::describeFile).orElse("")
+            : "";
+    String solution = file.isEmpty() ? graded.describeSolution() : file;
     return text(grading, mistakes, partialCredit(grading.results()) + remark, solution);
   }
 
@@ -105,7 +107,7 @@ public record Report(
       }
     }
     String line = "Partial credit for the seeds that pass: " + String.join(", ", shares);
-    return shares.isEmpty() ? "" : LineWrap.at(0, line) + "\n";
+    return shares.isEmpty() ? "" : LineWrap.hangingIndent(0, line) + "\n";
   }
 
   /** The report on an incomplete grading. It has no points, so that nobody takes it for a grade. */
@@ -117,7 +119,8 @@ public record Report(
         "%d passed, %d failed, %d not run. There is no grade until all tests run."
             .formatted(
                 grading.passed(), grading.results().size() - grading.passed(), grading.notRun());
-    String text = list().withoutPoints(grading, mistakes, lines) + "\n" + palette.strong(counts);
+    String text =
+        list().formatWithoutPoints(grading, mistakes, lines) + "\n" + palette.strong(counts);
     return text.stripLeading() + "\n";
   }
 
@@ -125,22 +128,22 @@ public record Report(
   String early(LessonResult result, int number) {
     return palette.bad(number == 1 ? "First failure" : "Next failure")
         + "\n"
-        + list().brief(Mistake.of(result), String.valueOf(number));
+        + list().formatBrief(Mistake.of(result), String.valueOf(number));
   }
 
   /** Problem 1 in a few lines; empty if there is none, or if only forbidden lines are listed. */
   String firstProblem(Grading grading) {
     List<Mistake> mistakes = grading.mistakes();
-    return mistakes.isEmpty() || grading.refused() ? "" : list().brief(mistakes.get(0), "1");
+    return mistakes.isEmpty() || grading.refused() ? "" : list().formatBrief(mistakes.get(0), "1");
   }
 
   private String text(Grading grading, List<Mistake> mistakes, String remark, String solution) {
-    String costs = CostTable.of(grading, palette);
+    String costs = CostTable.format(grading, palette);
     String total = total("Total", grading);
     if (grading.results().size() == 1 || grading.points() == 0) {
       // A user who asks for one lesson wants to know all about it. Without points there is no
       // cost to list, so the reasons are the report.
-      return Screen.ending(
+      return Screen.keepFailureVisible(
           inFull(grading) + costs, firstProblem(grading), total + remark + solution);
     }
     if (mistakes.isEmpty()) {
@@ -152,7 +155,7 @@ public record Report(
         advice == 0
             ? ""
             : "%s (no points lost): %s\n"
-                .formatted(ScoredBug.counted(advice, "warning"), again.why());
+                .formatted(ScoredBug.formatCount(advice, "warning"), again.why());
     String above = (table(grading, false) + costs).stripLeading() + "\n";
     return above + lastScreen(grading, (remark + "\n").stripLeading(), total + noticed + solution);
   }
@@ -163,13 +166,13 @@ public record Report(
     // One line says all there is to say about a further stub.
     int most = grading.mistakes().stream().allMatch(Mistake::isUnwritten) ? 1 : MOST_MISTAKES;
     for (int full = Math.min(most, all); full > 0; full--) {
-      String text = remark + list().text(grading, full, MOST_LINES, all) + end;
+      String text = remark + list().formatSummary(grading, full, MOST_LINES, all) + end;
       if (Screen.fits(text)) {
         return text;
       }
     }
     for (int brief = all - 1; ; brief--) {
-      String text = remark + list().text(grading, 1, Screen.BRIEF_LINES, brief) + end;
+      String text = remark + list().formatSummary(grading, 1, Screen.BRIEF_LINES, brief) + end;
       if (brief == 0 || Screen.fits(text)) {
         return text;
       }
@@ -208,7 +211,7 @@ public record Report(
     Finding refused = mistakes.get(0).finding();
     List<String> each = refused.facts().values();
     return (each.isEmpty() ? Stream.of(refused.text()) : each.stream())
-        .map(refusal -> LineWrap.at(2, refusal) + "\n")
+        .map(refusal -> LineWrap.hangingIndent(2, refusal) + "\n")
         .collect(Collectors.joining());
   }
 
@@ -219,7 +222,9 @@ public record Report(
     }
     int all = Integer.MAX_VALUE;
     String bugs =
-        grading.points() == 0 ? list().withoutPoints(grading, all, all) : list().all(grading);
+        grading.points() == 0
+            ? list().formatWithoutPoints(grading, all, all)
+            : list().formatAll(grading);
     return grading.refused()
         ? forbidden(grading)
         : (bugs + advice(grading) + total("Total", grading)).stripLeading();
@@ -229,8 +234,8 @@ public record Report(
    * The explanation of each mistake, in the steps in which a student learns of it; keyed by the
    * lessons that it costs.
    */
-  Map<String, WhyFile.Steps> steps(Grading grading) {
-    Map<String, WhyFile.Steps> steps = new LinkedHashMap<>();
+  Map<String, WhyFile.HintSeries> steps(Grading grading) {
+    Map<String, WhyFile.HintSeries> steps = new LinkedHashMap<>();
     for (Mistake mistake : grading.mistakes()) {
       steps.put(String.join(" ", mistake.lessonIds()), steps(mistake));
     }
@@ -238,7 +243,7 @@ public record Report(
   }
 
   /** The same for the run of one lesson that failed. */
-  public WhyFile.Steps steps(LessonResult result) {
+  public WhyFile.HintSeries steps(LessonResult result) {
     return steps(Mistake.of(result));
   }
 
@@ -250,8 +255,9 @@ public record Report(
         : Optional.empty();
   }
 
-  private WhyFile.Steps steps(Mistake mistake) {
-    return new WhyFile.Steps(texts(mistake), mistake.isBrief() ? "" : list().brief(mistake, ""));
+  private WhyFile.HintSeries steps(Mistake mistake) {
+    return new WhyFile.HintSeries(
+        texts(mistake), mistake.isBrief() ? "" : list().formatBrief(mistake, ""));
   }
 
   private List<String> texts(Mistake mistake) {
@@ -360,7 +366,7 @@ public record Report(
 
   private String notesOn(Mistake mistake) {
     return mistake.notes(notes).stream()
-        .map(note -> LineWrap.at(0, note) + "\n")
+        .map(note -> LineWrap.hangingIndent(0, note) + "\n")
         .collect(Collectors.joining());
   }
 
@@ -380,7 +386,7 @@ public record Report(
   public String reason(LessonResult result) {
     Mistake mistake = Mistake.of(result);
     Finding finding = mistake.finding();
-    return CodeLines.located(hints.permitted(finding), finding.line(), hints)
+    return CodeLines.appendLocation(hints.redact(finding), finding.line(), hints)
         + mistake.ownTest().map(note -> " [" + note + "]").orElse("");
   }
 

@@ -18,7 +18,7 @@ import paxoslab.trace.Finding;
  */
 enum SameBug {
   /** The same bug key, which usually means the same rule and cause. */
-  SAME_KEY((a, b) -> a.cause() != null && BugKey.of(a).equals(BugKey.of(b))),
+  SAME_KEY((a, b) -> a.cause() != null && BugKey.compute(a).equals(BugKey.compute(b))),
 
   /** One cause leads to several timeouts: of a decision in one test, of min() in another. */
   SAME_TIMEOUT_CAUSE((a, b) -> isMissedLimit(a) && isMissedLimit(b) && haveSameCause(a, b)),
@@ -137,7 +137,7 @@ enum SameBug {
   }
 
   /** True if any heuristic matches the two violations, in either order. */
-  static boolean of(Finding a, Finding b) {
+  static boolean matches(Finding a, Finding b) {
     return Stream.of(values())
         .anyMatch(kind -> kind.heuristic.test(a, b) || kind.heuristic.test(b, a));
   }

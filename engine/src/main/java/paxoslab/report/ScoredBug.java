@@ -28,7 +28,7 @@ import paxoslab.wire.Place;
  */
 public interface ScoredBug {
   /** The most tests to name in a line; the others are counted. */
-  int MOST_NAMED = 10;
+  int MAX_NAMED_TESTS = 10;
 
   /** The tests of the first topic that can't pass before the second topic is implemented. */
   Set<String> NEED_THE_SECOND_STEP = Set.of("A03", "A08");
@@ -71,7 +71,7 @@ public interface ScoredBug {
    *
    * @param topics each test's topic, by test id; the topics, in order, are the steps
    */
-  static Map<String, Integer> steps(Map<String, String> topics) {
+  static Map<String, Integer> stepsByTest(Map<String, String> topics) {
     List<String> orderedTopics = topics.values().stream().distinct().toList();
     Map<String, Integer> steps = new HashMap<>();
     topics.forEach(
@@ -84,7 +84,7 @@ public interface ScoredBug {
 
   /** Such as {@code 95 points, 16 tests}. */
   default String cost() {
-    return counted(lost(), "point") + ", " + counted(lessonIds().size(), "test");
+    return formatCount(lost(), "point") + ", " + formatCount(lessonIds().size(), "test");
   }
 
   private boolean fails(String test) {
@@ -101,16 +101,16 @@ public interface ScoredBug {
    * last, unless the first test needs it. Earlier steps come first, because later ones build on
    * them. Within a step, exceptions come first, then the bugs that cost most.
    *
-   * @param steps the step of each test, as {@link #steps} returns it
+   * @param steps the step of each test, as {@link #stepsByTest} returns it
    * @param merge merges two entries that have the same fix
    */
-  static <M extends ScoredBug> List<M> toMend(
+  static <M extends ScoredBug> List<M> mergeAndSort(
       List<M> bugs, Map<String, Integer> steps, BinaryOperator<M> merge) {
     List<M> merged = new ArrayList<>();
     for (M next : bugs) {
       M same =
           merged.stream()
-              .filter(bug -> SameBug.of(bug.finding(), next.finding()))
+              .filter(bug -> SameBug.matches(bug.finding(), next.finding()))
               .findFirst()
               .orElse(null);
       if (same == null) {
@@ -146,7 +146,7 @@ public interface ScoredBug {
       sentences.add(
           "%s in %s %s for code that is not written yet."
               .formatted(
-                  counted(lost, "point"),
+                  formatCount(lost, "point"),
                   formatTestCount(unwritten),
                   lost == 1 ? "waits" : "wait"));
     }
@@ -160,23 +160,23 @@ public interface ScoredBug {
   /** A test counts once, even if different bugs fail its visible and its secret part. */
   private static String formatTestCount(List<? extends ScoredBug> bugs) {
     long tests = bugs.stream().flatMap(bug -> bug.lessonIds().stream()).distinct().count();
-    return counted(tests, "test");
+    return formatCount(tests, "test");
   }
 
   /** The first tests by id, such as {@code A01 B05 and 3 more}. */
-  static String named(Collection<String> testIds) {
-    String first = testIds.stream().limit(MOST_NAMED).collect(Collectors.joining(" "));
-    int more = testIds.size() - MOST_NAMED;
+  static String formatTestIds(Collection<String> testIds) {
+    String first = testIds.stream().limit(MAX_NAMED_TESTS).collect(Collectors.joining(" "));
+    int more = testIds.size() - MAX_NAMED_TESTS;
     return more > 1 ? first + " and " + more + " more" : String.join(" ", testIds);
   }
 
   /** Such as {@code 1 point} or {@code 1,204 points}. */
-  static String counted(long count, String noun) {
+  static String formatCount(long count, String noun) {
     return String.format(Locale.ROOT, "%,d %s%s", count, noun, count == 1 ? "" : "s");
   }
 
   /** Such as {@code 3 of 5 seeds fail}. */
-  static String seeds(int failed, int all) {
+  static String formatFailedSeeds(int failed, int all) {
     return "%d of %d seeds %s".formatted(failed, all, failed == 1 ? "fails" : "fail");
   }
 }

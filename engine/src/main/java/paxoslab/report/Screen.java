@@ -32,7 +32,7 @@ public final class Screen {
   }
 
   /** Joins a text and its end, and repeats the failure between them if they overflow the screen. */
-  public static String ending(String text, String failure, String end) {
+  public static String keepFailureVisible(String text, String failure, String end) {
     return failure.isEmpty() || fits(text + end) ? text + end : text + "\n" + failure + end;
   }
 
@@ -41,7 +41,7 @@ public final class Screen {
    * of problems.
    */
   public static String brief(Finding failure, Hints hints) {
-    String text = Brief.fitWords("What broke: " + hints.permitted(failure), BRIEF_LINES * COLUMNS);
-    return LineWrap.at(2, CodeLines.located(text, failure.line(), hints)) + "\n";
+    String text = Brief.fitWords("What broke: " + hints.redact(failure), BRIEF_LINES * COLUMNS);
+    return LineWrap.hangingIndent(2, CodeLines.appendLocation(text, failure.line(), hints)) + "\n";
   }
 }

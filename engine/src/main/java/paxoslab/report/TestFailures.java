@@ -33,7 +33,7 @@ public final class TestFailures {
   }
 
   /** The exception of a failed test. Its frames are the student's lines, then the test's. */
-  public Throwable of(LessonResult result, Solution solution, Report report) {
+  public Throwable toException(LessonResult result, Solution solution, Report report) {
     Mistake mistake = Mistake.of(result);
     LessonMethod test = result.lesson();
     FailureStack stack = mistake.run().stack();
@@ -42,7 +42,7 @@ public final class TestFailures {
     }
     String line = mistake.finding().line();
     List<String> places =
-        line == null || report.hints() == Hints.NONE ? List.of() : stack.from(line);
+        line == null || report.hints() == Hints.NONE ? List.of() : stack.studentStackFrom(line);
     String trace =
         report.traces().apply(test).map(file -> ", " + report.again().name(file)).orElse("");
     String run = "%s [seed %d%s]".formatted(test.displayName(), mistake.run().seed(), trace);
@@ -50,7 +50,7 @@ public final class TestFailures {
         oneLine || mistake.isBrief()
             ? run + ": " + report.reason(result)
             : run + "\n" + report.failure(result).split("\n", 2)[1],
-        Stream.concat(frames(places, solution), stack.in(test.method())));
+        Stream.concat(frames(places, solution), stack.testFrames(test.method())));
   }
 
   /** Forbidden code stops every test. The first one lists it, and the others are skipped. */
@@ -63,8 +63,8 @@ public final class TestFailures {
     Throwable combined =
         failure(
             "%s: no test can run, because the solution has forbidden code in %s"
-                .formatted(test.displayName(), ScoredBug.counted(refusals.size(), "place")),
-            stack.in(test.method()));
+                .formatted(test.displayName(), ScoredBug.formatCount(refusals.size(), "place")),
+            stack.testFrames(test.method()));
     for (Refusal refusal : refusals) {
       combined.addSuppressed(failure(refusal.toString(), frames(List.of(refusal.at()), solution)));
     }

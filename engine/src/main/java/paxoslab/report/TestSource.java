@@ -15,7 +15,7 @@ final class TestSource {
   private TestSource() {}
 
   /** The file and the line of the test's method; empty if the user doesn't have the file. */
-  static Optional<String> of(LessonMethod test, RunAgain paths) {
+  static Optional<String> find(LessonMethod test, RunAgain paths) {
     String name =
         test.method().getDeclaringClass().getNestHost().getName().replace('.', '/') + ".java";
     List<Path> files = new ArrayList<>();

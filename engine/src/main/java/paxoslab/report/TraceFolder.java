@@ -48,7 +48,7 @@ public final class TraceFolder {
   }
 
   public static Path of(Path root) {
-    return OutputFolder.of(root);
+    return OutputFolder.locate(root);
   }
 
   /**

@@ -27,7 +27,7 @@ import paxoslab.trace.files.WholeFile;
  *
  * <p>The report groups the failed tests by bug, and shows each bug as a numbered problem. The file
  * has an explanation for each bug and for each failed test. An explanation is a series of hints.
- * Each call of {@link #next} reveals one more, and saves how many the student has seen.
+ * Each call of {@link #revealNextHint} reveals one more, and saves how many the student has seen.
  */
 public record WhyFile(Path file) {
   private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
@@ -53,7 +53,7 @@ public record WhyFile(Path file) {
       @SerializedName("ids") @Nullable Map<String, String> testIdsByName,
       @SerializedName("listed") @Nullable Map<String, String> traceFiles,
       @SerializedName("first") @Nullable String firstProblem,
-      @Nullable Tested tested) {
+      @Nullable TestedSolution tested) {
     static final Content EMPTY = withoutReport(null);
 
     static Content withoutReport(@Nullable Extent extent) {
@@ -88,10 +88,10 @@ public record WhyFile(Path file) {
       int shown) {}
 
   /** An explanation as a series of increasingly detailed hints, and the failure in brief. */
-  public record Steps(List<String> texts, String brief) {}
+  public record HintSeries(List<String> texts, String brief) {}
 
   /** Identifies the solution that was graded. The built-in Paxos lab has the empty name. */
-  public record Tested(String lab, String solution, String sha256) {}
+  public record TestedSolution(String lab, String solution, String sha256) {}
 
   /**
    * What the report covers.
@@ -126,7 +126,8 @@ public record WhyFile(Path file) {
    * @param hintsByTest the hints for each failed test, by id
    * @param running true if this process is still running the other tests
    */
-  public void write(Report report, Grading grading, Map<String, Steps> hintsByTest, boolean running)
+  public void write(
+      Report report, Grading grading, Map<String, HintSeries> hintsByTest, boolean running)
       throws IOException {
     List<String> ran = grading.results().stream().map(result -> result.lesson().id()).toList();
     Long process = running ? ProcessHandle.current().pid() : null;
@@ -152,7 +153,7 @@ public record WhyFile(Path file) {
             testIdsByName,
             traceFiles,
             report.firstProblem(grading),
-            new Tested(lab, grading.solution(), grading.sha256())));
+            new TestedSolution(lab, grading.solution(), grading.sha256())));
   }
 
   private static Map<String, String> traceFilesByTestIds(List<Mistake> bugs, Report report) {
@@ -164,7 +165,7 @@ public record WhyFile(Path file) {
     return traceFiles;
   }
 
-  private static List<SavedExplanation> explanations(Map<String, Steps> hintsByTestIds) {
+  private static List<SavedExplanation> explanations(Map<String, HintSeries> hintsByTestIds) {
     List<SavedExplanation> explanations = new ArrayList<>();
     hintsByTestIds.forEach(
         (testIds, hints) ->
@@ -185,16 +186,16 @@ public record WhyFile(Path file) {
    * Returns the long report; absent if no grading has begun. Its text is empty if the grading
    * hasn't reported any test.
    */
-  public Optional<String> everything() throws IOException {
+  public Optional<String> fullReport() throws IOException {
     return read().map(content -> withReminder(content.fullReport, content.firstProblem));
   }
 
   /** Repeats the short description of a failure below a text that overflows the screen. */
   private static String withReminder(String text, @Nullable String failure) {
-    return failure == null ? text : Screen.ending(text, failure, /* end= */ "");
+    return failure == null ? text : Screen.keepFailureVisible(text, failure, /* end= */ "");
   }
 
-  public Optional<Tested> tested() throws IOException {
+  public Optional<TestedSolution> tested() throws IOException {
     return read().map(Content::tested);
   }
 
@@ -205,7 +206,7 @@ public record WhyFile(Path file) {
    * @param failingStep makes the text that follows the last hint, from the run's trace
    * @return empty if there is no such bug
    */
-  public Optional<String> next(String query, Function<Path, String> failingStep)
+  public Optional<String> revealNextHint(String query, Function<Path, String> failingStep)
       throws IOException {
     Content content = read().orElse(Content.EMPTY);
     String testId = content.resolveTestId(query);
@@ -214,7 +215,8 @@ public record WhyFile(Path file) {
       List<String> testIds = List.of(bug.testIds.split(" "));
       boolean matchesNumber = query.equals(String.valueOf(i + 1));
       if (matchesNumber || testIds.contains(testId)) {
-        String heading = "Problem %d fails %s\n\n".formatted(i + 1, ScoredBug.named(testIds));
+        String heading =
+            "Problem %d fails %s\n\n".formatted(i + 1, ScoredBug.formatTestIds(testIds));
         SavedExplanation explanation = matchesNumber ? bug : content.explanationOfTest(testId);
         String text = heading + advanceHints(content, explanation, failingStep);
         return Optional.of(withReminder(text, explanation.brief));
@@ -245,12 +247,12 @@ public record WhyFile(Path file) {
   }
 
   /** True if the last grading found a bug. */
-  public boolean hasMistakes() throws IOException {
+  public boolean hasProblems() throws IOException {
     return !read().orElse(Content.EMPTY).bugs.isEmpty();
   }
 
   /** Returns a sentence saying that the last grading is incomplete; empty if all its tests ran. */
-  public Optional<String> notice() throws IOException {
+  public Optional<String> incompleteNotice() throws IOException {
     Extent extent = extent().orElse(null);
     if (extent == null || extent.notRun == 0) {
       return Optional.empty();

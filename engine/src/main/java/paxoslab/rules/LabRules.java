@@ -104,13 +104,13 @@ public final class LabRules {
    * reserved, because existing labs may already use them.
    */
   public static boolean isReserved(String id) {
-    return !isOptIn(id) && ofEachLab().stream().anyMatch(rule -> rule.id().equals(id));
+    return !isOptIn(id) && commonRules().stream().anyMatch(rule -> rule.id().equals(id));
   }
 
   /**
    * The rules of every lab, whatever its protocol: this class's first, then the API requirements.
    */
-  public static List<RuleEntry> ofEachLab() {
+  public static List<RuleEntry> commonRules() {
     return Stream.of(ALL, List.of(Rules.LESSON), HostRules.ALL).flatMap(List::stream).toList();
   }
 }

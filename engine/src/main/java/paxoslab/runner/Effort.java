@@ -25,43 +25,43 @@ final class Effort {
   private long explanationCost;
 
   /** The cost of a run with this number of events, or turns. */
-  static long of(LessonMethod lesson, long events) {
-    return (STARTUP_COST + events) * ofEvent(lesson);
+  static long runCost(LessonMethod lesson, long events) {
+    return (STARTUP_COST + events) * eventCost(lesson);
   }
 
-  static int ofEvent(LessonMethod lesson) {
+  static int eventCost(LessonMethod lesson) {
     return lesson.lab() == null ? 1 : LAB_EVENT_COST;
   }
 
-  static long of(LessonMethod lesson, SeedRun run) {
+  static long runCost(LessonMethod lesson, SeedRun run) {
     boolean hadBusyLoop =
         run.failure()
             .filter(failure -> failure.rule().equals(HostRules.BUSY_LOOP.id()))
             .isPresent();
-    long events = Math.max(run.events(), Shrinker.price(run.trace()));
-    return of(lesson, events) + (hadBusyLoop ? BUSY_LOOP_COST : 0);
+    long events = Math.max(run.events(), Shrinker.replayCost(run.trace()));
+    return runCost(lesson, events) + (hadBusyLoop ? BUSY_LOOP_COST : 0);
   }
 
-  void failed(long cost) {
+  void chargeFailure(long cost) {
     failureCost += cost;
   }
 
-  void explained(long cost) {
+  void chargeExplanation(long cost) {
     explanationCost += cost;
   }
 
   /** The cost of all replays so far. */
-  long explaining() {
+  long explanationCost() {
     return explanationCost;
   }
 
   /** True once failing runs have used their budget, and should do only what grading needs. */
-  boolean hasFailedMuch() {
+  boolean isFailureBudgetSpent() {
     return failureCost > BUDGET;
   }
 
   /** True once replays have used their budget, and should explain only failures shown in full. */
-  boolean hasExplainedMuch() {
+  boolean isExplanationBudgetSpent() {
     return explanationCost > BUDGET;
   }
 }

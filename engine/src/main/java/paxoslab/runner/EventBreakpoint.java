@@ -59,7 +59,7 @@ public final class EventBreakpoint {
    *     default, the node of the event or of the failure
    * @throws IllegalArgumentException if the given event doesn't exist, or happens at no node
    */
-  public static Optional<EventBreakpoint> in(
+  public static Optional<EventBreakpoint> forTrace(
       Trace recorded, @Nullable Integer event, @Nullable Integer node) {
     TraceIndex index = new TraceIndex(recorded);
     Optional<Finding> failure = recorded.failure();
@@ -96,7 +96,7 @@ public final class EventBreakpoint {
   private static boolean beginsStep(TraceEvent event, int node) {
     // A server's call of its own peer is part of a step.
     boolean isInternalCall = event instanceof TraceEvent.Call && event.cause() != TraceEvent.NONE;
-    return !isInternalCall && SoloRun.isStimulus(event, node);
+    return !isInternalCall && SoloReplayViolation.isStimulus(event, node);
   }
 
   /** The index of the node that stops. */
@@ -107,7 +107,7 @@ public final class EventBreakpoint {
   /** Prepares the pool's next run, which must use the returned form of the solution. */
   public Solution arm(Solution solution, CarrierPool pool) {
     pool.breakAt(turn);
-    return DebuggableSolution.of(solution);
+    return DebuggableSolution.instrument(solution);
   }
 
   /** Says how to stop there, in several lines. */
@@ -121,7 +121,7 @@ public final class EventBreakpoint {
   }
 
   /** After the run: why the debugger didn't stop, if it didn't. */
-  public Optional<String> missed() {
+  public Optional<String> reasonIfMissed() {
     String reason =
         turn.wasReached()
             ? "none of your code runs in that step"

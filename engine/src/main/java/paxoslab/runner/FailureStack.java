@@ -47,12 +47,12 @@ public record FailureStack(List<String> student, List<StackTraceElement> test) {
   }
 
   /** The student's whole stack if this location is its innermost frame; else only this location. */
-  public List<String> from(String location) {
+  public List<String> studentStackFrom(String location) {
     return student.indexOf(location) == 0 ? student : List.of(location);
   }
 
   /** The test's frames, or the start of its method if the run failed before or after it. */
-  public Stream<StackTraceElement> in(Method method) {
+  public Stream<StackTraceElement> testFrames(Method method) {
     return test.isEmpty()
         ? classFile(method.getDeclaringClass()).stream()
             .flatMap(bytes -> StackFrames.entryOf(method.getName(), bytes).stream())
@@ -62,7 +62,7 @@ public record FailureStack(List<String> student, List<StackTraceElement> test) {
   private static Optional<byte[]> classFile(Class<?> type) {
     String path = type.getName().replace('.', '/') + ".class";
     if (type.getClassLoader() instanceof HarnessCompiler.Loader inMemory) {
-      return Optional.ofNullable(inMemory.files(type).get(path));
+      return Optional.ofNullable(inMemory.classFilesOf(type).get(path));
     }
     try (InputStream in = type.getResourceAsStream("/" + path)) {
       return in == null ? Optional.empty() : Optional.of(in.readAllBytes());

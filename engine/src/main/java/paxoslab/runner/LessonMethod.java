@@ -84,7 +84,7 @@ public record LessonMethod(
     Topic topic = type.getAnnotation(Topic.class);
     Optional<LessonSetup> played =
         method.getParameterCount() == 1
-            ? LessonSetup.by(method.getParameters()[0])
+            ? LessonSetup.fromParameter(method.getParameters()[0])
             : Optional.empty();
     if (lesson == null || played.isEmpty()) {
       throw new IllegalArgumentException(
@@ -146,7 +146,7 @@ public record LessonMethod(
   LessonMethod in(InstalledLab its) {
     List<Integer> nodes;
     try {
-      nodes = sizes.stream().map(its.kit()::nodes).toList();
+      nodes = sizes.stream().map(its.kit()::nodeCount).toList();
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(id + ": " + e.getMessage(), e);
     }
@@ -234,7 +234,7 @@ public record LessonMethod(
   public NodeList cast() {
     int peers = peers();
     if (lab != null) {
-      return new NodeList(lab.kit().names(peers), NodeList.store(peers, clients).clients());
+      return new NodeList(lab.kit().serverNames(peers), NodeList.store(peers, clients).clients());
     }
     return isStore() ? NodeList.store(peers, clients) : NodeList.peers(peers);
   }
@@ -320,7 +320,7 @@ public record LessonMethod(
    * @throws IllegalArgumentException if the rubric is wrong, or names a lesson that isn't there
    */
   public static List<LessonMethod> suite(List<Class<?>> classes) {
-    List<LessonMethod> lessons = in(PackagedLessons.of(classes));
+    List<LessonMethod> lessons = in(PackagedLessons.fromHarnessJar(classes));
     Rubric.beside(classes.get(0))
         .orElseThrow(() -> new IllegalArgumentException("no rubric.json beside " + classes.get(0)))
         .requireAll(lessons.stream().map(LessonMethod::id).toList());

@@ -21,8 +21,8 @@ import paxoslab.host.Effect;
 import paxoslab.host.Host;
 import paxoslab.host.HostFactory;
 import paxoslab.host.IsolatedPeer;
-import paxoslab.host.Limits;
 import paxoslab.host.LostHostException;
+import paxoslab.host.NodeLimits;
 import paxoslab.host.NodeList;
 import paxoslab.host.Stage;
 import paxoslab.host.Stimulus;
@@ -54,10 +54,10 @@ import paxoslab.trace.TruncatedTrace;
 /**
  * One run of a graded test (a "lesson") against a solution, with one seed.
  *
- * <p>{@link #play()} creates a {@link Host} for each node, connects the hosts in a simulated {@link
- * World}, and invokes the test method, while a {@link Supervisor} checks every event. An exception
- * that ends the test is converted to a violation (a {@link Finding}). The result holds the trace
- * with all violations and warnings.
+ * <p>{@link #execute()} creates a {@link Host} for each node, connects the hosts in a simulated
+ * {@link World}, and invokes the test method, while a {@link Supervisor} checks every event. An
+ * exception that ends the test is converted to a violation (a {@link Finding}). The result holds
+ * the trace with all violations and warnings.
  *
  * <p>The other entry points serve the search for a bug's source line. They record the inputs
  * (stimuli) of one node, replay that node alone, or run with mutated code.
@@ -102,7 +102,7 @@ final class LessonRun implements ReplayableRun {
    * @param classCopy which loaded copy of the solution's classes the nodes use
    */
   LessonRun(
-      LessonRuns runs,
+      LessonRunFactory runs,
       LessonMethod lesson,
       long seed,
       Choices choices,
@@ -127,8 +127,8 @@ final class LessonRun implements ReplayableRun {
   }
 
   /** Executes the run, and also returns the test's steps and parts, which the shrinker may omit. */
-  RunResult playToShrink() {
-    Trace trace = play().trace();
+  RunResult executeForShrinking() {
+    Trace trace = execute().trace();
     return new RunResult(trace, steps, parts, null);
   }
 
@@ -143,7 +143,7 @@ final class LessonRun implements ReplayableRun {
   }
 
   /** Makes this run report the {@link Effort} of each execution to the consumer. */
-  LessonRun counted(LongConsumer meter) {
+  LessonRun withEffortMeter(LongConsumer meter) {
     effortMeter = meter;
     return this;
   }
@@ -151,7 +151,7 @@ final class LessonRun implements ReplayableRun {
   @Override
   public List<RecordedStimulus> record(int node) {
     List<RecordedStimulus> received = new ArrayList<>();
-    play(
+    execute(
         (stimulus, nextEvent) -> {
           if (stimulus.node() == node) {
             received.add(stimulus);
@@ -161,15 +161,15 @@ final class LessonRun implements ReplayableRun {
   }
 
   /** Executes the run; the listener gets each stimulus, with the id of the next event. */
-  SeedRun play(ObjIntConsumer<RecordedStimulus> stimulusListener) {
+  SeedRun execute(ObjIntConsumer<RecordedStimulus> stimulusListener) {
     listener = stimulusListener;
-    return play();
+    return execute();
   }
 
   /** Executes the run with one mutation of the student's code, such as an inverted condition. */
   SeedRun runMutated(int step) {
     mutations.add(new Stimulus.Change(step));
-    return play();
+    return execute();
   }
 
   @Override
@@ -179,8 +179,8 @@ final class LessonRun implements ReplayableRun {
     Stage stage = new Stage(pool);
     List<Host> hosts = createHosts(stage, ClassCopy.STOPPING);
     try {
-      List<List<Effect>> turns = IsolatedPeer.play(stage, hosts.get(node), turnSource);
-      effortMeter.accept(Effort.of(lesson, turns.size()));
+      List<List<Effect>> turns = IsolatedPeer.replay(stage, hosts.get(node), turnSource);
+      effortMeter.accept(Effort.runCost(lesson, turns.size()));
       return turns;
     } finally {
       stage.stop(hosts);
@@ -192,22 +192,22 @@ final class LessonRun implements ReplayableRun {
     NodeList nodes = lesson.cast();
     List<Long> seeds =
         IntStream.range(0, nodes.size())
-            .mapToObj(peer -> PeerSeeds.of(header.seed(), peer))
+            .mapToObj(peer -> PeerSeeds.derive(header.seed(), peer))
             .toList();
     factory.newRun(lesson.id(), header.seed());
     return factory.hosts(stage, nodes, seeds, classes);
   }
 
   /** The result of a run that is skipped for this reason. */
-  SeedRun without(Finding reason) {
+  SeedRun skippedResult(Finding reason) {
     return new SeedRun(new Trace(header, List.of(), List.of(), List.of(reason)), 0, 0);
   }
 
   /** Executes the run, or fails it immediately if the solution can't run this test. */
-  SeedRun play() {
+  SeedRun execute() {
     Finding reasonToSkip = reasonToSkip();
     if (reasonToSkip != null) {
-      return without(reasonToSkip);
+      return skippedResult(reasonToSkip);
     }
     Stage stage = new Stage(pool);
     List<Host> hosts = createHosts(stage, classCopy);
@@ -217,7 +217,7 @@ final class LessonRun implements ReplayableRun {
     int peers = lesson.cast().names().size();
     for (Stimulus mutation : mutations) {
       hosts.forEach(
-          host -> IsolatedPeer.play(stage, host, List.of(new IsolatedPeer.Turn(0, mutation))));
+          host -> IsolatedPeer.replay(stage, host, List.of(new IsolatedPeer.Turn(0, mutation))));
     }
     try (World world = new World(stage, hosts, peers, choices, supervisor, /* picker= */ null)) {
       supervisor.watch(world);
@@ -231,7 +231,7 @@ final class LessonRun implements ReplayableRun {
       Finding failure = runAndCatchFailure(world, supervisor, hosts);
       longSleepNoticed = world.wasLongSleepNoticed();
       SeedRun run = buildResult(world, supervisor, collectFindings(world, supervisor, failure));
-      effortMeter.accept(Effort.of(lesson, run));
+      effortMeter.accept(Effort.runCost(lesson, run));
       pool.work().addChecks(supervisor.configurations());
       return run;
     } finally {
@@ -269,11 +269,11 @@ final class LessonRun implements ReplayableRun {
       findings.add(failure);
     }
     if (lesson.lab() != null) {
-      findings = lesson.lab().explained(findings, header, supervisor.events());
+      findings = lesson.lab().withCauses(findings, header, supervisor.events());
     }
     // Add the evidence last, so that it can't affect which invariant explains a failure.
     return findings.stream()
-        .map(finding -> supervisor.lastRead().addedTo(finding, world))
+        .map(finding -> supervisor.lastRead().addEvidenceTo(finding, world))
         .map(supervisor::withTasks)
         .toList();
   }
@@ -283,7 +283,7 @@ final class LessonRun implements ReplayableRun {
     boolean hasOutput = world.nextEvent() != world.length();
     int printed = hasOutput ? printedLines(supervisor.events()) : 0;
     return new SeedRun(
-        Explainer.withSources(TruncatedTrace.of(trace), solution),
+        ReplayExplainer.withSources(TruncatedTrace.truncateIfRunTooLong(trace), solution),
         world.length(),
         printed,
         world.remoteCalls(),
@@ -292,7 +292,8 @@ final class LessonRun implements ReplayableRun {
   }
 
   private static int printedLines(List<TraceEvent> run) {
-    return (int) RunIndex.all(run, TraceEvent.Log.class).filter(log -> !log.isClaim()).count();
+    return (int)
+        RunIndex.eventsOfType(run, TraceEvent.Log.class).filter(log -> !log.isClaim()).count();
   }
 
   /** Runs the test to its end, and keeps the stack of whatever stops it. */
@@ -321,7 +322,7 @@ final class LessonRun implements ReplayableRun {
     } finally {
       pool.testLoops().set(null);
       Reference.reachabilityFence(loopLimit);
-      steps = player.taken();
+      steps = player.omitKeys();
       parts = player.parts();
       randomized = player.isRandomized();
     }
@@ -342,7 +343,7 @@ final class LessonRun implements ReplayableRun {
       Finding stuck = supervisor.finding(e.why().rule(), e.why().text(), hosts.indexOf(e.host()));
       return stuck.shownBy(List.of(), e.why().where()).because(e.why().cause());
     } catch (ThreadRefusedException e) {
-      throw e.among(
+      throw e.withWaitingTasks(
           hosts.stream()
               .filter(host -> host.inThisJvm() != null)
               .flatMap(host -> host.waiting().stream())
@@ -352,7 +353,7 @@ final class LessonRun implements ReplayableRun {
         throw new ThreadRefusedException();
       }
       return supervisor
-          .finding(HostRules.RUN_LIMITS.id(), Limits.fullMemory())
+          .finding(HostRules.RUN_LIMITS.id(), NodeLimits.fullHeapMessage())
           .because(Cause.MEMORY_FILLED.id());
     } catch (TestLoopLimit.Exceeded e) {
       return supervisor.finding(HostRules.RUN_LIMITS.id(), e.getMessage() + lineOfTest(e));

@@ -22,7 +22,8 @@ final class LessonScorer {
   /** The decisions that are left to the caller, because they can't change the points. */
   interface Schedule {
     /**
-     * Returns the run with this seed, as {@link Shortcuts#confirmed} does, computed on any thread.
+     * Returns the run with this seed, as {@link ShortcutRunner#runConfirmed} does, computed on any
+     * thread.
      */
     MeasuredRun run(long seed);
 
@@ -30,12 +31,12 @@ final class LessonScorer {
     boolean endsAfter(SeedRun latest);
   }
 
-  private final LessonRuns runs;
+  private final LessonRunFactory runs;
 
   /** Caches {@link #serviceWorks} by the lab's name. */
   private final Map<String, Boolean> serviceWorksByLab = new HashMap<>();
 
-  LessonScorer(LessonRuns runs) {
+  LessonScorer(LessonRunFactory runs) {
     this.runs = runs;
   }
 
@@ -47,7 +48,7 @@ final class LessonScorer {
       worked |= measured.worked();
       SeedRun run = measured.run();
       if (finishedRuns.isEmpty() && run.passed()) {
-        run = SecondRun.checked(runs, test, run);
+        run = DeterminismCheck.check(runs, test, run);
       }
       run = checkSoloReplay(run);
       finishedRuns.add(run);
@@ -74,13 +75,13 @@ final class LessonScorer {
     // A failure that can't be reproduced costs the partial credit.
     return result.isLost()
         ? result
-        : result.withFirstFailure(run -> SecondRun.checked(runs, test, run));
+        : result.withFirstFailure(run -> DeterminismCheck.check(runs, test, run));
   }
 
   /** True if the first seed of any of the lab's tests shows that the service works. */
   private boolean serviceWorks(InstalledLab lab) {
     for (LessonMethod test : LessonMethod.of(lab)) {
-      if (runs.quietly(() -> Shortcuts.confirmed(runs, test, 1)).worked()) {
+      if (runs.quietly(() -> ShortcutRunner.runConfirmed(runs, test, 1)).worked()) {
         return true;
       }
     }
@@ -93,8 +94,8 @@ final class LessonScorer {
       return run;
     }
     return runs.factory()
-        .playAlone()
-        .map(difference -> run.with(SoloRun.finding(run.trace(), difference)))
+        .replayAlone()
+        .map(difference -> run.with(SoloReplayViolation.finding(run.trace(), difference)))
         .orElse(run);
   }
 }

@@ -17,7 +17,7 @@ import paxoslab.junit.Service;
  */
 record LessonSetup(List<Integer> sizes, int clients) {
   /** Reads a cluster, store or service parameter; empty for other types, or without annotation. */
-  static Optional<LessonSetup> by(Parameter parameter) {
+  static Optional<LessonSetup> fromParameter(Parameter parameter) {
     Peers peers = parameter.getAnnotation(Peers.class);
     Servers servers = parameter.getAnnotation(Servers.class);
     if (parameter.getType() == Cluster.class && peers != null) {

@@ -38,12 +38,12 @@ public final class OwnLessons {
    * @param root the project's directory
    * @throws SolutionException if they don't compile, or two have the same id
    */
-  public static List<LessonMethod> of(Path root) {
-    return of(root, Labs.courseFile(root));
+  public static List<LessonMethod> load(Path root) {
+    return load(root, Labs.courseFile(root));
   }
 
-  /** As {@link #of(Path)}, with a course file that says which lab builds on which. */
-  public static List<LessonMethod> of(Path root, Path course) {
+  /** As {@link #load(Path)}, with a course file that says which lab builds on which. */
+  public static List<LessonMethod> load(Path root, Path course) {
     Path folder = root.resolve(SOURCES);
     List<Path> sources = HarnessCompiler.sources(folder);
     if (sources.isEmpty()) {
@@ -59,7 +59,7 @@ public final class OwnLessons {
     classes.keySet().removeIf(name -> labs.keySet().stream().anyMatch(name::startsWith));
     try {
       List<LessonMethod> lessons =
-          LessonMethod.in(new OwnLoader(classes, labs).all()).stream()
+          LessonMethod.in(new OwnLoader(classes, labs).loadAll()).stream()
               .map(lesson -> assignToLab(lesson, labs))
               .toList();
       LessonMethod.requireDistinct(SOURCES, lessons);
@@ -71,14 +71,15 @@ public final class OwnLessons {
 
   /** True if the sources declare a test with this id. Nothing is compiled. */
   public static boolean declares(String id, Path root) {
-    return DeclaredIds.in(root.resolve(SOURCES)).contains(id.strip().toUpperCase(Locale.ROOT));
+    return DeclaredIds.inFolder(root.resolve(SOURCES))
+        .contains(id.strip().toUpperCase(Locale.ROOT));
   }
 
   /**
    * Returns the built-in tests followed by the user's. If two have the same id, the user's test
    * wins, because an upgrade may have added the built-in test after the user chose that id.
    */
-  public static List<LessonMethod> after(List<LessonMethod> builtIn, List<LessonMethod> own) {
+  public static List<LessonMethod> merge(List<LessonMethod> builtIn, List<LessonMethod> own) {
     List<LessonMethod> all =
         without(
             builtIn,
@@ -183,8 +184,8 @@ public final class OwnLessons {
     }
 
     @Override
-    protected byte[] rewritten(byte[] compiled) {
-      return LoopInstrumenter.calling(TestLoopHook.class, "iterate", compiled);
+    protected byte[] rewrite(byte[] compiled) {
+      return LoopInstrumenter.instrument(TestLoopHook.class, "iterate", compiled);
     }
 
     @Override

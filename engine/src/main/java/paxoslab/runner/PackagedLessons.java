@@ -25,11 +25,11 @@ final class PackagedLessons extends URLClassLoader {
   }
 
   /** Replaces each class by its version in the jar, if there is one. All must be in one package. */
-  static List<Class<?>> of(List<Class<?>> classes) {
-    return of(HARNESS, classes);
+  static List<Class<?>> fromHarnessJar(List<Class<?>> classes) {
+    return fromHarnessJar(HARNESS, classes);
   }
 
-  static List<Class<?>> of(URL harness, List<Class<?>> classes) {
+  static List<Class<?>> fromHarnessJar(URL harness, List<Class<?>> classes) {
     if (classes.stream().allMatch(type -> location(type).toString().equals(harness.toString()))) {
       return classes;
     }

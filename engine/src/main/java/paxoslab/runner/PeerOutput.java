@@ -6,7 +6,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import paxoslab.diagnose.Output;
+import paxoslab.diagnose.PrintedLines;
 
 /**
  * Decides how much of the nodes' output to show after tests. The lines of many runs would bury the
@@ -53,7 +53,7 @@ public final class PeerOutput {
           command.apply(firstRunWithOutput.test.id()));
     }
     List<String> lines =
-        new Output(runner.get().run(firstRunWithOutput.test, firstRunWithOutput.seed).trace())
+        new PrintedLines(runner.get().run(firstRunWithOutput.test, firstRunWithOutput.seed).trace())
             .lines();
     int omitted = lines.size() - MAX_LINES;
     return "\nOutput with seed %d\n".formatted(firstRunWithOutput.seed)

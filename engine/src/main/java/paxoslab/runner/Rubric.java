@@ -89,7 +89,7 @@ record Rubric(String file, Hints hints, Map<String, Entry> entries) {
         text,
         top ->
             new Rubric(
-                file, requireNonNullElse(top.hints(), Hints.FULL), entries(top.with("topics"))));
+                file, requireNonNullElse(top.hints(), Hints.FULL), entries(top.require("topics"))));
   }
 
   private static Map<String, Entry> entries(Fields top) {
@@ -97,12 +97,13 @@ record Rubric(String file, Hints hints, Map<String, Entry> entries) {
     Map<String, Set<String>> laws = top.laws(Rules.ALL);
     Map<String, Entry> entries = new LinkedHashMap<>();
     for (Fields topic : top.items("topics", "a topic")) {
-      String name = requireNonNullElse(topic.with("topic", "stage", "lessons").text("topic"), "");
-      int stage = requireNonNullElse(topic.whole("stage", 1), 1);
+      String name =
+          requireNonNullElse(topic.require("topic", "stage", "lessons").text("topic"), "");
+      int stage = requireNonNullElse(topic.integer("stage", 1), 1);
       for (Fields lesson : topic.items("lessons", "a test")) {
         Entry entry = entry(lesson, name, stage, usual, laws);
         if (entries.put(entry.id(), entry) != null && lesson.has("id")) {
-          lesson.wrong("id", "test " + entry.id() + " appears twice; remove one");
+          lesson.reportError("id", "test " + entry.id() + " appears twice; remove one");
         }
       }
     }
@@ -111,15 +112,15 @@ record Rubric(String file, Hints hints, Map<String, Entry> entries) {
 
   private static Entry entry(
       Fields lesson, String topic, int stage, Bounds usual, Map<String, Set<String>> laws) {
-    lesson.with("id", "title", "points", "seeds").only(LESSON_FIELDS);
+    lesson.require("id", "title", "points", "seeds").allowOnly(LESSON_FIELDS);
     String id = requireNonNullElse(lesson.text("id"), "");
     return new Entry(
         id,
         requireNonNullElse(lesson.text("title"), ""),
         topic,
         stage,
-        requireNonNullElse(lesson.whole("points", 0), 0),
-        requireNonNullElse(lesson.whole("seeds", 1), 1),
+        requireNonNullElse(lesson.integer("points", 0), 0),
+        requireNonNullElse(lesson.integer("seeds", 1), 1),
         requireNonNullElse(lesson.flag("partial"), false),
         usual.with(Bounds.Changes.in(lesson)),
         noted(id, laws));

@@ -31,8 +31,8 @@ final class RunHeaders {
     if (lesson.lab() != null) {
       params.put(Header.LAB, lesson.lab().name());
       LabKit kit = lesson.lab().kit();
-      if (lesson.lab().below() != null) {
-        params.put(Header.ON, lesson.lab().below().name());
+      if (lesson.lab().baseLab() != null) {
+        params.put(Header.ON, lesson.lab().baseLab().name());
       }
       if (kit.needsPeers()) {
         params.put(Header.GROUPS, formatGroups(kit.groups(lesson.peers()), nodeList.names()));

@@ -12,18 +12,19 @@ public interface RunPlan {
   /**
    * One seed of one test.
    *
-   * @param twice true if a short run must also be repeated, to see whether it is deterministic
+   * @param checksDeterminism true if a short run must also be repeated, to see whether it is
+   *     deterministic
    */
-  record Run(LessonMethod test, long seed, boolean twice) {}
+  record Run(LessonMethod test, long seed, boolean checksDeterminism) {}
 
   /** This run and those that jobs may do with it, in order; empty if it is not in the plan. */
   Stream<Run> from(LessonMethod test, long seed);
 
   /** Called by a job when it begins a run; never by two at the same time. */
-  void begins(Run run);
+  void onRunStarted(Run run);
 
   /** True for the events of a passing run that the caller reads. Jobs drop the others. */
-  default boolean keeps(TraceEvent event) {
+  default boolean keepsEvent(TraceEvent event) {
     return false;
   }
 
@@ -56,7 +57,7 @@ public interface RunPlan {
       }
 
       @Override
-      public void begins(Run run) {
+      public void onRunStarted(Run run) {
         progress.accept(ids.indexOf(run.test.id()));
       }
     };

@@ -9,7 +9,7 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 
 /** Adapts a test and one seed to {@link ReplayableTest}, for locating the line of a bug. */
-record SeededLesson(LessonRuns runs, Effort effort, LessonMethod lesson, long seed)
+record SeededLesson(LessonRunFactory runs, Effort effort, LessonMethod lesson, long seed)
     implements ReplayableTest {
   @Override
   public int peers() {
@@ -17,18 +17,18 @@ record SeededLesson(LessonRuns runs, Effort effort, LessonMethod lesson, long se
   }
 
   @Override
-  public ReplayableRun recorded(Trace trace) {
-    return runs.recorded(lesson, seed, trace.choiceValues(), Integer.MAX_VALUE)
-        .counted(effort::explained);
+  public ReplayableRun recordedRun(Trace trace) {
+    return runs.newReplay(lesson, seed, trace.choiceValues(), Integer.MAX_VALUE)
+        .withEffortMeter(effort::chargeExplanation);
   }
 
   @Override
-  public ReplayableRun seeded() {
+  public ReplayableRun seededRun() {
     return run(Integer.MAX_VALUE);
   }
 
   @Override
-  public Outcome mutated(int step, int maxEvents) {
+  public Outcome runMutated(int step, int maxEvents) {
     SeedRun run = run(maxEvents).runMutated(step);
     return new Outcome(run.failure().map(Finding::rule).orElse(null), run.events());
   }
@@ -42,6 +42,6 @@ record SeededLesson(LessonRuns runs, Effort effort, LessonMethod lesson, long se
   }
 
   private LessonRun run(int maxEvents) {
-    return runs.of(lesson, seed, Choices.seeded(seed), maxEvents, ClassCopy.STOPPING);
+    return runs.create(lesson, seed, Choices.seeded(seed), maxEvents, ClassCopy.STOPPING);
   }
 }

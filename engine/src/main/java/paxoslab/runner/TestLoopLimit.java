@@ -1,7 +1,7 @@
 package paxoslab.runner;
 
 import java.util.concurrent.TimeUnit;
-import paxoslab.host.Limits;
+import paxoslab.host.NodeLimits;
 import paxoslab.sim.World;
 
 /**
@@ -45,7 +45,7 @@ final class TestLoopLimit implements Runnable {
     idleIterations++;
     boolean timedOut =
         System.nanoTime() - idleSinceNanos > MAX_IDLE_NANOS && !EventBreakpoint.isDebugged();
-    if (test.points() == 0 && (idleIterations > Limits.MOST_STEPS || timedOut)) {
+    if (test.points() == 0 && (idleIterations > NodeLimits.MAX_STEPS_PER_TURN || timedOut)) {
       throw new Exceeded();
     }
   }

@@ -96,8 +96,8 @@ record BoundedWait(
         "%s after %s on a lossy network.%s The wait ended once the network was reliable."
             .formatted(
                 awaited.missing(),
-                VirtualTime.of(MICROSECONDS.convert(waited)),
-                StalledOperation.of(
+                VirtualTime.format(MICROSECONDS.convert(waited)),
+                StalledOperation.find(
                         supervisor.events(), awaited.node(), supervisor.header(), world.now())
                     .map(stalled -> " Its recent calls: " + stalled.outcomes() + ".")
                     .orElse(""));

@@ -27,7 +27,9 @@ public record Bounds(Duration decide, Duration min, int calls) {
     /** The changes in the fields {@code decideSeconds}, {@code minSeconds} and {@code calls}. */
     public static Changes in(JsonFile.Fields json) {
       return new Changes(
-          json.whole("decideSeconds", 1), json.whole("minSeconds", 1), json.whole("calls", 0));
+          json.integer("decideSeconds", 1),
+          json.integer("minSeconds", 1),
+          json.integer("calls", 0));
     }
   }
 

@@ -12,7 +12,7 @@ import paxoslab.trace.TraceEvent;
 final class FaultEvidence {
   private FaultEvidence() {}
 
-  static List<Integer> of(PeerFault fault, Header header, List<TraceEvent> events) {
+  static List<Integer> select(PeerFault fault, Header header, List<TraceEvent> events) {
     Optional<? extends TraceEvent> shown =
         fault.fault().rule().equals(Rules.VALUES_RELEASED.id())
             ? lastMinResult(fault.peer(), header, events)
@@ -26,7 +26,7 @@ final class FaultEvidence {
    */
   private static Optional<TraceEvent.Result> lastMinResult(
       int peer, Header header, List<TraceEvent> events) {
-    return RunIndex.all(events, TraceEvent.Result.class)
+    return RunIndex.eventsOfType(events, TraceEvent.Result.class)
         .filter(min -> min.peer() == peer && min.op().equals("min"))
         .reduce((earlier, later) -> later)
         .filter(min -> header.nodes().get(peer).role().equals(Header.Node.PEER));

@@ -42,7 +42,7 @@ public final class FirstUndecided implements WaitCondition {
     }
     // A peer that has crashed, or has forgotten the instance, no longer counts.
     boolean wasEverChosen =
-        RunIndex.all(events, TraceEvent.Result.class)
+        RunIndex.eventsOfType(events, TraceEvent.Result.class)
             .anyMatch(status -> status.seq() == firstUndecided && status.fate() == Fate.CHOSEN);
     return !wasEverChosen
         ? "no peer has reported instance %d as CHOSEN".formatted(firstUndecided)

@@ -37,25 +37,25 @@ public final class LastRead {
   }
 
   /** Records that the test has read the latest matching event. */
-  public void is(Predicate<TraceEvent> matches) {
+  public void recordRead(Predicate<TraceEvent> matches) {
     matchesReadEvent = matches;
     eventCountAtRead = events.size();
     scriptedRequest = TraceEvent.NONE;
   }
 
   /** Records that the test has read something other than an event, or has found nothing. */
-  public void isNothing() {
-    is(any -> false);
+  public void clear() {
+    recordRead(any -> false);
   }
 
   /** Records that a scripted node is about to send a request, whose outcome the test will check. */
-  public void isNextExchange() {
-    isNothing();
+  public void recordScriptedRequest() {
+    clear();
     scriptedRequest = events.size();
   }
 
   /** Adds the event last read and its line to a failed expectation, if student code caused it. */
-  public Finding addedTo(Finding failed, World world) {
+  public Finding addEvidenceTo(Finding failed, World world) {
     if (failed.kind() != Finding.Kind.EXPECTATION || !failed.evidence().isEmpty()) {
       return failed;
     }
@@ -86,7 +86,7 @@ public final class LastRead {
       return Optional.empty();
     }
     Optional<TraceEvent> reply =
-        index.about(request, Reply.class).findFirst().map(TraceEvent.class::cast);
-    return reply.or(() -> index.about(request, Deliver.class).findFirst());
+        index.eventsOfRequest(request, Reply.class).findFirst().map(TraceEvent.class::cast);
+    return reply.or(() -> index.eventsOfRequest(request, Deliver.class).findFirst());
   }
 }

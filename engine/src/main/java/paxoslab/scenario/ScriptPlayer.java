@@ -11,8 +11,8 @@ import paxoslab.wire.Encoder;
 
 /**
  * Executes the steps of a test, such as starting a proposal, partitioning the network or waiting,
- * and checks for violations after each. When a failing run is shrunk, the {@link Script} omits some
- * steps, or whole groups of steps, which are called parts.
+ * and checks for violations after each. When a failing run is shrunk, the {@link StepSelector}
+ * omits some steps, or whole groups of steps, which are called parts.
  *
  * <p>Calls of {@code start} are deferred until the next step, because executing them together saves
  * thread switches. Tests can't observe this, because every query or change executes the deferred
@@ -33,7 +33,7 @@ public final class ScriptPlayer {
 
   private final World world;
   private final Supervisor supervisor;
-  private final Script script;
+  private final StepSelector script;
   private final Bounds bounds;
   private final boolean testMayBeWrong;
 
@@ -56,7 +56,7 @@ public final class ScriptPlayer {
   public ScriptPlayer(World world, Supervisor supervisor, Bounds bounds, boolean testMayBeWrong) {
     this.world = world;
     this.supervisor = supervisor;
-    this.script = new Script(world.choices());
+    this.script = new StepSelector(world.choices());
     this.bounds = bounds;
     this.testMayBeWrong = testMayBeWrong;
   }
@@ -67,8 +67,8 @@ public final class ScriptPlayer {
   }
 
   /** True unless this run leaves the step out; the caller then executes it. */
-  public boolean takes(String stepName) {
-    return script.takes(stepName);
+  public boolean takeStep(String stepName) {
+    return script.takeStep(stepName);
   }
 
   /** True if steps are left out: then the test expects only that no rule is violated. */
@@ -77,7 +77,7 @@ public final class ScriptPlayer {
   }
 
   /** Marks the test as randomized: each seed is another scenario. */
-  public void randomized() {
+  public void markRandomized() {
     randomized = true;
   }
 
@@ -86,8 +86,8 @@ public final class ScriptPlayer {
   }
 
   /** The keys of the choices that would omit the steps executed so far. */
-  public List<String> taken() {
-    return script.taken();
+  public List<String> omitKeys() {
+    return script.omitKeys();
   }
 
   /**
@@ -102,7 +102,7 @@ public final class ScriptPlayer {
 
   /** Runs a part that is named by its number. */
   public void part(Part kind, Runnable body) {
-    part(kind, script.next(kind.name()), body);
+    part(kind, script.nextOccurrence(kind.name()), body);
   }
 
   /** True within a part that this run skips. */
@@ -138,8 +138,8 @@ public final class ScriptPlayer {
 
   /** Runs the world until a condition holds; exceeding the bound violates the rule. */
   public void await(WaitCondition awaited, Duration bound, String rule) {
-    catchUp();
-    if (script.takes("await")) {
+    runDeferredStarts();
+    if (script.takeStep("await")) {
       new BoundedWait(
               world, supervisor, script.isPartial(), testMayBeWrong && !randomized, lossyChannel)
           .until(awaited, bound, rule);
@@ -159,11 +159,11 @@ public final class ScriptPlayer {
   /** Makes a peer propose a value for instance {@code seq}, unless this run omits that step. */
   public void start(int peer, int seq, Object value) {
     // A scripted peer proposes its value regardless of the steps that shrinking omits.
-    if (world.isPlayed(peer) || script.takes("start/" + peer + '/' + seq)) {
+    if (world.isPlayed(peer) || script.takeStep("start/" + peer + '/' + seq)) {
       world.planStart(peer, seq, Encoder.proposal(value));
       hasDeferredStarts = true;
       if (startsImmediately) {
-        catchUp();
+        runDeferredStarts();
       }
     }
   }
@@ -175,21 +175,21 @@ public final class ScriptPlayer {
 
   /** Executes an action as a step with this name, unless this run omits it. */
   public void step(String stepName, Runnable action) {
-    catchUp();
-    if (script.takes(stepName)) {
-      always(action);
+    runDeferredStarts();
+    if (script.takeStep(stepName)) {
+      runUnconditionally(action);
     }
   }
 
   /** Runs a read-only action, which shrinking never omits. */
-  public void always(Runnable action) {
-    catchUp();
+  public void runUnconditionally(Runnable action) {
+    runDeferredStarts();
     action.run();
     supervisor.check();
   }
 
   /** Executes the deferred calls of {@code start}. */
-  public void catchUp() {
+  public void runDeferredStarts() {
     if (hasDeferredStarts) {
       hasDeferredStarts = false;
       world.catchUp();

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import paxoslab.check.Checks;
-import paxoslab.check.ballots.LostRounds;
+import paxoslab.check.ballots.LivelockDetector;
 import paxoslab.check.ballots.RoundFloodDetector;
 import paxoslab.check.paxos.Causality;
 import paxoslab.check.restart.CrashExplainer;
@@ -49,9 +49,9 @@ public final class Supervisor implements Consumer<TraceEvent> {
   private final Checks checks;
   private final @Nullable Consumer<TraceEvent> service;
   private final @Nullable Causality causality;
-  private final LostRounds lost = new LostRounds();
+  private final LivelockDetector lost = new LivelockDetector();
   private final RoundFloodDetector hurried = new RoundFloodDetector();
-  private final BaseAllowance base;
+  private final ReplicationAllowance base;
   private final List<Host> hosts;
   private @Nullable World world;
   private IntPredicate able = peer -> true;
@@ -92,7 +92,7 @@ public final class Supervisor implements Consumer<TraceEvent> {
     this.hosts = hosts;
     this.mostEvents = mostEvents;
     this.noted = noted;
-    this.base = new BaseAllowance(header);
+    this.base = new ReplicationAllowance(header);
     this.checks = new Checks(header, this::found);
     this.service =
         lab == null ? null : lab.checks(header, this::found, more -> configurations += more);
@@ -151,7 +151,7 @@ public final class Supervisor implements Consumer<TraceEvent> {
    */
   long load() {
     // A base's allowance already includes its servers' ticks.
-    int excused = Math.max(base.excused(), world().freeTicks());
+    int excused = Math.max(base.exemptEvents(), world().freeTicks());
     return world().length() + world().loops.skippedEvents() - excused;
   }
 
@@ -171,11 +171,11 @@ public final class Supervisor implements Consumer<TraceEvent> {
       causality.on(event);
     }
     World playing = world;
-    if (playing != null && lost.areEndless(event, checks.book(), able)) {
+    if (playing != null && lost.reachesLimit(event, checks.book(), able)) {
       hopeless = Objects.requireNonNull(checks.book().handling()).seq();
       playing.stop();
     }
-    if (playing != null && hurried.multiplyAt(event)) {
+    if (playing != null && hurried.exceedsLimit(event)) {
       multiplied = (TraceEvent.Send) event;
       playing.stop();
     }
@@ -229,10 +229,10 @@ public final class Supervisor implements Consumer<TraceEvent> {
       Finding failed =
           finding(fault.fault().rule(), fault.fault().text())
               .at(fault.at(), fault.peer())
-              .shownBy(FaultEvidence.of(fault, header, events), where(fault))
+              .shownBy(FaultEvidence.select(fault, header, events), where(fault))
               .because(fault.fault().cause());
       boolean full = Cause.TOO_MANY_WAIT.id().equals(failed.cause());
-      findings.add(full ? inspector().tooManyTasks(failed) : failed);
+      findings.add(full ? inspector().explainTaskLimit(failed) : failed);
     }
     for (Finding finding : findings) {
       if (finding.severity() != Severity.ADVICE) {
@@ -246,7 +246,7 @@ public final class Supervisor implements Consumer<TraceEvent> {
     } else if (world().length() >= mostEvents) {
       throw new RunAbandoned();
     } else if (load() >= LONGEST_RUN) {
-      throw new LessonFailed(inspector().tooLong());
+      throw new LessonFailed(inspector().eventLimitViolation());
     }
   }
 
@@ -287,7 +287,7 @@ public final class Supervisor implements Consumer<TraceEvent> {
                 + " for each rejection?")
             .formatted(
                 name(prepare.from()),
-                RoundFloodDetector.MOST_IN_A_SECOND,
+                RoundFloodDetector.MAX_ROUNDS_PER_SECOND,
                 Messages.seq(prepare.msg()));
     return finding(HostRules.RUN_LIMITS.id(), text, prepare.from())
         .at(prepare.id(), prepare.from())
@@ -328,7 +328,7 @@ public final class Supervisor implements Consumer<TraceEvent> {
     int at = world == null ? TraceEvent.NONE : world.latestEvent();
     Finding finding = new Finding(rule, severity(rule), at, peer, text, List.of(), null);
     return finding.kind() == Finding.Kind.EXPECTATION
-        ? TextOnlyFindings.adapt(finding, header, new RunIndex(events))
+        ? TextOnlyFindings.inferFactsAndSummary(finding, header, new RunIndex(events))
         : finding;
   }
 
@@ -357,10 +357,10 @@ public final class Supervisor implements Consumer<TraceEvent> {
         "%s after %s of virtual time%s%s"
             .formatted(
                 awaited.missing(),
-                VirtualTime.of(micros),
+                VirtualTime.format(micros),
                 busy ? String.format(Locale.ROOT, " and %,d events", count) : "",
                 // After a long partition, the times of events would seem to contradict the bound.
-                world().now() > 2 * micros ? ", at " + VirtualTime.of(world().now()) : "");
+                world().now() > 2 * micros ? ", at " + VirtualTime.format(world().now()) : "");
     Finding late = finding(rule, text);
     if (rule.equals(Rules.DECIDES_AFTER_HEAL.id())) {
       late = late.headed(awaited.missing());
@@ -397,7 +397,7 @@ public final class Supervisor implements Consumer<TraceEvent> {
 
   /** Reports handlers that wait for a future that nobody will complete. */
   public void settled() {
-    inspector().deadlock().ifPresent(this::fail);
+    inspector().findDeadlock().ifPresent(this::fail);
   }
 
   /** Tasks of all live peers. */

@@ -97,7 +97,7 @@ public record TwinCheck(World world, Supervisor supervisor) {
                 .formatted(supervisor.name(server), failure.rule());
         Finding snapshotViolation = found.get();
         return snapshotViolation
-            .saying(snapshotViolation.sentence().then(consequence).closed())
+            .saying(snapshotViolation.sentence().followedBy(consequence).withFullStop())
             .shownBy(failure.evidence(), snapshotViolation.where());
       }
     }

@@ -22,7 +22,10 @@ final class Agenda {
     final int call;
     boolean open = true;
 
-    /** For {@link RequestLoops}: the time since the call that it repeats, and its reply's delay. */
+    /**
+     * For {@link RequestLoopThrottle}: the time since the call that it repeats, and its reply's
+     * delay.
+     */
     long period;
 
     long delay;

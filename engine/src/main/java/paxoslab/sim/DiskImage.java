@@ -22,22 +22,22 @@ public final class DiskImage {
   }
 
   /** The number of writes so far, which a sync that begins now will cover. */
-  public long written() {
+  public long writeCount() {
     return writeCount;
   }
 
   /** The number of writes that are durable, or that a crash has lost. */
-  long settled() {
+  long settledCount() {
     return writeCount - unsynced.size();
   }
 
-  int atRisk() {
+  int unsyncedCount() {
     return unsynced.size();
   }
 
   /** Makes the run's first {@code upTo} writes durable. */
-  public void synced(long upTo) {
-    makeDurable((int) Math.max(0, upTo - settled()));
+  public void syncUpTo(long upTo) {
+    makeDurable((int) Math.max(0, upTo - settledCount()));
   }
 
   private void makeDurable(int count) {

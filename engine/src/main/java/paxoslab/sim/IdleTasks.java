@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import paxoslab.host.Effect;
-import paxoslab.host.Limits;
+import paxoslab.host.NodeLimits;
 import paxoslab.host.Stimulus;
 
 /**
@@ -20,10 +20,10 @@ import paxoslab.host.Stimulus;
  * notice. So this applies only to runs that take {@link Shortcut#LONG_SLEEPS}, and a failure must
  * be confirmed by a run without it.
  *
- * <p>A <em>tick</em> is one sleep of a polling loop, of at least {@link Limits#MIN_TICK_MICROS}.
- * With {@link Shortcut#LATE_TICKS}, the loop runs all the ticks that it missed when a lengthened
- * sleep ends, so it acts late by at most that sleep. Once any task has acted late, only ticks are
- * lengthened, to at most half of the time that their peer has been idle.
+ * <p>A <em>tick</em> is one sleep of a polling loop, of at least {@link
+ * NodeLimits#MIN_TICK_MICROS}. With {@link Shortcut#LATE_TICKS}, the loop runs all the ticks that
+ * it missed when a lengthened sleep ends, so it acts late by at most that sleep. Once any task has
+ * acted late, only ticks are lengthened, to at most half of the time that their peer has been idle.
  */
 final class IdleTasks {
   /** Idle wake-ups in a run before sleeps are lengthened; fewer cost too little to matter. */
@@ -86,7 +86,7 @@ final class IdleTasks {
   }
 
   /** True if a task acted after a lengthened sleep, so the delay may have changed the run. */
-  boolean wasNoticed() {
+  boolean hasTaskActedLate() {
     return taskActedLate;
   }
 
@@ -105,7 +105,7 @@ final class IdleTasks {
   }
 
   private static boolean isTick(long micros) {
-    return micros >= Limits.MIN_TICK_MICROS;
+    return micros >= NodeLimits.MIN_TICK_MICROS;
   }
 
   /**
@@ -114,7 +114,7 @@ final class IdleTasks {
    *
    * @return true if the only effect is a timer, and this method has scheduled it
    */
-  boolean setsTimer(int peer, Stimulus stimulus, List<Effect> effects, int cause) {
+  boolean lengthenSleepIfIdle(int peer, Stimulus stimulus, List<Effect> effects, int cause) {
     if (stimulus instanceof Stimulus.TimerFired fired) {
       return onWakeUp(peer, fired.timer(), effects, cause);
     } else if (stimulus instanceof Stimulus.LateTick tick) {
@@ -163,7 +163,8 @@ final class IdleTasks {
     if (actualMicros <= requestedMicros) {
       return false;
     }
-    var ring = new Agenda.TimerRings(peer, timer.timer(), cause, world.lifetimes.born(peer));
+    var ring =
+        new Agenda.TimerRings(peer, timer.timer(), cause, world.lifetimes.latestRestart(peer));
     longSleeps
         .get(peer)
         .put(timer.timer(), new LongSleep(ring, world.now(), requestedMicros, actualMicros));

@@ -60,7 +60,7 @@ public final class Network {
     }
     // A reply comes with the request that it answers, and a broadcast repeats one.
     if (request == null || !lab.equals(encoded)) {
-      request = (Request<?>) decoder.record(lab.body());
+      request = (Request<?>) decoder.toRecord(lab.body());
       encoded = lab;
     }
     return new Message(m.reply(), m.from(), m.to(), request, m.seq(), m.ballot(), m.occurrence());

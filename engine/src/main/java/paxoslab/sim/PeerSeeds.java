@@ -13,7 +13,7 @@ public final class PeerSeeds {
    * The seed of one peer in a run of this seed. One-way, so that a peer that knows its own seed
    * can't guess the world's choices.
    */
-  public static long of(long seed, int peer) {
+  public static long derive(long seed, int peer) {
     try {
       byte[] digest =
           MessageDigest.getInstance("SHA-256")

@@ -51,7 +51,7 @@ final class PendingMessages {
   }
 
   /** Records that the messages still waiting never arrive. */
-  void giveUp() {
+  void discardAll() {
     waiting.forEach(message -> recordLatency(message, Latency.NEVER_MICROS));
     waiting.clear();
     candidates.clear();

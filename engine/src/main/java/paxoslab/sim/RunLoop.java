@@ -94,11 +94,11 @@ final class RunLoop implements Conductor {
   }
 
   /** Sets how much of the peers' state is queried at the end of each step from now on. */
-  void asks(Stimulus.Scope scope) {
+  void setQueryScope(Stimulus.Scope scope) {
     queryScope = scope;
   }
 
-  void listen(Consumer<RecordedStimulus> newListener) {
+  void setListener(Consumer<RecordedStimulus> newListener) {
     listener = newListener;
   }
 
@@ -126,9 +126,9 @@ final class RunLoop implements Conductor {
   }
 
   /** Delivers a stimulus now. If the loop is busy, queues it as an immediate stimulus instead. */
-  void tell(int node, Stimulus stimulus, int causedBy) {
+  void deliver(int node, Stimulus stimulus, int causedBy) {
     immediateStimuli.add(new PendingStimulus(node, stimulus, causedBy));
-    tellNow();
+    drain();
   }
 
   /** Queues an action to run once no immediate stimulus is pending. */
@@ -137,15 +137,15 @@ final class RunLoop implements Conductor {
   }
 
   /** Queues a stimulus as part of a planned action, and runs {@code next} after its delivery. */
-  void tellPlanned(int node, Stimulus stimulus, int causedBy, Runnable next) {
+  void enqueueWithFollowUp(int node, Stimulus stimulus, int causedBy, Runnable next) {
     immediateStimuli.add(new PendingStimulus(node, stimulus, causedBy));
     followUp = next;
   }
 
   /** Gives every live peer a stimulus; {@code Created} goes to clients too. */
-  void tellAll(Stimulus stimulus) {
+  void deliverToAll(Stimulus stimulus) {
     enqueueForAll(stimulus);
-    tellNow();
+    drain();
   }
 
   private void enqueueForAll(Stimulus stimulus) {
@@ -158,7 +158,7 @@ final class RunLoop implements Conductor {
   }
 
   /** Delivers the immediate stimuli and runs the planned actions, unless the loop is busy. */
-  void tellNow() {
+  void drain() {
     if (!busy) {
       BooleanSupplier outerCondition = endCondition;
       endCondition = immediateStimuli::isEmpty;
@@ -258,7 +258,8 @@ final class RunLoop implements Conductor {
       // If a task only woke and slept again, IdleTasks may schedule a longer sleep. Then only the
       // turn's output remains to be applied.
       boolean sleepLengthened =
-          world.idle.setsTimer(turnNode, turnStimulus, Effect.withoutOutput(effects), turnCause);
+          world.idle.lengthenSleepIfIdle(
+              turnNode, turnStimulus, Effect.withoutOutput(effects), turnCause);
       for (Effect effect : effects) {
         if (!sleepLengthened || effect instanceof Effect.LogLine) {
           apply(effect);
@@ -273,21 +274,21 @@ final class RunLoop implements Conductor {
     int node = turnNode;
     int cause = turnCause;
     if (effect instanceof Effect.SendRequest request) {
-      world.clocks.acted(node);
+      world.clocks.recordActivity(node);
       world.traffic.send(node, request, cause);
     } else if (effect instanceof Effect.SendReply reply) {
       world.traffic.reply(node, reply);
     } else if (effect instanceof Effect.SetTimer timer) {
       world.traffic.schedule(
           timer.micros(),
-          new Agenda.TimerRings(node, timer.timer(), cause, world.lifetimes.born(node)));
+          new Agenda.TimerRings(node, timer.timer(), cause, world.lifetimes.latestRestart(node)));
     } else if (effect instanceof Effect.DiskWrite write) {
-      world.clocks.acted(node);
+      world.clocks.recordActivity(node);
       world.disks.write(node, write, cause);
     } else if (effect instanceof Effect.DiskSync sync) {
       world.disks.sync(node, sync, cause);
     } else if (effect instanceof Effect.Completed completed) {
-      world.clients.completed(node, completed, cause);
+      world.clients.recordResult(node, completed, cause);
     } else if (effect instanceof Effect.Fault error && fault == null) {
       fault = PeerFault.inTurn(node, error, cause, world.journal.latest());
       stopped = true;
@@ -301,7 +302,7 @@ final class RunLoop implements Conductor {
    * Processes an item that is due. Returns the stimulus that it causes, or null if there is none.
    */
   private @Nullable PendingStimulus dispatch(Agenda.Item item) {
-    if (world.pauses.postpones(item)) {
+    if (world.pauses.postponeIfPaused(item)) {
       return null;
     } else if (item instanceof Agenda.Arrival arrival) {
       return world.traffic.arrive(arrival);
@@ -310,7 +311,7 @@ final class RunLoop implements Conductor {
     } else if (item instanceof Agenda.TimerRings timer) {
       return world.traffic.ring(timer);
     } else if (item instanceof Agenda.DiskSynced sync) {
-      return world.disks.synced(sync);
+      return world.disks.completeSync(sync);
     }
     ((Agenda.Act) item).action().run();
     return null;

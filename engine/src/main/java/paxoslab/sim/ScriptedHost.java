@@ -31,7 +31,7 @@ final class ScriptedHost implements Host {
     this.handler = handler;
   }
 
-  void answerBy(Function<Request<?>, @Nullable Record> newHandler) {
+  void setHandler(Function<Request<?>, @Nullable Record> newHandler) {
     handler = newHandler;
   }
 

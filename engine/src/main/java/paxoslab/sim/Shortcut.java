@@ -15,7 +15,7 @@ public enum Shortcut {
   /** Lets polling loops make up for the ticks that {@link #LONG_SLEEPS} made them miss. */
   LATE_TICKS("ticks/all"),
 
-  /** Delays replies that only make their caller retry; see {@link RequestLoops}. */
+  /** Delays replies that only make their caller retry; see {@link RequestLoopThrottle}. */
   SLOW_LOOPS("loops/all");
 
   /** The key of its choice. */

@@ -59,7 +59,7 @@ final class Traffic {
   }
 
   long remoteCalls() {
-    return remoteCalls + world.loops.skippedCalls();
+    return remoteCalls + world.loops.skippedPeerCalls();
   }
 
   /**
@@ -103,7 +103,7 @@ final class Traffic {
             new TraceEvent.Send(
                 journal.next(), journal.now(), rpc, from, to, s.request(), cause, s.at()));
     Agenda.Rpc call = new Agenda.Rpc(sent, s.call());
-    world.loops.sent(call);
+    world.loops.onRequestSent(call);
     if (isRemoteCall(sent)) {
       remoteCalls++;
     }
@@ -127,7 +127,7 @@ final class Traffic {
                 delivery.event(),
                 r.at()));
     var arrival = new Agenda.Arrival(delivery.rpc(), message(true, from, to, asked.msg()), sent);
-    long delay = from == to ? 0 : world.loops.delay(delivery.rpc(), sent);
+    long delay = from == to ? 0 : world.loops.delayForReply(delivery.rpc(), sent);
     if (delay == 0) {
       travel(arrival);
     } else {
@@ -154,13 +154,13 @@ final class Traffic {
     Message seen = world.network.decoded(m);
     Verdict verdict = world.network.judge(seen, world.choices);
     MessageOverride hand =
-        world.choices.isPartial() ? world.choices.byHand(all.number(m)) : MessageOverride.NOTHING;
-    boolean silent = journal.now() >= silentFrom[m.from()] && !hand.times();
-    if (hand.losesAtOnce() || silent) {
+        world.choices.isPartial() ? world.choices.byHand(all.number(m)) : MessageOverride.NONE;
+    boolean silent = journal.now() >= silentFrom[m.from()] && !hand.setsArrivalTime();
+    if (hand.dropsImmediately() || silent) {
       drop(event, Why.LOSS);
     } else if (world.network.isCut(m)) {
       drop(event, Why.PARTITION);
-    } else if (verdict instanceof Verdict.Drop && !hand.times()) {
+    } else if (verdict instanceof Verdict.Drop && !hand.setsArrivalTime()) {
       drop(event, Why.LOSS);
     } else if (world.picked != null) {
       world.picked.add(journal.now(), arrival);
@@ -173,7 +173,7 @@ final class Traffic {
       long first = world.network.latency(seen, world.choices);
       copy(event);
       depart(first, hand, arrival);
-      depart(first + d.laterMicros(), MessageOverride.NOTHING, arrival);
+      depart(first + d.laterMicros(), MessageOverride.NONE, arrival);
     } else {
       depart(world.network.latency(seen, world.choices), hand, arrival);
     }
@@ -185,13 +185,13 @@ final class Traffic {
 
   private void depart(long usual, MessageOverride hand, Agenda.Arrival arrival) {
     int event = arrival.sent().id();
-    if (hand.losesLater()) {
+    if (hand.dropsInFlight()) {
       schedule(hand.lostAfter(), new Agenda.Act(() -> drop(event, Why.LOSS)));
-    } else if (hand.times()) {
-      schedule(hand.takes(), arrival);
-      if (hand.copyAfter() >= 0) {
-        schedule(hand.takes(), new Agenda.Act(() -> copy(event)));
-        schedule(hand.takes() + hand.copyAfter(), arrival);
+    } else if (hand.setsArrivalTime()) {
+      schedule(hand.arrivesAfter(), arrival);
+      if (hand.duplicateAfter() >= 0) {
+        schedule(hand.arrivesAfter(), new Agenda.Act(() -> copy(event)));
+        schedule(hand.arrivesAfter() + hand.duplicateAfter(), arrival);
       }
     } else if (journal.now() < heldFrom) {
       schedule(usual, arrival);
@@ -210,7 +210,7 @@ final class Traffic {
       return null;
     } else if (world.dead[m.to()]) {
       return drop(arrival.sent().id(), Why.DEAD);
-    } else if (m.reply() && world.lifetimes.isOfEarlierLife(m.to(), rpc.sent.id())) {
+    } else if (m.reply() && world.lifetimes.precedesRestart(m.to(), rpc.sent.id())) {
       return drop(arrival.sent().id(), Why.DEAD);
     } else if (m.reply() && !rpc.open) {
       return drop(arrival.sent().id(), Why.LATE);
@@ -225,7 +225,7 @@ final class Traffic {
           journal.add(
               new TraceEvent.DeliverReply(
                   journal.next(), journal.now(), number, m.from(), m.to(), sent));
-      world.loops.answered(rpc, event.id());
+      world.loops.onReplyDelivered(rpc, event.id());
       Stimulus arrived = new Stimulus.ReplyArrived(rpc.call, reply.msg());
       return new PendingStimulus(m.to(), arrived, event.id());
     }
@@ -244,7 +244,7 @@ final class Traffic {
     }
     rpc.open = false;
     TraceEvent.Send sent = rpc.sent;
-    if (world.dead[sent.from()] || world.lifetimes.isOfEarlierLife(sent.from(), sent.id())) {
+    if (world.dead[sent.from()] || world.lifetimes.precedesRestart(sent.from(), sent.id())) {
       return null;
     }
     TraceEvent event =
@@ -256,7 +256,7 @@ final class Traffic {
 
   /** A timer runs out; null if its peer is dead. */
   @Nullable PendingStimulus ring(Agenda.TimerRings ring) {
-    if (world.dead[ring.peer()] || world.lifetimes.born(ring.peer()) != ring.life()) {
+    if (world.dead[ring.peer()] || world.lifetimes.latestRestart(ring.peer()) != ring.life()) {
       return null;
     }
     TraceEvent event =

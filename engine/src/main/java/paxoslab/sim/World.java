@@ -34,17 +34,17 @@ public final class World implements AutoCloseable {
   final Network network;
   final Knowledge knowledge;
   final Journal journal;
-  final Clients clients;
+  final PendingClientCalls clients;
   final Agenda agenda;
   final @Nullable PendingMessages picked;
   final Traffic traffic;
-  final Disks disks;
+  final SimulatedDisks disks;
   final IdleTasks idle;
-  final Lifetimes lifetimes;
-  final Pauses pauses;
-  final Clocks clocks;
+  final NodeLifecycle lifetimes;
+  final NodePauses pauses;
+  final NodeClocks clocks;
   final RunLoop loop;
-  public final RequestLoops loops = new RequestLoops(this);
+  public final RequestLoopThrottle loops = new RequestLoopThrottle(this);
 
   /**
    * A world at time zero; the peers are not constructed yet.
@@ -79,14 +79,14 @@ public final class World implements AutoCloseable {
     this.network = new Network(hosts.size(), peers);
     this.knowledge = new Knowledge(hosts.size());
     this.journal = new Journal(sink);
-    this.clients = new Clients(journal);
+    this.clients = new PendingClientCalls(journal);
     this.picked = picker == null ? null : new PendingMessages(picker, choices);
     this.agenda = new Agenda(picked);
     this.traffic = new Traffic(this);
-    this.disks = new Disks(this);
-    this.lifetimes = new Lifetimes(this);
-    this.pauses = new Pauses(this);
-    this.clocks = new Clocks(this);
+    this.disks = new SimulatedDisks(this);
+    this.lifetimes = new NodeLifecycle(this);
+    this.pauses = new NodePauses(this);
+    this.clocks = new NodeClocks(this);
     this.idle = new IdleTasks(this);
     this.loop = new RunLoop(this);
   }
@@ -115,7 +115,7 @@ public final class World implements AutoCloseable {
     }
     // Whoever picks the next message may ask at once what the call has written.
     if (!dead[peer]) {
-      loop.tell(peer, new Stimulus.Start(seq, value), called(peer, "start", seq, value));
+      loop.deliver(peer, new Stimulus.Start(seq, value), called(peer, "start", seq, value));
     }
     watch(seq);
   }
@@ -131,19 +131,19 @@ public final class World implements AutoCloseable {
             watch(seq);
           } else {
             int id = called(peer, "start", seq, value);
-            loop.tellPlanned(peer, new Stimulus.Start(seq, value), id, () -> watch(seq));
+            loop.enqueueWithFollowUp(peer, new Stimulus.Start(seq, value), id, () -> watch(seq));
           }
         });
   }
 
   /** Makes the calls that were planned. */
   public void catchUp() {
-    loop.tellNow();
+    loop.drain();
   }
 
   public void done(int peer, int seq) {
     if (!dead[peer]) {
-      loop.tell(peer, new Stimulus.Done(seq), called(peer, "done", seq, null));
+      loop.deliver(peer, new Stimulus.Done(seq), called(peer, "done", seq, null));
     }
   }
 
@@ -154,7 +154,7 @@ public final class World implements AutoCloseable {
       return;
     }
     int last = calls.size() - 1;
-    loop.tell(peer, new Stimulus.HoldTasks(calls.size()), TraceEvent.NONE);
+    loop.deliver(peer, new Stimulus.HoldTasks(calls.size()), TraceEvent.NONE);
     calls.subList(0, last).forEach(Runnable::run);
     // A report shows the notes between its evidence and the violation.
     note(peer, "gets " + calls.size() + " calls in a row, before its tasks run");
@@ -167,7 +167,7 @@ public final class World implements AutoCloseable {
 
   /** The application calls a client, which must be free. */
   public void invoke(int client, Stimulus.Invoke what) {
-    loop.tell(client, what, clients.asked(client, what));
+    loop.deliver(client, what, clients.recordCall(client, what));
   }
 
   /**
@@ -186,13 +186,13 @@ public final class World implements AutoCloseable {
   }
 
   public void tellAll(Stimulus stimulus) {
-    loop.tellAll(stimulus);
+    loop.deliverToAll(stimulus);
   }
 
   /** A node's answer to a question that is no part of the run, even after the run has stopped. */
   public List<Effect> ask(int node, Stimulus question) {
     IsolatedPeer.Turn turn = new IsolatedPeer.Turn(clocks.now(node), question);
-    return IsolatedPeer.play(stage, hosts.get(node), List.of(turn)).get(0);
+    return IsolatedPeer.replay(stage, hosts.get(node), List.of(turn)).get(0);
   }
 
   /** Stops this peer for good. */
@@ -207,9 +207,9 @@ public final class World implements AutoCloseable {
    */
   public void play(int node, Function<Request<?>, @Nullable Record> answers) {
     if (hosts.get(node) instanceof ScriptedHost its) {
-      its.answerBy(answers);
+      its.setHandler(answers);
     } else {
-      loop.tell(node, new Stimulus.Kill(), TraceEvent.NONE);
+      loop.deliver(node, new Stimulus.Kill(), TraceEvent.NONE);
       hosts.set(node, new ScriptedHost(answers));
     }
   }
@@ -241,7 +241,7 @@ public final class World implements AutoCloseable {
 
   /** The number of a node's writes and deletions so far, including those that a crash undid. */
   public long writes(int node) {
-    return disks.written(node);
+    return disks.writeCount(node);
   }
 
   /**
@@ -324,12 +324,12 @@ public final class World implements AutoCloseable {
   public void clearRules() {
     network.clearRules();
     disks.crashAfterWrites(nobody -> false, 0, 0);
-    disks.slowSyncs(0);
+    disks.setMaxSyncMicros(0);
   }
 
   /** From now on some syncs take longer, up to this time. A disk still finishes them in order. */
   public void slowSyncs(long longestMicros) {
-    disks.slowSyncs(longestMicros);
+    disks.setMaxSyncMicros(longestMicros);
   }
 
   /**
@@ -379,7 +379,7 @@ public final class World implements AutoCloseable {
 
   /** From now on each step ends with questions about all watched instances. */
   public void askEverythingAtEnds() {
-    loop.asks(Stimulus.Scope.EVERYTHING);
+    loop.setQueryScope(Stimulus.Scope.EVERYTHING);
   }
 
   public void askEverything() {
@@ -388,7 +388,7 @@ public final class World implements AutoCloseable {
 
   /** Sets the listener that hears each stimulus as a node gets it. */
   public void listen(Consumer<RecordedStimulus> listener) {
-    loop.listen(listener);
+    loop.setListener(listener);
   }
 
   /** Ends the run at once: nothing more happens. */
@@ -460,7 +460,7 @@ public final class World implements AutoCloseable {
 
   /** True if the run may have gone otherwise without the choice {@link Choices#IDLE}. */
   public boolean wasLongSleepNoticed() {
-    return idle.wasNoticed();
+    return idle.hasTaskActedLate();
   }
 
   /** The idle wake-ups of polling loops so far that don't count against the limits on events. */
@@ -494,7 +494,7 @@ public final class World implements AutoCloseable {
   public void close() {
     loop.stop();
     if (picked != null) {
-      picked.giveUp();
+      picked.discardAll();
     }
     stage.stop(students);
   }

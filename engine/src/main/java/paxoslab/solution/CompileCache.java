@@ -32,25 +32,25 @@ public final class CompileCache {
    * The system property that names a cache folder for many processes to share. The build sets it
    * for its tests, which compile the same labs and solutions in many JVMs and directories.
    */
-  static final String SHARED_FOLDER = "lab.compileCache";
+  static final String SHARED_FOLDER_PROPERTY = "lab.compileCache";
 
   private CompileCache() {}
 
   /**
-   * Returns classes from the {@linkplain #SHARED_FOLDER shared folder}, or compiles them if they
-   * aren't there or no such folder is set.
+   * Returns classes from the {@linkplain #SHARED_FOLDER_PROPERTY shared folder}, or compiles them
+   * if they aren't there or no such folder is set.
    *
    * @param digest supplies a digest of the compiler's input, which becomes the cache file's name
    */
-  public static Map<String, byte[]> shared(
+  public static Map<String, byte[]> loadSharedOrCompile(
       Supplier<String> digest, Supplier<Map<String, byte[]>> compile) {
-    String folder = System.getProperty(SHARED_FOLDER, "");
+    String folder = System.getProperty(SHARED_FOLDER_PROPERTY, "");
     if (folder.isEmpty()) {
       return compile.get();
     }
     try {
       Path file = Files.createDirectories(Path.of(folder)).resolve(digest.get());
-      return classes(file, harness(), compile);
+      return loadOrCompile(file, buildId(), compile);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -62,7 +62,7 @@ public final class CompileCache {
    *
    * @param name the name of the cache file, whose content comes from {@link #encode}
    */
-  public static Optional<Map<String, byte[]>> packaged(String name, String key) {
+  public static Optional<Map<String, byte[]>> loadPackaged(String name, String key) {
     return Optional.ofNullable(read(location(CompileCache.class).resolveSibling(name), key));
   }
 
@@ -76,7 +76,7 @@ public final class CompileCache {
   }
 
   /** Identifies this JDK and this build of the engine and the student API. */
-  public static String harness() {
+  public static String buildId() {
     return BuildId.VALUE;
   }
 
@@ -103,9 +103,9 @@ public final class CompileCache {
    *
    * @param folder the folder of the cache file; if it doesn't exist, nothing is cached
    */
-  static Map<String, byte[]> classes(Sources sources, Path folder) {
+  static Map<String, byte[]> loadOrCompile(Sources sources, Path folder) {
     Path file = folder.resolve("compiled-" + sources.packageName());
-    return classes(file, key(sources), () -> SolutionCompiler.classes(sources));
+    return loadOrCompile(file, key(sources), () -> SolutionCompiler.classes(sources));
   }
 
   /**
@@ -114,7 +114,7 @@ public final class CompileCache {
    * @param file the cache file; if its folder doesn't exist, nothing is cached
    * @param key must change whenever the compiled classes would
    */
-  public static Map<String, byte[]> classes(
+  public static Map<String, byte[]> loadOrCompile(
       Path file, String key, Supplier<Map<String, byte[]>> compile) {
     Map<String, byte[]> cached = read(file, key);
     if (cached != null) {

@@ -25,7 +25,7 @@ public final class CompileErrorText {
    *
    * @param displayName gives the name to show for a file
    */
-  public static String of(
+  public static String format(
       DiagnosticCollector<JavaFileObject> diagnostics,
       Function<JavaFileObject, String> displayName) {
     List<Diagnostic<? extends JavaFileObject>> errors =

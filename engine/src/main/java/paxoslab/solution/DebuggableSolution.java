@@ -15,7 +15,7 @@ public final class DebuggableSolution {
    * Guard} for this purpose, so the variant gets a copy of Guard without line numbers, which the
    * debugger's "step into" skips.
    */
-  public static Solution of(Solution solution) {
+  public static Solution instrument(Solution solution) {
     ClassWriter guard = new ClassWriter(0);
     new ClassReader(PeerClassLoader.template(Guard.class)).accept(guard, ClassReader.SKIP_DEBUG);
     Map<String, byte[]> classes = new LinkedHashMap<>(solution.stopping().classes());

@@ -44,7 +44,7 @@ public final class Javac {
    * Borrows a file manager for the JDK and this JVM's class path. Closing it returns it to a pool
    * for the next compilation, so don't change its locations.
    */
-  public static JavaFileManager libraries(JavaCompiler compiler) {
+  public static JavaFileManager borrowFileManager(JavaCompiler compiler) {
     CachingFileManager idle = IDLE_FILE_MANAGERS.poll();
     return idle != null
         ? idle

@@ -48,7 +48,7 @@ public record LabKit(
    * Returns this lab with its servers replicated by another lab's protocol, whose API is added to
    * its own.
    */
-  public LabKit on(LabKit consensusLab) {
+  public LabKit builtOn(LabKit consensusLab) {
     Map<String, byte[]> combinedApi = new LinkedHashMap<>(api);
     combinedApi.putAll(consensusLab.api);
     return new LabKit(lab, servers, clients, combinedApi, consensusLab.roles());
@@ -60,14 +60,14 @@ public record LabKit(
 
   /** The package of the lab's messages and interfaces; {@code paxoslab.api} for Paxos. */
   public String apiPackage() {
-    return isPaxos() ? "paxoslab.api" : origin() + ".api";
+    return isPaxos() ? "paxoslab.api" : apiLab() + ".api";
   }
 
   /**
    * Returns the name of the lab that declares the servers' API. That is this lab, or an earlier one
    * that it continues.
    */
-  public String origin() {
+  public String apiLab() {
     return isPaxos() ? lab : servers.get(0).type().split("/", 2)[0];
   }
 
@@ -80,7 +80,7 @@ public record LabKit(
 
   /** True if some servers are replicated by the student's consensus peers. */
   public boolean needsPeers() {
-    return servers.stream().anyMatch(SolutionRole::hasPeers);
+    return servers.stream().anyMatch(SolutionRole::isReplicated);
   }
 
   /**
@@ -88,7 +88,7 @@ public record LabKit(
    *
    * @throws IllegalArgumentException if a test of this lab can't have that many servers
    */
-  public int nodes(int count) {
+  public int nodeCount(int count) {
     int fixedServers = servers.stream().mapToInt(SolutionRole::count).sum();
     boolean hasVariableRole = servers.stream().anyMatch(SolutionRole::hasVariableCount);
     int minCount = Math.max(1, fixedServers);
@@ -99,7 +99,8 @@ public record LabKit(
                   count, count == 1 ? "" : "s", minCount, hasVariableRole ? " or more" : ""));
     }
     return servers.stream()
-        .mapToInt(role -> role.nodes(role.hasVariableCount() ? count - fixedServers : role.count()))
+        .mapToInt(
+            role -> role.nodeCount(role.hasVariableCount() ? count - fixedServers : role.count()))
         .sum();
   }
 
@@ -113,8 +114,8 @@ public record LabKit(
     int node = 0;
     while (node < serverNodes) {
       SolutionRole role = role(node, serverNodes);
-      int next = node + role.nodes(1);
-      if (role.hasPeers()) {
+      int next = node + role.nodeCount(1);
+      if (role.isReplicated()) {
         groups.add(IntStream.range(node, next).boxed().toList());
       }
       node = next;
@@ -127,13 +128,13 @@ public record LabKit(
    * and so on. With several kinds, each kind has its own prefix, except that a variable number of
    * replica groups is named g1a, g1b, g1c, g2a and so on.
    */
-  public List<String> names(int serverNodes) {
+  public List<String> serverNames(int serverNodes) {
     Map<String, Integer> countByPrefix = new HashMap<>();
     int groupedNodes = 0;
     List<String> names = new ArrayList<>();
     for (int node = 0; node < serverNodes; node++) {
       SolutionRole role = role(node, serverNodes);
-      if (role.hasPeers() && role.hasVariableCount() && servers.size() > 1) {
+      if (role.isReplicated() && role.hasVariableCount() && servers.size() > 1) {
         int group = groupedNodes / role.replicas() + 1;
         char replica = (char) ('a' + groupedNodes % role.replicas());
         names.add("g" + group + replica);
@@ -168,10 +169,11 @@ public record LabKit(
     if (node >= serverNodes) {
       return clients.get(0);
     }
-    int fixedNodes = servers.stream().mapToInt(role -> role.nodes(role.count())).sum();
+    int fixedNodes = servers.stream().mapToInt(role -> role.nodeCount(role.count())).sum();
     int endOfRole = 0;
     for (SolutionRole role : servers) {
-      endOfRole += role.hasVariableCount() ? serverNodes - fixedNodes : role.nodes(role.count());
+      endOfRole +=
+          role.hasVariableCount() ? serverNodes - fixedNodes : role.nodeCount(role.count());
       if (node < endOfRole) {
         return role;
       }

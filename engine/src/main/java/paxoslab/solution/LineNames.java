@@ -54,7 +54,7 @@ public final class LineNames {
    *   <li>{@code a & b} requires both queries to match.
    * </ul>
    */
-  public boolean has(String line, String query) {
+  public boolean mentions(String line, String query) {
     List<String> names = namesByLine.getOrDefault(line, List.of());
     return Stream.of(query.toLowerCase(Locale.ROOT).split(" & "))
         .allMatch(part -> names.stream().anyMatch(name -> name.contains(part)));

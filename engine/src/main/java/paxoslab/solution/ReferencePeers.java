@@ -25,7 +25,7 @@ import paxoslab.intake.Digest;
  */
 public final class ReferencePeers {
   /** The path of the jar with the reference Paxos, relative to the student's folder. */
-  public static final String PATH = "lib/staff-peers.jar";
+  public static final String PAXOS_JAR = "lib/staff-peers.jar";
 
   private static final String PEER_CLASS = SolutionCompiler.REFERENCE_PACKAGE + ".PaxosPeer";
 
@@ -35,7 +35,7 @@ public final class ReferencePeers {
    * Returns the path of the jar with a lab's reference solution, relative to the student's folder.
    */
   public static String jar(LabKit kit) {
-    return kit.isPaxos() ? PATH : "lib/staff-" + kit.lab() + "-servers.jar";
+    return kit.isPaxos() ? PAXOS_JAR : "lib/staff-" + kit.lab() + "-servers.jar";
   }
 
   /** True for the path of any such jar. */
@@ -50,7 +50,7 @@ public final class ReferencePeers {
    *
    * @param durable true for the peer that recovers from crashes (part D of the lab)
    */
-  public static Map<String, byte[]> classes(Path root, boolean durable) {
+  public static Map<String, byte[]> compilePaxos(Path root, boolean durable) {
     String solutionName = durable ? SolutionFinder.DURABLE : "reference";
     Map<String, byte[]> classFiles =
         SolutionCompiler.classes(SolutionFinder.sources(solutionName, root));
@@ -72,7 +72,7 @@ public final class ReferencePeers {
   }
 
   /** Compiles the reference solution of a lab other than Paxos. */
-  public static Map<String, byte[]> classes(Sources referenceSources) {
+  public static Map<String, byte[]> compileLab(Sources referenceSources) {
     Map<String, byte[]> classFiles = new TreeMap<>(SolutionCompiler.classes(referenceSources));
     classFiles.replaceAll((name, compiled) -> withoutDebugInfo(compiled));
     return classFiles;
@@ -93,20 +93,20 @@ public final class ReferencePeers {
    * Returns a placeholder without source files, for which {@link SolutionFinder#compile} loads the
    * lab's reference jar; empty if the student's folder has no such jar.
    */
-  public static Optional<Sources> standIn(LabKit kit, Path root) {
+  public static Optional<Sources> placeholderSources(LabKit kit, Path root) {
     return Optional.of(new Sources("reference", "", Map.of(), List.of(), kit))
         .filter(placeholder -> Files.isRegularFile(root.resolve(jar(kit))));
   }
 
   /** True if the student's folder has the jar with the reference Paxos. */
-  static boolean areIn(Path root) {
-    return Files.isRegularFile(root.resolve(PATH));
+  static boolean hasPaxosJar(Path root) {
+    return Files.isRegularFile(root.resolve(PAXOS_JAR));
   }
 
   /** Loads the reference Paxos from its jar in the student's folder. */
-  static Solution in(Path root) {
+  static Solution loadPaxos(Path root) {
     try {
-      URL jar = root.resolve(PATH).toUri().toURL();
+      URL jar = root.resolve(PAXOS_JAR).toUri().toURL();
       try (URLClassLoader loader = new URLClassLoader(new URL[] {jar}, null)) {
         return SolutionFinder.fromClassPath(PEER_CLASS, loader);
       }
@@ -120,7 +120,7 @@ public final class ReferencePeers {
    *
    * @throws SolutionException if the course doesn't hand it out
    */
-  public static Solution of(LabKit kit, String title, Path root) {
+  public static Solution loadLab(LabKit kit, String title, Path root) {
     if (!Files.isRegularFile(root.resolve(jar(kit)))) {
       throw new SolutionException(
           "reference: your course doesn't hand out the reference %s; use your own"
@@ -131,6 +131,9 @@ public final class ReferencePeers {
     String packageName = anyClass.substring(0, anyClass.lastIndexOf('.'));
     Sources placeholder = new Sources("reference", packageName, Map.of(), List.of(), kit);
     return SolutionBuilder.build(
-        placeholder, kit.servers().get(0).in(anyClass), Digest.ofBytes(classes), classes);
+        placeholder,
+        kit.servers().get(0).classNameBeside(anyClass),
+        Digest.ofBytes(classes),
+        classes);
   }
 }

@@ -34,7 +34,7 @@ final class SolutionBuilder {
         name,
         sha256,
         peerClass,
-        sources.kit().isPaxos() ? SolutionRole.SERVER.in(peerClass) : peerClass,
+        sources.kit().isPaxos() ? SolutionRole.SERVER.classNameBeside(peerClass) : peerClass,
         refusals,
         suspects,
         sources.leftOut(),
@@ -83,12 +83,12 @@ final class SolutionBuilder {
     }
     List<SolutionRole> others = kit.roles();
     if (kit.isPaxos()) {
-      SolutionRole.PEER.require(name, peerClass, student);
+      SolutionRole.PEER.checkClass(name, peerClass, student);
       others = List.of(SolutionRole.SERVER, SolutionRole.CLIENT);
     }
     for (SolutionRole role : others) {
-      if (classes.contains(role.in(peerClass))) {
-        role.require(name, role.in(peerClass), student);
+      if (classes.contains(role.classNameBeside(peerClass))) {
+        role.checkClass(name, role.classNameBeside(peerClass), student);
       }
     }
   }

@@ -91,7 +91,8 @@ public final class SolutionCompiler {
       throw new SolutionException(
           shown(sources) + ": no " + main + " of package " + sources.packageName());
     }
-    return CompileCache.shared(() -> CompileCache.digest(sources), () -> javac(sources));
+    return CompileCache.loadSharedOrCompile(
+        () -> CompileCache.digest(sources), () -> javac(sources));
   }
 
   /** Its name for messages, with the folder if it is a lab's own stub or reference. */
@@ -115,7 +116,7 @@ public final class SolutionCompiler {
     }
     DiagnosticCollector<JavaFileObject> found = new DiagnosticCollector<>();
     StringWriter printed = new StringWriter();
-    try (MemoryFiles files = new MemoryFiles(Javac.libraries(compiler), sources.kit())) {
+    try (MemoryFiles files = new MemoryFiles(Javac.borrowFileManager(compiler), sources.kit())) {
       if (compiler.getTask(printed, files, found, OPTIONS, null, files.sources(sources)).call()) {
         return files.classes();
       }
@@ -123,7 +124,8 @@ public final class SolutionCompiler {
       if (found.getDiagnostics().stream().noneMatch(d -> d.getKind() == Diagnostic.Kind.ERROR)) {
         throw new SolutionException(brief);
       }
-      String errors = CompileErrorText.of(found, MemoryFiles::fileName) + advice(found, sources);
+      String errors =
+          CompileErrorText.format(found, MemoryFiles::fileName) + advice(found, sources);
       throw new SolutionException(brief, shown(sources) + ": " + NOT_COMPILED + errors);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -160,7 +162,7 @@ public final class SolutionCompiler {
     for (Diagnostic<? extends JavaFileObject> error : found.getDiagnostics()) {
       if (isSubpackage(error, sources.packageName())) {
         return "\n  " + MOVE.formatted(sources.packageName());
-      } else if (isLaterJava(error) || LaterJava.explains(error, lineOf(error, sources))) {
+      } else if (isLaterJava(error) || NewerJavaFeatures.explains(error, lineOf(error, sources))) {
         return "\n  " + JAVA_17;
       }
     }

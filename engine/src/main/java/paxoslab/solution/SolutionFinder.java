@@ -41,8 +41,8 @@ public final class SolutionFinder {
    */
   public static Solution find(String spec, Path root) {
     if (spec.equals("reference") && !Files.isDirectory(root.resolve(REFERENCE_SOURCES))) {
-      if (ReferencePeers.areIn(root)) {
-        return ReferencePeers.in(root);
+      if (ReferencePeers.hasPaxosJar(root)) {
+        return ReferencePeers.loadPaxos(root);
       }
       throw new SolutionException(
           "reference: your course doesn't hand out the reference Paxos; use those of part A");
@@ -52,18 +52,20 @@ public final class SolutionFinder {
 
   /**
    * Compiles sources, unless they are the ones that this project's lab compiled last. Sources
-   * without files are {@linkplain ReferencePeers#standIn the staff's}.
+   * without files are {@linkplain ReferencePeers#placeholderSources the staff's}.
    *
    * @throws SolutionException if they don't compile, or have no peer
    */
   public static Solution compile(Sources sources, Path root) {
     if (sources.files().isEmpty()) {
       LabKit kit = sources.kit();
-      return kit.isPaxos() ? ReferencePeers.in(root) : ReferencePeers.of(kit, kit.lab(), root);
+      return kit.isPaxos()
+          ? ReferencePeers.loadPaxos(root)
+          : ReferencePeers.loadLab(kit, kit.lab(), root);
     }
-    Path folder = OutputFolder.of(root);
+    Path folder = OutputFolder.locate(root);
     return sources.onPeers(
-        SolutionCompiler.solution(sources, CompileCache.classes(sources, folder)),
+        SolutionCompiler.solution(sources, CompileCache.loadOrCompile(sources, folder)),
         peers -> compile(peers, root));
   }
 
@@ -143,8 +145,8 @@ public final class SolutionFinder {
   public static Sources read(String name, Path path, String packageName, LabKit kit) {
     Intake intake =
         kit.isPaxos()
-            ? Intake.of(path, packageName)
-            : Intake.of(path, new SourceSpec(packageName, kit.files(), kit.apiPackage()));
+            ? Intake.read(path, packageName)
+            : Intake.read(path, new SourceSpec(packageName, kit.files(), kit.apiPackage()));
     if (intake instanceof Intake.Accepted accepted) {
       Map<String, String> texts = new TreeMap<>();
       accepted.sources().forEach(source -> texts.put(source.fileName(), source.text()));

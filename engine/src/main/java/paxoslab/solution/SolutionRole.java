@@ -56,7 +56,7 @@ public record SolutionRole(
 
   /**
    * Creates a role in a lab other than Paxos. The constructors of all such roles take the same
-   * parameters, except that a replicated server also takes its {@code Group}. {@link #require}
+   * parameters, except that a replicated server also takes its {@code Group}. {@link #checkClass}
    * accepts a {@code Paxos} in place of the group.
    */
   public static SolutionRole ofLab(String simpleName, Class<?> type, int count, int replicas) {
@@ -78,17 +78,17 @@ public record SolutionRole(
   }
 
   /** True if a server of this role is a replica group, in which each node has a consensus peer. */
-  public boolean hasPeers() {
+  public boolean isReplicated() {
     return replicas > 0;
   }
 
   /** The number of nodes for this many servers of this kind. */
-  int nodes(int servers) {
+  int nodeCount(int servers) {
     return servers * Math.max(1, replicas);
   }
 
   /** The binary name of this role's class in the package of another class. */
-  public String in(String otherClass) {
+  public String classNameBeside(String otherClass) {
     return otherClass.substring(0, otherClass.lastIndexOf('.') + 1) + simpleName;
   }
 
@@ -98,7 +98,7 @@ public record SolutionRole(
    *
    * @throws SolutionException if it can't fill this role
    */
-  void require(String solution, String className, CompiledClasses student) {
+  void checkClass(String solution, String className, CompiledClasses student) {
     String name = solution + ": " + className;
     if (!student.isSubtype(className, type)) {
       throw new SolutionException(name + " doesn't implement " + type.replace('/', '.'));
@@ -107,7 +107,7 @@ public record SolutionRole(
       throw new SolutionException(name + " isn't a public, concrete class");
     }
     if (!student.hasPublicConstructor(className, constructor)
-        && !(hasPeers() && student.hasPublicConstructor(className, SERVER.constructor))) {
+        && !(isReplicated() && student.hasPublicConstructor(className, SERVER.constructor))) {
       throw new SolutionException(name + " has no public constructor " + parameters);
     }
   }

@@ -17,7 +17,7 @@ public final class SourceLine {
    * @param files texts by file name
    */
   public static Optional<String> at(String location, Map<String, String> files) {
-    return Place.of(location).flatMap(place -> at(place, files));
+    return Place.parse(location).flatMap(place -> at(place, files));
   }
 
   private static Optional<String> at(Place place, Map<String, String> files) {
@@ -33,7 +33,7 @@ public final class SourceLine {
 
   /** The source line at a place, followed by the lines that continue a condition in it. */
   public static Optional<String> withCondition(String location, Map<String, String> files) {
-    Place place = Place.of(location).orElse(null);
+    Place place = Place.parse(location).orElse(null);
     if (place == null) {
       return Optional.empty();
     }

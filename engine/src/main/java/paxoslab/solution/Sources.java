@@ -65,7 +65,8 @@ public record Sources(
     try {
       for (Path file : Folders.files(folder, 1)) {
         if (file.toString().endsWith(".java")) {
-          texts.put(file.getFileName().toString(), DecodedText.of(Files.readAllBytes(file)).text());
+          texts.put(
+              file.getFileName().toString(), DecodedText.decode(Files.readAllBytes(file)).text());
         }
       }
     } catch (IOException e) {
@@ -76,7 +77,7 @@ public record Sources(
 
   /** What these sources were compiled to, on what their peers are compiled to. */
   public Solution onPeers(Solution servers, Function<Sources, Solution> compiler) {
-    return peers == null ? servers : StoreOnOtherPeers.ofOneStudent(servers, compiler.apply(peers));
+    return peers == null ? servers : StoreOnOtherPeers.combineOwn(servers, compiler.apply(peers));
   }
 
   /**

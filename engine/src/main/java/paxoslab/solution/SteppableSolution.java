@@ -13,7 +13,7 @@ final class SteppableSolution {
     this.instrumenter = instrumenter;
   }
 
-  synchronized Solution of(Solution original) {
+  synchronized Solution get(Solution original) {
     if (steppable == null) {
       try {
         steppable = instrumenter.apply(original);

@@ -28,7 +28,7 @@ final class StoreOnOtherPeers {
   private StoreOnOtherPeers() {}
 
   /** Combines a store with someone else's peers, whose sources and line numbers stay hidden. */
-  static Solution of(Solution store, Solution peers) {
+  static Solution combine(Solution store, Solution peers) {
     if (packageOf(store).equals(packageOf(peers))) {
       throw new SolutionException(
           "%s and %s are both in package %s; choose peers of another package, such as --base reference"
@@ -42,7 +42,7 @@ final class StoreOnOtherPeers {
    * Combines two solutions of one student. Reports may show the peers' lines, and forbidden code in
    * the peers is rejected as it is in the store.
    */
-  static Solution ofOneStudent(Solution store, Solution peers) {
+  static Solution combineOwn(Solution store, Solution peers) {
     return merge(store, peers, store.name(), PeerAuthor.SAME_STUDENT);
   }
 

@@ -21,7 +21,7 @@ public enum Anomaly {
   }
 
   /** Puts this anomaly's name, if it has one, before a sentence. */
-  public String before(String sentence) {
+  public String prependTitle(String sentence) {
     return this == NONE ? sentence : title + ": " + sentence;
   }
 
@@ -34,7 +34,7 @@ public enum Anomaly {
    * Returns the anomaly with this id, or {@link #NONE} if the id is unknown, as it may be in a
    * newer version's trace.
    */
-  static Anomaly withId(String id) {
+  static Anomaly fromId(String id) {
     for (Anomaly anomaly : values()) {
       if (anomaly.id().equals(id)) {
         return anomaly;

@@ -38,7 +38,7 @@ public final class DiskRecords {
   }
 
   /** The records of a type on a node's disk, including nested ones. */
-  public List<Value.Struct> of(int node, Class<?> type) {
+  public List<Value.Struct> recordsOnDisk(int node, Class<?> type) {
     List<Value.Struct> found = new ArrayList<>();
     values(node).forEach(value -> collect(value, type, found));
     return found;
@@ -60,7 +60,7 @@ public final class DiskRecords {
    * Returns the records of a type that a write contains and the overwritten value didn't. The write
    * must be the latest one to its name.
    */
-  public List<Value.Struct> added(Disk write, Class<?> type) {
+  public List<Value.Struct> addedBy(Disk write, Class<?> type) {
     Value old = valueBefore(write);
     List<Value.Struct> found = new ArrayList<>();
     collectUnshared(write.value(), old, type, found);

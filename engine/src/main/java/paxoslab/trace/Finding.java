@@ -86,7 +86,7 @@ public record Finding(
 
     /** Adds a sentence, given without its full stop; "" adds nothing. */
     public Step followedBy(String next) {
-      return new Step(event, new Sentence(text).then(next).words(), label, blamed, clue, line);
+      return new Step(event, new Sentence(text).followedBy(next).text(), label, blamed, clue, line);
     }
 
     /** The same step, to blame or not. */
@@ -184,7 +184,7 @@ public record Finding(
 
   /** The same in other words, and with other steps. The headline stays if the text only grows. */
   public Finding saying(String words, List<Step> proof) {
-    Summary kept = words.startsWith(text) ? summary : summary.headed("", "");
+    Summary kept = words.startsWith(text) ? summary : summary.withHeadlines("", "");
     return edit(
         it -> {
           it.text = words;
@@ -198,7 +198,7 @@ public record Finding(
    * old sentence becomes one.
    */
   public Finding extended(String words, Step... more) {
-    List<Step> own = steps.isEmpty() ? List.of(new Step(at, sentence().words())) : steps;
+    List<Step> own = steps.isEmpty() ? List.of(new Step(at, sentence().text())) : steps;
     return saying(words, Stream.concat(own.stream(), Stream.of(more)).toList());
   }
 
@@ -209,12 +209,12 @@ public record Finding(
 
   /** Adds a sentence, given without its full stop, and keeps the steps; "" adds nothing. */
   public Finding followedBy(String next) {
-    return next.isEmpty() ? this : saying(sentence().then(next).closed(), steps);
+    return next.isEmpty() ? this : saying(sentence().followedBy(next).withFullStop(), steps);
   }
 
   /** Adds such a sentence that only a terminal needs. */
   public Finding followedByAside(String next) {
-    return followedBy(next).withAside(" " + new Sentence(next).closed());
+    return followedBy(next).withAside(" " + new Sentence(next).withFullStop());
   }
 
   /** The same with a headline, which has no full stop. */
@@ -224,7 +224,7 @@ public record Finding(
 
   /** The same with a shorter headline for narrow places. */
   public Finding headed(String headline, String brief) {
-    return with(summary.headed(headline, brief));
+    return with(summary.withHeadlines(headline, brief));
   }
 
   /** The same, where only a terminal needs this part of the text. */

@@ -35,7 +35,7 @@ public final class JsonLines implements Closeable {
 
   private final String file;
   private final InputStream in;
-  private final Lines lines;
+  private final TextLineReader lines;
 
   /** The current line, or an empty object before the first one is read. */
   private JsonValue line;
@@ -51,7 +51,7 @@ public final class JsonLines implements Closeable {
   JsonLines(String file, InputStream in) throws IOException {
     this.file = file;
     this.in = in;
-    lines = new Lines(file, in);
+    lines = new TextLineReader(file, in);
     line = JsonValue.emptyObject(new TextLine(file, 1, ""));
   }
 
@@ -101,15 +101,15 @@ public final class JsonLines implements Closeable {
    * {@link #next}, which then still begins with the first line.
    */
   public Optional<String> format() throws IOException {
-    first();
+    readFirstLine();
     repeatsLine = true;
     return line.isString("format") ? Optional.of(line.string("format")) : Optional.empty();
   }
 
   /** Reads the first line, and throws if the file is empty. */
-  JsonValue first() throws IOException {
+  JsonValue readFirstLine() throws IOException {
     if (!next()) {
-      throw new TraceFormatException(file, Math.max(1, lines.number()), 1, "the file is empty");
+      throw new TraceFormatException(file, Math.max(1, lines.lineNumber()), 1, "the file is empty");
     }
     return line;
   }
@@ -127,10 +127,13 @@ public final class JsonLines implements Closeable {
     TextLine text = lines.next();
     if (text != null) {
       line = parse(text);
-    } else if (lines.isCompressedCut()) {
+    } else if (lines.isGzipTruncated()) {
       isTruncated = true;
       throw new TraceFormatException(
-          file, lines.number() + 1, 1, "the file is cut short: its compressed data ends too soon");
+          file,
+          lines.lineNumber() + 1,
+          1,
+          "the file is cut short: its compressed data ends too soon");
     }
     return text != null;
   }
@@ -152,7 +155,8 @@ public final class JsonLines implements Closeable {
     if (isFullyParsed && value.type() == JsonToken.BEGIN_OBJECT) {
       return value;
     }
-    throw text.error(text.column(0), "expected an object, found " + JsonValue.words(value.type()));
+    throw text.error(
+        text.column(0), "expected an object, found " + JsonValue.describeType(value.type()));
   }
 
   /** Parses a line again, one character at a time, to find the column of the error. */
@@ -233,7 +237,7 @@ public final class JsonLines implements Closeable {
   /**
    * True if {@link #next} failed because the file is truncated; all earlier lines were complete.
    */
-  boolean isCutShort() {
+  boolean isTruncated() {
     return isTruncated;
   }
 

@@ -87,7 +87,7 @@ public record JsonValue(
   }
 
   /** Checks that this value is an object, and returns it. */
-  JsonValue object() throws TraceFormatException {
+  JsonValue requireObject() throws TraceFormatException {
     requireType(JsonToken.BEGIN_OBJECT);
     return this;
   }
@@ -95,18 +95,18 @@ public record JsonValue(
   /** Returns the items of this value, which must be an array. */
   public List<JsonValue> items() throws TraceFormatException {
     requireType(JsonToken.BEGIN_ARRAY);
-    return parts();
+    return children();
   }
 
   /** Returns the fields of an object or the items of an array, in order. */
   @SuppressWarnings("unchecked") // read() stores such a list for every object and array.
-  List<JsonValue> parts() {
+  List<JsonValue> children() {
     return (List<JsonValue>) Objects.requireNonNull(content);
   }
 
   /** Returns the field with this name, or null if it is absent. */
   @Nullable JsonValue find(String field) {
-    List<JsonValue> fields = parts();
+    List<JsonValue> fields = children();
     for (int i = fields.size() - 1; i >= 0; i--) {
       JsonValue found = fields.get(i);
       if (found.name.equals(field)) {
@@ -141,13 +141,13 @@ public record JsonValue(
    * boolean} or {@code String} must be plain JSON. Any other type must be encoded as in a trace,
    * such as {@code {"type":"char","value":"a"}}.
    */
-  public Value value(Class<?> expectedType) throws TraceFormatException {
+  public Value toValue(Class<?> expectedType) throws TraceFormatException {
     if (expectedType == int.class) {
-      return new Value.Scalar(integer());
+      return new Value.Scalar(intValue());
     } else if (expectedType == long.class) {
-      return new Value.Scalar(whole());
+      return new Value.Scalar(longValue());
     } else if (expectedType == boolean.class) {
-      return new Value.Scalar(flag());
+      return new Value.Scalar(booleanValue());
     }
     return expectedType == String.class ? new Value.Text(string()) : ValueDecoder.value(this);
   }
@@ -190,12 +190,12 @@ public record JsonValue(
   }
 
   int intOrDefault(String field, int defaultValue) throws TraceFormatException {
-    return has(field) ? get(field).integer() : defaultValue;
+    return has(field) ? get(field).intValue() : defaultValue;
   }
 
   /** Returns a boolean field, or false if it is absent. */
   boolean isTrue(String field) throws TraceFormatException {
-    return has(field) && get(field).flag();
+    return has(field) && get(field).booleanValue();
   }
 
   /** Returns an array of strings, or an empty list if the field is absent. */
@@ -214,15 +214,15 @@ public record JsonValue(
     List<Integer> integers = new ArrayList<>();
     if (has(field)) {
       for (JsonValue item : get(field).items()) {
-        integers.add(item.integer());
+        integers.add(item.intValue());
       }
     }
     return integers;
   }
 
   /** Returns a required field that is an integer of at most 64 bits. */
-  public long whole(String field) throws TraceFormatException {
-    return get(field).whole();
+  public long longValue(String field) throws TraceFormatException {
+    return get(field).longValue();
   }
 
   String string() throws TraceFormatException {
@@ -234,13 +234,13 @@ public record JsonValue(
     return type == JsonToken.NUMBER ? (String) requireType(JsonToken.NUMBER) : string();
   }
 
-  boolean flag() throws TraceFormatException {
+  boolean booleanValue() throws TraceFormatException {
     return (Boolean) requireType(JsonToken.BOOLEAN);
   }
 
-  long whole() throws TraceFormatException {
+  long longValue() throws TraceFormatException {
     if (type != JsonToken.NUMBER || content == null) {
-      throw error("expected a whole number, found " + words(type));
+      throw error("expected a whole number, found " + describeType(type));
     }
     try {
       return Long.parseLong((String) content);
@@ -249,42 +249,42 @@ public record JsonValue(
     }
   }
 
-  int integer() throws TraceFormatException {
-    long number = whole();
+  int intValue() throws TraceFormatException {
+    long number = longValue();
     if (number != (int) number) {
       throw error("expected a whole number of 32 bits, found " + number);
     }
     return (int) number;
   }
 
-  /** Returns the enum constant that this string names, in the spelling of {@link #key}. */
-  <E extends Enum<?>> E constant(E[] constants) throws TraceFormatException {
+  /** Returns the enum constant that this string names, in the spelling of {@link #jsonName}. */
+  <E extends Enum<?>> E enumValue(E[] constants) throws TraceFormatException {
     String found = string();
     for (E constant : constants) {
-      if (key(constant).equals(found)) {
+      if (jsonName(constant).equals(found)) {
         return constant;
       }
     }
-    throw noneOf(Stream.of(constants).map(JsonValue::key).toList());
+    throw notOneOfError(Stream.of(constants).map(JsonValue::jsonName).toList());
   }
 
   /**
    * Returns the spelling of an enum constant in a file, such as {@code stale-read} for {@code
    * STALE_READ}.
    */
-  static String key(Enum<?> constant) {
+  static String jsonName(Enum<?> constant) {
     return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   /** Creates the error for a string that isn't among the allowed ones. */
-  TraceFormatException noneOf(Collection<String> allowed) {
+  TraceFormatException notOneOfError(Collection<String> allowed) {
     return error("expected " + String.join(", ", allowed) + ", found \"" + content + '"');
   }
 
   /** Checks this value's type, and returns its content. */
   private Object requireType(JsonToken expected) throws TraceFormatException {
     if (type != expected || content == null) {
-      throw error("expected " + words(expected) + ", found " + words(type));
+      throw error("expected " + describeType(expected) + ", found " + describeType(type));
     }
     return content;
   }
@@ -301,7 +301,7 @@ public record JsonValue(
     return line.error(line.column(offset), prefix + problem);
   }
 
-  static String words(JsonToken type) {
+  static String describeType(JsonToken type) {
     return switch (type) {
       case BEGIN_OBJECT -> "an object";
       case BEGIN_ARRAY -> "a list in brackets";

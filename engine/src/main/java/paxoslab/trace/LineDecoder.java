@@ -52,27 +52,31 @@ final class LineDecoder {
    * Decodes a trace's first line. An unsupported format or version is reported before any other
    * error.
    */
-  static Header header(JsonValue line) throws TraceFormatException {
+  static Header readHeader(JsonValue line) throws TraceFormatException {
     int version = readSupportedVersion(line);
     Map<String, String> params = new LinkedHashMap<>();
-    for (JsonValue param : line.get("params").object().parts()) {
+    for (JsonValue param : line.get("params").requireObject().children()) {
       params.put(param.name(), param.string());
     }
     List<Header.Node> nodes = new ArrayList<>();
     for (JsonValue node : line.get("nodes").items()) {
-      nodes.add(new Header.Node(node.object().string("name"), node.object().string("role")));
+      nodes.add(
+          new Header.Node(
+              node.requireObject().string("name"), node.requireObject().string("role")));
     }
     return new Header(
         line.string("scenario"),
         line.string("title"),
-        line.whole("seed"),
+        line.longValue("seed"),
         params,
         nodes,
         line.stringOrNull("solution"),
         line.stringOrNull("solutionSha256"),
-        line.whole("rpcTimeoutMicros"),
+        line.longValue("rpcTimeoutMicros"),
         version,
-        line.has("omitted") ? readOmitted(line.get("omitted").object()) : Header.Omitted.NOTHING);
+        line.has("omitted")
+            ? readOmitted(line.get("omitted").requireObject())
+            : Header.Omitted.NOTHING);
   }
 
   private static int readSupportedVersion(JsonValue line) throws TraceFormatException {
@@ -82,7 +86,7 @@ final class LineDecoder {
           "expected the header of a trace: {\"format\":\"%s\",\"version\":%d,…}"
               .formatted(LineEncoder.FORMAT, MIN_VERSION));
     }
-    long version = line.whole("version");
+    long version = line.longValue("version");
     if (version < MIN_VERSION || version > MAX_VERSION) {
       String remedy = version > MAX_VERSION ? "update Paxos Lab" : "record the run again";
       throw line.error(
@@ -96,11 +100,13 @@ final class LineDecoder {
   /** Reads the header's account of what was left out to keep the file within its size limit. */
   private static Header.Omitted readOmitted(JsonValue omitted) throws TraceFormatException {
     return new Header.Omitted(
-        omitted.whole("limit"), omitted.isTrue("diskValues"), omitted.intOrDefault("events", 0));
+        omitted.longValue("limit"),
+        omitted.isTrue("diskValues"),
+        omitted.intOrDefault("events", 0));
   }
 
   /** Decodes a violation or warning. Only its rule and its text are required. */
-  Finding finding(JsonValue line) throws TraceFormatException {
+  Finding readFinding(JsonValue line) throws TraceFormatException {
     return new Finding(
         line.string("rule"),
         readSeverity(line),
@@ -126,10 +132,10 @@ final class LineDecoder {
         facts.strings("expected"),
         facts.strings("fields"),
         facts.intOrDefault("logIndex", 0),
-        facts.has("waited") ? facts.whole("waited") : 0,
+        facts.has("waited") ? facts.longValue("waited") : 0,
         facts.isTrue("countsVotes"),
         facts.isTrue("duplicate"),
-        Anomaly.withId(facts.stringOrEmpty("anomaly")),
+        Anomaly.fromId(facts.stringOrEmpty("anomaly")),
         facts.strings("tasks"));
   }
 
@@ -157,7 +163,7 @@ final class LineDecoder {
       for (JsonValue step : line.get(field).items()) {
         steps.add(
             new Finding.Step(
-                step.get("event").integer(),
+                step.get("event").intValue(),
                 step.string("text"),
                 step.stringOrEmpty("label"),
                 step.isTrue("blamed"),
@@ -169,7 +175,7 @@ final class LineDecoder {
   }
 
   private static Severity readSeverity(JsonValue line) throws TraceFormatException {
-    return line.has("severity") ? line.get("severity").constant(Severity.values()) : Severity.HARD;
+    return line.has("severity") ? line.get("severity").enumValue(Severity.values()) : Severity.HARD;
   }
 
   /**
@@ -186,7 +192,8 @@ final class LineDecoder {
   }
 
   /** Decodes an event, whose kind, id and time the caller has already read. */
-  TraceEvent event(JsonValue line, RecordType kind, int id, long time) throws TraceFormatException {
+  TraceEvent readEvent(JsonValue line, RecordType kind, int id, long time)
+      throws TraceFormatException {
     if (kind.type() == Call.class) {
       return readCall(line, id, time);
     } else if (kind.type() == Result.class) {
@@ -227,7 +234,7 @@ final class LineDecoder {
   private TraceEvent readCall(JsonValue line, int id, long time) throws TraceFormatException {
     int peer = readNodeIndex(line, "peer");
     String op = readOperation(line, "start", "done", "get", "put", "append");
-    int seq = line.get("seq").integer();
+    int seq = line.get("seq").intValue();
     Value value =
         expectsField(line, "value", List.of("start", "put", "append")) ? readValue(line) : null;
     String key =
@@ -243,12 +250,12 @@ final class LineDecoder {
     int peer = readNodeIndex(line, "peer");
     String op = readOperation(line, "status", "min", "max", "get", "put", "append");
     if (expectsField(line, "number", List.of("min", "max"))) {
-      return Result.number(id, time, peer, op, line.get("number").integer(), readCause(line, id))
+      return Result.number(id, time, peer, op, line.get("number").intValue(), readCause(line, id))
           .answeredAt(readSourceLine(line));
     }
-    int seq = line.get("seq").integer();
+    int seq = line.get("seq").intValue();
     if (expectsField(line, "fate", List.of("status"))) {
-      Fate fate = line.get("fate").constant(Fate.values());
+      Fate fate = line.get("fate").enumValue(Fate.values());
       Value chosen = line.has("value") ? readValue(line) : null;
       return Result.status(id, time, peer, seq, fate, chosen, readCause(line, id))
           .answeredAt(readSourceLine(line));
@@ -312,7 +319,7 @@ final class LineDecoder {
     JsonValue name = line.get("msg");
     RecordType type = typesByName.get(name.string());
     if (type == null) {
-      throw name.noneOf(typesByName.keySet());
+      throw name.notOneOfError(typesByName.keySet());
     }
     return type;
   }
@@ -335,20 +342,20 @@ final class LineDecoder {
     String name = component.getName();
     Class<?> type = component.getType();
     if (type == int.class) {
-      return line.get(name).integer();
+      return line.get(name).intValue();
     } else if (type == long.class) {
-      return line.whole(name);
+      return line.longValue(name);
     } else if (type == boolean.class) {
-      return line.get(name).flag();
+      return line.get(name).booleanValue();
     } else if (type.isEnum()) {
-      return line.get(name).constant((Enum<?>[]) type.getEnumConstants());
+      return line.get(name).enumValue((Enum<?>[]) type.getEnumConstants());
     }
     return type == String.class ? line.string(name) : ValueDecoder.value(line.get(name));
   }
 
   private int readNodeIndex(JsonValue line, String name) throws TraceFormatException {
     JsonValue field = line.get(name);
-    int node = field.integer();
+    int node = field.intValue();
     if (node < 0 || node >= nodeCount) {
       throw field.error("the header has " + nodeCount + " nodes, counted from 0; found " + node);
     }
@@ -361,7 +368,7 @@ final class LineDecoder {
   }
 
   private static int readEarlierId(JsonValue field, int id) throws TraceFormatException {
-    int earlierId = field.integer();
+    int earlierId = field.intValue();
     if (earlierId < 0 || earlierId >= id) {
       throw field.error("expected the id of an earlier event, found " + earlierId);
     }
@@ -382,7 +389,7 @@ final class LineDecoder {
       throws TraceFormatException {
     JsonValue op = line.get("op");
     if (isPaxos && !List.of(paxosOperations).contains(op.string())) {
-      throw op.noneOf(List.of(paxosOperations));
+      throw op.notOneOfError(List.of(paxosOperations));
     }
     return op.string().intern();
   }

@@ -290,7 +290,7 @@ final class LineEncoder {
   }
 
   LineEncoder constant(String key, Enum<?> constant) {
-    return text(key, JsonValue.key(constant));
+    return text(key, JsonValue.jsonName(constant));
   }
 
   /** An event's id, as if the log events that are left out had taken none; nothing for NONE. */

@@ -33,7 +33,7 @@ public sealed interface NetworkCut {
     /**
      * Returns this partition with a group of one added for each given server that it doesn't name.
      */
-    public Sides withLone(List<Integer> servers) {
+    public Sides withIsolatedServers(List<Integer> servers) {
       List<List<Integer>> allGroups = new ArrayList<>(groups);
       for (int server : servers) {
         if (groupOf(server) < 0) {

@@ -93,7 +93,7 @@ record RecordType(String name, Class<?> type, List<RecordComponent> components) 
 
   Object create(List<@Nullable Object> values) {
     try {
-      return RecordClass.of(type).make(values.toArray());
+      return RecordClass.of(type).newInstance(values.toArray());
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("can't create " + name, e);
     }

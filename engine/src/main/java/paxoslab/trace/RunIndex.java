@@ -49,7 +49,7 @@ public class RunIndex {
   /**
    * Returns the position of the last event whose id is at most {@code id}, or -1 if there is none.
    */
-  public final int atOrBefore(int id) {
+  public final int positionAtOrBefore(int id) {
     if (id < 0) {
       return -1;
     }
@@ -75,7 +75,7 @@ public class RunIndex {
    * may be long before the violation is detected, as when a node replies without saving its state
    * and crashes later.
    */
-  public final int eventOfLine(Finding finding) {
+  public final int eventOfBlamedLine(Finding finding) {
     if (finding.blamed().isPresent()) {
       return finding.blamed().get().event();
     }
@@ -108,7 +108,7 @@ public class RunIndex {
 
   /** The event with this id. */
   public final Optional<TraceEvent> event(int id) {
-    int position = atOrBefore(id);
+    int position = positionAtOrBefore(id);
     return position >= 0 && events.get(position).id() == id
         ? Optional.of(events.get(position))
         : Optional.empty();
@@ -136,7 +136,7 @@ public class RunIndex {
    * Returns the events of one type that belong to a request, such as its deliveries or replies, in
    * order.
    */
-  public final <T extends TraceEvent> Stream<T> about(Send request, Class<T> type) {
+  public final <T extends TraceEvent> Stream<T> eventsOfRequest(Send request, Class<T> type) {
     for (; indexedEvents < events.size(); indexedEvents++) {
       TraceEvent event = events.get(indexedEvents);
       Send send = event instanceof Send ? null : request(event).orElse(null);
@@ -144,32 +144,34 @@ public class RunIndex {
         eventsByRequest.computeIfAbsent(send.id(), unused -> new ArrayList<>(3)).add(event);
       }
     }
-    return all(eventsByRequest.getOrDefault(request.id(), List.of()), type);
+    return eventsOfType(eventsByRequest.getOrDefault(request.id(), List.of()), type);
   }
 
   /** The events of one type that come before this one, in order. */
-  public final <T extends TraceEvent> Stream<T> before(int id, Class<T> type) {
-    return all(events.subList(0, atOrBefore(id - 1) + 1), type);
+  public final <T extends TraceEvent> Stream<T> eventsBefore(int id, Class<T> type) {
+    return eventsOfType(events.subList(0, positionAtOrBefore(id - 1) + 1), type);
   }
 
   /**
    * Returns the reply to the request that was delivered at this event; empty if there is none yet.
    */
-  public final Optional<Reply> answer(int deliveryId) {
+  public final Optional<Reply> replyToDelivery(int deliveryId) {
     return event(deliveryId).flatMap(this::request).stream()
-        .flatMap(send -> about(send, Reply.class))
+        .flatMap(send -> eventsOfRequest(send, Reply.class))
         .filter(reply -> reply.cause() == deliveryId)
         .findFirst();
   }
 
   /** True if the peer that stops at this event restarts later in the run. */
-  public final boolean comesBack(TraceEvent crash) {
-    return all(events.subList(atOrBefore(crash.id()) + 1, events.size()), Restart.class)
+  public final boolean restartsLater(TraceEvent crash) {
+    return eventsOfType(
+            events.subList(positionAtOrBefore(crash.id()) + 1, events.size()), Restart.class)
         .anyMatch(restart -> restart.peer() == crash.peer());
   }
 
   /** The events of one type, in order. */
-  public static <T extends TraceEvent> Stream<T> all(List<TraceEvent> events, Class<T> type) {
+  public static <T extends TraceEvent> Stream<T> eventsOfType(
+      List<TraceEvent> events, Class<T> type) {
     return events.stream().filter(type::isInstance).map(type::cast);
   }
 

@@ -40,7 +40,7 @@ public final class SentRecords<M extends Record> {
     for (; processedEvents < events.size(); processedEvents++) {
       Value.Struct body = body(events.get(processedEvents));
       if (body != null && body.type().equals(type.getName()) && !body.equals(lastBody)) {
-        records.add(type.cast(decoder.record(body)));
+        records.add(type.cast(decoder.toRecord(body)));
         lastBody = body;
       }
     }

@@ -4,7 +4,7 @@ package paxoslab.trace;
  * One or more sentences, stored without the final full stop, because reports print that stop and
  * headlines and captions don't.
  */
-public record Sentence(String words) {
+public record Sentence(String text) {
   /**
    * Accepts a text with or without a final full stop, because labs and older traces supply both
    * kinds.
@@ -15,12 +15,12 @@ public record Sentence(String words) {
   }
 
   /** Adds another sentence, given without its full stop; "" adds nothing. */
-  public Sentence then(String next) {
-    return next.isEmpty() ? this : new Sentence(closed() + " " + next);
+  public Sentence followedBy(String next) {
+    return next.isEmpty() ? this : new Sentence(withFullStop() + " " + next);
   }
 
   /** Returns the text with a final full stop, unless it ends in an ellipsis. */
-  public String closed() {
-    return words.endsWith(".") ? words : words + ".";
+  public String withFullStop() {
+    return text.endsWith(".") ? text : text + ".";
   }
 }

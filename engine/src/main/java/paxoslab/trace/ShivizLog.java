@@ -91,7 +91,7 @@ public final class ShivizLog {
     } else if (event instanceof TraceEvent.DeliverReply e) {
       return " from " + hostName(e.from());
     } else if (event instanceof TraceEvent.Drop e) {
-      return " of " + e.send() + ": " + JsonValue.key(e.why());
+      return " of " + e.send() + ": " + JsonValue.jsonName(e.why());
     } else if (event instanceof TraceEvent.Duplicate e) {
       return " of " + e.send();
     } else if (event instanceof TraceEvent.Log e) {

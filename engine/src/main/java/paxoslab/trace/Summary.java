@@ -12,8 +12,8 @@ import java.util.stream.Stream;
  *
  * @param headline says what is wrong, without the reasons and without a full stop; empty if the
  *     standard headline of the rule or cause applies
- * @param brief a headline of at most {@link #BRIEF} characters for narrow places; empty if there is
- *     none
+ * @param brief a headline of at most {@link #MAX_BRIEF_LENGTH} characters for narrow places; empty
+ *     if there is none
  * @param symptom the original text, if a diagnosis of the cause has since extended or replaced it;
  *     otherwise empty
  * @param asides the substrings of the text that are useful only in a terminal, and that diagrams
@@ -28,7 +28,7 @@ public record Summary(
     List<String> asides,
     List<Finding.Step> captions) {
   /** The maximum length of a brief headline, which must be legible from the back of a classroom. */
-  public static final int BRIEF = 60;
+  public static final int MAX_BRIEF_LENGTH = 60;
 
   public static final Summary NONE = new Summary("", "", "", List.of(), List.of());
 
@@ -59,14 +59,18 @@ public record Summary(
    * Returns the rest of the violation's text, to show below a heading. This removes the asides, and
    * also the first clause or sentence if it equals {@code alreadyShown}.
    */
-  public String after(String alreadyShown, String text) {
+  public String textAfter(String alreadyShown, String text) {
     return withoutAsides(text)
         .replaceFirst("^" + Pattern.quote(alreadyShown) + "([:;.] |\\.?$)", "");
   }
 
   /** Returns a copy with these headlines. The brief one is dropped if it is too long. */
-  Summary headed(String newHeadline, String newBrief) {
+  Summary withHeadlines(String newHeadline, String newBrief) {
     return new Summary(
-        newHeadline, newBrief.length() <= BRIEF ? newBrief : "", symptom, asides, captions);
+        newHeadline,
+        newBrief.length() <= MAX_BRIEF_LENGTH ? newBrief : "",
+        symptom,
+        asides,
+        captions);
   }
 }

@@ -66,13 +66,13 @@ public final class TextOnlyFindings {
    * Returns the violation with inferred facts and summary. If its text mentions events, the last
    * one is taken as the event at which the blamed line ran.
    */
-  public static Finding adapt(Finding finding, Header header, RunIndex run) {
-    Finding adapted = summarized(finding, header, run).with(inferFacts(finding, header));
+  public static Finding inferFactsAndSummary(Finding finding, Header header, RunIndex run) {
+    Finding adapted = inferSummary(finding, header, run).with(inferFacts(finding, header));
     return lastNumber(EVENT_ID, finding.text()).map(adapted::lineRanAt).orElse(adapted);
   }
 
   /** Returns the violation with an inferred summary, and leaves its facts unchanged. */
-  public static Finding summarized(Finding finding, Header header, RunIndex run) {
+  public static Finding inferSummary(Finding finding, Header header, RunIndex run) {
     String text = finding.text();
     String headline = headline(text);
     Summary summary =
@@ -87,11 +87,13 @@ public final class TextOnlyFindings {
         isBuiltInRule && Set.of(Kind.OTHER, Kind.PROGRESS).contains(finding.kind());
     if (!hasStandardHeadline) {
       String brief =
-          headline.length() <= Summary.BRIEF ? headline : CLAUSE_END.split(headline, 2)[0];
-      summary = summary.headed(headline, brief);
+          headline.length() <= Summary.MAX_BRIEF_LENGTH
+              ? headline
+              : CLAUSE_END.split(headline, 2)[0];
+      summary = summary.withHeadlines(headline, brief);
     } else if (headline.contains(NOTHING_ACCEPTED)) {
       String falseReportHeadline = headline.split(" ")[0] + " reported what it hadn't accepted";
-      summary = summary.headed(falseReportHeadline, falseReportHeadline);
+      summary = summary.withHeadlines(falseReportHeadline, falseReportHeadline);
     }
     return finding.with(summary);
   }
@@ -167,7 +169,7 @@ public final class TextOnlyFindings {
    * a participant of its event.
    */
   private static List<Step> captions(Finding finding, Header header, RunIndex run) {
-    String text = finding.sentence().words();
+    String text = finding.sentence().text();
     int colon = text.indexOf(": ");
     if (finding.law() == null || colon < 0) {
       return List.of();

@@ -42,7 +42,7 @@ public record Trace(
 
   /** Such as {@code The test acts as s1, s2}; empty if all servers run the student's code. */
   public Optional<String> played() {
-    return RunIndex.all(events, TraceEvent.Note.class)
+    return RunIndex.eventsOfType(events, TraceEvent.Note.class)
         .filter(note -> !note.scripted().isEmpty())
         .map(TraceEvent.Note::shown)
         .findFirst();

@@ -91,7 +91,7 @@ public final class TraceDiff {
       return Optional.empty();
     }
     String text = encoded.toString();
-    TraceEvent shorter = TruncatedTrace.abbreviated(event);
+    TraceEvent shorter = TruncatedTrace.abbreviateDiskValue(event);
     String abbreviated = shorter.equals(event) ? text : String.valueOf(encoder.event(shorter));
     return Optional.of(new Line(event.id(), text, abbreviated));
   }

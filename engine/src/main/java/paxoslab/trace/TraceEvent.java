@@ -322,7 +322,7 @@ public sealed interface TraceEvent {
     /** The text for readers. */
     public String shown() {
       // Until then the student's code has run there.
-      String since = t == 0 ? "" : " from %s on".formatted(VirtualTime.of(t));
+      String since = t == 0 ? "" : " from %s on".formatted(VirtualTime.format(t));
       return scripted().isEmpty()
           ? text
           : "The test acts as " + String.join(", ", scripted()) + since;

@@ -63,7 +63,7 @@ public final class TraceReader {
   /** Reads only the header, however long the file is. */
   public static Header header(Path file) throws IOException {
     try (JsonLines lines = JsonLines.open(file)) {
-      return LineDecoder.header(lines.first());
+      return LineDecoder.readHeader(lines.readFirstLine());
     }
   }
 
@@ -101,7 +101,7 @@ public final class TraceReader {
   }
 
   private static List<String> readAll(JsonLines lines, TraceSink sink) throws IOException {
-    Header header = LineDecoder.header(lines.first());
+    Header header = LineDecoder.readHeader(lines.readFirstLine());
     sink.header(header);
     TraceReader reader = new TraceReader(sink, header);
     List<String> warnings = new ArrayList<>();
@@ -111,7 +111,7 @@ public final class TraceReader {
         reader.line(lines.line());
       }
     } catch (TraceFormatException e) {
-      if (!lines.isCutShort()) {
+      if (!lines.isTruncated()) {
         throw e;
       }
       int last = reader.lastId;
@@ -128,12 +128,15 @@ public final class TraceReader {
         if (lastId != TraceEvent.NONE || findings) {
           throw kind.error("a choice comes before the first event");
         }
-        sink.choice(new Choice(line.string("key"), line.whole("value")));
+        sink.choice(new Choice(line.string("key"), line.longValue("value")));
       }
       case "finding" -> {
         findings = true;
-        Finding finding = decoder.finding(line);
-        sink.finding(line.has("facts") ? finding : TextOnlyFindings.adapt(finding, header, run()));
+        Finding finding = decoder.readFinding(line);
+        sink.finding(
+            line.has("facts")
+                ? finding
+                : TextOnlyFindings.inferFactsAndSummary(finding, header, run()));
       }
       default -> event(kind, line);
     }
@@ -149,20 +152,20 @@ public final class TraceReader {
     if (type == null) {
       Set<String> known = new TreeSet<>(RecordType.EVENTS.keySet());
       known.addAll(List.of("choice", "finding"));
-      throw kind.noneOf(known);
+      throw kind.notOneOfError(known);
     } else if (findings) {
       throw kind.error("an event comes before the first finding");
     }
-    int id = line.get("id").integer();
+    int id = line.get("id").intValue();
     if (id <= lastId) {
       String bound = lastId == TraceEvent.NONE ? "0 or more" : "an id above " + lastId;
       throw line.error("id", "expected " + bound + ", found " + id);
     }
-    long t = line.whole("t");
+    long t = line.longValue("t");
     if (t < lastTime) {
       throw line.error("t", "time never falls: expected " + lastTime + " or more, found " + t);
     }
-    TraceEvent event = decoder.event(line, type, id, t);
+    TraceEvent event = decoder.readEvent(line, type, id, t);
     lastId = id;
     lastTime = t;
     sink.event(event);

@@ -61,7 +61,7 @@ public final class TraceWriter implements TraceSink {
     if (!isCompressed(file) && writeIfShort(file, trace, Math.min(limit, UNMEASURED_BYTES))) {
       return true;
     }
-    Optional<Trace> stored = TruncatedTrace.fitting(trace, limit, it -> fits(file, it, limit));
+    Optional<Trace> stored = TruncatedTrace.shortenToFit(trace, limit, it -> fits(file, it, limit));
     if (stored.isPresent()) {
       write(file, sink -> sink.accept(stored.get()));
     }
@@ -127,7 +127,7 @@ public final class TraceWriter implements TraceSink {
         lineEnd--;
       }
       left -= length;
-      if (left < 0 || line + length > Lines.LONGEST) {
+      if (left < 0 || line + length > TextLineReader.MAX_LINE_BYTES) {
         throw new TooLargeException();
       }
       line = lineEnd > offset ? offset + length - lineEnd : line + length;

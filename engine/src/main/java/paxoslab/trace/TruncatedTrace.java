@@ -17,8 +17,8 @@ import paxoslab.wire.Value;
  *
  * <ul>
  *   <li>The simulator stopped the run for exceeding its limits, typically because a solution sent
- *       messages endlessly. {@link #of} keeps only the beginning of such a run.
- *   <li>The trace's file would exceed a size limit. {@link #fitting} first replaces long disk
+ *       messages endlessly. {@link #truncateIfRunTooLong} keeps only the beginning of such a run.
+ *   <li>The trace's file would exceed a size limit. {@link #shortenToFit} first replaces long disk
  *       values by placeholders, and then drops events from the end. It records both in the header.
  * </ul>
  *
@@ -67,7 +67,7 @@ public final class TruncatedTrace {
    * Returns the beginning of a trace if its run exceeded the simulator's limits, and otherwise the
    * trace itself.
    */
-  public static Trace of(Trace trace) {
+  public static Trace truncateIfRunTooLong(Trace trace) {
     if (!exceededRunLimits(trace)) {
       return trace;
     }
@@ -142,11 +142,12 @@ public final class TruncatedTrace {
    * @param fits tests whether a trace stays within that limit
    * @return empty if even the beginning of the trace is too large
    */
-  static Optional<Trace> fitting(Trace trace, long maxBytes, Predicate<Trace> fits) {
+  static Optional<Trace> shortenToFit(Trace trace, long maxBytes, Predicate<Trace> fits) {
     if (fits.test(trace)) {
       return Optional.of(trace);
     }
-    List<TraceEvent> events = trace.events().stream().map(TruncatedTrace::abbreviated).toList();
+    List<TraceEvent> events =
+        trace.events().stream().map(TruncatedTrace::abbreviateDiskValue).toList();
     Trace withPlaceholders = withEvents(trace, events, maxBytes);
     if (!events.equals(trace.events()) && fits.test(withPlaceholders)) {
       return Optional.of(withPlaceholders);
@@ -156,7 +157,7 @@ public final class TruncatedTrace {
   }
 
   /** Replaces a disk event's long value by a placeholder, and returns any other event unchanged. */
-  static TraceEvent abbreviated(TraceEvent event) {
+  static TraceEvent abbreviateDiskValue(TraceEvent event) {
     if (!(event instanceof TraceEvent.Disk disk)) {
       return event;
     }

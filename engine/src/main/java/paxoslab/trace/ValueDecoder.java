@@ -12,7 +12,7 @@ final class ValueDecoder {
   static Value value(JsonValue json) throws TraceFormatException {
     return switch (json.type()) {
       case STRING -> new Value.Text(json.string());
-      case BOOLEAN -> new Value.Scalar(json.flag());
+      case BOOLEAN -> new Value.Scalar(json.booleanValue());
       case BEGIN_OBJECT -> typed(json);
       case NULL -> new Value.Nil();
       default ->
@@ -22,13 +22,13 @@ final class ValueDecoder {
   }
 
   private static Value typed(JsonValue json) throws TraceFormatException {
-    JsonValue parts = json.object();
+    JsonValue parts = json.requireObject();
     String type = parts.string("type");
     if (parts.has("constant")) {
       return new Value.Constant(type, parts.string("constant"));
     } else if (parts.has("fields")) {
       List<Value.Field> fields = new ArrayList<>();
-      for (JsonValue field : parts.get("fields").object().parts()) {
+      for (JsonValue field : parts.get("fields").requireObject().children()) {
         fields.add(new Value.Field(field.name(), value(field)));
       }
       return new Value.Struct(type, fields);
@@ -61,7 +61,8 @@ final class ValueDecoder {
           yield text.charAt(0);
         }
         default ->
-            throw type.noneOf(List.of("int", "long", "short", "byte", "float", "double", "char"));
+            throw type.notOneOfError(
+                List.of("int", "long", "short", "byte", "float", "double", "char"));
       };
     } catch (NumberFormatException e) {
       throw json.error("expected one " + type.string() + ", found \"" + text + '"');

@@ -17,7 +17,7 @@ public final class VirtualTime {
   private VirtualTime() {}
 
   /** Rounds a time for use in a sentence: {@code 0 s}, {@code 40 ms}, {@code 28.5 s}. */
-  public static String of(long micros) {
+  public static String format(long micros) {
     return micros == 0 ? "0 s" : formatRounded(micros, 0, 1);
   }
 
@@ -25,7 +25,7 @@ public final class VirtualTime {
    * Formats a time precisely enough to tell a diagram's events apart: {@code 40 µs}, {@code 2.1
    * ms}.
    */
-  public static String precise(long micros) {
+  public static String formatPrecise(long micros) {
     return 0 < micros && micros < MIN_MICROS_FOR_MILLIS
         ? micros + " µs"
         : formatRounded(micros, 1, 3);
@@ -35,7 +35,7 @@ public final class VirtualTime {
    * Formats a time without rounding, so that readers can compare it: {@code 0.000042 s}, {@code 4.2
    * s}.
    */
-  public static String exact(long micros) {
+  public static String formatExact(long micros) {
     return toUnit(micros, SECOND_DIGITS, SECOND_DIGITS).toPlainString() + " s";
   }
 

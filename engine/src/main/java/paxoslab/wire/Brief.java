@@ -35,7 +35,7 @@ public final class Brief {
 
   /**
    * The value as a sentence shows it, on one line, at most some 24 characters; "nothing" for null,
-   * and the lab's own {@link Words} if it has any.
+   * and the lab's own {@link RecordLabels} if it has any.
    */
   public static String of(@Nullable Value value) {
     if (value == null) {
@@ -44,7 +44,8 @@ public final class Brief {
     if (value instanceof Value.Text t) {
       return '"' + escaped(fit(t.text(), LONGEST)) + '"';
     }
-    Optional<String> words = value instanceof Value.Struct s ? Words.of(s) : Optional.empty();
+    Optional<String> words =
+        value instanceof Value.Struct s ? RecordLabels.label(s) : Optional.empty();
     if (words.isPresent()) {
       return escaped(words.get());
     }
@@ -69,9 +70,10 @@ public final class Brief {
     if (value == null || other == null || !usual.equals(of(other))) {
       return usual;
     }
-    String exact = ValueText.of(value.unqualified(), "");
+    String exact = ValueText.encode(value.unqualified(), "");
     int difference =
-        Arrays.mismatch(exact.toCharArray(), ValueText.of(other.unqualified(), "").toCharArray());
+        Arrays.mismatch(
+            exact.toCharArray(), ValueText.encode(other.unqualified(), "").toCharArray());
     if (difference < 0) {
       return usual;
     }
@@ -182,7 +184,7 @@ public final class Brief {
           .map(Brief::spelledOut)
           .collect(Collectors.joining(", ", "[", "]"));
     }
-    return value instanceof Value.Struct struct && Words.of(struct).isEmpty()
+    return value instanceof Value.Struct struct && RecordLabels.label(struct).isEmpty()
         ? "{" + parts(struct, Brief::spelledOut) + "}"
         : ofField(value);
   }

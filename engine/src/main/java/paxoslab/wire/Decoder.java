@@ -47,7 +47,7 @@ public final class Decoder {
     } else if (value instanceof Value.Constant constant) {
       return toEnumConstant(constant);
     } else if (value instanceof Value.Struct struct) {
-      return record(struct);
+      return toRecord(struct);
     } else if (value instanceof Value.Sequence sequence) {
       return toList(sequence.items());
     }
@@ -64,7 +64,7 @@ public final class Decoder {
   }
 
   /** The value as a record. */
-  public Object record(Value.Struct struct) {
+  public Object toRecord(Value.Struct struct) {
     RecordClass type = records.get(struct.type());
     if (type == null) {
       type = RecordClass.of(load(struct.type()));
@@ -75,7 +75,7 @@ public final class Decoder {
       components[i] = toObject(struct.fields().get(i).value());
     }
     try {
-      return type.make(components);
+      return type.newInstance(components);
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("a " + struct.type() + " can't be rebuilt from " + struct, e);
     }

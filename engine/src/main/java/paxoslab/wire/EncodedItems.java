@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EncodedItems {
   /** A record's encoding, with its size as {@link Value#letters} measures it. */
-  record Item(Value value, long letters) {}
+  record Item(Value value, long size) {}
 
   /** Weak, because a test may check that a peer has released a value. */
   private WeakReference<@Nullable Map<Object, Item>> cache = new WeakReference<>(null);

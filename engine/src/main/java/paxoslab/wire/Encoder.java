@@ -133,7 +133,7 @@ public final class Encoder {
   /** True if an object always has the same neutral form, because nothing in it can change. */
   public static boolean isFixed(@Nullable Object value) {
     if (value instanceof Record record) {
-      return RecordClass.of(record.getClass()).isFixed(record);
+      return RecordClass.of(record.getClass()).isImmutable(record);
     } else if (value instanceof List<?> list) {
       // What List.of and Stream.toList make.
       boolean fixed = list.getClass().getName().startsWith("java.util.ImmutableCollections");
@@ -213,21 +213,21 @@ public final class Encoder {
     String name = record.getClass().getName();
     Value.Struct old = before instanceof Value.Struct its && hasShape(its, name, type) ? its : null;
     boolean same = old != null;
-    Value.Field[] fields = new Value.Field[type.names.length];
+    Value.Field[] fields = new Value.Field[type.componentNames.length];
     for (int i = 0; i < fields.length; i++) {
       Value was = old == null ? null : old.fields().get(i).value();
-      Value part = encode(type.part(record, i), nesting + 1, was);
+      Value part = encode(type.getUnchecked(record, i), nesting + 1, was);
       same &= part == was;
-      fields[i] = new Value.Field(type.names[i], part);
+      fields[i] = new Value.Field(type.componentNames[i], part);
     }
     return old != null && same ? old : new Value.Struct(name, List.of(fields));
   }
 
   /** A real server's disk may have a record of an earlier version of the class. */
   private static boolean hasShape(Value.Struct value, String name, RecordClass type) {
-    boolean same = value.type().equals(name) && value.fields().size() == type.names.length;
-    for (int i = 0; same && i < type.names.length; i++) {
-      same = value.fields().get(i).name().equals(type.names[i]);
+    boolean same = value.type().equals(name) && value.fields().size() == type.componentNames.length;
+    for (int i = 0; same && i < type.componentNames.length; i++) {
+      same = value.fields().get(i).name().equals(type.componentNames[i]);
     }
     return same;
   }
@@ -247,7 +247,7 @@ public final class Encoder {
     }
     EncodedItems.Item cached = known.get(item);
     if (cached != null) {
-      letters += cached.letters();
+      letters += cached.size();
       return cached.value();
     }
     long earlier = letters;

@@ -29,7 +29,7 @@ public record FieldLabel(String name, List<String> fields, String number) {
       return Optional.of(
           new FieldLabel(displayName(body), formatFields(body, hiddenFields), number));
     } else if (message instanceof LabReply reply && reply.own()) {
-      String name = reply.isRefusal() ? "rejected" : displayName(reply.body());
+      String name = reply.isRejection() ? "rejected" : displayName(reply.body());
       return Optional.of(new FieldLabel(name, formatFields(reply.body(), List.of("ok")), ""));
     }
     return Optional.empty();

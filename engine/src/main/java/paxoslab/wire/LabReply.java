@@ -18,12 +18,12 @@ public record LabReply(Value.Struct body, boolean own) {
   }
 
   /** The same reply with other contents. */
-  public LabReply with(Value.Struct other) {
+  public LabReply withBody(Value.Struct other) {
     return new LabReply(other, own);
   }
 
   /** True if its field {@code ok} is false. */
-  public boolean isRefusal() {
+  public boolean isRejection() {
     return body.fields().contains(NOT_OK);
   }
 

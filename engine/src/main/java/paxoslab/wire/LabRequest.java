@@ -17,7 +17,7 @@ public record LabRequest(Value.Struct body, boolean own) implements Request<LabR
   }
 
   /** The same request with other contents. */
-  public LabRequest with(Value.Struct other) {
+  public LabRequest withBody(Value.Struct other) {
     return new LabRequest(other, own);
   }
 

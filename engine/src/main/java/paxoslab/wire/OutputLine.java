@@ -12,7 +12,7 @@ public final class OutputLine {
    * text gets its own prefix and loses its control characters, so that a node can't imitate the
    * rest of a report.
    */
-  public static List<String> of(long micros, String node, String text) {
+  public static List<String> format(long micros, String node, String text) {
     String prefix = String.format(Locale.ROOT, "%,9.1f ms  %s: ", micros / 1_000.0, node);
     return (text.isEmpty() ? " " : text)
         .lines()

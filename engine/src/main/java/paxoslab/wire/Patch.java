@@ -67,7 +67,7 @@ public final class Patch {
    * Returns a value that equals {@code after}, but reuses the objects of {@code before} for
    * unchanged parts.
    */
-  public static Value shared(@Nullable Value before, Value after) {
+  public static Value shareUnchangedParts(@Nullable Value before, Value after) {
     return apply(before, between(before, after));
   }
 

@@ -18,7 +18,7 @@ public record Place(String file, int line) {
       Pattern.compile("(?:(?:" + METHOD + ")" + METHOD_SEPARATOR + ")?" + FILE_AND_LINE);
 
   /** The place at the end of a location; empty if the location names no line. */
-  public static Optional<Place> of(@Nullable String location) {
+  public static Optional<Place> parse(@Nullable String location) {
     Matcher place = PLACE_AT_END.matcher(location == null ? "" : location);
     return place.find()
         ? Optional.of(new Place(place.group(1), Integer.parseInt(place.group(2))))

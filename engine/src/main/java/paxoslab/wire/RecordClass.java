@@ -22,7 +22,7 @@ public final class RecordClass {
         }
       };
 
-  final String[] names;
+  final String[] componentNames;
   private final Field[] fields;
   private final Constructor<?> constructor;
   private final boolean isFlat;
@@ -30,13 +30,13 @@ public final class RecordClass {
   private RecordClass(Class<?> type) {
     List<RecordComponent> components = List.of(type.getRecordComponents());
     Class<?>[] types = components.stream().map(RecordComponent::getType).toArray(Class<?>[]::new);
-    names = components.stream().map(RecordComponent::getName).toArray(String[]::new);
-    fields = new Field[names.length];
-    isFlat = Stream.of(types).allMatch(RecordClass::isFixed);
+    componentNames = components.stream().map(RecordComponent::getName).toArray(String[]::new);
+    fields = new Field[componentNames.length];
+    isFlat = Stream.of(types).allMatch(RecordClass::isImmutable);
     try {
       constructor = type.getDeclaredConstructor(types);
       for (int i = 0; i < fields.length; i++) {
-        fields[i] = type.getDeclaredField(names[i]);
+        fields[i] = type.getDeclaredField(componentNames[i]);
         fields[i].setAccessible(true);
       }
     } catch (NoSuchMethodException | NoSuchFieldException e) {
@@ -55,7 +55,7 @@ public final class RecordClass {
   }
 
   /** Like {@link #get}, but without the checked exception. */
-  public @Nullable Object part(Object record, int component) {
+  public @Nullable Object getUnchecked(Object record, int component) {
     try {
       return get(record, component);
     } catch (IllegalAccessException e) {
@@ -63,7 +63,7 @@ public final class RecordClass {
     }
   }
 
-  public Object make(@Nullable Object... components) throws ReflectiveOperationException {
+  public Object newInstance(@Nullable Object... components) throws ReflectiveOperationException {
     return constructor.newInstance(components);
   }
 
@@ -73,9 +73,9 @@ public final class RecordClass {
   }
 
   /** True if no component of a record can change. */
-  boolean isFixed(Record record) {
+  boolean isImmutable(Record record) {
     for (int i = 0; i < fields.length && !isFlat; i++) {
-      if (!Encoder.isFixed(part(record, i))) {
+      if (!Encoder.isFixed(getUnchecked(record, i))) {
         return false;
       }
     }
@@ -83,7 +83,7 @@ public final class RecordClass {
   }
 
   /** True for immutable types: strings, enums, primitives and their wrappers. */
-  public static boolean isFixed(Class<?> type) {
+  public static boolean isImmutable(Class<?> type) {
     return type == String.class
         || type.isPrimitive()
         || type.isEnum()

@@ -43,14 +43,14 @@ public final class ValueText {
    *
    * @param defaultPackage the package whose types are written without their package name
    */
-  public static String of(Value value, String defaultPackage) {
+  public static String encode(Value value, String defaultPackage) {
     StringBuilder out = new StringBuilder();
     write(value, defaultPackage + ".", out);
     return out.toString();
   }
 
-  /** Decodes a string that {@link #of} has made; the names of record fields are lost. */
-  public static Value read(String text, String defaultPackage) {
+  /** Decodes a string that {@link #encode} has made; the names of record fields are lost. */
+  public static Value decode(String text, String defaultPackage) {
     return new ValueText(text, defaultPackage + ".").readValue();
   }
 
@@ -60,7 +60,7 @@ public final class ValueText {
    * be decoded.
    */
   public static LabRequest forDisplay(LabRequest request) {
-    return request.with((Value.Struct) request.body().withTexts(ValueText::withoutEnumTypes));
+    return request.withBody((Value.Struct) request.body().withTexts(ValueText::withoutEnumTypes));
   }
 
   /** Removes the type names of enum constants from the text of one record. */

@@ -64,7 +64,7 @@ class ChildResourcesTest {
     try (CarrierPool pool = new CarrierPool()) {
       List<TraceEvent> events =
           new LessonRunner(peer, pool, hosts).run(OneStart.LESSON, 1).trace().events();
-      return RunIndex.all(events, TraceEvent.Disk.class)
+      return RunIndex.eventsOfType(events, TraceEvent.Disk.class)
           .map(write -> (Value.Sequence) write.value())
           .toList();
     }

@@ -89,8 +89,8 @@ class EffectValidatorTest {
 
   @Test
   void everyFaultThatAHostMayReportNamesAKnownRule() {
-    assertThat(EffectValidator.FAULTS).allMatch(id -> Rules.find(id).isPresent());
+    assertThat(EffectValidator.REPORTABLE_RULES).allMatch(id -> Rules.find(id).isPresent());
     assertThat(Rules.find(ChildHosts.RULE)).contains(HostRules.PEER_PROCESS);
-    assertThat(EffectValidator.FAULTS).doesNotContain(ChildHosts.RULE);
+    assertThat(EffectValidator.REPORTABLE_RULES).doesNotContain(ChildHosts.RULE);
   }
 }

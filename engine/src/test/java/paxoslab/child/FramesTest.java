@@ -137,7 +137,7 @@ class FramesTest {
   void stimulusSurvivesARoundTrip(Stimulus stimulus) throws Exception {
     FrameReader in = read(frame(body -> HostCodecs.STIMULUS.write(body, stimulus)));
     assertThat(HostCodecs.STIMULUS.read(in)).isEqualTo(stimulus);
-    in.end();
+    in.requireEnd();
   }
 
   @ParameterizedTest
@@ -145,7 +145,7 @@ class FramesTest {
   void effectSurvivesARoundTrip(Effect effect) throws Exception {
     FrameReader in = read(frame(body -> HostCodecs.EFFECTS.write(body, List.of(effect))));
     assertThat(HostCodecs.EFFECTS.read(in)).containsExactly(effect);
-    in.end();
+    in.requireEnd();
   }
 
   @Test
@@ -170,7 +170,7 @@ class FramesTest {
       try {
         FrameReader in = read(damaged);
         HostCodecs.EFFECTS.read(in);
-        in.end();
+        in.requireEnd();
       } catch (BrokenFrameException e) {
         assertThat(e).hasMessageNotContaining("\n");
         refused++;
@@ -207,7 +207,7 @@ class FramesTest {
 
   @Test
   void longStringReceivedTwiceIsInterned() throws Exception {
-    String text = "é".repeat(StringInterner.LEAST_CHARACTERS);
+    String text = "é".repeat(StringInterner.MIN_LENGTH);
     StringInterner read = new StringInterner();
     FrameWriter writer = new FrameWriter(MOST);
     List<String> twice = new ArrayList<>();
@@ -222,7 +222,7 @@ class FramesTest {
 
   @Test
   void longStringsThatDifferInOneCharacterStayDistinct() throws Exception {
-    String same = "x".repeat(StringInterner.LEAST_CHARACTERS);
+    String same = "x".repeat(StringInterner.MIN_LENGTH);
     StringInterner texts = new StringInterner();
     for (String text : List.of(same + "a", same + "b", same + "\u2019", same + "a")) {
       ByteArrayOutputStream out = new ByteArrayOutputStream();

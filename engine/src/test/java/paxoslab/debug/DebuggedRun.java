@@ -32,7 +32,7 @@ record DebuggedRun(LessonMethod lesson, Sources sources, Solution solution, Trac
             .filter(one -> one.id().equals(test))
             .findFirst()
             .orElseThrow();
-    Sources sources = edited(lab.referenceAsStudents(ROOT), edits);
+    Sources sources = edited(lab.referenceInStudentPackage(ROOT), edits);
     Solution solution = SolutionCompiler.compile(sources);
     assertThat(solution.refusals()).isEmpty();
     try (CarrierPool pool = new CarrierPool()) {

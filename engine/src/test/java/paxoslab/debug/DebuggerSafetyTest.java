@@ -42,11 +42,11 @@ class DebuggerSafetyTest {
       String escape = "\\u001b[2J";
       """;
 
-  private static List<Notice.Kind> kinds(List<Notice> notices) {
-    return notices.stream().map(Notice::kind).toList();
+  private static List<DebugNotice.Kind> kinds(List<DebugNotice> notices) {
+    return notices.stream().map(DebugNotice::kind).toList();
   }
 
-  private static Notice.Kind noticeOf(Variable variable) {
+  private static DebugNotice.Kind noticeOf(Variable variable) {
     return variable.notice().orElseThrow().kind();
   }
 
@@ -65,12 +65,14 @@ class DebuggerSafetyTest {
     Recording server = run.debugger().record(0);
     List<Variable> fields = server.fields(run.lastEvent());
 
-    assertThat(server.values("sum")).extracting(Sample::text).containsExactly("0", "5", "7");
-    assertThat(noticeOf(named(fields, "wrapped"))).isEqualTo(Notice.Kind.UNREADABLE);
-    assertThat(noticeOf(named(fields, "counting"))).isEqualTo(Notice.Kind.UNREADABLE);
-    assertThat(noticeOf(named(fields, "huge"))).isEqualTo(Notice.Kind.HUGE_COLLECTION);
+    assertThat(server.values("sum"))
+        .extracting(VariableSample::text)
+        .containsExactly("0", "5", "7");
+    assertThat(noticeOf(named(fields, "wrapped"))).isEqualTo(DebugNotice.Kind.UNREADABLE);
+    assertThat(noticeOf(named(fields, "counting"))).isEqualTo(DebugNotice.Kind.UNREADABLE);
+    assertThat(noticeOf(named(fields, "huge"))).isEqualTo(DebugNotice.Kind.HUGE_COLLECTION);
     Variable next = named(named(fields, "noisy").children(), "next");
-    assertThat(noticeOf(next)).isEqualTo(Notice.Kind.CYCLE);
+    assertThat(noticeOf(next)).isEqualTo(DebugNotice.Kind.CYCLE);
     assertThat(next.children()).isEmpty();
     assertThat(named(fields, "inList").text()).isEqualTo("[Noisy(<cycle>)]");
     assertThat(named(fields, "escape").text()).isEqualTo("\"\\u001b[2J\"");
@@ -96,9 +98,9 @@ class DebuggerSafetyTest {
     DebuggedRun run = DebuggedRun.of("counter", "Z01", ADDITION, "while (sum >= 0) { sum |= 1; }");
     Debugger debugger = run.debugger();
 
-    Step step = debugger.record(0).step(debugger.failingEvent().orElseThrow()).orElseThrow();
+    NodeStep step = debugger.record(0).step(debugger.failingEvent().orElseThrow()).orElseThrow();
 
-    assertThat(kinds(step.notices())).containsExactly(Notice.Kind.TRUNCATED);
+    assertThat(kinds(step.notices())).containsExactly(DebugNotice.Kind.TRUNCATED);
     assertThat(run.code(step.lines().get(step.lines().size() - 1).place())).startsWith("while");
   }
 
@@ -112,7 +114,7 @@ class DebuggerSafetyTest {
             ADDITION + " env.log(\"sum \" + sum);");
     Debugger debugger = run.debugger();
 
-    assertThat(kinds(debugger.notices())).containsExactly(Notice.Kind.CHANGED_CODE);
+    assertThat(kinds(debugger.notices())).containsExactly(DebugNotice.Kind.CHANGED_CODE);
     assertThat(debugger.record(0).notices()).isEmpty();
     assertThat(debugger.record(0).values("sum"))
         .isEqualTo(COUNTER.debugger().record(0).values("sum"));
@@ -123,7 +125,7 @@ class DebuggerSafetyTest {
     Recording server = COUNTER.thenEdited(ADDITION, "sum = args.by();").debugger().record(0);
     List<Integer> replies = COUNTER.events(TraceEvent.Reply.class, 0);
 
-    assertThat(kinds(server.notices())).containsExactly(Notice.Kind.DIVERGES);
+    assertThat(kinds(server.notices())).containsExactly(DebugNotice.Kind.DIVERGES);
     assertThat(server.step(replies.get(0))).isPresent();
     assertThat(server.covers(replies.get(1))).isFalse();
     assertThat(server.fields(replies.get(1))).isEmpty();
@@ -137,7 +139,7 @@ class DebuggerSafetyTest {
     assertThat(run.code(run.debugger().failingLine().orElseThrow())).isEqualTo("sum += 1 / sum;");
     assertThat(withheld.failingEvent()).isEmpty();
     assertThat(withheld.failingLine()).isEmpty();
-    assertThat(kinds(withheld.notices())).containsExactly(Notice.Kind.HINTS);
+    assertThat(kinds(withheld.notices())).containsExactly(DebugNotice.Kind.HINTS);
     assertThat(withheld.record(0).step(run.lastEvent()).orElseThrow().lines()).isNotEmpty();
   }
 
@@ -147,7 +149,7 @@ class DebuggerSafetyTest {
 
     Recording there = COUNTER.debugger(true, Hints.FULL).record(0);
 
-    assertThat(kinds(there.notices())).containsExactly(Notice.Kind.SANDBOX);
+    assertThat(kinds(there.notices())).containsExactly(DebugNotice.Kind.SANDBOX);
     assertThat(there.steps()).hasSizeGreaterThan(1).isEqualTo(here.steps());
     here.steps().forEach(event -> assertThat(there.step(event)).isEqualTo(here.step(event)));
   }

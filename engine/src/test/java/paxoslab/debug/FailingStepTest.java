@@ -14,7 +14,7 @@ class FailingStepTest {
     return DebuggedRun.of("kv", "J02", "saved.latest().forEach(", "List.<Done>of().forEach(");
   }
 
-  private static Step step(Debugger debugger, Position at) throws DebugException {
+  private static NodeStep step(Debugger debugger, Position at) throws DebugException {
     return debugger.record(at.node()).step(at.event()).orElseThrow();
   }
 
@@ -25,7 +25,7 @@ class FailingStepTest {
 
     Position at = debugger.failingStep().orElseThrow().at();
 
-    Line first = step(debugger, at).lines().get(0);
+    ExecutedLine first = step(debugger, at).lines().get(0);
     assertThat(first.method()).isEqualTo("restore");
     assertThat(first.locals().get(0).text()).contains("latest=[Done(");
     Recording server = debugger.record(at.node());

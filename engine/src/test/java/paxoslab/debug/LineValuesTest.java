@@ -46,7 +46,7 @@ class LineValuesTest {
       """;
 
   private static DebuggedRun run;
-  private static List<Line> lines;
+  private static List<ExecutedLine> lines;
 
   @BeforeAll
   static void record() throws DebugException {
@@ -63,8 +63,8 @@ class LineValuesTest {
         .flatMap(
             line ->
                 Stream.concat(
-                    line.locals().stream().map(Local::describe),
-                    line.changes().stream().map(Change::text)))
+                    line.locals().stream().map(LineValue::describe),
+                    line.changes().stream().map(VariableChange::text)))
         .toList();
   }
 

@@ -23,14 +23,14 @@ class RecordingTest {
   void aStepHasItsLinesWithTheirLocalValuesAndChanges() throws DebugException {
     int second = COUNTER.events(TraceEvent.Reply.class, 0).get(1);
 
-    Step step = COUNTER.debugger().record(0).step(second).orElseThrow();
+    NodeStep step = COUNTER.debugger().record(0).step(second).orElseThrow();
 
     assertThat(step.event()).isEqualTo(COUNTER.events(TraceEvent.Deliver.class, 0).get(1));
     assertThat(step.lines())
         .extracting(line -> COUNTER.code(line.place()))
         .containsSubsequence(ADDITION, "return done.reply();");
     assertThat(step.lines().get(0).locals())
-        .contains(new Local("args", "AddArgs(clientId=0, opId=2, by=2)"));
+        .contains(new LineValue("args", "AddArgs(clientId=0, opId=2, by=2)"));
     assertThat(step.changes().get(0).text()).isEqualTo("sum 5 → 7");
     assertThat(COUNTER.code(step.changes().get(0).place())).isEqualTo(ADDITION);
     assertThat(step.changes().get(1).path()).isEqualTo("latest[0]");
@@ -41,9 +41,9 @@ class RecordingTest {
     Recording server = COUNTER.debugger().record(0);
 
     assertThat(server.executions(server.history("sum").get(1).place()))
-        .extracting(Line::locals)
+        .extracting(ExecutedLine::locals)
         .containsExactly(
-            List.of(new Local("args.by()", "5")), List.of(new Local("args.by()", "2")));
+            List.of(new LineValue("args.by()", "5")), List.of(new LineValue("args.by()", "2")));
   }
 
   @Test
@@ -54,7 +54,9 @@ class RecordingTest {
     assertThat(named(server.fields(arrivals.get(1)), "sum").text()).isEqualTo("7");
     assertThat(named(server.fields(0), "sum").text()).isEqualTo("0");
     assertThat(named(server.fields(arrivals.get(0)), "sum").changed()).isTrue();
-    assertThat(server.values("sum")).extracting(Sample::text).containsExactly("0", "5", "7");
+    assertThat(server.values("sum"))
+        .extracting(VariableSample::text)
+        .containsExactly("0", "5", "7");
     assertThat(server.history("latest[0].reply.sum"))
         .extracting(RecordingTest::after)
         .containsExactly("5", "7");
@@ -74,10 +76,10 @@ class RecordingTest {
                 + "backOff = sum == 5 ? java.time.Duration.ofNanos(1_000) : due.plusHours(1);");
     Recording server = run.debugger().record(0);
 
-    Deadlines found =
-        new Deadlines(server, new NodeFields(server), new RunIndex(run.trace().events()));
+    NodeTimeouts found =
+        new NodeTimeouts(server, new NodeFields(server), new RunIndex(run.trace().events()));
 
-    assertThat(found.at(run.lastEvent()).map(Deadlines.Countdown::end)).hasValue(7_000_000L);
+    assertThat(found.at(run.lastEvent()).map(NodeTimeouts.Countdown::end)).hasValue(7_000_000L);
   }
 
   @Test
@@ -94,7 +96,7 @@ class RecordingTest {
     NodeFields fields = new NodeFields(server);
     int restored = server.values("back").get(2).event();
 
-    assertThat(fields.at(restored, Set.of()))
+    assertThat(fields.rowsAt(restored, Set.of()))
         .map(it -> it.path() + " was " + it.before())
         .containsSubsequence("back was 4", "once was null", "idle was null");
     assertThat(fields.hasChanged("back", restored)).isTrue();
@@ -128,7 +130,7 @@ class RecordingTest {
     assertThat(server.history("last[0]"))
         .extracting(RecordingTest::after)
         .containsExactly("0", "5", "7");
-    Change removal = server.history("m[5]").get(1);
+    VariableChange removal = server.history("m[5]").get(1);
     assertThat(after(removal)).isNull();
     assertThat(run.code(removal.place())).isEqualTo("m.keySet().remove(sum);");
   }
@@ -187,8 +189,8 @@ class RecordingTest {
         .noneMatch(line -> run.code(line.place()).equals(pattern));
     assertThat(server.step(requests.get(1)).orElseThrow().lines())
         .filteredOn(line -> run.code(line.place()).equals(pattern))
-        .flatMap(Line::locals)
-        .contains(new Local("number", "7"));
+        .flatMap(ExecutedLine::locals)
+        .contains(new LineValue("number", "7"));
   }
 
   @Test
@@ -213,9 +215,9 @@ class RecordingTest {
   void aHistoryContinuesAcrossCrashes() throws DebugException {
     DebuggedRun run = DebuggedRun.of("raft", "T21");
 
-    List<Change> history = run.debugger().record(1).history("currentTerm");
+    List<VariableChange> history = run.debugger().record(1).history("currentTerm");
 
-    assertThat(history.stream().filter(Change::restart).map(Change::event))
+    assertThat(history.stream().filter(VariableChange::restart).map(VariableChange::event))
         .isNotEmpty()
         .containsExactlyElementsOf(run.events(TraceEvent.Restart.class, 1));
     assertThat(history)
@@ -232,14 +234,14 @@ class RecordingTest {
 
     assertThat(results).hasSizeGreaterThan(1);
     for (int i = 0; i < results.size(); i++) {
-      Applied applied = debugger.applied(results.get(i)).orElseThrow();
+      AppliedOperation applied = debugger.findAppliedOperation(results.get(i)).orElseThrow();
       int opId = i + 1;
-      Step step = debugger.record(applied.node()).step(applied.event()).orElseThrow();
+      NodeStep step = debugger.record(applied.node()).step(applied.event()).orElseThrow();
 
       assertThat(applied.exact()).isTrue();
       assertThat(applied.place().file()).isEqualTo("Values.java");
       assertThat(step.changes())
-          .extracting(Change::text)
+          .extracting(VariableChange::text)
           .anyMatch(text -> text.matches(".*latest.*opId(=| \\d+ → )%d\\b.*".formatted(opId)));
     }
   }
@@ -258,7 +260,7 @@ class RecordingTest {
             .reduce((earlier, later) -> later)
             .orElseThrow();
 
-    Applied applied = debugger.applied(reply.id()).orElseThrow();
+    AppliedOperation applied = debugger.findAppliedOperation(reply.id()).orElseThrow();
 
     assertThat(applied.node()).isEqualTo(reply.from());
     assertThat(applied.event()).isLessThan(reply.id());
@@ -266,7 +268,7 @@ class RecordingTest {
     assertThat(applied.exact()).isTrue();
   }
 
-  private static @Nullable String after(Change change) {
+  private static @Nullable String after(VariableChange change) {
     return change.differences().get(0).after();
   }
 }

@@ -17,8 +17,8 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
+import paxoslab.wire.RecordLabels;
 import paxoslab.wire.Value;
-import paxoslab.wire.Words;
 
 class EventTextTest {
   private final TraceBuilder run = TraceBuilder.peers(3);
@@ -35,7 +35,7 @@ class EventTextTest {
 
   @Test
   void anEnumInAnEncodedCommandIsShownWithoutItsTypeAndQuotedTextStays() {
-    Words.add("SubmitJobArgs", "submit {job}");
+    RecordLabels.register("SubmitJobArgs", "submit {job}");
     Value job = new Value.Text("Job(Job$Kind.RUN, '\"', \"(A$B.C)\", [p.Job$Mode.FAST])");
     var request =
         new LabRequest(new Value.Struct("SubmitJobArgs", List.of(new Value.Field("job", job))));
@@ -160,7 +160,7 @@ class EventTextTest {
     Value.Text room = new Value.Text("room 1");
     assertThat(alone(new TraceEvent.Call(0, 0, 1, "book", 0, room, seat.text(), -1)))
         .isEqualTo("the application calls book(\"seat 2\", \"room 1\") at p1");
-    Words.add("EventTextTestBook", "{seat} and {room}?");
+    RecordLabels.register("EventTextTestBook", "{seat} and {room}?");
     List<Value.Field> parts = List.of(new Value.Field("seat", seat), new Value.Field("room", room));
     LabRequest request = new LabRequest(new Value.Struct("EventTextTestBook", parts));
     assertThat(alone(new TraceEvent.Send(0, 0, 0, 0, 1, request, -1, null)))

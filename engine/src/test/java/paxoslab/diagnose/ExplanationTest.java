@@ -64,7 +64,7 @@ class ExplanationTest {
     int promise = unsaved.marks().get(0);
 
     assertThat(unsaved.cause()).isEqualTo(Cause.UNWRITTEN.id());
-    assertThat(new RunIndex(trace.events()).eventOfLine(unsaved))
+    assertThat(new RunIndex(trace.events()).eventOfBlamedLine(unsaved))
         .isEqualTo(promise)
         .isLessThan(unsaved.at());
     assertThat(Explanation.of(unsaved, trace, A07).where())
@@ -133,8 +133,8 @@ class ExplanationTest {
     Finding broken = first(trace);
     RunIndex index = new RunIndex(trace.events());
 
-    assertThat(LineLabel.of(broken, index)).isEqualTo(LineLabel.DETECTED);
-    assertThat(LineLabel.of(broken.shownBy(broken.evidence(), "Log.java:5"), index))
+    assertThat(LineLabel.choose(broken, index)).isEqualTo(LineLabel.DETECTED);
+    assertThat(LineLabel.choose(broken.shownBy(broken.evidence(), "Log.java:5"), index))
         .isEqualTo(LineLabel.RELATED);
     assertThat(broken.shownBy(broken.evidence(), TraceEvent.PLAYED).line()).isNull();
 
@@ -142,8 +142,8 @@ class ExplanationTest {
         Finding.of(Rules.VALUES_RELEASED, "p1 still holds it.")
             .at(broken.at(), 1)
             .shownBy(List.of(broken.at()), broken.line());
-    assertThat(LineLabel.of(kept, index)).isEqualTo(LineLabel.RELATED);
-    assertThat(LineLabel.of(broken.asBound(), index)).isEqualTo(LineLabel.RELATED);
+    assertThat(LineLabel.choose(kept, index)).isEqualTo(LineLabel.RELATED);
+    assertThat(LineLabel.choose(broken.asBound(), index)).isEqualTo(LineLabel.RELATED);
   }
 
   @Test

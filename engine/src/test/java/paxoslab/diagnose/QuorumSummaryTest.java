@@ -14,7 +14,7 @@ class QuorumSummaryTest {
   private static List<String> lines(String rule, TraceBuilder run) {
     Trace trace = run.trace();
     Finding finding = new Finding(rule, Severity.HARD, run.last(), 0, "Broken.", List.of(), null);
-    return QuorumSummary.of(finding, trace, new EventText(new TraceIndex(trace)));
+    return QuorumSummary.describe(finding, trace, new EventText(new TraceIndex(trace)));
   }
 
   private static TraceBuilder twoMajorities() {

@@ -24,7 +24,9 @@ class ReplicatedCommandsTest {
     Trace trace = TraceReader.read(file).trace();
     ReplicatedCommands commands = new ReplicatedCommands(trace);
 
-    assertThat(RunIndex.all(trace.events(), Call.class).filter(call -> call.op().equals("start")))
+    assertThat(
+            RunIndex.eventsOfType(trace.events(), Call.class)
+                .filter(call -> call.op().equals("start")))
         .map(start -> commands.value(start.value()))
         .contains("c0's append(a, \"1\")")
         .noneMatch(shown -> shown.startsWith("["));

@@ -205,9 +205,9 @@ class ReportRowsTest {
     Finding broken = Finding.of(Rules.LESSON, "Broken.").shownBy(List.of(arrival, reply), line);
     Finding atReply = broken.at(reply, 1);
 
-    assertThat(LineLabel.of(atReply, index)).isEqualTo(LineLabel.DETECTED);
-    assertThat(LineLabel.of(broken.at(arrival, 1), index)).isEqualTo(LineLabel.RELATED);
-    assertThat(LineLabel.of(atReply.with(atReply.facts().withWaited(1)), index))
+    assertThat(LineLabel.choose(atReply, index)).isEqualTo(LineLabel.DETECTED);
+    assertThat(LineLabel.choose(broken.at(arrival, 1), index)).isEqualTo(LineLabel.RELATED);
+    assertThat(LineLabel.choose(atReply.with(atReply.facts().withWaited(1)), index))
         .isEqualTo(LineLabel.RELATED);
   }
 
@@ -257,8 +257,8 @@ class ReportRowsTest {
     assertThat(explained(HostRules.STUCK, text, List.of()).at(Hints.NONE).text())
         .contains("p1 waits at")
         .doesNotContain(".java", "Peer.run");
-    assertThat(Hints.RULE.permitted(HostRules.STUCK.id(), text)).isEqualTo(text);
-    assertThat(Hints.NONE.permitted(HostRules.REFUSED.id(), text)).isEqualTo(text);
+    assertThat(Hints.RULE.redact(HostRules.STUCK.id(), text)).isEqualTo(text);
+    assertThat(Hints.NONE.redact(HostRules.REFUSED.id(), text)).isEqualTo(text);
   }
 
   @Test
@@ -273,7 +273,7 @@ class ReportRowsTest {
         Finding.of(Rules.LESSON, "Broken.").at(15, 1).shownBy(all, null).marking(List.of(7, 9));
     Trace trace = new Trace(run.trace().header(), List.of(), events, List.of(finding));
 
-    assertThat(KeyEvents.of(finding, events, trace))
+    assertThat(KeyEventSelector.select(finding, events, trace))
         .extracting(TraceEvent::id)
         .contains(6, 7, 8, 9)
         .hasSizeLessThan(events.size());

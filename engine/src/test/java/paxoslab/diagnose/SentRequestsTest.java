@@ -33,10 +33,10 @@ class SentRequestsTest {
         new TraceIndex(
             new Trace(TraceBuilder.peers(2).trace().header(), List.of(), events, List.of()));
 
-    assertThat(SentRequests.of(wrong, index))
+    assertThat(SentRequests.describe(wrong, index))
         .singleElement()
         .asString()
         .contains("key=\"v\"", "opId=7", "C:9");
-    assertThat(SentRequests.of(wrong.because(Cause.LOCAL_READ.id()), index)).isEmpty();
+    assertThat(SentRequests.describe(wrong.because(Cause.LOCAL_READ.id()), index)).isEmpty();
   }
 }

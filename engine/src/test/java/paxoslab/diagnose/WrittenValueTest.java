@@ -30,7 +30,7 @@ class WrittenValueTest {
   private static String text(DiskOp before, int had, int has) {
     Disk write = new Disk(1, 0, 0, DiskOp.WRITE, "state", state(has), 0, null);
     List<TraceEvent> run = List.of(new Disk(0, 0, 0, before, "state", state(had), 0, null), write);
-    return WrittenValue.of(write, state(has), new RunIndex(run));
+    return WrittenValue.format(write, state(has), new RunIndex(run));
   }
 
   @Test

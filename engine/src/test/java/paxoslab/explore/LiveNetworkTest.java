@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Five servers, and the clients 5 and 6. */
 class LiveNetworkTest {
-  private static final LiveNetwork WHOLE = LiveNetwork.whole(5);
+  private static final LiveNetwork WHOLE = LiveNetwork.connected(5);
 
   private static List<String> keys(LiveNetwork from, LiveNetwork to) {
     return from.stepsTo(to).stream().map(LiveStep::key).toList();
@@ -20,32 +20,32 @@ class LiveNetworkTest {
   @Test
   void movingTheLastNodeOffASideHealsThePartition() {
     LiveNetwork split = WHOLE.split(List.of(0, 5), 7);
-    assertThat(keys(split, split.switching(3))).containsExactly("partition/0,3,5|1,2,4,6");
-    assertThat(keys(split, split.switching(0).switching(5))).containsExactly("heal");
+    assertThat(keys(split, split.withSideSwitched(3))).containsExactly("partition/0,3,5|1,2,4,6");
+    assertThat(keys(split, split.withSideSwitched(0).withSideSwitched(5))).containsExactly("heal");
   }
 
   @Test
   void aCutLinkOutlastsAChangeOfThePartition() {
-    LiveNetwork cut = WHOLE.toggling(0, 1);
+    LiveNetwork cut = WHOLE.withLinkToggled(0, 1);
     assertThat(keys(WHOLE, cut)).containsExactly("cut/0/1", "cut/1/0");
-    assertThat(keys(cut, cut.isolating(4)))
+    assertThat(keys(cut, cut.withIsolated(4)))
         .containsExactly("partition/0,1,2,3|4", "cut/0/1", "cut/1/0");
-    assertThat(keys(cut, cut.toggling(1, 0))).containsExactly("heal");
+    assertThat(keys(cut, cut.withLinkToggled(1, 0))).containsExactly("heal");
   }
 
   @Test
   void serversThatASavedRunHasCutOffAreReconnectedOneByOne() {
-    LiveNetwork saved = LiveScript.of(Map.of("live/0/cutoff/1,3", 1L), 7).network(5);
+    LiveNetwork saved = LiveScript.fromChoices(Map.of("live/0/cutoff/1,3", 1L), 7).network(5);
     assertThat(saved.isolates(1)).isTrue();
     assertThat(saved.separates(5, 1)).isFalse();
-    assertThat(keys(saved, saved.switching(1))).containsExactly("partition/0,1,2,4|3");
+    assertThat(keys(saved, saved.withSideSwitched(1))).containsExactly("partition/0,1,2,4|3");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"partition/0,1|", "partition/0|7", "redirect/5/7", "timeout/x"})
   void aStepThatNamesNoNodeIsRejected(String step) {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> LiveScript.of(Map.of("live/0/" + step, 1L), 7))
+        .isThrownBy(() -> LiveScript.fromChoices(Map.of("live/0/" + step, 1L), 7))
         .withMessageContaining(step);
   }
 }

@@ -40,7 +40,7 @@ class LiveRunTest {
   @Test
   void noMessageArrivesUnlessTheUserDeliversIt() {
     Trace run = LiveRun.begin(good, pool, 3);
-    run = with(run, LiveRun.next(run, LiveStep.start(0, 0, "x")));
+    run = with(run, LiveRun.stepChoice(run, LiveStep.start(0, 0, "x")));
     assertThat(run.events()).anyMatch(e -> e instanceof TraceEvent.Send s && s.to() == 1);
     assertThat(run.events())
         .noneMatch(e -> e instanceof TraceEvent.Deliver d && d.from() != d.to())
@@ -50,11 +50,11 @@ class LiveRunTest {
   @Test
   void stepsHappenInTheirOrderAtTheirTimes() {
     Trace run = LiveRun.begin(good, pool, 3);
-    run = with(run, LiveRun.next(run, LiveStep.start(0, 0, "x")));
-    run = with(run, LiveRun.until(40));
+    run = with(run, LiveRun.stepChoice(run, LiveStep.start(0, 0, "x")));
+    run = with(run, LiveRun.endChoice(40));
     assertThat(LiveRun.now(run)).isEqualTo(40);
-    run = with(run, LiveRun.next(run, LiveStep.start(1, 0, "y")));
-    run = with(run, LiveRun.next(run, LiveStep.kill(2)));
+    run = with(run, LiveRun.stepChoice(run, LiveStep.start(1, 0, "y")));
+    run = with(run, LiveRun.stepChoice(run, LiveStep.kill(2)));
     assertThat(run.choices())
         .extracting(Choice::key)
         .containsExactly(
@@ -74,7 +74,7 @@ class LiveRunTest {
             LiveStep.start(0, 0, ""),
             LiveStep.done(1, 3),
             LiveStep.kill(8))) {
-      assertThat(LiveStep.of(step.key())).isEqualTo(step);
+      assertThat(LiveStep.parse(step.key())).isEqualTo(step);
     }
   }
 
@@ -92,7 +92,7 @@ class LiveRunTest {
   void addingAStepFailsIfAnEarlierOneHasNoNumber() {
     Trace run = LiveRun.begin(good, pool, 3);
     Trace odd = new Trace(run.header(), List.of(new Choice("live/", 1)), List.of(), List.of());
-    assertThatThrownBy(() -> LiveRun.next(odd, LiveStep.kill(0)))
+    assertThatThrownBy(() -> LiveRun.stepChoice(odd, LiveStep.kill(0)))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("its second part is no number");
   }

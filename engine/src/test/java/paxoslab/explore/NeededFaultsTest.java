@@ -66,6 +66,6 @@ class NeededFaultsTest {
     Explanation explanation =
         Explanation.of(shrunk.failure().orElseThrow(), shrunk, new Heading("X01", "", "", 1));
 
-    assertThat(RunFaults.besideTheRowsOf(explanation)).isEqualTo("the crash of s1 (event 12)");
+    assertThat(RunFaults.describeUnlessListed(explanation)).isEqualTo("the crash of s1 (event 12)");
   }
 }

@@ -21,10 +21,10 @@ class ReplayedSchedulesTest {
     Path peer = ROOT.resolve("tests/src/test/peers/callbacks");
     Solution solution = SolutionFinder.find(peer.toString(), ROOT);
     try (CarrierPool pool = new CarrierPool()) {
-      Schedules schedules = new Schedules(solution, pool, new Scope(3, 2, 0));
+      ScheduleRunner schedules = new ScheduleRunner(solution, pool, new Scope(3, 2, 0));
       for (long seed = 1; seed <= SEEDS; seed++) {
-        Trace played = schedules.play(seed).trace();
-        Trace again = Schedules.replay(solution, pool, played);
+        Trace played = schedules.run(seed).trace();
+        Trace again = ScheduleRunner.replay(solution, pool, played);
         assertThat(again.events()).as("seed " + seed).isEqualTo(played.events());
       }
     }

@@ -106,7 +106,7 @@ class ScheduleTreeTest {
     Set<Map<Integer, List<Integer>>> found = traces(reduced, candidates, voters, false);
     assertThat(found)
         .isEqualTo(traces(all(candidates, voters, Reduction.NONE), candidates, voters, false))
-        .hasSize((int) reduced.traces());
+        .hasSize((int) reduced.completedRuns());
   }
 
   @Test

@@ -12,7 +12,7 @@ import paxoslab.api.PrepareArgs;
 import paxoslab.explore.Shrinker.Experiment;
 import paxoslab.rules.Severity;
 import paxoslab.sim.Choices;
-import paxoslab.sim.Losses;
+import paxoslab.sim.DroppableMessages;
 import paxoslab.trace.Choice;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
@@ -71,7 +71,7 @@ class ShrinkerTest {
     for (int i = 0; i < 30; i++) {
       all.put("a" + i, 1000L);
     }
-    return experiment.play(all, Integer.MAX_VALUE);
+    return experiment.run(all, Integer.MAX_VALUE);
   }
 
   private static List<String> told(ShrinkResult shrunk) {
@@ -85,7 +85,7 @@ class ShrinkerTest {
    */
   private record Cycles(String rule) implements Experiment {
     @Override
-    public RunResult play(Map<String, Long> choices, int mostEvents) {
+    public RunResult run(Map<String, Long> choices, int mostEvents) {
       return run(choices, false);
     }
 
@@ -124,10 +124,11 @@ class ShrinkerTest {
   void wholeCyclesAreRemovedBeforeSingleChoicesUseUpTheBudget() {
     for (String rule : List.of("promise-kept", "rpc-budget")) {
       Experiment cycles = new Cycles(rule);
-      Trace shrunk = Shrinker.shrink(cycles, cycles.redraw(Map.of(), 0), new Budget(3_000)).trace();
+      Trace shrunk =
+          Shrinker.shrink(cycles, cycles.redraw(Map.of(), 0), new EventBudget(3_000)).trace();
 
       assertThat(shrunk.length()).as(rule).isEqualTo(200);
-      assertThat(cycles.play(shrunk.choiceValues(), 0).trace()).isEqualTo(shrunk);
+      assertThat(cycles.run(shrunk.choiceValues(), 0).trace()).isEqualTo(shrunk);
     }
   }
 
@@ -166,7 +167,7 @@ class ShrinkerTest {
           return run(choices, events, fails ? List.of(finding("promise-kept")) : List.of());
         };
 
-    ShrinkResult shrunk = Shrinker.shrink(experiment, experiment.play(Map.of(), Integer.MAX_VALUE));
+    ShrinkResult shrunk = Shrinker.shrink(experiment, experiment.run(Map.of(), Integer.MAX_VALUE));
 
     assertThat(shrunk.trace().choices()).containsExactly(new Choice(silent, 701));
   }
@@ -178,7 +179,8 @@ class ShrinkerTest {
       sends.add(
           new TraceEvent.Send(id, 0, id, 0, 1, new PrepareArgs(0, id), TraceEvent.NONE, null));
     }
-    List<String> losses = Losses.of(sends).stream().map(Losses.Loss::key).toList();
+    List<String> losses =
+        DroppableMessages.list(sends).stream().map(DroppableMessages.Loss::key).toList();
     Experiment experiment =
         (choices, most) -> {
           List<TraceEvent> events = new ArrayList<>(sends);
@@ -191,7 +193,7 @@ class ShrinkerTest {
           return run(choices, events, fails ? List.of(finding("promise-kept")) : List.of());
         };
 
-    ShrinkResult shrunk = Shrinker.shrink(experiment, experiment.play(Map.of(), Integer.MAX_VALUE));
+    ShrinkResult shrunk = Shrinker.shrink(experiment, experiment.run(Map.of(), Integer.MAX_VALUE));
 
     assertThat(shrunk.trace().choiceValues()).containsOnlyKeys(losses.get(0), losses.get(2));
   }
@@ -209,7 +211,7 @@ class ShrinkerTest {
           String cause = choices.containsKey("a0") ? "original" : "other";
           return run(choices, List.of(), List.of(finding(rule).because(cause)));
         };
-    RunResult failing = experiment.play(Map.of("a0", 1L), Integer.MAX_VALUE);
+    RunResult failing = experiment.run(Map.of("a0", 1L), Integer.MAX_VALUE);
     return Shrinker.shrink(experiment, failing).trace().failure().orElseThrow().cause();
   }
 
@@ -222,7 +224,7 @@ class ShrinkerTest {
   private static long priceOfProposing(String text) {
     Value value = new Value.Text(text);
     TraceEvent call = new TraceEvent.Call(0, 0, 0, "start", 0, value, null, TraceEvent.NONE, null);
-    return Shrinker.price(run(Map.of(), List.of(call), List.of()).trace());
+    return Shrinker.replayCost(run(Map.of(), List.of(call), List.of()).trace());
   }
 
   @Test
@@ -243,7 +245,7 @@ class ShrinkerTest {
           List<Choice> made = List.of(new Choice("latency/x", value));
           return new RunResult(new Trace(HEADER, made, List.of(), findings), List.of());
         };
-    RunResult failing = experiment.play(Map.of("latency/x", 999_999L), Integer.MAX_VALUE);
+    RunResult failing = experiment.run(Map.of("latency/x", 999_999L), Integer.MAX_VALUE);
     ShrinkResult shrunk = Shrinker.shrink(experiment, failing);
     assertThat(shrunk.trace().choices().get(0).value()).isBetween(300L, 599L);
   }
@@ -260,7 +262,7 @@ class ShrinkerTest {
     Experiment plain = scenario(happens -> "rpc-budget");
     Experiment withParts =
         (choices, most) -> {
-          RunResult run = plain.play(choices, most);
+          RunResult run = plain.run(choices, most);
           return new RunResult(run.trace(), run.steps(), List.of(List.of("skip/cycle/0")), null);
         };
 

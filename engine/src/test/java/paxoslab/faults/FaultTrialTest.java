@@ -71,12 +71,12 @@ class FaultTrialTest {
     List<FaultVerdict> told = new ArrayList<>();
     FaultRound round = new FaultRound(trial);
 
-    assertThat(round.play(List.of(none, max), false, told::add)).isEqualTo(told);
+    assertThat(round.run(List.of(none, max), false, told::add)).isEqualTo(told);
     assertThat(told)
         .extracting(FaultVerdict::noticed)
         .containsExactly(Noticed.NO, Noticed.BY_ITS_RULE);
     assertThatThrownBy(
-            () -> round.play(List.of(max, fault("max-law", "no such text", "")), false, told::add))
+            () -> round.run(List.of(max, fault("max-law", "no such text", "")), false, told::add))
         .isInstanceOf(FaultFileException.class);
     assertThat(told).hasSize(2);
   }

@@ -34,12 +34,13 @@ class OutdatedFaultsTest {
       String name, String bug, String id, String rule, boolean noticed, boolean outdated) {
     Path root = ProjectRoot.ofProcess();
     InstalledLab lab = Labs.find(name, root);
-    List<FaultFile.Edit> edits = FaultFile.read(lab.faults().resolve(bug + ".fault")).edits();
+    List<FaultFile.Edit> edits =
+        FaultFile.read(lab.seededBugFolder().resolve(bug + ".fault")).edits();
     List<LessonMethod> lesson =
         LessonMethod.of(lab).stream().filter(one -> one.id().equals(id)).toList();
 
     FaultVerdict verdict =
-        new FaultTrial(lab.referenceAsStudents(root), lesson)
+        new FaultTrial(lab.referenceInStudentPackage(root), lesson)
             .run(new FaultFile(bug, "A bug", rule, Severity.HARD, id, edits), true);
 
     assertThat(verdict.asDemanded()).isEqualTo(noticed);

@@ -31,7 +31,7 @@ class CrossCheckTest {
     forAll(
         (operations, verdict) ->
             verdict.failures().stream()
-                .filter(failure -> Collections.frequency(operations, failure.misfit()) == 1)
+                .filter(failure -> Collections.frequency(operations, failure.wrongOperation()) == 1)
                 .forEach(failure -> check.accept(operations, failure)));
   }
 
@@ -100,9 +100,9 @@ class CrossCheckTest {
   void historyIsLinearizableOnlyUntilTheWrongOperation() {
     forAllFailures(
         (operations, failure) -> {
-          List<Operation> until = until(failure.misfit(), judged(failure, operations));
+          List<Operation> until = until(failure.wrongOperation(), judged(failure, operations));
           assertThat(BruteForce.isLinearizable(until)).as("%s", until).isFalse();
-          until.remove(failure.misfit());
+          until.remove(failure.wrongOperation());
           assertThat(BruteForce.isLinearizable(until)).as("%s", until).isTrue();
           List<Operation> before = ofKey(failure.key(), until);
           List<Operation> order =
@@ -118,13 +118,13 @@ class CrossCheckTest {
     int[] ofSeveralKeys = new int[1];
     forAllFailures(
         (operations, failure) -> {
-          List<Operation> until = until(failure.misfit(), judged(failure, operations));
+          List<Operation> until = until(failure.wrongOperation(), judged(failure, operations));
           List<Operation> others = new ArrayList<>(until);
           failure.subHistory().forEach(o -> others.removeIf(other -> isSame(other, o)));
           others.removeIf(o -> BruteForce.isRead(o));
           List<Operation> all = new ArrayList<>(until);
           all.removeIf(o -> BruteForce.isRead(o) && !failure.subHistory().contains(o));
-          assertThat(failure.subHistory()).contains(failure.misfit());
+          assertThat(failure.subHistory()).contains(failure.wrongOperation());
           assertThat(failure.minimal()).isTrue();
           assertThat(BruteForce.isLinearizable(all, others))
               .as("%s of %s", failure.subHistory(), operations)

@@ -85,7 +85,7 @@ class LinearizabilityTest {
 
     NotLinearizable failure = failure(put(1, "x", "a", 0, 1), lost, get);
 
-    assertThat(failure.misfit()).isEqualTo(get);
+    assertThat(failure.wrongOperation()).isEqualTo(get);
     assertThat(failure.subHistory()).contains(lost, get);
   }
 
@@ -180,7 +180,7 @@ class LinearizabilityTest {
   void aValueThatWasNeverWrittenIsFound() {
     NotLinearizable failure = failure(put(1, "x", "a", 0, 1), get(2, "x", "z", 2, 3_000_000));
 
-    assertThat(failure.subHistory()).containsExactly(failure.misfit());
+    assertThat(failure.subHistory()).containsExactly(failure.wrongOperation());
     assertThat(failure.text())
         .isEqualTo("get(x) returned \"z\" at 3 s, but no client had written that value to x.");
   }
@@ -212,7 +212,7 @@ class LinearizabilityTest {
             put(1, "x", "a", 1_500_000, 2_000_000),
             get(2, "x", "a", 3_000_000, 4_000_000));
 
-    assertThat(failure.subHistory()).containsExactly(failure.misfit());
+    assertThat(failure.subHistory()).containsExactly(failure.wrongOperation());
     assertThat(failure.text())
         .isEqualTo("get(x) returned \"a\" at 1 s, but put(x, \"a\") was called only at 1.5 s.");
   }
@@ -298,8 +298,8 @@ class LinearizabilityTest {
     Operation wrong = get(0, "y", "b", 0, 1);
     Operation put = put(0, "y", "a", 1, 3);
 
-    assertThat(failure(right, wrong, put).misfit()).isEqualTo(wrong);
-    assertThat(failure(wrong, right, put).misfit()).isEqualTo(wrong);
+    assertThat(failure(right, wrong, put).wrongOperation()).isEqualTo(wrong);
+    assertThat(failure(wrong, right, put).wrongOperation()).isEqualTo(wrong);
     assertLinearizable(right, put);
   }
 
@@ -398,7 +398,7 @@ class LinearizabilityTest {
     NotLinearizable failure =
         failure(put(1, "x", "a", 0, 1), get(4, "x", "y", 4, 6), wrong, get(3, "x", "w", 7, 8));
 
-    assertThat(failure.misfit()).isEqualTo(wrong);
+    assertThat(failure.wrongOperation()).isEqualTo(wrong);
   }
 
   @Test
@@ -489,7 +489,7 @@ class LinearizabilityTest {
 
     NotLinearizable failure = Linearizability.check(store(operations)).failures().get(0);
 
-    assertThat(failure.misfit().invoked()).isEqualTo(7_006);
+    assertThat(failure.wrongOperation().invoked()).isEqualTo(7_006);
     assertThat(failure.subHistory()).hasSize(2);
     assertThat(failure.minimal()).isTrue();
     assertThat(failure.prefix()).hasSize(1_401);

@@ -11,7 +11,7 @@ import paxoslab.history.KeyValueStore.Op;
 class LostWriteTest {
   private static Optional<Operation> lost(Operation retried, Operation other, Operation wrong) {
     History history = new History(KeyValueStore.MODEL, List.of(retried, other, wrong));
-    return LostWrite.before(
+    return LostWrite.find(
         wrong,
         history,
         some -> Linearizability.check(new History(KeyValueStore.MODEL, some)).failures().isEmpty());

@@ -34,8 +34,8 @@ class MissedOperationTest {
   }
 
   private Optional<MissedOperation> missedBy(Operation wrong) {
-    SearchLimits limits = new SearchLimits(SearchLimits.MOST_CONCURRENT, 10_000);
-    return MissedOperation.by(
+    SearchLimits limits = new SearchLimits(SearchLimits.MAX_CONCURRENT, 10_000);
+    return MissedOperation.find(
         wrong,
         new History(LOG, operations),
         some -> Linearizability.outcome(new History(LOG, some), limits) == Outcome.LINEARIZABLE);

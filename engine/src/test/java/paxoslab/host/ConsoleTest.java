@@ -21,7 +21,7 @@ class ConsoleTest {
 
   @Test
   void linesCarryTimeAndNode() {
-    console.quiet(false);
+    console.setQuiet(false);
     console.show(stream, 1_500, "p2", "é 1\n2");
     assertThat(shown.toString(StandardCharsets.UTF_8).lines().map(String::strip))
         .containsExactly("1.5 ms  p2: é 1", "1.5 ms  p2: 2");
@@ -29,7 +29,7 @@ class ConsoleTest {
 
   @Test
   void outputBeyondTheLimitIsCutOffWithOneNotice() {
-    console.quiet(false);
+    console.setQuiet(false);
     for (int i = 0; i < 10_000; i++) {
       console.show(stream, 0, "p0", "again");
     }

@@ -228,7 +228,7 @@ public class StageTest {
   void stuckCodeIsGivenUpAndItsLineNamed() {
     Watchdog impatient = new Watchdog(1_500_000_000L, 100);
     try (CarrierPool pool = new CarrierPool()) {
-      Stage stage = new Stage(pool, impatient, 20_000_000L, 100, HeapWatch.MOST_BYTES);
+      Stage stage = new Stage(pool, impatient, 20_000_000L, 100, HeapWatch.MAX_BYTES);
       LocalHost host =
           new LocalHost(
               stage,
@@ -266,7 +266,7 @@ public class StageTest {
         }
         """;
     try (CarrierPool pool = new CarrierPool()) {
-      Stage stage = new Stage(pool, new Watchdog(), 20_000_000L, 100, HeapWatch.MOST_BYTES);
+      Stage stage = new Stage(pool, new Watchdog(), 20_000_000L, 100, HeapWatch.MAX_BYTES);
       LocalHost host = new LocalHost(stage, PeerSource.peer(code), NodeList.peers(1), 0, 1);
       run(stage, host, new Stimulus.Created());
       assertThatThrownBy(() -> run(stage, host, new Stimulus.Start(0, new Value.Text("x"))))
@@ -336,7 +336,7 @@ public class StageTest {
   void labsOwnWorkIsNotTakenForAStuckTask() {
     Watchdog impatient = new Watchdog(20_000_000L, 100);
     try (CarrierPool pool = new CarrierPool()) {
-      Stage stage = new Stage(pool, impatient, 1_000_000L, 100, HeapWatch.MOST_BYTES);
+      Stage stage = new Stage(pool, impatient, 1_000_000L, 100, HeapWatch.MAX_BYTES);
       LocalHost host = new LocalHost(stage, PeerSource.peer(""), NodeList.peers(1), 0, 1);
       Conductor busy =
           new Conductor() {
@@ -371,7 +371,7 @@ public class StageTest {
   @Test
   void tooManyTasksThatWaitEndTheRunAndTheirLineIsNamed() {
     try (CarrierPool pool = new CarrierPool()) {
-      Stage stage = new Stage(pool, new Watchdog(), 1_000_000_000L, 20, HeapWatch.MOST_BYTES);
+      Stage stage = new Stage(pool, new Watchdog(), 1_000_000_000L, 20, HeapWatch.MAX_BYTES);
       LocalHost host =
           new LocalHost(
               stage,

@@ -45,7 +45,7 @@ class DamagedArchivesTest {
         changed[random.nextInt(changed.length)] = (byte) random.nextInt(256);
       }
       Files.write(archive, changed);
-      Intake intake = Intake.of(archive, Packed.STUDENT);
+      Intake intake = Intake.read(archive, Packed.STUDENT);
       if (intake instanceof Intake.Accepted accepted && form != Form.TAR) {
         assertThat(accepted.sources()).extracting(SourceFile::text).isSubsetOf(PEER, HELPER);
       } else if (intake instanceof Intake.Refused) {

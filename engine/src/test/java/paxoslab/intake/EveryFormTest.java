@@ -40,8 +40,10 @@ class EveryFormTest {
 
   @Test
   void onlyFilesThatMayHoldASourceAreOpened() {
-    assertThat(Stream.of("a/PaxosPeer.java", "a.ZIP", "src.tar.gz")).allMatch(Intake::opens);
-    assertThat(Stream.of("", "folder/", "a/.zip", "notes.txt")).noneMatch(Intake::opens);
+    assertThat(Stream.of("a/PaxosPeer.java", "a.ZIP", "src.tar.gz"))
+        .allMatch(Intake::isSourceOrSupportedArchive);
+    assertThat(Stream.of("", "folder/", "a/.zip", "notes.txt"))
+        .noneMatch(Intake::isSourceOrSupportedArchive);
   }
 
   @ParameterizedTest

@@ -25,7 +25,7 @@ class JavaOutlineTest {
         "// \\u00zz \\u\\ \npackage paxoslab.student;",
       })
   void packageIsReadAsACompilerReadsIt(String source) {
-    assertThat(JavaOutline.of(source).packageName).isEqualTo("paxoslab.student");
+    assertThat(JavaOutline.parse(source).packageName).isEqualTo("paxoslab.student");
   }
 
   @ParameterizedTest
@@ -42,21 +42,21 @@ class JavaOutlineTest {
         "import x; package paxoslab.student;"
       })
   void missingOrMalformedDeclarationGivesNoPackage(String source) {
-    assertThat(JavaOutline.of(source).packageName).isEmpty();
+    assertThat(JavaOutline.parse(source).packageName).isEmpty();
   }
 
   @Test
   void pathologicalSourceIsStillRead() {
     String comments = "/**/ //\n".repeat(200_000);
-    assertThat(JavaOutline.of(comments + "package x;").packageName).isEqualTo("x");
-    assertThat(JavaOutline.of("/*" + "*".repeat(2_000_000)).packageName).isEmpty();
-    assertThat(JavaOutline.of("package " + "a.".repeat(900_000)).packageName).isEmpty();
+    assertThat(JavaOutline.parse(comments + "package x;").packageName).isEqualTo("x");
+    assertThat(JavaOutline.parse("/*" + "*".repeat(2_000_000)).packageName).isEmpty();
+    assertThat(JavaOutline.parse("package " + "a.".repeat(900_000)).packageName).isEmpty();
   }
 
   @Test
   void typesImportsAndMainMethodsAreFoundOutsideCommentsAndStrings() {
     JavaOutline outline =
-        JavaOutline.of(
+        JavaOutline.parse(
             """
             package x;
             import java.util.*; // import no.Comment;
@@ -74,8 +74,8 @@ class JavaOutlineTest {
     assertThat(outline.publicType()).contains("Outer");
     assertThat(outline.firstType()).contains("Helper");
     assertThat(outline.isProgram()).isTrue();
-    assertThat(outline.mentions(JavaOutline.of("class Inner {}"))).isTrue();
-    assertThat(outline.mentions(JavaOutline.of("class Text {} class Documented {}"))).isFalse();
-    assertThat(JavaOutline.of("class A { void mainly() {} int main; }").isProgram()).isFalse();
+    assertThat(outline.mentions(JavaOutline.parse("class Inner {}"))).isTrue();
+    assertThat(outline.mentions(JavaOutline.parse("class Text {} class Documented {}"))).isFalse();
+    assertThat(JavaOutline.parse("class A { void mainly() {} int main; }").isProgram()).isFalse();
   }
 }

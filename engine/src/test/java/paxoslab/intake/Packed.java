@@ -123,7 +123,7 @@ final class Packed {
   }
 
   static Intake.Accepted accepted(Path path) {
-    Intake intake = Intake.of(path, STUDENT);
+    Intake intake = Intake.read(path, STUDENT);
     if (intake instanceof Intake.Accepted accepted) {
       return accepted;
     }
@@ -131,7 +131,7 @@ final class Packed {
   }
 
   static String refusal(Path path) {
-    Intake intake = Intake.of(path, STUDENT);
+    Intake intake = Intake.read(path, STUDENT);
     if (intake instanceof Intake.Refused refused) {
       return refused.reason();
     }

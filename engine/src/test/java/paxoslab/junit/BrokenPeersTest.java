@@ -7,9 +7,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import paxoslab.diagnose.Question;
+import paxoslab.diagnose.GuidingQuestion;
 import paxoslab.diagnose.TraceIndex;
-import paxoslab.diagnose.Verdict;
+import paxoslab.diagnose.ViolationHeadline;
 import paxoslab.host.PeerSource;
 import paxoslab.runner.SeedRun;
 import paxoslab.trace.Finding;
@@ -32,9 +32,9 @@ class BrokenPeersTest extends MisbehavingPeers {
     assertThat(
             List.of(
                 failure.text(),
-                Verdict.of(failure, run.trace()),
+                ViolationHeadline.shortText(failure, run.trace()),
                 failure.ruleInWords().orElseThrow().sentence(),
-                Question.of(failure, new TraceIndex(run.trace()))))
+                GuidingQuestion.compose(failure, new TraceIndex(run.trace()))))
         .noneMatch(words -> words.matches("(?i).*(exception|throw).*"));
   }
 

@@ -85,7 +85,9 @@ class LongSleepsTest {
   }
 
   private static List<Long> timesOfLogLines(SeedRun run) {
-    return RunIndex.all(run.trace().events(), TraceEvent.Log.class).map(TraceEvent::t).toList();
+    return RunIndex.eventsOfType(run.trace().events(), TraceEvent.Log.class)
+        .map(TraceEvent::t)
+        .toList();
   }
 
   @Test
@@ -194,7 +196,9 @@ class LongSleepsTest {
     assertThat(run.failure()).isEmpty();
     assertThat(run.events()).isLessThan(5_000);
     List<Long> times =
-        RunIndex.all(run.trace().events(), TraceEvent.Send.class).map(TraceEvent::t).toList();
+        RunIndex.eventsOfType(run.trace().events(), TraceEvent.Send.class)
+            .map(TraceEvent::t)
+            .toList();
     assertThat(times).hasSizeGreaterThan(55);
     for (int i = 1; i < times.size(); i++) {
       assertThat(times.get(i)).isGreaterThanOrEqualTo((i + 1) * 10_000_000L);

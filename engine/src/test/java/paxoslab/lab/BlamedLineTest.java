@@ -110,7 +110,9 @@ class BlamedLineTest {
     String right = "      return new DepositReply(false, 0);";
     String wrong = right.replace("false", "true");
 
-    assertThat(blamed(lab, lab.referenceAsStudents(root), "BankServer.java", "V11", right, wrong))
+    assertThat(
+            blamed(
+                lab, lab.referenceInStudentPackage(root), "BankServer.java", "V11", right, wrong))
         .isEqualTo(wrong);
   }
 

@@ -72,10 +72,11 @@ class BoundedLogTest {
     InstalledLab lab = withOverwrites(store, base);
     Solution below =
         base.equals(Role.PAXOS)
-            ? lab.carrier(InstalledLab.REFERENCE, PROJECT)
+            ? lab.compileBase(InstalledLab.REFERENCE, PROJECT)
             : SolutionCompiler.compile(
                 Labs.find(reference, PROJECT).sources(InstalledLab.REFERENCE, PROJECT));
-    Solution servers = SolutionCompiler.compile(lab.withoutPeers(InstalledLab.REFERENCE, root));
+    Solution servers =
+        SolutionCompiler.compile(lab.sourcesWithoutBase(InstalledLab.REFERENCE, root));
     LessonMethod test =
         LessonMethod.of(lab).stream().filter(one -> one.id().equals("Z01")).findAny().orElseThrow();
     try (CarrierPool pool = new CarrierPool()) {

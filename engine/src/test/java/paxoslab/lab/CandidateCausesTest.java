@@ -69,18 +69,18 @@ class CandidateCausesTest {
   void okReplyExplainsAWrongResultButNoStall() {
     explain(reply(true, "old"));
 
-    assertThat(causes.explained(stall())).isEqualTo(stall());
-    assertThat(causes.explained(wrongResult()).rule()).isEqualTo(EXPLAINED);
+    assertThat(causes.causeOf(stall())).isEqualTo(stall());
+    assertThat(causes.causeOf(wrongResult()).rule()).isEqualTo(EXPLAINED);
   }
 
   @Test
   void rejectionExplainsAStallButNoWrongResult() {
     explain(reply(false, ""));
-    assertThat(causes.explained(stall()).rule()).isEqualTo(EXPLAINED);
+    assertThat(causes.causeOf(stall()).rule()).isEqualTo(EXPLAINED);
 
     reply(true, "old");
     Finding wrong = wrongResult();
-    assertThat(causes.explained(wrong)).isEqualTo(wrong);
+    assertThat(causes.causeOf(wrong)).isEqualTo(wrong);
   }
 
   @Test
@@ -88,7 +88,7 @@ class CandidateCausesTest {
     explain(reply(true, "old"));
     Finding madeUp = wrongResult().because(Cause.MADE_UP.id());
 
-    assertThat(causes.explained(madeUp)).isEqualTo(madeUp);
+    assertThat(causes.causeOf(madeUp)).isEqualTo(madeUp);
   }
 
   @Test
@@ -97,7 +97,7 @@ class CandidateCausesTest {
     causes.add(earlier, SERVER, CLIENT, () -> violation(EXPLAINED, earlier));
     TraceEvent later = add(new TraceEvent.Timer(events.size(), 0, SERVER, NONE));
 
-    Finding told = causes.explained(violation("exception", later).because(Cause.BAD_INDEX.id()));
+    Finding told = causes.causeOf(violation("exception", later).because(Cause.BAD_INDEX.id()));
 
     assertThat(told.rule()).isEqualTo(EXPLAINED);
     assertThat(told.at()).isEqualTo(later.id());

@@ -35,7 +35,7 @@ class ClaimsTest {
 
   /** The reference, whose only claims are those of this code, in its servers' constructor. */
   private static Solution claiming(String code) {
-    Sources reference = LAB.referenceAsStudents(ROOT);
+    Sources reference = LAB.referenceInStudentPackage(ROOT);
     Map<String, String> files = new TreeMap<>(reference.files());
     files.replaceAll(
         (file, text) ->
@@ -61,7 +61,7 @@ class ClaimsTest {
   @ParameterizedTest
   @ValueSource(strings = {"I07", "I09", "I12"})
   void trueClaimsChangeNothing(String test) {
-    SeedRun run = run(SolutionCompiler.compile(LAB.referenceAsStudents(ROOT)), test);
+    SeedRun run = run(SolutionCompiler.compile(LAB.referenceInStudentPackage(ROOT)), test);
     assertSameRunAsWithoutClaims(run, test);
     assertThat(run.advice()).isEmpty();
     assertThat(run.printed()).isZero();

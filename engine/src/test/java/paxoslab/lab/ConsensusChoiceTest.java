@@ -59,14 +59,14 @@ class ConsensusChoiceTest {
   void baseIsTheProtocolThatTheCourseNamesOrOffers(String course, String forRaft, String forPaxos)
       throws IOException {
     Path file = Files.writeString(root.resolve("course.json"), course.replace('\'', '"'));
-    ConsensusChoice choice = ConsensusChoice.in(file, "kv", root);
+    ConsensusChoice choice = ConsensusChoice.read(file, "kv", root);
     assertThat(List.of(choice.baseFor("raft"), choice.baseFor("paxos")))
         .containsExactly(forRaft, forPaxos);
   }
 
   @Test
   void missingCourseFileOffersNoBase() {
-    assertThat(ConsensusChoice.in(root.resolve("course.json"), "kv", root).offered()).isEmpty();
+    assertThat(ConsensusChoice.read(root.resolve("course.json"), "kv", root).offered()).isEmpty();
   }
 
   @Test
@@ -74,8 +74,8 @@ class ConsensusChoiceTest {
     Path project = ProjectRoot.ofProcess();
     Path file = root.resolve("term.json");
     Files.writeString(file, "{\"labs\": \"shards\", \"raft\": \"reference\"}");
-    assertThat(Labs.find("shards", project, file).below()).isNotNull();
-    assertThat(Labs.find("shards", project).below()).isNull();
+    assertThat(Labs.find("shards", project, file).baseLab()).isNotNull();
+    assertThat(Labs.find("shards", project).baseLab()).isNull();
   }
 
   @Test
@@ -86,6 +86,6 @@ class ConsensusChoiceTest {
     params.remove(Header.ON);
     Header onPaxos =
         new Header("J01", "", 1, params, run.nodes(), null, null, run.rpcTimeoutMicros());
-    assertThat(Labs.find(onPaxos, ProjectRoot.ofProcess()).below()).isNull();
+    assertThat(Labs.find(onPaxos, ProjectRoot.ofProcess()).baseLab()).isNull();
   }
 }

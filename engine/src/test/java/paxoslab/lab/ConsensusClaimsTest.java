@@ -50,7 +50,7 @@ class ConsensusClaimsTest {
     Send last = (Send) index.event(failure.at()).orElseThrow();
     long between =
         index
-            .before(last.id(), Send.class)
+            .eventsBefore(last.id(), Send.class)
             .filter(send -> send.id() > failure.evidence().get(0) && send.to() == last.to())
             .filter(send -> send.msg().equals(last.msg()))
             .count();

@@ -20,7 +20,8 @@ final class DeclaredFacts {
     }
     Finding withoutSteps = violation.saying(violation.text());
     Finding guessed =
-        TextOnlyFindings.adapt(withoutSteps, trace.header(), new RunIndex(trace.events()));
+        TextOnlyFindings.inferFactsAndSummary(
+            withoutSteps, trace.header(), new RunIndex(trace.events()));
     assertThat(guessed.facts().nodes())
         .filteredOn(node -> trace.header().nodes().get(node).isPeer())
         .as("%s must declare its servers with involves(): %s", violation.rule(), violation.text())

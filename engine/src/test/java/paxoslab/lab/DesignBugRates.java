@@ -51,8 +51,8 @@ class DesignBugRates {
     Sources correct =
         bug.startsWith("cas-")
             ? LAB.sources(OTHERS.resolve("caspaxos").toString(), ROOT)
-            : LAB.referenceAsStudents(ROOT);
-    Path seeded = LAB.faults().resolve(bug + ".fault");
+            : LAB.referenceInStudentPackage(ROOT);
+    Path seeded = LAB.seededBugFolder().resolve(bug + ".fault");
     Path file = Files.exists(seeded) ? seeded : OTHERS.resolve("bugs").resolve(bug + ".fault");
     return correct.with(bug, FaultFile.read(file).apply(correct.files()));
   }

@@ -58,16 +58,16 @@ class EveryLawTest {
     InstalledLab lab = Labs.find(name, ROOT);
     // A lab that continues another inherits its invariants, and their bugs.
     List<String> named =
-        Stream.of(lab, Labs.find(lab.kit().origin(), ROOT))
+        Stream.of(lab, Labs.find(lab.kit().apiLab(), ROOT))
             .flatMap(
                 one ->
                     Stream.concat(
-                        FaultFile.all(one.faults()).stream(), bugsOf(one.name()).stream()))
+                        FaultFile.all(one.seededBugFolder()).stream(), bugsOf(one.name()).stream()))
             .map(FaultFile::rule)
             .toList();
 
     assertThat(lab.taughtLaws().stream().map(RuleEntry::id).filter(id -> !named.contains(id)))
-        .as("invariants without a bug in %s or %s", lab.faults(), VIOLATIONS.resolve(name))
+        .as("invariants without a bug in %s or %s", lab.seededBugFolder(), VIOLATIONS.resolve(name))
         .isEmpty();
   }
 
@@ -85,7 +85,7 @@ class EveryLawTest {
   @MethodSource("bugs")
   void bugViolatesItsInvariant(String name, String rule, FaultFile bug) {
     InstalledLab lab = Labs.find(name, ROOT);
-    Solution wrong = new FaultTrial(lab.referenceAsStudents(ROOT), List.of()).broken(bug);
+    Solution wrong = new FaultTrial(lab.referenceInStudentPackage(ROOT), List.of()).broken(bug);
     Predicate<String> masks = other -> MASKED.contains(rule) && !other.equals(rule);
     LessonMethod test = FaultyRun.lesson(withWarnings(lab, masks), bug.lesson());
 
@@ -122,7 +122,7 @@ class EveryLawTest {
         lab.client(),
         lab.classes(),
         (Lab) Proxy.newProxyInstance(Lab.class.getClassLoader(), types, handler),
-        lab.crashing(),
-        lab.below());
+        lab.crashableServers(),
+        lab.baseLab());
   }
 }

@@ -66,7 +66,7 @@ class ExpectationEvidenceTest {
     Finding failure = run.failure().orElseThrow();
 
     assertThat(type(judged(run))).endsWith("HeartbeatReply");
-    assertThat(BugKey.of(failure)).isEqualTo(BugKey.of(failure.withoutLines()));
+    assertThat(BugKey.compute(failure)).isEqualTo(BugKey.compute(failure.withoutLines()));
   }
 
   @Test

@@ -18,7 +18,7 @@ public final class FaultyRun {
   private FaultyRun() {}
 
   public static SeedRun of(String name, String fault, String lesson, long seed) {
-    Path faults = Labs.find(name, ProjectRoot.ofProcess()).faults();
+    Path faults = Labs.find(name, ProjectRoot.ofProcess()).seededBugFolder();
     return of(name, faults.resolve(fault + ".fault"), lesson, seed);
   }
 
@@ -26,7 +26,7 @@ public final class FaultyRun {
     Path root = ProjectRoot.ofProcess();
     InstalledLab lab = Labs.find(name, root);
     Solution wrong =
-        new FaultTrial(lab.referenceAsStudents(root), List.of()).broken(FaultFile.read(file));
+        new FaultTrial(lab.referenceInStudentPackage(root), List.of()).broken(FaultFile.read(file));
     try (CarrierPool pool = new CarrierPool()) {
       return new LessonRunner(wrong, pool).run(lesson(lab, lesson), seed);
     }

@@ -41,7 +41,7 @@ class HarmlessHabitsTest {
     FaultFile change =
         new FaultFile(
             "habit", habit, "", Severity.ADVICE, id, List.of(new FaultFile.Edit(file, find, put)));
-    FaultTrial trial = new FaultTrial(lab.referenceAsStudents(root), List.of());
+    FaultTrial trial = new FaultTrial(lab.referenceInStudentPackage(root), List.of());
     LessonMethod lesson =
         LessonMethod.of(lab).stream().filter(one -> one.id().equals(id)).findFirst().orElseThrow();
     try (CarrierPool pool = new CarrierPool()) {

@@ -37,8 +37,8 @@ class LabHistoryTest {
     String header = "{\"format\":\"paxoslab-history\",\"version\":1,\"lab\":\"counter\"}\n";
     Files.writeString(file, header + String.join("\n", lines) + "\n");
     try (JsonLines in = JsonLines.open(file)) {
-      assertThat(HistoryReader.lab(in)).isEqualTo("counter");
-      return HistoryReader.operations(in, COUNTER.model(), COUNTER.client());
+      assertThat(HistoryReader.readLabName(in)).isEqualTo("counter");
+      return HistoryReader.readOperations(in, COUNTER.model(), COUNTER.client());
     }
   }
 
@@ -203,7 +203,7 @@ class LabHistoryTest {
     }
     lines.add(add(0, 1, -1, 5_000, 5_005));
     AtomicLong work = new AtomicLong();
-    SearchLimits limits = new SearchLimits(64, 100_000).metered(work::addAndGet);
+    SearchLimits limits = new SearchLimits(64, 100_000).withMeter(work::addAndGet);
     HistoryVerdict verdict =
         Linearizability.check(read(lines.toArray(String[]::new)), limits, (done, keys) -> {});
     assertThat(verdict.outcome()).isEqualTo(HistoryVerdict.Outcome.NOT_LINEARIZABLE);

@@ -143,7 +143,7 @@ class LabLessonsTest {
 
   @Test
   void expectationsWithTheSameQuestionAreReportedAsOneProblem() {
-    assertThat(BugKey.of(failure("Y06"))).isEqualTo(BugKey.of(failure("Y01")));
+    assertThat(BugKey.compute(failure("Y06"))).isEqualTo(BugKey.compute(failure("Y01")));
   }
 
   @Test

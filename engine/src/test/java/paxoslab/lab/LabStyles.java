@@ -57,7 +57,7 @@ public final class LabStyles {
 
   /** Compiles a style for its own lab, or for the lab which that one continues. */
   public static Solution compile(String style, InstalledLab lab) throws IOException {
-    return SolutionCompiler.compile(lab.referenceAsStudents(ROOT).with(style, files(style)));
+    return SolutionCompiler.compile(lab.referenceInStudentPackage(ROOT).with(style, files(style)));
   }
 
   /** Compiles a service without a base, for {@link Solution#onPeersOf}. */
@@ -70,7 +70,7 @@ public final class LabStyles {
   public static Map<String, String> files(String style) throws IOException {
     Path path = ALL.resolve(style);
     boolean variant = isVariant(style);
-    Map<String, String> files = new TreeMap<>(labOf(style).referenceAsStudents(ROOT).files());
+    Map<String, String> files = new TreeMap<>(labOf(style).referenceInStudentPackage(ROOT).files());
     Path folder = variant ? path.getParent() : path;
     if (!folder.endsWith(InstalledLab.REFERENCE)) {
       for (Path file : HarnessCompiler.sources(folder)) {

@@ -365,7 +365,7 @@ class LawTest {
   }
 
   private static void check(Supplier<List<Law>> laws) {
-    DeclaredLaws.check(
+    LawValidator.check(
         "labs/x",
         new Lab() {
           @Override

@@ -69,14 +69,14 @@ class MalformedMessagesTest {
     SeedRun run = FaultyRun.mutated(folder, "raft", "RaftServer.java", args, negative, "T19");
     RunIndex index = new RunIndex(run.trace().events());
     List<Reply> replies =
-        RunIndex.all(run.trace().events(), Reply.class)
+        RunIndex.eventsOfType(run.trace().events(), Reply.class)
             .filter(reply -> reply.to() == 0)
             .filter(
                 reply ->
                     Messages.name(index.request(reply).orElseThrow().msg()).equals("EntriesArgs"))
             .toList();
 
-    assertThat(replies).isNotEmpty().allMatch(reply -> ((LabReply) reply.msg()).isRefusal());
+    assertThat(replies).isNotEmpty().allMatch(reply -> ((LabReply) reply.msg()).isRejection());
     assertThat(run.failure().orElseThrow().rule()).isEqualTo("next-index");
   }
 }

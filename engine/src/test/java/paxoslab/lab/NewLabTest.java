@@ -21,11 +21,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.config.ProjectRoot;
-import paxoslab.diagnose.Question;
+import paxoslab.diagnose.GuidingQuestion;
 import paxoslab.diagnose.TraceIndex;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.GoodPeer;
-import paxoslab.runner.AnyOperations;
+import paxoslab.runner.ExplorationTests;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonRunner;
 import paxoslab.runner.RunOptions;
@@ -88,7 +88,7 @@ class NewLabTest {
     try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner =
           new LessonRunner(SolutionCompiler.compile(lab.sources("reference", root)), pool);
-      assertThat(runner.run(AnyOperations.of(lab), 4).passed()).isEqualTo(!asks);
+      assertThat(runner.run(ExplorationTests.withoutCrashes(lab), 4).passed()).isEqualTo(!asks);
     }
   }
 
@@ -140,8 +140,8 @@ class NewLabTest {
   }
 
   private static void searchCrashesItToo(InstalledLab lab, LessonRunner runner) {
-    assertThat(AnyOperations.crashing(lab, runner)).containsExactly("LockServer");
-    LessonMethod any = AnyOperations.withCrashes(lab.crashing(Set.of("LockServer")));
+    assertThat(ExplorationTests.crashingServerKinds(lab, runner)).containsExactly("LockServer");
+    LessonMethod any = ExplorationTests.withCrashes(lab.withCrashableServers(Set.of("LockServer")));
     SeedRun forgot =
         LongStream.range(1, 20)
             .mapToObj(seed -> runner.run(any, seed))
@@ -149,11 +149,12 @@ class NewLabTest {
             .findFirst()
             .orElseThrow();
     assertThat(forgot.trace().events()).hasAtLeastOneElementOfType(TraceEvent.Restart.class);
-    LessonMethod replayed = AnyOperations.withCrashes(lab);
+    LessonMethod replayed = ExplorationTests.withCrashes(lab);
     assertThat(TraceHash.of(runner.replay(replayed, forgot.trace()).trace()))
         .isEqualTo(TraceHash.of(forgot.trace()));
 
-    LessonMethod spared = AnyOperations.withCrashes(lab.crashing(Set.of("AnotherServer")));
+    LessonMethod spared =
+        ExplorationTests.withCrashes(lab.withCrashableServers(Set.of("AnotherServer")));
     assertThat(LongStream.range(1, 20)).allMatch(seed -> runner.run(spared, seed).passed());
   }
 
@@ -231,7 +232,7 @@ class NewLabTest {
     SolutionRole one = SolutionRole.ofLab(kind, Runnable.class, 1, 0);
     SolutionRole others = SolutionRole.ofLab("Server", Runnable.class, 0, 0);
     LabKit kit = new LabKit("lock", List.of(one, others), List.of(others), Map.of());
-    assertThat(kit.names(3)).containsExactly(name, "s0", "s1");
+    assertThat(kit.serverNames(3)).containsExactly(name, "s0", "s1");
   }
 
   @ParameterizedTest
@@ -318,7 +319,7 @@ class NewLabTest {
       SeedRun run = new LessonRunner(wrong, pool).run(replyIsLost, 1);
       Finding finding = run.failure().orElseThrow();
       assertThat(finding.text()).contains("took effect more than once", "different opIds");
-      assertThat(Question.of(finding, new TraceIndex(run.trace())))
+      assertThat(GuidingQuestion.compose(finding, new TraceIndex(run.trace())))
           .isEqualTo(
               "What does c0 change in its request when it retries, and what must stay the"
                   + " same?");

@@ -59,10 +59,11 @@ class OnAnyLogTest {
     Path declaration = root.resolve("labs/queue/QueueLab.java");
     Files.writeString(declaration, Files.readString(declaration).replace("raft", log));
     InstalledLab queue = Labs.find("queue", root);
-    Solution servers = SolutionCompiler.compile(queue.withoutPeers(InstalledLab.REFERENCE, root));
+    Solution servers =
+        SolutionCompiler.compile(queue.sourcesWithoutBase(InstalledLab.REFERENCE, root));
     Solution solution =
         servers.onPeersOf(
-            queue.carrier(InstalledLab.REFERENCE, log.equals("raft") ? root : PROJECT));
+            queue.compileBase(InstalledLab.REFERENCE, log.equals("raft") ? root : PROJECT));
     try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner = new LessonRunner(solution, pool);
       for (LessonMethod lesson : LessonMethod.of(queue)) {
@@ -88,7 +89,7 @@ class OnAnyLogTest {
   }
 
   private static Sources store() {
-    return Labs.find("kv", PROJECT).withoutPeers(InstalledLab.REFERENCE, PROJECT);
+    return Labs.find("kv", PROJECT).sourcesWithoutBase(InstalledLab.REFERENCE, PROJECT);
   }
 
   @ParameterizedTest
@@ -101,8 +102,8 @@ class OnAnyLogTest {
       String name, String fault, String lesson, String rule) {
     InstalledLab raft = Labs.find(name, PROJECT);
     Solution wrong =
-        new FaultTrial(raft.referenceAsStudents(PROJECT), List.of())
-            .broken(FaultFile.read(raft.faults().resolve(fault + ".fault")));
+        new FaultTrial(raft.referenceInStudentPackage(PROJECT), List.of())
+            .broken(FaultFile.read(raft.seededBugFolder().resolve(fault + ".fault")));
     assertThat(failure(SolutionCompiler.compile(store()), wrong, lesson))
         .extracting(Finding::rule)
         .isEqualTo(rule);
@@ -147,7 +148,7 @@ class OnAnyLogTest {
 
   @Test
   void exceptionInRaftIsReportedAtRaftsLine() {
-    Sources raft = Labs.find("raft", PROJECT).referenceAsStudents(PROJECT);
+    Sources raft = Labs.find("raft", PROJECT).referenceInStudentPackage(PROJECT);
     Map<String, String> files = new TreeMap<>(raft.files());
     files.compute(
         "SharedText.java", (name, text) -> text.replace("text +=", "text.charAt(-1); text +="));

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import paxoslab.config.ProjectRoot;
 import paxoslab.host.CarrierPool;
 import paxoslab.junit.TestLevel;
-import paxoslab.runner.AnyOperations;
+import paxoslab.runner.ExplorationTests;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonRunner;
 import paxoslab.runner.SeedRun;
@@ -51,8 +51,8 @@ class OtherSolutionsTest {
   void correctSolutionPasses(String solution) throws IOException {
     InstalledLab lab = labOf(solution);
     passes(solution, lab);
-    if (TestLevel.NIGHTLY && !lab.origin().equals(lab.folder())) {
-      passes(solution, Labs.find(lab.kit().origin(), ROOT));
+    if (TestLevel.NIGHTLY && !lab.originFolder().equals(lab.folder())) {
+      passes(solution, Labs.find(lab.kit().apiLab(), ROOT));
     }
   }
 
@@ -62,11 +62,12 @@ class OtherSolutionsTest {
     try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner = new LessonRunner(compile(solution, lab), pool);
       List<LessonMethod> lessons = new ArrayList<>(LessonMethod.of(lab));
-      lessons.add(AnyOperations.of(lab));
+      lessons.add(ExplorationTests.withoutCrashes(lab));
       Set<String> crashing =
-          CRASHING.computeIfAbsent(lab.name(), name -> AnyOperations.crashing(lab, runner));
+          CRASHING.computeIfAbsent(
+              lab.name(), name -> ExplorationTests.crashingServerKinds(lab, runner));
       if (!crashing.isEmpty()) {
-        lessons.add(AnyOperations.withCrashes(lab.crashing(crashing)));
+        lessons.add(ExplorationTests.withCrashes(lab.withCrashableServers(crashing)));
       }
       for (int i = solutions().indexOf(solution) % Math.min(STEP, lessons.size());
           i < lessons.size();

@@ -71,7 +71,7 @@ class OwnMessagesTest {
         Map.of(
             "StoreServer.java", SERVER.formatted(handlers, types),
             "StoreClient.java", CLIENT.formatted(request));
-    return SolutionCompiler.compile(LAB.referenceAsStudents(ROOT).with("ada", files));
+    return SolutionCompiler.compile(LAB.referenceInStudentPackage(ROOT).with("ada", files));
   }
 
   private static SeedRun run(Solution solution) {
@@ -150,7 +150,7 @@ class OwnMessagesTest {
 
   @Test
   void otherLabsKeepTheirFixedMessages() {
-    Sources counter = Labs.find("counter", ROOT).referenceAsStudents(ROOT);
+    Sources counter = Labs.find("counter", ROOT).referenceInStudentPackage(ROOT);
     Map<String, String> files = new TreeMap<>(counter.files());
     files.put(
         "Ping.java",
@@ -189,7 +189,8 @@ class OwnMessagesTest {
             "StoreClient.java",
             CLIENT.formatted("new Ping()"));
 
-    SeedRun run = run(SolutionCompiler.compile(LAB.referenceAsStudents(ROOT).with("ada", files)));
+    SeedRun run =
+        run(SolutionCompiler.compile(LAB.referenceInStudentPackage(ROOT).with("ada", files)));
 
     assertThat(run.failure().orElseThrow().text()).contains("a record in your own package");
   }

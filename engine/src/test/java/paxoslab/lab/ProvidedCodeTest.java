@@ -62,7 +62,7 @@ class ProvidedCodeTest {
     SeedRun calm = run(lab, store(lab, ""), base, "J04");
 
     assertThat(run.failure()).isEmpty();
-    assertThat(RunIndex.all(run.trace().events(), TraceEvent.Log.class))
+    assertThat(RunIndex.eventsOfType(run.trace().events(), TraceEvent.Log.class))
         .filteredOn(line -> line.text().equals("finished"))
         .hasSize(TASKS);
     assertThat(run.remoteCalls()).isLessThan(calm.remoteCalls() + TASKS / 2);
@@ -110,7 +110,7 @@ class ProvidedCodeTest {
   }
 
   private static Sources store(InstalledLab lab, String inConstructor) {
-    Sources reference = lab.withoutPeers(REFERENCE, ROOT);
+    Sources reference = lab.sourcesWithoutBase(REFERENCE, ROOT);
     Map<String, String> files = new TreeMap<>(reference.files());
     files.compute(
         "StoreServer.java", (name, text) -> text.replace(REPLICATE, REPLICATE + inConstructor));
@@ -126,7 +126,7 @@ class ProvidedCodeTest {
       throws IOException {
     Solution peers =
         base.equals(REFERENCE)
-            ? lab.carrier(REFERENCE, ROOT)
+            ? lab.compileBase(REFERENCE, ROOT)
             : LabStyles.compile(base, LabStyles.labOf(base));
     try (CarrierPool pool = new CarrierPool()) {
       return new LessonRunner(service.onPeersOf(peers), pool).run(FaultyRun.lesson(lab, test), 1);

@@ -34,7 +34,7 @@ class RaftEvidenceTest {
     }
 
     List<DeliverReply> replies() {
-      return run.before(finding.at(), DeliverReply.class)
+      return run.eventsBefore(finding.at(), DeliverReply.class)
           .filter(reply -> finding.evidence().contains(reply.id()))
           .toList();
     }
@@ -44,7 +44,7 @@ class RaftEvidenceTest {
   private static Failed failed(
       String name, boolean callbacks, String right, String wrong, String test, long seed) {
     InstalledLab lab = Labs.find(name, PROJECT);
-    Sources reference = lab.referenceAsStudents(PROJECT);
+    Sources reference = lab.referenceInStudentPackage(PROJECT);
     Map<String, String> files = new TreeMap<>(reference.files());
     if (callbacks) {
       Path other = PROJECT.resolve("engine/src/test/labs/" + name + "/callbacks");

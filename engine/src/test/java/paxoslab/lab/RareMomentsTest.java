@@ -70,7 +70,7 @@ class RareMomentsTest {
   }
 
   private static Solution withBug(InstalledLab lab, String style, String bug) throws IOException {
-    Sources reference = lab.referenceAsStudents(ROOT);
+    Sources reference = lab.referenceInStudentPackage(ROOT);
     Path folder = STYLES.resolve(lab.name());
     Map<String, String> files = LabStyles.files(lab.name() + "/" + style);
     FaultFile fault = FaultFile.read(folder.resolve("bugs/" + bug + ".fault"));

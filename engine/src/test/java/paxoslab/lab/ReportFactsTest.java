@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.diagnose.Explanation;
 import paxoslab.diagnose.Heading;
-import paxoslab.diagnose.Verdict;
+import paxoslab.diagnose.ViolationHeadline;
 import paxoslab.rules.Cause;
 import paxoslab.runner.SeedRun;
 import paxoslab.trace.Finding;
@@ -91,7 +91,7 @@ class ReportFactsTest {
     assertThat(failure.evidence())
         .allMatch(id -> index.event(id).orElseThrow() instanceof TraceEvent.Reply);
     long first =
-        RunIndex.all(run.trace().events(), TraceEvent.Reply.class)
+        RunIndex.eventsOfType(run.trace().events(), TraceEvent.Reply.class)
                 .filter(reply -> reply.from() == failure.peer())
                 .filter(reply -> reply.msg().toString().contains("EntriesReply"))
                 .findFirst()
@@ -147,7 +147,7 @@ class ReportFactsTest {
     RunIndex index = new RunIndex(run.trace().events());
 
     assertThat(failure.rule()).isEqualTo("leader-serves");
-    assertThat(index.event(index.eventOfLine(failure)))
+    assertThat(index.event(index.eventOfBlamedLine(failure)))
         .containsInstanceOf(TraceEvent.Deliver.class);
   }
 
@@ -286,7 +286,7 @@ class ReportFactsTest {
     List<TraceEvent> rows =
         told.story().stream().map(step -> index.event(step.id()).orElseThrow()).toList();
 
-    TraceEvent crash = RunIndex.all(rows, TraceEvent.Kill.class).findFirst().orElseThrow();
+    TraceEvent crash = RunIndex.eventsOfType(rows, TraceEvent.Kill.class).findFirst().orElseThrow();
     assertThat(rows).anyMatch(row -> row instanceof TraceEvent.Reply && row.peer() == crash.peer());
     assertThat(told.text()).as("the first reply never arrived").contains("lost");
   }
@@ -298,7 +298,7 @@ class ReportFactsTest {
     Finding failure = run.failure().orElseThrow();
 
     assertThat(failure.text()).contains("returned 15");
-    assertThat(Verdict.of(failure, run.trace())).doesNotContain("twice");
+    assertThat(ViolationHeadline.shortText(failure, run.trace())).doesNotContain("twice");
   }
 
   @Test
@@ -322,7 +322,10 @@ class ReportFactsTest {
     SeedRun run = FaultyRun.mutated(folder, "shards", "OwnShard.java", commit, never, "W16", 2);
     Finding failure = run.failure().orElseThrow();
 
-    assertThat(List.of(Verdict.of(failure, run.trace()), Verdict.inFull(failure, run.trace())))
+    assertThat(
+            List.of(
+                ViolationHeadline.shortText(failure, run.trace()),
+                ViolationHeadline.wideText(failure, run.trace())))
         .as(failure.text())
         .allSatisfy(headline -> assertThat(headline).containsPattern("(?i)lost|stale"));
   }
@@ -333,7 +336,7 @@ class ReportFactsTest {
     Finding failure = run.failure().orElseThrow();
     RunIndex index = new RunIndex(run.trace().events());
 
-    assertThat(Verdict.of(failure, run.trace())).startsWith("Stale read");
+    assertThat(ViolationHeadline.shortText(failure, run.trace())).startsWith("Stale read");
     assertThat(failure.evidence())
         .map(id -> index.event(id).orElseThrow())
         .hasAtLeastOneElementOfType(TraceEvent.Disk.class)
@@ -346,7 +349,7 @@ class ReportFactsTest {
     SeedRun run = FaultyRun.of("multipaxos", "acceptor-snapshot-clears-later-slots", "H19", 1);
     Finding failure = run.failure().orElseThrow();
 
-    assertThat(RunIndex.all(run.trace().events(), TraceEvent.Disk.class))
+    assertThat(RunIndex.eventsOfType(run.trace().events(), TraceEvent.Disk.class))
         .filteredOn(change -> failure.evidence().contains(change.id()))
         .singleElement()
         .matches(change -> change.op() == TraceEvent.DiskOp.DELETE)
@@ -373,7 +376,7 @@ class ReportFactsTest {
     Finding failure = run.failure().orElseThrow();
 
     assertThat(failure.rule()).isEqualTo("snapshot-of-chosen");
-    assertThat(RunIndex.all(run.trace().events(), TraceEvent.Disk.class))
+    assertThat(RunIndex.eventsOfType(run.trace().events(), TraceEvent.Disk.class))
         .filteredOn(write -> failure.evidence().contains(write.id()))
         .extracting(TraceEvent::peer)
         .hasSize(2)
@@ -454,13 +457,13 @@ class ReportFactsTest {
     String newer = "args.view() > stateView || args.version() > version";
     SeedRun run = mutated("backup", "BankServer.java", newer, "true", "V11");
     TraceEvent.Note begins =
-        RunIndex.all(run.trace().events(), TraceEvent.Note.class)
+        RunIndex.eventsOfType(run.trace().events(), TraceEvent.Note.class)
             .filter(note -> !note.scripted().isEmpty())
             .findFirst()
             .orElseThrow();
 
     assertThat(begins.t()).isPositive();
-    assertThat(run.trace().played().orElseThrow()).contains(VirtualTime.of(begins.t()));
+    assertThat(run.trace().played().orElseThrow()).contains(VirtualTime.format(begins.t()));
   }
 
   @Test

@@ -116,7 +116,7 @@ class ServiceCostsTest {
                 "Env env) { this.servers = servers; this.me = me; this.env = env; } " + fields),
             new FaultFile.Edit(
                 "LockServer.java", "text = args.text();", "text = args.text(); " + also));
-    return new FaultTrial(lab.referenceAsStudents(root), List.of())
+    return new FaultTrial(lab.referenceInStudentPackage(root), List.of())
         .broken(new FaultFile("cost", "cost", "", Severity.HARD, "", edits));
   }
 
@@ -145,7 +145,7 @@ class ServiceCostsTest {
     assertThat(found.peer()).isZero();
     assertThat(found.text()).contains("\"old\"", "LockServer.all");
     assertThat(found.where()).startsWith("LockServer.java:");
-    assertThat(LineLabel.of(found, new RunIndex(trace.events())))
+    assertThat(LineLabel.choose(found, new RunIndex(trace.events())))
         .as("the line need not have run")
         .isEqualTo(LineLabel.RELATED);
   }

@@ -43,7 +43,7 @@ class ShardRoutesTest {
 
   /** The solution that the variants edit, on the reference Paxos. */
   private static Sources onPaxos(InstalledLab lab) throws IOException {
-    Sources staff = lab.referenceAsStudents(ROOT);
+    Sources staff = lab.referenceInStudentPackage(ROOT);
     Map<String, String> files = new TreeMap<>(staff.files()); // the client is the same
     for (Path file :
         HarnessCompiler.sources(ROOT.resolve("engine/src/test/labs/shards/on-paxos"))) {

@@ -40,7 +40,7 @@ class SnapshotEvidenceTest {
   @Test
   void rejectedSnapshotOfADeposedLeaderIsNotNamed() {
     InstalledLab lab = Labs.find("snapshots", PROJECT);
-    Sources reference = lab.referenceAsStudents(PROJECT);
+    Sources reference = lab.referenceInStudentPackage(PROJECT);
     Map<String, String> files = new TreeMap<>(reference.files());
     files.compute("RaftServer.java", (name, text) -> text.replace("text.restore(snapshot);", ""));
     LessonMethod test =
@@ -64,7 +64,7 @@ class SnapshotEvidenceTest {
   @Tag("ci")
   void textThatEqualsAnEarlierOneByChanceIsQuoted() throws IOException {
     InstalledLab lab = Labs.find("snapshots", PROJECT);
-    Sources reference = lab.referenceAsStudents(PROJECT);
+    Sources reference = lab.referenceInStudentPackage(PROJECT);
     Map<String, String> files = new TreeMap<>(reference.files());
     String server =
         Files.readString(

@@ -26,7 +26,7 @@ class StallCreditTest {
     Decoder decoder = new Decoder(getClass().getClassLoader());
     LawChecks checks =
         new LawChecks(trace.header(), List.of(laws), decoder, false, trace.events(), any -> {});
-    Finding told = checks.explained(Finding.of(Rules.LESSON, "no leader"));
+    Finding told = checks.causeOf(Finding.of(Rules.LESSON, "no leader"));
     LessonMethod lesson =
         new LessonMethod(
             "T01",

@@ -79,8 +79,8 @@ class SwarmOnBasesTest {
     Path course = Files.writeString(folder.resolve("course.json"), "{\"on\": \"" + base + "\"}");
     InstalledLab lab = Labs.find(name, ROOT, course);
     Solution store =
-        SolutionCompiler.compile(lab.withoutPeers(solution, ROOT))
-            .onPeersOf(lab.carrier(REFERENCE, ROOT));
+        SolutionCompiler.compile(lab.sourcesWithoutBase(solution, ROOT))
+            .onPeersOf(lab.compileBase(REFERENCE, ROOT));
     Path file = STORED.resolve("%s-%s-%d.jsonl.gz".formatted(name, test, seed));
     Trace stored = TraceReader.read(file).trace();
     try (CarrierPool pool = new CarrierPool()) {

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.config.ProjectRoot;
 import paxoslab.host.CarrierPool;
 import paxoslab.rules.LabRules;
-import paxoslab.runner.AnyOperations;
+import paxoslab.runner.ExplorationTests;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 import paxoslab.runner.LessonRunner;
@@ -46,7 +46,7 @@ class SwarmTest {
 
   /** The reference, whose leader commits this index. */
   private LessonRunner committing(String index) {
-    Sources reference = RAFT.referenceAsStudents(ROOT);
+    Sources reference = RAFT.referenceInStudentPackage(ROOT);
     Map<String, String> files = new TreeMap<>(reference.files());
     assertThat(files.get("RaftServer.java")).contains(COMMIT);
     files.computeIfPresent("RaftServer.java", (name, text) -> text.replace(COMMIT, index));
@@ -90,8 +90,8 @@ class SwarmTest {
     Trace stored = TraceReader.read(file).trace();
     InstalledLab lab = Labs.find(stored.header(), ROOT);
     LessonMethod test =
-        AnyOperations.isExplored(stored.header().scenario())
-            ? AnyOperations.of(lab)
+        ExplorationTests.isExplorationId(stored.header().scenario())
+            ? ExplorationTests.withoutCrashes(lab)
             : FaultyRun.lesson(lab, stored.header().scenario());
     Solution reference = SolutionCompiler.compile(lab.sources("reference", ROOT));
 
@@ -104,10 +104,10 @@ class SwarmTest {
   void searchHasTheLabsSizesAndCrashesOnlyIfAskedTo() {
     LessonRunner runner = committing(COMMIT);
 
-    assertThat(AnyOperations.of(RAFT).sizes()).isEqualTo(SWARM.sizes());
-    assertThat(runner.run(AnyOperations.of(RAFT), 1).trace().events())
+    assertThat(ExplorationTests.withoutCrashes(RAFT).sizes()).isEqualTo(SWARM.sizes());
+    assertThat(runner.run(ExplorationTests.withoutCrashes(RAFT), 1).trace().events())
         .noneMatch(TraceEvent.Kill.class::isInstance);
-    assertThat(runner.run(AnyOperations.withCrashes(RAFT), 1).trace().events())
+    assertThat(runner.run(ExplorationTests.withCrashes(RAFT), 1).trace().events())
         .anyMatch(TraceEvent.Restart.class::isInstance);
   }
 
@@ -116,13 +116,16 @@ class SwarmTest {
     InstalledLab shards = Labs.find("shards", ROOT);
     Solution reference = SolutionCompiler.compile(shards.sources("reference", ROOT));
 
-    assertThat(new LessonRunner(reference, pool).run(AnyOperations.of(shards), 8).failure())
+    assertThat(
+            new LessonRunner(reference, pool)
+                .run(ExplorationTests.withoutCrashes(shards), 8)
+                .failure())
         .isEmpty();
   }
 
   @Test
   void tracesOfSearchesWithoutASwarmKeepTheirNodes() {
-    assertThat(AnyOperations.all(RAFT))
+    assertThat(ExplorationTests.all(RAFT))
         .filteredOn(test -> test.id().startsWith("any"))
         .extracting(test -> test.id() + " " + test.sizes() + " " + test.clients())
         .containsExactly("any [5] 3", "any-crashes [5] 3");

@@ -11,7 +11,7 @@ import paxoslab.runner.SeedRun;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 import paxoslab.wire.LabReply;
-import paxoslab.wire.Words;
+import paxoslab.wire.RecordLabels;
 
 /** A view's number doesn't show what is wrong with the view. */
 @Tag("ci")
@@ -31,11 +31,11 @@ class ViewLabelsTest {
 
   private String firstReply(String code) throws IOException {
     SeedRun run = FaultyRun.mutated(folder, "backup", "ViewServer.java", VIEW, code, "V03");
-    return RunIndex.all(run.trace().events(), TraceEvent.Reply.class)
+    return RunIndex.eventsOfType(run.trace().events(), TraceEvent.Reply.class)
         .map(reply -> ((LabReply) reply.msg()).body())
         .filter(body -> body.type().endsWith("PingReply"))
         .findFirst()
-        .flatMap(Words::inReports)
+        .flatMap(RecordLabels::reportLabel)
         .orElseThrow();
   }
 }

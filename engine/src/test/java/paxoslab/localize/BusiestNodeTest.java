@@ -8,6 +8,6 @@ import org.junit.jupiter.api.Test;
 class BusiestNodeTest {
   @Test
   void eventLimitViolationReportsTheElapsedTime() {
-    assertThat(BusiestNode.in(List.of()).text("s0", 200_003, 0)).contains("200,003", "in 0 s");
+    assertThat(BusiestNode.find(List.of()).text("s0", 200_003, 0)).contains("200,003", "in 0 s");
   }
 }

@@ -60,7 +60,7 @@ class MisappliedOperationTest {
         Finding.of(StoreRules.KV_LINEARIZABLE, "c2 read too little.")
             .because(Cause.READ_TOO_SOON.id());
 
-    Finding found = Causes.explain(run(early, "a", "b", List.of("a", "a", "b", "b")));
+    Finding found = CauseRanking.explain(run(early, "a", "b", List.of("a", "a", "b", "b")));
 
     assertThat(found.cause()).isEqualTo(Cause.WRITE_MISAPPLIED.id());
     assertThat(found.where()).isEqualTo(WRITES);

@@ -6,7 +6,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import paxoslab.config.ProjectRoot;
-import paxoslab.diagnose.Verdict;
+import paxoslab.diagnose.ViolationHeadline;
 import paxoslab.faults.FaultFile;
 import paxoslab.faults.FaultTrial;
 import paxoslab.host.CarrierPool;
@@ -34,9 +34,10 @@ class MistakenOperationTest {
   void verdictNamesBothOperations(String fault, String id, String verdict) {
     InstalledLab lab = Labs.find("counter", ProjectRoot.ofProcess());
     List<LessonMethod> lessons = LessonMethod.of(lab);
-    FaultTrial trial = new FaultTrial(lab.referenceAsStudents(ProjectRoot.ofProcess()), lessons);
+    FaultTrial trial =
+        new FaultTrial(lab.referenceInStudentPackage(ProjectRoot.ofProcess()), lessons);
     FaultFile mistake =
-        FaultFile.all(lab.faults()).stream()
+        FaultFile.all(lab.seededBugFolder()).stream()
             .filter(one -> one.name().equals(fault))
             .findFirst()
             .orElseThrow();
@@ -50,7 +51,7 @@ class MistakenOperationTest {
               .orElseThrow()
               .trace();
       Finding finding = trace.failure().orElseThrow();
-      assertThat(Verdict.of(finding, trace)).isEqualTo(verdict);
+      assertThat(ViolationHeadline.shortText(finding, trace)).isEqualTo(verdict);
     }
   }
 }

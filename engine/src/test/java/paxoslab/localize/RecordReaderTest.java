@@ -90,7 +90,7 @@ class RecordReaderTest {
             List.of(
                 new RecordedStimulus(1, 0, new Stimulus.Created(), TraceEvent.NONE),
                 new RecordedStimulus(1, 0, new Stimulus.Restart(disk, List.of()), restart)));
-    return Causes.explain(new FailedRun(() -> peer, trace, finding, any -> Optional.empty()));
+    return CauseRanking.explain(new FailedRun(() -> peer, trace, finding, any -> Optional.empty()));
   }
 
   /** A peer that reads its record as a list when it restarts. */

@@ -46,7 +46,7 @@ class RepairSearchTest {
   /** A failing test of a solution that has a single step. */
   private record OneStep(boolean repairable) implements ScriptedNode {
     @Override
-    public Outcome mutated(int step, int mostEvents) {
+    public Outcome runMutated(int step, int mostEvents) {
       return new Outcome(repairable && step == STEP ? null : FAILURE.rule(), 10);
     }
 

@@ -22,17 +22,17 @@ interface ScriptedNode extends ReplayableTest, ReplayableRun {
   }
 
   @Override
-  default ReplayableRun recorded(Trace trace) {
+  default ReplayableRun recordedRun(Trace trace) {
     return this;
   }
 
   @Override
-  default ReplayableRun seeded() {
+  default ReplayableRun seededRun() {
     return this;
   }
 
   @Override
-  default Outcome mutated(int step, int mostEvents) {
+  default Outcome runMutated(int step, int mostEvents) {
     throw new UnsupportedOperationException();
   }
 

@@ -93,7 +93,8 @@ class StallReportTest {
     try (CarrierPool pool = new CarrierPool()) {
       Trace trace = new LessonRunner(peer, pool).run(TEST, 1).trace();
       Finding stall = trace.failure().orElseThrow();
-      assertThat(RunIndex.all(trace.events(), TraceEvent.Timeout.class).map(TraceEvent::id))
+      assertThat(
+              RunIndex.eventsOfType(trace.events(), TraceEvent.Timeout.class).map(TraceEvent::id))
           .hasSize(2)
           .isSubsetOf(stall.evidence());
       return stall;

@@ -57,14 +57,14 @@ class RealRunTest {
     run = folder.resolve("run");
   }
 
-  private Launcher start(int servers, int port) throws IOException {
-    return Launcher.start(run, solution, true, servers, port, news::add);
+  private ClusterLauncher start(int servers, int port) throws IOException {
+    return ClusterLauncher.start(run, solution, true, servers, port, news::add);
   }
 
   /** Returns a response's status and text; retries if the machine is too busy. */
-  private String ask(Launcher launcher, int node, String method, String path, String body)
+  private String ask(ClusterLauncher launcher, int node, String method, String path, String body)
       throws IOException, InterruptedException {
-    URI uri = URI.create("http://localhost:" + launcher.port(node) + path);
+    URI uri = URI.create("http://localhost:" + launcher.httpPort(node) + path);
     HttpRequest request =
         HttpRequest.newBuilder(uri)
             .version(HttpClient.Version.HTTP_1_1)
@@ -77,7 +77,7 @@ class RealRunTest {
   }
 
   /** Polls a peer until it knows a decision, or the test times out. */
-  private void awaitChosen(Launcher launcher, int node, String value) throws Exception {
+  private void awaitChosen(ClusterLauncher launcher, int node, String value) throws Exception {
     String answer = "";
     while (!answer.contains("CHOSEN")) {
       answer = ask(launcher, node, "GET", "/paxos/0", "");
@@ -98,11 +98,11 @@ class RealRunTest {
     Solution durable =
         SolutionFinder.find(root.resolve("tests/src/test/durable/names").toString(), root);
     Trace trace;
-    try (Launcher launcher = Launcher.start(run, durable, false, 3, 0, news::add)) {
+    try (ClusterLauncher launcher = ClusterLauncher.start(run, durable, false, 3, 0, news::add)) {
       assertThat(ask(launcher, 0, "POST", "/paxos/0", "a")).isEqualTo("202 started");
       awaitChosen(launcher, 0, "a");
-      launcher.restart("p1", Launcher.Memory.KEEP);
-      assertThat(launcher.restart("p2", Launcher.Memory.KEEP))
+      launcher.restart("p1", ClusterLauncher.Memory.KEEP);
+      assertThat(launcher.restart("p2", ClusterLauncher.Memory.KEEP))
           .isEqualTo("p2 is up again, and knows what its disk held");
       launcher.kill("p0");
       assertThat(ask(launcher, 1, "POST", "/paxos/0", "b")).isEqualTo("202 started");
@@ -113,18 +113,18 @@ class RealRunTest {
 
     assertThat(broken(trace)).isEmpty();
     assertThat(trace.events()).anyMatch(e -> e instanceof TraceEvent.Restart r && !r.memory());
-    assertThat(Replay.of(run, 1).same()).isTrue();
+    assertThat(TurnReplay.replayAll(run, 1).identical()).isTrue();
   }
 
   @Test
   void storeSurvivesKillsIfServersRestartWithTheirMemory() throws Exception {
     Trace trace;
-    try (Launcher launcher = start(3, 0)) {
+    try (ClusterLauncher launcher = start(3, 0)) {
       assertThat(ask(launcher, 0, "PUT", "/k", "a")).isEqualTo("200 ok");
       launcher.kill("s2");
       assertThat(ask(launcher, 1, "PUT", "/k", "b")).isEqualTo("200 ok");
-      assertThat(launcher.cut("s1")).isEqualTo("s1 | s0 s2");
-      launcher.restart("s2", Launcher.Memory.KEEP);
+      assertThat(launcher.partition("s1")).isEqualTo("s1 | s0 s2");
+      launcher.restart("s2", ClusterLauncher.Memory.KEEP);
       assertThat(ask(launcher, 0, "GET", "/k", "")).isEqualTo("200 b");
       launcher.heal();
 
@@ -137,8 +137,8 @@ class RealRunTest {
     assertThat(trace.events())
         .anyMatch(e -> e instanceof TraceEvent.Drop d && d.why() == TraceEvent.Why.DEAD);
     for (int node = 0; node < 3; node++) {
-      Replay.Outcome again = Replay.of(run, node);
-      assertThat(again.same()).isTrue();
+      TurnReplay.Outcome again = TurnReplay.replayAll(run, node);
+      assertThat(again.identical()).isTrue();
       assertThat(again.turns()).isGreaterThan(10);
     }
   }
@@ -147,12 +147,12 @@ class RealRunTest {
   @Tag("ci")
   @Test
   void storeLosesAWriteIfAServerRestartsWithoutMemory() throws Exception {
-    try (Launcher launcher = start(3, 0)) {
+    try (ClusterLauncher launcher = start(3, 0)) {
       launcher.kill("s2");
       assertThat(ask(launcher, 0, "PUT", "/k", "a")).isEqualTo("200 ok");
-      launcher.restart("s1", Launcher.Memory.ERASE);
+      launcher.restart("s1", ClusterLauncher.Memory.ERASE);
       launcher.kill("s0");
-      launcher.restart("s2", Launcher.Memory.KEEP);
+      launcher.restart("s2", ClusterLauncher.Memory.KEEP);
 
       assertThat(ask(launcher, 2, "GET", "/k", "")).isEqualTo("404 no value");
       assertThat(broken(launcher.end())).contains("one-choice", "kv-linearizable");
@@ -161,33 +161,33 @@ class RealRunTest {
 
   @Test
   void invalidRequestsAreRejectedWithAReason() throws Exception {
-    try (Launcher launcher = start(1, 0)) {
+    try (ClusterLauncher launcher = start(1, 0)) {
       assertThat(ask(launcher, 0, "GET", "/k", "")).isEqualTo("404 no value");
-      String here = "localhost:" + launcher.port(0);
+      String here = "localhost:" + launcher.httpPort(0);
       assertThat(ask(launcher, 0, "GET", "/", ""))
           .isEqualTo("400 name a key, as in " + here + "/greeting");
       assertThat(ask(launcher, 0, "PUT", "/k", ""))
           .startsWith("400 an empty value can't be stored; give one, as in curl -X PUT -d hello");
       assertThat(ask(launcher, 0, "PUT", "/k?x=1", "a")).startsWith("400 a key has no query");
       assertThat(ask(launcher, 0, "GET", "/k", "")).isEqualTo("404 no value");
-      assertThat(askAs("localhost", "/%zz", launcher.port(0)))
+      assertThat(askAs("localhost", "/%zz", launcher.httpPort(0)))
           .endsWith("a % in a key is written %25; this one has %zz\n");
-      assertThat(askAs("localhost", "/%ff", launcher.port(0)))
+      assertThat(askAs("localhost", "/%ff", launcher.httpPort(0)))
           .endsWith("a key is text in UTF-8; this one is not\n");
       assertThat(ask(launcher, 0, "PUT", "/gr%C3%B6%C3%9Fe", "1")).isEqualTo("200 ok");
-      assertThat(askAs("localhost", "/größe", launcher.port(0))).endsWith("\r\n\r\n1");
+      assertThat(askAs("localhost", "/größe", launcher.httpPort(0))).endsWith("\r\n\r\n1");
       assertThat(ask(launcher, 0, "HEAD", "/gr%C3%B6%C3%9Fe", "")).isEqualTo("200");
       assertThat(ask(launcher, 0, "DELETE", "/k", "")).startsWith("405 ");
-      String longest = "ü".repeat(HttpApi.MOST_BYTES / 2);
+      String longest = "ü".repeat(HttpApi.MAX_VALUE_BYTES / 2);
       assertThat(ask(launcher, 0, "PUT", "/k", longest)).isEqualTo("200 ok");
       assertThat(ask(launcher, 0, "PUT", "/k", longest + "x")).startsWith("413 ");
       assertThat(ask(launcher, 0, "POST", "/k", "ä")).isEqualTo("200 ok");
       assertThat(ask(launcher, 0, "GET", "/k", "")).isEqualTo("200 " + longest + "ä");
-      assertThat(askAs("example.org", "/k", launcher.port(0))).startsWith("HTTP/1.1 403 ");
+      assertThat(askAs("example.org", "/k", launcher.httpPort(0))).startsWith("HTTP/1.1 403 ");
       assertThatThrownBy(() -> launcher.kill("s7")).hasMessage("no server s7; there are s0");
 
       run = folder.resolve("another");
-      int taken = launcher.port(0);
+      int taken = launcher.httpPort(0);
       assertThatThrownBy(() -> start(1, taken).close())
           .hasMessageStartingWith("port " + taken + " is taken; choose others with --port");
     }
@@ -196,8 +196,8 @@ class RealRunTest {
   @Test
   void responsesUseTheSameDigitsInEveryLocale() throws Exception {
     Files.createDirectories(run);
-    Files.write(RunFolder.solution(run), HostCodecs.SOLUTION.bytes(solution));
-    Path turns = RunFolder.turns(run, 0);
+    Files.write(RunFolder.solution(run), HostCodecs.SOLUTION.encode(solution));
+    Path turns = RunFolder.turnFile(run, 0);
     TurnFile.create(turns, new Incarnation(1, true, 0, 0, 0));
     List<String> command =
         List.of(
@@ -223,7 +223,7 @@ class RealRunTest {
 
   @Test
   void connectionWithoutTheRunsTokenIsRejected() throws IOException {
-    try (Links links = new Links(1, "secret")) {
+    try (ServerLinks links = new ServerLinks(1, "secret")) {
       links.open(
           new Reactor(solution, new Incarnation(1, true, 0, 0, 0), entry -> {}, () -> 0, links));
       try (Socket other = new Socket(InetAddress.getLoopbackAddress(), links.port())) {

@@ -34,8 +34,8 @@ class TurnFileTest {
   private List<TurnFile.Entry> entries() throws IOException {
     List<TurnFile.Entry> entries = new ArrayList<>();
     TurnFile.Reader in = new TurnFile.Reader(path);
-    assertThat(in.life).isEqualTo(LIFE);
-    for (Optional<TurnFile.Entry> next = in.entry(); next.isPresent(); next = in.entry()) {
+    assertThat(in.incarnation).isEqualTo(LIFE);
+    for (Optional<TurnFile.Entry> next = in.nextEntry(); next.isPresent(); next = in.nextEntry()) {
       entries.add(next.get());
     }
     return entries;

@@ -14,9 +14,9 @@ class PathArgumentsTest {
     Charset arabic = Charset.forName("IBM864");
     Path lab = Path.of("100%/lab").toAbsolutePath();
 
-    assertThat(PathArguments.of(lab, lab, UTF_8)).isEqualTo(lab.toString());
-    assertThat(PathArguments.of(lab, lab, arabic)).isEqualTo(".");
-    assertThat(PathArguments.of(lab, lab.resolve("labs"), arabic)).isEqualTo("..");
-    assertThat(PathArguments.of(lab.resolve("lib"), lab, arabic)).isEqualTo("lib");
+    assertThat(PathArguments.format(lab, lab, UTF_8)).isEqualTo(lab.toString());
+    assertThat(PathArguments.format(lab, lab, arabic)).isEqualTo(".");
+    assertThat(PathArguments.format(lab, lab.resolve("labs"), arabic)).isEqualTo("..");
+    assertThat(PathArguments.format(lab.resolve("lib"), lab, arabic)).isEqualTo("lib");
   }
 }

@@ -11,9 +11,9 @@ class CodeLinesTest {
     CodeLines code =
         new CodeLines(Map.of("A.java", "ok = a\n  && b ||\n  c;\ngo(); // ||\nend();"));
 
-    assertThat(code.at("A.java:1")).isEqualTo("ok = a && b || c;");
-    assertThat(code.at("A.java:4")).isEqualTo("go(); // ||");
-    assertThat(code.at("A.java:5")).isEqualTo("end();");
-    assertThat(code.at("A.java:6")).isEmpty();
+    assertThat(code.codeAt("A.java:1")).isEqualTo("ok = a && b || c;");
+    assertThat(code.codeAt("A.java:4")).isEqualTo("go(); // ||");
+    assertThat(code.codeAt("A.java:5")).isEqualTo("end();");
+    assertThat(code.codeAt("A.java:6")).isEmpty();
   }
 }

@@ -33,7 +33,7 @@ class GradedFileTest {
 
   private String remark(String solution) {
     CodeLines code = new CodeLines(Map.of("PaxosPeer.java", STUB));
-    return new GradedFile(new RunAgain(root, root, solution), code).remark(UNWRITTEN);
+    return new GradedFile(new RunAgain(root, root, solution), code).describeFile(UNWRITTEN);
   }
 
   @Test

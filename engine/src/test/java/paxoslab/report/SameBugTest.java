@@ -16,7 +16,7 @@ class SameBugTest {
   private static Finding violation(String law, String text, String where) {
     RuleEntry rule = RuleEntry.ofLab(Severity.HARD, law, "A sentence.", "a source", "");
     Finding finding = Finding.of(rule, text).shownBy(List.of(), where).by(rule);
-    return TextOnlyFindings.adapt(
+    return TextOnlyFindings.inferFactsAndSummary(
         finding, TraceBuilder.peers(3).trace().header(), new RunIndex(List.of()));
   }
 
@@ -30,10 +30,10 @@ class SameBugTest {
     Finding again = violation("match-index", "Quite other words.", "RaftServer.java:2");
     Finding early = violation("majority-first", "s0 took s1 to have more.", "RaftServer.java:3");
 
-    assertThat(SameBug.of(index, again)).isTrue();
-    assertThat(SameBug.of(index, early)).isFalse();
-    assertThat(SameBug.of(ofBug("late", index), ofBug("late", early))).isTrue();
-    assertThat(SameBug.of(ofBug("late", index), again)).isFalse();
+    assertThat(SameBug.matches(index, again)).isTrue();
+    assertThat(SameBug.matches(index, early)).isFalse();
+    assertThat(SameBug.matches(ofBug("late", index), ofBug("late", early))).isTrue();
+    assertThat(SameBug.matches(ofBug("late", index), again)).isFalse();
   }
 
   @Test
@@ -41,7 +41,7 @@ class SameBugTest {
     Finding spins = Finding.of(HostRules.BUSY_LOOP, "spins").shownBy(List.of(), "KvServer.java:1");
     Finding large = Finding.of(HostRules.RUN_LIMITS, "too large");
 
-    assertThat(SameBug.of(large.shownBy(List.of(), "KvServer.java:1"), spins)).isTrue();
-    assertThat(SameBug.of(large.shownBy(List.of(), "KvServer.java:2"), spins)).isFalse();
+    assertThat(SameBug.matches(large.shownBy(List.of(), "KvServer.java:1"), spins)).isTrue();
+    assertThat(SameBug.matches(large.shownBy(List.of(), "KvServer.java:2"), spins)).isFalse();
   }
 }

@@ -42,7 +42,7 @@ class WhyFileTest {
   private void write(Hints hints, LessonResult... results) throws IOException {
     RunAgain again = new RunAgain(ROOT, ROOT, "skeleton");
     Report report = new Report(Palette.PLAIN, again, l -> Optional.empty(), hints, CodeLines.NONE);
-    Map<String, WhyFile.Steps> why = new LinkedHashMap<>();
+    Map<String, WhyFile.HintSeries> why = new LinkedHashMap<>();
     for (LessonResult result : results) {
       why.put(result.lesson().id(), report.steps(result));
     }
@@ -114,7 +114,7 @@ class WhyFileTest {
 
   @Test
   void unknownProblemHasNoExplanation() throws IOException {
-    assertThat(file.everything()).isEmpty();
+    assertThat(file.fullReport()).isEmpty();
     assertThat(next("1")).isEmpty();
     write(Hints.FULL);
     assertThat(next("3")).isEmpty();
@@ -126,15 +126,15 @@ class WhyFileTest {
     write(Hints.FULL);
     file.begin();
 
-    assertThat(file.everything()).hasValue("");
-    assertThat(file.notice()).isEmpty();
+    assertThat(file.fullReport()).hasValue("");
+    assertThat(file.incompleteNotice()).isEmpty();
   }
 
   @Test
   void aDamagedFileIsNamed() throws IOException {
     Files.writeString(folder.resolve("why.json"), "{");
 
-    assertThatThrownBy(file::everything)
+    assertThatThrownBy(file::fullReport)
         .isInstanceOf(IOException.class)
         .hasMessageContaining("why.json is damaged; grade again");
   }
@@ -151,11 +151,11 @@ class WhyFileTest {
         """);
 
     assertThat(next("1").orElseThrow()).contains("P.java:1");
-    assertThat(file.everything()).hasValue("all");
+    assertThat(file.fullReport()).hasValue("all");
     assertThat(file.tested()).isEmpty();
   }
 
   private Optional<String> next(String which) throws IOException {
-    return file.next(which, trace -> "");
+    return file.revealNextHint(which, trace -> "");
   }
 }

@@ -76,10 +76,10 @@ class EventBreakpointTest {
 
     assertThat(steps(recorded)).hasSize(7);
     for (TraceEvent event : steps(recorded)) {
-      EventBreakpoint stop = EventBreakpoint.in(recorded, event.id(), null).orElseThrow();
+      EventBreakpoint stop = EventBreakpoint.forTrace(recorded, event.id(), null).orElseThrow();
       Trace again = replay(recorded, louder, stop);
 
-      assertThat(stop.missed()).as("%s", event).isEmpty();
+      assertThat(stop.reasonIfMissed()).as("%s", event).isEmpty();
       assertThat(TraceDiff.first(recorded, again)).isEmpty();
     }
   }
@@ -88,15 +88,15 @@ class EventBreakpointTest {
   void missedBreakpointIsReportedIfChangedCodeLacksTheStep() {
     Trace recorded = record();
     TraceEvent send = steps(recorded).get(2);
-    EventBreakpoint stop = EventBreakpoint.in(recorded, send.id(), null).orElseThrow();
+    EventBreakpoint stop = EventBreakpoint.forTrace(recorded, send.id(), null).orElseThrow();
 
     replay(recorded, PeerSource.peer(CODE.formatted("", 4)), stop);
 
-    assertThat(stop.missed()).isPresent();
+    assertThat(stop.reasonIfMissed()).isPresent();
   }
 
   @Test
   void passingRunHasNoDefaultEvent() {
-    assertThat(EventBreakpoint.in(record(), null, null)).isEqualTo(Optional.empty());
+    assertThat(EventBreakpoint.forTrace(record(), null, null)).isEqualTo(Optional.empty());
   }
 }

@@ -31,7 +31,7 @@ class ManyTasksTest {
       assertThat(result.runs()).hasSize(1);
       assertThat(result.firstFailure().flatMap(SeedRun::failure).orElseThrow().rule())
           .isEqualTo(HostRules.TASK_LEAK.id());
-      assertThat(new Shortener().shorten(runner, result).shortest()).isNull();
+      assertThat(new FailureShortener().shorten(runner, result).shortest()).isNull();
       assertThat(pool.live()).isBetween(1_000, MOST_AT_FIRST);
     }
   }

@@ -8,10 +8,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import paxoslab.diagnose.Explanation;
 import paxoslab.diagnose.Heading;
-import paxoslab.diagnose.Output;
+import paxoslab.diagnose.PrintedLines;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.GoodPeer;
-import paxoslab.host.Limits;
+import paxoslab.host.NodeLimits;
 import paxoslab.host.PeerSource;
 import paxoslab.junit.Cluster;
 import paxoslab.junit.Lesson;
@@ -53,7 +53,7 @@ class OutputTest {
   }
 
   private static List<String> lines(SeedRun run) {
-    return new Output(run.trace()).lines().stream().map(String::strip).toList();
+    return new PrintedLines(run.trace()).lines().stream().map(String::strip).toList();
   }
 
   @Test
@@ -75,7 +75,7 @@ class OutputTest {
             "0.0 ms  p1: open",
             "2.0 ms  p1: c",
             "2.0 ms  p1:  [2J");
-    assertThat(RunIndex.all(run.trace().events(), Log.class))
+    assertThat(RunIndex.eventsOfType(run.trace().events(), Log.class))
         .allMatch(line -> line.at() != null && line.at().startsWith("PaxosPeer.java:"));
   }
 
@@ -103,7 +103,7 @@ class OutputTest {
             """);
 
     assertThat(run.passed()).isTrue();
-    assertThat(run.printed()).isEqualTo(Limits.MOST_KEPT / 9_000 + 1);
+    assertThat(run.printed()).isEqualTo(NodeLimits.MAX_OUTPUT_CHARACTERS / 9_000 + 1);
     assertThat(lines(run)).last().asString().contains("cut off");
   }
 
@@ -131,7 +131,7 @@ class OutputTest {
     SeedRun recorded = run("if (me == 0) env.log(\"old\");");
     SeedRun again = run("if (me == 0) { env.log(\"new\"); env.log(\"old\"); env.log(\"old\"); }");
 
-    assertThat(new Output(again.trace()).comparedWith(recorded.trace()))
+    assertThat(new PrintedLines(again.trace()).linesComparedWith(recorded.trace()))
         .extracting(line -> line.startsWith("+"))
         .containsExactly(true, false, true);
   }

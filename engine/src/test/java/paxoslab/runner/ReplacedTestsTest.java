@@ -26,7 +26,7 @@ class ReplacedTestsTest {
   @Test
   void replacedTestReturnsItsPoints() {
     List<LessonMethod> tests =
-        OwnLessons.after(
+        OwnLessons.merge(
             LessonMethod.in(List.of(BuiltIn.class)), LessonMethod.in(List.of(Course.class)));
     assertThat(tests).extracting(LessonMethod::points).containsExactly(5, 4);
   }

@@ -125,7 +125,7 @@ class ShortRunTest {
 
   @Test
   void sameBugIsShrunkAgainOnlyForAMuchShorterRun() {
-    Shortener shortener = new Shortener();
+    FailureShortener shortener = new FailureShortener();
     LessonResult result = runner.run(lesson("noise"), RunOptions.defaults());
     assertThat(shortener.shorten(runner, result).shortest()).isNotNull();
     assertThat(shortener.shorten(runner, result).shortest()).isNull();

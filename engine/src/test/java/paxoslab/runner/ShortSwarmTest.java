@@ -8,7 +8,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import paxoslab.config.ProjectRoot;
-import paxoslab.explore.Budget;
+import paxoslab.explore.EventBudget;
 import paxoslab.faults.FaultFile;
 import paxoslab.faults.FaultTrial;
 import paxoslab.host.CarrierPool;
@@ -28,9 +28,10 @@ class ShortSwarmTest {
   void shortenedRunSkipsPartsAndReplays() {
     Path root = ProjectRoot.ofProcess();
     InstalledLab lab = Labs.find("multipaxos", root);
-    FaultFile bug = FaultFile.read(lab.faults().resolve("replica-executes-duplicates.fault"));
-    Solution wrong = new FaultTrial(lab.referenceAsStudents(root), List.of()).broken(bug);
-    LessonMethod swarm = AnyOperations.of(lab);
+    FaultFile bug =
+        FaultFile.read(lab.seededBugFolder().resolve("replica-executes-duplicates.fault"));
+    Solution wrong = new FaultTrial(lab.referenceInStudentPackage(root), List.of()).broken(bug);
+    LessonMethod swarm = ExplorationTests.withoutCrashes(lab);
     try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner = new LessonRunner(wrong, pool);
       SeedRun failing =
@@ -40,7 +41,8 @@ class ShortSwarmTest {
               .findFirst()
               .orElseThrow();
 
-      Trace shortened = runner.shrink(swarm, failing, new Budget(15L * failing.events())).trace();
+      Trace shortened =
+          runner.shrink(swarm, failing, new EventBudget(15L * failing.events())).trace();
 
       assertThat(shortened.length()).isLessThan(failing.events());
       assertThat(shortened.choices()).anyMatch(one -> one.key().startsWith(Choices.SKIP + '/'));

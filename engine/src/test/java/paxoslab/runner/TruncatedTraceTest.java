@@ -62,7 +62,8 @@ class TruncatedTraceTest {
     Finding limit = Finding.of(HostRules.RUN_LIMITS, "too many").at(run.last(), 0);
 
     Trace cut =
-        TruncatedTrace.of(new Trace(whole.header(), List.of(), whole.events(), List.of(limit)));
+        TruncatedTrace.truncateIfRunTooLong(
+            new Trace(whole.header(), List.of(), whole.events(), List.of(limit)));
 
     assertThat(TruncatedTrace.isTruncated(cut)).isTrue();
     assertThat(whole.events().get(cut.events().size())).isInstanceOf(TraceEvent.Timer.class);

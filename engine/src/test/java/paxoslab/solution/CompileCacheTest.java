@@ -27,7 +27,7 @@ class CompileCacheTest {
   }
 
   private String constants(String text, Path where) {
-    return new String(CompileCache.classes(sources(text), where).get(NAME), ISO_8859_1);
+    return new String(CompileCache.loadOrCompile(sources(text), where).get(NAME), ISO_8859_1);
   }
 
   private Path kept() {
@@ -47,8 +47,8 @@ class CompileCacheTest {
 
   @Test
   void sharedFolderCachesEverySolutionForOneBuildOfTheEngine() throws IOException {
-    String before = System.getProperty(CompileCache.SHARED_FOLDER, "");
-    System.setProperty(CompileCache.SHARED_FOLDER, folder.toString());
+    String before = System.getProperty(CompileCache.SHARED_FOLDER_PROPERTY, "");
+    System.setProperty(CompileCache.SHARED_FOLDER_PROPERTY, folder.toString());
     try {
       Path none = folder.resolve("none");
       constants("first", none);
@@ -62,7 +62,7 @@ class CompileCacheTest {
       Files.writeString(file, marked.replace(jdk, "x".repeat(jdk.length())), ISO_8859_1);
       assertThat(constants("first", none)).as("those of another build").doesNotContain("FIRST");
     } finally {
-      System.setProperty(CompileCache.SHARED_FOLDER, before);
+      System.setProperty(CompileCache.SHARED_FOLDER_PROPERTY, before);
     }
   }
 

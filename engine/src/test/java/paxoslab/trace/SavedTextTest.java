@@ -99,7 +99,7 @@ class SavedTextTest {
 
   @Test
   void aLineWithoutEndDoesNotFillTheMemory() {
-    byte[] line = new byte[Lines.LONGEST + (1 << 17)];
+    byte[] line = new byte[TextLineReader.MAX_LINE_BYTES + (1 << 17)];
     Arrays.fill(line, (byte) ' ');
 
     assertThatExceptionOfType(TraceFormatException.class)

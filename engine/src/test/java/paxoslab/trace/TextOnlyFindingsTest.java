@@ -11,7 +11,8 @@ import paxoslab.rules.Rules;
 class TextOnlyFindingsTest {
   private static Finding adapted(RuleEntry rule, String text) {
     Header header = Samples.everything().header();
-    return TextOnlyFindings.adapt(Finding.of(rule, text), header, new RunIndex(List.of()));
+    return TextOnlyFindings.inferFactsAndSummary(
+        Finding.of(rule, text), header, new RunIndex(List.of()));
   }
 
   private static String key(String expectation) {

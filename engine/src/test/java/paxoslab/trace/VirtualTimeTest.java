@@ -18,8 +18,8 @@ class VirtualTimeTest {
     "30000000, 30 s, 30 s, 30 s"
   })
   void unitIsChosenAfterRounding(long micros, String rounded, String precise, String exact) {
-    assertThat(VirtualTime.of(micros)).isEqualTo(rounded);
-    assertThat(VirtualTime.precise(micros)).isEqualTo(precise);
-    assertThat(VirtualTime.exact(micros)).isEqualTo(exact);
+    assertThat(VirtualTime.format(micros)).isEqualTo(rounded);
+    assertThat(VirtualTime.formatPrecise(micros)).isEqualTo(precise);
+    assertThat(VirtualTime.formatExact(micros)).isEqualTo(exact);
   }
 }

@@ -54,7 +54,7 @@ class PatchTest {
   void itemsThatMovedAreShared() {
     Value.Sequence before = (Value.Sequence) Encoder.encode(LOG);
     Value.Sequence after =
-        (Value.Sequence) Patch.shared(before, Encoder.encode(LOG.subList(1, 1_000)));
+        (Value.Sequence) Patch.shareUnchangedParts(before, Encoder.encode(LOG.subList(1, 1_000)));
 
     assertThat(after.items().get(500)).isSameAs(before.items().get(501));
   }
@@ -66,7 +66,7 @@ class PatchTest {
       Value before = Encoder.encode(any(random, 3));
       Value after = Encoder.encode(any(random, 3));
 
-      assertThat(Patch.shared(before, after)).isEqualTo(after);
+      assertThat(Patch.shareUnchangedParts(before, after)).isEqualTo(after);
     }
   }
 

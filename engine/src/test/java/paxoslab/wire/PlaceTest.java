@@ -11,7 +11,7 @@ class PlaceTest {
   void locationNamesItsLineWithOrWithoutAMethod(String method) {
     String location = method + "Zähler$1.java:41";
 
-    assertThat(Place.of(location)).contains(new Place("Zähler$1.java", 41));
+    assertThat(Place.parse(location)).contains(new Place("Zähler$1.java", 41));
     assertThat(Place.withoutMethod(location)).isEqualTo("Zähler$1.java:41");
     assertThat(Place.replaceAll("waits (" + location + ") at A.java:2.", "$"))
         .isEqualTo("waits ($) at $.");
@@ -20,7 +20,7 @@ class PlaceTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "Peer.java", "Peer.java:-1", "Peer.java:99999999999"})
   void locationWithoutAValidLineHasNoPlaceButCanStillBeSplit(String file) {
-    assertThat(Place.of("Peer.start, " + file)).isEmpty();
+    assertThat(Place.parse("Peer.start, " + file)).isEmpty();
     assertThat(Place.withoutMethod("Peer.start, " + file)).isEqualTo(file);
     assertThat(Place.methodOf("Peer.start, " + file)).isEqualTo("Peer.start");
   }

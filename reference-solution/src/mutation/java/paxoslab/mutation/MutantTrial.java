@@ -10,10 +10,10 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import paxoslab.faults.FaultTrial.Turn;
 import paxoslab.host.CarrierPool;
+import paxoslab.runner.FailureShortener;
 import paxoslab.runner.LessonResult;
 import paxoslab.runner.LessonRunner;
 import paxoslab.runner.SeedRun;
-import paxoslab.runner.Shortener;
 import paxoslab.solution.Solution;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
@@ -60,7 +60,7 @@ final class MutantTrial {
         if (!run.passed()) {
           correctWarnings.computeIfAbsent(turn, this::requirePass);
           LessonResult result = new LessonResult(turn.lesson(), List.of(run));
-          Trace shown = new Shortener().shorten(runner, result).told().orElseThrow();
+          Trace shown = new FailureShortener().shorten(runner, result).told().orElseThrow();
           return new Outcome(name(turn), shown.failure().orElseThrow(), warnings);
         }
         for (Finding warning : run.advice()) {

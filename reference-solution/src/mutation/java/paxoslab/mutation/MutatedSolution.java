@@ -90,13 +90,13 @@ final class MutatedSolution {
         inheritedFiles = referenceSources(Assignment.of(Part.A), root).files();
       }
     } else if (continuesEarlierLab(lab)) {
-      inheritedFiles = readJavaFiles(lab.origin().resolve(InstalledLab.REFERENCE));
+      inheritedFiles = readJavaFiles(lab.originFolder().resolve(InstalledLab.REFERENCE));
     }
     return new MutatedSolution(assignment, sources, filesToMutate, inheritedFiles);
   }
 
   private static boolean continuesEarlierLab(InstalledLab lab) {
-    return !lab.origin().equals(lab.folder());
+    return !lab.originFolder().equals(lab.folder());
   }
 
   /** A solution in another style, from the project's tests; empty if the lab has none. */
@@ -112,7 +112,7 @@ final class MutatedSolution {
     // Use the first style that has sources. It continues the earlier lab's style of the same name.
     for (Path folder : listSorted(styles.resolve(lab.name()))) {
       if (!readJavaFiles(folder).isEmpty()) {
-        Path earlierStyle = styles.resolve(lab.kit().origin()).resolve(folder.getFileName());
+        Path earlierStyle = styles.resolve(lab.kit().apiLab()).resolve(folder.getFileName());
         Map<String, String> inheritedFiles =
             continuesEarlierLab(lab) ? readJavaFiles(earlierStyle) : Map.of();
         return Optional.of(inFolder(assignment, folder, inheritedFiles, root));
@@ -142,7 +142,7 @@ final class MutatedSolution {
   /** The reference's sources, moved into the students' package. */
   private static Sources referenceSources(Assignment assignment, Path root) {
     if (assignment.lab() != null) {
-      return assignment.lab().referenceAsStudents(root);
+      return assignment.lab().referenceInStudentPackage(root);
     }
     return new Sources(
         InstalledLab.REFERENCE,
@@ -202,9 +202,9 @@ final class MutatedSolution {
       // Add the consensus protocol that the lab builds on: Paxos, or else the lab below. It gets
       // its own folder, because the lab may have files of the same names.
       writeAll(
-          lab.below() == null
+          lab.baseLab() == null
               ? FaultTrial.student(sources.peers().files())
-              : lab.below().referenceAsStudents(root).files(),
+              : lab.baseLab().referenceInStudentPackage(root).files(),
           folder.resolve("base"));
     }
     return folder;

@@ -18,7 +18,7 @@ public record ClientCalls(Class<?> type) {
   private static final int LETTERS = 26;
 
   /** A new value for each number from 0: a to z, then a1 to z1, and so on. */
-  public static String value(int number) {
+  public static String sampleValue(int number) {
     String letter = String.valueOf((char) ('a' + number % LETTERS));
     return number < LETTERS ? letter : letter + number / LETTERS;
   }
@@ -28,7 +28,7 @@ public record ClientCalls(Class<?> type) {
    * uses the non-default method with the most parameters, and among those the one with the most
    * strings.
    */
-  public String usual(int number) {
+  public String sampleCall(int number) {
     Method method =
         methods().stream()
             .min(
@@ -39,7 +39,8 @@ public record ClientCalls(Class<?> type) {
     StringJoiner call = new StringJoiner(" ").add(method.getName());
     Class<?>[] types = method.getParameterTypes();
     for (int i = 0; i < types.length; i++) {
-      call.add(exampleArgument(types[i], i == types.length - 1 ? value(number) : "k", number));
+      call.add(
+          exampleArgument(types[i], i == types.length - 1 ? sampleValue(number) : "k", number));
     }
     return call.toString();
   }

@@ -78,7 +78,7 @@ public record LiveCluster(Assignment assignment, int servers) {
 
   private static int largestDrawable(List<Integer> sizes) {
     return sizes.stream()
-        .filter(size -> size <= LiveRun.MOST_PEERS)
+        .filter(size -> size <= LiveRun.MAX_PEERS)
         .max(Integer::compare)
         .orElse(sizes.get(0));
   }
@@ -95,7 +95,7 @@ public record LiveCluster(Assignment assignment, int servers) {
   private static List<Integer> allowedSizes(Assignment assignment) {
     InstalledLab lab = assignment.lab();
     if (lab == null || (lab.declaration().needsOnlyMajority() && !lab.kit().needsPeers())) {
-      return IntStream.rangeClosed(1, LiveRun.MOST_PEERS).boxed().toList();
+      return IntStream.rangeClosed(1, LiveRun.MAX_PEERS).boxed().toList();
     }
     return assignment.lessons().stream()
         .flatMap(test -> test.sizes().stream())
@@ -147,7 +147,7 @@ public record LiveCluster(Assignment assignment, int servers) {
   /**
    * The operations that the user can give to clients; empty for plain Paxos, which has no clients.
    */
-  public Optional<ClientCalls> calls() {
+  public Optional<ClientCalls> clientCalls() {
     InstalledLab lab = assignment.lab();
     if (lab != null) {
       return Optional.of(new ClientCalls(lab.client()));
@@ -159,7 +159,7 @@ public record LiveCluster(Assignment assignment, int servers) {
 
   /** The number of servers and clients. */
   public int nodes() {
-    return servers + (calls().isPresent() ? CLIENTS : 0);
+    return servers + (clientCalls().isPresent() ? CLIENTS : 0);
   }
 
   /** False for a server that nothing can replace, such as a view service. */
@@ -169,7 +169,7 @@ public record LiveCluster(Assignment assignment, int servers) {
       return true;
     }
     SolutionRole role = lab.kit().role(server, servers);
-    boolean isSinglePointOfFailure = role.count() == 1 && !role.hasPeers();
+    boolean isSinglePointOfFailure = role.count() == 1 && !role.isReplicated();
     return !isSinglePointOfFailure;
   }
 
@@ -180,7 +180,7 @@ public record LiveCluster(Assignment assignment, int servers) {
       return assignment.part() == Part.D;
     }
     return lab.declaration().serversRestart()
-        || lab.durable().contains(lab.kit().role(server, servers).simpleName());
+        || lab.durableServers().contains(lab.kit().role(server, servers).simpleName());
   }
 
   /**
@@ -246,7 +246,7 @@ public record LiveCluster(Assignment assignment, int servers) {
 
     void run(LessonNetwork network) {
       try {
-        LessonInvocation.control(network, world -> runScript(network, world));
+        LessonInvocation.applyLiveStep(network, world -> runScript(network, world));
       } catch (IllegalArgumentException e) {
         throw new SolutionException("the trace is damaged: " + e.getMessage());
       }
@@ -257,8 +257,8 @@ public record LiveCluster(Assignment assignment, int servers) {
     }
 
     private static void runScript(LessonNetwork network, World world) {
-      LiveScript.of(world.choices().given(), world.nodes())
-          .play(world.choices(), new TestDriver(network));
+      LiveScript.fromChoices(world.choices().given(), world.nodes())
+          .run(world.choices(), new TestDriver(network));
     }
   }
 
@@ -269,7 +269,8 @@ public record LiveCluster(Assignment assignment, int servers) {
   private record TestDriver(LessonNetwork network) implements LiveScript.Driver {
     @Override
     public boolean runUntil(long micros) {
-      LessonInvocation.control(network, world -> world.run(Math.max(0, micros - world.now())));
+      LessonInvocation.applyLiveStep(
+          network, world -> world.run(Math.max(0, micros - world.now())));
       return true;
     }
 
@@ -283,7 +284,7 @@ public record LiveCluster(Assignment assignment, int servers) {
             .client(step.peer() - service.servers())
             .tell(client -> ClientCalls.invoke(client, step.value()));
       } else {
-        LessonInvocation.control(network, step::play);
+        LessonInvocation.applyLiveStep(network, step::applyTo);
       }
     }
   }

@@ -60,7 +60,7 @@ public enum Part {
   public static Optional<LessonMethod> find(String id, Path root) {
     Optional<LessonMethod> builtIn = find(id, all());
     return builtIn.isEmpty() || OwnLessons.declares(id, root)
-        ? find(id, OwnLessons.of(root)).or(() -> builtIn)
+        ? find(id, OwnLessons.load(root)).or(() -> builtIn)
         : builtIn;
   }
 

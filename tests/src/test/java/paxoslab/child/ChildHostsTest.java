@@ -43,7 +43,7 @@ class ChildHostsTest {
       LessonRunner runner = new LessonRunner(solution, pool, hosts);
       assertThat(runner.run(LESSON, ONE_SEED).passed()).isTrue();
       assertThat(runner.run(LESSON, ONE_SEED).passed()).isTrue();
-      assertThat(hosts.started()).isEqualTo(1);
+      assertThat(hosts.startedChildren()).isEqualTo(1);
     }
   }
 
@@ -57,7 +57,7 @@ class ChildHostsTest {
       Solution solution = compiler.compile(sources);
       try (ChildHosts hosts = compiler.hosts(solution)) {
         assertThat(new LessonRunner(solution, pool, hosts).run(LESSON, ONE_SEED).passed()).isTrue();
-        assertThat(hosts.started()).as("new processes").isZero();
+        assertThat(hosts.startedChildren()).as("new processes").isZero();
       }
     }
   }
@@ -71,7 +71,7 @@ class ChildHostsTest {
       Solution solution = compiler.compile(sources);
       try (ChildHosts hosts = compiler.hosts(solution)) {
         assertThat(new LessonRunner(solution, pool, hosts).run(LESSON, ONE_SEED).passed()).isTrue();
-        assertThat(hosts.started()).as("new processes").isEqualTo(1);
+        assertThat(hosts.startedChildren()).as("new processes").isEqualTo(1);
       }
     }
   }
@@ -85,7 +85,7 @@ class ChildHostsTest {
       for (long seed : List.of(1L, 2L, 3L)) {
         assertThat(runner.run(LESSON, seed).failure().orElseThrow().rule())
             .isEqualTo(ChildHosts.RULE);
-        assertThat(hosts.started()).isEqualTo((int) seed);
+        assertThat(hosts.startedChildren()).isEqualTo((int) seed);
       }
     }
   }

@@ -57,7 +57,7 @@ class JailTest {
   /** The class path, Java and its libraries: no home directory, no submissions, no seeds. */
   @Test
   void childCanReadOnlyWhatJavaNeeds() {
-    assertThat(Jail.readable())
+    assertThat(Jail.readablePaths())
         .containsAll(ChildJvm.classPath())
         .contains(ChildJvm.javaHome())
         .allMatch(
@@ -102,11 +102,11 @@ class JailTest {
   @Test
   void appArmorRestrictionYieldsInstructionsToLiftIt() throws IOException {
     Path restriction = tools.resolve("restriction");
-    assertThat(Jail.remedy(restriction)).isEmpty();
+    assertThat(Jail.appArmorRemedy(restriction)).isEmpty();
     Files.writeString(restriction, "0\n");
-    assertThat(Jail.remedy(restriction)).isEmpty();
+    assertThat(Jail.appArmorRemedy(restriction)).isEmpty();
     Files.writeString(restriction, "1\n");
-    assertThat(Jail.remedy(restriction))
+    assertThat(Jail.appArmorRemedy(restriction))
         .contains("apt install apparmor-profiles", "apparmor_parser -r")
         .contains("/usr/share/apparmor/extra-profiles/bwrap-userns-restrict");
   }

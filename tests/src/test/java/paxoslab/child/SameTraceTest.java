@@ -141,8 +141,8 @@ class SameTraceTest {
               own, new Hmac(new byte[] {7}), (any, seed) -> OptionalInt.of(1), elsewhere);
       SeedRun byTokens = new LessonRunner(durable, pool, graded).run(lesson(id), 7);
       assertThat(byTokens.trace()).isEqualTo(here.trace());
-      assertThat(graded.playAlone()).isEmpty();
-      assertThat(graded.replayed()).isOne();
+      assertThat(graded.replayAlone()).isEmpty();
+      assertThat(graded.replayCount()).isOne();
     }
   }
 

@@ -63,7 +63,7 @@ class SoloReplayTest {
     GradedHosts hosts = new GradedHosts(goodPeers, KEY, PEER_1, elsewhereGood);
     LessonResult result = play(good, hosts, id);
     assertThat(result.firstFailure().flatMap(run -> run.failure())).isEmpty();
-    assertThat(hosts.replayed()).isEqualTo(result.runs().size()).isPositive();
+    assertThat(hosts.replayCount()).isEqualTo(result.runs().size()).isPositive();
   }
 
   /** This peer passes the tests of competing proposers, and no invariant on messages detects it. */
@@ -82,7 +82,7 @@ class SoloReplayTest {
         ChildHosts elsewhere = child(gossip)) {
       GradedHosts none = new GradedHosts(peers, KEY, (l, s) -> OptionalInt.empty(), elsewhere);
       assertThat(play(gossip, none, "B05").passed()).as("without a replay").isTrue();
-      assertThat(none.replayed()).isZero();
+      assertThat(none.replayCount()).isZero();
 
       GradedHosts hosts = new GradedHosts(peers, KEY, PEER_1, elsewhere);
       LessonResult result = play(gossip, hosts, "B05");
@@ -122,8 +122,8 @@ class SoloReplayTest {
                 + ");");
     SoloDifference difference = difference(impure);
     assertThat(difference.peer()).isEqualTo(1);
-    assertThat(difference.was()).isInstanceOf(Effect.DiskWrite.class);
-    assertThat(difference.is()).isInstanceOf(Effect.DiskWrite.class);
+    assertThat(difference.original()).isInstanceOf(Effect.DiskWrite.class);
+    assertThat(difference.replayed()).isInstanceOf(Effect.DiskWrite.class);
   }
 
   /** This peer ends its process if it can't see the others, so that the grader seems at fault. */
@@ -136,7 +136,7 @@ class SoloReplayTest {
             "public AcceptReply accept(AcceptArgs args) {",
             "public AcceptReply accept(AcceptArgs args) {"
                 + " if (System.getProperty(\"peer0\") == null) System.exit(0);");
-    assertThat(difference(shy).is())
+    assertThat(difference(shy).replayed())
         .isInstanceOfSatisfying(
             Effect.Fault.class, fault -> assertThat(fault.text()).contains("ended with status 0"));
   }
@@ -144,11 +144,11 @@ class SoloReplayTest {
   /** The stimuli up to the limit can still be replayed. */
   @Test
   void recordingStopsAtItsMemoryLimit() {
-    Recording recording = new Recording(0, 1_000);
+    SoloRecording recording = new SoloRecording(0, 1_000);
     for (int turn = 0; turn < 100; turn++) {
       recording.add(turn, new paxoslab.host.Stimulus.Done(turn), List.of());
     }
-    assertThat(recording.turns()).isBetween(10, 14);
+    assertThat(recording.turnCount()).isBetween(10, 14);
   }
 
   private SoloDifference difference(Solution solution) {
@@ -156,7 +156,7 @@ class SoloReplayTest {
         ChildHosts elsewhere = child(solution)) {
       GradedHosts hosts = new GradedHosts(peers, KEY, PEER_1, elsewhere);
       assertThat(new LessonRunner(solution, pool, hosts).run(lesson("A01"), 1).failure()).isEmpty();
-      return hosts.playAlone().orElseThrow();
+      return hosts.replayAlone().orElseThrow();
     }
   }
 

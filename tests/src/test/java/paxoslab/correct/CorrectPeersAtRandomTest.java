@@ -12,9 +12,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import paxoslab.explore.Schedules;
+import paxoslab.explore.RandomSearch;
+import paxoslab.explore.ScheduleRunner;
 import paxoslab.explore.Scope;
-import paxoslab.explore.Search;
 import paxoslab.host.CarrierPool;
 import paxoslab.junit.TestLevel;
 import paxoslab.solution.Solution;
@@ -70,7 +70,8 @@ class CorrectPeersAtRandomTest {
   @ParameterizedTest
   @MethodSource("styles")
   void correctPeerPassesExploredSchedules(String style) {
-    Search search = new Search(new Schedules(Styles.solution(style), pool, new Scope(4, 2, 0)));
+    RandomSearch search =
+        new RandomSearch(new ScheduleRunner(Styles.solution(style), pool, new Scope(4, 2, 0)));
     assertThat(search.run(1, () -> search.coverage().runs() < EXPLORED, c -> {}))
         .map(failing -> failing.trace().findings())
         .isEmpty();

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import paxoslab.explore.Schedules;
+import paxoslab.explore.ScheduleRunner;
 import paxoslab.explore.Scope;
 import paxoslab.host.CarrierPool;
 import paxoslab.junit.TestLevel;
@@ -51,11 +51,11 @@ class DurablePeersTest {
           }
         }
       }
-      Schedules search = new Schedules(solution, pool, CRASHES);
+      ScheduleRunner search = new ScheduleRunner(solution, pool, CRASHES);
       for (long seed = 600; seed < 600 + RUNS / 2; seed++) {
         long played = seed;
         search
-            .play(seed)
+            .run(seed)
             .failure()
             .ifPresent(f -> alarms.add(Styles.told(style, "explore", played, f)));
       }
@@ -80,10 +80,10 @@ class DurablePeersTest {
         SolutionCompiler.compile(
             "wrong", Map.of("PaxosPeer.java", source.replace(line, before + line)));
     try (CarrierPool pool = new CarrierPool()) {
-      Schedules search = new Schedules(wrong, pool, CRASHES);
+      ScheduleRunner search = new ScheduleRunner(wrong, pool, CRASHES);
       // The seeds that are known to find the bug come first, to save time.
       LongStream seeds = LongStream.concat(LongStream.of(14, 96), LongStream.rangeClosed(1, 400));
-      assertThat(seeds.mapToObj(search::play))
+      assertThat(seeds.mapToObj(search::run))
           .anyMatch(r -> r.failure().filter(f -> f.rule().equals("promise-honest")).isPresent());
     }
   }

@@ -11,10 +11,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.PrepareArgs;
-import paxoslab.check.ballots.Majorities;
-import paxoslab.check.ballots.Majorities.Reached;
+import paxoslab.check.ballots.MajorityTracker;
+import paxoslab.check.ballots.MajorityTracker.Reached;
 import paxoslab.config.ProjectRoot;
-import paxoslab.explore.Schedules;
+import paxoslab.explore.ScheduleRunner;
 import paxoslab.explore.Scope;
 import paxoslab.host.CarrierPool;
 import paxoslab.solution.Solution;
@@ -39,9 +39,9 @@ class MajoritiesTest {
     int found = 0;
     try (CarrierPool pool = new CarrierPool()) {
       for (int peers = 3; peers <= 5; peers++) {
-        Schedules schedules = new Schedules(solution, pool, new Scope(peers, 2, 0));
+        ScheduleRunner schedules = new ScheduleRunner(solution, pool, new Scope(peers, 2, 0));
         for (int seed = 1; seed <= RUNS; seed++) {
-          Trace trace = schedules.play(seed).trace();
+          Trace trace = schedules.run(seed).trace();
           String name = "%s, %d peers, seed %d".formatted(style, peers, seed);
           for (Reached majority : count(trace, name)) {
             assertThat(majority.members()).as(name).hasSize(peers / 2 + 1);
@@ -55,10 +55,11 @@ class MajoritiesTest {
   }
 
   private static List<Reached> count(Trace trace, String name) {
-    Majorities count =
-        new Majorities(trace.header(), IntStream.range(0, trace.header().peers()).boxed().toList());
+    MajorityTracker count =
+        new MajorityTracker(
+            trace.header(), IntStream.range(0, trace.header().peers()).boxed().toList());
     for (TraceEvent event : trace.events()) {
-      count.see(event);
+      count.observe(event);
       if (event instanceof TraceEvent.Send send && send.msg() instanceof AcceptArgs accept) {
         assertThat(count.all())
             .as(name)

@@ -54,7 +54,8 @@ class MarginsTest {
     try (CarrierPool pool = new CarrierPool()) {
       SeedRun run = new LessonRunner(Styles.solution("atmostonce"), pool).run(test("F14"), 1);
       Stream<Value> proposed =
-          RunIndex.all(run.trace().events(), TraceEvent.Call.class).map(TraceEvent.Call::value);
+          RunIndex.eventsOfType(run.trace().events(), TraceEvent.Call.class)
+              .map(TraceEvent.Call::value);
 
       assertThat(proposed.filter(Objects::nonNull).mapToLong(Value::letters).sum())
           .isBetween(1L, Encoder.MOST_LETTERS / 10L);

@@ -251,7 +251,7 @@ class StylesInLaterLabsTest {
   private static String protocol(String base) {
     return switch (folder(base)) {
       case "peers", "durable" -> PAXOS;
-      default -> LabStyles.labOf(base).kit().origin();
+      default -> LabStyles.labOf(base).kit().apiLab();
     };
   }
 

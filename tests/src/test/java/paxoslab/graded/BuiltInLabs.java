@@ -29,7 +29,7 @@ public final class BuiltInLabs {
   public static Sources reference(Assignment assignment) {
     InstalledLab lab = assignment.lab();
     if (lab != null) {
-      return lab.referenceAsStudents(ROOT);
+      return lab.referenceInStudentPackage(ROOT);
     }
     Map<String, String> files = FaultTrial.student(assignment.sources("reference", ROOT).files());
     return new Sources("correct", SolutionCompiler.STUDENT_PACKAGE, files, List.of());

@@ -113,7 +113,8 @@ class TitleBugsTest {
 
   private static Path file(Pair pair) {
     InstalledLab lab = LAB_BY_TEST.get(pair.test()).lab();
-    Path folder = lab == null ? ROOT.resolve("reference-solution/src/faults") : lab.faults();
+    Path folder =
+        lab == null ? ROOT.resolve("reference-solution/src/faults") : lab.seededBugFolder();
     return folder.resolve(pair.bug() + ".fault");
   }
 }

@@ -62,7 +62,7 @@ class CrashPointTest {
       LessonMethod test = LessonMethod.in(List.of(Rounds.class)).get(0);
       Trace trace = new LessonRunner(peer, pool).run(test, 1).trace();
       assertThat(trace.failure()).isEmpty();
-      return RunIndex.all(trace.events(), TraceEvent.Log.class)
+      return RunIndex.eventsOfType(trace.events(), TraceEvent.Log.class)
           .skip(1)
           .map(TraceEvent.Log::text)
           .toList();

@@ -44,8 +44,8 @@ class AimedCyclesTest {
   @ValueSource(strings = {"leader-takeover-sent-once", "acceptor-repeated-accept-skips-sync"})
   void multiPaxosBugFails(String bug) {
     InstalledLab lab = Labs.find("multipaxos", ROOT);
-    Sources reference = lab.referenceAsStudents(ROOT);
-    Path fault = lab.faults().resolve(bug + ".fault");
+    Sources reference = lab.referenceInStudentPackage(ROOT);
+    Path fault = lab.seededBugFolder().resolve(bug + ".fault");
 
     assertFails(
         new Assignment(null, lab),

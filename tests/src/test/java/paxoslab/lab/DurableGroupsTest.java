@@ -26,7 +26,7 @@ class DurableGroupsTest {
   @Test
   void labWithRestartsUsesTheDurableReferencePeers() {
     InstalledLab lab = Labs.find("shards", ROOT);
-    assertThat(Assignment.peers("reference", lab, ROOT).name()).isEqualTo("durable");
+    assertThat(Assignment.compilePeers("reference", lab, ROOT).name()).isEqualTo("durable");
   }
 
   @Test

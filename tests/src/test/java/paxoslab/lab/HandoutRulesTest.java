@@ -40,7 +40,8 @@ class HandoutRulesTest {
   void eachRowNamesChecksAndBugsThatTheyDetect(String name) throws IOException {
     Assignment assignment = Assignment.of(name, ROOT);
     InstalledLab lab = assignment.lab();
-    Path faults = lab == null ? ROOT.resolve("reference-solution/src/faults") : lab.faults();
+    Path faults =
+        lab == null ? ROOT.resolve("reference-solution/src/faults") : lab.seededBugFolder();
     Set<String> known = new HashSet<>();
     assignment.lessons().forEach(test -> known.add(test.id()));
     if (lab != null) {

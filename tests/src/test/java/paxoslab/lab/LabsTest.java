@@ -27,7 +27,7 @@ import paxoslab.faults.FaultVerdict;
 import paxoslab.graded.BuiltInLabs;
 import paxoslab.host.CarrierPool;
 import paxoslab.junit.TestLevel;
-import paxoslab.runner.AnyOperations;
+import paxoslab.runner.ExplorationTests;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 import paxoslab.runner.LessonRunner;
@@ -120,7 +120,7 @@ class LabsTest {
       Trace trace = TraceReader.read(run).trace();
       Trace bare = new Trace(trace.header(), List.of(), trace.events(), List.of());
       List<Finding> found = new Assignment(null, lab).checkCompleteRun(bare);
-      List<Finding> judged = lab.explained(found, trace.header(), trace.events());
+      List<Finding> judged = lab.withCauses(found, trace.header(), trace.events());
       if (trace.findings().isEmpty()) {
         assertThat(judged).as(run.toString()).isEmpty();
       }
@@ -136,9 +136,9 @@ class LabsTest {
   @MethodSource("labs")
   void eachSeededBugIsDetectedByItsRule(String name) {
     InstalledLab lab = Labs.find(name, ROOT);
-    List<FaultFile> faults = FaultFile.all(lab.faults());
+    List<FaultFile> faults = FaultFile.all(lab.seededBugFolder());
     assertThat(faults).hasSizeGreaterThanOrEqualTo(10);
-    FaultTrial trial = new FaultTrial(lab.referenceAsStudents(ROOT), LessonMethod.of(lab));
+    FaultTrial trial = new FaultTrial(lab.referenceInStudentPackage(ROOT), LessonMethod.of(lab));
     List<FaultFile> played = TestLevel.CI ? faults : faults.subList(0, 1);
     assertThat(played)
         .map(trial::runUntilDetected)
@@ -209,12 +209,12 @@ class LabsTest {
   @Test
   void randomOperationsFindABugAndReplayIt() {
     InstalledLab lab = Labs.find("counter", ROOT);
-    LessonMethod any = AnyOperations.of(lab);
+    LessonMethod any = ExplorationTests.withoutCrashes(lab);
     LessonRunner staff = new LessonRunner(solution(lab, "reference"), pool);
     assertThat(LongStream.rangeClosed(1, 20)).allMatch(seed -> staff.run(any, seed).passed());
 
-    FaultTrial trial = new FaultTrial(lab.referenceAsStudents(ROOT), List.of());
-    Path fault = lab.faults().resolve("server-adds-each-time.fault");
+    FaultTrial trial = new FaultTrial(lab.referenceInStudentPackage(ROOT), List.of());
+    Path fault = lab.seededBugFolder().resolve("server-adds-each-time.fault");
     LessonRunner wrong = new LessonRunner(trial.broken(FaultFile.read(fault)), pool);
     SeedRun failed =
         LongStream.rangeClosed(1, 20)

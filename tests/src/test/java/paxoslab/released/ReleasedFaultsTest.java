@@ -120,7 +120,7 @@ class ReleasedFaultsTest {
   void exemptedFileStillHasNoTarget(String entry) throws IOException {
     List<String> words = List.of(entry.split(" "));
     String lab = words.get(1);
-    Map<String, String> reference = Labs.find(lab, ROOT).referenceAsStudents(ROOT).files();
+    Map<String, String> reference = Labs.find(lab, ROOT).referenceInStudentPackage(ROOT).files();
     try (FileSystem zip =
         FileSystems.newFileSystem(RELEASED.resolve(words.get(0) + "/faults.zip"))) {
       FaultFile fault = FaultFile.read(zip.getPath("labs", lab, "faults", words.get(2) + ".fault"));
@@ -132,6 +132,6 @@ class ReleasedFaultsTest {
   private static FaultTrial trial(Assignment lab, List<LessonMethod> lessons) {
     return lab.lab() == null
         ? new FaultTrial(FaultTrial.student(lab.sources("reference", ROOT).files()), lessons)
-        : new FaultTrial(lab.lab().referenceAsStudents(ROOT), lessons);
+        : new FaultTrial(lab.lab().referenceInStudentPackage(ROOT), lessons);
   }
 }

@@ -11,12 +11,12 @@ import paxoslab.faults.FaultFile;
 import paxoslab.faults.FaultTrial;
 import paxoslab.host.CarrierPool;
 import paxoslab.lab.InstalledLab;
+import paxoslab.runner.FailureShortener;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 import paxoslab.runner.LessonRunner;
 import paxoslab.runner.RunOptions;
 import paxoslab.runner.SeedRun;
-import paxoslab.runner.Shortener;
 import paxoslab.solution.Solution;
 import paxoslab.store.Assignment;
 import paxoslab.store.Part;
@@ -127,7 +127,7 @@ final class ReportAccuracy {
           if (!result.passed()) {
             // A short run breaks the same rule at the same line; a long one is searched less.
             boolean isLong = result.firstFailure().orElseThrow().events() > LONG;
-            LessonResult told = isLong ? new Shortener().shorten(runner, result) : result;
+            LessonResult told = isLong ? new FailureShortener().shorten(runner, result) : result;
             return told.told().flatMap(Trace::failure);
           }
           List<Finding> noticed = result.runs().get(0).advice();

@@ -33,10 +33,10 @@ class PackagedLessonsTest {
       List<Class<?>> copy = List.of(copies.loadClass(original.getName()));
 
       assertThat(LessonMethod.in(copy)).isEmpty();
-      assertThat(LessonMethod.in(PackagedLessons.of(harness, copy)))
+      assertThat(LessonMethod.in(PackagedLessons.fromHarnessJar(harness, copy)))
           .isNotEmpty()
           .hasSameSizeAs(LessonMethod.in(List.of(original)))
-          .isEqualTo(LessonMethod.in(PackagedLessons.of(harness, copy)));
+          .isEqualTo(LessonMethod.in(PackagedLessons.fromHarnessJar(harness, copy)));
     }
   }
 }

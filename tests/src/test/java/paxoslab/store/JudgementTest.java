@@ -64,7 +64,9 @@ class JudgementTest {
     Trace run = TraceBuilder.peers(3).forgotten(0).trace();
     Assignment paxos = Assignment.of(Part.A);
 
-    assertThat(paxos.judge(run, true)).extracting(Finding::rule).containsExactly("forgotten-stays");
-    assertThat(paxos.judge(run, false)).isEmpty();
+    assertThat(paxos.checkRun(run, true))
+        .extracting(Finding::rule)
+        .containsExactly("forgotten-stays");
+    assertThat(paxos.checkRun(run, false)).isEmpty();
   }
 }

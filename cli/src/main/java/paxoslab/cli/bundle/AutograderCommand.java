@@ -73,16 +73,16 @@ public final class AutograderCommand extends ZipCommand {
   public Integer call() throws IOException {
     Path file = zip(out);
     String secret = secretFile == null ? null : readSecret(file(secretFile));
-    options.takeCourseFile(List.of());
+    options.defaultToCourseFile(List.of());
     // Fail now on settings that would fail on Gradescope.
     options.memory();
-    List<Assignment> labs = options.course().named();
+    List<Assignment> labs = options.readCourseFile().listedLabs();
     if (!labs.isEmpty() && labs.stream().noneMatch(lab -> lab.part() == Part.A)) {
-      options.takeLab(labs.get(0).name());
+      options.defaultLabTo(labs.get(0).name());
     }
-    GradingSettings settings = options.job(options.rubric(), secret);
+    GradingSettings settings = options.gradingSettings(options.rubric(), secret);
     List<LessonMethod> tests = settings.lessons();
-    settings.rubric().late().unclear().forEach(field -> tell("warning: " + field));
+    settings.rubric().late().ambiguities().forEach(field -> printNotice("warning: " + field));
     boolean hasOwnTests = tests.stream().anyMatch(LessonMethod::isOwn);
     Autograder autograder =
         Autograder.of(
@@ -91,7 +91,7 @@ public final class AutograderCommand extends ZipCommand {
                 secret,
                 options.argumentsWithoutRubric(),
                 hasOwnTests ? root().resolve(OwnLessons.SOURCES) : null)
-            .with(options.labs());
+            .withLabs(options.requiredLabs());
     if (settings.peers() != null) {
       // The lab is graded on consensus code other than the student's, so the zip must include it.
       String base = options.base();
@@ -99,7 +99,7 @@ public final class AutograderCommand extends ZipCommand {
         throw new UserError(
             base + ": an autograder can't include that solution; use --base reference");
       }
-      autograder = autograder.withReferenceBelow(options.assignment().lab(), root());
+      autograder = autograder.withReferenceBase(options.assignment().lab(), root());
     }
     byte[] zip = autograder.zip();
     ZipFile.write(file, zip, force);
@@ -119,7 +119,7 @@ public final class AutograderCommand extends ZipCommand {
     if (settings.peers() != null) {
       out().println("holds     the reference that the servers run on, as classes");
     }
-    out().println("limit     " + GradescopeTime.setting(settings.limitSeconds()));
+    out().println("limit     " + GradescopeTime.describeSetting(settings.limitSeconds()));
     printNeededTime(settings);
     return ExitStatus.PASSED;
   }
@@ -129,26 +129,27 @@ public final class AutograderCommand extends ZipCommand {
     try {
       reference = options.assignment().solution(InstalledLab.REFERENCE, root());
     } catch (SolutionException e) {
-      tell("warning: the time that the lab needs is unknown: " + e.getMessage());
+      printNotice("warning: the time that the lab needs is unknown: " + e.getMessage());
       return;
     }
     long seconds = Math.round(GradingCost.seconds(settings, reference) / CONTAINER_PROCESSORS);
     // If the better score counts, a submission may be graded again on its own consensus code.
-    int gradings = settings.orOwn() ? 2 : 1;
-    long needed = GradescopeTime.needed(seconds, gradings);
+    int gradings = settings.alsoOnOwnPeers() ? 2 : 1;
+    long needed = GradescopeTime.neededLimit(seconds, gradings);
     out()
         .printf(
             "needs     %d s; the reference takes about %d s on half a processor%n",
             needed, seconds);
     GradescopeTime.warning(settings.limitSeconds(), needed)
-        .ifPresent(text -> tell("warning: " + text));
+        .ifPresent(text -> printNotice("warning: " + text));
   }
 
   private static String readSecret(Path file) throws IOException {
     if (!Files.isRegularFile(file)) {
       throw new UserError(file + ": no such file; name a file whose only line is the secret");
     }
-    List<String> lines = DecodedText.of(Files.readAllBytes(file)).text().strip().lines().toList();
+    List<String> lines =
+        DecodedText.decode(Files.readAllBytes(file)).text().strip().lines().toList();
     if (lines.size() != 1) {
       throw new UserError(
           "%s has %d lines; the secret must be one line with a long random string"

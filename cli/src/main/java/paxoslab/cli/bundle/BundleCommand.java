@@ -76,7 +76,7 @@ public final class BundleCommand extends ZipCommand {
     }
     FaultsCommand.sources(root());
     if (staff) {
-      byte[] zip = StaffPackage.of(root(), surroundings().classPath(), toolkit()).zip();
+      byte[] zip = StaffPackage.of(root(), surroundings().classPath(), fetchJavaFx()).zip();
       ZipFile.write(file, zip, force);
       out().printf("%s: %s, WITH THE SOLUTION: not for students%n", out, size(zip.length));
       return ExitStatus.PASSED;
@@ -86,33 +86,34 @@ public final class BundleCommand extends ZipCommand {
     List<String> warnings = new ArrayList<>();
     try (Progress progress = progress()) {
       progress.now("fetching JavaFX for all systems");
-      Path toolkit = toolkit();
+      Path toolkit = fetchJavaFx();
       progress.now("comparing every file with the staff's files");
       Map<String, byte[]> pages = new TreeMap<>(StudentsCourse.files(root()));
       pages.putAll(galleries(warnings));
-      ExcludedLabFiles untaught = StudentsCourse.untaught(root()).withTests(leftOutTests(pages));
+      ExcludedLabFiles untaught =
+          StudentsCourse.untaughtLabFiles(root()).withTests(leftOutTests(pages));
       bundle = Bundle.of(root(), pages, untaught, surroundings().classPath(), toolkit);
       if (bundle.problems().isEmpty()) {
         progress.now("running a test in the bundle");
-        lesson = BundleSmokeCheck.play(bundle, root());
-        CourseFile course = CourseFile.in(root());
+        lesson = BundleSmokeCheck.run(bundle, root());
+        CourseFile course = CourseFile.ofProject(root());
         warnings.addAll(LabPrerequisites.of(course.labs(), root()).warnings());
-        Stream.concat(course.rubric().stream(), course.rubrics().values().stream())
-            .flatMap(rubric -> rubric.late().unclear().stream())
+        Stream.concat(course.rubric().stream(), course.labRubrics().values().stream())
+            .flatMap(rubric -> rubric.late().ambiguities().stream())
             .distinct()
             .sorted()
             .forEach(warnings::add);
         warnings.addAll(RestartRequirement.warnings(course, root()));
       }
     } catch (SolutionException | UserError e) {
-      tell("not written: " + e.getMessage());
+      printNotice("not written: " + e.getMessage());
       return ExitStatus.FAILED;
     }
     if (!bundle.problems().isEmpty()) {
       tell(bundle.problems());
       return ExitStatus.FAILED;
     }
-    warnings.forEach(warning -> tell("warning: " + warning));
+    warnings.forEach(warning -> printNotice("warning: " + warning));
     warn(
         "left out, because git doesn't track it; \"git add\" what students need",
         bundle.untracked());
@@ -124,7 +125,7 @@ public final class BundleCommand extends ZipCommand {
     byte[] zip = bundle.zip();
     ZipFile.write(file, zip, force);
     out().printf("%s: %d files, %s%n", out, bundle.files().size(), size(zip.length));
-    BundledCourse.in(root()).summary().forEach(out()::println);
+    BundledCourse.ofProject(root()).summary().forEach(out()::println);
     out().println("folder    " + bundle.folder());
     out().println("sha256    " + ZipFile.sha256(zip));
     printWrapped("left out  " + leftOut(bundle));
@@ -144,11 +145,11 @@ public final class BundleCommand extends ZipCommand {
   private Map<String, byte[]> galleries(List<String> warnings) throws IOException {
     Map<String, byte[]> files = new TreeMap<>();
     for (GalleryRecorder recorder : ServiceLoader.load(GalleryRecorder.class)) {
-      for (Assignment one : CourseFile.in(root()).labs()) {
+      for (Assignment one : CourseFile.ofProject(root()).labs()) {
         if (one.lab() != null) {
           String folder = Labs.FOLDER + "/" + one.name() + "/gallery/";
           recorder
-              .onBase(one.lab(), root(), warnings::add)
+              .recordOnBase(one.lab(), root(), warnings::add)
               .forEach((name, content) -> files.put(folder + name, content));
         }
       }
@@ -166,7 +167,7 @@ public final class BundleCommand extends ZipCommand {
     try {
       CourseFile students = CourseFile.read(Files.write(file, json), root(), null);
       return Part.all().stream()
-          .filter(test -> students.taught(List.of(test)).isEmpty())
+          .filter(test -> students.includedTests(List.of(test)).isEmpty())
           .map(LessonMethod::id)
           .toList();
     } finally {
@@ -176,13 +177,13 @@ public final class BundleCommand extends ZipCommand {
 
   private void warn(String what, List<String> files) {
     if (!files.isEmpty()) {
-      tell("warning: " + what + ":");
+      printNotice("warning: " + what + ":");
       files.forEach(path -> err().println("  " + path));
     }
   }
 
   private void tell(List<Problem> problems) {
-    tell("not written, because it would contain staff material:");
+    printNotice("not written, because it would contain staff material:");
     problems.stream().limit(MOST_TOLD).forEach(problem -> err().println("  " + problem));
     if (problems.size() > MOST_TOLD) {
       err().println("  and " + (problems.size() - MOST_TOLD) + " more");

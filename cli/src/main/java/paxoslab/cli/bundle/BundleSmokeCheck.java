@@ -42,7 +42,7 @@ record BundleSmokeCheck(Path folder, Bundle bundle) {
    * @param root the staff's tree, which has the solution
    * @throws UserError if that fails
    */
-  static String play(Bundle bundle, Path root) throws IOException {
+  static String run(Bundle bundle, Path root) throws IOException {
     Path folder = Files.createTempDirectory("lab-bundle-");
     try {
       BundleSmokeCheck check = new BundleSmokeCheck(folder, bundle);
@@ -50,11 +50,11 @@ record BundleSmokeCheck(Path folder, Bundle bundle) {
       CourseFile course = check.loadCourse();
       // Prefer a test that the instructor wrote, because it is the likeliest to lack a file.
       Assignment testedLab =
-          course.own().isEmpty()
+          course.gradedOwnTests().isEmpty()
               ? course.labs().get(0)
-              : Assignment.of(CourseFile.labOf(course.own().get(0)), folder);
+              : Assignment.of(CourseFile.labOf(course.gradedOwnTests().get(0)), folder);
       String testId =
-          Stream.concat(course.own().stream(), course.taught(testedLab).stream())
+          Stream.concat(course.gradedOwnTests().stream(), course.includedTests(testedLab).stream())
               .findFirst()
               .map(LessonMethod::id)
               .orElseThrow(
@@ -89,7 +89,7 @@ record BundleSmokeCheck(Path folder, Bundle bundle) {
       String referencePackage = layer.packageName();
       String studentPackage =
           SolutionCompiler.STUDENT_PACKAGE
-              + (layer.kit().isPaxos() ? "" : "." + layer.kit().origin());
+              + (layer.kit().isPaxos() ? "" : "." + layer.kit().apiLab());
       Map<String, String> files = new TreeMap<>(layer.files());
       files.replaceAll((name, text) -> text.replace(referencePackage, studentPackage));
       FaultsCommand.write(destination.resolve(studentPackage.replace('.', '/')), files);
@@ -111,8 +111,8 @@ record BundleSmokeCheck(Path folder, Bundle bundle) {
    */
   private CourseFile loadCourse() throws IOException {
     try {
-      OwnLessons.of(folder);
-      return CourseFile.in(folder);
+      OwnLessons.load(folder);
+      return CourseFile.ofProject(folder);
     } catch (CourseException | SolutionException e) {
       List<String> missing =
           bundle.untracked().stream().filter(path -> path.startsWith(OwnLessons.SOURCES)).toList();
@@ -128,8 +128,8 @@ record BundleSmokeCheck(Path folder, Bundle bundle) {
   private void runTestCommand(List<String> options) throws IOException {
     // Paths are relative, because the code page may lack a character of the temporary folder.
     String classPath = String.join(File.pathSeparator, bundle.classPath());
-    List<String> command = new ArrayList<>(List.of(ClassArchive.java()));
-    command.addAll(WorkerCommands.JVM);
+    List<String> command = new ArrayList<>(List.of(ClassArchive.javaExecutable()));
+    command.addAll(WorkerCommands.JVM_OPTIONS);
     command.addAll(List.of("-Dlab.root=.", "-cp", classPath));
     command.addAll(List.of(RootCommand.MAIN_CLASS, "test"));
     options.forEach(option -> command.add(JvmArguments.encode(option)));

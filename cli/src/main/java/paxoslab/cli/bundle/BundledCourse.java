@@ -18,13 +18,13 @@ import paxoslab.store.Assignment;
  * course's website share these texts.
  */
 public record BundledCourse(CourseFile course, Path root) {
-  public static BundledCourse in(Path root) throws IOException {
-    return new BundledCourse(CourseFile.in(root), root);
+  public static BundledCourse ofProject(Path root) throws IOException {
+    return new BundledCourse(CourseFile.ofProject(root), root);
   }
 
   /** The titles of the protocols whose reference solution students get as classes. */
   public List<String> references() {
-    return Labs.handedOut(root.resolve(CourseFile.NAME), root).stream()
+    return Labs.handedOutProtocols(root.resolve(CourseFile.NAME), root).stream()
         .map(ConsensusProtocol::title)
         .toList();
   }
@@ -33,9 +33,9 @@ public record BundledCourse(CourseFile course, Path root) {
   public List<String> summary() {
     String labs = course.labs().stream().map(Assignment::name).collect(Collectors.joining(" "));
     String hint =
-        course.named().isEmpty() ? " (Paxos); \"labs\" in course.json chooses others" : "";
+        course.listedLabs().isEmpty() ? " (Paxos); \"labs\" in course.json chooses others" : "";
     List<String> lines = new ArrayList<>(List.of("labs      " + labs + hint));
-    List<String> prerequisites = LabPrerequisites.of(course.labs(), root).handedOut();
+    List<String> prerequisites = LabPrerequisites.of(course.labs(), root).ungradedLabs();
     if (!prerequisites.isEmpty()) {
       lines.add("ungraded  " + String.join(" ", prerequisites));
     }
@@ -48,25 +48,25 @@ public record BundledCourse(CourseFile course, Path root) {
   /** Sentences on the due dates of a lab or its stages, and on late work; none without a date. */
   public List<String> deadlines(String lab) {
     CourseRubric rubric =
-        course.rubrics().getOrDefault(lab, course.rubric().orElse(CourseRubric.SUITE));
+        course.labRubrics().getOrDefault(lab, course.rubric().orElse(CourseRubric.DEFAULT));
     List<LessonMethod> tests =
         course.labs().stream()
             .filter(assignment -> assignment.name().equals(lab))
-            .flatMap(assignment -> course.taught(assignment).stream())
+            .flatMap(assignment -> course.includedTests(assignment).stream())
             .toList();
     List<LessonMethod> visible = tests.stream().filter(test -> !course.hides(test)).toList();
     List<String> sentences = new ArrayList<>();
     for (CourseRubric.Stage stage : rubric.stages()) {
       // A lab inherits the course's stages, also those with only another lab's tests.
-      if (stage.due() != null && !rubric.at(stage.name()).taught(visible).isEmpty()) {
-        sentences.add("%s: due %s.".formatted(stage.name(), rubric.zone().text(stage.due())));
+      if (stage.due() != null && !rubric.forStage(stage.name()).selectTests(visible).isEmpty()) {
+        sentences.add("%s: due %s.".formatted(stage.name(), rubric.zone().format(stage.due())));
       }
     }
     if (rubric.due() != null && !tests.isEmpty()) {
-      sentences.add("Due %s.".formatted(rubric.zone().text(rubric.due())));
+      sentences.add("Due %s.".formatted(rubric.zone().format(rubric.due())));
     }
-    if (!sentences.isEmpty() && !rubric.late().inWords().isEmpty()) {
-      sentences.add(rubric.late().inWords());
+    if (!sentences.isEmpty() && !rubric.late().describe().isEmpty()) {
+      sentences.add(rubric.late().describe());
     }
     return sentences;
   }

@@ -88,7 +88,7 @@ final class CourseFileRedactor {
    * @throws UserError if the instructor's test is marked as hidden, but its source is elsewhere
    */
   private boolean isSourceWithheld(JsonObject entry) {
-    for (LessonMethod test : course.own()) {
+    for (LessonMethod test : course.gradedOwnTests()) {
       if (test.id().equals(textOrEmpty(entry, "id"))) {
         boolean isWithheld = test.method().getDeclaringClass().getName().startsWith("hidden.");
         if (!isWithheld && isHidden(entry)) {
@@ -108,6 +108,6 @@ final class CourseFileRedactor {
   }
 
   static String textOrEmpty(JsonObject object, String field) {
-    return object.has(field) ? JsonFile.stripped(object.get(field).getAsString()) : "";
+    return object.has(field) ? JsonFile.strip(object.get(field).getAsString()) : "";
   }
 }

@@ -79,7 +79,7 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
   String readme(String paxosReadme) {
     String[] parts = CODE_BLOCK.split(paxosReadme, 2);
     return README_TEMPLATE
-            .replace("{test}", CourseExamples.of(labs.get(0)).lesson())
+            .replace("{test}", CourseExamples.of(labs.get(0)).testId())
             .replace("{labs}", labList("[handout.md](handout.md)"))
             .replace("{title}", title)
         + parts[parts.length - 1];
@@ -135,7 +135,7 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
       sections.append(
           isPlaceholder ? paxosSections.getOrDefault(sectionNumber(section), section) : section);
     }
-    return overview(title, dates) + CourseExamples.of(labs.get(0)).in(sections.toString());
+    return overview(title, dates) + CourseExamples.of(labs.get(0)).rewrite(sections.toString());
   }
 
   private static String heading(String section) {
@@ -174,7 +174,7 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
    * Lists the prerequisite labs that students must write although the course doesn't grade them.
    */
   private String prerequisiteList() {
-    List<String> names = LabPrerequisites.of(labs, root).handedOut();
+    List<String> names = LabPrerequisites.of(labs, root).ungradedLabs();
     String items =
         LabContents.all(root).stream()
             .filter(lab -> names.contains(lab.name()))
@@ -198,8 +198,8 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
    */
   private String referenceNote(Assignment assignment) {
     InstalledLab lab = assignment.lab();
-    String protocol = ConsensusProtocol.below(lab).title();
-    return Labs.runsOnStaffs(lab, root.resolve(CourseFile.NAME))
+    String protocol = ConsensusProtocol.baseOf(lab).title();
+    return Labs.runsOnReferenceBase(lab, root.resolve(CourseFile.NAME))
         ? ".\n   You write no %s: where the handout speaks of yours, the tests use the reference"
             .formatted(protocol)
         : "";
@@ -208,7 +208,7 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
   private static String labItem(InstalledLab lab) {
     List<String> classes =
         lab.kit().roles().stream().map(role -> '`' + role.simpleName() + '`').toList();
-    boolean continuesEarlierLab = !lab.origin().equals(lab.folder());
+    boolean continuesEarlierLab = !lab.originFolder().equals(lab.folder());
     return """
     **%s.** Read [its handout](%s/%s/handout.md), %s %s in
        `lab-skeleton/src/main/java/paxoslab/student/%s`, grade them with
@@ -219,8 +219,8 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
             Labs.FOLDER,
             lab.name(),
             continuesEarlierLab ? "extend" : "write",
-            Names.listed(classes),
-            lab.kit().origin(),
+            Names.joinWithAnd(classes),
+            lab.kit().apiLab(),
             lab.name(),
             lab.name());
   }

@@ -49,7 +49,7 @@ public final class ExampleLesson {
    * Returns the test's source, with as many servers as the lab's last test that declares a number.
    * It is empty if no test does, or if no client operation takes only strings and integers.
    */
-  public static Optional<String> of(InstalledLab lab, List<LessonMethod> tests) {
+  public static Optional<String> generate(InstalledLab lab, List<LessonMethod> tests) {
     Optional<Method> operation =
         Stream.of(lab.client().getMethods())
             .filter(
@@ -68,7 +68,7 @@ public final class ExampleLesson {
     }
     int serverCount = servers.get();
     List<String> nodesExceptFirstClient =
-        new ArrayList<>(lab.kit().names(lab.kit().nodes(serverCount)));
+        new ArrayList<>(lab.kit().serverNames(lab.kit().nodeCount(serverCount)));
     nodesExceptFirstClient.add(NodeList.store(1, 2).clients().get(1));
     return Optional.of(
         TEMPLATE.formatted(

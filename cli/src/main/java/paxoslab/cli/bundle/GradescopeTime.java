@@ -28,7 +28,7 @@ final class GradescopeTime {
   }
 
   /** Says how to set the timeout for a limit. */
-  static String setting(int limit) {
+  static String describeSetting(int limit) {
     return timeout(limit) > MAX_TIMEOUT_SECONDS
         ? "%d s, which Gradescope's longest timeout cuts off; use --time-limit %d or less"
             .formatted(limit, MAX_TIMEOUT_SECONDS - RESERVE_SECONDS)
@@ -41,7 +41,7 @@ final class GradescopeTime {
    * @param referenceSeconds the time for grading the reference once
    * @param gradings how often a submission may be graded
    */
-  static long needed(long referenceSeconds, int gradings) {
+  static long neededLimit(long referenceSeconds, int gradings) {
     return referenceSeconds * gradings * SAFETY_FACTOR;
   }
 

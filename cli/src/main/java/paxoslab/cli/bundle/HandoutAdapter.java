@@ -63,7 +63,7 @@ record HandoutAdapter(CourseFile course, JsonObject json) {
 
   private String withoutOmittedTopics(String text) {
     Set<String> omitted = new HashSet<>(PAXOS_TOPICS);
-    course.taught(Assignment.of(Part.A)).forEach(test -> omitted.remove(test.topic()));
+    course.includedTests(Assignment.of(Part.A)).forEach(test -> omitted.remove(test.topic()));
     return TITLED_ITEM
         .matcher(text)
         .replaceAll(
@@ -110,7 +110,7 @@ record HandoutAdapter(CourseFile course, JsonObject json) {
       for (JsonElement item : stages) {
         JsonObject stage = item.getAsJsonObject();
         String testIds =
-            JsonFile.words(textOrEmpty(stage, "lessons")).stream()
+            JsonFile.splitNames(textOrEmpty(stage, "lessons")).stream()
                 .filter(id -> !hiddenTestIds().contains(id.toUpperCase(Locale.ROOT)))
                 .collect(Collectors.joining(" "));
         if (!testIds.isEmpty()) {
@@ -128,7 +128,7 @@ record HandoutAdapter(CourseFile course, JsonObject json) {
         }
       }
     }
-    return text + " " + course.rubric().orElseThrow().late().inWords();
+    return text + " " + course.rubric().orElseThrow().late().describe();
   }
 
   private String dueClause(JsonObject settings) {
@@ -136,12 +136,12 @@ record HandoutAdapter(CourseFile course, JsonObject json) {
   }
 
   private String dueDate(JsonObject settings) {
-    return course.rubric().orElseThrow().zone().text(textOrEmpty(settings, "due"));
+    return course.rubric().orElseThrow().zone().format(textOrEmpty(settings, "due"));
   }
 
   private Set<String> hiddenTestIds() {
     return Stream.of(Part.values())
-        .flatMap(part -> course.taught(Assignment.of(part)).stream())
+        .flatMap(part -> course.includedTests(Assignment.of(part)).stream())
         .filter(course::hides)
         .map(LessonMethod::id)
         .collect(Collectors.toSet());
@@ -151,7 +151,7 @@ record HandoutAdapter(CourseFile course, JsonObject json) {
   private String tableRows(Part part) {
     Set<String> hiddenIds = hiddenTestIds();
     List<LessonMethod> visible =
-        course.taught(Assignment.of(part)).stream()
+        course.includedTests(Assignment.of(part)).stream()
             .filter(test -> !hiddenIds.contains(test.id()))
             .toList();
     Map<String, List<LessonMethod>> byTopic =

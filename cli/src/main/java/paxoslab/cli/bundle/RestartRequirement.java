@@ -22,8 +22,8 @@ public final class RestartRequirement {
   /** One warning for each lab with such tests, in a course without part D. */
   public static List<String> warnings(CourseFile course, Path root) {
     List<String> warnings = new ArrayList<>();
-    for (Assignment lab : LabPrerequisites.of(course.labs(), root).onDisk()) {
-      String ids = String.join(" ", idsOfTestsThatRestart(course.taught(lab), lab, root));
+    for (Assignment lab : LabPrerequisites.of(course.labs(), root).labsNeedingPartD()) {
+      String ids = String.join(" ", idsOfTestsThatRestart(course.includedTests(lab), lab, root));
       if (!ids.isEmpty()) {
         warnings.add(
             ("%s: %s restarts servers in %s, so students need the Paxos of part D without getting"

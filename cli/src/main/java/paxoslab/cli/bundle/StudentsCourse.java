@@ -76,7 +76,7 @@ public final class StudentsCourse {
     courseJson =
         JsonParser.parseString(Files.readString(root.resolve(CourseFile.NAME))).getAsJsonObject();
     adapter = new HandoutAdapter(course, courseJson);
-    prerequisites = LabPrerequisites.of(course.labs(), root).handedOut();
+    prerequisites = LabPrerequisites.of(course.labs(), root).ungradedLabs();
     otherLabs = course.labs().stream().map(Assignment::lab).filter(Objects::nonNull).toList();
   }
 
@@ -84,10 +84,11 @@ public final class StudentsCourse {
    * Returns the files to omit from the bundle: those of the labs that the course neither teaches
    * nor builds on.
    */
-  public static ExcludedLabFiles untaught(Path root) throws IOException {
-    List<LabContents> taught = TaughtLabs.in(root);
+  public static ExcludedLabFiles untaughtLabFiles(Path root) throws IOException {
+    List<LabContents> taught = TaughtLabs.listedOrAll(root);
     List<String> needed =
-        new ArrayList<>(LabPrerequisites.of(CourseFile.in(root).labs(), root).handedOut());
+        new ArrayList<>(
+            LabPrerequisites.of(CourseFile.ofProject(root).labs(), root).ungradedLabs());
     // Parts B and D always need the files of part A, whose package and invariants they share.
     taught.forEach(lab -> needed.addAll(lab.needs()));
     return new ExcludedLabFiles(
@@ -99,7 +100,7 @@ public final class StudentsCourse {
 
   /** Returns the generated files by path, or none if the project has no {@code course.json}. */
   public static Map<String, byte[]> files(Path root) throws IOException {
-    CourseFile course = CourseFile.in(root);
+    CourseFile course = CourseFile.ofProject(root);
     return course.rubric().isEmpty() ? Map.of() : new StudentsCourse(root, course).generate();
   }
 
@@ -130,20 +131,22 @@ public final class StudentsCourse {
 
   /** Adds a jar for each consensus protocol whose reference solution the course hands out. */
   private void addReferenceSolutions() throws IOException {
-    for (ConsensusProtocol protocol : Labs.handedOut(root.resolve(CourseFile.NAME), root)) {
+    for (ConsensusProtocol protocol :
+        Labs.handedOutProtocols(root.resolve(CourseFile.NAME), root)) {
       if (protocol.isPaxos()) {
-        boolean needsCrashRecovery = otherLabs.stream().anyMatch(lab -> !lab.durable().isEmpty());
+        boolean needsCrashRecovery =
+            otherLabs.stream().anyMatch(lab -> !lab.durableServers().isEmpty());
         files.put(
-            ReferencePeers.PATH,
-            ZipFile.ofClasses(ReferencePeers.classes(root, needsCrashRecovery)));
+            ReferencePeers.PAXOS_JAR,
+            ZipFile.ofClasses(ReferencePeers.compilePaxos(root, needsCrashRecovery)));
       } else {
         InstalledLab base = Labs.find(protocol.name(), root);
         files.put(
             ReferencePeers.jar(base.kit()),
             ZipFile.ofClasses(
-                ReferencePeers.classes(base.asCarrier(InstalledLab.REFERENCE, root))));
+                ReferencePeers.compileLab(base.sourcesAsBase(InstalledLab.REFERENCE, root))));
         // Running on this base also requires its messages and invariants.
-        StudentLabs.rules(base, root).forEach(files::putIfAbsent);
+        StudentLabs.filesForDependentLabs(base, root).forEach(files::putIfAbsent);
       }
     }
   }
@@ -151,22 +154,22 @@ public final class StudentsCourse {
   /** Makes the example test and the launch configurations use the course's first lab. */
   private void replacePaxosExamples() throws IOException {
     Assignment firstLab = course.labs().get(0);
-    ExampleLesson.of(otherLabs.get(0), firstLab.lessons())
+    ExampleLesson.generate(otherLabs.get(0), firstLab.lessons())
         .ifPresent(source -> putText(ExampleLesson.FILE, source));
     CourseExamples examples = CourseExamples.of(firstLab);
     for (String path : LAUNCH_CONFIGURATIONS) {
       Path file = root.resolve(path);
       if (Files.isRegularFile(file)) {
-        putText(path, examples.in(FileTexts.read(file)));
+        putText(path, examples.rewrite(FileTexts.read(file)));
       }
     }
   }
 
   private void addPartPages() throws IOException {
-    ExcludedLabFiles excluded = untaught(root);
+    ExcludedLabFiles excluded = untaughtLabFiles(root);
     for (String page : List.of(PART_B_PAGE, PART_D_PAGE)) {
       Path file = root.resolve(page);
-      if (Files.isRegularFile(file) && !excluded.has(page)) {
+      if (Files.isRegularFile(file) && !excluded.excludes(page)) {
         putText(page, adapter.adapt(FileTexts.read(file)));
       }
     }
@@ -181,12 +184,12 @@ public final class StudentsCourse {
       String page =
           lab.lab() == null ? PART_B_PAGE : Labs.FOLDER + "/" + lab.name() + "/" + HANDOUT;
       GradedBase.of(lab, course, root)
-          .ifPresent(base -> insertBelowHeading(page, base.sentence(lab)));
+          .ifPresent(base -> insertBelowHeading(page, base.describe(lab)));
     }
   }
 
   private void addDeadlines() throws IOException {
-    for (LabContents lab : TaughtLabs.in(root)) {
+    for (LabContents lab : TaughtLabs.listedOrAll(root)) {
       String dates = String.join(" ", new BundledCourse(course, root).deadlines(lab.name()));
       if (!dates.isEmpty()) {
         insertBelowHeading(lab.handout(), dates);

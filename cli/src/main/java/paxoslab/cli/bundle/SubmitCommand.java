@@ -84,17 +84,19 @@ public final class SubmitCommand extends ZipCommand {
 
   @Override
   public Integer call() throws IOException {
-    CourseFile course = CourseFile.in(root());
-    boolean paxos = TaughtLabs.shows(Part.A, root()) || TaughtLabs.shows(Part.B, root());
+    CourseFile course = CourseFile.ofProject(root());
+    boolean paxos = TaughtLabs.isVisible(Part.A, root()) || TaughtLabs.isVisible(Part.B, root());
     Parts part = paxos ? parts() : null;
     // In a course with other labs, the part also says that Paxos is to be packed.
-    if (part != null && !test && !course.hasOtherLabs()) {
+    if (part != null && !test && !course.hasSeparateSubmissions()) {
       throw new UserError("--part selects the tests that --test runs; add --test");
     }
     Assignment asked =
         part != null
             ? Assignment.of(Part.A)
-            : lab == null && course.hasOtherLabs() ? begun(course) : course.asked(lab, root());
+            : lab == null && course.hasSeparateSubmissions()
+                ? begun(course)
+                : course.resolveLab(lab, root());
     Assignment other = asked.part() == null ? asked : null;
     // The lab may replace a file that it wrote there itself.
     boolean replace = force || out == null;
@@ -102,16 +104,18 @@ public final class SubmitCommand extends ZipCommand {
     SubmissionArchive submission =
         other == null ? SubmissionArchive.of("", solution, root()) : archive(other, course);
     boolean ownPeer =
-        other != null || TaughtLabs.shows(Part.A, root()) || TaughtLabs.shows(Part.D, root());
+        other != null
+            || TaughtLabs.isVisible(Part.A, root())
+            || TaughtLabs.isVisible(Part.D, root());
     if (submission.untouched() && ownPeer) {
       String stub = other == null ? "PaxosPeer.java" : "the solution";
-      tell("warning: " + stub + " is still the stub, so it earns nothing");
+      printNotice("warning: " + stub + " is still the stub, so it earns nothing");
     }
     submission
         .storeLacks()
         .ifPresent(
             lacking ->
-                tell(
+                printNotice(
                     "warning: %s is missing or still the stub, so part B earns nothing"
                         .formatted(lacking)));
     if (test && other != null) {
@@ -121,24 +125,24 @@ public final class SubmitCommand extends ZipCommand {
           part != null ? part : ownPeer && submission.storeUntouched() ? Parts.A : Parts.AB;
       boolean withD =
           part == null
-              && course.named().contains(Assignment.of(Part.D))
-              && course.begun(solution, root()).contains(Assignment.of(Part.D));
+              && course.listedLabs().contains(Assignment.of(Part.D))
+              && course.begunLabs(solution, root()).contains(Assignment.of(Part.D));
       for (Part each : Part.values()) {
         boolean wanted = graded.name().contains(each.name()) || (withD && each == Part.D);
-        if (wanted && TaughtLabs.shows(each, root())) {
+        if (wanted && TaughtLabs.isVisible(each, root())) {
           printPoints(submission.solution(), Assignment.of(each), course);
         }
       }
     }
     ZipFile.write(file, submission.zip(), replace);
-    out().println(again(solution).name(file) + ": " + size(submission.zip().length));
+    out().println(rerunCommands(solution).name(file) + ": " + size(submission.zip().length));
     submission.files().forEach((name, size) -> out().println("  in   " + name + ", " + size(size)));
     submission
         .leftOut()
         .forEach(left -> out().println((left.counts() ? "  note " : "  out  ") + left));
     Assignment onBase = other != null ? other : Assignment.of(Part.B);
-    if (other != null || (!submission.storeUntouched() && TaughtLabs.shows(Part.B, root()))) {
-      GradedBase.of(onBase, course, root()).ifPresent(base -> out().println(base.sentence(onBase)));
+    if (other != null || (!submission.storeUntouched() && TaughtLabs.isVisible(Part.B, root()))) {
+      GradedBase.of(onBase, course, root()).ifPresent(base -> out().println(base.describe(onBase)));
     }
     out().println("sha256 " + ZipFile.sha256(submission.zip()));
     return ExitStatus.PASSED;
@@ -154,7 +158,7 @@ public final class SubmitCommand extends ZipCommand {
         throw e;
       }
       SubmissionArchive alone = SubmissionArchive.withoutBase(lab.lab(), solution, root());
-      tell(
+      printNotice(
           "warning: your %s is left out, because it can't be used: %s"
               .formatted(base.protocol(), e.getMessage()));
       hasOwnBase = false;
@@ -167,7 +171,7 @@ public final class SubmitCommand extends ZipCommand {
    * only the student knows which one is due.
    */
   private Assignment begun(CourseFile course) {
-    List<Assignment> begun = course.begun(solution, root());
+    List<Assignment> begun = course.begunLabs(solution, root());
     // All parts of Paxos go into one zip.
     List<Assignment> zips =
         begun.stream()
@@ -187,7 +191,7 @@ public final class SubmitCommand extends ZipCommand {
   private static String fileName(Assignment packed, CourseFile course) {
     Assignment first = course.labs().get(0);
     boolean ofPaxos = packed.part() != null && first.part() != null;
-    boolean isOnly = course.named().size() < 2;
+    boolean isOnly = course.listedLabs().size() < 2;
     return isOnly || ofPaxos || packed.name().equals(first.name())
         ? USUAL
         : USUAL.replace(".zip", "-" + packed.name() + ".zip");
@@ -206,7 +210,7 @@ public final class SubmitCommand extends ZipCommand {
   /** Grades as the course does: its tests and points, on each base that may count. */
   private void printPoints(Solution submission, Assignment graded, CourseFile course) {
     String name = (graded.part() == null ? "Lab " : "Part ") + graded.name();
-    List<LessonMethod> lessons = course.taught(graded);
+    List<LessonMethod> lessons = course.includedTests(graded);
     GradedBase base =
         GradedBase.of(graded, course, root())
             .filter(one -> one.base() != Base.OWN && one.isTaught())
@@ -216,7 +220,7 @@ public final class SubmitCommand extends ZipCommand {
       return;
     }
     if (base.isHandedOut()) {
-      Solution reference = Assignment.peers(InstalledLab.REFERENCE, graded.lab(), root());
+      Solution reference = Assignment.compilePeers(InstalledLab.REFERENCE, graded.lab(), root());
       Solution alone =
           graded.lab() == null
               ? submission
@@ -234,7 +238,8 @@ public final class SubmitCommand extends ZipCommand {
     try (Progress progress = progress()) {
       Grading grading = new Grader(submission, RunOptions.defaults()).score(lessons, progress);
       total =
-          new Report(palette(), again(solution), lesson -> Optional.empty()).total(name, grading);
+          new Report(palette(), rerunCommands(solution), lesson -> Optional.empty())
+              .total(name, grading);
     }
     out().println(total.strip());
   }

@@ -75,8 +75,8 @@ public final class UpdateCommand extends LabCommand {
     }
     TreeUpdate update =
         oldLabFolder != null
-            ? TreeUpdate.from(file(oldLabFolder), root)
-            : TreeUpdate.to(Optional.ofNullable(bundle).map(this::file), root);
+            ? TreeUpdate.planCopyFrom(file(oldLabFolder), root)
+            : TreeUpdate.planUpdate(Optional.ofNullable(bundle).map(this::file), root);
     if (update.isEmpty()) {
       out().println("Nothing to do: this lab is up to date with " + sourceName(update) + ".");
       listEditsLeftBehind(update);
@@ -96,7 +96,7 @@ public final class UpdateCommand extends LabCommand {
     listReplaced(update);
     list(
         "You had edited these files, so they are unchanged. The lab's new versions are\nin "
-            + TreeUpdate.NEW
+            + TreeUpdate.NEW_VERSIONS_FOLDER
             + ":",
         update.paths(Fate.EDIT_KEPT));
     listEditsLeftBehind(update);
@@ -136,7 +136,10 @@ public final class UpdateCommand extends LabCommand {
   }
 
   private static String sourceName(TreeUpdate update) {
-    return update.from().map(path -> String.valueOf(path.getFileName())).orElse("the last update");
+    return update
+        .source()
+        .map(path -> String.valueOf(path.getFileName()))
+        .orElse("the last update");
   }
 
   private void list(String title, Set<String> paths) {

@@ -163,7 +163,7 @@ public final class Build {
    * @return the folder of the jars
    * @throws IOException if that isn't possible; the message names the cause and the remedy
    */
-  public Path toolkit() throws IOException, InterruptedException {
+  public Path fetchJavaFx() throws IOException, InterruptedException {
     Path folder = outputFolder.resolve("javafx");
     try {
       if (!Files.isDirectory(folder)

@@ -41,14 +41,14 @@ public final class ClassArchive {
    * @param output the output folder
    * @param vmInfo the value of {@code java.vm.info}
    */
-  public static void deleteUnfit(Path output, String vmInfo) throws IOException {
+  public static void deleteIfUnusable(Path output, String vmInfo) throws IOException {
     if (!vmInfo.contains("sharing") && Files.isWritable(output)) {
       HeldFiles.delete(output.resolve(FILE));
     }
   }
 
   /** The JVM options with which another process uses the archive, if there is one. */
-  static List<String> options(Path output) {
+  static List<String> jvmOptions(Path output) {
     Path file = output.resolve(FILE);
     return Files.exists(file)
         ? List.of("-XX:SharedArchiveFile=" + file, "-Xlog:disable")
@@ -59,7 +59,7 @@ public final class ClassArchive {
    * If this JVM is writing a class list, starts a process that makes the archive after this JVM
    * exits.
    */
-  public static void makeAfterwards() {
+  public static void makeAfterExit() {
     String classList = System.getProperty(CLASS_LIST_PROPERTY);
     if (classList == null) {
       return;
@@ -68,7 +68,12 @@ public final class ClassArchive {
     try {
       // Detach it from the user's terminal, or "./lab test | less" would wait for it.
       new ProcessBuilder(
-              "nice", java(), "-cp", System.getProperty("java.class.path"), name, classList)
+              "nice",
+              javaExecutable(),
+              "-cp",
+              System.getProperty("java.class.path"),
+              name,
+              classList)
           .redirectOutput(Redirect.DISCARD)
           .redirectError(Redirect.DISCARD)
           .start();
@@ -78,7 +83,7 @@ public final class ClassArchive {
   }
 
   /** The path of this process's {@code java} executable. */
-  public static String java() {
+  public static String javaExecutable() {
     return Path.of(System.getProperty("java.home"), "bin", "java").toString();
   }
 
@@ -118,7 +123,7 @@ public final class ClassArchive {
     Path unfinished = archive.resolveSibling(FILE + ".new");
     Process java =
         new ProcessBuilder(
-                java(),
+                javaExecutable(),
                 "-XX:+UseSerialGC",
                 "-Xshare:dump",
                 "-XX:SharedClassListFile=" + classList,

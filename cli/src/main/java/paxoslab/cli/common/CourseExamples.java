@@ -10,10 +10,10 @@ import paxoslab.store.Assignment;
  * Rewrites example commands, which are written for Paxos or the lab {@code counter}, so that they
  * use a course's first lab.
  *
- * @param lesson the id of that lab's last test
+ * @param testId the id of that lab's last test
  * @param server the name of a server in that test
  */
-public record CourseExamples(String lab, String lesson, String server) {
+public record CourseExamples(String lab, String testId, String server) {
   private static final Pattern EXAMPLE_TEST_ID = Pattern.compile("(?i)\\b(?:[AB]\\d\\d|Z04)\\b");
 
   public static CourseExamples of(Assignment firstLab) {
@@ -23,15 +23,15 @@ public record CourseExamples(String lab, String lesson, String server) {
   }
 
   /** Returns the text with this course's test, server and lab in place of the default examples. */
-  public String in(String text) {
+  public String rewrite(String text) {
     return EXAMPLE_TEST_ID
         .matcher(text)
         .replaceAll(
             id ->
                 Character.isLowerCase(id.group().charAt(0))
-                    ? lesson.toLowerCase(Locale.ROOT)
-                    : lesson)
-        .replace("--only A\"", "--only " + lesson.charAt(0) + "\"")
+                    ? testId.toLowerCase(Locale.ROOT)
+                    : testId)
+        .replace("--only A\"", "--only " + testId.charAt(0) + "\"")
         .replace("--peer p0", "--peer " + server)
         .replace("--lab counter", "--lab " + lab);
   }

@@ -41,17 +41,17 @@ import paxoslab.store.Part;
  *
  * @param rubric the rubric of the whole course, or of the lab that the file was read for; empty if
  *     there is no course file
- * @param own the own tests that the file names
+ * @param gradedOwnTests the own tests that the file names
  * @param labs the course's labs, in order; all parts of Paxos unless the file lists labs
- * @param rubrics the rubric of each lab that the file lists, by the lab's name
+ * @param labRubrics the rubric of each lab that the file lists, by the lab's name
  * @param weights the points that a lab counts in the course's total, by the lab's name, if the file
  *     sets them
  */
 public record CourseFile(
     Optional<CourseRubric> rubric,
-    List<LessonMethod> own,
+    List<LessonMethod> gradedOwnTests,
     List<Assignment> labs,
-    Map<String, CourseRubric> rubrics,
+    Map<String, CourseRubric> labRubrics,
     Map<String, Integer> weights) {
   public static final String NAME = "course.json";
 
@@ -59,15 +59,15 @@ public record CourseFile(
       Stream.of(Part.values()).map(Assignment::of).toList();
 
   /** The default settings, without a course file. */
-  public static final CourseFile SUITE =
+  public static final CourseFile DEFAULT =
       new CourseFile(Optional.empty(), List.of(), PAXOS_PARTS, Map.of(), Map.of());
 
   /**
    * Reads the course file of the project in {@code root}, or returns the defaults if it has none.
    */
-  public static CourseFile in(Path root) throws IOException {
+  public static CourseFile ofProject(Path root) throws IOException {
     Path file = Labs.courseFile(root);
-    return Files.isRegularFile(file) ? read(file, root) : SUITE;
+    return Files.isRegularFile(file) ? read(file, root) : DEFAULT;
   }
 
   /** Reads a course file, with the rubric of the whole course. */
@@ -81,7 +81,7 @@ public record CourseFile(
    */
   public static CourseFile read(Path file, Path root, @Nullable Assignment gradedLab)
       throws IOException {
-    CourseLabs declared = CourseLabs.in(file);
+    CourseLabs declared = CourseLabs.read(file);
     List<Assignment> listedLabs = new ArrayList<>();
     Map<String, Integer> weights = new HashMap<>();
     declared
@@ -93,17 +93,17 @@ public record CourseFile(
               weight.ifPresent(points -> weights.put(lab.name(), points));
             });
     List<Assignment> labs = listedLabs.isEmpty() ? PAXOS_PARTS : List.copyOf(listedLabs);
-    List<LessonMethod> ownTests = loadOwnTests(declared.lessons(), labs, root, file);
+    List<LessonMethod> ownTests = loadOwnTests(declared.testIds(), labs, root, file);
 
     // Reading a rubric requires the course's tests, which a course without rubrics can already
     // list.
     CourseFile withoutRubrics = new CourseFile(Optional.empty(), ownTests, labs, Map.of(), weights);
-    List<LessonMethod> knownTests = withoutRubrics.all();
+    List<LessonMethod> knownTests = withoutRubrics.allTests();
     Map<String, CourseRubric> rubrics = new HashMap<>();
     for (Assignment lab : listedLabs) {
       rubrics.put(
           lab.name(),
-          CourseRubric.read(file, lab.name(), withoutRubrics.of(lab), knownTests, root));
+          CourseRubric.read(file, lab.name(), withoutRubrics.testsOf(lab), knownTests, root));
     }
     CourseRubric rubric;
     if (gradedLab == null) {
@@ -117,22 +117,22 @@ public record CourseFile(
   }
 
   /** Returns the labs that the file lists explicitly; empty if the course defaults to Paxos. */
-  public List<Assignment> named() {
-    return rubrics.isEmpty() ? List.of() : labs;
+  public List<Assignment> listedLabs() {
+    return labRubrics.isEmpty() ? List.of() : labs;
   }
 
   /**
    * Returns true if the course has several labs and not all are parts of Paxos, so that students
    * submit them separately.
    */
-  public boolean hasOtherLabs() {
+  public boolean hasSeparateSubmissions() {
     return labs.size() > 1 && labs.stream().anyMatch(lab -> lab.part() == null);
   }
 
   /** This course, reduced to one of its labs. */
-  public CourseFile only(Assignment lab) {
+  public CourseFile restrictedTo(Assignment lab) {
     requireLab(lab.name());
-    return new CourseFile(rubric, own, List.of(lab), rubrics, weights);
+    return new CourseFile(rubric, gradedOwnTests, List.of(lab), labRubrics, weights);
   }
 
   private void requireLab(String lab) {
@@ -145,8 +145,8 @@ public record CourseFile(
 
   private CourseRubric readRubricOfUnlistedLab(Path file, Assignment lab, Path root)
       throws IOException {
-    List<LessonMethod> labTests = of(lab);
-    List<LessonMethod> knownTests = Stream.concat(labTests.stream(), all().stream()).toList();
+    List<LessonMethod> labTests = testsOf(lab);
+    List<LessonMethod> knownTests = Stream.concat(labTests.stream(), allTests().stream()).toList();
     return CourseRubric.read(file, lab.name(), labTests, knownTests, root);
   }
 
@@ -166,7 +166,9 @@ public record CourseFile(
     if (unknownIds.isEmpty() && namedIds.stream().noneMatch(id -> OwnLessons.declares(id, root))) {
       return List.of();
     }
-    return OwnLessons.of(root, file).stream().filter(test -> namedIds.contains(test.id())).toList();
+    return OwnLessons.load(root, file).stream()
+        .filter(test -> namedIds.contains(test.id()))
+        .toList();
   }
 
   /**
@@ -175,23 +177,24 @@ public record CourseFile(
    * @throws UserError if the course lists its labs, and a student names one that is neither listed
    *     nor a prerequisite
    */
-  public Assignment asked(@Nullable String lab, Path root) {
+  public Assignment resolveLab(@Nullable String lab, Path root) {
     if (lab == null) {
       return labs.get(0);
     }
     // Only the staff's copy of the project has the reference solution's sources.
     boolean isStaff = SolutionFinder.hasDurable(root);
     if (!isStaff
-        && !named().isEmpty()
-        && LabPrerequisites.of(labs, root).handedOut().stream().noneMatch(lab::equalsIgnoreCase)) {
+        && !listedLabs().isEmpty()
+        && LabPrerequisites.of(labs, root).ungradedLabs().stream()
+            .noneMatch(lab::equalsIgnoreCase)) {
       requireLab(lab);
     }
     return Assignment.of(lab, root);
   }
 
   /** Returns the last listed lab that a solution has begun, or else the course's first lab. */
-  public Assignment latest(String solution, Path root) {
-    List<Assignment> begun = named().size() > 1 ? begun(solution, root) : List.of();
+  public Assignment latestBegunLab(String solution, Path root) {
+    List<Assignment> begun = listedLabs().size() > 1 ? begunLabs(solution, root) : List.of();
     return begun.isEmpty() ? labs.get(0) : begun.get(begun.size() - 1);
   }
 
@@ -202,7 +205,7 @@ public record CourseFile(
    * @param solution {@code skeleton} for the student's code in this project, or a directory or
    *     archive
    */
-  public List<Assignment> begun(String solution, Path root) {
+  public List<Assignment> begunLabs(String solution, Path root) {
     Path sources =
         solution.equals("skeleton")
             ? root.resolve(SolutionFinder.SKELETON_SOURCES)
@@ -213,21 +216,23 @@ public record CourseFile(
   }
 
   /** A lab's tests, followed by the course's own tests of that lab. */
-  public List<LessonMethod> of(Assignment lab) {
-    return OwnLessons.after(
-        lab.lessons(), own.stream().filter(ownTest -> labOf(ownTest).equals(lab.name())).toList());
+  public List<LessonMethod> testsOf(Assignment lab) {
+    return OwnLessons.merge(
+        lab.lessons(),
+        gradedOwnTests.stream().filter(ownTest -> labOf(ownTest).equals(lab.name())).toList());
   }
 
   /** The tests of Paxos, whether or not the course teaches it, and of the course's labs. */
-  public List<LessonMethod> all() {
+  public List<LessonMethod> allTests() {
     return Stream.concat(PAXOS_PARTS.stream(), labs.stream().filter(lab -> lab.part() == null))
-        .flatMap(lab -> of(lab).stream())
+        .flatMap(lab -> testsOf(lab).stream())
         .toList();
   }
 
   /** Returns true for a built-in test, and for an own test that the course file names. */
   public boolean grades(LessonMethod test) {
-    return !test.isOwn() || own.stream().anyMatch(ownTest -> ownTest.id().equals(test.id()));
+    return !test.isOwn()
+        || gradedOwnTests.stream().anyMatch(ownTest -> ownTest.id().equals(test.id()));
   }
 
   /**
@@ -235,9 +240,9 @@ public record CourseFile(
    *
    * @param lab null for Paxos, including all its parts
    */
-  public List<LessonMethod> ungraded(@Nullable InstalledLab lab, Path root) {
+  public List<LessonMethod> ungradedOwnTests(@Nullable InstalledLab lab, Path root) {
     List<LessonMethod> tests = new ArrayList<>();
-    for (LessonMethod test : OwnLessons.of(root)) {
+    for (LessonMethod test : OwnLessons.load(root)) {
       boolean belongs = lab == null ? test.lab() == null : labOf(test).equals(lab.name());
       if (belongs && !grades(test)) {
         tests.add(test);
@@ -247,26 +252,26 @@ public record CourseFile(
   }
 
   /** The tests of a lab that the course includes, with the course's settings. */
-  public List<LessonMethod> taught(Assignment lab) {
-    return taught(of(lab));
+  public List<LessonMethod> includedTests(Assignment lab) {
+    return includedTests(testsOf(lab));
   }
 
   /**
    * Drops the tests that the course leaves out, and applies the course's settings to the others.
    */
-  public List<LessonMethod> taught(List<LessonMethod> tests) {
-    return played(tests.stream().filter(this::includes).toList());
+  public List<LessonMethod> includedTests(List<LessonMethod> tests) {
+    return withCourseSettings(tests.stream().filter(this::includes).toList());
   }
 
   private boolean includes(LessonMethod test) {
     Optional<CourseRubric> testRubric = rubricFor(test);
-    return testRubric.isEmpty() || !testRubric.get().taught(List.of(test)).isEmpty();
+    return testRubric.isEmpty() || !testRubric.get().selectTests(List.of(test)).isEmpty();
   }
 
   /** Returns the given tests with the course's points, seeds and bounds. */
-  public List<LessonMethod> played(List<LessonMethod> tests) {
+  public List<LessonMethod> withCourseSettings(List<LessonMethod> tests) {
     // Only own tests can shift points between tests, so without them there is nothing to look up.
-    List<LessonMethod> courseTests = own.isEmpty() ? List.of() : all();
+    List<LessonMethod> courseTests = gradedOwnTests.isEmpty() ? List.of() : allTests();
     return tests.stream()
         .map(test -> withPointsFrom(courseTests, test))
         .map(test -> rubricFor(test).map(settings -> settings.forStudents(test)).orElse(test))
@@ -291,7 +296,7 @@ public record CourseFile(
 
   /** Returns the rubric of the test's lab, or else that of the whole course. */
   private Optional<CourseRubric> rubricFor(LessonMethod test) {
-    return Optional.ofNullable(rubrics.get(labOf(test))).or(() -> rubric);
+    return Optional.ofNullable(labRubrics.get(labOf(test))).or(() -> rubric);
   }
 
   /** The name of the lab or part that a test belongs to. */

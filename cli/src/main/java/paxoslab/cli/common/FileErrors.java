@@ -22,12 +22,12 @@ public final class FileErrors {
   private FileErrors() {}
 
   /** A {@link Runnable} that may throw {@link IOException}. */
-  public interface Work {
+  public interface IoAction {
     void run() throws IOException;
   }
 
   /** Runs I/O where no checked exception is allowed; the command line still reports a failure. */
-  public static void unchecked(Work action) {
+  public static void unchecked(IoAction action) {
     try {
       action.run();
     } catch (IOException e) {
@@ -35,7 +35,7 @@ public final class FileErrors {
     }
   }
 
-  public static String inWords(IOException e) {
+  public static String describe(IOException e) {
     String message = e.getMessage() == null ? e.toString() : e.getMessage();
     if (DISK_FULL.matcher(message).find()) {
       return "the disk is full; free some space, then try again";

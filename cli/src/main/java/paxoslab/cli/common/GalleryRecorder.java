@@ -18,6 +18,6 @@ public interface GalleryRecorder {
    * @param onFailure receives the reason why a run stays unchanged
    * @return the new traces, notes and diagrams by file name; the gallery itself doesn't change
    */
-  Map<String, byte[]> onBase(InstalledLab lab, Path root, Consumer<String> onFailure)
+  Map<String, byte[]> recordOnBase(InstalledLab lab, Path root, Consumer<String> onFailure)
       throws IOException;
 }

@@ -39,8 +39,8 @@ public record GradedBase(Base base, String protocol, boolean isHandedOut, boolea
       return Optional.empty();
     }
     InstalledLab installed = lab.lab();
-    boolean isHandedOut = course != null && Labs.handsOutStaffs(installed, course);
-    boolean isTaught = course == null || !Labs.runsOnStaffs(installed, course);
+    boolean isHandedOut = course != null && Labs.handsOutReferenceBase(installed, course);
+    boolean isTaught = course == null || !Labs.runsOnReferenceBase(installed, course);
     Base base = rubric.base();
     if (!isTaught) {
       base = Base.REFERENCE;
@@ -48,14 +48,15 @@ public record GradedBase(Base base, String protocol, boolean isHandedOut, boolea
       // Students who have the reference may have tested on either.
       base = isHandedOut ? Base.BETTER : Base.OWN;
     }
-    String protocol = ConsensusProtocol.below(installed).title();
+    String protocol = ConsensusProtocol.baseOf(installed).title();
     return Optional.of(new GradedBase(base, protocol, isHandedOut, isTaught));
   }
 
   /** As {@link #of(Assignment, CourseRubric, Path)}, for the project's own course. */
   public static Optional<GradedBase> of(Assignment lab, CourseFile course, Path root) {
-    CourseRubric courseRubric = course.rubric().orElse(CourseRubric.SUITE);
-    return of(lab, course.rubrics().getOrDefault(lab.name(), courseRubric), Labs.courseFile(root));
+    CourseRubric courseRubric = course.rubric().orElse(CourseRubric.DEFAULT);
+    return of(
+        lab, course.labRubrics().getOrDefault(lab.name(), courseRubric), Labs.courseFile(root));
   }
 
   /** True if students can choose between their own implementation and the reference. */
@@ -64,8 +65,8 @@ public record GradedBase(Base base, String protocol, boolean isHandedOut, boolea
   }
 
   /** Returns a sentence that tells students on which base the lab is graded. */
-  public String sentence(Assignment lab) {
+  public String describe(Assignment lab) {
     String name = (lab.part() == null ? "Lab " : "Part ") + lab.name();
-    return "%s is %s.".formatted(name, base.inWords(protocol));
+    return "%s is %s.".formatted(name, base.describe(protocol));
   }
 }

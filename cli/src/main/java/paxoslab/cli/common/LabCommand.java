@@ -17,7 +17,7 @@ import picocli.CommandLine.Spec;
  */
 public abstract class LabCommand implements Callable<Integer> {
   /** The help of the option {@code --hints}. */
-  protected static final String HINTS =
+  protected static final String HINTS_HELP =
       "How much a failure report reveals: none (only what went wrong), rule (also the violated rule and your line), steps (like rule, but each \"./lab why\" reveals more) or full (also the run and a question). Default: the course's setting, or full.";
 
   /** The width of reports in a pipe, which fits a typical terminal. */
@@ -25,12 +25,12 @@ public abstract class LabCommand implements Callable<Integer> {
 
   @Spec protected CommandSpec spec;
 
-  protected final RootCommand lab() {
+  protected final RootCommand rootCommand() {
     return (RootCommand) spec.root().userObject();
   }
 
   protected final Surroundings surroundings() {
-    return lab().surroundings();
+    return rootCommand().surroundings();
   }
 
   protected final Path root() {
@@ -63,7 +63,7 @@ public abstract class LabCommand implements Callable<Integer> {
   }
 
   /** Builds the commands that replay or show a run of this solution. */
-  protected final RunAgain again(String solution) {
+  protected final RunAgain rerunCommands(String solution) {
     return new RunAgain(root(), surroundings().directory(), solution);
   }
 
@@ -73,8 +73,8 @@ public abstract class LabCommand implements Callable<Integer> {
   }
 
   /** The folder with JavaFX for all systems, which a checkout fetches once. */
-  protected final Path toolkit() throws IOException, InterruptedException {
-    return new Build(root(), surroundings().environment(), System.err).toolkit();
+  protected final Path fetchJavaFx() throws IOException, InterruptedException {
+    return new Build(root(), surroundings().environment(), System.err).fetchJavaFx();
   }
 
   /** Prints a whole report, which a narrow terminal fits to its width. */
@@ -93,7 +93,7 @@ public abstract class LabCommand implements Callable<Integer> {
   }
 
   /** Prints a notice about this command, separately from its results. */
-  protected final void tell(Object line) {
+  protected final void printNotice(Object line) {
     surroundings().tell(spec.qualifiedName() + ": " + line);
   }
 }

@@ -147,7 +147,7 @@ public record LabContents(
   }
 
   /** The lab's recorded runs for lectures, in order. */
-  public List<Path> runs(Path root) {
+  public List<Path> galleryTraces(Path root) {
     List<Path> runs = new ArrayList<>();
     for (String prefix : gallery) {
       int fileNameStart = prefix.lastIndexOf('/') + 1;

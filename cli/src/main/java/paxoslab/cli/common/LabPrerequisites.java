@@ -23,7 +23,8 @@ public record LabPrerequisites(
     List<Assignment> labs, List<ConsensusProtocol> references, Path root) {
   /** The prerequisites of these labs in the project's course. */
   public static LabPrerequisites of(List<Assignment> labs, Path root) {
-    return new LabPrerequisites(labs, Labs.handedOut(root.resolve(CourseFile.NAME), root), root);
+    return new LabPrerequisites(
+        labs, Labs.handedOutProtocols(root.resolve(CourseFile.NAME), root), root);
   }
 
   /**
@@ -38,8 +39,8 @@ public record LabPrerequisites(
    * The names of the ungraded labs that students get: the {@link #missing()} ones, plus part D
    * (crash recovery) if a lab needs it.
    */
-  public List<String> handedOut() {
-    Stream<String> restarts = onDisk().isEmpty() ? Stream.of() : Stream.of(Part.D.name());
+  public List<String> ungradedLabs() {
+    Stream<String> restarts = labsNeedingPartD().isEmpty() ? Stream.of() : Stream.of(Part.D.name());
     return Stream.concat(missing().stream(), restarts).distinct().toList();
   }
 
@@ -47,14 +48,17 @@ public record LabPrerequisites(
    * The labs that need part D although the course lacks it, because their servers may restart and
    * run on the students' Paxos.
    */
-  public List<Assignment> onDisk() {
+  public List<Assignment> labsNeedingPartD() {
     if (references.contains(ConsensusProtocol.PAXOS)
         || labs.stream().anyMatch(lab -> lab.part() == Part.D)) {
       return List.of();
     }
     return labs.stream()
         .filter(
-            lab -> lab.lab() != null && lab.lab().below() == null && !lab.lab().durable().isEmpty())
+            lab ->
+                lab.lab() != null
+                    && lab.lab().baseLab() == null
+                    && !lab.lab().durableServers().isEmpty())
         .toList();
   }
 
@@ -67,7 +71,7 @@ public record LabPrerequisites(
         ConsensusProtocol base =
             missing.stream().anyMatch(LabPrerequisites::isPart)
                 ? ConsensusProtocol.PAXOS
-                : ConsensusProtocol.below(lab.lab());
+                : ConsensusProtocol.baseOf(lab.lab());
         String baseLab = base.isPaxos() ? Part.A.name() : base.name();
         String alternative =
             missing.contains(baseLab)
@@ -118,13 +122,13 @@ public record LabPrerequisites(
           .toList();
     }
     List<String> direct = new ArrayList<>();
-    ConsensusProtocol base = ConsensusProtocol.below(lab);
+    ConsensusProtocol base = ConsensusProtocol.baseOf(lab);
     if (lab.kit().needsPeers() && !references.contains(base)) {
       direct.add(base.isPaxos() ? Part.A.name() : base.name());
     }
     // A lab that continues an earlier one, its origin, extends the student's code of that lab.
-    if (!lab.kit().origin().equals(lab.name())) {
-      direct.add(lab.kit().origin());
+    if (!lab.kit().apiLab().equals(lab.name())) {
+      direct.add(lab.kit().apiLab());
     }
     direct.addAll(lab.declaration().needs());
     return direct;

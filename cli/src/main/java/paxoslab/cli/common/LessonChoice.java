@@ -47,12 +47,12 @@ public final class LessonChoice {
 
     List<LessonMethod> all = new ArrayList<>();
     for (Part part : Part.values()) {
-      if (TaughtLabs.shows(part, root)) {
+      if (TaughtLabs.isVisible(part, root)) {
         all.addAll(part.lessons());
       }
     }
     if (needsOwn(all, wanted, root)) {
-      all = OwnLessons.after(all, OwnLessons.of(root));
+      all = OwnLessons.merge(all, OwnLessons.load(root));
     }
     List<List<LessonMethod>> suites = new ArrayList<>(List.of(all));
     for (String lab : isMissing(all, wanted) ? labs(root) : labsBeforePaxos(root, wanted)) {
@@ -87,7 +87,7 @@ public final class LessonChoice {
   public static List<String> labs(Path root) {
     List<String> taught = TaughtLabs.names(root);
     return Labs.names(root).stream()
-        .filter(lab -> TaughtLabs.shows(lab, root))
+        .filter(lab -> TaughtLabs.isVisible(lab, root))
         .sorted(
             Comparator.comparing((String lab) -> !taught.contains(lab))
                 .thenComparing(LabContents::isBuiltIn))
@@ -131,8 +131,8 @@ public final class LessonChoice {
     if (needsOwn(all, wanted, root)) {
       String its = asked.lab() == null ? Part.A.name() : asked.name();
       all =
-          OwnLessons.after(
-              all, OwnLessons.of(root).stream().filter(own -> labOf(own).equals(its)).toList());
+          OwnLessons.merge(
+              all, OwnLessons.load(root).stream().filter(own -> labOf(own).equals(its)).toList());
     }
     for (String word : wanted) {
       for (String lab : isMissing(all, List.of(word)) ? labsAndParts(root) : List.<String>of()) {
@@ -153,7 +153,7 @@ public final class LessonChoice {
   private static List<String> labsAndParts(Path root) {
     List<String> names = new ArrayList<>(labs(root));
     for (Part part : Part.values()) {
-      if (TaughtLabs.shows(part, root)) {
+      if (TaughtLabs.isVisible(part, root)) {
         names.add(part.name());
       }
     }

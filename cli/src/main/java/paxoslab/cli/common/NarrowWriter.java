@@ -107,7 +107,7 @@ final class NarrowWriter extends Writer {
    * Wraps the first line of a notice with a hanging indent. Later lines may be code, so they stay
    * as they are.
    */
-  static String notice(String text, int maxWidth) {
+  static String wrapNotice(String text, int maxWidth) {
     String[] lines = text.split("\n", 2);
     lines[0] = String.join("\n", wrapAtSpaces(lines[0], /* indent= */ 2, maxWidth));
     return String.join("\n", lines);

@@ -10,7 +10,7 @@ public final class Numbers {
 
   /** Such as {@code 1 peer} or {@code 2,000 peers}. */
   public static String counted(long n, String what) {
-    return ScoredBug.counted(n, what);
+    return ScoredBug.formatCount(n, what);
   }
 
   /** A seed: a whole number, 0 or more. */

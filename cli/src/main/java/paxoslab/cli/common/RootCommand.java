@@ -27,12 +27,12 @@ public interface RootCommand {
 
   Surroundings surroundings();
 
-  WorkerCommands.Maker workers();
+  WorkerCommands.Factory workers();
 
-  ResultListener results();
+  ResultListener resultListener();
 
   /** True if there is such a command: some come from modules that may be missing. */
-  boolean has(String command);
+  boolean hasCommand(String command);
 
   /** Runs another command, and returns its exit status. */
   int run(String... args);

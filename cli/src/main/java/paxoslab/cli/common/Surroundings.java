@@ -77,7 +77,7 @@ public record Surroundings(
    */
   public void tell(String line) {
     int width = columns() < Integer.MAX_VALUE ? columns() : USUAL_COLUMNS;
-    err.println(errTerminal ? NarrowWriter.notice(line, width) : line);
+    err.println(errTerminal ? NarrowWriter.wrapNotice(line, width) : line);
   }
 
   /** Colours for {@code out}: on a terminal that has them, unless NO_COLOR is set. */
@@ -95,7 +95,7 @@ public record Surroundings(
   }
 
   public Path output() {
-    return OutputFolder.of(root);
+    return OutputFolder.locate(root);
   }
 
   /** A file that the user named. */

@@ -24,17 +24,17 @@ public final class TaughtLabs {
    * @param root the project's directory
    * @throws CourseException if that file is not a valid rubric
    */
-  public static List<LabContents> in(Path root) throws IOException {
-    List<LabContents> named = named(root);
+  public static List<LabContents> listedOrAll(Path root) throws IOException {
+    List<LabContents> named = listed(root);
     return named.isEmpty() ? LabContents.all(root) : named;
   }
 
   /** The labs that {@code course.json} names, in its order; empty if it names none. */
-  public static List<LabContents> named(Path root) throws IOException {
+  public static List<LabContents> listed(Path root) throws IOException {
     List<LabContents> all = LabContents.all(root);
     Path file = Labs.courseFile(root);
     Set<String> named =
-        Files.isRegularFile(file) ? CourseLabs.in(file).weights().keySet() : Set.of();
+        Files.isRegularFile(file) ? CourseLabs.read(file).weights().keySet() : Set.of();
     List<LabContents> taught = new ArrayList<>();
     for (String name : named) {
       all.stream()
@@ -44,19 +44,19 @@ public final class TaughtLabs {
     return taught;
   }
 
-  public static boolean shows(Part part, Path root) {
-    return shows(part.name(), root);
+  public static boolean isVisible(Part part, Path root) {
+    return isVisible(part.name(), root);
   }
 
   /** True if the user sees this lab: students only if their course teaches it, staff always. */
-  static boolean shows(String name, Path root) {
+  static boolean isVisible(String name, Path root) {
     return Files.exists(root.resolve("reference-solution")) || names(root).contains(name);
   }
 
   /** The names of the labs that the project's course teaches. */
   static List<String> names(Path root) {
     try {
-      return in(root).stream().map(LabContents::name).toList();
+      return listedOrAll(root).stream().map(LabContents::name).toList();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

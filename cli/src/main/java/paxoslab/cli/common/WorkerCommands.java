@@ -20,12 +20,12 @@ import paxoslab.trace.files.OutputFolder;
  */
 public final class WorkerCommands implements WorkerLauncher {
   /** Creates the launcher of workers; tests substitute their own. */
-  public interface Maker {
+  public interface Factory {
     WorkerLauncher make(Surroundings surroundings, WorkerHeaps memory, List<String> options)
         throws IOException;
   }
 
-  public static final List<String> JVM =
+  public static final List<String> JVM_OPTIONS =
       List.of(
           "-XX:+UseSerialGC",
           "-XX:TieredStopAtLevel=1",
@@ -44,7 +44,7 @@ public final class WorkerCommands implements WorkerLauncher {
    * any user can do. The command inherits the lock, so the kernel releases it when the command
    * ends.
    */
-  static final String PIN =
+  static final String PIN_SCRIPT =
       """
       folders=$1 processors=$2
       shift 2
@@ -88,10 +88,10 @@ public final class WorkerCommands implements WorkerLauncher {
       List<String> preferredOrder =
           new ArrayList<>(processors.stream().map(String::valueOf).toList());
       Collections.rotate(preferredOrder, -slot);
-      command.addAll(List.of("/bin/sh", "-c", PIN, "pin"));
+      command.addAll(List.of("/bin/sh", "-c", PIN_SCRIPT, "pin"));
       command.addAll(List.of(PROCESSOR_FOLDERS, String.join(" ", preferredOrder)));
     }
-    command.addAll(lab(surroundings, "-Xmx" + memory.workerMegabytes() + "m"));
+    command.addAll(javaCommand(surroundings, "-Xmx" + memory.workerMegabytes() + "m"));
     List<String> arguments = new ArrayList<>(List.of("grade-one", "--worker"));
     arguments.addAll(List.of("--out", out.toAbsolutePath().toString()));
     arguments.addAll(options);
@@ -101,14 +101,14 @@ public final class WorkerCommands implements WorkerLauncher {
   }
 
   /** The beginning of a command line that runs the program in the same way as this process. */
-  public static List<String> lab(Surroundings surroundings, String jvmOption) {
+  public static List<String> javaCommand(Surroundings surroundings, String jvmOption) {
     List<String> command = new ArrayList<>();
-    command.add(ClassArchive.java());
-    command.addAll(JVM);
-    command.addAll(ClassArchive.options(surroundings.output()));
+    command.add(ClassArchive.javaExecutable());
+    command.addAll(JVM_OPTIONS);
+    command.addAll(ClassArchive.jvmOptions(surroundings.output()));
     command.add(jvmOption);
-    command.add("-Dlab.root=" + PathArguments.of(surroundings.root()));
-    command.add("-D" + OutputFolder.PROPERTY + "=" + PathArguments.of(surroundings.output()));
+    command.add("-Dlab.root=" + PathArguments.format(surroundings.root()));
+    command.add("-D" + OutputFolder.PROPERTY + "=" + PathArguments.format(surroundings.output()));
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), RootCommand.MAIN_CLASS));
     return command;
   }

@@ -32,7 +32,7 @@ import paxoslab.report.CodeLines;
 import paxoslab.report.Grading;
 import paxoslab.report.Report;
 import paxoslab.report.TraceFolder;
-import paxoslab.runner.AnyOperations;
+import paxoslab.runner.ExplorationTests;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 import paxoslab.runner.LessonRunner;
@@ -86,11 +86,12 @@ import picocli.CommandLine.ParseResult;
       "3 no run could be checked to its end."
     })
 public final class ExploreCommand extends LabCommand {
-  private static final SearchBudget DEFAULT_BUDGET = new SearchBudget(5_000, SearchBudget.YEAR);
+  private static final ExploreBudget DEFAULT_BUDGET =
+      new ExploreBudget(5_000, ExploreBudget.NO_TIME_LIMIT);
 
   /** Adds a time limit, because the runs of a lab with many servers are slow. */
-  private static final SearchBudget DEFAULT_LAB_BUDGET =
-      new SearchBudget(5_000, Duration.ofSeconds(90));
+  private static final ExploreBudget DEFAULT_LAB_BUDGET =
+      new ExploreBudget(5_000, Duration.ofSeconds(90));
 
   /** The options that have no effect with {@code --merge}. */
   private static final String[] SEARCH_OPTIONS =
@@ -136,11 +137,11 @@ public final class ExploreCommand extends LabCommand {
   @Option(
       names = "--budget",
       paramLabel = "TIME|RUNS",
-      converter = SearchBudget.Reader.class,
+      converter = ExploreBudget.Reader.class,
       description =
           "A time or a number of runs, such as 30s, 2m or 20000; default: 5000 runs, with --lab"
               + " at most 90 s, or all with --exhaustive. Shrinking a failing run takes extra time.")
-  private @Nullable SearchBudget budget;
+  private @Nullable ExploreBudget budget;
 
   @Option(
       names = "--seed",
@@ -163,7 +164,7 @@ public final class ExploreCommand extends LabCommand {
 
   @Mixin private JobsOption jobs = new JobsOption();
 
-  @Option(names = "--hints", paramLabel = "LEVEL", description = LabCommand.HINTS)
+  @Option(names = "--hints", paramLabel = "LEVEL", description = LabCommand.HINTS_HELP)
   private @Nullable Hints hints;
 
   @Option(names = "--json", description = "Print the result as JSON.")
@@ -189,7 +190,8 @@ public final class ExploreCommand extends LabCommand {
     if (!filesToMerge.isEmpty()) {
       return mergeShards();
     }
-    Assignment assignment = lab == null ? defaultLab() : CourseFile.in(root()).asked(lab, root());
+    Assignment assignment =
+        lab == null ? defaultLab() : CourseFile.ofProject(root()).resolveLab(lab, root());
     if (assignment.lab() != null) {
       return searchLab(assignment, assignment.lab());
     } else if (assignment.part() != Part.A) {
@@ -229,9 +231,9 @@ public final class ExploreCommand extends LabCommand {
                   jobs.countOrAll());
       print(
           json
-              ? Json.text(text.result(shardData(text, seedShard, compiled)))
-              : text.report(palette(), again(solution), hintLevel(assignment)));
-      return text.status();
+              ? Json.text(text.toJsonResult(shardData(text, seedShard, compiled)))
+              : text.report(palette(), rerunCommands(solution), hintLevel(assignment)));
+      return text.exitStatus();
     }
   }
 
@@ -242,7 +244,8 @@ public final class ExploreCommand extends LabCommand {
     ParseResult parsed = spec.commandLine().getParseResult();
     List<String> given = Stream.of(options).filter(parsed::hasMatchedOption).toList();
     if (!given.isEmpty()) {
-      tell("warning: ignoring %s, which %s doesn't use".formatted(String.join(", ", given), mode));
+      printNotice(
+          "warning: ignoring %s, which %s doesn't use".formatted(String.join(", ", given), mode));
     }
   }
 
@@ -252,9 +255,9 @@ public final class ExploreCommand extends LabCommand {
    */
   private Hints hintLevel(Assignment assignment) throws IOException {
     try {
-      return hints == null ? CourseFile.in(root()).hints(assignment.lessons()) : hints;
+      return hints == null ? CourseFile.ofProject(root()).hints(assignment.lessons()) : hints;
     } catch (CourseException | SolutionException e) {
-      tell("warning: using the default hints: " + e.getMessage());
+      printNotice("warning: using the default hints: " + e.getMessage());
       return GradedSuite.hints();
     }
   }
@@ -263,9 +266,9 @@ public final class ExploreCommand extends LabCommand {
    * The default lab: Paxos or, in a course without it, the latest lab that the student has begun.
    */
   private Assignment defaultLab() throws IOException {
-    return TaughtLabs.shows(Part.A, root())
+    return TaughtLabs.isVisible(Part.A, root())
         ? Assignment.of(Part.A)
-        : CourseFile.in(root()).latest(solution, root());
+        : CourseFile.ofProject(root()).latestBegunLab(solution, root());
   }
 
   /**
@@ -286,9 +289,11 @@ public final class ExploreCommand extends LabCommand {
         Progress progress = progress()) {
       LessonRunner runner = new LessonRunner(compiled, pool);
       LessonMethod randomTest =
-          crashes ? randomTestWithCrashes(installed, runner) : AnyOperations.of(installed);
+          crashes
+              ? randomTestWithCrashes(installed, runner)
+              : ExplorationTests.withoutCrashes(installed);
       SeedSearch search = new SeedSearch(runner, randomTest);
-      SearchBudget limit = budget == null ? DEFAULT_LAB_BUDGET : budget;
+      ExploreBudget limit = budget == null ? DEFAULT_LAB_BUDGET : budget;
       Optional<LessonResult> failure =
           search.firstFailure(seed, limit.runs(), limit.hasTimeLeft(), jobCount, progress);
       progress.clear();
@@ -296,8 +301,10 @@ public final class ExploreCommand extends LabCommand {
         print(
             "no rule is violated in %,d runs\n%s%s\n"
                 .formatted(
-                    search.checked().runs(), search.checked().caveat(), search.reached().text()));
-        return search.checked().status();
+                    search.checkedRuns().runs(),
+                    search.checkedRuns().caveat(),
+                    search.statistics().text()));
+        return search.checkedRuns().status();
       }
       printLabFailure(assignment, compiled, failure.get());
       return ExitStatus.FAILED;
@@ -311,18 +318,19 @@ public final class ExploreCommand extends LabCommand {
     traces.put(failure, false);
     CodeLines code = new CodeLines(assignment.sources(solution, root()).quoted());
     Report report =
-        new Report(palette(), again(solution), traces::traceOf, hintLevel(assignment), code);
+        new Report(
+            palette(), rerunCommands(solution), traces::traceOf, hintLevel(assignment), code);
     print(report.text(new Grading(compiled.name(), compiled.sha256(), List.of(failure))));
   }
 
   private static LessonMethod randomTestWithCrashes(InstalledLab installed, LessonRunner runner) {
-    Set<String> restartedRoles = AnyOperations.crashing(installed, runner);
+    Set<String> restartedRoles = ExplorationTests.crashingServerKinds(installed, runner);
     if (restartedRoles.isEmpty()) {
       throw new UserError(
           ("--crashes affects only servers that the tests restart, and the tests of lab %s restarted none; see \"./lab test --lab %1$s\", or leave --crashes out")
               .formatted(installed.name()));
     }
-    return AnyOperations.withCrashes(installed.crashing(restartedRoles));
+    return ExplorationTests.withCrashes(installed.withCrashableServers(restartedRoles));
   }
 
   private int mergeShards() throws IOException {
@@ -333,12 +341,14 @@ public final class ExploreCommand extends LabCommand {
     if (json) {
       warnIfGiven("--json", "--hints");
     }
-    ExploreMerge merged = ExploreMerge.of(filesToMerge.stream().map(this::file).toList());
+    ExploreMerge merged = ExploreMerge.read(filesToMerge.stream().map(this::file).toList());
     print(
         json
             ? Json.text(merged.result())
             : merged.report(palette(), hintLevel(Assignment.of(Part.A))));
-    return merged.result().found() == null ? merged.checked().status() : ExitStatus.FAILED;
+    return merged.result().firstViolation() == null
+        ? merged.checkedRuns().status()
+        : ExitStatus.FAILED;
   }
 
   /** Returns the data that a later {@code --merge} needs, or null without {@code --shard}. */
@@ -353,7 +363,7 @@ public final class ExploreCommand extends LabCommand {
             LabVersion.build(),
             solution,
             compiled.sha256(),
-            ShardData.packed(text.coverage().acceptorStateHashes()));
+            ShardData.encodeHashes(text.coverage().acceptorStateHashes()));
   }
 
   /** Returns the size of a Paxos search: its numbers of peers, proposers and ballots. */

@@ -19,9 +19,9 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.UserError;
-import paxoslab.cli.explore.ExploreResult.Covered;
-import paxoslab.cli.explore.ExploreResult.FoundRun;
+import paxoslab.cli.explore.ExploreResult.CoverageCounts;
 import paxoslab.cli.explore.ExploreResult.ShardData;
+import paxoslab.cli.explore.ExploreResult.ViolatingRun;
 import paxoslab.diagnose.Hints;
 import paxoslab.report.Palette;
 import paxoslab.report.Shell;
@@ -51,14 +51,14 @@ record ExploreMerge(ExploreResult result, ShardData anyShard) {
 
     LongStream states() {
       try {
-        return LongStream.of(shard.hashes());
+        return LongStream.of(shard.decodeHashes());
       } catch (IllegalArgumentException e) {
         throw new UserError(file + ": the file is damaged; run that shard again");
       }
     }
   }
 
-  static ExploreMerge of(List<Path> files) throws IOException {
+  static ExploreMerge read(List<Path> files) throws IOException {
     SortedMap<Integer, ShardFile> shardFiles = new TreeMap<>();
     ShardFile first = ShardFile.read(files.get(0));
     for (Path file : files) {
@@ -81,17 +81,17 @@ record ExploreMerge(ExploreResult result, ShardData anyShard) {
   private static ExploreResult merge(SortedMap<Integer, ShardFile> shards) {
     Collection<ShardFile> shardFiles = shards.values();
     List<ExploreResult> results = shardFiles.stream().map(ShardFile::result).toList();
-    Covered coverage =
-        new Covered(
+    CoverageCounts coverage =
+        new CoverageCounts(
             results.stream().mapToLong(ExploreMerge::abandoned).sum(),
             results.stream().mapToLong(result -> requireNonNull(result.events())).sum(),
             (int) shardFiles.stream().flatMapToLong(ShardFile::states).distinct().count(),
             sum(results, ExploreResult::strategies),
             sum(results, ExploreResult::sometimes));
-    List<FoundRun> findings =
+    List<ViolatingRun> findings =
         results.stream()
-            .flatMap(result -> Stream.ofNullable(result.found()))
-            .sorted(Comparator.comparingLong(FoundRun::seed))
+            .flatMap(result -> Stream.ofNullable(result.firstViolation()))
+            .sorted(Comparator.comparingLong(ViolatingRun::seed))
             .toList();
     int shardCount = shardFiles.iterator().next().shard.of();
     List<String> missing =
@@ -117,12 +117,12 @@ record ExploreMerge(ExploreResult result, ShardData anyShard) {
     return Objects.requireNonNullElse(result.abandoned(), 0L);
   }
 
-  CheckedRuns checked() {
+  CheckedRuns checkedRuns() {
     return new CheckedRuns(result.runs(), abandoned(result));
   }
 
   String report(Palette palette, Hints hints) {
-    FoundRun first = result.found();
+    ViolatingRun first = result.firstViolation();
     List<String> missing = Objects.requireNonNullElse(result.missing(), List.of());
     StringBuilder out = new StringBuilder();
     out.append(
@@ -139,24 +139,24 @@ record ExploreMerge(ExploreResult result, ShardData anyShard) {
       out.append("missing: ").append(String.join(", ", missing)).append('\n');
     }
     if (first == null) {
-      out.append(checked().caveat());
+      out.append(checkedRuns().caveat());
     } else {
       out.append('\n');
-      for (FoundRun run : requireNonNull(result.findings())) {
+      for (ViolatingRun run : requireNonNull(result.findings())) {
         String where = run.where() == null ? "" : "  " + run.where();
         String description =
             hints == Hints.NONE
-                ? hints.permitted(run.rule(), run.text())
+                ? hints.redact(run.rule(), run.text())
                 : run.rule() + ": " + run.text() + where;
         out.append("  seed %-10d %s\n".formatted(run.seed(), description));
       }
       out.append("\n  Again           ").append(reproduceCommand(first)).append('\n');
     }
-    return out + ExploreText.tables(result);
+    return out + ExploreText.coverageTables(result);
   }
 
   /** Returns the command that runs only the failing seed, and so prints its full report. */
-  private String reproduceCommand(FoundRun first) {
+  private String reproduceCommand(ViolatingRun first) {
     String ballots = result.ballots() == 0 ? "" : " --ballots " + result.ballots();
     return "./lab explore --solution %s --peers %d --proposers %d%s --seed %d --budget 1"
         .formatted(

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.UserError;
-import paxoslab.explore.Exhaustive.Gap;
+import paxoslab.explore.ExhaustiveSearch.Gap;
 import paxoslab.explore.Scope;
 import paxoslab.report.ResultsFile;
 
@@ -38,7 +38,7 @@ import paxoslab.report.ResultsFile;
  * @param sometimes for a random search: the number of runs that reached each coverage goal ({@link
  *     RequiredCoverage})
  * @param seed the seed of the first run that violated a rule. The components from here to {@code
- *     trace} are those of its {@link FoundRun}
+ *     trace} are those of its {@link ViolatingRun}
  * @param findings for a merge: the violation that each shard found, sorted by seed
  * @param missing for a merge: the shards that were not supplied, such as "2/8"
  * @param shard for a shard: the data that a merge needs
@@ -61,7 +61,7 @@ record ExploreResult(
     @Nullable String where,
     @Nullable Integer steps,
     @Nullable String trace,
-    @Nullable List<FoundRun> findings,
+    @Nullable List<ViolatingRun> findings,
     @Nullable List<String> missing,
     @Nullable ShardData shard) {
 
@@ -74,7 +74,7 @@ record ExploreResult(
    * @param steps the number of message deliveries and application calls in the shrunk run
    * @param trace the file of the shrunk run
    */
-  record FoundRun(
+  record ViolatingRun(
       long seed, String rule, String text, @Nullable String where, int steps, String trace) {}
 
   /**
@@ -96,13 +96,13 @@ record ExploreResult(
       String solution,
       String solutionSha256,
       String states) {
-    static String packed(long[] hashes) {
+    static String encodeHashes(long[] hashes) {
       ByteBuffer bytes = ByteBuffer.allocate(hashes.length * Long.BYTES);
       bytes.asLongBuffer().put(hashes);
       return Base64.getEncoder().encodeToString(bytes.array());
     }
 
-    long[] hashes() {
+    long[] decodeHashes() {
       ByteBuffer bytes = ByteBuffer.wrap(Base64.getDecoder().decode(states));
       if (bytes.remaining() % Long.BYTES != 0) {
         throw new IllegalArgumentException("the states are cut off");
@@ -114,7 +114,7 @@ record ExploreResult(
   }
 
   /** Groups the components of {@link ExploreResult} that only a random search has. */
-  record Covered(
+  record CoverageCounts(
       long abandoned,
       long events,
       int acceptorStates,
@@ -125,11 +125,11 @@ record ExploreResult(
    * The result of random schedules; {@code violation} is the first run that violated a rule, if
    * any.
    */
-  static ExploreResult ofSome(
+  static ExploreResult ofRandomSearch(
       Scope scope,
       long runs,
-      Covered coverage,
-      @Nullable FoundRun violation,
+      CoverageCounts coverage,
+      @Nullable ViolatingRun violation,
       @Nullable ShardData shard) {
     return flatten(
         scope,
@@ -143,7 +143,8 @@ record ExploreResult(
   }
 
   /** The result of all schedules, or of those that the budget allowed. */
-  static ExploreResult ofAll(Scope scope, long runs, Set<Gap> gaps, @Nullable FoundRun violation) {
+  static ExploreResult ofExhaustiveSearch(
+      Scope scope, long runs, Set<Gap> gaps, @Nullable ViolatingRun violation) {
     return flatten(
         scope,
         runs,
@@ -157,8 +158,12 @@ record ExploreResult(
 
   /** The merged result of several shards; {@code missing} names those that weren't supplied. */
   static ExploreResult ofShards(
-      Scope scope, long runs, Covered coverage, List<FoundRun> findings, List<String> missing) {
-    FoundRun first = findings.isEmpty() ? null : findings.get(0);
+      Scope scope,
+      long runs,
+      CoverageCounts coverage,
+      List<ViolatingRun> findings,
+      List<String> missing) {
+    ViolatingRun first = findings.isEmpty() ? null : findings.get(0);
     return flatten(
         scope, runs, /* gaps= */ null, coverage, first, findings, missing, /* shard= */ null);
   }
@@ -171,9 +176,9 @@ record ExploreResult(
       Scope scope,
       long runs,
       @Nullable Set<Gap> gaps,
-      @Nullable Covered coverage,
-      @Nullable FoundRun violation,
-      List<FoundRun> findings,
+      @Nullable CoverageCounts coverage,
+      @Nullable ViolatingRun violation,
+      List<ViolatingRun> findings,
       List<String> missing,
       @Nullable ShardData shard) {
     return new ExploreResult(
@@ -204,10 +209,10 @@ record ExploreResult(
   }
 
   /** The first run that violated a rule, or null. */
-  @Nullable FoundRun found() {
+  @Nullable ViolatingRun firstViolation() {
     return seed == null || rule == null || text == null || steps == null || trace == null
         ? null
-        : new FoundRun(seed, rule, text, where, steps, trace);
+        : new ViolatingRun(seed, rule, text, where, steps, trace);
   }
 
   /** Reads the output of a shard. */

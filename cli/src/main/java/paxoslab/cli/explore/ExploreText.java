@@ -13,15 +13,15 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.UserError;
-import paxoslab.cli.explore.ExploreResult.Covered;
-import paxoslab.cli.explore.ExploreResult.FoundRun;
+import paxoslab.cli.explore.ExploreResult.CoverageCounts;
 import paxoslab.cli.explore.ExploreResult.ShardData;
+import paxoslab.cli.explore.ExploreResult.ViolatingRun;
 import paxoslab.diagnose.Explanation;
 import paxoslab.diagnose.Heading;
 import paxoslab.diagnose.Hints;
 import paxoslab.explore.Coverage;
-import paxoslab.explore.Exhaustive;
-import paxoslab.explore.Exhaustive.Gap;
+import paxoslab.explore.ExhaustiveSearch;
+import paxoslab.explore.ExhaustiveSearch.Gap;
 import paxoslab.explore.RequiredCoverage;
 import paxoslab.explore.RunResult;
 import paxoslab.explore.Scope;
@@ -50,7 +50,10 @@ import paxoslab.trace.TraceWriter;
  * @param failure the run that ended the search; null if no rule was violated
  */
 record ExploreText(
-    Scope scope, Coverage coverage, @Nullable Exhaustive exhaustive, @Nullable FailingRun failure) {
+    Scope scope,
+    Coverage coverage,
+    @Nullable ExhaustiveSearch exhaustive,
+    @Nullable FailingRun failure) {
   /** A run that violated a rule, its shrunk version, and the trace file of that version. */
   record FailingRun(RunResult original, ShrinkResult shrunk, Path file) {
     /** Writes the shrunk run to {@code explore-NAME.jsonl}. */
@@ -71,7 +74,7 @@ record ExploreText(
   }
 
   static ExploreText ofExhaustiveSearch(
-      Scope scope, Exhaustive search, @Nullable FailingRun failure) {
+      Scope scope, ExhaustiveSearch search, @Nullable FailingRun failure) {
     return new ExploreText(scope, new Coverage(), search, failure);
   }
 
@@ -90,7 +93,7 @@ record ExploreText(
       out.append(summary).append(palette.good("no rule was violated")).append('\n');
       out.append(caveats());
     } else {
-      String explanation = block(failure, rerunCommands, hints);
+      String explanation = explainFailure(failure, rerunCommands, hints);
       int headlineEnd = explanation.indexOf('\n');
       out.append('\n').append(palette.bad(explanation.substring(0, headlineEnd)));
       out.append(explanation.substring(headlineEnd)).append('\n');
@@ -98,7 +101,7 @@ record ExploreText(
       out.append(summary).append(palette.bad("the last one violated " + rule)).append('\n');
     }
     if (exhaustive == null) {
-      out.append(tables(result(/* shard= */ null)));
+      out.append(coverageTables(toJsonResult(/* shard= */ null)));
     }
     return out.toString();
   }
@@ -108,11 +111,11 @@ record ExploreText(
       return progress(coverage);
     }
     // The count of completed schedules excludes the failing run.
-    String count = counted(exhaustive.traces() + (failure == null ? 0 : 1), "schedule");
+    String count = counted(exhaustive.completedSchedules() + (failure == null ? 0 : 1), "schedule");
     return exhaustive.isComplete() ? "all orders, complete: " + count : count;
   }
 
-  int status() {
+  int exitStatus() {
     if (failure != null) {
       return ExitStatus.FAILED;
     } else if (exhaustive == null) {
@@ -146,13 +149,13 @@ record ExploreText(
   }
 
   /** Tables of the number of runs that used each strategy, and that reached each coverage goal. */
-  static String tables(ExploreResult result) {
+  static String coverageTables(ExploreResult result) {
     Map<String, Integer> runsByGoal = new LinkedHashMap<>();
     requireNonNull(result.sometimes())
         .forEach((goal, runs) -> runsByGoal.put(describeGoal(goal), runs));
     // Only a search with crashes can reach the goal of a restart, so omit its row if the count is
     // 0.
-    runsByGoal.remove(RequiredCoverage.CAME_BACK.words(), 0);
+    runsByGoal.remove(RequiredCoverage.CAME_BACK.description(), 0);
     return "\n"
         + table("schedules", requireNonNull(result.strategies()))
         + table("sometimes", runsByGoal);
@@ -160,7 +163,7 @@ record ExploreText(
 
   private static String describeGoal(String goal) {
     try {
-      return RequiredCoverage.valueOf(goal).words();
+      return RequiredCoverage.valueOf(goal).description();
     } catch (IllegalArgumentException e) {
       throw new UserError(
           goal + " is unknown to this version; merge with the version that searched");
@@ -190,11 +193,11 @@ record ExploreText(
   }
 
   /** Explains the shrunk version of a failing run, with the commands that view and debug it. */
-  String block(FailingRun run, RunAgain rerunCommands, Hints hints) {
+  String explainFailure(FailingRun run, RunAgain rerunCommands, Hints hints) {
     Trace original = run.original().trace();
     Trace shrunk = run.shrunk().trace();
     Finding finding = run.finding();
-    long runNumber = exhaustive == null ? coverage.runs() : exhaustive.traces() + 1;
+    long runNumber = exhaustive == null ? coverage.runs() : exhaustive.completedSchedules() + 1;
     String runLabel =
         exhaustive == null
             ? "seed " + original.header().seed()
@@ -217,26 +220,27 @@ record ExploreText(
    * Returns the data that {@code --json} prints. {@code shard} is null unless the search was run
    * with {@code --shard}.
    */
-  ExploreResult result(@Nullable ShardData shard) {
-    FoundRun first = failure == null ? null : summarize(failure);
+  ExploreResult toJsonResult(@Nullable ShardData shard) {
+    ViolatingRun first = failure == null ? null : summarize(failure);
     if (exhaustive != null) {
-      return ExploreResult.ofAll(scope, exhaustive.traces(), exhaustive.gaps(), first);
+      return ExploreResult.ofExhaustiveSearch(
+          scope, exhaustive.completedSchedules(), exhaustive.gaps(), first);
     }
     Map<String, Integer> runsByGoal = new LinkedHashMap<>();
-    coverage.sometimes().forEach((goal, runs) -> runsByGoal.put(goal.name(), runs));
-    Covered covered =
-        new Covered(
+    coverage.runsBySituation().forEach((goal, runs) -> runsByGoal.put(goal.name(), runs));
+    CoverageCounts covered =
+        new CoverageCounts(
             coverage.abandoned(),
             coverage.events(),
             coverage.acceptorStates(),
-            coverage.strategies(),
+            coverage.runsByStrategy(),
             runsByGoal);
-    return ExploreResult.ofSome(scope, coverage.runs(), covered, first, shard);
+    return ExploreResult.ofRandomSearch(scope, coverage.runs(), covered, first, shard);
   }
 
-  private static FoundRun summarize(FailingRun failure) {
+  private static ViolatingRun summarize(FailingRun failure) {
     Finding finding = failure.finding();
-    return new FoundRun(
+    return new ViolatingRun(
         failure.original().trace().header().seed(),
         finding.rule(),
         finding.text(),

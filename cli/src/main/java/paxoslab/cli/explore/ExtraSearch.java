@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.Progress;
 import paxoslab.cli.explore.ExploreText.FailingRun;
 import paxoslab.diagnose.Hints;
+import paxoslab.explore.RandomSearch;
 import paxoslab.explore.RunResult;
-import paxoslab.explore.Schedules;
+import paxoslab.explore.ScheduleRunner;
 import paxoslab.explore.Scope;
-import paxoslab.explore.Search;
 import paxoslab.host.CarrierPool;
 import paxoslab.lab.InstalledLab;
 import paxoslab.report.Palette;
@@ -21,7 +21,7 @@ import paxoslab.report.Report;
 import paxoslab.report.RunAgain;
 import paxoslab.report.Screen;
 import paxoslab.report.TraceFolder;
-import paxoslab.runner.AnyOperations;
+import paxoslab.runner.ExplorationTests;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 import paxoslab.runner.LessonRunner;
@@ -36,7 +36,7 @@ import paxoslab.trace.Trace;
 public record ExtraSearch(
     Solution solution,
     Palette palette,
-    RunAgain again,
+    RunAgain rerunCommands,
     Hints hints,
     TraceFolder traces,
     Path output) {
@@ -48,13 +48,13 @@ public record ExtraSearch(
       "\nOne of the extra random runs violated a rule. That costs no points.\n\n";
 
   /** A condition that holds until the time budget, counted from now, is used up. */
-  public static BooleanSupplier forSomeSeconds() {
+  public static BooleanSupplier startTimeBudget() {
     long end = System.nanoTime() + TIME_BUDGET.toNanos();
     return () -> System.nanoTime() < end;
   }
 
   /** True if the test's lab has a random search; only the store of part B has none. */
-  public static boolean existFor(LessonMethod test) {
+  public static boolean isAvailableFor(LessonMethod test) {
     return test.lab() != null || Part.of(test) != Part.B;
   }
 
@@ -66,7 +66,7 @@ public record ExtraSearch(
    * @param shouldContinue checked before each run
    * @return a paragraph for the end of the report
    */
-  public String play(
+  public String run(
       LessonMethod test, Report report, BooleanSupplier shouldContinue, Progress progress)
       throws IOException {
     try (CarrierPool pool = new CarrierPool()) {
@@ -88,17 +88,17 @@ public record ExtraSearch(
       BooleanSupplier shouldContinue,
       Progress progress)
       throws IOException {
-    Set<String> restartedRoles = AnyOperations.crashing(lab, runner);
+    Set<String> restartedRoles = ExplorationTests.crashingServerKinds(lab, runner);
     LessonMethod randomTest =
         restartedRoles.isEmpty()
-            ? AnyOperations.of(lab)
-            : AnyOperations.withCrashes(lab.crashing(restartedRoles));
+            ? ExplorationTests.withoutCrashes(lab)
+            : ExplorationTests.withCrashes(lab.withCrashableServers(restartedRoles));
     SeedSearch search = new SeedSearch(runner, randomTest);
     Optional<LessonResult> failure =
         search.firstFailure(
             /* firstSeed= */ 1, Integer.MAX_VALUE, shouldContinue, /* jobs= */ 1, progress);
     if (failure.isEmpty()) {
-      return describePass(search.checked());
+      return describePass(search.checkedRuns());
     }
     traces.put(failure.get(), false);
     return describeViolation(report.failure(failure.get()), failure.get().told().orElseThrow());
@@ -107,8 +107,8 @@ public record ExtraSearch(
   private String searchPaxos(
       Scope scope, CarrierPool pool, BooleanSupplier shouldContinue, Progress progress)
       throws IOException {
-    Schedules schedules = new Schedules(solution, pool, scope);
-    Search search = new Search(schedules);
+    ScheduleRunner schedules = new ScheduleRunner(solution, pool, scope);
+    RandomSearch search = new RandomSearch(schedules);
     @Nullable RunResult failing =
         search
             .run(1, shouldContinue, coverage -> progress.now(() -> ExploreText.progress(coverage)))
@@ -118,15 +118,16 @@ public record ExtraSearch(
     }
     progress.found(failing.failure().orElseThrow());
     String name = String.valueOf(failing.trace().header().seed());
-    var shortest = schedules.shortest(failing);
+    var shortest = schedules.findShortest(failing);
     FailingRun failure = FailingRun.write(failing, shortest, output, name);
     return describeViolation(
-        ExploreText.ofRandomSearch(scope, search.coverage(), failure).block(failure, again, hints),
+        ExploreText.ofRandomSearch(scope, search.coverage(), failure)
+            .explainFailure(failure, rerunCommands, hints),
         shortest.trace());
   }
 
   private String describeViolation(String explanation, Trace run) {
-    return Screen.ending(
+    return Screen.keepFailureVisible(
         VIOLATION_NOTICE + explanation.strip() + "\n",
         Screen.brief(run.failure().orElseThrow(), hints),
         "");

@@ -10,11 +10,11 @@ import paxoslab.cli.common.Surroundings;
 import paxoslab.cli.explore.ExploreText.FailingRun;
 import paxoslab.course.grading.Shard;
 import paxoslab.explore.Coverage;
-import paxoslab.explore.Exhaustive;
+import paxoslab.explore.ExhaustiveSearch;
+import paxoslab.explore.RandomSearch;
 import paxoslab.explore.RunResult;
-import paxoslab.explore.Schedules;
+import paxoslab.explore.ScheduleRunner;
 import paxoslab.explore.Scope;
-import paxoslab.explore.Search;
 import paxoslab.explore.ShrinkResult;
 import paxoslab.host.CarrierPool;
 import paxoslab.solution.Solution;
@@ -33,12 +33,12 @@ record PaxosExploration(
    * Tries a random schedule for each of the shard's seeds. The seeds of the whole search begin at
    * {@code seed}.
    */
-  ExploreText searchRandomSchedules(SearchBudget budget, long seed, Shard shard, int jobs)
+  ExploreText searchRandomSchedules(ExploreBudget budget, long seed, Shard shard, int jobs)
       throws IOException {
-    Schedules schedules = new Schedules(solution, pool, scope);
-    Search search = new Search(schedules, jobs);
+    ScheduleRunner schedules = new ScheduleRunner(solution, pool, scope);
+    RandomSearch search = new RandomSearch(schedules, jobs);
     Coverage coverage = search.coverage();
-    BooleanSupplier shouldContinue = budget.of(coverage::runs, shard);
+    BooleanSupplier shouldContinue = budget.allowsAnotherRun(coverage::runs, shard);
     long firstSeed = seed + shard.index() - 1;
     int seedStride = shard.of();
     RunResult failing;
@@ -56,15 +56,17 @@ record PaxosExploration(
         failing == null
             ? null
             : shrinkAndSave(
-                failing, schedules::shortest, String.valueOf(failing.trace().header().seed()));
+                failing, schedules::findShortest, String.valueOf(failing.trace().header().seed()));
     return ExploreText.ofRandomSearch(scope, coverage, failure);
   }
 
   /** Tries every schedule. Without a budget, it runs to the end, however long that takes. */
-  ExploreText searchAllSchedules(@Nullable SearchBudget budget) throws IOException {
-    Exhaustive search = new Exhaustive(solution, pool, scope);
+  ExploreText searchAllSchedules(@Nullable ExploreBudget budget) throws IOException {
+    ExhaustiveSearch search = new ExhaustiveSearch(solution, pool, scope);
     BooleanSupplier shouldContinue =
-        budget == null ? () -> true : budget.of(search::traces, Shard.WHOLE);
+        budget == null
+            ? () -> true
+            : budget.allowsAnotherRun(search::completedSchedules, Shard.WHOLE);
     RunResult failing;
     try (Progress progress = new Progress(surroundings)) {
       failing =
@@ -72,7 +74,7 @@ record PaxosExploration(
               .run(shouldContinue, count -> progress.now(() -> Numbers.counted(count, "schedule")))
               .orElse(null);
     }
-    Schedules schedules = new Schedules(solution, pool, scope);
+    ScheduleRunner schedules = new ScheduleRunner(solution, pool, scope);
     FailingRun failure = failing == null ? null : shrinkAndSave(failing, schedules::shrink, "all");
     return ExploreText.ofExhaustiveSearch(scope, search, failure);
   }

@@ -14,14 +14,14 @@ final class SearchStatistics {
   private int crashes;
   private int restarts;
 
-  /** False if {@link #see} ignores this kind of event. */
-  static boolean counts(TraceEvent event) {
+  /** False if {@link #record} ignores this kind of event. */
+  static boolean isCounted(TraceEvent event) {
     return event instanceof TraceEvent.Call
         || event instanceof TraceEvent.Kill
         || event instanceof TraceEvent.Restart;
   }
 
-  void see(TraceEvent event) {
+  void record(TraceEvent event) {
     if (event instanceof TraceEvent.Call call && call.isStores()) {
       countsByOperation.merge(call.op(), 1, Integer::sum);
     } else if (event instanceof TraceEvent.Kill) {

@@ -29,12 +29,12 @@ final class SeedSearch {
   }
 
   /** The runs so far. */
-  CheckedRuns checked() {
+  CheckedRuns checkedRuns() {
     return new CheckedRuns(runs, uncheckedRuns);
   }
 
   /** The operations and crashes that the runs have exercised. */
-  SearchStatistics reached() {
+  SearchStatistics statistics() {
     return statistics;
   }
 
@@ -51,7 +51,7 @@ final class SeedSearch {
         && (hasTime.getAsBoolean() || runner.hasRunAhead(test, firstSeed + runs))) {
       showProgress(runs, progress);
       SeedRun run = runner.run(test, firstSeed + runs++);
-      run.trace().events().forEach(statistics::see);
+      run.trace().events().forEach(statistics::record);
       if (run.trace().findings().stream().anyMatch(SeedSearch::isUndecided)) {
         uncheckedRuns++;
       }
@@ -83,13 +83,13 @@ final class SeedSearch {
     }
 
     @Override
-    public void begins(Run run) {
+    public void onRunStarted(Run run) {
       showProgress(run.seed() - first, progress);
     }
 
     @Override
-    public boolean keeps(TraceEvent event) {
-      return SearchStatistics.counts(event);
+    public boolean keepsEvent(TraceEvent event) {
+      return SearchStatistics.isCounted(event);
     }
   }
 }

@@ -100,7 +100,7 @@ public final class CourseOptions {
   /**
    * The parsed course file, once {@link #rubric()} has read it; until then the built-in defaults.
    */
-  private CourseFile courseFile = CourseFile.SUITE;
+  private CourseFile courseFile = CourseFile.DEFAULT;
 
   CourseOptions() {
     this(/* timeLimit= */ 900, /* memory= */ 3_500);
@@ -117,7 +117,7 @@ public final class CourseOptions {
   }
 
   /** Copies these options for one of the course's labs. */
-  CourseOptions of(Assignment assignment) {
+  CourseOptions copyForLab(Assignment assignment) {
     CourseOptions copy = new CourseOptions(timeLimit, memory);
     copy.command = command;
     copy.rubricPath = rubricPath;
@@ -129,7 +129,7 @@ public final class CourseOptions {
   }
 
   /** True if the user named a lab. */
-  boolean isNamed() {
+  boolean hasLab() {
     return lab != null;
   }
 
@@ -148,9 +148,9 @@ public final class CourseOptions {
   }
 
   /** Reads the course file with the settings of all labs. */
-  public CourseFile course() throws IOException {
+  public CourseFile readCourseFile() throws IOException {
     return rubricPath == null
-        ? CourseFile.SUITE
+        ? CourseFile.DEFAULT
         : CourseFile.read(surroundings().file(rubricPath), surroundings().root());
   }
 
@@ -165,7 +165,7 @@ public final class CourseOptions {
    *
    * @param submissions the paths being graded; a course file inside a submission is never used
    */
-  public void takeCourseFile(List<Path> submissions) throws IOException {
+  public void defaultToCourseFile(List<Path> submissions) throws IOException {
     Path projectFile = surroundings().root().resolve(CourseFile.NAME);
     Path localFile = surroundings().directory().resolve(CourseFile.NAME);
     boolean hasTrustedLocalFile =
@@ -217,52 +217,52 @@ public final class CourseOptions {
   }
 
   /** Grades this lab if the user named none. */
-  public void takeLab(String name) {
+  public void defaultLabTo(String name) {
     if (lab == null) {
       lab = name;
     }
   }
 
   /** Reads a different rubric file for the lab being graded. */
-  CourseRubric rubric(Path file) throws IOException {
+  CourseRubric readOtherRubric(Path file) throws IOException {
     CourseRubric allStages =
         CourseFile.read(file, surroundings().root(), assignment())
             .rubric()
-            .orElse(CourseRubric.SUITE);
-    return stage == null ? allStages : allStages.at(stage);
+            .orElse(CourseRubric.DEFAULT);
+    return stage == null ? allStages : allStages.forStage(stage);
   }
 
   /** The rubric for the lab and stage being graded. The first call reads the course file. */
   public CourseRubric rubric() throws IOException {
-    if (rubricPath != null && courseFile == CourseFile.SUITE) {
+    if (rubricPath != null && courseFile == CourseFile.DEFAULT) {
       courseFile =
           CourseFile.read(surroundings().file(rubricPath), surroundings().root(), assignment());
     }
     CourseRubric allStages = courseFile.rubric().orElseGet(this::defaultRubric);
-    return stage == null ? allStages : allStages.at(stage);
+    return stage == null ? allStages : allStages.forStage(stage);
   }
 
   private CourseRubric defaultRubric() {
     Assignment graded = assignment();
     if (graded.lab() != null) {
-      return CourseRubric.suiteOf(graded.lab().title());
+      return CourseRubric.defaultFor(graded.lab().title());
     }
     if (graded.part() == Part.A) {
-      return CourseRubric.SUITE;
+      return CourseRubric.DEFAULT;
     }
-    return CourseRubric.suiteOf("Paxos, part " + graded.part());
+    return CourseRubric.defaultFor("Paxos, part " + graded.part());
   }
 
   /**
    * The labs in the folder {@code labs} that a grader needs: the course's, the one being graded,
    * and those whose reference solution students get as a base. Call it after {@link #rubric()}.
    */
-  public List<InstalledLab> labs() {
+  public List<InstalledLab> requiredLabs() {
     Path root = surroundings().root();
     List<Assignment> assignments = new ArrayList<>(courseFile.labs());
     assignments.add(assignment());
     if (rubricPath != null) {
-      Labs.handedOut(surroundings().file(rubricPath), root).stream()
+      Labs.handedOutProtocols(surroundings().file(rubricPath), root).stream()
           .filter(protocol -> !protocol.isPaxos())
           .forEach(protocol -> assignments.add(Assignment.of(protocol.name(), root)));
     }
@@ -273,8 +273,8 @@ public final class CourseOptions {
   }
 
   /** All tests that the rubric may name. Call it after {@link #rubric()}. */
-  List<LessonMethod> known() {
-    return courseFile.all();
+  List<LessonMethod> knownTests() {
+    return courseFile.allTests();
   }
 
   /**
@@ -283,10 +283,12 @@ public final class CourseOptions {
    * @param secret the string from which the secret seeds are derived; null to use only the visible
    *     seeds
    */
-  public GradingSettings job(CourseRubric rubric, @Nullable String secret) throws IOException {
-    List<LessonMethod> tests = LessonChoice.of(rubric.taught(courseFile.of(assignment())), testIds);
+  public GradingSettings gradingSettings(CourseRubric rubric, @Nullable String secret)
+      throws IOException {
+    List<LessonMethod> tests =
+        LessonChoice.of(rubric.selectTests(courseFile.testsOf(assignment())), testIds);
     String version = graderVersion(tests);
-    String baseName = base == null ? coursesBase(rubric) : base;
+    String baseName = base == null ? baseInRubric(rubric) : base;
     if (base != null && !GradedBase.isNeeded(assignment())) {
       throw new UserError(
           "this lab builds on no other lab; name one that does with --lab, or leave out --base");
@@ -298,7 +300,7 @@ public final class CourseOptions {
     }
     String solutionName = baseKind == null ? baseName : InstalledLab.REFERENCE;
     Solution baseSolution =
-        Assignment.peers(solutionName, assignment().lab(), surroundings().root());
+        Assignment.compilePeers(solutionName, assignment().lab(), surroundings().root());
     String versionWithBase = version + " on peers " + baseSolution.sha256();
     return new GradingSettings(
         versionWithBase, rubric, tests, secret, timeLimit, baseSolution, baseKind == Base.BETTER);
@@ -311,22 +313,23 @@ public final class CourseOptions {
   private String graderVersion(List<LessonMethod> tests) throws IOException {
     String version = LabVersion.build();
     if (tests.stream().anyMatch(LessonMethod::isOwn)) {
-      version += " with " + Digests.ofLessons(surroundings().root().resolve(OwnLessons.SOURCES));
+      version += " with " + Digests.ofTestFolder(surroundings().root().resolve(OwnLessons.SOURCES));
     }
     InstalledLab installed = assignment().lab();
     if (installed != null) {
       // Include the base lab: its invariants are checked too, so changing it changes results.
-      Path baseFolder = installed.below() == null ? installed.folder() : installed.below().folder();
+      Path baseFolder =
+          installed.baseLab() == null ? installed.folder() : installed.baseLab().folder();
       for (Path folder :
-          Stream.of(installed.folder(), installed.origin(), baseFolder).distinct().toList()) {
-        version += " with " + Digests.ofLessons(folder);
+          Stream.of(installed.folder(), installed.originFolder(), baseFolder).distinct().toList()) {
+        version += " with " + Digests.ofTestFolder(folder);
       }
     }
     return version;
   }
 
   /** The base that the rubric asks for. */
-  String coursesBase(CourseRubric rubric) {
+  String baseInRubric(CourseRubric rubric) {
     Path file = rubricPath == null ? null : surroundings().file(rubricPath);
     return GradedBase.of(assignment(), rubric, file)
         .map(GradedBase::base)
@@ -374,7 +377,7 @@ public final class CourseOptions {
     arguments.addAll(List.of("--memory", String.valueOf(memory)));
     // Without --lab, a course with several labs would be graded as a whole.
     String name = lab == null ? "A" : lab;
-    boolean isDefaultLab = name.equalsIgnoreCase("A") && courseFile.named().size() < 2;
+    boolean isDefaultLab = name.equalsIgnoreCase("A") && courseFile.listedLabs().size() < 2;
     if (!isDefaultLab) {
       arguments.addAll(List.of("--lab", name));
     }

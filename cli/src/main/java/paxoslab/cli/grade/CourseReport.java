@@ -37,8 +37,8 @@ record CourseReport(Surroundings surroundings, CourseTotal total) {
     }
     String futureLabs =
         total.labs().stream()
-            .filter(lab -> lab.due() != null)
-            .map(lab -> lab.name() + " on " + lab.due())
+            .filter(lab -> lab.futureDueDay() != null)
+            .map(lab -> lab.name() + " on " + lab.futureDueDay())
             .collect(Collectors.joining("; "));
     if (!futureLabs.isEmpty()) {
       surroundings.out().println("  not due yet: " + futureLabs);
@@ -53,8 +53,8 @@ record CourseReport(Surroundings surroundings, CourseTotal total) {
   private void printTable(List<CourseTotal.Row> rows) {
     List<List<String>> lines = new ArrayList<>();
     // Each lab's weight goes below its name, so that a term's labs fit side by side.
-    lines.add(line("", total.heads().stream().map(CourseTotal.Head::name).toList()));
-    lines.add(line("", total.heads().stream().map(CourseTotal.Head::outOf).toList()));
+    lines.add(line("", total.headings().stream().map(CourseTotal.Heading::name).toList()));
+    lines.add(line("", total.headings().stream().map(CourseTotal.Heading::outOf).toList()));
     rows.stream()
         .limit(MAX_ROWS)
         .forEach(row -> lines.add(line(name(row.student()), total.cells(row))));
@@ -78,7 +78,7 @@ record CourseReport(Surroundings surroundings, CourseTotal total) {
   private String name(Student student) {
     long namesakes =
         total.rows().stream().filter(row -> row.student().name().equals(student.name())).count();
-    return namesakes > 1 ? student.inFull() : student.name();
+    return namesakes > 1 ? student.distinguishingName() : student.name();
   }
 
   private static List<String> line(String student, List<String> cells) {

@@ -65,7 +65,7 @@ record CourseResolver(
     if (namedEarlier.isPresent() && options.defaultRubricTo(namedEarlier.get())) {
       program.surroundings().out().println(SAVED_RUBRIC_NOTICE);
     } else {
-      options.takeCourseFile(submitted);
+      options.defaultToCourseFile(submitted);
     }
 
     Layout layout;
@@ -92,24 +92,24 @@ record CourseResolver(
 
   private Course resolveWholeCourse() throws IOException {
     defaultToSavedRubric(options, allFolders().map(SavedGradingInputs::new).toList());
-    CourseFile file = options.course();
+    CourseFile file = options.readCourseFile();
     List<Assignment> chosen =
-        options.isNamed() ? file.only(options.assignment()).labs() : file.labs();
+        options.hasLab() ? file.restrictedTo(options.assignment()).labs() : file.labs();
     List<CourseLab> labs = new ArrayList<>();
     for (Assignment lab : file.labs()) {
       Integer statedWeight = file.weights().get(lab.name());
       int weight =
           statedWeight != null
               ? statedWeight
-              : file.taught(lab).stream().mapToInt(LessonMethod::points).sum();
-      labs.add(resolveLab(options.of(lab), lab.name(), weight, chosen.contains(lab)));
+              : file.includedTests(lab).stream().mapToInt(LessonMethod::points).sum();
+      labs.add(resolveLab(options.copyForLab(lab), lab.name(), weight, chosen.contains(lab)));
     }
     return new Course(
         results,
-        file.rubric().orElse(CourseRubric.SUITE),
+        file.rubric().orElse(CourseRubric.DEFAULT),
         options.rubricFile(),
         labs,
-        options.isNamed());
+        options.hasLab());
   }
 
   /**
@@ -125,12 +125,12 @@ record CourseResolver(
    * default.
    */
   private Layout chooseLayoutForGrading() throws IOException {
-    if (options.isNamed() || options.selectsSomeTests()) {
+    if (options.hasLab() || options.selectsSomeTests()) {
       return Layout.SINGLE_LAB;
     }
-    List<Assignment> listedLabs = options.course().named();
+    List<Assignment> listedLabs = options.readCourseFile().listedLabs();
     if (listedLabs.size() == 1) {
-      options.takeLab(listedLabs.get(0).name());
+      options.defaultLabTo(listedLabs.get(0).name());
     } else if (listedLabs.size() > 1 && !results.names().isEmpty()) {
       program.surroundings().tell("lab grade: " + singleLabFolderMessage());
       return Layout.SINGLE_LAB;
@@ -161,7 +161,7 @@ record CourseResolver(
     }
     for (ResultFolder folder : parts.isEmpty() ? List.of(results) : parts) {
       Optional<String> lab = labOf(folder);
-      lab.ifPresent(options::takeLab);
+      lab.ifPresent(options::defaultLabTo);
       if (lab.isPresent() && !lab.get().equals(options.assignment().name())) {
         throw new UserError(
             "%s holds results of lab %s, not of %s; check --lab and the folders"
@@ -212,7 +212,7 @@ record CourseResolver(
     if (GradedBase.isNeeded(labOptions.assignment())) {
       for (SavedGradingInputs inputs : saved) {
         inputs
-            .base(labOptions.coursesBase(rubric), rubric.base() != null)
+            .base(labOptions.baseInRubric(rubric), rubric.base() != null)
             .ifPresent(labOptions::defaultBaseTo);
       }
     }
@@ -238,21 +238,21 @@ record CourseResolver(
     }
 
     @Override
-    public GradingSettings job() throws IOException {
+    public GradingSettings settings() throws IOException {
       if (settings == null) {
-        settings = labOptions.job(labOptions.rubric(), secret);
+        settings = labOptions.gradingSettings(labOptions.rubric(), secret);
       }
       return settings;
     }
 
     @Override
-    public CourseRubric rubric(Path file) throws IOException {
-      return labOptions.rubric(file);
+    public CourseRubric readRubric(Path file) throws IOException {
+      return labOptions.readOtherRubric(file);
     }
 
     @Override
     public List<String> knownTests() {
-      return labOptions.known().stream().map(LessonMethod::id).toList();
+      return labOptions.knownTests().stream().map(LessonMethod::id).toList();
     }
 
     @Override
@@ -267,7 +267,7 @@ record CourseResolver(
       saved.saveRubric(labOptions.rubricFile());
       saved.saveStage(labOptions.stage());
       if (GradedBase.isNeeded(labOptions.assignment())) {
-        saved.saveBase(labOptions.base(), labOptions.coursesBase(labOptions.rubric()));
+        saved.saveBase(labOptions.base(), labOptions.baseInRubric(labOptions.rubric()));
       }
     }
   }

@@ -174,7 +174,7 @@ public final class GradeCommand extends LabCommand {
     // Check this first, because resolving the course sets a default rubric.
     boolean isRubricNamed = options.hasRubric();
     Course course =
-        new CourseResolver(lab(), options, secret(), results, parts)
+        new CourseResolver(rootCommand(), options, secret(), results, parts)
             .resolve(submissionFolders(), hasSubmissions, !earlierStages.isEmpty());
     LoweredGrades lowered = new LoweredGrades(surroundings(), results);
     GradeConsole console =
@@ -200,7 +200,7 @@ public final class GradeCommand extends LabCommand {
         }
       }
       if (isRubricNamed) {
-        course.saved().nameRubric();
+        course.savedInputs().markRubricAsNamed();
       }
       return isFinished ? console.status() : ExitStatus.INTERRUPTED;
     } finally {

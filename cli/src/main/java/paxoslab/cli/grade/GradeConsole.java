@@ -57,7 +57,7 @@ final class GradeConsole implements PipelineListener {
   private final LoweredGrades lowered;
 
   /** The scores in the folder that {@code --compare} names, by lab key. */
-  private final Map<String, ScoreComparison.Before> oldScoresByLab = new HashMap<>();
+  private final Map<String, ScoreComparison.Baseline> oldScoresByLab = new HashMap<>();
 
   /** Descriptions of the sandboxes that were used, to be printed once below the course's table. */
   private final Set<String> sandboxes = new LinkedHashSet<>();
@@ -87,7 +87,7 @@ final class GradeConsole implements PipelineListener {
     // The folder may be one lab's backup of replaced results, or else a whole results folder.
     for (CourseLab lab : course.labs()) {
       if (lab.results().earlier().contains(old)) {
-        oldScoresByLab.put(lab.key(), ScoreComparison.Before.in(old.root()));
+        oldScoresByLab.put(lab.key(), ScoreComparison.Baseline.read(old.root()));
         return;
       }
     }
@@ -95,8 +95,8 @@ final class GradeConsole implements PipelineListener {
       throw new UserError(old.root() + ": there are no results of a course to compare with");
     }
     for (CourseLab lab : course.labs()) {
-      if (!course.hasTotal() || !lab.in(old).names().isEmpty()) {
-        oldScoresByLab.put(lab.key(), ScoreComparison.Before.in(lab.in(old).root()));
+      if (!course.hasTotal() || !lab.folderIn(old).names().isEmpty()) {
+        oldScoresByLab.put(lab.key(), ScoreComparison.Baseline.read(lab.folderIn(old).root()));
       }
     }
   }
@@ -119,14 +119,14 @@ final class GradeConsole implements PipelineListener {
   public void rosterRead(Path file, RosterFile roster, List<Student> submitters)
       throws IOException {
     String name = surroundings.named(file);
-    if (!roster.unused().isEmpty()) {
-      note(name + ": not used: " + String.join(", ", roster.unused()));
+    if (!roster.unusedColumns().isEmpty()) {
+      note(name + ": not used: " + String.join(", ", roster.unusedColumns()));
     }
     Optional<String> timeZoneNotice = course.rubric().zone().assumedZoneNotice();
     if (timeZoneNotice.isPresent()
-        && Worksheet.read(file).filter(Worksheet::isMoodles).isPresent()) {
+        && Worksheet.read(file).filter(Worksheet::isFromMoodle).isPresent()) {
       surroundings.out().println(timeZoneNotice.get());
-    } else if (roster.unused().size() >= MIN_UNUSED_WORKSHEET_COLUMNS
+    } else if (roster.unusedColumns().size() >= MIN_UNUSED_WORKSHEET_COLUMNS
         && submitters.stream().anyMatch(Student::isFromMoodle)) {
       warn(name + " isn't filled in; if it is Moodle's worksheet, give it as it was exported");
     }
@@ -162,7 +162,7 @@ final class GradeConsole implements PipelineListener {
   }
 
   @Override
-  public RoundListener round() {
+  public RoundListener newRoundListener() {
     return new GradeProgress(surroundings, jobs);
   }
 
@@ -204,11 +204,11 @@ final class GradeConsole implements PipelineListener {
   public void totalWritten(CourseBook book, List<Path> files) throws IOException {
     new CourseReport(surroundings, book.total()).print(List.copyOf(sandboxes), files);
     for (Path file : files) {
-      if (file.toString().endsWith(Gradebook.CHANGED)) {
+      if (file.toString().endsWith(Gradebook.EDITED_COPY_SUFFIX)) {
         note("your edits are kept in " + surroundings.named(file));
       }
     }
-    new UploadReport(surroundings, course.results(), book.total(), book.uses())
+    new UploadReport(surroundings, course.results(), book.total(), book.uploads())
         .print(new SavedWorksheets(course.results()).all());
     List<String> withoutResults =
         book.total().rows().stream()
@@ -221,7 +221,7 @@ final class GradeConsole implements PipelineListener {
   }
 
   @Override
-  public void unrecorded(List<ResultFolder> parts) {
+  public void shardRecordsMissing(List<ResultFolder> parts) {
     mayLackShards = true;
     List<String> names = parts.stream().map(part -> surroundings.named(part.root())).toList();
     warn(
@@ -242,13 +242,13 @@ final class GradeConsole implements PipelineListener {
     }
     if (isShard) {
       note("These grades are provisional; --merge decides which versions count.");
-    } else if (new OutdatedGrades(surroundings, course).print(labs)) {
+    } else if (new OutdatedGrades(surroundings, course).printIfAny(labs)) {
       status = ExitStatus.FAILED;
     }
   }
 
   @Override
-  public void superseded(ResultFolder part, List<String> submissions) {
+  public void submissionsSuperseded(ResultFolder part, List<String> submissions) {
     surroundings
         .out()
         .printf(
@@ -258,7 +258,7 @@ final class GradeConsole implements PipelineListener {
   }
 
   @Override
-  public void missing(MissingResults missing) {
+  public void resultsMissing(MissingResults missing) {
     String problem = "is not among the parts";
     if (missing.part() != null) {
       String state = missing.isFinished() ? "graded other files" : "didn't finish";
@@ -276,7 +276,7 @@ final class GradeConsole implements PipelineListener {
   }
 
   @Override
-  public void notAPart(ResultFolder folder) {
+  public void folderWithoutResults(ResultFolder folder) {
     warn(surroundings.named(folder.root()) + " has no results; check its name, or run its shard");
     status = ExitStatus.FAILED;
   }

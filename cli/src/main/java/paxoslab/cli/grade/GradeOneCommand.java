@@ -18,7 +18,7 @@ import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.LabCommand;
 import paxoslab.course.Submission;
 import paxoslab.course.download.Submissions;
-import paxoslab.course.grading.BetterBase;
+import paxoslab.course.grading.BetterBaseGrader;
 import paxoslab.course.grading.GradingSettings;
 import paxoslab.course.grading.SubmissionGrader;
 import paxoslab.course.grading.WorkerLauncher;
@@ -74,8 +74,8 @@ public final class GradeOneCommand extends LabCommand {
   @Override
   public Integer call() throws IOException {
     String seed = worker ? secretFromInput() : secret;
-    Submission submission = Submissions.of(List.of(file(path))).get(0);
-    GradingSettings settings = job(seed);
+    Submission submission = Submissions.fromPaths(List.of(file(path))).get(0);
+    GradingSettings settings = gradingSettings(seed);
     Path resultFile = file(out).toAbsolutePath();
     Path folder = Objects.requireNonNullElse(resultFile.getParent(), resultFile);
     Files.createDirectories(folder);
@@ -83,7 +83,7 @@ public final class GradeOneCommand extends LabCommand {
     try {
       // With "--base better", this may grade twice: on the student's consensus code and on the
       // reference.
-      BetterBase.grade(
+      BetterBaseGrader.grade(
           settings,
           resultFile,
           (attemptSettings, traceFolder) ->
@@ -117,7 +117,7 @@ public final class GradeOneCommand extends LabCommand {
     }
     try (ChildCompiler compiler = started) {
       if (compiler.jail().isOtherUser()) {
-        Folders.closeToOthers(resultFolder);
+        Folders.restrictToOwner(resultFolder);
       }
       return new SubmissionGrader(settings, compiler, limits, System::nanoTime)
           .grade(submission, traceFolder, this::progress);
@@ -125,8 +125,8 @@ public final class GradeOneCommand extends LabCommand {
   }
 
   /** The grading settings; {@code seed} is the course's secret, or null. */
-  public GradingSettings job(@Nullable String seed) throws IOException {
-    return options.job(options.rubric(), seed);
+  public GradingSettings gradingSettings(@Nullable String seed) throws IOException {
+    return options.gradingSettings(options.rubric(), seed);
   }
 
   private void progress(String label, int index, int total) {

@@ -120,14 +120,14 @@ final class GradeProgress implements RoundListener {
     String note = row + "  " + status + ": ";
     int room = Math.max(MIN_REASON_LENGTH, COLUMNS - note.length());
     return note
-        + PrintableNames.shorten(result.reasonInShort(), isTerminal ? room : Integer.MAX_VALUE);
+        + PrintableNames.shorten(result.shortReason(), isTerminal ? room : Integer.MAX_VALUE);
   }
 
   private void updateStatusLine() {
     List<TimeLeft.Running> progress =
         running.values().stream().map(RunningSubmission::progress).toList();
     String timeLeft =
-        TimeLeft.of(durations, progress, submissionCount - startedCount, jobs)
+        TimeLeft.estimate(durations, progress, submissionCount - startedCount, jobs)
             .map(time -> "  " + format(time) + " left")
             .orElse("");
     String names =

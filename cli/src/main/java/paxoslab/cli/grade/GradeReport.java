@@ -48,10 +48,10 @@ record GradeReport(Surroundings surroundings, LabGrades lab, boolean inCourse, b
    *     folder may also have results from earlier commands
    * @param oldScores the scores to compare with, or null without {@code --compare}
    */
-  int print(List<String> submissions, ScoreComparison.@Nullable Before oldScores)
+  int print(List<String> submissions, ScoreComparison.@Nullable Baseline oldScores)
       throws IOException {
     if (oldScores == null) {
-      printRaised(lab.changed(), submissions);
+      printRaised(lab.scoreChanges(), submissions);
     } else {
       printComparison(ScoreComparison.between(oldScores, lab.grades()));
     }
@@ -68,7 +68,7 @@ record GradeReport(Surroundings surroundings, LabGrades lab, boolean inCourse, b
     if (!inCourse) {
       sandboxes(newGrades).forEach(this::note);
       if (!isShard) {
-        warnings.warnAboutMissing(lab.outcome(), allGrades);
+        warnings.warnAboutMissingSubmissions(lab.outcome(), allGrades);
       }
       warnings.print(lab.grades(), book.worksheets(), book.closes());
       printExportedFiles();
@@ -76,7 +76,7 @@ record GradeReport(Surroundings surroundings, LabGrades lab, boolean inCourse, b
       // Don't repeat this lab's warnings when only other labs were graded.
       warnings.print(lab.grades(), book.worksheets(), book.closes());
     }
-    for (ResultFolder backup : lab.replaced()) {
+    for (ResultFolder backup : lab.backups()) {
       String folder = surroundings.named(backup.root());
       note(folder + "  the replaced results; --compare " + folder);
     }
@@ -111,7 +111,7 @@ record GradeReport(Surroundings surroundings, LabGrades lab, boolean inCourse, b
   private List<String> damagedResults() throws IOException {
     ResultFolder folder = lab.book().results();
     boolean allWereRead = lab.results().size() == folder.names().size();
-    return allWereRead ? List.of() : folder.damaged();
+    return allWereRead ? List.of() : folder.damagedSubmissions();
   }
 
   /** Lists the exported files, each with advice on using it. */
@@ -128,7 +128,7 @@ record GradeReport(Surroundings surroundings, LabGrades lab, boolean inCourse, b
           && hasNonAsciiNames(lab.grades())) {
         note("  Excel garbles names such as Zo\u00eb in it; --format excel writes a table for it");
       }
-      if (path.toString().endsWith(Gradebook.CHANGED)) {
+      if (path.toString().endsWith(Gradebook.EDITED_COPY_SUFFIX)) {
         note("  with your changes; to change points permanently, write rows into changes.csv");
       }
     }
@@ -139,7 +139,7 @@ record GradeReport(Surroundings surroundings, LabGrades lab, boolean inCourse, b
       printReviewNote(grade.name(), PrintableNames.sanitize(grade.remark()));
     }
     for (String name : damaged) {
-      String file = surroundings.named(lab.book().results().file(name));
+      String file = surroundings.named(lab.book().results().resultFile(name));
       printReviewNote(
           name,
           "%s is damaged, so the files above lack this submission; grade it again with --regrade %s"
@@ -194,9 +194,9 @@ record GradeReport(Surroundings surroundings, LabGrades lab, boolean inCourse, b
     }
     note("the files below also include " + Numbers.counted(others.size(), "earlier result"));
     if (!graded.isEmpty()) {
-      ResultInputs currentInputs = graded.get(0).basis();
+      ResultInputs currentInputs = graded.get(0).inputs();
       others.stream()
-          .map(result -> String.join(", ", currentInputs.differencesTo(result.basis())))
+          .map(result -> String.join(", ", currentInputs.differencesTo(result.inputs())))
           .filter(difference -> !difference.isEmpty())
           .collect(
               Collectors.groupingBy(difference -> difference, TreeMap::new, Collectors.counting()))

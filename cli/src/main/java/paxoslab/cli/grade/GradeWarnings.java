@@ -65,7 +65,7 @@ record GradeWarnings(
   }
 
   /** Warns about students in the roster who have no submission. */
-  void warnAboutMissing(LabOutcome outcome, List<Grade> grades) {
+  void warnAboutMissingSubmissions(LabOutcome outcome, List<Grade> grades) {
     Set<Integer> haveSubmitted = new HashSet<>();
     outcome.decisions().forEach(version -> haveSubmitted.add(version.student.person()));
     List<String> missing =
@@ -88,7 +88,7 @@ record GradeWarnings(
     List<String> withoutRow =
         grades.stream()
             .filter(grade -> !grade.student().isAnonymous())
-            .filter(grade -> !worksheetIds.contains(grade.student().number()))
+            .filter(grade -> !worksheetIds.contains(grade.student().idNumber()))
             .map(grade -> PrintableNames.shorten(grade.student().name()))
             .toList();
     if (!withoutRow.isEmpty()) {
@@ -116,7 +116,7 @@ record GradeWarnings(
           platform, PrintableNames.firstFew(aboveMax));
     }
 
-    boolean isScaledOnPurpose = sheet.hasShares();
+    boolean isScaledOnPurpose = sheet.isScaled();
     boolean statesMaximum = sheet.maximum().signum() > 0;
     if (isScaledOnPurpose || !statesMaximum || grades.isEmpty()) {
       return;
@@ -141,7 +141,7 @@ record GradeWarnings(
             .collect(Collectors.groupingBy(Student::submission, TreeMap::new, Collectors.toList()));
     List<String> groups =
         members.values().stream()
-            .filter(students -> students.size() == 1 && students.get(0).isOneOfAGroup())
+            .filter(students -> students.size() == 1 && students.get(0).isCanvasGroupMember())
             .map(students -> PrintableNames.shorten(students.get(0).submission()))
             .toList();
     if (!groups.isEmpty()) {
@@ -174,21 +174,21 @@ record GradeWarnings(
     PrintWriter out = surroundings.out();
     List<String> onHold =
         grades.stream()
-            .filter(grade -> !grade.unreadDates().isEmpty())
+            .filter(grade -> !grade.unreadableDates().isEmpty())
             .map(grade -> grade.student().name())
             .toList();
     // The list may be cut short, so begin with the cells that put a grade on hold.
     List<String> unreadableCells =
         grades.stream()
-            .sorted(Comparator.comparing(grade -> grade.unreadDates().isEmpty()))
-            .flatMap(grade -> grade.student().dateNotes().unread().stream())
+            .sorted(Comparator.comparing(grade -> grade.unreadableDates().isEmpty()))
+            .flatMap(grade -> grade.student().dateNotes().unreadableCells().stream())
             .distinct()
             .toList();
     if (!onHold.isEmpty()) {
       out.printf(
           "%nNo grade yet, because a date is unclear: %s%n", PrintableNames.firstFew(onHold));
     }
-    rubric.late().unclear().forEach(field -> warn("%s", field));
+    rubric.late().ambiguities().forEach(field -> warn("%s", field));
     if (!unreadableCells.isEmpty()) {
       PeopleReport.printList(
           out,
@@ -212,12 +212,13 @@ record GradeWarnings(
             .map(Grade::student)
             .filter(
                 student ->
-                    student.submitted() == null && student.dateNotes().unreadTime().isEmpty())
+                    student.submitted() == null && student.dateNotes().unreadableTime().isEmpty())
             .toList();
-    if (!rubric.late().costs() || grades.isEmpty()) {
+    if (!rubric.late().hasPenalty() || grades.isEmpty()) {
       return;
     }
-    if (grades.stream().allMatch(grade -> grade.due() == null && grade.unreadDates().isEmpty())) {
+    if (grades.stream()
+        .allMatch(grade -> grade.due() == null && grade.unreadableDates().isEmpty())) {
       warn("the rubric has a late policy but no due date, so nobody counts as late; add \"due\"");
     } else if (!withoutTime.isEmpty()) {
       // Only Canvas's downloads have a prefix for feedback files.

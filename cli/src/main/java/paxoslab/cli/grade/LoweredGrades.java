@@ -41,7 +41,7 @@ final class LoweredGrades {
    */
   void addLosses(LabGrades grades, Set<SubmissionId> delivered) {
     Map<String, List<String>> lossesByRemedy = new LinkedHashMap<>();
-    for (ScoreChange change : grades.changed()) {
+    for (ScoreChange change : grades.scoreChanges()) {
       if (change.isLoss()) {
         lossesByRemedy
             .computeIfAbsent(remedy(change, grades, delivered), remedy -> new ArrayList<>())
@@ -81,11 +81,11 @@ final class LoweredGrades {
       return "If that is wrong, correct the dates, or grade the right files again.";
     }
     boolean hasBackup =
-        grades.replaced().stream()
-            .anyMatch(backup -> Files.exists(backup.file(change.submission())));
+        grades.backups().stream()
+            .anyMatch(backup -> Files.exists(backup.resultFile(change.submission())));
     if (hasBackup && (change.cause() == Cause.VERSION || change.cause() == Cause.REGRADED)) {
       List<String> folders =
-          grades.replaced().stream().map(backup -> shellArgument(backup.root())).toList();
+          grades.backups().stream().map(backup -> shellArgument(backup.root())).toList();
       return "To undo: ./lab grade --merge " + String.join(" ", folders) + " " + outOption;
     }
     String lab = grades.lab().key();

@@ -29,7 +29,7 @@ import paxoslab.report.Shell;
  */
 record OutdatedGrades(Surroundings surroundings, Course course) {
   /** Prints the report; returns true if any grade is out of date. */
-  boolean print(List<LabGrades> labs) throws IOException {
+  boolean printIfAny(List<LabGrades> labs) throws IOException {
     boolean isOutdated = false;
     for (LabGrades grades : labs) {
       isOutdated |= printUngraded(grades);
@@ -64,15 +64,15 @@ record OutdatedGrades(Surroundings surroundings, Course course) {
 
   private boolean printStaleSums(LabGrades grades) throws IOException {
     Set<String> changedResults =
-        grades.changed().stream().map(ScoreChange::submission).collect(Collectors.toSet());
+        grades.scoreChanges().stream().map(ScoreChange::submission).collect(Collectors.toSet());
     Set<String> students = new TreeSet<>();
     for (VersionDecision version : grades.outcome().decisions(VersionVerdict.COUNTS)) {
       if (version.previousVerdict != VersionVerdict.COUNTS
           || changedResults.contains(version.resultName)) {
-        students.add(version.student.inFull());
+        students.add(version.student.distinguishingName());
       }
     }
-    grades.changed().stream()
+    grades.scoreChanges().stream()
         .filter(change -> change.cause() == ScoreChange.Cause.REMOVED)
         .forEach(change -> students.add(change.student()));
     List<String> remedies = students.isEmpty() ? List.of() : commandsForSums();
@@ -94,7 +94,8 @@ record OutdatedGrades(Surroundings surroundings, Course course) {
     Path thisStage = course.results().root().toAbsolutePath().normalize();
     List<String> commands = new ArrayList<>();
     // Earlier releases wrote a sum without remembering its stages.
-    if (Files.exists(thisStage.resolve("sum.csv")) && course.saved().earlierStages().isEmpty()) {
+    if (Files.exists(thisStage.resolve("sum.csv"))
+        && course.savedInputs().earlierStages().isEmpty()) {
       commands.add("./lab grade --out " + shellArgument(thisStage) + " --after EARLIER_RESULTS");
     }
     Path parent = thisStage.getParent();

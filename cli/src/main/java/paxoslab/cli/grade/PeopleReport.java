@@ -22,13 +22,13 @@ final class PeopleReport {
   /** Prints the report; returns true if any grade awaits a decision. */
   static boolean printGradesOnHold(
       Surroundings surroundings, ResultFolder results, CoursePeople people, List<LabGrades> labs) {
-    List<String> questions = people.open();
+    List<String> questions = people.describeOpenQuestions();
     List<String> duplicates = duplicates(labs);
     printList(
         surroundings.out(),
         ("The grader can't tell some students apart, so they have no grade yet. Write yes or no"
                 + " into%n%s, and run this command again:")
-            .formatted(surroundings.named(people.file(results))),
+            .formatted(surroundings.named(people.questionsFile(results))),
         questions);
     printList(
         surroundings.out(),
@@ -36,7 +36,7 @@ final class PeopleReport {
             + System.lineSeparator()
             + "with --regrade and the name of the one that counts:",
         duplicates);
-    List<String> mixedUp = people.mixedUp();
+    List<String> mixedUp = people.describeMixedUp();
     printList(
         surroundings.out(),
         "Some students were treated as one person, so their results may be mixed up."
@@ -56,7 +56,7 @@ final class PeopleReport {
       for (List<VersionDecision> versions : byPerson.values()) {
         if (versions.stream().map(version -> version.resultName).distinct().count() > 1) {
           lines.add(
-              versions.get(0).student.inFull()
+              versions.get(0).student.distinguishingName()
                   + ": "
                   + versions.stream()
                       .map(version -> version.files().name())

@@ -49,7 +49,7 @@ final class UploadAdvice {
     if (!zeros.isEmpty()) {
       lines.add("Moodle can skip a grade of 0, so check there: " + String.join("; ", zeros));
     }
-    List<String> replaced = sheet.replaced(filled);
+    List<String> replaced = sheet.overwrittenGrades(filled);
     if (!replaced.isEmpty() && !isTotal) {
       lines.add("it replaces the grade of " + String.join("; ", replaced));
       lines.add("to keep a grade that a teacher gave, write the difference into changes.csv");

@@ -12,7 +12,7 @@ import paxoslab.cli.common.Surroundings;
 import paxoslab.course.people.Worksheet;
 import paxoslab.course.people.Worksheet.Platform;
 import paxoslab.course.results.ResultFolder;
-import paxoslab.course.versions.CourseTables.Use;
+import paxoslab.course.versions.UploadPlanner.Upload;
 import paxoslab.gradebook.CourseTotal;
 
 /**
@@ -22,7 +22,7 @@ import paxoslab.gradebook.CourseTotal;
  * @param uploads the platforms' assignments, each with the labs whose points it gets
  */
 record UploadReport(
-    Surroundings surroundings, ResultFolder course, CourseTotal total, List<Use> uploads) {
+    Surroundings surroundings, ResultFolder course, CourseTotal total, List<Upload> uploads) {
   /**
    * Prints the report.
    *
@@ -30,16 +30,16 @@ record UploadReport(
    */
   void print(List<Worksheet> worksheets) throws IOException {
     Map<String, List<String>> linesByMenu = new LinkedHashMap<>();
-    for (Use upload : uploads) {
+    for (Upload upload : uploads) {
       for (String ending : List.of(".csv", "-feedback.zip")) {
         Path file = course.root().resolve(upload.file() + ending);
         if (Files.exists(file)) {
           String menu = UploadAdvice.menuFor(file).orElseThrow();
           List<String> lines = linesByMenu.computeIfAbsent(menu, key -> new ArrayList<>());
-          boolean hasColumn = !upload.sheet().isMoodles() && ending.equals(".csv");
+          boolean hasColumn = !upload.sheet().isFromMoodle() && ending.equals(".csv");
           String column =
               hasColumn
-                  ? ", for the column " + PrintableNames.sanitize(upload.sheet().column())
+                  ? ", for the column " + PrintableNames.sanitize(upload.sheet().gradeColumnName())
                   : "";
           lines.add("  %-9s  %s%s".formatted(upload.purpose(), surroundings.named(file), column));
           UploadAdvice.thingsToCheck(upload.sheet(), file, upload.isTotal())
@@ -53,7 +53,9 @@ record UploadReport(
           lines.forEach(this::note);
         });
     worksheets.stream().map(Worksheet::platform).distinct().forEach(this::warnAboutMissing);
-    if (!worksheets.isEmpty() && worksheets.get(0).isMoodles() && !isFilledIn(worksheets.get(0))) {
+    if (!worksheets.isEmpty()
+        && worksheets.get(0).isFromMoodle()
+        && !isFilledIn(worksheets.get(0))) {
       note("the last worksheet isn't filled in, because its download hasn't been graded here");
     }
   }
@@ -65,7 +67,7 @@ record UploadReport(
 
   /** Names the graded labs, and the total, for which a platform has no assignment. */
   private void warnAboutMissing(Platform platform) {
-    List<Use> platformUploads =
+    List<Upload> platformUploads =
         uploads.stream().filter(upload -> upload.sheet().platform() == platform).toList();
     List<String> missing =
         new ArrayList<>(
@@ -76,7 +78,7 @@ record UploadReport(
                     lab ->
                         platformUploads.stream().noneMatch(upload -> upload.labs().contains(lab)))
                 .toList());
-    if (platformUploads.stream().noneMatch(Use::isTotal)) {
+    if (platformUploads.stream().noneMatch(Upload::isTotal)) {
       missing.add("the total");
     }
     if (!missing.isEmpty()) {

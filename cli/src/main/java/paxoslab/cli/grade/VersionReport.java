@@ -102,12 +102,12 @@ record VersionReport(Surroundings surroundings, LabGrades grades, Set<Submission
     List<VersionDecision> outdated = new ArrayList<>();
     for (VersionDecision version : newlyCounting()) {
       String name = Objects.requireNonNull(version.resultName);
-      ResultInputs inputs = grades.lab().results().read(name).orElseThrow().basis();
-      for (ResultFolder replaced : grades.replaced()) {
+      ResultInputs inputs = grades.lab().results().read(name).orElseThrow().inputs();
+      for (ResultFolder replaced : grades.backups()) {
         boolean differs =
             replaced
                 .read(name)
-                .filter(old -> !old.basis().differencesTo(inputs).isEmpty())
+                .filter(old -> !old.inputs().differencesTo(inputs).isEmpty())
                 .isPresent();
         if (differs && !delivered.contains(version.files())) {
           outdated.add(version);

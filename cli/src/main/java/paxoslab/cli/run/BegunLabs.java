@@ -25,10 +25,11 @@ final class BegunLabs {
   private BegunLabs() {}
 
   /** The report's last line; empty if the student has begun no lab but the tested one. */
-  static String besides(Assignment tested, CourseFile course, Path root) throws IOException {
+  static String describeUntested(Assignment tested, CourseFile course, Path root)
+      throws IOException {
     List<String> names = new ArrayList<>();
-    course.begun(TestCommand.STUDENTS, root).forEach(lab -> names.add(lab.name()));
-    if (course.named().isEmpty()) {
+    course.begunLabs(TestCommand.STUDENTS, root).forEach(lab -> names.add(lab.name()));
+    if (course.listedLabs().isEmpty()) {
       names.addAll(begunLabsBesidesPaxos(root));
     }
     // Suggest the lab before this one, so that following the suggestions reaches every lab.
@@ -41,7 +42,7 @@ final class BegunLabs {
         "%s, which you have also begun: ./lab test --lab %s"
             .formatted(
                 String.join(", ", names), names.get(Math.floorMod(suggestedIndex, names.size())));
-    return LABEL + LineWrap.at(LABEL.length(), text) + "\n";
+    return LABEL + LineWrap.hangingIndent(LABEL.length(), text) + "\n";
   }
 
   /**

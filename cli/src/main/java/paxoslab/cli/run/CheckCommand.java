@@ -82,8 +82,9 @@ public final class CheckCommand extends LabCommand {
   private int history(JsonLines lines) throws IOException {
     try (Progress progress = progress()) {
       progress.now("reading " + file);
-      String lab = HistoryReader.lab(lines);
-      History history = lab.isEmpty() ? HistoryReader.operations(lines) : operations(lines, lab);
+      String lab = HistoryReader.readLabName(lines);
+      History history =
+          lab.isEmpty() ? HistoryReader.readOperations(lines) : operations(lines, lab);
       if (history.operations().isEmpty()) {
         throw new UserError(file + " holds no operation, so there is nothing to check");
       }
@@ -101,7 +102,7 @@ public final class CheckCommand extends LabCommand {
       if (json) {
         print(text.json(file.toString()));
       } else {
-        printWrapped(text.words(palette()));
+        printWrapped(text.text(palette()));
       }
       return switch (verdict.outcome()) {
         case LINEARIZABLE -> ExitStatus.PASSED;
@@ -113,7 +114,7 @@ public final class CheckCommand extends LabCommand {
 
   private History operations(JsonLines lines, String lab) throws IOException {
     InstalledLab installed = Labs.find(lab, root());
-    return HistoryReader.operations(lines, installed.model(), installed.client());
+    return HistoryReader.readOperations(lines, installed.model(), installed.client());
   }
 
   private int trace(JsonLines lines) throws IOException {
@@ -128,18 +129,18 @@ public final class CheckCommand extends LabCommand {
           file
               + " omits long values written to disk, so it can't be checked; ./lab replay checks the whole run");
     }
-    read.warnings().forEach(w -> tell("warning: " + w));
+    read.warnings().forEach(w -> printNotice("warning: " + w));
     if (trace.events().isEmpty()) {
       throw new UserError(file + " holds no event, so there is nothing to check");
     }
     // A run ends at its first broken rule, before anybody could say what its end shows.
     boolean whole = read.warnings().isEmpty() && trace.failure().isEmpty();
-    List<Finding> findings = Assignment.of(trace.header(), root()).judge(trace, whole);
+    List<Finding> findings = Assignment.of(trace.header(), root()).checkRun(trace, whole);
     FindingsText text = new FindingsText(trace, findings, read.isCutShort());
     if (json) {
       print(text.json(file.toString(), read.warnings()));
     } else {
-      printWrapped(text.words(palette()));
+      printWrapped(text.text(palette()));
     }
     return text.status();
   }

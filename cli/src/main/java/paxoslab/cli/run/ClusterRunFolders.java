@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import paxoslab.cli.common.UserError;
-import paxoslab.net.Control;
+import paxoslab.net.ControlSocket;
 import paxoslab.net.RunFolder;
 
 /**
@@ -29,7 +29,7 @@ record ClusterRunFolders(Path output) {
   Path prepareNext() throws IOException {
     List<Path> runs = oldestFirst();
     for (Path old : runs.subList(0, Math.max(0, runs.size() - KEPT_RUNS + 1))) {
-      if (!Control.isOpen(old)) {
+      if (!ControlSocket.isOpen(old)) {
         RunFolder.deleteIfUntouched(old);
       }
     }
@@ -44,7 +44,7 @@ record ClusterRunFolders(Path output) {
       throw new UserError("no run yet; ./lab run starts one");
     }
     Path latest = runs.get(runs.size() - 1);
-    if (Control.isOpen(latest)) {
+    if (ControlSocket.isOpen(latest)) {
       throw new UserError("the last run is still active; end it with Ctrl-C first");
     }
     return latest;
@@ -54,8 +54,8 @@ record ClusterRunFolders(Path output) {
   Map<Integer, Path> activeByFirstPort() throws IOException {
     Map<Integer, Path> active = new TreeMap<>();
     for (Path run : oldestFirst()) {
-      if (Control.isOpen(run)) {
-        active.put(Control.firstPort(run), run);
+      if (ControlSocket.isOpen(run)) {
+        active.put(ControlSocket.firstPort(run), run);
       }
     }
     return active;

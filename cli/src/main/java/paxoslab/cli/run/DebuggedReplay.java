@@ -31,7 +31,7 @@ public record DebuggedReplay(
   /**
    * A system property of that JVM, set if the user has already seen the breakpoint instructions.
    */
-  static final String INSTRUCTED = "lab.debug.instructed";
+  static final String INSTRUCTIONS_SHOWN_PROPERTY = "lab.debug.instructed";
 
   /** The global option for stack traces, which also makes a replay wait for a debugger. */
   public static final String OPTION = "--debug";
@@ -39,7 +39,7 @@ public record DebuggedReplay(
   /** The port that editors try first. */
   private static final int DEFAULT_PORT = 5005;
 
-  static boolean isWanted(CommandSpec replay) {
+  static boolean isRequested(CommandSpec replay) {
     return Boolean.TRUE.equals(replay.findOption(OPTION).getValue());
   }
 
@@ -47,11 +47,11 @@ public record DebuggedReplay(
   int run(List<String> arguments) throws IOException {
     int port = findFreePort();
     List<String> command =
-        WorkerCommands.lab(
+        WorkerCommands.javaCommand(
             surroundings,
             "-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,quiet=y,address=127.0.0.1:"
                 + port);
-    command.add(1, "-D" + INSTRUCTED + "=true");
+    command.add(1, "-D" + INSTRUCTIONS_SHOWN_PROPERTY + "=true");
     arguments.forEach(argument -> command.add(JvmArguments.encode(argument)));
     surroundings.err().println(instructions(port));
     Process replay = new ProcessBuilder(command).inheritIO().start();
@@ -81,7 +81,7 @@ public record DebuggedReplay(
    * failing line, or else where the solution starts.
    */
   String instructions(int port) {
-    Optional<Place> place = recorded.failure().map(Finding::line).flatMap(Place::of);
+    Optional<Place> place = recorded.failure().map(Finding::line).flatMap(Place::parse);
     String lab = recorded.header().lab();
     String solution = String.valueOf(recorded.header().solution());
     String className;

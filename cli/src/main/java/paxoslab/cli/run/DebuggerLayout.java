@@ -2,7 +2,7 @@ package paxoslab.cli.run;
 
 import java.util.List;
 import java.util.stream.Collectors;
-import paxoslab.debug.Notice;
+import paxoslab.debug.DebugNotice;
 
 /** Wraps and abbreviates the debugger's text output for a terminal of 80 columns. */
 final class DebuggerLayout {
@@ -22,7 +22,7 @@ final class DebuggerLayout {
 
   private DebuggerLayout() {}
 
-  static String notices(List<Notice> notices) {
+  static String notices(List<DebugNotice> notices) {
     return notices.stream()
         .map(notice -> wrap("Note: ", "      ", notice.text()))
         .collect(Collectors.joining());

@@ -10,9 +10,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import paxoslab.debug.Change;
-import paxoslab.debug.Line;
-import paxoslab.debug.Step;
+import paxoslab.debug.ExecutedLine;
+import paxoslab.debug.NodeStep;
+import paxoslab.debug.VariableChange;
 import paxoslab.debug.Wait;
 import paxoslab.wire.Place;
 
@@ -29,12 +29,12 @@ record DebuggerLists(StepText stepText) {
   private static final String CONTINUATION_INDENT = " ".repeat(12);
 
   /** Returns a row for each change, with its event on the left and its source line on the right. */
-  String changes(List<Change> changes) {
+  String changes(List<VariableChange> changes) {
     List<String> rows = changes.stream().map(DebuggerLists::changeRow).toList();
     return joinRows(rows, stepText.detail(), MAX_LIST_ROWS, "changes");
   }
 
-  private static String changeRow(Change change) {
+  private static String changeRow(VariableChange change) {
     String event = eventColumn(change.event());
     String text = (change.restart() ? "after a restart: " : "") + change.text();
     String location = placeAndCaller(change);
@@ -46,7 +46,7 @@ record DebuggerLists(StepText stepText) {
     return location.isEmpty() ? wrapped : wrapped + ("%" + MAX_WIDTH + "s\n").formatted(location);
   }
 
-  private static String placeAndCaller(Change change) {
+  private static String placeAndCaller(VariableChange change) {
     Place place = change.place();
     Place caller = change.caller();
     if (place == null) {
@@ -58,9 +58,9 @@ record DebuggerLists(StepText stepText) {
   }
 
   /** Returns a row for each execution of one source line, with its event and its values. */
-  String executions(List<Line> executions) {
+  String executions(List<ExecutedLine> executions) {
     List<String> rows = new ArrayList<>();
-    for (Line execution : executions) {
+    for (ExecutedLine execution : executions) {
       String event = eventColumn(execution.event());
       StringBuilder row = new StringBuilder();
       for (String annotation : stepText.annotations(execution, /* shownValues= */ Map.of())) {
@@ -106,7 +106,7 @@ record DebuggerLists(StepText stepText) {
    */
   private static String eventColumn(int event) {
     String label = String.valueOf(event);
-    if (event == Step.TWIN_CHECK) {
+    if (event == NodeStep.TWIN_CHECK) {
       label = "check";
     } else if (event < 0) {
       label = "start";

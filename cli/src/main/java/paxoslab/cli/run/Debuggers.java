@@ -9,13 +9,13 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.CourseFile;
 import paxoslab.cli.common.UserError;
 import paxoslab.debug.DebugException;
+import paxoslab.debug.DebugNotice.Kind;
 import paxoslab.debug.Debuggee;
 import paxoslab.debug.Debugger;
-import paxoslab.debug.Notice.Kind;
-import paxoslab.debug.OtherVersion;
+import paxoslab.debug.VersionMismatch;
 import paxoslab.diagnose.Hints;
 import paxoslab.explore.LiveRun;
-import paxoslab.explore.Schedules;
+import paxoslab.explore.ScheduleRunner;
 import paxoslab.explore.Scope;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonRunner;
@@ -101,13 +101,15 @@ public final class Debuggers {
       Optional<LessonMethod> test = assignment.lesson(header.scenario(), root);
       Sources sources = readSources(assignment, solutionName, base == null, root);
       Hints hints =
-          options.hints != null ? options.hints : CourseFile.in(root).hints(test.stream().toList());
+          options.hints != null
+              ? options.hints
+              : CourseFile.ofProject(root).hints(test.stream().toList());
       Debuggee.Builder builder =
           compiler -> {
             Solution servers = compile(sources, compiler, root);
             return base == null
                 ? servers
-                : servers.onPeersOf(Assignment.peers(base, assignment.lab(), root));
+                : servers.onPeersOf(Assignment.compilePeers(base, assignment.lab(), root));
           };
       String digest = header.solutionSha256();
       boolean sourcesChanged = digest != null && !SolutionFinder.wereIn(sources, digest, root);
@@ -193,7 +195,7 @@ public final class Debuggers {
     } else if (!id.equals(Scope.SCENARIO) && !id.equals(LiveRun.SCENARIO)) {
       throw new DebugException(
           Kind.NOT_REPLAYABLE,
-          "No replay is possible, because " + OtherVersion.missingTest(trace.header()) + ".");
+          "No replay is possible, because " + VersionMismatch.missingTest(trace.header()) + ".");
     } else if (sandboxed) {
       throw new DebugException(
           Kind.NOT_REPLAYABLE,
@@ -202,7 +204,7 @@ public final class Debuggers {
     return (solution, pool, hosts, listener) -> {
       try {
         return id.equals(Scope.SCENARIO)
-            ? Schedules.replay(solution, pool, trace, listener)
+            ? ScheduleRunner.replay(solution, pool, trace, listener)
             : LiveRun.replay(solution, pool, trace, listener);
       } catch (IllegalArgumentException e) {
         throw new DebugException(Kind.NOT_REPLAYABLE, "The trace is damaged: " + e.getMessage());

@@ -72,7 +72,7 @@ public final class DemoCommand extends LabCommand {
   private void showCorrect(Solution reference) {
     heading("1", "A correct peer: the reference solution runs every test.");
     Grading grading = grade(reference, GradedSuite.lessons());
-    Report report = new Report(palette(), again("reference"), lesson -> Optional.empty());
+    Report report = new Report(palette(), rerunCommands("reference"), lesson -> Optional.empty());
     print(report.table(grading));
   }
 
@@ -85,10 +85,10 @@ public final class DemoCommand extends LabCommand {
     heading("2", "A peer with a bug: " + lowerCase(fault.title()) + ".");
     print(change(fault));
     Path folder = FaultsCommand.write(directory.resolve("broken"), fault.apply(trial.sources()));
-    String broken = again("").name(folder);
+    String broken = rerunCommands("").name(folder);
     LessonResult failed = firstFailure(SolutionFinder.find(broken, root));
     TraceWriter.write(wrong(), failed.told().orElseThrow());
-    Report why = new Report(palette(), again(broken), lesson -> Optional.of(wrong()));
+    Report why = new Report(palette(), rerunCommands(broken), lesson -> Optional.of(wrong()));
     print("\nThe tests find it, and the report explains it:\n\n" + why.failure(failed));
     return failed;
   }
@@ -98,8 +98,8 @@ public final class DemoCommand extends LabCommand {
     SeedRun wrong = failed.firstFailure().orElseThrow();
     TraceWriter.write(right(), play(reference, failed.lesson(), wrong.seed()));
     int at = failed.told().flatMap(Trace::failure).map(Finding::at).orElseThrow();
-    print("\n  " + again("").watch(right(), TraceEvent.NONE) + "\n");
-    print("  " + again("").watch(wrong(), at) + "\n");
+    print("\n  " + rerunCommands("").watch(right(), TraceEvent.NONE) + "\n");
+    print("  " + rerunCommands("").watch(wrong(), at) + "\n");
     return show(at);
   }
 
@@ -145,10 +145,10 @@ public final class DemoCommand extends LabCommand {
   }
 
   private int show(int at) {
-    if (!noWindow && surroundings().hasScreen() && lab().has("view")) {
+    if (!noWindow && surroundings().hasScreen() && rootCommand().hasCommand("view")) {
       print("\nThe visualizer shows the second run, at the event that violates the promise.\n");
-      return lab().run("view", wrong().toString(), "--at", String.valueOf(at));
-    } else if (!lab().has("export")) {
+      return rootCommand().run("view", wrong().toString(), "--at", String.valueOf(at));
+    } else if (!rootCommand().hasCommand("export")) {
       print("\nThere is no visualizer in this build, so there are no diagrams.\n");
       return ExitStatus.PASSED;
     }
@@ -158,11 +158,11 @@ public final class DemoCommand extends LabCommand {
   }
 
   private int export(Path trace, String... options) {
-    String file = again("").name(trace);
+    String file = rerunCommands("").name(trace);
     List<String> words = new ArrayList<>(List.of("export", file, "--to"));
     words.add(file.replaceFirst("\\.jsonl$", ".png"));
     words.addAll(List.of(options));
-    return lab().run(words.toArray(String[]::new));
+    return rootCommand().run(words.toArray(String[]::new));
   }
 
   private void heading(String number, String text) {

@@ -101,7 +101,7 @@ public final class FaultsCommand extends LabCommand {
     if (faults.isEmpty()) {
       throw new UserError(
           "there is no seeded bug to check; add a .fault file to "
-              + (its == null ? catalogue(root()) : its.faults()));
+              + (its == null ? catalogue(root()) : its.seededBugFolder()));
     }
     List<FaultVerdict> verdicts = its == null ? ofPaxos(faults) : ofLab(its, faults);
     print(json ? json(verdicts, FaultsCommand::json) : summary(verdicts));
@@ -118,7 +118,7 @@ public final class FaultsCommand extends LabCommand {
 
   private List<FaultVerdict> ofLab(InstalledLab its, List<FaultFile> faults)
       throws InterruptedException {
-    return run(new FaultTrial(its.referenceAsStudents(root()), LessonMethod.of(its)), faults);
+    return run(new FaultTrial(its.referenceInStudentPackage(root()), LessonMethod.of(its)), faults);
   }
 
   private List<FaultVerdict> ofPaxos(List<FaultFile> faults)
@@ -137,7 +137,7 @@ public final class FaultsCommand extends LabCommand {
   /** The known faults of a lab; null stands for all parts of the one on Paxos. */
   public static List<FaultFile> known(@Nullable InstalledLab lab, Path root) {
     if (lab != null) {
-      return FaultFile.all(lab.faults(), lab.rules());
+      return FaultFile.all(lab.seededBugFolder(), lab.rules());
     }
     sources(root);
     return FaultFile.all(catalogue(root), Rules.ALL);
@@ -186,7 +186,7 @@ public final class FaultsCommand extends LabCommand {
     List<Path> own = contents.keySet().stream().map(folder::resolve).toList();
     for (Path file : Folders.files(folder)) {
       if (file.toString().endsWith(".java") && !own.contains(file)) {
-        WrittenFiles.setAside(file);
+        WrittenFiles.renameAsKept(file);
       }
     }
     return folder;
@@ -198,14 +198,14 @@ public final class FaultsCommand extends LabCommand {
     if (lab == null) {
       return fault.apply(correct(Part.valueOf(fault.part()), root));
     }
-    Sources correct = lab.referenceAsStudents(root);
+    Sources correct = lab.referenceInStudentPackage(root);
     Map<String, String> sources = new TreeMap<>(fault.apply(correct.files()));
     Sources peers = correct.peers();
     if (peers != null) {
       Map<String, String> base =
-          lab.below() == null
+          lab.baseLab() == null
               ? FaultTrial.student(peers.files())
-              : lab.below().referenceAsStudents(root).files();
+              : lab.baseLab().referenceInStudentPackage(root).files();
       // In a separate folder, because the lab may have files of the same names.
       base.forEach((file, text) -> sources.put("partA/" + file, text));
     }
@@ -252,7 +252,7 @@ public final class FaultsCommand extends LabCommand {
       progress.now("compiling");
       AtomicInteger told = new AtomicInteger();
       return new FaultRound(trial)
-          .play(
+          .run(
               faults,
               all,
               verdict -> {

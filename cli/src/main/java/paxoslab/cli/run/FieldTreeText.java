@@ -7,7 +7,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
 import paxoslab.cli.run.DebuggerLayout.Detail;
-import paxoslab.debug.Notice;
+import paxoslab.debug.DebugNotice;
 import paxoslab.debug.Variable;
 
 /**
@@ -45,7 +45,7 @@ record FieldTreeText(Detail detail) {
             && (variable.isMutableObject()
                 || paddedName.length() + variable.text().length() > MAX_WIDTH);
     boolean isCycle =
-        variable.notice().filter(notice -> notice.kind() == Notice.Kind.CYCLE).isPresent();
+        variable.notice().filter(notice -> notice.kind() == DebugNotice.Kind.CYCLE).isPresent();
     if (isExpanded || isCycle) {
       out.append(name).append('\n');
     } else {

@@ -24,9 +24,9 @@ import paxoslab.wire.Messages;
  * Presents the verdict on a run that isn't a test, as text, JSON and exit status.
  *
  * @param findings the violations and warnings that the checks found
- * @param cutShort true if the trace file ends before the run did
+ * @param truncated true if the trace file ends before the run did
  */
-record FindingsText(Trace trace, List<Finding> findings, boolean cutShort) {
+record FindingsText(Trace trace, List<Finding> findings, boolean truncated) {
   int status() {
     if (violatedRuleCount() > 0) {
       return ExitStatus.FAILED;
@@ -35,7 +35,7 @@ record FindingsText(Trace trace, List<Finding> findings, boolean cutShort) {
   }
 
   private boolean isComplete() {
-    return !cutShort
+    return !truncated
         && findings.stream().map(Finding::rule).noneMatch(LabRules.UNDECIDED.id()::equals);
   }
 
@@ -48,7 +48,7 @@ record FindingsText(Trace trace, List<Finding> findings, boolean cutShort) {
         .count();
   }
 
-  String words(Palette palette) {
+  String text(Palette palette) {
     StringBuilder out = new StringBuilder();
     TraceIndex index = new TraceIndex(trace);
     EventText eventText = new EventText(index);

@@ -11,13 +11,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.cli.common.UserError;
-import paxoslab.debug.Change;
 import paxoslab.debug.DebugException;
 import paxoslab.debug.Debugger;
-import paxoslab.debug.Line;
+import paxoslab.debug.ExecutedLine;
 import paxoslab.debug.Position;
 import paxoslab.debug.Recording;
 import paxoslab.debug.Variable;
+import paxoslab.debug.VariableChange;
 import paxoslab.diagnose.TraceIndex;
 import paxoslab.wire.Place;
 
@@ -34,7 +34,7 @@ record HistoryQueries(Debugger debugger, TraceIndex index, StepText stepText) {
           "%s is not a line of code; the files are %s"
               .formatted(place, String.join(", ", debugger.sources().keySet())));
     }
-    List<Line> executions =
+    List<ExecutedLine> executions =
         debugger.record(node).executions(place).stream()
             .filter(line -> line.event() <= lastEvent)
             .toList();
@@ -64,11 +64,11 @@ record HistoryQueries(Debugger debugger, TraceIndex index, StepText stepText) {
           fieldNames.isEmpty() ? "choose another node with --peer" : "its fields are " + fieldNames;
       throw new UserError("%s has no field %s; %s".formatted(nodeName, name, advice));
     }
-    List<Change> changes =
+    List<VariableChange> changes =
         paths.stream()
             .flatMap(path -> recording.history(path).stream())
             .filter(change -> change.event() <= until.event())
-            .sorted(Comparator.comparingInt(Change::event))
+            .sorted(Comparator.comparingInt(VariableChange::event))
             .toList();
     String history =
         "Changes of %s at %s, by event\n%s"

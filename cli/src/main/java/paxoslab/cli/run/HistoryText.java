@@ -32,7 +32,7 @@ record HistoryText(History history, HistoryVerdict verdict) {
   private static final String INDENT = "        ";
   private static final int MAX_PREFIX_SHOWN = 5;
 
-  String words(Palette palette) {
+  String text(Palette palette) {
     StringBuilder out = new StringBuilder();
     for (KeyVerdict key : verdict.keys()) {
       if (key instanceof NotLinearizable failure) {
@@ -66,7 +66,7 @@ record HistoryText(History history, HistoryVerdict verdict) {
     int width =
         conflicting.stream().mapToInt(operation -> interval(operation).length()).max().orElse(0);
     for (Operation operation : conflicting) {
-      boolean hasWrongResult = operation.equals(failure.misfit());
+      boolean hasWrongResult = operation.equals(failure.wrongOperation());
       String time = interval(operation) + " ".repeat(width - interval(operation).length());
       out.append(hasWrongResult ? "* " : "  ")
           .append(time)
@@ -95,9 +95,9 @@ record HistoryText(History history, HistoryVerdict verdict) {
   }
 
   private static String interval(Operation operation) {
-    return VirtualTime.exact(operation.invoked())
+    return VirtualTime.formatExact(operation.invoked())
         + " – "
-        + (operation.isPending() ? "no result" : VirtualTime.exact(operation.completed()));
+        + (operation.isPending() ? "no result" : VirtualTime.formatExact(operation.completed()));
   }
 
   private static String describe(Operation operation) {
@@ -173,7 +173,7 @@ record HistoryText(History history, HistoryVerdict verdict) {
     JsonObject object = new JsonObject();
     object.addProperty("key", failure.key());
     object.addProperty("text", failure.text());
-    object.add("misfit", json(failure.misfit()));
+    object.add("misfit", json(failure.wrongOperation()));
     object.add("subHistory", Json.array(failure.subHistory(), this::json));
     object.addProperty("minimal", failure.minimal());
     object.add("prefix", Json.array(failure.prefix(), this::json));

@@ -15,10 +15,10 @@ import paxoslab.child.Jail;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.LabCommand;
 import paxoslab.cli.common.UserError;
-import paxoslab.debug.OtherVersion;
-import paxoslab.diagnose.Output;
+import paxoslab.debug.VersionMismatch;
+import paxoslab.diagnose.PrintedLines;
 import paxoslab.explore.LiveRun;
-import paxoslab.explore.Schedules;
+import paxoslab.explore.ScheduleRunner;
 import paxoslab.explore.Scope;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.ClassCopy;
@@ -99,7 +99,7 @@ public final class ReplayCommand extends LabCommand {
   @Override
   public Integer call() throws IOException {
     TraceReader.Result read = TraceReader.read(file(file));
-    read.warnings().forEach(w -> tell("warning: " + w));
+    read.warnings().forEach(w -> printNotice("warning: " + w));
     Trace recorded = read.trace();
     if (recorded.header().scenario().equals(Header.PROCESSES)) {
       throw new UserError(
@@ -107,7 +107,7 @@ public final class ReplayCommand extends LabCommand {
               .formatted(requireNonNullElse(file.getParent(), ".")));
     }
     Optional<EventBreakpoint> stop = breakpoint(recorded);
-    if (DebuggedReplay.isWanted(spec)) {
+    if (DebuggedReplay.isRequested(spec)) {
       int node = stop.map(EventBreakpoint::node).orElseGet(() -> node(recorded));
       String apart = isLesson(recorded) ? recorded.header().nodes().get(node).name() : "";
       return new DebuggedReplay(surroundings(), recorded, apart, stop.orElse(null))
@@ -120,7 +120,7 @@ public final class ReplayCommand extends LabCommand {
     }
     Solution found = solution(recorded.header());
     if (!found.refusals().isEmpty()) {
-      found.refusals().forEach(this::tell);
+      found.refusals().forEach(this::printNotice);
       return ExitStatus.CANNOT_RUN;
     }
     Trace again = debugged ? debugged(recorded, found, stop) : printed(recorded, found);
@@ -148,7 +148,7 @@ public final class ReplayCommand extends LabCommand {
 
   private Optional<EventBreakpoint> breakpoint(Trace recorded) {
     try {
-      return EventBreakpoint.in(recorded, at, peer == null ? null : node(recorded));
+      return EventBreakpoint.forTrace(recorded, at, peer == null ? null : node(recorded));
     } catch (IllegalArgumentException e) {
       throw new UserError(file + ": " + e.getMessage());
     }
@@ -157,7 +157,7 @@ public final class ReplayCommand extends LabCommand {
   private Trace printed(Trace recorded, Solution found) {
     try (CarrierPool pool = new CarrierPool()) {
       Trace again = again(recorded, found, pool);
-      new Output(again).comparedWith(recorded).forEach(out()::println);
+      new PrintedLines(again).linesComparedWith(recorded).forEach(out()::println);
       return again;
     }
   }
@@ -166,11 +166,11 @@ public final class ReplayCommand extends LabCommand {
   private Trace debugged(Trace recorded, Solution found, Optional<EventBreakpoint> stop) {
     try (CarrierPool pool = new CarrierPool()) {
       pool.quiet(false);
-      stop.filter(any -> !Boolean.getBoolean(DebuggedReplay.INSTRUCTED))
+      stop.filter(any -> !Boolean.getBoolean(DebuggedReplay.INSTRUCTIONS_SHOWN_PROPERTY))
           .map(EventBreakpoint::instructions)
           .ifPresent(err()::println);
       Trace again = again(recorded, stop.map(it -> it.arm(found, pool)).orElse(found), pool);
-      stop.flatMap(EventBreakpoint::missed).ifPresent(this::tell);
+      stop.flatMap(EventBreakpoint::reasonIfMissed).ifPresent(this::printNotice);
       return again;
     }
   }
@@ -220,13 +220,13 @@ public final class ReplayCommand extends LabCommand {
                 () ->
                     new UserError(
                         "%s: %s; watch it with ./lab view"
-                            .formatted(file, OtherVersion.missingTest(recorded.header()))));
+                            .formatted(file, VersionMismatch.missingTest(recorded.header()))));
     if (!child && peer == null) {
       return new LessonRunner(found, pool).replay(lesson, recorded).trace();
     }
     Jail jail = Jail.best();
     if (child) {
-      tell(jail.describe());
+      printNotice(jail.describe());
     }
     try (ChildHosts hosts = new ChildHosts(found, jail, ChildLimits.DEFAULT)) {
       HostFactory all = peer == null ? hosts : new PeerApart(found, node(recorded), hosts);
@@ -238,7 +238,7 @@ public final class ReplayCommand extends LabCommand {
     try {
       return recorded.header().scenario().equals(LiveRun.SCENARIO)
           ? LiveRun.replay(found, pool, recorded)
-          : Schedules.replay(found, pool, recorded);
+          : ScheduleRunner.replay(found, pool, recorded);
     } catch (IllegalArgumentException e) {
       throw new UserError(file + ": " + e.getMessage());
     }
@@ -263,7 +263,7 @@ public final class ReplayCommand extends LabCommand {
       if (recorded.equals("skeleton")) {
         throw e;
       }
-      tell(
+      printNotice(
           "this run was made with %s, which is not here; running skeleton (--solution names another)"
               .formatted(recorded));
       return assignment.solution("skeleton", paxos, root());
@@ -275,7 +275,8 @@ public final class ReplayCommand extends LabCommand {
     @Override
     public List<Host> hosts(Stage stage, NodeList cast, List<Long> seeds, ClassCopy copy) {
       List<Host> hosts = new ArrayList<>(others.hosts(stage, cast, seeds, copy));
-      hosts.set(node, new RestartableHost(stage, copy.of(solution), cast, node, seeds.get(node)));
+      hosts.set(
+          node, new RestartableHost(stage, copy.variantOf(solution), cast, node, seeds.get(node)));
       return hosts;
     }
   }

@@ -3,13 +3,13 @@ package paxoslab.cli.run;
 import java.util.Locale;
 import java.util.Optional;
 import paxoslab.cli.common.ExitStatus;
-import paxoslab.debug.OtherVersion;
+import paxoslab.debug.VersionMismatch;
 import paxoslab.diagnose.EventText;
 import paxoslab.diagnose.TraceIndex;
 import paxoslab.explore.LiveRun;
 import paxoslab.explore.Scope;
 import paxoslab.rules.Severity;
-import paxoslab.runner.AnyOperations;
+import paxoslab.runner.ExplorationTests;
 import paxoslab.store.LiveCluster;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
@@ -87,8 +87,8 @@ public final class ReplayText {
   }
 
   private static String versionNote(Trace recorded, Trace again) {
-    return OtherVersion.explains(recorded, again) && !isSame(recorded, again)
-        ? "\n" + OtherVersion.CAUSE_IN_LINES + "\nNext, " + next(recorded.header())
+    return VersionMismatch.explains(recorded, again) && !isSame(recorded, again)
+        ? "\n" + VersionMismatch.CAUSE_IN_LINES + "\nNext, " + next(recorded.header())
         : "";
   }
 
@@ -128,8 +128,8 @@ public final class ReplayText {
   /** The command that shows whether a mistake is gone from other runs, too. */
   private static String next(Header header) {
     String scenario = header.scenario();
-    if (AnyOperations.isExplored(scenario)) {
-      String crashes = AnyOperations.hasCrashes(scenario) ? " --crashes" : "";
+    if (ExplorationTests.isExplorationId(scenario)) {
+      String crashes = ExplorationTests.hasCrashes(scenario) ? " --crashes" : "";
       return "search again: ./lab explore --lab " + header.lab() + crashes;
     } else if (LiveCluster.isId(scenario)) {
       return "run all tests: ./lab test --lab " + LiveCluster.labOf(scenario);

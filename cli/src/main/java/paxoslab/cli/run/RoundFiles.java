@@ -40,7 +40,7 @@ final class RoundFiles {
       whyFiles.add(WhyFile.in(surroundings.output()));
     }
     if (request.isWatched()) {
-      whyFiles.add(WatchLoop.report(surroundings));
+      whyFiles.add(WatchLoop.whyFileOfProcess(surroundings));
     }
   }
 
@@ -89,7 +89,7 @@ final class RoundFiles {
   }
 
   /** Runs a write, and defers its error until {@link #rethrowFirstError}. */
-  void tryWrite(FileErrors.Work write) {
+  void tryWrite(FileErrors.IoAction write) {
     try {
       write.run();
     } catch (IOException e) {

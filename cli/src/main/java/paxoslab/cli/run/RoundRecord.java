@@ -43,7 +43,7 @@ final class RoundRecord implements AutoCloseable {
    */
   private final Set<List<String>> seenBugs = new HashSet<>();
 
-  private final Map<String, WhyFile.Steps> hintsByTestId = new LinkedHashMap<>();
+  private final Map<String, WhyFile.HintSeries> hintsByTestId = new LinkedHashMap<>();
   private final Interruption ctrlC = new Interruption(this::interrupted, /* maxWaitSeconds= */ 0);
   private boolean closed;
 
@@ -68,7 +68,7 @@ final class RoundRecord implements AutoCloseable {
       // The events of its runs are available only now.
       hintsByTestId.put(result.lesson().id(), report.steps(result));
     }
-    return Optional.of(firstFailure.of(result, report)).filter(text -> !text.isEmpty());
+    return Optional.of(firstFailure.announce(result, report)).filter(text -> !text.isEmpty());
   }
 
   synchronized Grading grading() {
@@ -78,7 +78,7 @@ final class RoundRecord implements AutoCloseable {
         solution.sha256(),
         results,
         selectedIds.size() - results.size(),
-        firstFailure.numbered());
+        firstFailure.announcedTestIds());
   }
 
   /** Saves the results so far for {@code ./lab why}, with a note that more tests are running. */
@@ -111,7 +111,7 @@ final class RoundRecord implements AutoCloseable {
           "%ninterrupted after %d of %d tests; ./lab why reports on those%n",
           results.size(), selectedIds.size());
     } catch (IOException e) {
-      err.println("no report of the tests so far: " + FileErrors.inWords(e));
+      err.println("no report of the tests so far: " + FileErrors.describe(e));
     }
     err.flush();
   }

@@ -21,9 +21,9 @@ import paxoslab.cli.common.Numbers;
 import paxoslab.cli.common.Progress;
 import paxoslab.cli.common.UserError;
 import paxoslab.host.Effect;
-import paxoslab.net.Control;
-import paxoslab.net.Launcher;
-import paxoslab.net.Maelstrom;
+import paxoslab.net.ClusterLauncher;
+import paxoslab.net.ControlSocket;
+import paxoslab.net.MaelstromNode;
 import paxoslab.net.RunFolder;
 import paxoslab.rules.Rules;
 import paxoslab.solution.Solution;
@@ -49,7 +49,7 @@ import picocli.CommandLine.Parameters;
  *
  * <p>Meanwhile, the user can inject faults from a second terminal with subcommands such as {@code
  * kill} and {@code cut}. They find the active run by its folder, and reach it through {@link
- * Control}.
+ * ControlSocket}.
  */
 @Command(
     name = "run",
@@ -144,9 +144,10 @@ public final class RunCommand extends LabCommand {
     Path folder = new ClusterRunFolders(output()).prepareNext();
     CountDownLatch interrupted = new CountDownLatch(1);
     try (Interruption ctrlC = new Interruption(interrupted::countDown, MAX_SHUTDOWN_SECONDS);
-        Launcher launcher =
-            Launcher.start(folder, solution, withStore, serverCount, firstPort, err()::println)) {
-      try (Control control = Control.open(folder, launcher)) {
+        ClusterLauncher launcher =
+            ClusterLauncher.start(
+                folder, solution, withStore, serverCount, firstPort, err()::println)) {
+      try (ControlSocket control = ControlSocket.open(folder, launcher)) {
         out().println(welcomeText(launcher, withStore));
         interrupted.await();
       } catch (InterruptedException e) {
@@ -157,7 +158,7 @@ public final class RunCommand extends LabCommand {
   }
 
   /** Stops the servers, checks and saves their trace, and returns the exit status. */
-  private int stopAndCheck(Launcher launcher, Path traceFile) throws IOException {
+  private int stopAndCheck(ClusterLauncher launcher, Path traceFile) throws IOException {
     try (Progress progress = progress()) {
       progress.now("checking the run");
       Trace recorded = launcher.end();
@@ -166,7 +167,7 @@ public final class RunCommand extends LabCommand {
       TraceWriter.write(traceFile, checked);
       progress.clear();
       // Tell the user if the file holds only part of a long run.
-      TraceReader.header(traceFile).omitted().notice().ifPresent(this::tell);
+      TraceReader.header(traceFile).omitted().notice().ifPresent(this::printNotice);
       return printVerdict(checked, traceFile);
     }
   }
@@ -185,14 +186,14 @@ public final class RunCommand extends LabCommand {
    */
   private int serveMaelstrom(Supplier<Solution> solution) throws IOException {
     Optional<Effect.Fault> fault =
-        Maelstrom.serve(
+        MaelstromNode.serve(
             solution,
             new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)),
             out(),
             err(),
             // Exit without shutdown hooks, because a student's hook might never end.
             () -> Runtime.getRuntime().halt(ExitStatus.PASSED));
-    tell(
+    printNotice(
         fault
             .map(f -> f.where() == null ? f.text() : f.text() + " (" + f.where() + ")")
             .map(text -> "the server has stopped: " + text)
@@ -223,11 +224,11 @@ public final class RunCommand extends LabCommand {
         });
   }
 
-  private String welcomeText(Launcher launcher, boolean withStore) {
+  private String welcomeText(ClusterLauncher launcher, boolean withStore) {
     StringBuilder text = new StringBuilder();
     List<String> names = launcher.names();
     for (int node = 0; node < names.size(); node++) {
-      text.append("%s is up at localhost:%d\n".formatted(names.get(node), launcher.port(node)));
+      text.append("%s is up at localhost:%d\n".formatted(names.get(node), launcher.httpPort(node)));
     }
     text.append(
         withStore
@@ -258,8 +259,8 @@ public final class RunCommand extends LabCommand {
     return text.append("Ctrl-C ends the run, and checks it.")
         .toString()
         .formatted(
-            "localhost:" + launcher.port(0),
-            "localhost:" + launcher.port(names.size() - 1),
+            "localhost:" + launcher.httpPort(0),
+            "localhost:" + launcher.httpPort(names.size() - 1),
             names.get(names.size() - 1));
   }
 
@@ -274,11 +275,11 @@ public final class RunCommand extends LabCommand {
         restartWithoutState.isPresent() ? firstBrokenPromise(trace) : Optional.empty();
     int eventToShow = preferred.or(trace::failure).map(Finding::at).orElse(TraceEvent.NONE);
 
-    String text = "\n" + verdict.words(palette());
+    String text = "\n" + verdict.text(palette());
     if (verdict.status() == ExitStatus.FAILED && restartWithoutState.isPresent()) {
       text += lostStateNote(trace, restartWithoutState.get());
     }
-    print(text + "\n  %s\n".formatted(again(solutionName).watch(traceFile, eventToShow)));
+    print(text + "\n  %s\n".formatted(rerunCommands(solutionName).watch(traceFile, eventToShow)));
     return verdict.status();
   }
 
@@ -364,7 +365,7 @@ public final class RunCommand extends LabCommand {
           "%s; their first servers have the ports %s: choose one, as in ./lab run --port %d %s …"
               .formatted(problem, ports, active.keySet().iterator().next(), command.split(" ")[0]));
     }
-    out().println(Control.ask(chosen, command));
+    out().println(ControlSocket.sendCommand(chosen, command));
     return ExitStatus.PASSED;
   }
 }

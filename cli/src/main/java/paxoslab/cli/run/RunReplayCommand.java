@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.LabCommand;
 import paxoslab.cli.common.UserError;
-import paxoslab.net.Replay;
 import paxoslab.net.RunFolder;
+import paxoslab.net.TurnReplay;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header.Node;
 import paxoslab.trace.Trace;
@@ -46,7 +46,7 @@ final class RunReplayCommand extends LabCommand {
     } else if (!RunFolder.isReadable(folder)) {
       throw new UserError(
           "an earlier version recorded this run, and this version can't replay it; %s"
-                  .formatted(again("skeleton").watch(file, TraceEvent.NONE))
+                  .formatted(rerunCommands("skeleton").watch(file, TraceEvent.NONE))
               + " still shows its trace, and a new run can be replayed");
     }
     List<String> names =
@@ -55,23 +55,23 @@ final class RunReplayCommand extends LabCommand {
     if (node < 0) {
       throw new UserError("no server %s; there are %s".formatted(server, String.join(", ", names)));
     }
-    if (DebuggedReplay.isWanted(spec)) {
+    if (DebuggedReplay.isRequested(spec)) {
       List<Finding> serverFindings =
           trace.findings().stream().filter(f -> f.peer() == node).toList();
       Trace findingsOnly = new Trace(trace.header(), List.of(), List.of(), serverFindings);
       return new DebuggedReplay(surroundings(), findingsOnly, server, /* stop= */ null)
           .run(List.of("run", "replay", server, file.toString()));
     }
-    Replay.Outcome outcome = Replay.of(folder, node);
+    TurnReplay.Outcome outcome = TurnReplay.replayAll(folder, node);
     if (outcome.turns() == 0) {
       throw new UserError(
           folder + " holds no step of " + server + ", so there is nothing to replay");
     }
     String template =
-        outcome.same()
+        outcome.identical()
             ? "%s replayed with the code of that run: %,d steps, each with the same effects"
             : "%s behaved differently in step %,d, so its code isn't deterministic";
     out().println(String.format(Locale.ROOT, template, server, outcome.turns()));
-    return outcome.same() ? ExitStatus.PASSED : ExitStatus.FAILED;
+    return outcome.identical() ? ExitStatus.PASSED : ExitStatus.FAILED;
   }
 }

@@ -33,7 +33,7 @@ final class SourceWatcher {
 
   private final List<Path> watchedPaths;
 
-  /** The files as of the last {@link #settle}, or of the constructor. */
+  /** The files as of the last {@link #awaitStableFiles}, or of the constructor. */
   private Map<Path, Version> seen;
 
   private long nextPollNanos = System.nanoTime();
@@ -51,7 +51,7 @@ final class SourceWatcher {
    *
    * @return the files that were saved or deleted since the previous call
    */
-  synchronized Set<Path> settle() throws InterruptedException {
+  synchronized Set<Path> awaitStableFiles() throws InterruptedException {
     Map<Path, Version> atLastCall = seen;
     Map<Path, Version> atLastPoll;
     seen = readVersions();
@@ -69,8 +69,8 @@ final class SourceWatcher {
   }
 
   /**
-   * True if a file changed since {@link #settle}. It polls at most every {@link #POLL_MILLIS}, so
-   * it is cheap to call often.
+   * True if a file changed since {@link #awaitStableFiles}. It polls at most every {@link
+   * #POLL_MILLIS}, so it is cheap to call often.
    */
   synchronized boolean hasChanged() {
     if (!changed && System.nanoTime() - nextPollNanos >= 0) {

@@ -16,9 +16,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.run.DebuggerLayout.Detail;
-import paxoslab.debug.Line;
-import paxoslab.debug.Local;
-import paxoslab.debug.Step;
+import paxoslab.debug.ExecutedLine;
+import paxoslab.debug.LineValue;
+import paxoslab.debug.NodeStep;
 import paxoslab.report.Screen;
 import paxoslab.solution.SourceLine;
 import paxoslab.wire.Brief;
@@ -37,9 +37,9 @@ import paxoslab.wire.Place;
  *           * promised 3 → 5
  * }</pre>
  *
- * <p>A {@link Place} is a source line, and a {@link Line} is one execution of it. If the step
- * resumes a task that was waiting, the listing begins with the lines that the task ran at earlier
- * events.
+ * <p>A {@link Place} is a source line, and a {@link ExecutedLine} is one execution of it. If the
+ * step resumes a task that was waiting, the listing begins with the lines that the task ran at
+ * earlier events.
  *
  * <p>An abbreviated listing is shortened in two stages. It first hides repeated executions that
  * show nothing new. If it is still long, it keeps only its first rows and the rows around the
@@ -79,7 +79,8 @@ record StepText(
    *     none did
    * @param hiddenBefore the hidden executions between the previous row and this one
    */
-  private record Row(Line line, @Nullable Place nextPlace, List<Line> hiddenBefore) {}
+  private record Row(
+      ExecutedLine line, @Nullable Place nextPlace, List<ExecutedLine> hiddenBefore) {}
 
   /**
    * Returns the listing of a step, in the order of execution.
@@ -87,12 +88,12 @@ record StepText(
    * @param focus the line whose last execution must stay visible; null to keep the end of the step
    *     visible
    */
-  String lines(Step step, @Nullable Place focus) {
-    List<Line> lines = relevantLines(step, focus);
+  String lines(NodeStep step, @Nullable Place focus) {
+    List<ExecutedLine> lines = relevantLines(step, focus);
     List<Row> rows = hideRepeats(lines, local -> true);
     if (isAbbreviated() && endIndex(rows, focus) > MAX_ROWS) {
       // A long loop has new values in every iteration, so compare only results and exceptions.
-      rows = hideRepeats(lines, Local::isOutcome);
+      rows = hideRepeats(lines, LineValue::isOutcome);
     }
 
     String preamble =
@@ -114,9 +115,10 @@ record StepText(
    * Returns the lines to list. Of earlier events, an abbreviated listing keeps only the task that
    * ran the focus.
    */
-  private List<Line> relevantLines(Step step, @Nullable Place focus) {
-    List<Line> lines = Stream.concat(step.earlier().stream(), step.lines().stream()).toList();
-    int focusIndex = lines.stream().map(Line::place).toList().lastIndexOf(focus);
+  private List<ExecutedLine> relevantLines(NodeStep step, @Nullable Place focus) {
+    List<ExecutedLine> lines =
+        Stream.concat(step.earlierLines().stream(), step.lines().stream()).toList();
+    int focusIndex = lines.stream().map(ExecutedLine::place).toList().lastIndexOf(focus);
     if (focusIndex < 0 || !isAbbreviated()) {
       return lines;
     }
@@ -132,15 +134,15 @@ record StepText(
    *
    * @param isCompared selects the values that can make an execution count as new
    */
-  private List<Row> hideRepeats(List<Line> lines, Predicate<Local> isCompared) {
+  private List<Row> hideRepeats(List<ExecutedLine> lines, Predicate<LineValue> isCompared) {
     Map<Place, Integer> executionsSoFar = new HashMap<>();
     Map<Place, Long> totalExecutions =
-        lines.stream().collect(Collectors.groupingBy(Line::place, Collectors.counting()));
+        lines.stream().collect(Collectors.groupingBy(ExecutedLine::place, Collectors.counting()));
     Set<List<?>> seenValues = new HashSet<>();
     List<Row> rows = new ArrayList<>();
-    List<Line> hidden = new ArrayList<>();
+    List<ExecutedLine> hidden = new ArrayList<>();
     for (int i = 0; i < lines.size(); i++) {
-      Line line = lines.get(i);
+      ExecutedLine line = lines.get(i);
       int count = executionsSoFar.merge(line.place(), 1, Integer::sum);
       boolean hasNewValues =
           seenValues.add(List.of(line.place(), line.locals().stream().filter(isCompared).toList()));
@@ -159,15 +161,15 @@ record StepText(
     return rows;
   }
 
-  private boolean isOnlyClosingBrackets(Line line) {
+  private boolean isOnlyClosingBrackets(ExecutedLine line) {
     return line.changes().isEmpty()
         && line.locals().isEmpty()
         && sourceAt(line.place()).matches("[\\s});]*");
   }
 
-  private static @Nullable Place nextPlaceSkippingCalls(List<Line> lines, int index) {
+  private static @Nullable Place nextPlaceSkippingCalls(List<ExecutedLine> lines, int index) {
     int depth = lines.get(index).depth();
-    for (Line later : lines.subList(index + 1, lines.size())) {
+    for (ExecutedLine later : lines.subList(index + 1, lines.size())) {
       if (later.depth() <= depth) {
         return later.place();
       }
@@ -187,7 +189,7 @@ record StepText(
     return rows.stream().map(row -> row.line.place()).toList().lastIndexOf(place);
   }
 
-  private String changesWithoutLine(Step step) {
+  private String changesWithoutLine(NodeStep step) {
     List<String> changes =
         step.changes().stream()
             .filter(change -> change.place() == null)
@@ -210,7 +212,7 @@ record StepText(
    * Formats the rows until shortly after the focus. If there are too many, it omits some after the
    * first few.
    */
-  private String formatAroundFocus(List<Row> rows, Step step, @Nullable Place focus) {
+  private String formatAroundFocus(List<Row> rows, NodeStep step, @Nullable Place focus) {
     int end = endIndex(rows, focus);
     String trailer = end < rows.size() ? omissionNote(rows.size() - end) : "";
     int excess = end - MAX_ROWS;
@@ -231,7 +233,7 @@ record StepText(
    * Repeats the rows that lead to the marked line, if later rows have scrolled them off the
    * terminal.
    */
-  private String recapOfMarkedLine(List<Row> rows, Step step) {
+  private String recapOfMarkedLine(List<Row> rows, NodeStep step) {
     int markedIndex = lastIndexOf(rows, markedLine);
     int end = endIndex(rows, markedLine);
     if (markedIndex < 0 || markedIndex + 1 == end) {
@@ -251,10 +253,10 @@ record StepText(
    * Formats rows as a self-contained passage, which begins with a heading and assumes that no
    * values were shown before.
    */
-  private String formatRows(List<Row> rows, Step step) {
+  private String formatRows(List<Row> rows, NodeStep step) {
     StringBuilder out = new StringBuilder();
     Map<String, String> shownValues = new HashMap<>();
-    Line previous = null;
+    ExecutedLine previous = null;
     for (Row row : rows) {
       // If an event begins with hidden executions, their marker belongs below that event's heading.
       int event = row.line.event();
@@ -276,15 +278,15 @@ record StepText(
    * Returns a heading if a line begins another file, another event or the simulator's queries of
    * the peer; otherwise no text.
    */
-  private static String heading(@Nullable Line previous, Line line, Step step) {
+  private static String heading(@Nullable ExecutedLine previous, ExecutedLine line, NodeStep step) {
     String file = line.place().file();
-    boolean beginsSimulatorQuery = line.asked() && (previous == null || !previous.asked());
+    boolean beginsSimulatorQuery = line.inPoll() && (previous == null || !previous.inPoll());
     if (beginsSimulatorQuery) {
       return "  %s, when the simulator then calls status, min or max\n".formatted(file);
     }
     // A passage may begin after omitted rows, so it names its event whenever that could be in
     // doubt.
-    boolean hasOtherEvents = !step.earlier().isEmpty() || line.event() != step.event();
+    boolean hasOtherEvents = !step.earlierLines().isEmpty() || line.event() != step.event();
     boolean namesEvent = previous == null ? hasOtherEvents : previous.event() != line.event();
     if (namesEvent) {
       String template =
@@ -322,10 +324,10 @@ record StepText(
    * @param shownValues the value last shown for each variable, which an abbreviated listing repeats
    *     only on the marked line
    */
-  List<String> annotations(Line line, Map<String, String> shownValues) {
+  List<String> annotations(ExecutedLine line, Map<String, String> shownValues) {
     boolean showsAllValues = !isAbbreviated() || line.place().equals(markedLine);
     List<String> annotations = new ArrayList<>();
-    for (Local local : line.locals()) {
+    for (LineValue local : line.locals()) {
       boolean isAlreadyShown =
           local.differences().isEmpty() && local.text().equals(shownValues.get(local.name()));
       if (showsAllValues || local.isOutcome() || !isAlreadyShown) {

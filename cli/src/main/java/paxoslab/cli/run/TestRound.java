@@ -35,13 +35,13 @@ import paxoslab.report.Report;
 import paxoslab.report.ResultsFile;
 import paxoslab.report.RunAgain;
 import paxoslab.rules.Rules;
+import paxoslab.runner.FailureShortener;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 import paxoslab.runner.LessonRunner;
 import paxoslab.runner.PeerOutput;
 import paxoslab.runner.RunOptions;
 import paxoslab.runner.SeedRun;
-import paxoslab.runner.Shortener;
 import paxoslab.solution.Solution;
 import paxoslab.solution.Sources;
 
@@ -118,7 +118,7 @@ final class TestRound {
             baseComparison::note);
     Map<LessonMethod, List<Long>> failedSeeds =
         request.onlyFailed() || request.isWatched()
-            ? FailedTests.in(surroundings.output()).among(request.tests(), solution.name())
+            ? FailedTests.in(surroundings.output()).failedSeeds(request.tests(), solution.name())
             : Map.of();
     testsToRun = chooseTests(List.copyOf(failedSeeds.keySet()));
     boolean repeatsSeeds = request.onlyFailed() && request.options().hasDefaultSeeds();
@@ -160,7 +160,7 @@ final class TestRound {
   }
 
   /** Returns the command's exit status. A round that stopped early counts as failed. */
-  int status(Grading grading) {
+  int exitStatus(Grading grading) {
     return grading.passed() == testsToRun.size() ? ExitStatus.PASSED : ExitStatus.FAILED;
   }
 
@@ -200,9 +200,9 @@ final class TestRound {
    * Searches random runs for a few seconds, for bugs that the tests missed, if the lab supports
    * that.
    */
-  void searchFurther() throws IOException {
+  void runExtraSearch() throws IOException {
     LessonMethod test = request.tests().get(0);
-    if (ExtraSearch.existFor(test)) {
+    if (ExtraSearch.isAvailableFor(test)) {
       ExtraSearch search =
           new ExtraSearch(
               solution,
@@ -212,7 +212,7 @@ final class TestRound {
               files.traces(),
               surroundings.output());
       try (Progress progress = new Progress(surroundings)) {
-        print(search.play(test, report, ExtraSearch.forSomeSeconds(), progress));
+        print(search.run(test, report, ExtraSearch.startTimeBudget(), progress));
       }
     }
   }
@@ -348,7 +348,7 @@ final class TestRound {
     @Override
     public void begins(LessonMethod test, int index, int total) {
       progress.begins(test, index, total);
-      rootCommand.results().begins(test);
+      rootCommand.resultListener().begins(test);
     }
 
     @Override
@@ -384,7 +384,7 @@ final class TestRound {
         result
             .firstFailure()
             .flatMap(SeedRun::failure)
-            .filter(Shortener::isShrinkable)
+            .filter(FailureShortener::isShrinkable)
             .ifPresent(violation -> show(Progress.verdict(id, violation)));
       }
     }
@@ -403,7 +403,7 @@ final class TestRound {
       if (firstFailure.isPresent() && finishedTests < testsToRun.size() && !stops()) {
         showEarly(firstFailure.get());
       }
-      rootCommand.results().ended(result, labOf(result.lesson()).solution, report);
+      rootCommand.resultListener().ended(result, labOf(result.lesson()).solution, report);
     }
 
     private boolean reachedStuckThreadLimit() {
@@ -422,7 +422,7 @@ final class TestRound {
 
     private void show(String text) {
       progress.clear();
-      rootCommand.results().show(text, surroundings.err());
+      rootCommand.resultListener().show(text, surroundings.err());
     }
   }
 }

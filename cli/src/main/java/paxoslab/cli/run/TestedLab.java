@@ -45,11 +45,12 @@ final class TestedLab {
     Solution compiled = SolutionFinder.compile(sources, root);
     String base = selected.base();
     InstalledLab lab = selected.tests().get(0).lab();
-    solution = base == null ? compiled : compiled.onPeersOf(Assignment.peers(base, lab, root));
+    solution =
+        base == null ? compiled : compiled.onPeersOf(Assignment.compilePeers(base, lab, root));
     if (base != null) {
       notices.accept(
           "the servers run on the %s from '%s'"
-              .formatted(ConsensusProtocol.below(lab).title(), base));
+              .formatted(ConsensusProtocol.baseOf(lab).title(), base));
     }
   }
 
@@ -70,7 +71,8 @@ final class TestedLab {
         Solution store =
             SolutionFinder.compile(
                 selected.assignment().sourcesWithoutPeers(request.solution(), root), root);
-        onReference = store.onPeersOf(Assignment.peers(InstalledLab.REFERENCE, test.lab(), root));
+        onReference =
+            store.onPeersOf(Assignment.compilePeers(InstalledLab.REFERENCE, test.lab(), root));
       } catch (SolutionException e) {
         return false; // The store is the reference itself, or can't do without its own base.
       }

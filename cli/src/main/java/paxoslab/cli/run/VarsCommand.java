@@ -12,12 +12,12 @@ import paxoslab.cli.common.LabCommand;
 import paxoslab.cli.common.UserError;
 import paxoslab.cli.run.DebuggerLayout.Detail;
 import paxoslab.debug.DebugException;
+import paxoslab.debug.DebugNotice;
 import paxoslab.debug.Debugger;
 import paxoslab.debug.FailingStep;
-import paxoslab.debug.Notice;
+import paxoslab.debug.NodeStep;
 import paxoslab.debug.Position;
 import paxoslab.debug.Recording;
-import paxoslab.debug.Step;
 import paxoslab.diagnose.Hints;
 import paxoslab.report.Screen;
 import paxoslab.report.Shell;
@@ -114,7 +114,7 @@ public final class VarsCommand extends LabCommand {
   @Override
   public Integer call() throws IOException {
     TraceReader.Result parsed = TraceReader.read(file(file));
-    parsed.warnings().forEach(warning -> tell("warning: " + warning));
+    parsed.warnings().forEach(warning -> printNotice("warning: " + warning));
     Trace trace = parsed.trace();
     if (trace.events().isEmpty()) {
       throw new UserError(file + " has no events, so there is no step to show");
@@ -175,10 +175,10 @@ public final class VarsCommand extends LabCommand {
   }
 
   private String formatNotices(Debugger debugger, Recording recording) {
-    List<Notice> notices = new ArrayList<>(debugger.notices());
+    List<DebugNotice> notices = new ArrayList<>(debugger.notices());
     if (chosenEvent != null || fieldOrLine != null) {
       // The user didn't ask for the failing step, so don't say that the hint level hides it.
-      notices.removeIf(notice -> notice.kind() == Notice.Kind.HINTS);
+      notices.removeIf(notice -> notice.kind() == DebugNotice.Kind.HINTS);
     }
     notices.addAll(recording.notices());
     return notices.isEmpty() ? "" : DebuggerLayout.notices(notices) + "\n";
@@ -186,13 +186,13 @@ public final class VarsCommand extends LabCommand {
 
   private String historyView(HistoryQueries queries, Position until, String query)
       throws DebugException {
-    Optional<Place> line = Place.of(query);
+    Optional<Place> line = Place.parse(query);
     if (line.isEmpty()) {
       return queries.fieldChanges(until, query);
     }
     // The snapshot check after the run has the highest event id, so the default includes
     // everything.
-    int lastEvent = chosenEvent == null ? Step.TWIN_CHECK : chosenEvent;
+    int lastEvent = chosenEvent == null ? NodeStep.TWIN_CHECK : chosenEvent;
     return queries.lineExecutions(until.node(), lastEvent, line.get());
   }
 
@@ -249,7 +249,7 @@ public final class VarsCommand extends LabCommand {
         new RunIndex(trace.events())
             .event(eventId)
             .filter(event -> event.peer() == node)
-            .flatMap(event -> Place.of(event.at()));
+            .flatMap(event -> Place.parse(event.at()));
     return new Position(node, eventId, line.orElse(null));
   }
 

@@ -6,14 +6,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.run.DebuggerLayout.Detail;
-import paxoslab.debug.Change;
 import paxoslab.debug.DebugException;
 import paxoslab.debug.Debugger;
 import paxoslab.debug.FailingStep;
+import paxoslab.debug.NodeStep;
 import paxoslab.debug.Position;
 import paxoslab.debug.Recording;
-import paxoslab.debug.Step;
 import paxoslab.debug.Variable;
+import paxoslab.debug.VariableChange;
 import paxoslab.debug.Wait;
 import paxoslab.diagnose.EventText;
 import paxoslab.diagnose.TraceIndex;
@@ -39,7 +39,7 @@ import paxoslab.wire.Place;
  * and variables.
  *
  * <p>Some tests check after the run that a second state machine, the <i>twin</i>, can be restored
- * from a snapshot. That check appears as a step with the pseudo event {@link Step#TWIN_CHECK}.
+ * from a snapshot. That check appears as a step with the pseudo event {@link NodeStep#TWIN_CHECK}.
  */
 final class VarsReport {
   private static final Set<String> ENDLESS_WAIT_RULES =
@@ -126,7 +126,7 @@ final class VarsReport {
     boolean needsTwinCheck = failure.rule().equals(LabRules.SAVE_RESTORE.id());
     return debugger
         .failingStep()
-        .filter(step -> !needsTwinCheck || step.at().event() == Step.TWIN_CHECK)
+        .filter(step -> !needsTwinCheck || step.at().event() == NodeStep.TWIN_CHECK)
         .orElse(null);
   }
 
@@ -166,7 +166,7 @@ final class VarsReport {
     StringBuilder commands = new StringBuilder();
     for (String field : step.fields()) {
       // Count distinct changes, because each restart records a constant's initial value again.
-      if (recording.history(field).stream().map(Change::text).distinct().count() > 1) {
+      if (recording.history(field).stream().map(VariableChange::text).distinct().count() > 1) {
         commands.append("  %s %s\n".formatted(stepText.command(), Shell.ofProcess().path(field)));
       }
     }
@@ -185,7 +185,7 @@ final class VarsReport {
     Place blamedLine = stepText.markedLine();
     boolean ranBlamedLine =
         debugger.record(position.node()).step(position.event()).stream()
-            .flatMap(step -> Stream.concat(step.earlier().stream(), step.lines().stream()))
+            .flatMap(step -> Stream.concat(step.earlierLines().stream(), step.lines().stream()))
             .anyMatch(line -> line.place().equals(blamedLine));
     String listing =
         linesAt(
@@ -204,7 +204,7 @@ final class VarsReport {
   /** Lists the lines that a node ran at an event, or that it last ran before the event. */
   String linesAt(Position position) throws DebugException {
     int event = position.event();
-    Step step = latestStepWithCode(debugger.record(position.node()), event);
+    NodeStep step = latestStepWithCode(debugger.record(position.node()), event);
     String nodeName = index.name(position.node());
     if (step == null || (step.lines().isEmpty() && step.notices().isEmpty())) {
       return "None of your code has run at %s by event %d.\n".formatted(nodeName, event);
@@ -227,8 +227,8 @@ final class VarsReport {
    * Returns the node's step at an event. If that step ran none of the student's code, it prefers
    * the last step that did.
    */
-  private static @Nullable Step latestStepWithCode(Recording recording, int event) {
-    Step step = recording.step(event).orElse(null);
+  private static @Nullable NodeStep latestStepWithCode(Recording recording, int event) {
+    NodeStep step = recording.step(event).orElse(null);
     if (step == null || !step.lines().isEmpty()) {
       return step;
     }
@@ -241,7 +241,7 @@ final class VarsReport {
   }
 
   private String describeEvent(int id) {
-    if (id == Step.TWIN_CHECK) {
+    if (id == NodeStep.TWIN_CHECK) {
       return "In the separate check, another state machine restores a snapshot\n";
     }
     return index
@@ -255,7 +255,7 @@ final class VarsReport {
   String fields(Position position) throws DebugException {
     List<Variable> fields = debugger.record(position.node()).fields(position.event());
     String owner =
-        position.event() == Step.TWIN_CHECK
+        position.event() == NodeStep.TWIN_CHECK
             ? "that state machine"
             : index.name(position.node()) + " after event " + position.event();
     return fields.isEmpty()
@@ -267,7 +267,7 @@ final class VarsReport {
   /** Lists a node's tasks that are waiting after an event. */
   String waits(Position position) throws DebugException {
     List<Wait> waits = debugger.record(position.node()).waits(position.event());
-    return waits.isEmpty() || position.event() == Step.TWIN_CHECK
+    return waits.isEmpty() || position.event() == NodeStep.TWIN_CHECK
         ? ""
         : "\nTasks of %s that wait after event %d\n%s"
             .formatted(
@@ -292,7 +292,7 @@ final class VarsReport {
   /** Lists the arguments that the user can add to the command to see related steps. */
   String navigationOptions(Position position) throws DebugException {
     Recording recording = debugger.record(position.node());
-    int trigger = recording.step(position.event()).map(Step::event).orElse(position.event());
+    int trigger = recording.step(position.event()).map(NodeStep::event).orElse(position.event());
     List<Integer> stepEvents =
         recording.steps().stream().filter(event -> event >= 0 && event <= lastEvent()).toList();
     Optional<Integer> previous =
@@ -307,7 +307,7 @@ final class VarsReport {
     // If the event belongs to a client's operation, this is where a server executed it.
     var execution =
         debugger
-            .applied(position.event())
+            .findAppliedOperation(position.event())
             .filter(
                 applied ->
                     nodeOf(position.event()) == position.node() && applied.event() != trigger);

@@ -17,7 +17,7 @@ import paxoslab.diagnose.Hints;
 import paxoslab.report.ScoredBug;
 import paxoslab.report.Shell;
 import paxoslab.report.WhyFile;
-import paxoslab.runner.AnyOperations;
+import paxoslab.runner.ExplorationTests;
 import paxoslab.runner.LessonMethod;
 import paxoslab.solution.SolutionException;
 import paxoslab.solution.SolutionFinder;
@@ -77,7 +77,7 @@ public final class WhyCommand extends LabCommand {
     WhyFile file = reportFile == null ? WhyFile.in(output()) : new WhyFile(reportFile);
     WhyFile.Extent extent = file.extent().orElse(null);
     String fullReport =
-        file.everything()
+        file.fullReport()
             .orElseThrow(
                 () ->
                     new UserError(
@@ -88,12 +88,13 @@ public final class WhyCommand extends LabCommand {
               ? "the tests are still running, and have reported no problem yet"
               : "the last grading was interrupted before it reported anything");
     }
-    Optional<String> incompleteNotice = file.notice();
-    boolean hasProblems = file.hasMistakes();
+    Optional<String> incompleteNotice = file.incompleteNotice();
+    boolean hasProblems = file.hasProblems();
     String text =
         problem.isEmpty()
             ? fullReport
-            : file.next(problem, showCode ? this::describeFailingStep : this::suggestCodeOption)
+            : file.revealNextHint(
+                    problem, showCode ? this::describeFailingStep : this::suggestCodeOption)
                 .orElseThrow(() -> noSuchProblem(hasProblems, extent));
     String shown = palette().adapted(text);
     print(
@@ -132,7 +133,7 @@ public final class WhyCommand extends LabCommand {
       return "\n" + DebuggerLayout.wrap("The failing step is not shown. ", "", e.notice().text());
     } catch (IOException e) {
       return "\n"
-          + DebuggerLayout.wrap("The failing step is not shown: ", "", FileErrors.inWords(e));
+          + DebuggerLayout.wrap("The failing step is not shown: ", "", FileErrors.describe(e));
     }
   }
 
@@ -157,7 +158,7 @@ public final class WhyCommand extends LabCommand {
   }
 
   /** True if the sources were edited or deleted since they were tested. */
-  private boolean hasChanged(WhyFile.Tested tested) {
+  private boolean hasChanged(WhyFile.TestedSolution tested) {
     SolutionName name = SolutionName.parse(tested.solution());
     try {
       Assignment lab = Assignment.of(tested.lab().isEmpty() ? Part.A.name() : tested.lab(), root());
@@ -170,7 +171,7 @@ public final class WhyCommand extends LabCommand {
 
   /** Returns an error that says why the report has no entry for the requested problem. */
   private UserError noSuchProblem(boolean hasProblems, WhyFile.@Nullable Extent extent) {
-    if (AnyOperations.isExplored(problem.toLowerCase(Locale.ROOT))) {
+    if (ExplorationTests.isExplorationId(problem.toLowerCase(Locale.ROOT))) {
       return new UserError(
           "./lab explore made that run, and prints its whole report; ./lab view shows the run");
     }
@@ -201,6 +202,7 @@ public final class WhyCommand extends LabCommand {
         ? "the last grading found none"
         : "the last grading ran %s, which passed: %s"
             .formatted(
-                ScoredBug.counted(extent.ran().size(), "test"), ScoredBug.named(extent.ran()));
+                ScoredBug.formatCount(extent.ran().size(), "test"),
+                ScoredBug.formatTestIds(extent.ran()));
   }
 }

@@ -219,7 +219,7 @@ class AutograderCommandTest {
     assertThat(lab.run("autograder", "out.zip")).as(lab.err()).isZero();
     install();
 
-    assertThat(ClassFiles.inJar(base.resolve("source").resolve(ReferencePeers.PATH)))
+    assertThat(ClassFiles.inJar(base.resolve("source").resolve(ReferencePeers.PAXOS_JAR)))
         .containsKey("paxoslab.reference.PaxosPeer")
         .doesNotContainKey("paxoslab.reference.KvServer");
     assertThat(base.resolve("source/options")).content().contains("--lab\nB\n");
@@ -287,7 +287,7 @@ class AutograderCommandTest {
     Path in = HandedIn.correct(root, "ada");
     Surroundings here = Surroundings.ofProcess();
     CourseOptions options = new CourseOptions(540, 768);
-    Submission submission = Submissions.of(List.of(in)).get(0);
+    Submission submission = Submissions.fromPaths(List.of(in)).get(0);
 
     List<String> command =
         new WorkerCommands(here, options.memory(), options.argumentsWithoutRubric())

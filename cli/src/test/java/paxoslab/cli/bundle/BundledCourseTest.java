@@ -19,7 +19,7 @@ class BundledCourseTest {
           {"lab": "B", "due": "2027-03-01T12:00:00Z", "late": {"percentPerDay": 10}}]}
         """);
 
-    BundledCourse course = BundledCourse.in(root);
+    BundledCourse course = BundledCourse.ofProject(root);
 
     assertThat(course.deadlines("A"))
         .containsExactly(

@@ -39,7 +39,7 @@ class CourseBundleTest {
   private Map<String, String> bundle(String labs) throws IOException {
     Files.writeString(root.resolve("course.json"), "{\"labs\": \"" + labs + "\"}");
     Map<String, String> files = new TreeMap<>();
-    tree.bundled(StudentsCourse.files(root), StudentsCourse.untaught(root))
+    tree.bundled(StudentsCourse.files(root), StudentsCourse.untaughtLabFiles(root))
         .forEach((path, bytes) -> files.put(path, new String(bytes, StandardCharsets.UTF_8)));
     files.forEach(
         (page, text) ->
@@ -62,7 +62,7 @@ class CourseBundleTest {
     assertThat(files.keySet())
         .filteredOn(path -> path.endsWith("MyRaftLessons.java"))
         .containsExactly("lessons/src/MyRaftLessons.java");
-    assertThat(files.get("labs/kv/handout.md")).contains(Base.OWN.inWords("Raft"));
+    assertThat(files.get("labs/kv/handout.md")).contains(Base.OWN.describe("Raft"));
     assertThat(files.get("CHANGELOG.md"))
         .contains("(labs/shards/handout.md)")
         .doesNotContain("(labs/snapshots/handout.md)");
@@ -73,7 +73,7 @@ class CourseBundleTest {
   void courseOnMultiPaxosHasNothingOfRaft() throws IOException {
     Map<String, String> files = bundle("A multipaxos kv shards");
 
-    assertThat(files.get("labs/shards/handout.md")).contains(Base.OWN.inWords("Multi-Paxos"));
+    assertThat(files.get("labs/shards/handout.md")).contains(Base.OWN.describe("Multi-Paxos"));
     assertThat(files).doesNotContainKey("docs/student/crashes.md");
     // The command records this gallery again.
     files.keySet().removeIf(path -> path.startsWith("labs/kv/gallery/"));

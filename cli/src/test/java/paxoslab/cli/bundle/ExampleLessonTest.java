@@ -32,7 +32,7 @@ class ExampleLessonTest {
     Lab lab = new Lab(root);
     for (String name : Labs.names(PROJECT)) {
       InstalledLab its = Labs.find(name, PROJECT);
-      Files.writeString(file, ExampleLesson.of(its, LessonMethod.of(its)).orElseThrow());
+      Files.writeString(file, ExampleLesson.generate(its, LessonMethod.of(its)).orElseThrow());
 
       assertThat(lab.run("test", "--only", "X01", "--solution", "reference"))
           .as(name + ": " + lab.err() + lab.out())

@@ -111,7 +111,8 @@ class MultipaxosCourseTest {
 
   private void solve(String name) {
     InstalledLab lab = Labs.find(name, staff);
-    write(SolutionFinder.SKELETON_SOURCES + "/" + name, lab.referenceAsStudents(staff).files());
+    write(
+        SolutionFinder.SKELETON_SOURCES + "/" + name, lab.referenceInStudentPackage(staff).files());
   }
 
   private void write(String folder, Map<String, String> sources) {

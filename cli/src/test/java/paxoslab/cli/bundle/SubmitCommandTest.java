@@ -138,7 +138,7 @@ class SubmitCommandTest {
                     "tests/src/test/stores/batching/KvServer.java"))));
 
     assertThat(lab.run("submit", "--test", "--part", "B")).isZero();
-    assertThat(lab.out()).contains(" / 77", Base.REFERENCE.inWords("Paxos"));
+    assertThat(lab.out()).contains(" / 77", Base.REFERENCE.describe("Paxos"));
   }
 
   @Test

@@ -55,13 +55,13 @@ class CourseFileTest {
 
   @Test
   void studentsRunTheCoursesTestsWithTheCoursesPoints() throws IOException {
-    CourseFile course = CourseFile.in(root);
-    List<LessonMethod> taught = course.taught(Part.A.lessons());
+    CourseFile course = CourseFile.ofProject(root);
+    List<LessonMethod> taught = course.includedTests(Part.A.lessons());
 
     assertThat(taught).extracting(LessonMethod::id).hasSize(10).doesNotContain("A11");
     assertThat(taught.get(0).points()).isEqualTo(20);
     assertThat(course.hints(List.of())).isEqualTo(Hints.STEPS);
-    assertThat(course.taught(Part.B.lessons()).get(0).points()).isEqualTo(1);
+    assertThat(course.includedTests(Part.B.lessons()).get(0).points()).isEqualTo(1);
   }
 
   @Test
@@ -69,17 +69,19 @@ class CourseFileTest {
     for (String labs : List.of("\"B A\"", "[\"B\", \"A\"]")) {
       Files.writeString(root.resolve("course.json"), "{\"labs\": " + labs + "}");
 
-      assertThat(CourseFile.in(root).labs()).extracting(Assignment::name).containsExactly("B", "A");
+      assertThat(CourseFile.ofProject(root).labs())
+          .extracting(Assignment::name)
+          .containsExactly("B", "A");
     }
   }
 
   @Test
   void studentsCannotAskForALabThatTheirCourseLacks() throws IOException {
     Files.writeString(root.resolve("course.json"), "{\"labs\": \"A\"}");
-    CourseFile course = CourseFile.in(root);
+    CourseFile course = CourseFile.ofProject(root);
 
-    assertThat(course.asked("a", root).name()).isEqualTo("A");
-    assertThatThrownBy(() -> course.asked("B", root))
+    assertThat(course.resolveLab("a", root).name()).isEqualTo("A");
+    assertThatThrownBy(() -> course.resolveLab("B", root))
         .hasMessage("the course has no lab B; it has A");
   }
 
@@ -93,20 +95,20 @@ class CourseFileTest {
            "leaveOut": "B C D E F G", "lessons": [{"id": "A01", "points": 20}]},
           {"lab": "B", "weight": 40, "due": "2027-02-08T00:00:00Z", "late": {"percentPerDay": 5}}]}
         """);
-    CourseFile course = CourseFile.in(root);
-    CourseRubric first = course.rubrics().get("A");
-    CourseRubric second = course.rubrics().get("B");
+    CourseFile course = CourseFile.ofProject(root);
+    CourseRubric first = course.labRubrics().get("A");
+    CourseRubric second = course.labRubrics().get("B");
 
     assertThat(course.weights()).isEqualTo(Map.of("A", 60, "B", 40));
     assertThat(first.late().percentPerDay()).isEqualTo(10);
     assertThat(second.late().percentPerDay()).isEqualTo(5);
     assertThat(first.due()).isEqualTo("2027-01-08T00:00:00Z");
-    assertThat(course.taught(Assignment.of(Part.A)))
+    assertThat(course.includedTests(Assignment.of(Part.A)))
         .hasSize(11)
         .first()
         .extracting("points")
         .isEqualTo(20);
-    assertThat(course.taught(Assignment.of(Part.B))).hasSameSizeAs(Part.B.lessons());
+    assertThat(course.includedTests(Assignment.of(Part.B))).hasSameSizeAs(Part.B.lessons());
     assertThat(course.hints(Part.A.lessons())).isEqualTo(Hints.RULE);
     assertThat(course.hints(Part.B.lessons())).isEqualTo(Hints.STEPS);
     assertThat(text(StudentsCourse.files(root), "handout.md"))
@@ -124,7 +126,7 @@ class CourseFileTest {
            "dew": "2027-01-08T00:00:00Z"},
           {"lab": "B"}, {"weight": 3}]}
         """);
-    assertThatThrownBy(() -> CourseFile.in(root))
+    assertThatThrownBy(() -> CourseFile.ofProject(root))
         .hasMessageContaining("course.json:3:4: a lab has no field dew; did you mean due?")
         .hasMessageContaining("course.json:4:4: lab B has no weight, and others have; add it")
         .hasMessageContaining("course.json:4:17: a lab has no lab; add it");
@@ -139,16 +141,16 @@ class CourseFileTest {
           {"stage": "Week 1", "lessons": "A B", "due": "2027-01-08T00:00:00Z"},
           {"stage": "Week 2", "lessons": "C01"}]}
         """);
-    CourseFile course = CourseFile.in(root);
-    CourseRubric first = course.rubric().orElseThrow().at("week 1");
+    CourseFile course = CourseFile.ofProject(root);
+    CourseRubric first = course.rubric().orElseThrow().forStage("week 1");
 
-    assertThat(course.taught(Part.A.lessons())).hasSize(11 + 27 + 1);
-    assertThat(first.taught(Part.A.lessons())).hasSize(11 + 27);
+    assertThat(course.includedTests(Part.A.lessons())).hasSize(11 + 27 + 1);
+    assertThat(first.selectTests(Part.A.lessons())).hasSize(11 + 27);
     assertThat(first.due()).isEqualTo("2027-01-08T00:00:00Z");
     assertThat(first.assignment()).isEqualTo("Systems, Week 1");
     assertThat(text(StudentsCourse.files(root), "handout.md"))
         .contains("Week 1: tests A B, due Friday 8 January 2027, 00:00 (UTC).");
-    assertThatThrownBy(() -> course.rubric().orElseThrow().at("Week 3"))
+    assertThatThrownBy(() -> course.rubric().orElseThrow().forStage("Week 3"))
         .hasMessage("the course has no stage 'Week 3'; it has Week 1, Week 2");
   }
 
@@ -177,7 +179,7 @@ class CourseFileTest {
         """);
     Files.writeString(file, text(StudentsCourse.files(root), "course.json"));
 
-    assertThat(CourseFile.in(root).taught(Part.A.lessons()))
+    assertThat(CourseFile.ofProject(root).includedTests(Part.A.lessons()))
         .extracting(lesson -> lesson.id())
         .contains("A01")
         .doesNotContain("A02", "G01");
@@ -187,7 +189,8 @@ class CourseFileTest {
   void withoutACourseFileTestsAndBundleAreUnchanged() throws IOException {
     Files.delete(root.resolve("course.json"));
 
-    assertThat(CourseFile.in(root).taught(Part.A.lessons())).isEqualTo(Part.A.lessons());
+    assertThat(CourseFile.ofProject(root).includedTests(Part.A.lessons()))
+        .isEqualTo(Part.A.lessons());
     assertThat(StudentsCourse.files(root)).isEmpty();
   }
 
@@ -195,7 +198,7 @@ class CourseFileTest {
   void unknownTestIdIsReportedWithItsPosition() throws IOException {
     Files.writeString(root.resolve("course.json"), "{\n \"leaveOut\": \"Z9\"}");
 
-    assertThatThrownBy(() -> CourseFile.in(root))
+    assertThatThrownBy(() -> CourseFile.ofProject(root))
         .hasMessageContaining("course.json:2:2: no test begins with Z9");
   }
 
@@ -238,9 +241,9 @@ class CourseFileTest {
     Files.createDirectories(root.resolve("docs/templates"));
     Files.copy(ProjectRoot.ofProcess().resolve(readme), root.resolve(readme));
 
-    CourseFile course = CourseFile.in(root);
+    CourseFile course = CourseFile.ofProject(root);
     assertThat(course.labs()).extracting(Assignment::name).containsExactly("lock", "A", "B");
-    assertThat(course.taught(course.labs().get(0)).get(0).points()).isEqualTo(9);
+    assertThat(course.includedTests(course.labs().get(0)).get(0).points()).isEqualTo(9);
     Map<String, byte[]> files = StudentsCourse.files(root);
     assertThat(files)
         .containsKeys(
@@ -299,7 +302,9 @@ class CourseFileTest {
     Map<String, byte[]> files = StudentsCourse.files(root);
     assertThat(text(files, "docs/student/store.md")).startsWith("# Store\n");
     assertThat(files).doesNotContainKey("docs/student/crashes.md");
-    assertThat(StudentsCourse.untaught(root).fitted("handout.md", text(files, "handout.md")))
+    assertThat(
+            StudentsCourse.untaughtLabFiles(root)
+                .filterPage("handout.md", text(files, "handout.md")))
         .contains("store.md")
         .doesNotContain("crashes.md");
   }
@@ -307,7 +312,8 @@ class CourseFileTest {
   @Test
   void unknownLabIsNamedInTheError() throws IOException {
     Files.writeString(root.resolve("course.json"), "{\"labs\": \"look A\"}");
-    assertThatThrownBy(() -> CourseFile.in(root)).hasMessage("no lab look; there are A, B, D");
+    assertThatThrownBy(() -> CourseFile.ofProject(root))
+        .hasMessage("no lab look; there are A, B, D");
   }
 
   @Test
@@ -321,7 +327,7 @@ class CourseFileTest {
           {"id": "X07", "points": 15}, {"id": "Y01", "points": 5, "visibility": "hidden"}]}
         """);
 
-    List<LessonMethod> taught = CourseFile.in(root).taught(Assignment.of(Part.A));
+    List<LessonMethod> taught = CourseFile.ofProject(root).includedTests(Assignment.of(Part.A));
     assertThat(taught).hasSize(11 + 2);
     assertThat(taught.get(11)).extracting("id", "points").containsExactly("X07", 15);
     Map<String, byte[]> students = StudentsCourse.files(root);

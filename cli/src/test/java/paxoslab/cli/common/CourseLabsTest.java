@@ -46,7 +46,8 @@ class CourseLabsTest {
     Path paxos = root.resolve(ExampleLesson.FILE);
     Files.createDirectories(paxos.getParent());
     Files.copy(PROJECT.resolve(ExampleLesson.FILE), paxos);
-    String example = ExampleLesson.of(requireNonNull(lock.lab()), lock.lessons()).orElseThrow();
+    String example =
+        ExampleLesson.generate(requireNonNull(lock.lab()), lock.lessons()).orElseThrow();
     Files.writeString(
         paxos.resolveSibling("Locks.java"),
         example.replace("MyLessons", "Locks").replace("X01", "X02"));
@@ -95,7 +96,7 @@ class CourseLabsTest {
                 .toList(),
             PROJECT);
 
-    assertThat(String.join(" ", bases.handedOut())).isEqualTo(expected);
+    assertThat(String.join(" ", bases.ungradedLabs())).isEqualTo(expected);
     assertThat(bases.warnings().isEmpty()).isEqualTo(bases.missing().isEmpty());
   }
 
@@ -103,8 +104,9 @@ class CourseLabsTest {
   void studentCanTestALabThatTheCourseBuildsOn() throws IOException {
     course("{\"labs\": \"B\"}");
 
-    assertThat(CourseFile.in(root).asked("a", root).name()).isEqualTo("A");
-    assertThatThrownBy(() -> CourseFile.in(root).asked("D", root)).isInstanceOf(UserError.class);
+    assertThat(CourseFile.ofProject(root).resolveLab("a", root).name()).isEqualTo("A");
+    assertThatThrownBy(() -> CourseFile.ofProject(root).resolveLab("D", root))
+        .isInstanceOf(UserError.class);
   }
 
   @Tag("ci")

@@ -26,25 +26,25 @@ class FileErrorsTest {
 
   @Test
   void messageNamesTheFileTheReasonAndTheRemedy() {
-    assertThat(FileErrors.inWords(new AccessDeniedException(file)))
+    assertThat(FileErrors.describe(new AccessDeniedException(file)))
         .as("the folder, as the file isn't there")
         .isEqualTo(
             "can't write to "
                 + root
                 + ": permission denied; change its permissions, or use your own folder");
-    assertThat(FileErrors.inWords(new NoSuchFileException(file)))
+    assertThat(FileErrors.describe(new NoSuchFileException(file)))
         .isEqualTo(file + ": no such file or directory");
-    assertThat(FileErrors.inWords(new FileAlreadyExistsException(file)))
+    assertThat(FileErrors.describe(new FileAlreadyExistsException(file)))
         .isEqualTo("can't write " + file + ": another file has this name; rename or delete that");
-    assertThat(FileErrors.inWords(new FileSystemException(file, null, "Read-only file system")))
+    assertThat(FileErrors.describe(new FileSystemException(file, null, "Read-only file system")))
         .isEqualTo("can't write to " + root + ": read-only file system; use your own folder");
   }
 
   @Test
   void fullDiskIsRecognizedWithOrWithoutAFileName() {
     String full = "the disk is full; free some space, then try again";
-    assertThat(FileErrors.inWords(new IOException("No space left on device"))).isEqualTo(full);
-    assertThat(FileErrors.inWords(new FileSystemException(file, null, "No space left on device")))
+    assertThat(FileErrors.describe(new IOException("No space left on device"))).isEqualTo(full);
+    assertThat(FileErrors.describe(new FileSystemException(file, null, "No space left on device")))
         .isEqualTo(full);
   }
 

@@ -20,14 +20,14 @@ public final class Lab {
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();
   private final Path root;
-  private final WorkerCommands.Maker workers;
+  private final WorkerCommands.Factory workers;
 
   public Lab(Path root) {
     this(root, WorkerCommands::new);
   }
 
   /** With workers of its own for {@code grade}. */
-  public Lab(Path root, WorkerCommands.Maker workers) {
+  public Lab(Path root, WorkerCommands.Factory workers) {
     this.root = root;
     this.workers = workers;
   }

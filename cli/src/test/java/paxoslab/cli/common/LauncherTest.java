@@ -111,11 +111,11 @@ class LauncherTest {
   @Test
   void archiveThatJavaCouldNotUseIsDeleted() throws IOException {
     tree.source("classes.jsa", "");
-    ClassArchive.deleteUnfit(tree.root(), "mixed mode, sharing");
-    assertThat(ClassArchive.options(tree.root())).isNotEmpty();
+    ClassArchive.deleteIfUnusable(tree.root(), "mixed mode, sharing");
+    assertThat(ClassArchive.jvmOptions(tree.root())).isNotEmpty();
 
-    ClassArchive.deleteUnfit(tree.root(), "mixed mode");
-    assertThat(ClassArchive.options(tree.root())).isEmpty();
+    ClassArchive.deleteIfUnusable(tree.root(), "mixed mode");
+    assertThat(ClassArchive.jvmOptions(tree.root())).isEmpty();
   }
 
   @Test
@@ -125,7 +125,7 @@ class LauncherTest {
     ClassArchive.make(list);
 
     assertThat(list).doesNotExist();
-    assertThat(ClassArchive.options(tree.root())).isEmpty();
+    assertThat(ClassArchive.jvmOptions(tree.root())).isEmpty();
   }
 
   @Test

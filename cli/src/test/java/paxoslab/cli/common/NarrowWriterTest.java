@@ -87,7 +87,7 @@ class NarrowWriterTest {
   void onlyTheFirstLineOfANoticeIsWrapped() {
     String code = "    int promised = Math.max(promised, ballot);";
 
-    assertThat(NarrowWriter.notice("Note: this line never runs\n" + code, 15).lines())
+    assertThat(NarrowWriter.wrapNotice("Note: this line never runs\n" + code, 15).lines())
         .containsExactly("Note: this line", "  never runs", code);
   }
 

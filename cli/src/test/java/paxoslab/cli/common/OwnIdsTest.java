@@ -87,7 +87,7 @@ class OwnIdsTest {
         """);
     write("course.json", "{\"lessons\": [{\"id\": \"B27\", \"points\": 7}]}");
 
-    assertThat(CourseFile.in(root).taught(Assignment.of(Part.A)))
+    assertThat(CourseFile.ofProject(root).includedTests(Assignment.of(Part.A)))
         .filteredOn(test -> test.id().equals("B27"))
         .singleElement()
         .matches(LessonMethod::isOwn);
@@ -114,7 +114,8 @@ class OwnIdsTest {
     write("course.json", "{\"labs\": \"lock B\", \"lessons\": [{\"id\": \"Y01\", \"points\": 7}]}");
     Lab lab = new Lab(root);
 
-    assertThat(CourseFile.in(root).of(Assignment.of(Part.B))).noneMatch(LessonMethod::isOwn);
+    assertThat(CourseFile.ofProject(root).testsOf(Assignment.of(Part.B)))
+        .noneMatch(LessonMethod::isOwn);
     assertThat(lab.run("test", "--lab", "lock", "--solution", "reference", "--seeds", "1"))
         .as(lab.out() + lab.err())
         .isZero();

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.config.ProjectRoot;
 import paxoslab.course.Submission;
-import paxoslab.course.grading.BetterBase;
+import paxoslab.course.grading.BetterBaseGrader;
 import paxoslab.course.grading.EndedProcess;
 import paxoslab.course.grading.GradingSettings;
 import paxoslab.course.grading.Verdicts;
@@ -52,14 +52,15 @@ class RaftTermTest {
   private static void work(Surroundings here, List<String> options, Submission one, Path out) {
     try {
       GradingSettings job = VerdictWorkers.job(here, options, out, one, null);
-      BetterBase.grade(job, out, (its, files) -> result(its, one));
+      BetterBaseGrader.grade(job, out, (its, files) -> result(its, one));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
   private static GradeResult result(GradingSettings job, Submission one) {
-    String name = job.graded().part() + (job.graded().isOnOtherPeers() ? "OnReference" : "");
+    String name =
+        job.gradedPart().part() + (job.gradedPart().isOnOtherPeers() ? "OnReference" : "");
     try {
       return Verdicts.pointsIn(job, one, name);
     } catch (SolutionException e) {

@@ -22,7 +22,7 @@ class TaughtLabsTest {
     Files.writeString(root.resolve("labs/lock/handout.md"), "# Locks\n");
     Files.writeString(root.resolve("course.json"), "{\"labs\": \"lock a\"}");
 
-    assertThat(TaughtLabs.in(root))
+    assertThat(TaughtLabs.listedOrAll(root))
         .extracting(LabContents::title)
         .containsExactly("Locks", "Paxos");
   }
@@ -34,13 +34,15 @@ class TaughtLabsTest {
         .startsWith("counter", "backup", "A", "B", "D", "multipaxos", "raft")
         .containsAll(Labs.names(PROJECT));
     Files.writeString(root.resolve("course.json"), "{\"hints\": \"rule\"}");
-    assertThat(TaughtLabs.in(root)).hasSize(3);
+    assertThat(TaughtLabs.listedOrAll(root)).hasSize(3);
   }
 
   @Test
   void eachRunOfTheGalleryBelongsToOneLab() {
     List<Path> all =
-        LabContents.all(PROJECT).stream().flatMap(lab -> lab.runs(PROJECT).stream()).toList();
+        LabContents.all(PROJECT).stream()
+            .flatMap(lab -> lab.galleryTraces(PROJECT).stream())
+            .toList();
 
     assertThat(all).doesNotHaveDuplicates();
     assertThat(PROJECT.resolve("docs/gallery"))

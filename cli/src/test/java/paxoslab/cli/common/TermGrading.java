@@ -39,7 +39,7 @@ import paxoslab.course.results.ResultFolder;
  * Runs a term's grading commands, with fake workers that read the points from the submitted
  * sources.
  */
-public final class TermGrading implements WorkerCommands.Maker {
+public final class TermGrading implements WorkerCommands.Factory {
   /** For each lab, the class whose source states the points. */
   private static final List<String> CLASSES =
       List.of(

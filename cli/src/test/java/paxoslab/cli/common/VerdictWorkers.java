@@ -22,7 +22,7 @@ import paxoslab.course.results.ResultFolder;
  * Fake workers that run in this process. They recognize the tests' submissions instead of running
  * them.
  */
-public final class VerdictWorkers implements WorkerCommands.Maker {
+public final class VerdictWorkers implements WorkerCommands.Factory {
   @Override
   public WorkerLauncher make(Surroundings surroundings, WorkerHeaps memory, List<String> options) {
     return (submission, out, slot) ->
@@ -52,7 +52,7 @@ public final class VerdictWorkers implements WorkerCommands.Maker {
     command.addAll(List.of("--", submission.path().toString()));
     GradeOneCommand worker = new GradeOneCommand();
     new Main(surroundings).commandLine(List.of(worker)).parseArgs(command.toArray(String[]::new));
-    return worker.job(secret);
+    return worker.gradingSettings(secret);
   }
 
   /** Copies a folder with all that is in it. */

@@ -31,7 +31,8 @@ class WorkerCommandsTest {
 
   /** Starts a worker that runs until it is killed; returns the processor that it got. */
   private String start(String processors) throws IOException {
-    List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", WorkerCommands.PIN, "pin"));
+    List<String> command =
+        new ArrayList<>(List.of("/bin/sh", "-c", WorkerCommands.PIN_SCRIPT, "pin"));
     command.addAll(List.of(folder + "/cpu", processors));
     command.addAll(List.of("sh", "-c", "echo ${PINNED:-any}; read -r line"));
     ProcessBuilder builder = new ProcessBuilder(command);

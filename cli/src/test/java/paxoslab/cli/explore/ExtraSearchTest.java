@@ -41,7 +41,7 @@ class ExtraSearchTest {
     ExtraSearch further =
         new ExtraSearch(solution, Palette.PLAIN, again, Hints.FULL, traces, output);
     try (Progress nobody = new Progress(new PrintWriter(Writer.nullWriter()), false)) {
-      return further.play(lesson, report, () -> played.getAndIncrement() < runs, nobody);
+      return further.run(lesson, report, () -> played.getAndIncrement() < runs, nobody);
     }
   }
 
@@ -52,8 +52,8 @@ class ExtraSearchTest {
   @Test
   void violationInALabIsReportedAsCostingNoPoints() throws IOException {
     InstalledLab counter = Labs.find("counter", ROOT);
-    Path fault = counter.faults().resolve("server-adds-each-time.fault");
-    Solution wrong = withFault(counter.referenceAsStudents(ROOT), fault);
+    Path fault = counter.seededBugFolder().resolve("server-adds-each-time.fault");
+    Solution wrong = withFault(counter.referenceInStudentPackage(ROOT), fault);
 
     assertThat(played(wrong, LessonMethod.of(counter).get(0), 20))
         .contains("extra random runs violated a rule. That costs no points.")

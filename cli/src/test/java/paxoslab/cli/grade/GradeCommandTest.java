@@ -33,7 +33,7 @@ class GradeCommandTest {
   /** A course, graded once with a secret and once without. */
   @TempDir private static Path course;
 
-  private static final WorkerCommands.Maker WORKERS = new VerdictWorkers();
+  private static final WorkerCommands.Factory WORKERS = new VerdictWorkers();
 
   private static String told;
   private static int status;
@@ -191,7 +191,7 @@ class GradeCommandTest {
   void mergeAppliesNewPointsToResultsOfAnotherGraderVersion() throws IOException {
     copy("plain", "p");
     for (String name : new ResultFolder(root.resolve("p")).names()) {
-      Path file = new ResultFolder(root.resolve("p")).file(name);
+      Path file = new ResultFolder(root.resolve("p")).resultFile(name);
       Files.writeString(file, Files.readString(file).replace("\"lab\": \"", "\"lab\": \"old "));
     }
     Files.writeString(

@@ -114,7 +114,7 @@ class RoundRecordTest {
     report.add(runFailingTest());
     report.close();
     report.interrupted();
-    assertThat(file.everything()).hasValue("");
+    assertThat(file.fullReport()).hasValue("");
     assertThat(err.toString()).isEmpty();
   }
 }

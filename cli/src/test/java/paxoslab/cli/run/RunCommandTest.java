@@ -24,10 +24,10 @@ import paxoslab.cli.Main;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.Lab;
 import paxoslab.host.GoodPeer;
-import paxoslab.net.Control;
+import paxoslab.net.ControlSocket;
 import paxoslab.net.CorrectStore;
-import paxoslab.net.Replay;
 import paxoslab.net.RunFolder;
+import paxoslab.net.TurnReplay;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceWriter;
@@ -97,7 +97,7 @@ class RunCommandTest {
     try (BufferedReader out = run.inputReader()) {
       awaitUp(out);
       // A server that is killed before it has recorded its first step has nothing to replay.
-      while (Replay.of(root.resolve("target/lab/run/1"), 0).turns() == 0) {
+      while (TurnReplay.replayAll(root.resolve("target/lab/run/1"), 0).turns() == 0) {
         Thread.sleep(20);
       }
       assertThat(lab.run("run", "kill", "s0")).isZero();
@@ -143,7 +143,7 @@ class RunCommandTest {
     Process first = start();
     try (BufferedReader out = first.inputReader()) {
       awaitUp(out);
-      int port = Control.firstPort(root.resolve("target/lab/run/1"));
+      int port = ControlSocket.firstPort(root.resolve("target/lab/run/1"));
       Process second = start();
       try (BufferedReader others = second.inputReader()) {
         awaitUp(others);
@@ -183,7 +183,7 @@ class RunCommandTest {
     List<Header.Node> nodes = List.of(new Header.Node("s0", Header.Node.SERVER));
     Header header = new Header("RUN", "t", 1, Map.of(), nodes, null, null, 1);
     TraceWriter.write(RunFolder.trace(run), new Trace(header, List.of(), List.of(), List.of()));
-    Files.write(RunFolder.solution(run), HostCodecs.SOLUTION.bytes(GoodPeer.solution()));
+    Files.write(RunFolder.solution(run), HostCodecs.SOLUTION.encode(GoodPeer.solution()));
     String life = "00000015" + "00000001" + "01" + "00000000" + "00000000" + "0000000000000007";
     String turn = "00000016" + "0000000000000000" + "00000000" + "00" + "00000001" + "01";
     Files.write(run.resolve("0.turns"), HexFormat.of().parseHex(life + turn + "00000000"));

@@ -29,7 +29,8 @@ class SeveralLabsTest {
       }
     }
     Lab lab = new Lab(root);
-    Map<String, String> sources = Labs.find("counter", root).referenceAsStudents(root).files();
+    Map<String, String> sources =
+        Labs.find("counter", root).referenceInStudentPackage(root).files();
     sources =
         new HashMap<>(
             FaultFile.read(root.resolve("labs/counter/faults/client-asks-once.fault"))

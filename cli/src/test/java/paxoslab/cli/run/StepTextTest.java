@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import paxoslab.cli.run.DebuggerLayout.Detail;
-import paxoslab.debug.Line;
-import paxoslab.debug.Local;
-import paxoslab.debug.Step;
+import paxoslab.debug.ExecutedLine;
+import paxoslab.debug.LineValue;
+import paxoslab.debug.NodeStep;
 import paxoslab.wire.Place;
 
 class StepTextTest {
@@ -19,9 +19,12 @@ class StepTextTest {
 
   @Test
   void partsOfAConditionThatTheCompilerGaveNoLineAreShownWithTheLineBefore() {
-    Line first = new Line(new Place("A.java", 1), "a", 0, 0, 0, false, List.of(), List.of());
-    Line last = new Line(new Place("A.java", 4), "a", 0, 0, 0, false, List.of(), List.of());
-    Step step = new Step(0, List.of(0), List.of(), List.of(first, last), List.of(), List.of());
+    ExecutedLine first =
+        new ExecutedLine(new Place("A.java", 1), "a", 0, 0, 0, false, List.of(), List.of());
+    ExecutedLine last =
+        new ExecutedLine(new Place("A.java", 4), "a", 0, 0, 0, false, List.of(), List.of());
+    NodeStep step =
+        new NodeStep(0, List.of(0), List.of(), List.of(first, last), List.of(), List.of());
 
     assertThat(
             new StepText(Map.of("A.java", SOURCE), null, Detail.ABBREVIATED, "./lab vars t.jsonl")
@@ -32,12 +35,14 @@ class StepTextTest {
 
   @Test
   void restOfAConditionIsShownIfOnlyAPartThatDidNotRunHasALine() {
-    List<Line> lines =
+    List<ExecutedLine> lines =
         IntStream.of(1, 5)
             .mapToObj(
-                n -> new Line(new Place("A.java", n), "a", 0, 0, 0, false, List.of(), List.of()))
+                n ->
+                    new ExecutedLine(
+                        new Place("A.java", n), "a", 0, 0, 0, false, List.of(), List.of()))
             .toList();
-    Step step = new Step(0, List.of(0), List.of(), lines, List.of(), List.of());
+    NodeStep step = new NodeStep(0, List.of(0), List.of(), lines, List.of(), List.of());
 
     assertThat(
             new StepText(Map.of("A.java", SOURCE), null, Detail.ABBREVIATED, "./lab vars t.jsonl")
@@ -47,15 +52,16 @@ class StepTextTest {
 
   @Test
   void aValueThatOnlyHiddenLinesHadIsShownAfterThem() {
-    List<Line> lines =
+    List<ExecutedLine> lines =
         IntStream.rangeClosed(1, 200)
             .mapToObj(
                 n -> {
-                  List<Local> locals = n < 50 ? List.of() : List.of(new Local("term", "7"));
-                  return new Line(new Place("A.java", n), "a", 0, 0, 0, false, locals, List.of());
+                  List<LineValue> locals = n < 50 ? List.of() : List.of(new LineValue("term", "7"));
+                  return new ExecutedLine(
+                      new Place("A.java", n), "a", 0, 0, 0, false, locals, List.of());
                 })
             .toList();
-    Step step = new Step(0, List.of(0), List.of(), lines, List.of(), List.of());
+    NodeStep step = new NodeStep(0, List.of(0), List.of(), lines, List.of(), List.of());
     StepText text =
         new StepText(
             Map.of("A.java", Collections.nCopies(200, "go(term);")),
@@ -70,17 +76,17 @@ class StepTextTest {
 
   @Test
   void linesAfterHiddenOnesAreNotTakenForThoseOfAnEarlierEvent() {
-    List<Line> lines =
+    List<ExecutedLine> lines =
         IntStream.rangeClosed(1, 200)
             .mapToObj(
                 n -> {
                   int event = n <= 10 ? 4 : 23;
-                  return new Line(
+                  return new ExecutedLine(
                       new Place("A.java", n), "a", 0, 0, event, false, List.of(), List.of());
                 })
             .toList();
-    Step step =
-        new Step(
+    NodeStep step =
+        new NodeStep(
             23, List.of(23), lines.subList(0, 10), lines.subList(10, 200), List.of(), List.of());
     StepText text =
         new StepText(
@@ -92,16 +98,18 @@ class StepTextTest {
     assertThat(text.lines(step, null)).containsSubsequence("event 4", "130 more lines", "event 23");
   }
 
-  private static Line plain(int number, int task, int event) {
-    return new Line(new Place("A.java", number), "a", task, 0, event, false, List.of(), List.of());
+  private static ExecutedLine plain(int number, int task, int event) {
+    return new ExecutedLine(
+        new Place("A.java", number), "a", task, 0, event, false, List.of(), List.of());
   }
 
-  private static String focused(List<Line> earlier, int length, int focus) {
-    List<Line> lines = IntStream.rangeClosed(1, length).mapToObj(n -> plain(n, 0, 9)).toList();
+  private static String focused(List<ExecutedLine> earlier, int length, int focus) {
+    List<ExecutedLine> lines =
+        IntStream.rangeClosed(1, length).mapToObj(n -> plain(n, 0, 9)).toList();
     List<String> source = IntStream.rangeClosed(1, 300).mapToObj(n -> "go(" + n + ");").toList();
     Place place = new Place("A.java", focus);
     return new StepText(Map.of("A.java", source), place, Detail.ABBREVIATED, "./lab vars t.jsonl")
-        .lines(new Step(9, List.of(9), earlier, lines, List.of(), List.of()), place);
+        .lines(new NodeStep(9, List.of(9), earlier, lines, List.of(), List.of()), place);
   }
 
   @Test
@@ -121,41 +129,44 @@ class StepTextTest {
         .doesNotContain("go(201)");
   }
 
-  private static Line call(int event, Local value) {
-    return new Line(new Place("A.java", 5), "a", 0, 0, event, false, List.of(value), List.of());
+  private static ExecutedLine call(int event, LineValue value) {
+    return new ExecutedLine(
+        new Place("A.java", 5), "a", 0, 0, event, false, List.of(value), List.of());
   }
 
-  private static String listing(List<Line> earlier, List<Line> lines) {
-    Step step = new Step(9, List.of(9), earlier, lines, List.of(), List.of());
+  private static String listing(List<ExecutedLine> earlier, List<ExecutedLine> lines) {
+    NodeStep step = new NodeStep(9, List.of(9), earlier, lines, List.of(), List.of());
     return new StepText(Map.of("A.java", SOURCE), null, Detail.ABBREVIATED, "./lab vars t.jsonl")
         .lines(step, null);
   }
 
   @Test
   void executionWithOtherValuesIsNotFoldedWhileThereIsRoom() {
-    List<Line> lines =
-        IntStream.range(0, 8).mapToObj(n -> call(9, new Local("i", n == 5 ? "7" : "1"))).toList();
+    List<ExecutedLine> lines =
+        IntStream.range(0, 8)
+            .mapToObj(n -> call(9, new LineValue("i", n == 5 ? "7" : "1")))
+            .toList();
 
     assertThat(listing(List.of(), lines)).contains("i = 7", "…");
   }
 
   @Test
   void longLoopIsFoldedExceptWhereItsResultDiffers() {
-    List<Line> lines =
+    List<ExecutedLine> lines =
         IntStream.range(0, 600)
             .mapToObj(
                 n ->
                     n % 2 == 0
-                        ? new Line(
+                        ? new ExecutedLine(
                             new Place("A.java", 1),
                             "a",
                             0,
                             0,
                             9,
                             false,
-                            List.of(new Local("i", "" + n)),
+                            List.of(new LineValue("i", "" + n)),
                             List.of())
-                        : call(9, new Local("return", "" + (n == 301))))
+                        : call(9, new LineValue("return", "" + (n == 301))))
             .toList();
 
     assertThat(listing(List.of(), lines)).contains("returns true").doesNotContain("more lines");
@@ -163,7 +174,7 @@ class StepTextTest {
 
   @Test
   void hiddenFirstLineOfAStepIsMarkedBelowItsHeading() {
-    Local value = new Local("i", "1");
+    LineValue value = new LineValue("i", "1");
 
     assertThat(
             listing(Collections.nCopies(3, call(4, value)), Collections.nCopies(2, call(9, value))))

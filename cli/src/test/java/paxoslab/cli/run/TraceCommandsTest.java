@@ -98,7 +98,7 @@ class TraceCommandsTest {
     try (CarrierPool pool = new CarrierPool()) {
       Trace run = LiveRun.begin(solution, pool, 2);
       List<Choice> choices = new ArrayList<>(run.choices());
-      choices.add(LiveRun.next(run, LiveStep.start(1, 3, "x")));
+      choices.add(LiveRun.stepChoice(run, LiveStep.start(1, 3, "x")));
       Trace started = new Trace(run.header(), choices, List.of(), List.of());
       TraceWriter.write(file, LiveRun.replay(solution, pool, started));
     }
@@ -331,7 +331,7 @@ class TraceCommandsTest {
 
     for (Finding finding : List.of(gaveUp, gaveUp.asAdvice())) {
       FindingsText alone = new FindingsText(run(), List.of(finding), false);
-      assertThat(alone.words(Palette.PLAIN)).doesNotContain("is violated");
+      assertThat(alone.text(Palette.PLAIN)).doesNotContain("is violated");
       assertThat(alone.status()).isEqualTo(3);
       assertThat(new FindingsText(run(), List.of(finding, violation), false).status()).isEqualTo(1);
     }

@@ -355,7 +355,8 @@ class VarsCommandTest {
     Path staff = ProjectRoot.ofProcess();
     Files.createDirectories(root.resolve("lib"));
     Files.write(
-        root.resolve(ReferencePeers.PATH), ZipFile.ofClasses(ReferencePeers.classes(staff, false)));
+        root.resolve(ReferencePeers.PAXOS_JAR),
+        ZipFile.ofClasses(ReferencePeers.compilePaxos(staff, false)));
     Files.writeString(root.resolve("course.json"), "{\"labs\": [\"B\"], \"paxos\": \"reference\"}");
     Map<String, String> store = new TreeMap<>(QuietPeer.sources());
     SolutionFinder.sources("reference", staff)

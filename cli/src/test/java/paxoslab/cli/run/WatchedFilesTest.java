@@ -38,8 +38,8 @@ class WatchedFilesTest {
       String name, String text, int second, boolean cancels) throws IOException {
     Path file = root.resolve(name);
     save(file, "old", 0);
-    WatchLoop.Rounds oneRound =
-        new WatchLoop.Rounds() {
+    WatchLoop.RoundRunner oneRound =
+        new WatchLoop.RoundRunner() {
           @Override
           public WatchLoop.Outcome run(TestSelection tests, boolean own, BooleanSupplier cancelled)
               throws IOException {
@@ -49,7 +49,7 @@ class WatchedFilesTest {
           }
 
           @Override
-          public int complain(Exception error) throws Exception {
+          public int reportError(Exception error) throws Exception {
             throw error;
           }
         };

@@ -17,7 +17,7 @@ import paxoslab.course.results.ResultFolder;
 import paxoslab.solution.SolutionFinder;
 
 /** Workers that run no test, and read the points off the sources of {@link TermFiles}. */
-final class PreparedWorkers implements WorkerCommands.Maker {
+final class PreparedWorkers implements WorkerCommands.Factory {
   private final Map<List<String>, GradingSettings> settingsByOptions = new HashMap<>();
 
   /** The number of results after which the workers are interrupted. */
@@ -34,12 +34,12 @@ final class PreparedWorkers implements WorkerCommands.Maker {
         settings = VerdictWorkers.job(surroundings, options, resultFile, submission, null);
         settingsByOptions.put(options, settings);
       }
-      GradeResult result = Verdicts.pointsIn(settings, submission, settings.graded().part());
+      GradeResult result = Verdicts.pointsIn(settings, submission, settings.gradedPart().part());
       if (isRejected(submission)) {
         result =
             settings
                 .notRun(submission, GradeResult.Status.REFUSED, "forbidden")
-                .with(result.basis(), List.of(result.parts().get(0).with(1000, 0, null)));
+                .with(result.inputs(), List.of(result.parts().get(0).with(1000, 0, null)));
       }
       ResultFolder.write(resultFile, result);
       return EndedProcess.doing(secret -> {});

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import paxoslab.course.Student;
-import paxoslab.course.download.DownloadFormat.Part;
+import paxoslab.course.download.DownloadFormat.ParsedEntry;
 import paxoslab.intake.DecodedText;
 
 /**
@@ -23,12 +23,12 @@ record BlackboardNames(Map<String, Student> students) {
 
   private static final int MAX_BYTES = 4_000;
 
-  static BlackboardNames in(Download download) throws IOException {
+  static BlackboardNames read(Download download) throws IOException {
     Map<String, Student> students = new LinkedHashMap<>();
     Set<String> unresolved = new LinkedHashSet<>();
     String assignment = "";
     for (String name : download.names()) {
-      Part part = DownloadFormat.BLACKBOARD.read(name).orElse(null);
+      ParsedEntry part = DownloadFormat.BLACKBOARD.parse(name).orElse(null);
       if (part == null) {
         continue;
       }
@@ -36,7 +36,7 @@ record BlackboardNames(Map<String, Student> students) {
       unresolved.add(assignmentAndLogin);
       if (part.fileName() == null && !download.isDirectory(name)) {
         Matcher person =
-            PERSON.matcher(DecodedText.of(download.file(name).bytes(MAX_BYTES)).text());
+            PERSON.matcher(DecodedText.decode(download.file(name).bytes(MAX_BYTES)).text());
         if (person.find() && assignmentAndLogin.endsWith("_" + person.group(2))) {
           String login = person.group(2);
           students.put(
@@ -75,8 +75,8 @@ record BlackboardNames(Map<String, Student> students) {
    * Replaces the {@code ASSIGNMENT_LOGIN} that stands in for an entry's student with the actual
    * student.
    */
-  Part named(Part part) {
+  ParsedEntry resolveStudent(ParsedEntry part) {
     Student student = students.getOrDefault(part.student().name(), part.student());
-    return new Part(student, part.attempt(), part.fileName(), part.isFile());
+    return new ParsedEntry(student, part.attemptTime(), part.fileName(), part.isUpload());
   }
 }

@@ -105,8 +105,8 @@ record Download(Closeable source, SortedMap<String, Download.Content> files) imp
   }
 
   /** The content of a folder, or the whole download if the name is empty. */
-  Download in(String folder) {
-    return folder.isEmpty() ? this : new Download(source, files(folder));
+  Download subfolder(String folder) {
+    return folder.isEmpty() ? this : new Download(source, filesUnder(folder));
   }
 
   boolean isDirectory(String name) {
@@ -116,7 +116,7 @@ record Download(Closeable source, SortedMap<String, Download.Content> files) imp
   /**
    * The files under a top-level name, by relative path. If the name is a file, its path is empty.
    */
-  SortedMap<String, Content> files(String name) {
+  SortedMap<String, Content> filesUnder(String name) {
     SortedMap<String, Content> found = new TreeMap<>();
     if (files.containsKey(name)) {
       found.put("", files.get(name));

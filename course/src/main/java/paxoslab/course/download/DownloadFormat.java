@@ -18,7 +18,7 @@ import paxoslab.intake.Intake;
  * The supported learning platforms, each with the pattern of the file names in its downloads. A
  * download is the zip or directory with all submissions for one assignment.
  *
- * <p>{@link #of} recognizes the platform from a download's top-level names. {@link #read} then
+ * <p>{@link #detect} recognizes the platform from a download's top-level names. {@link #parse} then
  * extracts the student, the upload time and the original file name from each. The comment on each
  * platform shows an example of such a name.
  *
@@ -35,13 +35,14 @@ public enum DownloadFormat {
       "Moodle download",
       "(?<name>.*?)(?:_(?<id>\\d+))?_assignsubmission_(?<plugin>[a-z]+)(?:_(?<file>.*))?") {
     @Override
-    Part part(Matcher match) {
+    ParsedEntry parseMatch(Matcher match) {
       String id = Objects.requireNonNullElse(match.group("id"), "");
       String person = match.group("name").strip();
       // A group's folder looks the same but has the group's number.
-      String number = id.isEmpty() ? "" : Student.UNSURE + id;
+      String number = id.isEmpty() ? "" : Student.MOODLE_FOLDER_ID_PREFIX + id;
       Student student = student(id.isEmpty() ? person : person + "_" + id, person, number, "", "");
-      return new Part(student, "", match.group("file"), match.group("plugin").equals("file"));
+      return new ParsedEntry(
+          student, "", match.group("file"), match.group("plugin").equals("file"));
     }
   },
 
@@ -54,12 +55,12 @@ public enum DownloadFormat {
      * Requires most names to match, because this pattern is loose enough to match some by chance.
      */
     @Override
-    boolean isFor(List<String> names) {
-      return 2 * count(names) > names.size();
+    boolean recognizes(List<String> names) {
+      return 2 * countMatches(names) > names.size();
     }
 
     @Override
-    Part part(Matcher match) {
+    ParsedEntry parseMatch(Matcher match) {
       String user = match.group("name");
       String submission = user + "_" + match.group("id");
       String attachment = match.group("attachment");
@@ -69,7 +70,7 @@ public enum DownloadFormat {
           user.equalsIgnoreCase("anon")
               ? student(submission, submission, "", "", replyTo)
               : student(submission, user, match.group("id"), "", replyTo);
-      return new Part(student, "", match.group("file"), attachment != null);
+      return new ParsedEntry(student, "", match.group("file"), attachment != null);
     }
   },
 
@@ -82,7 +83,7 @@ public enum DownloadFormat {
       "Blackboard download",
       "(?<name>.+?_.+?)_attempt_(?<attempt>\\d{4}(?:-\\d{1,2}){5})(?:_(?<file>.+)|\\.txt)") {
     @Override
-    Part part(Matcher match) {
+    ParsedEntry parseMatch(Matcher match) {
       String file = match.group("file");
       Student student = student(match.group("name"), match.group("name"), "", "", "");
       // Turns 2026-11-2-23-59-10 into 2026-11-02 23:59:10.
@@ -91,7 +92,7 @@ public enum DownloadFormat {
               .group("attempt")
               .replaceAll("-(\\d)(?!\\d)", "-0$1")
               .replaceFirst("-(\\d+)-(\\d+)-(\\d+)$", " $1:$2:$3");
-      return new Part(student, isoTime(time), file, file != null);
+      return new ParsedEntry(student, isoTime(time), file, file != null);
     }
   },
 
@@ -103,7 +104,7 @@ public enum DownloadFormat {
       "Brightspace download",
       "(?<id>\\d+)-\\d+ - (?<name>.+?) - (?<attempt>[^-]*\\d{4} [^-]*?)(?: - (?<file>.+))?") {
     @Override
-    Part part(Matcher match) {
+    ParsedEntry parseMatch(Matcher match) {
       String person = match.group("name").strip();
       Student student = student(person + "_" + match.group("id"), person, "", "", "");
       // Turns 926 PM into 09:26 PM. Brightspace omits the colon, which file names can't contain.
@@ -112,7 +113,7 @@ public enum DownloadFormat {
               .group("attempt")
               .replaceFirst("(?<!\\d)(\\d)(?=\\d\\d\\D*$)", "0$1")
               .replaceFirst("(?<!\\d)(\\d\\d)(\\d\\d)(?=\\D*$)", "$1:$2");
-      return new Part(student, isoTime(time), match.group("file"), true);
+      return new ParsedEntry(student, isoTime(time), match.group("file"), true);
     }
   },
 
@@ -120,20 +121,20 @@ public enum DownloadFormat {
   SAKAI_GROUPS(
       "Sakai download", "(?<name>.+) \\(\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}\\)") {
     @Override
-    Part part(Matcher match) {
-      return Part.undatedUpload(submissionOnly(match.group()), null);
+    ParsedEntry parseMatch(Matcher match) {
+      return ParsedEntry.undatedUpload(submissionOnly(match.group()), null);
     }
   },
 
   /** {@code Doe, Jane(jdoe)}, a folder or a file name prefix. */
   SAKAI("Sakai download", "(?<name>[^,]*,.*?)\\((?<login>[^()]+)\\)(?:_(?<file>.+))?") {
     @Override
-    Part part(Matcher match) {
+    ParsedEntry parseMatch(Matcher match) {
       // Turns "Doe, Jane" into "Jane Doe".
       String person = match.group("name").strip().replaceFirst("^([^,]*),\\s*(.*)$", "$2 $1");
       String login = match.group("login");
       String submission = match.group("name") + "(" + login + ")";
-      return Part.undatedUpload(
+      return ParsedEntry.undatedUpload(
           student(submission, person.strip(), "", login, ""), match.group("file"));
     }
   },
@@ -143,13 +144,13 @@ public enum DownloadFormat {
    */
   GRADESCOPE("Gradescope download", "(?<name>submission_\\d+)") {
     @Override
-    boolean isFor(List<String> names) {
+    boolean recognizes(List<String> names) {
       return names.contains(GradescopeMetadata.FILE);
     }
 
     @Override
-    Part part(Matcher match) {
-      return Part.undatedUpload(Student.of(match.group()), null);
+    ParsedEntry parseMatch(Matcher match) {
+      return ParsedEntry.undatedUpload(Student.of(match.group()), null);
     }
   },
 
@@ -158,20 +159,20 @@ public enum DownloadFormat {
    */
   PLAIN("zip", "(?<name>[^.].*?)(?<end>\\.zip|\\.tar|\\.tar\\.gz|\\.tgz|\\.java(?:\\.txt)?)?") {
     @Override
-    boolean isFor(List<String> names) {
+    boolean recognizes(List<String> names) {
       return false;
     }
 
     @Override
-    Part part(Matcher match) {
+    ParsedEntry parseMatch(Matcher match) {
       boolean isArchiveOrSource = match.group("end") != null || Intake.isArchive(match.group());
       Student student = submissionOnly(match.group("name"));
-      return Part.undatedUpload(student, isArchiveOrSource ? match.group() : null);
+      return ParsedEntry.undatedUpload(student, isArchiveOrSource ? match.group() : null);
     }
   };
 
   /** Prefixes an attempt whose time couldn't be parsed, so it can't be ordered. */
-  static final String UNCLEAR = "?";
+  static final String UNREADABLE_TIME_PREFIX = "?";
 
   private static final Pattern LATE = Pattern.compile("^LATE_|_LATE_\\d");
 
@@ -188,22 +189,23 @@ public enum DownloadFormat {
   /**
    * The parsed name of a top-level file or folder in a download.
    *
-   * @param attempt the local time of the upload in ISO 8601, so that later attempts sort later. It
-   *     is empty if the name has no time, and starts with {@link #UNCLEAR} if the time is
-   *     unreadable
+   * @param attemptTime the local time of the upload in ISO 8601, so that later attempts sort later.
+   *     It is empty if the name has no time, and starts with {@link #UNREADABLE_TIME_PREFIX} if the
+   *     time is unreadable
    * @param fileName the file's original name; null if there is none, as for a folder
-   * @param isFile true for uploaded files and their folders; false for other entries, such as text
-   *     that the student typed online
+   * @param isUpload true for uploaded files and their folders; false for other entries, such as
+   *     text that the student typed online
    */
-  public record Part(Student student, String attempt, @Nullable String fileName, boolean isFile) {
+  public record ParsedEntry(
+      Student student, String attemptTime, @Nullable String fileName, boolean isUpload) {
     /** An uploaded file or folder whose name has no time. */
-    static Part undatedUpload(Student student, @Nullable String fileName) {
-      return new Part(student, "", fileName, true);
+    static ParsedEntry undatedUpload(Student student, @Nullable String fileName) {
+      return new ParsedEntry(student, "", fileName, true);
     }
   }
 
   /** Interprets a name that matches this platform's pattern. */
-  abstract Part part(Matcher match);
+  abstract ParsedEntry parseMatch(Matcher match);
 
   /** Creates a student of whom only the submission's name is known. */
   private static Student submissionOnly(String submission) {
@@ -225,29 +227,29 @@ public enum DownloadFormat {
   }
 
   private static String isoTime(String text) {
-    return DateColumn.local(text, DateColumn.DateOrder.DAY_FIRST)
+    return DateColumn.parseLocal(text, DateColumn.DateOrder.DAY_FIRST)
         .map(LocalDateTime::toString)
-        .orElse(UNCLEAR + text);
+        .orElse(UNREADABLE_TIME_PREFIX + text);
   }
 
   /**
    * Detects the platform that matches the most names, because the staff may have added other files.
    * Returns {@link #PLAIN} if none matches.
    */
-  static DownloadFormat of(List<String> names) {
+  static DownloadFormat detect(List<String> names) {
     return Stream.of(values())
-        .filter(format -> format.isFor(names))
-        .max(Comparator.comparingLong(format -> format.count(names)))
+        .filter(format -> format.recognizes(names))
+        .max(Comparator.comparingLong(format -> format.countMatches(names)))
         .orElse(PLAIN);
   }
 
   /** True if a download with these top-level names may come from this platform. */
-  boolean isFor(List<String> names) {
-    return count(names) > 0;
+  boolean recognizes(List<String> names) {
+    return countMatches(names) > 0;
   }
 
-  final long count(List<String> names) {
-    return names.stream().filter(name -> read(name).isPresent()).count();
+  final long countMatches(List<String> names) {
+    return names.stream().filter(name -> parse(name).isPresent()).count();
   }
 
   /**
@@ -256,7 +258,7 @@ public enum DownloadFormat {
    */
   public static boolean listsMembers(String submission) {
     return Stream.of(GRADESCOPE, SAKAI_GROUPS)
-        .anyMatch(format -> format.read(submission).isPresent());
+        .anyMatch(format -> format.parse(submission).isPresent());
   }
 
   /** True if the platform marks a file as late. Canvas does, without giving the time. */
@@ -265,8 +267,8 @@ public enum DownloadFormat {
   }
 
   /** Parses a top-level name; empty if it doesn't match this platform's pattern. */
-  public Optional<Part> read(String name) {
+  public Optional<ParsedEntry> parse(String name) {
     Matcher matcher = pattern.matcher(name);
-    return matcher.matches() ? Optional.of(part(matcher)) : Optional.empty();
+    return matcher.matches() ? Optional.of(parseMatch(matcher)) : Optional.empty();
   }
 }

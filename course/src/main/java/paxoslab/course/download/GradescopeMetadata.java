@@ -33,7 +33,7 @@ record GradescopeMetadata(Iterator<Event> events) {
    *
    * @throws IOException if the file is malformed; the message names the line
    */
-  static Map<String, List<Student>> of(String text) throws IOException {
+  static Map<String, List<Student>> parse(String text) throws IOException {
     LoaderOptions options = new LoaderOptions();
     options.setCodePointLimit(Integer.MAX_VALUE);
     Map<String, List<Student>> submissions = new LinkedHashMap<>();
@@ -73,7 +73,8 @@ record GradescopeMetadata(Iterator<Event> events) {
         String sid = fields.getOrDefault("sid", "");
         Student student = Student.undated(submission, shownName, email, "", sid, "", "");
         String cell = "%s: \"%s\" as created_at of %s".formatted(FILE, created, submission);
-        students.add(created.isEmpty() ? student : student.deliveredAt(parseTime(created), cell));
+        students.add(
+            created.isEmpty() ? student : student.withPlatformTime(parseTime(created), cell));
       }
       studentsBySubmission.put(submission, students);
     }
@@ -118,8 +119,8 @@ record GradescopeMetadata(Iterator<Event> events) {
 
   /** Parses a time. In YAML, a time without an offset is UTC. */
   private static @Nullable Instant parseTime(String text) {
-    return DateColumn.withOffset(text)
-        .or(() -> DateColumn.withOffset(text + "Z"))
+    return DateColumn.parseWithOffset(text)
+        .or(() -> DateColumn.parseWithOffset(text + "Z"))
         .map(time -> time.toInstant().truncatedTo(ChronoUnit.SECONDS))
         .orElse(null);
   }

@@ -40,12 +40,12 @@ public final class HandedInFolder implements Closeable {
     return Files.createTempDirectory(Files.createDirectories(scratch), "");
   }
 
-  public Optional<Path> repaired(String name) {
+  public Optional<Path> repairedCopy(String name) {
     return Optional.of(folder.resolve(name)).filter(Files::isDirectory);
   }
 
   public Optional<Path> archive(String name) {
-    return Submissions.SUFFIXES.stream()
+    return Submissions.ARCHIVE_SUFFIXES.stream()
         .map(suffix -> folder.resolve(name + suffix))
         .filter(Files::isRegularFile)
         .findFirst();
@@ -65,7 +65,7 @@ public final class HandedInFolder implements Closeable {
   Path stage(String name, Path archive) throws IOException {
     staged.values().remove(name);
     staged.put(archive, name);
-    return repaired(name).isEmpty() || isNewVersion(archive) ? archive : folder.resolve(name);
+    return repairedCopy(name).isEmpty() || isNewVersion(archive) ? archive : folder.resolve(name);
   }
 
   private boolean isNewVersion(Path archive) throws IOException {
@@ -88,7 +88,7 @@ public final class HandedInFolder implements Closeable {
     for (Map.Entry<Path, String> entry : staged.entrySet()) {
       Path archive = entry.getKey();
       String name = entry.getValue();
-      if (repaired(name).isPresent() && isNewVersion(archive)) {
+      if (repairedCopy(name).isPresent() && isNewVersion(archive)) {
         Path aside = Files.createDirectories(folder.resolve(".mended")).resolve(name);
         for (int i = 2; Files.exists(aside); i++) {
           aside = aside.resolveSibling(name + "-" + i);

@@ -20,7 +20,7 @@ final class PastedCode {
   private PastedCode() {}
 
   static boolean isIn(Download.Content content) throws IOException {
-    String text = DecodedText.of(content.bytes(Intake.MOST_BYTES)).text();
+    String text = DecodedText.decode(content.bytes(Intake.MAX_BYTES_READ)).text();
     String plain =
         text.replaceAll("</?[A-Za-z][^>]*>", " ").replaceAll("&nbsp;|&#160;|\u00a0", " ");
     return CODE.matcher(plain).find() || LINK.matcher(text).find();

@@ -47,12 +47,12 @@ record SakaiFiles(RosterTable table, CourseZone zone) {
   /** Sakai writes non-ASCII letters as HTML character references. */
   private static final Pattern CHARACTER = Pattern.compile("&#(\\d{1,5});");
 
-  static SakaiFiles in(Download download, CourseZone zone) throws IOException {
+  static SakaiFiles read(Download download, CourseZone zone) throws IOException {
     if (download.isDirectory(TABLE)) {
       return new SakaiFiles(new RosterTable(TABLE, List.of(), List.of()), zone);
     }
     byte[] bytes = download.file(TABLE).bytes(Integer.MAX_VALUE);
-    return new SakaiFiles(RosterTable.read(TABLE, bytes, RosterColumn::isName), zone);
+    return new SakaiFiles(RosterTable.read(TABLE, bytes, RosterColumn::isKnownHeader), zone);
   }
 
   /**
@@ -89,17 +89,17 @@ record SakaiFiles(RosterTable table, CourseZone zone) {
     // The staff may have corrected the table, so its time wins. An unreadable time puts the grade
     // on hold.
     Instant time =
-        DateColumn.in(timeInTable.isEmpty() ? timeInFile : timeInTable, zone).orElse(null);
+        DateColumn.parseTime(timeInTable.isEmpty() ? timeInFile : timeInTable, zone).orElse(null);
     String location =
         timeInTable.isEmpty()
             ? "%s/%s: \"%s\"".formatted(fromFolderName.submission(), TIME_FILE, timeInFile)
-            : DateNotes.cell(table, row.orElseThrow(), column);
-    return students.stream().map(student -> student.deliveredAt(time, location)).toList();
+            : DateNotes.describeCell(table, row.orElseThrow(), column);
+    return students.stream().map(student -> student.withPlatformTime(time, location)).toList();
   }
 
   /** The column with the times, by its English name or by its content; -1 if there is none. */
   private int timeColumn() {
-    int namedColumn = RosterColumn.SUBMITTED.in(table.header());
+    int namedColumn = RosterColumn.SUBMITTED.indexIn(table.header());
     if (namedColumn >= 0) {
       return namedColumn;
     }
@@ -107,7 +107,7 @@ record SakaiFiles(RosterTable table, CourseZone zone) {
         .filter(
             column ->
                 table.rows().stream()
-                    .anyMatch(row -> DateColumn.withOffset(cell(row, column)).isPresent()))
+                    .anyMatch(row -> DateColumn.parseWithOffset(cell(row, column)).isPresent()))
         .findFirst()
         .orElse(-1);
   }
@@ -132,7 +132,7 @@ record SakaiFiles(RosterTable table, CourseZone zone) {
     List<Student> members = new ArrayList<>();
     for (String member : Stream.of(memberList.split(";")).map(String::strip).toList()) {
       Optional<Student> parsed =
-          DownloadFormat.SAKAI.read(member).map(DownloadFormat.Part::student);
+          DownloadFormat.SAKAI.parse(member).map(DownloadFormat.ParsedEntry::student);
       String name = parsed.map(Student::name).orElse(member);
       String login = parsed.map(Student::login).orElse("");
       if (!member.isEmpty()) {
@@ -149,6 +149,6 @@ record SakaiFiles(RosterTable table, CourseZone zone) {
   private static String readText(Map<String, Download.Content> files, String name)
       throws IOException {
     Download.Content file = files.get(name);
-    return file == null ? "" : DecodedText.of(file.bytes(MAX_BYTES)).text().strip();
+    return file == null ? "" : DecodedText.decode(file.bytes(MAX_BYTES)).text().strip();
   }
 }

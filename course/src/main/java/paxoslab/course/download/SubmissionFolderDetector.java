@@ -32,12 +32,12 @@ final class SubmissionFolderDetector {
   }
 
   /** True unless the folder is a single submission with top-level source files. */
-  boolean isCourse(Download download, String folder) throws IOException {
-    if (sources(download.in(folder)).isEmpty()) {
+  boolean isFolderOfSubmissions(Download download, String folder) throws IOException {
+    if (sources(download.subfolder(folder)).isEmpty()) {
       return true;
     }
     try (Download whole = Download.open(path, Download.Depth.ALL_LEVELS)) {
-      Download files = whole.in(folder);
+      Download files = whole.subfolder(folder);
       for (String mainClass : mainClasses) {
         if (hasSeveralSubmissions(files, mainClass)) {
           return true;
@@ -75,13 +75,13 @@ final class SubmissionFolderDetector {
 
   private static boolean mayContainClass(Download files, String name, String mainClass)
       throws IOException {
-    for (Map.Entry<String, Download.Content> file : files.files(name).entrySet()) {
+    for (Map.Entry<String, Download.Content> file : files.filesUnder(name).entrySet()) {
       String filePath = name + "/" + file.getKey();
       String fileName = filePath.replaceFirst("(?s)/$", "").replaceFirst("(?s).*/", "");
       if (isNamedAfter(fileName, mainClass) || Intake.isArchive(fileName)) {
         return true;
       } else if (file.getKey().isEmpty() && Intake.isSource(fileName)) {
-        String source = DecodedText.of(file.getValue().bytes(Intake.MOST_BYTES)).text();
+        String source = DecodedText.decode(file.getValue().bytes(Intake.MAX_BYTES_READ)).text();
         return Pattern.compile("\\bclass\\s+" + Pattern.quote(mainClass) + "\\b")
             .matcher(source)
             .find();
@@ -96,7 +96,7 @@ final class SubmissionFolderDetector {
   }
 
   /** The error that explains why the folder is treated as one submission. */
-  CourseException refusal(Download files) {
+  CourseException singleSubmissionError(Download files) {
     List<String> sources = sources(files);
     for (String mainClass : mainClasses) {
       List<String> copies = sources.stream().filter(name -> isNamedAfter(name, mainClass)).toList();

@@ -34,11 +34,11 @@ final class SubmissionPacker {
       throws IOException {
     List<Map.Entry<String, Download.Content>> archives =
         files.entrySet().stream()
-            .filter(file -> !Submissions.suffix(file.getKey()).isEmpty())
+            .filter(file -> !Submissions.archiveSuffix(file.getKey()).isEmpty())
             .toList();
     if (archives.size() == 1
         && files.keySet().stream().noneMatch(SubmissionFolderDetector::isSource)) {
-      Path target = folder.resolve(name + Submissions.suffix(archives.get(0).getKey()));
+      Path target = folder.resolve(name + Submissions.archiveSuffix(archives.get(0).getKey()));
       try (InputStream in = archives.get(0).getValue().open()) {
         Files.copy(in, target, StandardCopyOption.REPLACE_EXISTING);
       }
@@ -46,11 +46,11 @@ final class SubmissionPacker {
     }
     SortedMap<String, byte[]> contents = new TreeMap<>();
     for (Map.Entry<String, Download.Content> file : files.entrySet()) {
-      boolean isNeeded = isOnlineText || Intake.opens(file.getKey());
+      boolean isNeeded = isOnlineText || Intake.isSourceOrSupportedArchive(file.getKey());
       // One byte beyond the limit lets the grader notice that a file is too large.
       byte[] bytes =
           isNeeded
-              ? file.getValue().bytes(Intake.MOST_BYTES + 1)
+              ? file.getValue().bytes(Intake.MAX_BYTES_READ + 1)
               : PLACEHOLDER.getBytes(StandardCharsets.UTF_8);
       contents.put(file.getKey(), bytes);
     }

@@ -22,7 +22,7 @@ import paxoslab.intake.Intake;
 
 /** Finds the submissions that a user named. */
 public final class Submissions {
-  static final List<String> SUFFIXES = List.of(".zip", ".tar", ".tar.gz", ".tgz");
+  static final List<String> ARCHIVE_SUFFIXES = List.of(".zip", ".tar", ".tar.gz", ".tgz");
   private static final int MAX_NAMES_IN_NOTE = 3;
 
   /** The longest name in bytes. It leaves room for {@code .html} within the usual limit of 255. */
@@ -34,11 +34,11 @@ public final class Submissions {
    * The submissions at these paths, sorted by name. Names must be unique even on file systems that
    * ignore case or normalize Unicode, because results are stored under these names.
    */
-  public static List<Submission> of(List<Path> paths) {
+  public static List<Submission> fromPaths(List<Path> paths) {
     Map<String, Submission> byName = new TreeMap<>();
     for (Path path : paths) {
       Submission submission = submission(path.toAbsolutePath().normalize());
-      Submission other = byName.put(Intake.folded(submission.name()), submission);
+      Submission other = byName.put(Intake.foldCase(submission.name()), submission);
       if (other != null && other.path().equals(submission.path())) {
         throw new CourseException(
             submission.path()
@@ -68,22 +68,22 @@ public final class Submissions {
    * @param mainClasses the main class of each graded lab other than Paxos, such as {@code
    *     RaftServer}
    */
-  public static Found in(
+  public static Found findIn(
       Path download, HandedInFolder handedIn, CourseZone zone, List<String> mainClasses)
       throws IOException {
     if (!Files.exists(download)) {
       throw new CourseException(download + ": no such directory or download");
     }
     ResultFolder asResults = new ResultFolder(download);
-    if (asResults.hasOwnFiles() && !asResults.all().isEmpty()) {
+    if (asResults.hasGraderFiles() && !asResults.readAll().isEmpty()) {
       throw new CourseException(
           download
               + " holds the results of a grading, not submissions; name the submissions"
               + " themselves");
     }
-    Optional<UnpackedDownload> contents;
+    Optional<DownloadSplitter> contents;
     try {
-      contents = UnpackedDownload.of(download, zone, mainClasses);
+      contents = DownloadSplitter.recognize(download, zone, mainClasses);
     } catch (IOException e) {
       throw new CourseException(
           "%s can't be read (%s); --in takes a directory or a zip"
@@ -99,13 +99,13 @@ public final class Submissions {
     return found;
   }
 
-  private static Found unpack(Path download, UnpackedDownload contents, HandedInFolder handedIn)
+  private static Found unpack(Path download, DownloadSplitter contents, HandedInFolder handedIn)
       throws IOException {
-    List<String> notes = new ArrayList<>(List.of(contents.inWords()));
-    notes.addAll(notGradedNote(contents.aside));
+    List<String> notes = new ArrayList<>(List.of(contents.summary()));
+    notes.addAll(notGradedNote(contents.ignoredEntries));
     List<Path> unpacked = contents.unpack(handedIn);
     contents.zoneNotice().ifPresent(notes::add);
-    contents.lateMarks().ifPresent(notes::add);
+    contents.lateNotice().ifPresent(notes::add);
     return new Found(unpacked, contents.students(), notes);
   }
 
@@ -147,7 +147,7 @@ public final class Submissions {
    *
    * @param path a submission, or a directory of submissions
    */
-  public static void requireApart(Path path, Path results) throws IOException {
+  public static void requireSeparateFolders(Path path, Path results) throws IOException {
     Path submissions = realPath(path);
     Path out = realPath(results);
     if (submissions.startsWith(out.resolve(HandedInFolder.NAME))) {
@@ -173,7 +173,7 @@ public final class Submissions {
   private static Submission submission(Path path) {
     Path last = path.getFileName();
     String file = last == null ? "" : last.toString();
-    String archiveSuffix = suffix(file);
+    String archiveSuffix = archiveSuffix(file);
     String name =
         archiveSuffix.isEmpty() && !Files.isDirectory(path)
             ? file.replaceFirst("(?i)(?<=.)\\.java(\\.txt)?$", "")
@@ -189,8 +189,8 @@ public final class Submissions {
     return new Submission(name, path);
   }
 
-  static String suffix(String file) {
+  static String archiveSuffix(String file) {
     String lower = file.toLowerCase(Locale.ROOT);
-    return SUFFIXES.stream().filter(lower::endsWith).findFirst().orElse("");
+    return ARCHIVE_SUFFIXES.stream().filter(lower::endsWith).findFirst().orElse("");
   }
 }

@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import paxoslab.course.results.GradeResult.Failing;
 import paxoslab.course.results.GradeResult.FailureReport;
+import paxoslab.course.results.GradeResult.PartFailure;
 import paxoslab.course.results.GradeResult.PartResult;
 import paxoslab.course.results.GradedPart;
 import paxoslab.course.rubric.SeedKind;
@@ -107,14 +107,14 @@ final class FailureFiles {
         lesson.topicTitle());
   }
 
-  private Failing describeFailure(LessonResult result, String label) {
+  private PartFailure describeFailure(LessonResult result, String label) {
     SeedRun run = result.firstFailure().orElseThrow();
     Trace reported = result.told().orElseThrow();
     Finding original = run.failure().orElseThrow();
     Finding finding = reported.failure().orElse(original);
     String sameAs = firstPartWithSameBug(original, finding, label);
     try {
-      return new Failing(
+      return new PartFailure(
           finding.rule(),
           finding.severity().name().toLowerCase(Locale.ROOT),
           finding.text(),
@@ -132,11 +132,11 @@ final class FailureFiles {
 
   /** The earlier test part that failed because of the same bug; null if this is the first. */
   private @Nullable String firstPartWithSameBug(Finding original, Finding shown, String label) {
-    List<String> violation = BugKey.of(original);
+    List<String> violation = BugKey.compute(original);
     if (!firstByOriginal.containsKey(violation)) {
       // Group the violations of a lab's invariant now, because saved results lack the details.
       boolean isLabInvariant = shown.law() != null && shown.kind() != Finding.Kind.EXPECTATION;
-      List<String> bug = isLabInvariant ? List.of(shown.facts().key()) : BugKey.of(shown);
+      List<String> bug = isLabInvariant ? List.of(shown.facts().key()) : BugKey.compute(shown);
       firstByOriginal.put(violation, firstByReported.computeIfAbsent(bug, key -> label));
     }
     String first = firstByOriginal.get(violation);

@@ -33,11 +33,12 @@ public final class GradingCost {
     long events = 0;
     for (LessonResult result : grader.score(tests, GradingListener.SILENT).results()) {
       for (PartPlan plan : settings.parts()) {
-        if (plan.lesson().id().equals(result.lesson().id())) {
-          events += (long) plan.lesson().seeds() * result.runs().get(0).events();
+        if (plan.test().id().equals(result.lesson().id())) {
+          events += (long) plan.test().seeds() * result.runs().get(0).events();
         }
       }
     }
-    return START_SECONDS + events * (settings.other() == null ? EVENT_SECONDS : LAB_EVENT_SECONDS);
+    return START_SECONDS
+        + events * (settings.installedLab() == null ? EVENT_SECONDS : LAB_EVENT_SECONDS);
   }
 }

@@ -20,8 +20,8 @@ import paxoslab.course.CourseException;
 import paxoslab.course.Submission;
 import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.GradeResult.Status;
-import paxoslab.course.results.Replacement;
 import paxoslab.course.results.ResultFolder;
+import paxoslab.course.results.ResultReplacer;
 
 /**
  * Grades many submissions in parallel, each in its own worker process. Each of several threads, the
@@ -67,7 +67,7 @@ public final class GradingRound {
    * @param submissions each with the digest of its files
    * @param forcedNames names of submissions to regrade in any case
    */
-  public List<Submission> open(Map<Submission, String> submissions, Set<String> forcedNames)
+  public List<Submission> findUngraded(Map<Submission, String> submissions, Set<String> forcedNames)
       throws IOException {
     List<Submission> ungraded = new ArrayList<>();
     for (Map.Entry<Submission, String> entry : submissions.entrySet()) {
@@ -84,7 +84,7 @@ public final class GradingRound {
     return results
         .read(submission.name())
         .filter(result -> result.status() != Status.CRASHED)
-        .filter(result -> result.basis().equals(settings.basis(digest)))
+        .filter(result -> result.inputs().equals(settings.inputs(digest)))
         .isPresent();
   }
 
@@ -98,8 +98,8 @@ public final class GradingRound {
   public boolean grade(List<Submission> submissions, int jobs)
       throws IOException, InterruptedException {
     Queue<Submission> queue = new ConcurrentLinkedQueue<>(submissions);
-    Replacement replacer =
-        new Replacement(results, submissions.stream().map(Submission::name).toList());
+    ResultReplacer replacer =
+        new ResultReplacer(results, submissions.stream().map(Submission::name).toList());
     ExecutorService slots = Executors.newFixedThreadPool(jobs);
     listener.roundBegins(submissions.size(), this::stop);
     try {
@@ -151,7 +151,7 @@ public final class GradingRound {
     }
   }
 
-  private void gradeUntilEmpty(Queue<Submission> queue, int slot, Replacement replacer)
+  private void gradeUntilEmpty(Queue<Submission> queue, int slot, ResultReplacer replacer)
       throws IOException, InterruptedException {
     Submission next = queue.poll();
     while (next != null && !isStopped()) {
@@ -160,10 +160,10 @@ public final class GradingRound {
     }
   }
 
-  private void gradeInWorker(Submission submission, int slot, Replacement replacer)
+  private void gradeInWorker(Submission submission, int slot, ResultReplacer replacer)
       throws IOException, InterruptedException {
     long startNanos = System.nanoTime();
-    Path file = ResultFolder.fileIn(replacer.begin(submission.name()));
+    Path file = ResultFolder.resultFileIn(replacer.begin(submission.name()));
     notifyListener(() -> listener.begins(submission));
     Worker worker = start(submission, file, slot);
     if (worker == null) {
@@ -174,7 +174,7 @@ public final class GradingRound {
       workers.remove(worker);
     }
     GradeResult result = ResultFolder.read(file, submission.name()).orElse(null);
-    Attempts attempts = new Attempts(settings, file);
+    GradingAttempts attempts = new GradingAttempts(settings, file);
     if (result == null) {
       if (isStopped()) {
         return;
@@ -191,7 +191,7 @@ public final class GradingRound {
       }
     }
     attempts.delete();
-    replacer.put(submission.name());
+    replacer.commit(submission.name());
     GradeResult finished = result;
     Duration took = Duration.ofNanos(System.nanoTime() - startNanos);
     notifyListener(() -> listener.ended(finished, took));

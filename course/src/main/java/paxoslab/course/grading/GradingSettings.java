@@ -22,23 +22,23 @@ import paxoslab.solution.Solution;
 /**
  * The grading settings that all submissions of a course share.
  *
- * @param lab the grader's version, from {@link Digests#ofLab}
+ * @param graderVersion the grader's version, from {@link Digests#ofLab}
  * @param lessons the tests to run, in order
  * @param secret the secret seed, or null to use only the visible seeds
  * @param limitSeconds the wall-clock limit for one submission
  * @param peers the consensus implementation that the submitted servers run on; null for the
  *     submission's own
- * @param orOwn true to also grade on the submission's own consensus implementation, and keep the
- *     better result
+ * @param alsoOnOwnPeers true to also grade on the submission's own consensus implementation, and
+ *     keep the better result
  */
 public record GradingSettings(
-    String lab,
+    String graderVersion,
     CourseRubric rubric,
     List<LessonMethod> lessons,
     @Nullable String secret,
     int limitSeconds,
     @Nullable Solution peers,
-    boolean orOwn) {
+    boolean alsoOnOwnPeers) {
   public GradingSettings(
       String lab,
       CourseRubric rubric,
@@ -57,7 +57,7 @@ public record GradingSettings(
 
   /** These settings for the submission's own consensus implementation, with a new time limit. */
   GradingSettings onOwnPeers(int seconds) {
-    return new GradingSettings(lab, rubric, lessons, secret, seconds, null);
+    return new GradingSettings(graderVersion, rubric, lessons, secret, seconds, null);
   }
 
   List<PartPlan> parts() {
@@ -65,16 +65,16 @@ public record GradingSettings(
   }
 
   /** The lab being graded; null for the parts of the Paxos lab. */
-  @Nullable InstalledLab other() {
+  @Nullable InstalledLab installedLab() {
     return lessons.isEmpty() ? null : lessons.get(0).lab();
   }
 
-  public GradedPart graded() {
-    InstalledLab installedLab = other();
+  public GradedPart gradedPart() {
+    InstalledLab installedLab = installedLab();
     if (installedLab != null) {
       return installedLab.kit().needsPeers()
           ? new GradedPart(
-              installedLab.name(), consensusName(), ConsensusProtocol.below(installedLab).title())
+              installedLab.name(), consensusName(), ConsensusProtocol.baseOf(installedLab).title())
           : new GradedPart(installedLab.name(), null);
     } else if (lessons.stream().anyMatch(RestartSuite::has)) {
       return GradedPart.D;
@@ -88,14 +88,14 @@ public record GradingSettings(
     return peers == null ? GradedPart.OWN : peers.name();
   }
 
-  public ResultInputs basis(Submission submission) {
-    return basis(Digests.ofSubmission(submission.path()));
+  public ResultInputs inputs(Submission submission) {
+    return inputs(Digests.ofSubmission(submission.path()));
   }
 
   /** The inputs of a result, given the submission's digest. */
-  public ResultInputs basis(String submission) {
+  public ResultInputs inputs(String submission) {
     return new ResultInputs(
-        lab,
+        graderVersion,
         rubric.digest(lessons),
         secret == null ? "" : new SecretSeeds(secret).fingerprint(),
         lessons.stream().map(LessonMethod::id).collect(Collectors.joining(" ")),
@@ -104,7 +104,7 @@ public record GradingSettings(
   }
 
   private @Nullable String baseName() {
-    if (orOwn) {
+    if (alsoOnOwnPeers) {
       return Base.BETTER.toString();
     }
     return peers == null ? null : peers.name();
@@ -127,8 +127,8 @@ public record GradingSettings(
       List<LeftOut> leftOut) {
     return new GradeResult(
         submission.name(),
-        basis(submission),
-        graded(),
+        inputs(submission),
+        gradedPart(),
         status,
         reason,
         sha256,
@@ -140,12 +140,12 @@ public record GradingSettings(
   }
 
   static GradeResult.PartResult notRun(PartPlan plan) {
-    LessonMethod lesson = plan.lesson();
+    LessonMethod lesson = plan.test();
     return new GradeResult.PartResult(
         lesson.id(),
         lesson.title(),
         lesson.topic(),
-        plan.part(),
+        plan.seedKind(),
         lesson.points(),
         0,
         false,

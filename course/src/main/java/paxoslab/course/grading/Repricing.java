@@ -15,10 +15,10 @@ import paxoslab.runner.LessonMethod;
 /**
  * Recomputes points from saved verdicts when a new rubric changes only points.
  *
- * @param job the settings with the new rubric
- * @param before the rubric that the folder's results were graded with
+ * @param settings the settings with the new rubric
+ * @param oldRubric the rubric that the folder's results were graded with
  */
-public record Repricing(GradingSettings job, CourseRubric before, Scope scope) {
+public record Repricing(GradingSettings settings, CourseRubric oldRubric, Scope scope) {
   /** The results to reprice. */
   public enum Scope {
     /** Only those that are otherwise up to date, because the command regrades the rest. */
@@ -29,15 +29,19 @@ public record Repricing(GradingSettings job, CourseRubric before, Scope scope) {
 
   /** True if the two rubrics differ, but would give the same verdicts. */
   public boolean changesOnlyPoints() {
-    return !before.digest(job.lessons()).equals(job.rubric().digest(job.lessons()))
-        && before.verdictDigest(job.lessons()).equals(job.rubric().verdictDigest(job.lessons()));
+    return !oldRubric
+            .digest(settings.lessons())
+            .equals(settings.rubric().digest(settings.lessons()))
+        && oldRubric
+            .verdictDigest(settings.lessons())
+            .equals(settings.rubric().verdictDigest(settings.lessons()));
   }
 
   /** The repriced result; empty if it is up to date or must be regraded. */
-  public Optional<GradeResult> of(GradeResult old) {
-    ResultInputs oldInputs = old.basis();
-    ResultInputs newInputs = job.basis(oldInputs.submission());
-    ResultInputs expectedOldInputs = newInputs.withRubric(before.digest(job.lessons()));
+  public Optional<GradeResult> reprice(GradeResult old) {
+    ResultInputs oldInputs = old.inputs();
+    ResultInputs newInputs = settings.inputs(oldInputs.submission());
+    ResultInputs expectedOldInputs = newInputs.withRubric(oldRubric.digest(settings.lessons()));
     if (!oldInputs.equals(expectedOldInputs) && scope == Scope.UP_TO_DATE) {
       return Optional.empty();
     }
@@ -59,11 +63,11 @@ public record Repricing(GradingSettings job, CourseRubric before, Scope scope) {
 
   /** Counts the results that still have another rubric's points. */
   public long countOutdated(List<GradeResult> results) {
-    ResultInputs newInputs = job.basis("");
+    ResultInputs newInputs = settings.inputs("");
     return results.stream()
         .filter(
             result ->
-                result.basis().differencesTo(newInputs).contains(ResultInputs.OTHER_RUBRIC)
+                result.inputs().differencesTo(newInputs).contains(ResultInputs.OTHER_RUBRIC)
                     || hasOtherPoints(result))
         .count();
   }
@@ -81,8 +85,9 @@ public record Repricing(GradingSettings job, CourseRubric before, Scope scope) {
   /** The tests under the new rubric, keyed by the labels of a result's parts. */
   private Map<String, LessonMethod> testsByLabel(GradeResult result) {
     Map<String, LessonMethod> lessons = new HashMap<>();
-    for (PartPlan plan : job.rubric().parts(job.lessons(), !result.basis().secret().isEmpty())) {
-      lessons.put(plan.part().label(plan.lesson().id()), plan.lesson());
+    for (PartPlan plan :
+        settings.rubric().parts(settings.lessons(), !result.inputs().secret().isEmpty())) {
+      lessons.put(plan.seedKind().label(plan.test().id()), plan.test());
     }
     return lessons;
   }

@@ -28,9 +28,9 @@ public final class SecretSeeds {
   }
 
   /** The first {@code count} seeds of a test, each from 1,000,000 to 2^53 - 1. */
-  public List<Long> of(String lesson, int count) {
+  public List<Long> seedsFor(String lesson, int count) {
     return LongStream.rangeClosed(1, count)
-        .map(i -> ByteBuffer.wrap(hmac.of("seed/" + lesson + "/" + i)).getLong())
+        .map(i -> ByteBuffer.wrap(hmac.hash("seed/" + lesson + "/" + i)).getLong())
         .map(number -> MIN_SEED + Long.remainderUnsigned(number, SEED_COUNT))
         .boxed()
         .toList();
@@ -38,6 +38,6 @@ public final class SecretSeeds {
 
   /** A string that shows whether two secrets are equal without revealing them. */
   String fingerprint() {
-    return HexFormat.of().formatHex(hmac.of("fingerprint"), 0, 8);
+    return HexFormat.of().formatHex(hmac.hash("fingerprint"), 0, 8);
   }
 }

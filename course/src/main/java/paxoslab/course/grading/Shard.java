@@ -31,13 +31,13 @@ public record Shard(int index, int of) {
   }
 
   /** How many of {@code total} items this shard gets. */
-  public int share(int total) {
+  public int sizeOfShare(int total) {
     return total < index ? 0 : (total - index) / of + 1;
   }
 
   /** This shard's submissions: every N-th, so that all shards have about the same size. */
-  public <T> List<T> of(List<T> sorted) {
-    return IntStream.range(0, share(sorted.size()))
+  public <T> List<T> select(List<T> sorted) {
+    return IntStream.range(0, sizeOfShare(sorted.size()))
         .mapToObj(i -> sorted.get(index - 1 + i * of))
         .toList();
   }

@@ -37,7 +37,7 @@ final class SoloChoice implements SoloPlan {
   }
 
   private static Candidate draw(Hmac hmac, Run run, int peers) {
-    ByteBuffer numbers = ByteBuffer.wrap(hmac.of("solo/" + run.lesson + "/" + run.seed));
+    ByteBuffer numbers = ByteBuffer.wrap(hmac.hash("solo/" + run.lesson + "/" + run.seed));
     long rank = numbers.getLong();
     return new Candidate(rank, run, (int) Long.remainderUnsigned(numbers.getLong(), peers));
   }

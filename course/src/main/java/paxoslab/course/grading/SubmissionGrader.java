@@ -55,7 +55,7 @@ import paxoslab.solution.bytecode.Refusal;
  * @param nanos a clock like {@link System#nanoTime}, used only for the time limit
  */
 public record SubmissionGrader(
-    GradingSettings job, ChildCompiler compiler, ChildLimits limits, LongSupplier nanos) {
+    GradingSettings settings, ChildCompiler compiler, ChildLimits limits, LongSupplier nanos) {
   public interface Progress {
     /** A test part is about to run; {@code index} of {@code total} parts have finished. */
     void begins(String label, int index, int total);
@@ -81,17 +81,17 @@ public record SubmissionGrader(
       try {
         sources = readSources(submission);
       } catch (SolutionException e) {
-        return job.notRun(submission, Status.NEEDS_A_LOOK, messageWithoutPath(e, submission));
+        return settings.notRun(submission, Status.NEEDS_A_LOOK, messageWithoutPath(e, submission));
       }
       Solution solution;
       try {
         solution = compile(submission, sources);
       } catch (SolutionException e) {
-        return job.notRun(
+        return settings.notRun(
             submission, Status.REFUSED, messageWithoutPath(e, submission), null, sources.leftOut());
       }
       if (!solution.refusals().isEmpty()) {
-        return job.notRun(
+        return settings.notRun(
             submission,
             Status.REFUSED,
             rejectionReason(solution.refusals()),
@@ -100,7 +100,8 @@ public record SubmissionGrader(
       }
       try (ChildHosts hosts = compiler.hosts(solution);
           ChildHosts replayHosts = new ChildHosts(solution, compiler.jail(), limits)) {
-        FailureFiles failureFiles = new FailureFiles(folder, job.graded(), sources.quoted());
+        FailureFiles failureFiles =
+            new FailureFiles(folder, settings.gradedPart(), sources.quoted());
         return new TestRunner(
                 submission, solution, folder, failureFiles, progress, hosts, replayHosts)
             .grade();
@@ -113,15 +114,15 @@ public record SubmissionGrader(
    * the student's.
    */
   private Sources readSources(Submission submission) {
-    InstalledLab lab = job.other();
+    InstalledLab lab = settings.installedLab();
     Path path = submission.path();
     if (lab == null) {
       return SolutionFinder.sources(path.toString(), path);
     }
-    if (job.peers() == null) {
+    if (settings.peers() == null) {
       return lab.sources(path.toString(), path);
     }
-    return lab.withoutPeers(path.toString(), path);
+    return lab.sourcesWithoutBase(path.toString(), path);
   }
 
   /**
@@ -140,7 +141,7 @@ public record SubmissionGrader(
 
   private Solution compile(Submission submission, Sources sources) {
     Solution solution = compiler.compile(sources.with(submission.name(), sources.files()));
-    return job.peers() == null ? solution : solution.onPeersOf(job.peers());
+    return settings.peers() == null ? solution : solution.onPeersOf(settings.peers());
   }
 
   /** The error message without the path, which would reveal where the staff keep submissions. */
@@ -161,7 +162,7 @@ public record SubmissionGrader(
     private final Path folder;
     private final FailureFiles failureFiles;
     private final Progress progress;
-    private final List<PartPlan> plans = job.parts();
+    private final List<PartPlan> plans = settings.parts();
 
     /** By label, such as {@code B18 secret}. */
     private final Map<String, PartResult> finishedParts = new HashMap<>();
@@ -169,7 +170,8 @@ public record SubmissionGrader(
     /** What the tests measured with the visible seeds, for the leaderboard. */
     private final List<Measure> costs = new ArrayList<>();
 
-    private final long deadline = nanos.getAsLong() + TimeUnit.SECONDS.toNanos(job.limitSeconds());
+    private final long deadline =
+        nanos.getAsLong() + TimeUnit.SECONDS.toNanos(settings.limitSeconds());
 
     /** Runs peers in the first child process. */
     private final ChildHosts hosts;
@@ -188,7 +190,7 @@ public record SubmissionGrader(
         ChildHosts hosts,
         ChildHosts replayHosts) {
       this.name = submission.name();
-      this.inputs = job.basis(submission);
+      this.inputs = settings.inputs(submission);
       this.solution = solution;
       this.folder = folder;
       this.failureFiles = failureFiles;
@@ -196,7 +198,7 @@ public record SubmissionGrader(
       this.hosts = hosts;
       // The key decides which peers are replayed, and which unguessable tokens replace the tests'
       // values. Without a secret it is the sources' digest, so any edit changes both.
-      String key = Objects.requireNonNullElse(job.secret(), solution.sha256());
+      String key = Objects.requireNonNullElse(settings.secret(), solution.sha256());
       Hmac tokenHmac = new Hmac(key.getBytes(StandardCharsets.UTF_8));
       this.guardedHosts = new GradedHosts(hosts, tokenHmac, soloChoice(key), replayHosts);
     }
@@ -209,13 +211,13 @@ public record SubmissionGrader(
     private GradeResult resultSoFar() {
       String next =
           plans.stream()
-              .map(plan -> plan.part().label(plan.lesson().id()))
+              .map(plan -> plan.seedKind().label(plan.test().id()))
               .filter(label -> !finishedParts.containsKey(label))
               .findFirst()
               .orElse("the leaderboard");
       return result(
           "the time limit of %d s ended before %s was done; %d of %d test runs finished"
-              .formatted(job.limitSeconds(), next, finishedParts.size(), plans.size()));
+              .formatted(settings.limitSeconds(), next, finishedParts.size(), plans.size()));
     }
 
     private GradeResult result(@Nullable String timeoutReason) {
@@ -227,13 +229,13 @@ public record SubmissionGrader(
       return new GradeResult(
           name,
           inputs,
-          job.graded(),
+          settings.gradedPart(),
           timeoutReason == null ? Status.GRADED : Status.OUT_OF_TIME,
           timeoutReason,
           solution.sha256(),
           solution.leftOut().stream().map(LeftOut::toString).toList(),
           compiler.jail().describe(),
-          guardedHosts.replayed(),
+          guardedHosts.replayCount(),
           parts,
           timeoutReason == null ? leaderboard(parts) : List.of());
     }
@@ -243,8 +245,8 @@ public record SubmissionGrader(
      * only if all visible parts pass, because a wrong protocol can be cheaper.
      */
     private List<Measure> leaderboard(List<PartResult> parts) {
-      if (Leaderboard.isFor(parts)) {
-        return Leaderboard.of(solution, hosts);
+      if (Leaderboard.qualifies(parts)) {
+        return Leaderboard.measure(solution, hosts);
       }
       boolean allVisiblePassed =
           parts.stream().allMatch(result -> result.passed() || result.part() == SeedKind.SECRET);
@@ -257,7 +259,7 @@ public record SubmissionGrader(
         for (SeedKind kind : SeedKind.values()) {
           currentKind = kind;
           List<LessonMethod> lessons =
-              plans.stream().filter(plan -> plan.part() == kind).map(PartPlan::lesson).toList();
+              plans.stream().filter(plan -> plan.seedKind() == kind).map(PartPlan::test).toList();
           Map<String, List<Long>> seeds = new LinkedHashMap<>();
           lessons.forEach(lesson -> seeds.put(lesson.id(), seeds(lesson, kind)));
           new Grader(solution, RunOptions.seeds(seeds), guardedHosts).grade(lessons, this);
@@ -274,18 +276,18 @@ public record SubmissionGrader(
     private SoloChoice soloChoice(String key) {
       Map<SoloChoice.Run, Integer> peerCounts = new HashMap<>();
       for (PartPlan plan : plans) {
-        LessonMethod lesson = plan.lesson();
-        for (long seed : seeds(lesson, plan.part())) {
+        LessonMethod lesson = plan.test();
+        for (long seed : seeds(lesson, plan.seedKind())) {
           peerCounts.put(new SoloChoice.Run(lesson.id(), seed), lesson.under(seed).peers());
         }
       }
-      return new SoloChoice(key, job.rubric().soloPeers(), peerCounts);
+      return new SoloChoice(key, settings.rubric().soloPeers(), peerCounts);
     }
 
     private List<Long> seeds(LessonMethod lesson, SeedKind kind) {
-      String secret = job.secret();
+      String secret = settings.secret();
       return kind == SeedKind.SECRET && secret != null
-          ? new SecretSeeds(secret).of(lesson.id(), lesson.seeds())
+          ? new SecretSeeds(secret).seedsFor(lesson.id(), lesson.seeds())
           : LongStream.rangeClosed(1, lesson.seeds()).boxed().toList();
     }
 
@@ -305,7 +307,7 @@ public record SubmissionGrader(
         result.measurements().forEach(cost -> costs.add(new Measure(cost.name(), cost.value())));
       }
       try {
-        Attempts.save(folder, resultSoFar());
+        GradingAttempts.save(folder, resultSoFar());
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }

@@ -30,7 +30,7 @@ public final class TimeLeft {
    * @param waiting the number of submissions not yet started
    * @param jobs the number graded in parallel
    */
-  public static Optional<Duration> of(
+  public static Optional<Duration> estimate(
       Collection<Duration> finished, Collection<Running> running, int waiting, int jobs) {
     Collection<Running> farEnough =
         running.stream().filter(submission -> submission.done() >= MIN_PROGRESS).toList();

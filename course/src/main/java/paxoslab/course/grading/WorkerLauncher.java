@@ -12,8 +12,8 @@ public interface WorkerLauncher {
   /**
    * Starts a worker. The worker reads the secret seed, which may be empty, from the first line of
    * its input, and exits when its input closes. It prints {@code lesson INDEX OF LABEL} before each
-   * test, and writes the result through {@link BetterBase}, so it may be killed at any time. If it
-   * exits with {@link #CANNOT_RUN_PEERS}, the last line of its error output is the reason.
+   * test, and writes the result through {@link BetterBaseGrader}, so it may be killed at any time.
+   * If it exits with {@link #CANNOT_RUN_PEERS}, the last line of its error output is the reason.
    *
    * @param out the result file
    * @param slot the worker's index among those running in parallel, from 0

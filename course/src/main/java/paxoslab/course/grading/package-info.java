@@ -11,7 +11,7 @@
  * scenario}, {@code solution}, {@code solution.bytecode}, {@code trace}, {@code trace.files}.
  *
  * <pre>{@code
- * List<Submission> found = Submissions.of(List.of(Path.of("ada.zip"), Path.of("bob")));
+ * List<Submission> found = Submissions.fromPaths(List.of(Path.of("ada.zip"), Path.of("bob")));
  * ChildCompiler compiler = ChildCompiler.inBestJail(ChildLimits.DEFAULT);
  * GradeResult result =
  *     new SubmissionGrader(settings, compiler, ChildLimits.DEFAULT, System::nanoTime)

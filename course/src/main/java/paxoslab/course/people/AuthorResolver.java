@@ -11,14 +11,14 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.Student;
 import paxoslab.course.download.DownloadFormat;
-import paxoslab.course.people.SubmissionIndex.Work;
+import paxoslab.course.people.SubmissionIndex.LabSubmission;
 
 /**
  * Finds the authors of the submissions in one download from a learning platform, and records them
  * in the {@link SubmissionIndex}. An instance is used once, for one lab.
  *
- * <p>Authors are <i>mentions</i>: indexes into {@link KnownPeople#lines}. They come from the first
- * of these sources that has any:
+ * <p>Authors are <i>mentions</i>: indexes into {@link KnownPeople#mentions}. They come from the
+ * first of these sources that has any:
  *
  * <ol>
  *   <li>the roster that came with the download;
@@ -59,9 +59,9 @@ final class AuthorResolver {
     for (Student entry : entries) {
       entriesBySubmission.computeIfAbsent(entry.submission(), key -> new ArrayList<>()).add(entry);
     }
-    rosterTable = roster == null ? KnownPeople.EMPTY_TABLE : known.table(roster);
-    isMoodleWorksheet = roster != null && roster.isMoodles() && !roster.rows().isEmpty();
-    groupNames = PersonLine.groupNames(known.lines);
+    rosterTable = roster == null ? KnownPeople.EMPTY_TABLE : known.addTable(roster);
+    isMoodleWorksheet = roster != null && roster.isFromMoodle() && !roster.rows().isEmpty();
+    groupNames = PersonMention.groupNames(known.mentions);
     rosterAuthors = new RosterAuthors(known, known.rows(rosterTable), entriesBySubmission.keySet());
   }
 
@@ -73,10 +73,10 @@ final class AuthorResolver {
     Set<Integer> namedByDownload = new LinkedHashSet<>();
     entriesBySubmission.forEach(
         (name, students) -> {
-          Work old = index.find(lab, name).orElse(Work.blank(lab, name));
+          LabSubmission old = index.find(lab, name).orElse(LabSubmission.blank(lab, name));
           List<Integer> authors = resolve(old, students);
           authors.stream().filter(author -> !known.isRow(author)).forEach(namedByDownload::add);
-          String worksheet = isMoodleWorksheet ? rosterTable : old.sheet();
+          String worksheet = isMoodleWorksheet ? rosterTable : old.worksheet();
           index.put(old.withDownloadNumber(downloadNumber).withAuthors(authors, worksheet));
         });
     addAsTable(namedByDownload);
@@ -84,22 +84,23 @@ final class AuthorResolver {
 
   /** The download's sequence number. Giving the last download again reuses its number. */
   private int downloadNumber() {
-    List<Work> earlier = index.works(lab);
-    int last = earlier.stream().mapToInt(Work::run).max().orElse(0);
+    List<LabSubmission> earlier = index.inLab(lab);
+    int last = earlier.stream().mapToInt(LabSubmission::downloadNumber).max().orElse(0);
     Set<String> namesInLast =
         earlier.stream()
-            .filter(submission -> submission.run() == last)
-            .map(Work::folder)
+            .filter(submission -> submission.downloadNumber() == last)
+            .map(LabSubmission::name)
             .collect(Collectors.toSet());
     return namesInLast.containsAll(entriesBySubmission.keySet()) ? last : last + 1;
   }
 
   /** The roster may also name the authors of submissions that aren't in this download. */
   private void correctEarlierSubmissions() {
-    for (Work old : index.works(lab)) {
-      List<Integer> authors = rosterAuthors.bySubmissionName(old.folder(), old.by());
-      if (!entriesBySubmission.containsKey(old.folder()) && !authors.isEmpty()) {
-        index.update(lab, old.folder(), submission -> submission.withAuthors(authors, old.sheet()));
+    for (LabSubmission old : index.inLab(lab)) {
+      List<Integer> authors = rosterAuthors.bySubmissionName(old.name(), old.authors());
+      if (!entriesBySubmission.containsKey(old.name()) && !authors.isEmpty()) {
+        index.update(
+            lab, old.name(), submission -> submission.withAuthors(authors, old.worksheet()));
       }
     }
   }
@@ -110,20 +111,21 @@ final class AuthorResolver {
    * @param old what the index knew about the submission before
    * @param students its entries in the download
    */
-  private List<Integer> resolve(Work old, List<Student> students) {
+  private List<Integer> resolve(LabSubmission old, List<Student> students) {
     // A member who has left keeps an existing grade, but gets none for a lab without a result yet.
-    List<Integer> gradedAuthors = old.hasResult() ? old.by() : List.of();
-    List<Integer> fromRoster = rosterAuthors.bySubmissionName(old.folder(), gradedAuthors);
+    List<Integer> gradedAuthors = old.hasResult() ? old.authors() : List.of();
+    List<Integer> fromRoster = rosterAuthors.bySubmissionName(old.name(), gradedAuthors);
     if (fromRoster.isEmpty()) {
       fromRoster = rosterAuthors.byGroupName(students.get(0).name(), gradedAuthors);
     }
     if (!fromRoster.isEmpty()) {
-      return hasTeamChangedForLaterLab(old) ? old.by() : fromRoster;
+      return hasTeamChangedForLaterLab(old) ? old.authors() : fromRoster;
     }
     if (usesDownloadMemberList(old, students)) {
       return membersFromDownload(students, gradedAuthors);
     }
-    List<Integer> earlierAuthors = old.by().isEmpty() ? index.teamInAnyLab(old.folder()) : old.by();
+    List<Integer> earlierAuthors =
+        old.authors().isEmpty() ? index.teamInAnyLab(old.name()) : old.authors();
     if (!earlierAuthors.isEmpty()) {
       return earlierAuthors;
     }
@@ -134,24 +136,24 @@ final class AuthorResolver {
    * True if a roster has named this lab's team, and a later lab in the same files has a different
    * one. The new roster is then about that lab.
    */
-  private boolean hasTeamChangedForLaterLab(Work old) {
-    return old.by().stream().anyMatch(known::isRow)
-        && !known.people(old.by()).equals(index.by(lastLabIn(old), old.folder()));
+  private boolean hasTeamChangedForLaterLab(LabSubmission old) {
+    return old.authors().stream().anyMatch(known::isRow)
+        && !known.people(old.authors()).equals(index.authorPeople(lastLabIn(old), old.name()));
   }
 
   /**
    * True if the download lists the team's members and no roster has. Its list replaces known
    * authors only for the last lab in the files.
    */
-  private boolean usesDownloadMemberList(Work old, List<Student> students) {
-    return DownloadFormat.listsMembers(old.folder())
+  private boolean usesDownloadMemberList(LabSubmission old, List<Student> students) {
+    return DownloadFormat.listsMembers(old.name())
         && !students.get(0).isNameless()
-        && old.by().stream().noneMatch(known::isRow)
-        && (old.by().isEmpty() || lastLabIn(old).equals(lab));
+        && old.authors().stream().noneMatch(known::isRow)
+        && (old.authors().isEmpty() || lastLabIn(old).equals(lab));
   }
 
-  private String lastLabIn(Work submission) {
-    return index.lastLabs.getOrDefault(submission.folder(), lab);
+  private String lastLabIn(LabSubmission submission) {
+    return index.lastLabs.getOrDefault(submission.name(), lab);
   }
 
   /**
@@ -160,17 +162,17 @@ final class AuthorResolver {
    */
   private List<Integer> membersFromDownload(List<Student> students, List<Integer> gradedAuthors) {
     List<Integer> members = new ArrayList<>();
-    students.forEach(student -> members.add(known.add(PersonLine.handedIn(student))));
+    students.forEach(student -> members.add(known.add(PersonMention.fromDownload(student))));
     List<Integer> formerMembers =
         gradedAuthors.stream()
             .filter(
-                author -> !members.contains(author) && !known.lines.get(author).name().isEmpty())
+                author -> !members.contains(author) && !known.mentions.get(author).name().isEmpty())
             .toList();
     if (!formerMembers.isEmpty()) {
       Set<Integer> peopleInDownload =
-          entries.stream().map(known::person).collect(Collectors.toSet());
+          entries.stream().map(known::findPerson).collect(Collectors.toSet());
       formerMembers.stream()
-          .filter(author -> !peopleInDownload.contains(known.same().of(author)))
+          .filter(author -> !peopleInDownload.contains(known.grouping().personOf(author)))
           .forEach(members::add);
     }
     return members;
@@ -180,17 +182,19 @@ final class AuthorResolver {
    * Moodle names a group's submission {@code Team 7_123} or {@code Team 7-Jane Doe_456}. Drops the
    * group's number from the first form, and the group's name from the second.
    */
-  private PersonLine mentionWithoutGroup(Student student) {
-    PersonLine mention = PersonLine.handedIn(student);
+  private PersonMention mentionWithoutGroup(Student student) {
+    PersonMention mention = PersonMention.fromDownload(student);
     String name = mention.name();
     if (groupNames.contains(name)) {
-      return mention.as(name, "");
+      return mention.withNameAndNumber(name, "");
     }
     int dash = name.indexOf('-');
     while (dash > 0 && !groupNames.contains(name.substring(0, dash))) {
       dash = name.indexOf('-', dash + 1);
     }
-    return dash > 0 ? mention.as(name.substring(dash + 1), mention.number()) : mention;
+    return dash > 0
+        ? mention.withNameAndNumber(name.substring(dash + 1), mention.submissionNumber())
+        : mention;
   }
 
   /**
@@ -198,16 +202,16 @@ final class AuthorResolver {
    * people.
    */
   private void addAsTable(Set<Integer> namedByDownload) {
-    known.table(List.copyOf(namedByDownload));
+    known.addTable(List.copyOf(namedByDownload));
     // If the roster uses the same Moodle ids, both form one table too, because a different id then
     // means a different person.
     Set<Integer> numbered = new LinkedHashSet<>(namedByDownload);
-    numbered.removeIf(mention -> known.lines.get(mention).number().isEmpty());
+    numbered.removeIf(mention -> known.mentions.get(mention).submissionNumber().isEmpty());
     List<Integer> rosterRows = known.rows(rosterTable);
     if (!Collections.disjoint(
         known.perAssignmentIds(rosterRows), known.perAssignmentIds(numbered))) {
       numbered.addAll(rosterRows);
-      known.table(List.copyOf(numbered));
+      known.addTable(List.copyOf(numbered));
     }
   }
 }

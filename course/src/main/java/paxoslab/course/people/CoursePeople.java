@@ -23,8 +23,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
 import paxoslab.course.Student;
-import paxoslab.course.people.SamePerson.Question;
-import paxoslab.course.people.SubmissionIndex.Work;
+import paxoslab.course.people.PersonGrouping.Question;
+import paxoslab.course.people.SubmissionIndex.LabSubmission;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.trace.files.WholeFile;
 
@@ -34,7 +34,7 @@ import paxoslab.trace.files.WholeFile;
  * and ids may differ between them.
  *
  * <p>Each mention of a student, in a table row or in a submission's name, is stored as a {@link
- * PersonLine}. The methods here use two kinds of numbers:
+ * PersonMention}. The methods here use two kinds of numbers:
  *
  * <ul>
  *   <li>A <i>mention</i> is an index into the list of all mentions. It never changes.
@@ -65,10 +65,10 @@ public final class CoursePeople {
   private record Saved(
       String format,
       int version,
-      List<PersonLine> lines,
+      List<PersonMention> lines,
       Map<String, List<Integer>> tables,
       @Nullable List<Integer> listed,
-      List<Work> works,
+      List<LabSubmission> works,
       List<Question> answers,
       @Nullable List<MixedUpResults.Entry> mixedUp,
       @Nullable List<PendingDates.Entry> pending,
@@ -81,7 +81,7 @@ public final class CoursePeople {
   private final MixedUpResults mixedUp = new MixedUpResults(known, submissions);
 
   /** Dates from rosters for submissions that haven't arrived yet. */
-  public final PendingDates pending = new PendingDates(known);
+  public final PendingDates pendingDates = new PendingDates(known);
 
   /**
    * The students' submitted versions and deadlines, as JSON that {@code CourseFacts} interprets.
@@ -100,13 +100,13 @@ public final class CoursePeople {
    * @param sheets the most recent worksheets from the learning platforms
    * @throws CourseException if one of the staff's answers is invalid
    */
-  public static CoursePeople in(
+  public static CoursePeople load(
       ResultFolder results, Map<String, ResultFolder> labs, List<Worksheet> sheets)
       throws IOException {
     Path file = results.root().resolve(FILE);
     CoursePeople people =
-        Files.isRegularFile(file) ? read(file) : PeopleMigration.in(results, labs, sheets);
-    PeopleFile.read(results.root(), people.known.answers);
+        Files.isRegularFile(file) ? read(file) : PeopleMigration.migrate(results, labs, sheets);
+    PeopleFile.read(results.root(), people.known.questions);
     return people;
   }
 
@@ -125,11 +125,11 @@ public final class CoursePeople {
     CoursePeople people = new CoursePeople();
     saved.lines.forEach(people.known::add);
     people.known.tables.putAll(saved.tables);
-    people.known.answers.addAll(saved.answers);
+    people.known.questions.addAll(saved.answers);
     people.classList = Objects.requireNonNullElse(saved.listed, List.of());
     people.savedFacts = saved.facts;
     saved.works.forEach(people.submissions::put);
-    people.pending.entries.addAll(Objects.requireNonNullElse(saved.pending, List.of()));
+    people.pendingDates.entries.addAll(Objects.requireNonNullElse(saved.pending, List.of()));
     if (saved.mixedUp == null) {
       // The file is from a release that could mix up students with similar ids.
       people.mixedUp.findIgnored();
@@ -148,46 +148,48 @@ public final class CoursePeople {
    * answer.
    */
   public void save(ResultFolder results, JsonElement facts) throws IOException {
-    List<Question> unanswered = questions();
+    List<Question> unanswered = openQuestions();
     unanswered.stream()
-        .filter(question -> !known.answers.contains(question))
-        .forEach(known.answers::add);
-    PeopleFile.write(results.root(), this, known.answers, unanswered);
+        .filter(question -> !known.questions.contains(question))
+        .forEach(known.questions::add);
+    PeopleFile.write(results.root(), this, known.questions, unanswered);
     Path file = results.root().resolve(FILE);
-    List<Work> sortedSubmissions = new ArrayList<>(submissions.all());
-    sortedSubmissions.sort(Comparator.comparing(Work::lab).thenComparing(Work::folder));
+    List<LabSubmission> sortedSubmissions = new ArrayList<>(submissions.all());
+    sortedSubmissions.sort(
+        Comparator.comparing(LabSubmission::lab).thenComparing(LabSubmission::name));
     Saved saved =
         new Saved(
             FORMAT,
             VERSION,
-            known.lines,
+            known.mentions,
             known.tables,
             classList,
             sortedSubmissions,
-            known.answers,
+            known.questions,
             List.copyOf(mixedUp.entries),
-            List.copyOf(pending.entries),
+            List.copyOf(pendingDates.entries),
             facts);
-    WholeFile.writeSafely(file, (new Gson().toJson(saved) + "\n").getBytes(StandardCharsets.UTF_8));
+    WholeFile.writeDurably(
+        file, (new Gson().toJson(saved) + "\n").getBytes(StandardCharsets.UTF_8));
   }
 
   /**
    * Replaces the class list with a roster's students. A table with the staff's own dates may list
    * only some students, so it extends the class list instead.
    */
-  public void list(RosterFile file) {
-    List<Integer> rows = lines(file);
+  public void updateClassList(RosterFile file) {
+    List<Integer> rows = addTable(file);
     List<Integer> updated = new ArrayList<>(file.mayBePartial() ? classList : List.of());
     Set<Integer> alreadyListed = known.people(updated);
     Set<String> submissionsWithAuthors = submissions.namesWithListedAuthors();
     for (int row : rows) {
-      PersonLine mention = known.lines.get(row);
+      PersonMention mention = known.mentions.get(row);
       // A row that only gives dates for a known submission is not another student.
       boolean onlyNamesSubmission =
           file.mayBePartial()
               && !mention.identifiesPerson()
-              && submissionsWithAuthors.contains(mention.folder());
-      if (!onlyNamesSubmission && !alreadyListed.contains(personAt(row))) {
+              && submissionsWithAuthors.contains(mention.submission());
+      if (!onlyNamesSubmission && !alreadyListed.contains(personOf(row))) {
         updated.add(row);
       }
     }
@@ -195,17 +197,17 @@ public final class CoursePeople {
   }
 
   /** Adds a table unless it is known; returns the mention in each row. */
-  public List<Integer> lines(RosterFile file) {
-    return known.rows(known.table(file));
+  public List<Integer> addTable(RosterFile file) {
+    return known.rows(known.addTable(file));
   }
 
-  public int lineCount() {
-    return known.lines.size();
+  public int mentionCount() {
+    return known.mentions.size();
   }
 
   /** The person to whom a mention refers. */
-  public int personAt(int mention) {
-    return known.same().of(mention);
+  public int personOf(int mention) {
+    return known.grouping().personOf(mention);
   }
 
   public boolean isNamedInRoster(int mention) {
@@ -215,12 +217,14 @@ public final class CoursePeople {
   /** Each person's rows in a table. A row that names only a submission is about all its authors. */
   public Map<Integer, List<Student>> rowsByPerson(String lab, RosterFile file) {
     Map<Integer, List<Student>> rows = new LinkedHashMap<>();
-    List<Integer> mentions = lines(file);
+    List<Integer> mentions = addTable(file);
     for (int i = 0; i < mentions.size(); i++) {
       Student row = file.rows().get(i).student();
       Set<Integer> authors =
-          isNamedInRoster(mentions.get(i)) ? Set.of() : submissions.by(lab, row.submission());
-      for (int person : authors.isEmpty() ? Set.of(personAt(mentions.get(i))) : authors) {
+          isNamedInRoster(mentions.get(i))
+              ? Set.of()
+              : submissions.authorPeople(lab, row.submission());
+      for (int person : authors.isEmpty() ? Set.of(personOf(mentions.get(i))) : authors) {
         rows.computeIfAbsent(person, key -> new ArrayList<>()).add(row);
       }
     }
@@ -228,22 +232,22 @@ public final class CoursePeople {
   }
 
   /** Replaces the class list with rows of which several may be the same person. */
-  void list(List<Student> rows) {
-    classList = rows.stream().map(row -> known.add(PersonLine.fromStudent(row))).toList();
+  void replaceClassList(List<Student> rows) {
+    classList = rows.stream().map(row -> known.add(PersonMention.fromStudent(row))).toList();
   }
 
   /** Adds rows from a table other than the roster; returns their person numbers. */
-  public List<Integer> people(List<Student> rows) {
-    return people(RosterFile.of(rows));
+  public List<Integer> addPeople(List<Student> rows) {
+    return addPeople(RosterFile.of(rows));
   }
 
   /** Adds a table; returns the person number of each row. */
-  List<Integer> people(RosterFile file) {
-    return lines(file).stream().map(known.same()::of).toList();
+  List<Integer> addPeople(RosterFile file) {
+    return addTable(file).stream().map(known.grouping()::personOf).toList();
   }
 
   /** The people on the class list. */
-  public Set<Integer> listed() {
+  public Set<Integer> peopleOnClassList() {
     return known.people(classList);
   }
 
@@ -252,15 +256,16 @@ public final class CoursePeople {
    *
    * @return for each of the other list's mentions, its index in this list
    */
-  public List<Integer> add(CoursePeople other, SubmissionIndex.MergeMode mode) {
-    KnownPeople.Added added = known.add(other.known);
+  public List<Integer> merge(CoursePeople other, SubmissionIndex.MergeMode mode) {
+    KnownPeople.Renumbering added = known.merge(other.known);
     if (classList.isEmpty()) {
-      classList = other.classList.stream().map(added.lines()::get).toList();
+      classList = other.classList.stream().map(added.mentions()::get).toList();
     }
-    submissions.add(other.submissions, added, mode);
-    other.pending.entries.forEach(
-        entry -> pending.entries.add(entry.at(added.lines().get(entry.line()))));
-    return added.lines();
+    submissions.merge(other.submissions, added, mode);
+    other.pendingDates.entries.forEach(
+        entry ->
+            pendingDates.entries.add(entry.withMention(added.mentions().get(entry.mention()))));
+    return added.mentions();
   }
 
   /**
@@ -278,8 +283,8 @@ public final class CoursePeople {
    * @param results the names of all results in the folder
    * @param accountedFor those for which the caller already knows the submission
    */
-  public void findResults(String lab, List<String> results, Set<String> accountedFor) {
-    submissions.found(lab, results, accountedFor);
+  public void syncWithResults(String lab, List<String> results, Set<String> accountedFor) {
+    submissions.syncWithResults(lab, results, accountedFor);
     mixedUp.forgetGraded(lab);
   }
 
@@ -290,12 +295,12 @@ public final class CoursePeople {
    * @param roster the roster given with them, or null
    * @param chosen the submissions to prefer if their students submitted several
    */
-  public void handedIn(
+  public void recordDownload(
       String lab,
       List<Student> downloadEntries,
       @Nullable RosterFile roster,
       Collection<String> chosen) {
-    submissions.handedIn(lab, downloadEntries, roster);
+    submissions.recordDownload(lab, downloadEntries, roster);
     chosen.forEach(name -> submissions.choose(lab, name));
   }
 
@@ -303,16 +308,16 @@ public final class CoursePeople {
    * Records that the named submissions contain code for a lab. Call it for the labs in course
    * order, because only each submission's last lab is kept.
    */
-  public void hold(String lab, Collection<String> names) {
+  public void recordContainedLab(String lab, Collection<String> names) {
     names.forEach(name -> submissions.lastLabs.put(name, lab));
   }
 
   /** The people who have ever had this name, email, login or id. */
-  public Set<Integer> named(String text) {
-    return known.named(text);
+  public Set<Integer> findByNameOrId(String text) {
+    return known.findByNameOrId(text);
   }
 
-  public SubmissionIndex works() {
+  public SubmissionIndex submissions() {
     return submissions;
   }
 
@@ -320,8 +325,8 @@ public final class CoursePeople {
    * The person number for a row of any table, or {@link Student#NOBODY}. The number is the same in
    * all tables and labs.
    */
-  public int person(Student row) {
-    return known.person(row);
+  public int findPerson(Student row) {
+    return known.findPerson(row);
   }
 
   /** A person's details according to the newest tables. */
@@ -334,34 +339,35 @@ public final class CoursePeople {
    * mentioned.
    */
   List<String> describe(Question question) {
-    boolean areMerged = personAt(question.one()) == personAt(question.other());
+    boolean areMerged = personOf(question.first()) == personOf(question.second());
     List<String> names = new ArrayList<>();
-    for (int mention : List.of(question.one(), question.other())) {
+    for (int mention : List.of(question.first(), question.second())) {
       Student student =
-          areMerged ? known.lines.get(mention).toStudent() : student(personAt(mention));
-      names.add(student.name().isEmpty() ? student.submission() : student.inFull());
+          areMerged ? known.mentions.get(mention).toStudent() : student(personOf(mention));
+      names.add(student.name().isEmpty() ? student.submission() : student.distinguishingName());
     }
     return names;
   }
 
   /** The pairs who may be the same person, where at least one of the two has a submission. */
-  List<Question> questions() {
+  List<Question> openQuestions() {
     Set<Integer> authors = new HashSet<>();
-    submissions.all().forEach(submission -> authors.addAll(known.people(submission.by())));
-    return known.same().questions().stream()
-        .filter(question -> authors.contains(question.one()) || authors.contains(question.other()))
+    submissions.all().forEach(submission -> authors.addAll(known.people(submission.authors())));
+    return known.grouping().questions().stream()
+        .filter(
+            question -> authors.contains(question.first()) || authors.contains(question.second()))
         .toList();
   }
 
   /** The unanswered questions, formatted for the staff. */
-  public List<String> open() {
-    return questions().stream()
+  public List<String> describeOpenQuestions() {
+    return openQuestions().stream()
         .map(question -> String.join(": the same person as ", describe(question)) + "?")
         .toList();
   }
 
   /** Lists the submissions to regrade because their students were wrongly treated as one person. */
-  public List<String> mixedUp() {
+  public List<String> describeMixedUp() {
     return mixedUp.describe();
   }
 
@@ -371,16 +377,16 @@ public final class CoursePeople {
   }
 
   /** The file with the questions for the staff. */
-  public Path file(ResultFolder results) {
+  public Path questionsFile(ResultFolder results) {
     return results.root().resolve(PeopleFile.NAME);
   }
 
   /** For each person in an unanswered question, a remark such as {@code may be Jane Doe (jdoe)}. */
   public Map<Integer, String> doubts() {
     Map<Integer, Set<String>> possibleMatches = new TreeMap<>();
-    for (Question question : questions()) {
-      addMatch(possibleMatches, question.one(), question.other());
-      addMatch(possibleMatches, question.other(), question.one());
+    for (Question question : openQuestions()) {
+      addMatch(possibleMatches, question.first(), question.second());
+      addMatch(possibleMatches, question.second(), question.first());
     }
     Map<Integer, String> doubts = new TreeMap<>();
     possibleMatches.forEach(
@@ -391,7 +397,7 @@ public final class CoursePeople {
   private void addMatch(Map<Integer, Set<String>> possibleMatches, int person, int match) {
     possibleMatches
         .computeIfAbsent(person, key -> new LinkedHashSet<>())
-        .add(student(match).inFull());
+        .add(student(match).distinguishingName());
   }
 
   /**
@@ -399,17 +405,17 @@ public final class CoursePeople {
    * was mixed up.
    */
   public List<Student> students(Collection<Integer> others) {
-    Set<Integer> people = new LinkedHashSet<>(listed());
+    Set<Integer> people = new LinkedHashSet<>(peopleOnClassList());
     people.addAll(others);
     Map<Integer, String> doubts = doubts();
     for (MixedUpResults.Entry entry : mixedUp.entries) {
-      for (int person : mixedUp.waiting(entry)) {
+      for (int person : mixedUp.authorsWithoutResult(entry)) {
         people.add(person);
         doubts.putIfAbsent(person, entry.folder() + " must be graded again");
       }
     }
     return people.stream()
-        .map(person -> student(person).in(person, doubts.getOrDefault(person, "")))
+        .map(person -> student(person).withPerson(person, doubts.getOrDefault(person, "")))
         .toList();
   }
 }

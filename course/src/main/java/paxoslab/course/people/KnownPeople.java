@@ -15,25 +15,25 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.RosterColumn;
 import paxoslab.course.Student;
-import paxoslab.course.people.PersonLine.Key;
-import paxoslab.course.people.PersonLine.Kind;
-import paxoslab.course.people.SamePerson.Question;
+import paxoslab.course.people.PersonGrouping.Question;
+import paxoslab.course.people.PersonMention.Identifier;
+import paxoslab.course.people.PersonMention.Kind;
 
 /**
  * Stores every mention of a student that was ever seen in a table or a download, and looks people
  * up by name or by identifier (an id, login or email).
  *
- * <p>A mention is referred to by its index in {@link #lines}, and a person by the index of their
+ * <p>A mention is referred to by its index in {@link #mentions}, and a person by the index of their
  * first mention. Mentions are never removed, so giving an old roster again loses nothing. {@link
- * SamePerson} groups them into people. That grouping is recomputed after each change, so that later
- * information applies to all labs.
+ * PersonGrouping} groups them into people. That grouping is recomputed after each change, so that
+ * later information applies to all labs.
  */
 final class KnownPeople {
   /** The name of the table without rows, which is not stored. */
   static final String EMPTY_TABLE = "";
 
   /** All distinct mentions, oldest first. */
-  final List<PersonLine> lines = new ArrayList<>();
+  final List<PersonMention> mentions = new ArrayList<>();
 
   /**
    * The mentions in each table or download, under the generated names t1, t2 and so on. Two
@@ -44,42 +44,42 @@ final class KnownPeople {
   /**
    * Every question that the staff were asked on whether two people are the same, with any answer.
    */
-  final List<Question> answers = new ArrayList<>();
+  final List<Question> questions = new ArrayList<>();
 
-  private final Map<PersonLine, Integer> mentionIndexes = new HashMap<>();
+  private final Map<PersonMention, Integer> mentionIndexes = new HashMap<>();
 
   /** Null if it is stale, in which case the three maps below are stale too. */
-  private @Nullable SamePerson grouping;
+  private @Nullable PersonGrouping grouping;
 
   private final Map<Integer, List<Integer>> mentionsByPerson = new HashMap<>();
-  private final Map<Key, Set<Integer>> peopleByIdentifier = new HashMap<>();
+  private final Map<Identifier, Set<Integer>> peopleByIdentifier = new HashMap<>();
 
-  /** Keyed by each of a name's {@link PersonName#keys normalized forms}. */
+  /** Keyed by each of a name's {@link PersonName#normalizedForms normalized forms}. */
   private final Map<String, Set<Integer>> peopleByName = new HashMap<>();
 
   /** Adds a mention unless it is known; returns its index. */
-  int add(PersonLine mention) {
-    Integer existing = mentionIndexes.putIfAbsent(mention, lines.size());
+  int add(PersonMention mention) {
+    Integer existing = mentionIndexes.putIfAbsent(mention, mentions.size());
     if (existing != null) {
       return existing;
     }
-    lines.add(mention);
+    mentions.add(mention);
     grouping = null;
-    return lines.size() - 1;
+    return mentions.size() - 1;
   }
 
   /** Adds a table and its rows unless they are known; returns the table's name. */
-  String table(RosterFile file) {
+  String addTable(RosterFile file) {
     boolean hasIdsFromStaff = file.givenColumns().contains(RosterColumn.ID);
-    return table(
+    return addTable(
         file.rows().stream()
-            .map(row -> PersonLine.row(row, file.source()))
-            .map(mention -> add(hasIdsFromStaff ? mention.fromStaffTable() : mention))
+            .map(row -> PersonMention.fromRow(row, file.source()))
+            .map(mention -> add(hasIdsFromStaff ? mention.withIdFromStaff() : mention))
             .toList());
   }
 
   /** Records that these mentions form one table or download; returns its name. */
-  String table(List<Integer> rows) {
+  String addTable(List<Integer> rows) {
     if (rows.isEmpty()) {
       return EMPTY_TABLE;
     }
@@ -95,34 +95,36 @@ final class KnownPeople {
   }
 
   /** Merges another results folder's mentions, tables and answered questions into these. */
-  Added add(KnownPeople other) {
-    List<Integer> newIndexes = other.lines.stream().map(this::add).toList();
+  Renumbering merge(KnownPeople other) {
+    List<Integer> newIndexes = other.mentions.stream().map(this::add).toList();
     Map<String, String> newNames = new HashMap<>(Map.of(EMPTY_TABLE, EMPTY_TABLE));
     other.tables.forEach(
-        (name, rows) -> newNames.put(name, table(rows.stream().map(newIndexes::get).toList())));
-    for (Question question : other.answers) {
+        (name, rows) -> newNames.put(name, addTable(rows.stream().map(newIndexes::get).toList())));
+    for (Question question : other.questions) {
       Question renumbered =
           new Question(
-              newIndexes.get(question.one()), newIndexes.get(question.other()), question.isSame());
-      if (renumbered.isSame() != null && !answers.contains(renumbered)) {
-        answers.add(renumbered);
+              newIndexes.get(question.first()),
+              newIndexes.get(question.second()),
+              question.isSame());
+      if (renumbered.isSame() != null && !questions.contains(renumbered)) {
+        questions.add(renumbered);
       }
     }
     grouping = null;
-    return new Added(newIndexes, newNames);
+    return new Renumbering(newIndexes, newNames);
   }
 
   /** Maps the mention indexes and table names of a merged folder to those that they have here. */
-  record Added(List<Integer> lines, Map<String, String> tables) {}
+  record Renumbering(List<Integer> mentions, Map<String, String> tables) {}
 
   /** True if the mention is a table row rather than a name in a download. */
   boolean isRow(int mention) {
-    return lines.get(mention).isRow();
+    return mentions.get(mention).isRow();
   }
 
   /** True if the mention is a table row with a name or an identifier. */
   boolean isNamedInRoster(int mention) {
-    return isRow(mention) && lines.get(mention).identifiesPerson();
+    return isRow(mention) && mentions.get(mention).identifiesPerson();
   }
 
   List<Integer> rows(String table) {
@@ -132,14 +134,14 @@ final class KnownPeople {
   /** The ids in these mentions that may be valid for only one assignment, as Moodle's are. */
   Set<String> perAssignmentIds(Collection<Integer> indexes) {
     return indexes.stream()
-        .map(lines::get)
-        .flatMap(mention -> mention.keys().stream().filter(id -> !mention.isLasting(id)))
-        .map(Key::text)
+        .map(mentions::get)
+        .flatMap(mention -> mention.identifiers().stream().filter(id -> !mention.isStable(id)))
+        .map(Identifier::text)
         .collect(Collectors.toSet());
   }
 
   /** The current grouping of mentions into people. */
-  SamePerson same() {
+  PersonGrouping grouping() {
     regroupIfStale();
     return Objects.requireNonNull(grouping);
   }
@@ -148,18 +150,18 @@ final class KnownPeople {
     if (grouping != null) {
       return;
     }
-    grouping = new SamePerson(lines, tables.values(), answers);
+    grouping = new PersonGrouping(mentions, tables.values(), questions);
     mentionsByPerson.clear();
     peopleByIdentifier.clear();
     peopleByName.clear();
-    for (int i = 0; i < lines.size(); i++) {
-      int person = grouping.of(i);
-      PersonLine mention = lines.get(i);
+    for (int i = 0; i < mentions.size(); i++) {
+      int person = grouping.personOf(i);
+      PersonMention mention = mentions.get(i);
       mentionsByPerson.computeIfAbsent(person, key -> new ArrayList<>()).add(i);
-      for (Key identifier : mention.keys()) {
+      for (Identifier identifier : mention.identifiers()) {
         peopleByIdentifier.computeIfAbsent(identifier, key -> new TreeSet<>()).add(person);
       }
-      for (String name : PersonName.keys(mention.name())) {
+      for (String name : PersonName.normalizedForms(mention.name())) {
         peopleByName.computeIfAbsent(name, key -> new TreeSet<>()).add(person);
       }
     }
@@ -168,17 +170,17 @@ final class KnownPeople {
   /** The people to whom these mentions refer, in order. */
   Set<Integer> people(Collection<Integer> indexes) {
     Set<Integer> people = new LinkedHashSet<>();
-    indexes.forEach(mention -> people.add(same().of(mention)));
+    indexes.forEach(mention -> people.add(grouping().personOf(mention)));
     return people;
   }
 
   /** The people who share an identifier with one of these mentions. */
-  Set<Integer> sharingAKey(Collection<Integer> indexes) {
+  Set<Integer> peopleSharingIdentifier(Collection<Integer> indexes) {
     Set<Integer> people = new TreeSet<>();
     for (int mention : indexes) {
-      lines
+      mentions
           .get(mention)
-          .keys()
+          .identifiers()
           .forEach(identifier -> people.addAll(peopleWithIdentifier(identifier)));
     }
     return people;
@@ -188,10 +190,10 @@ final class KnownPeople {
    * Finds the person in a row of any table, or returns {@link Student#NOBODY}. An identifier that
    * only one person has decides. Otherwise the name must single out one person.
    */
-  int person(Student row) {
-    PersonLine mention = PersonLine.fromStudent(row);
+  int findPerson(Student row) {
+    PersonMention mention = PersonMention.fromStudent(row);
     Set<Integer> sharingIdentifier = new TreeSet<>();
-    for (Key identifier : mention.keys()) {
+    for (Identifier identifier : mention.identifiers()) {
       Set<Integer> owners = peopleWithIdentifier(identifier);
       if (owners.size() == 1) {
         return owners.iterator().next();
@@ -202,20 +204,22 @@ final class KnownPeople {
     if (!sharingIdentifier.isEmpty()) {
       candidates.retainAll(sharingIdentifier);
     }
-    return candidates.size() == 1 ? same().of(candidates.iterator().next()) : Student.NOBODY;
+    return candidates.size() == 1
+        ? grouping().personOf(candidates.iterator().next())
+        : Student.NOBODY;
   }
 
   /** The people who have ever had this name, email, login or id. */
-  Set<Integer> named(String text) {
+  Set<Integer> findByNameOrId(String text) {
     Set<Integer> people = peopleWithName(text);
     for (Kind kind : Kind.values()) {
-      people.addAll(peopleWithIdentifier(new Key(kind, RosterColumn.caseless(text))));
-      people.addAll(peopleWithIdentifier(new Key(kind, PersonLine.number(text))));
+      people.addAll(peopleWithIdentifier(new Identifier(kind, RosterColumn.foldCase(text))));
+      people.addAll(peopleWithIdentifier(new Identifier(kind, PersonMention.normalizeId(text))));
     }
     return people;
   }
 
-  private Set<Integer> peopleWithIdentifier(Key identifier) {
+  private Set<Integer> peopleWithIdentifier(Identifier identifier) {
     regroupIfStale();
     return peopleByIdentifier.getOrDefault(identifier, Set.of());
   }
@@ -223,7 +227,8 @@ final class KnownPeople {
   private Set<Integer> peopleWithName(String name) {
     regroupIfStale();
     Set<Integer> people = new TreeSet<>();
-    PersonName.keys(name).forEach(form -> people.addAll(peopleByName.getOrDefault(form, Set.of())));
+    PersonName.normalizedForms(name)
+        .forEach(form -> people.addAll(peopleByName.getOrDefault(form, Set.of())));
     return people;
   }
 
@@ -239,7 +244,7 @@ final class KnownPeople {
     boolean hasTableRow = false;
     boolean hasRealName = false;
     for (int index : mentionsByPerson.getOrDefault(person, List.of())) {
-      PersonLine mention = lines.get(index);
+      PersonMention mention = mentions.get(index);
       // An old roster that is given again must not bring back an old name.
       boolean isNew =
           seenNamesAndEmails.add(List.of(mention.name(), mention.email()))
@@ -248,10 +253,10 @@ final class KnownPeople {
       boolean replacesName = student.name().isEmpty() || (isNew && mayRename);
       hasTableRow |= mention.isRow();
       hasRealName |= mention.hasName();
-      student = mention.completing(student, replacesName);
+      student = mention.mergeInto(student, replacesName);
     }
     return student.name().isEmpty()
-        ? student.as(student.submission(), student.submission())
+        ? student.withSubmissionAndName(student.submission(), student.submission())
         : student;
   }
 }

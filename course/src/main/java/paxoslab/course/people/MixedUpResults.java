@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import paxoslab.course.RosterColumn;
-import paxoslab.course.people.SamePerson.Question;
-import paxoslab.course.people.SubmissionIndex.Work;
+import paxoslab.course.people.PersonGrouping.Question;
+import paxoslab.course.people.SubmissionIndex.LabSubmission;
 
 /**
  * Tracks the submissions of people who were once treated as one person, so that one's result
@@ -38,12 +38,13 @@ final class MixedUpResults {
    * g1234.
    */
   void findIgnored() {
-    for (Work submission : index.all()) {
+    for (LabSubmission submission : index.all()) {
       if (!submission.hasResult()) {
-        Set<Integer> peopleWithResults = index.results(submission.lab()).keySet();
-        if (Collections.disjoint(peopleWithResults, known.people(submission.by()))
-            && !Collections.disjoint(peopleWithResults, known.sharingAKey(submission.by()))) {
-          entries.add(new Entry(submission.lab(), submission.folder()));
+        Set<Integer> peopleWithResults = index.resultsByPerson(submission.lab()).keySet();
+        if (Collections.disjoint(peopleWithResults, known.people(submission.authors()))
+            && !Collections.disjoint(
+                peopleWithResults, known.peopleSharingIdentifier(submission.authors()))) {
+          entries.add(new Entry(submission.lab(), submission.name()));
         }
       }
     }
@@ -54,27 +55,29 @@ final class MixedUpResults {
    * submissions for regrading, and returns the results' names.
    */
   Set<String> separate(String lab) {
-    Map<String, List<Work>> byResultName =
+    Map<String, List<LabSubmission>> byResultName =
         index.all().stream()
             .filter(submission -> submission.lab().equals(lab) && submission.hasResult())
-            .collect(Collectors.groupingBy(Work::place, TreeMap::new, Collectors.toList()));
+            .collect(
+                Collectors.groupingBy(
+                    LabSubmission::resultName, TreeMap::new, Collectors.toList()));
     byResultName.values().removeIf(this::areOfOneTeam);
-    for (Work submission : byResultName.values().stream().flatMap(List::stream).toList()) {
-      entries.add(new Entry(lab, submission.folder()));
-      index.clearResult(lab, submission.folder());
+    for (LabSubmission submission : byResultName.values().stream().flatMap(List::stream).toList()) {
+      entries.add(new Entry(lab, submission.name()));
+      index.clearResult(lab, submission.name());
     }
     return new HashSet<>(byResultName.keySet());
   }
 
   /** True if shared members or unanswered questions connect all these submissions. */
-  private boolean areOfOneTeam(List<Work> submissions) {
+  private boolean areOfOneTeam(List<LabSubmission> submissions) {
     if (submissions.size() == 1) {
       return true;
     }
     List<Set<Integer>> links = new ArrayList<>();
-    submissions.forEach(submission -> links.add(known.people(submission.by())));
-    for (Question question : known.same().questions()) {
-      links.add(Set.of(question.one(), question.other()));
+    submissions.forEach(submission -> links.add(known.people(submission.authors())));
+    for (Question question : known.grouping().questions()) {
+      links.add(Set.of(question.first(), question.second()));
     }
     Set<Integer> team = new HashSet<>(links.get(0));
     int sizeBefore;
@@ -83,12 +86,12 @@ final class MixedUpResults {
       links.stream().filter(link -> !Collections.disjoint(team, link)).forEach(team::addAll);
     } while (team.size() > sizeBefore);
     return submissions.stream()
-        .allMatch(submission -> team.containsAll(known.people(submission.by())));
+        .allMatch(submission -> team.containsAll(known.people(submission.authors())));
   }
 
   /** Forgets the submissions of a lab whose students have results again. */
   void forgetGraded(String lab) {
-    entries.removeIf(entry -> entry.lab.equals(lab) && waiting(entry).isEmpty());
+    entries.removeIf(entry -> entry.lab.equals(lab) && authorsWithoutResult(entry).isEmpty());
   }
 
   /** One line for each student who is waiting for a regrade, with their submission and its lab. */
@@ -96,8 +99,8 @@ final class MixedUpResults {
     List<String> lines = new ArrayList<>();
     for (Entry entry : entries) {
       String submission = entry.folder + (entry.lab.isEmpty() ? "" : ", lab " + entry.lab);
-      for (int person : waiting(entry)) {
-        lines.add(known.student(person).inFull() + ": " + submission);
+      for (int person : authorsWithoutResult(entry)) {
+        lines.add(known.student(person).distinguishingName() + ": " + submission);
       }
     }
     return lines;
@@ -112,14 +115,15 @@ final class MixedUpResults {
         .filter(entry -> entry.lab.equals(lab))
         .anyMatch(
             entry ->
-                RosterColumn.caseless(entry.folder).equals(RosterColumn.caseless(name))
-                    || !Collections.disjoint(waiting(entry), known.named(name)));
+                RosterColumn.foldCase(entry.folder).equals(RosterColumn.foldCase(name))
+                    || !Collections.disjoint(
+                        authorsWithoutResult(entry), known.findByNameOrId(name)));
   }
 
   /** The authors of a submission who have no result in its lab. */
-  Set<Integer> waiting(Entry entry) {
-    Set<Integer> people = new LinkedHashSet<>(index.by(entry.lab, entry.folder));
-    people.removeAll(index.results(entry.lab).keySet());
+  Set<Integer> authorsWithoutResult(Entry entry) {
+    Set<Integer> people = new LinkedHashSet<>(index.authorPeople(entry.lab, entry.folder));
+    people.removeAll(index.resultsByPerson(entry.lab).keySet());
     return people;
   }
 }

@@ -35,7 +35,7 @@ final class MoodleLayout {
               "Online text",
               "Last modified (grade)",
               "Feedback comments")
-          .map(RosterColumn::plain)
+          .map(RosterColumn::normalize)
           .toList();
 
   /**
@@ -49,15 +49,15 @@ final class MoodleLayout {
   private MoodleLayout() {}
 
   /** The index of the grade column; empty if the table is not a Moodle worksheet. */
-  static OptionalInt grade(RosterTable table) {
+  static OptionalInt findGradeColumn(RosterTable table) {
     boolean hasParticipantNumbers =
         !table.rows().isEmpty()
-            && RosterColumn.SUBMISSION.in(table.header()) < 0
+            && RosterColumn.SUBMISSION.indexIn(table.header()) < 0
             && table.rows().stream().allMatch(row -> row.cells().get(0).matches(IDENTIFIER));
     if (!hasParticipantNumbers) {
       return OptionalInt.empty();
     }
-    List<String> names = table.header().stream().map(RosterColumn::plain).toList();
+    List<String> names = table.header().stream().map(RosterColumn::normalize).toList();
     int namedColumn = Collections.indexOfSubList(names, List.of("grade", "maximumgrade"));
     return IntStream.range(2, names.size() - 2)
         .filter(
@@ -69,7 +69,7 @@ final class MoodleLayout {
   private static boolean isGradeBesideMaximum(RosterTable table, int grade) {
     String maximum = table.rows().get(0).cells().get(grade + 1).strip();
     // A roster may have numbers in such columns as late_days and section.
-    return table.header().subList(grade, grade + 3).stream().noneMatch(RosterColumn::isName)
+    return table.header().subList(grade, grade + 3).stream().noneMatch(RosterColumn::isKnownHeader)
         && Worksheet.NUMBER.matcher(maximum).matches()
         && table.rows().stream()
             .map(Row::cells)
@@ -82,7 +82,8 @@ final class MoodleLayout {
 
   /** Undoes a user's edits: restores Moodle's column order and drops trailing rows such as sums. */
   static RosterTable asExported(RosterTable table) {
-    List<Integer> order = moodleOrder(table.header().stream().map(RosterColumn::plain).toList());
+    List<Integer> order =
+        moodleOrder(table.header().stream().map(RosterColumn::normalize).toList());
     List<Row> rows = new ArrayList<>();
     for (Row row : table.rows()) {
       List<String> cells = new ArrayList<>(order.stream().map(row.cells()::get).toList());
@@ -99,7 +100,7 @@ final class MoodleLayout {
 
   /** A row's first cell with each number replaced by 0, such as {@code participant0}. */
   private static String identifierShape(Row row) {
-    return RosterColumn.plain(row.cells().get(0)).replaceAll("\\d+", "0");
+    return RosterColumn.normalize(row.cells().get(0)).replaceAll("\\d+", "0");
   }
 
   /**

@@ -34,12 +34,12 @@ import paxoslab.course.Student;
  * submission time; the grading time; and comments. A method that looks for a column returns -1 if
  * there is none.
  *
- * @param grade the index of the grade column
+ * @param gradeColumn the index of the grade column
  * @see <a
  *     href="https://github.com/moodle/moodle/blob/main/public/mod/assign/gradingtable.php">Moodle's
  *     table</a>
  */
-record MoodleTimes(RosterTable table, int grade) {
+record MoodleTimes(RosterTable table, int gradeColumn) {
   private static final Pattern CLOCK =
       Pattern.compile(
           "(?<![\\d.:])\\d{1,2}[:.h]\\d\\d(?::\\d\\d)?(?![\\d.:])",
@@ -87,8 +87,8 @@ record MoodleTimes(RosterTable table, int grade) {
    *
    * @param students one per row
    */
-  List<Student> dated(List<Student> students, CourseZone zone) {
-    List<DateCell> staffTimes = readColumn(RosterColumn.SUBMITTED.in(table.header()), zone);
+  List<Student> addDates(List<Student> students, CourseZone zone) {
+    List<DateCell> staffTimes = readColumn(RosterColumn.SUBMITTED.indexIn(table.header()), zone);
     List<DateCell> moodleTimes = readColumn(submittedColumn(), zone);
     List<DateCell> staffDueDates = readColumn(columnNamed("due"), zone);
     List<DateCell> moodleDueDates = readDueDates(zone);
@@ -139,18 +139,18 @@ record MoodleTimes(RosterTable table, int grade) {
     if (column < 0) {
       return Collections.nCopies(table.rows().size(), DateCell.NONE);
     }
-    DateColumn times = DateColumn.of(cells(column), zone);
+    DateColumn times = DateColumn.parse(cells(column), zone);
     return IntStream.range(0, table.rows().size())
         .mapToObj(
             i ->
-                times.unread().contains(i)
+                times.unreadableIndexes().contains(i)
                     ? unreadableCell(table.rows().get(i), column)
-                    : new DateCell(times.moments().get(i), ""))
+                    : new DateCell(times.times().get(i), ""))
         .toList();
   }
 
   private DateCell unreadableCell(Row row, int column) {
-    return new DateCell(null, DateNotes.cell(table, row, column));
+    return new DateCell(null, DateNotes.describeCell(table, row, column));
   }
 
   /** The column with the submission times; -1 if the assignment takes no submissions. */
@@ -160,7 +160,7 @@ record MoodleTimes(RosterTable table, int grade) {
       return byEnglishName;
     }
     // Look for digits rather than dates, because the times may be unreadable.
-    int candidate = findColumn(grade + SUBMITTED_OFFSET, this::hasDigitsOrDash);
+    int candidate = findColumn(gradeColumn + SUBMITTED_OFFSET, this::hasDigitsOrDash);
     // If no other column of times follows, the candidate is the grading time.
     return candidate < 0 || findColumn(candidate + 1, this::isTimeColumn) < 0 ? -1 : candidate;
   }
@@ -172,11 +172,11 @@ record MoodleTimes(RosterTable table, int grade) {
   }
 
   /** The column with the time of each grade; -1 if there is none. */
-  int graded() {
+  int gradingTimeColumn() {
     int byEnglishName = columnNamed("Last modified (grade)");
     return byEnglishName >= 0
         ? byEnglishName
-        : findColumn(Math.max(grade + 2, submittedColumn() + 1), this::isTimeColumn);
+        : findColumn(Math.max(gradeColumn + 2, submittedColumn() + 1), this::isTimeColumn);
   }
 
   private int findColumn(int from, IntPredicate wanted) {
@@ -185,7 +185,7 @@ record MoodleTimes(RosterTable table, int grade) {
 
   private int columnNamed(String name) {
     return findColumn(
-        1, i -> RosterColumn.plain(table.header().get(i)).equals(RosterColumn.plain(name)));
+        1, i -> RosterColumn.normalize(table.header().get(i)).equals(RosterColumn.normalize(name)));
   }
 
   private List<String> cells(int column) {
@@ -194,7 +194,7 @@ record MoodleTimes(RosterTable table, int grade) {
 
   /** False for a roster column that a user has added. */
   private boolean isMoodleColumn(int column) {
-    return RosterColumn.named(table.header().get(column)).isEmpty();
+    return RosterColumn.forHeader(table.header().get(column)).isEmpty();
   }
 
   private boolean isTimeColumn(int column) {
@@ -206,7 +206,7 @@ record MoodleTimes(RosterTable table, int grade) {
   private int statusColumn() {
     int byEnglishName = columnNamed("Status");
     int column = byEnglishName >= 0 ? byEnglishName : findColumn(1, this::mentionsExtension);
-    return column < grade ? column : -1;
+    return column < gradeColumn ? column : -1;
   }
 
   private boolean mentionsExtension(int column) {
@@ -239,7 +239,7 @@ record MoodleTimes(RosterTable table, int grade) {
     List<String> parts = List.of(STATUS_SEPARATOR.split(status));
     for (int from = parts.size() - 1; from >= Math.max(0, parts.size() - 2); from--) {
       Optional<Instant> date =
-          DateColumn.in(String.join(", ", parts.subList(from, parts.size())), zone);
+          DateColumn.parseTime(String.join(", ", parts.subList(from, parts.size())), zone);
       if (date.isPresent()) {
         return new DateCell(date.get(), "");
       }
@@ -253,7 +253,7 @@ record MoodleTimes(RosterTable table, int grade) {
   private List<DateCell> readDueDates(CourseZone zone) {
     int byEnglishName = columnNamed("Due date");
     List<Integer> columnsWithDates =
-        IntStream.range(1, grade)
+        IntStream.range(1, gradeColumn)
             .filter(column -> isMoodleColumn(column) && column != statusColumn())
             .filter(column -> cells(column).stream().anyMatch(MoodleTimes::isDate))
             .boxed()
@@ -268,7 +268,7 @@ record MoodleTimes(RosterTable table, int grade) {
       opensColumn--;
     }
     int end = opensColumn + DATE_COLUMNS;
-    if (columnsWithDates.get(0) < end && end <= grade) {
+    if (columnsWithDates.get(0) < end && end <= gradeColumn) {
       return readColumn(opensColumn + 1, zone);
     }
     // Columns were deleted or moved, so any date could be the due date. The staff must decide.

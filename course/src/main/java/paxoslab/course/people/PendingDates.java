@@ -23,11 +23,11 @@ public final class PendingDates {
   /**
    * The saved dates of one row.
    *
-   * @param line the row's index in {@link KnownPeople#lines}
+   * @param mention the row's index in {@link KnownPeople#mentions}
    * @param moodleNumber the student's number in the Moodle assignment; empty for other tables
    */
   record Entry(
-      @SerializedName("line") int line,
+      @SerializedName("line") int mention,
       String submission,
       String moodleNumber,
       @Nullable String submitted,
@@ -47,13 +47,13 @@ public final class PendingDates {
 
     Entry withoutDeadline() {
       return new Entry(
-          line,
+          mention,
           submission,
           moodleNumber,
           submitted,
           null,
           lateDays,
-          new DateNotes(false, notes.unreadTime(), "", notes.delivered()));
+          new DateNotes(false, notes.unreadableTime(), "", notes.platformTime()));
     }
 
     Student dates() {
@@ -70,13 +70,13 @@ public final class PendingDates {
     }
 
     /** False if the dates and the download come from different Moodle assignments. */
-    boolean fits(Student downloadEntry) {
+    boolean appliesTo(Student downloadEntry) {
       return moodleNumber.isEmpty()
           || !downloadEntry.isFromMoodle()
-          || moodleNumber.equals(downloadEntry.number());
+          || moodleNumber.equals(downloadEntry.idNumber());
     }
 
-    Entry at(int newIndex) {
+    Entry withMention(int newIndex) {
       return new Entry(newIndex, submission, moodleNumber, submitted, due, lateDays, notes);
     }
   }
@@ -89,30 +89,32 @@ public final class PendingDates {
   }
 
   private List<Entry> entriesOf(int person) {
-    return entries.stream().filter(entry -> known.same().of(entry.line) == person).toList();
+    return entries.stream()
+        .filter(entry -> known.grouping().personOf(entry.mention) == person)
+        .toList();
   }
 
   /** The pending dates that match one of a person's submissions. */
-  public List<Student> of(int person, List<Student> downloadEntries) {
+  public List<Student> datesFor(int person, List<Student> downloadEntries) {
     return entriesOf(person).stream()
-        .filter(entry -> downloadEntries.stream().anyMatch(entry::fits))
+        .filter(entry -> downloadEntries.stream().anyMatch(entry::appliesTo))
         .map(Entry::dates)
         .toList();
   }
 
   /** Adds a table's rows. An earlier date is kept if the table has no column for it. */
   public void add(RosterFile table) {
-    List<Integer> mentions = known.rows(known.table(table));
+    List<Integer> mentions = known.rows(known.addTable(table));
     boolean isFromMoodle = table.source() == RosterFile.Source.MOODLE;
     List<Entry> added = new ArrayList<>();
     for (int i = 0; i < mentions.size(); i++) {
       Student row = table.rows().get(i).student();
-      String number = isFromMoodle ? row.number() : "";
-      List<Entry> earlier = entriesOf(known.same().of(mentions.get(i)));
+      String number = isFromMoodle ? row.idNumber() : "";
+      List<Entry> earlier = entriesOf(known.grouping().personOf(mentions.get(i)));
       for (Entry old : earlier) {
         boolean isSameSubmission = earlier.size() == 1 || old.submission.equals(row.submission());
         if (isSameSubmission && (old.moodleNumber.isEmpty() || old.moodleNumber.equals(number))) {
-          row = row.dated(old.dates(), table.givenColumns());
+          row = row.withMissingDatesFrom(old.dates(), table.givenColumns());
           entries.remove(old);
         }
       }
@@ -122,11 +124,11 @@ public final class PendingDates {
   }
 
   /** Forgets the dates for the submissions that a person has just made. */
-  public void arrived(int person, List<Student> downloadEntries) {
+  public void forgetArrived(int person, List<Student> downloadEntries) {
     Collection<String> names = downloadEntries.stream().map(Student::submission).toList();
     List<Entry> matching =
         entriesOf(person).stream()
-            .filter(entry -> downloadEntries.stream().anyMatch(entry::fits))
+            .filter(entry -> downloadEntries.stream().anyMatch(entry::appliesTo))
             .toList();
     List<Entry> sameName =
         matching.stream().filter(entry -> names.contains(entry.submission)).toList();
@@ -148,13 +150,16 @@ public final class PendingDates {
     entries.removeIf(
         entry ->
             entry.submitted != null
-                && isUsed.test(known.same().of(entry.line), Instant.parse(entry.submitted)));
+                && isUsed.test(
+                    known.grouping().personOf(entry.mention), Instant.parse(entry.submitted)));
   }
 
   /** Forgets these people's deadlines, because it is known which lab they are for. */
   public void forgetDeadlines(Set<Integer> people) {
     List<Entry> affected =
-        entries.stream().filter(entry -> people.contains(known.same().of(entry.line))).toList();
+        entries.stream()
+            .filter(entry -> people.contains(known.grouping().personOf(entry.mention)))
+            .toList();
     affected.forEach(entries::remove);
     affected.stream()
         .map(Entry::withoutDeadline)
@@ -167,7 +172,7 @@ public final class PendingDates {
     Map<Integer, Integer> days = new HashMap<>();
     for (Entry entry : entries) {
       if (entry.lateDays != null) {
-        days.put(known.same().of(entry.line), entry.lateDays);
+        days.put(known.grouping().personOf(entry.mention), entry.lateDays);
       }
     }
     return days;

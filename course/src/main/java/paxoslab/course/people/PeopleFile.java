@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
 import paxoslab.course.CsvTable;
 import paxoslab.course.RosterTable;
-import paxoslab.course.people.SamePerson.Question;
+import paxoslab.course.people.PersonGrouping.Question;
 import paxoslab.trace.files.WholeFile;
 
 /**
@@ -37,7 +37,7 @@ final class PeopleFile {
     if (!Files.isRegularFile(file)) {
       return;
     }
-    RosterTable table = RosterTable.readTyped(file, name -> COLUMNS.contains(normalize(name)));
+    RosterTable table = RosterTable.readHandEdited(file, name -> COLUMNS.contains(normalize(name)));
     List<String> header = table.header().stream().map(PeopleFile::normalize).toList();
     if (!header.containsAll(List.of(ANSWER_COLUMN, NUMBER_COLUMN))) {
       throw new CourseException(file + ": the columns must be " + String.join(", ", COLUMNS));
@@ -57,7 +57,7 @@ final class PeopleFile {
       }
       int index = Integer.parseInt(number) - 1;
       Question asked = questions.get(index);
-      questions.set(index, new Question(asked.one(), asked.other(), ANSWERS.get(answer)));
+      questions.set(index, new Question(asked.first(), asked.second(), ANSWERS.get(answer)));
     }
   }
 
@@ -84,7 +84,7 @@ final class PeopleFile {
       }
     }
     if (!writtenNumbers.isEmpty() || Files.exists(folder.resolve(NAME))) {
-      WholeFile.writeSafely(folder.resolve(NAME), table.forExcel());
+      WholeFile.writeDurably(folder.resolve(NAME), table.bytesForExcel());
     }
   }
 

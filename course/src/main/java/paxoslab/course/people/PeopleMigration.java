@@ -26,7 +26,7 @@ record PeopleMigration(CoursePeople people, Set<String> namesInDownloads) {
    * @param labs each lab's results folder, in course order
    * @param sheets the most recent worksheets from the learning platforms
    */
-  static CoursePeople in(
+  static CoursePeople migrate(
       ResultFolder results, Map<String, ResultFolder> labs, List<Worksheet> sheets)
       throws IOException {
     PeopleMigration migration = new PeopleMigration(new CoursePeople(), new HashSet<>());
@@ -41,27 +41,30 @@ record PeopleMigration(CoursePeople people, Set<String> namesInDownloads) {
     }
     List<Student> classList = migration.withoutRepeatedNames(savedRoster(results).students());
     if (!labs.containsValue(results) && !classList.isEmpty()) {
-      migration.people.list(classList);
+      migration.people.replaceClassList(classList);
     }
-    sheets.forEach(sheet -> migration.people.list(RosterFile.of(sheet, CourseZone.HERE)));
+    sheets.forEach(
+        sheet ->
+            migration.people.updateClassList(
+                RosterFile.fromWorksheet(sheet, CourseZone.MACHINE_DEFAULT)));
     return migration.people;
   }
 
   private static Roster savedRoster(ResultFolder results) throws IOException {
-    Path file = results.roster();
-    return Files.isRegularFile(file) ? Roster.written(file) : Roster.EMPTY;
+    Path file = results.rosterFile();
+    return Files.isRegularFile(file) ? Roster.readSaved(file) : Roster.EMPTY;
   }
 
   private static Student studentFromResultName(String result) {
     String name = result.replaceFirst("_\\d{3,}$", "");
-    String number = result.substring(name.length()).replace("_", Student.UNSURE);
+    String number = result.substring(name.length()).replace("_", Student.MOODLE_FOLDER_ID_PREFIX);
     return Student.of(result, name, "").withId(number);
   }
 
   /** Drops rows that only repeat a name from a download, often next to the student's real row. */
   private List<Student> withoutRepeatedNames(List<Student> rows) {
     return rows.stream()
-        .filter(row -> !row.isUnknown() || !namesInDownloads.contains(row.name()))
+        .filter(row -> !row.hasNoIdentifier() || !namesInDownloads.contains(row.name()))
         .toList();
   }
 
@@ -80,8 +83,8 @@ record PeopleMigration(CoursePeople people, Set<String> namesInDownloads) {
       List<Student> rows = withoutRepeatedNames(roster.students(result));
       boolean needsRematch =
           rows.size() == 1
-              ? fromName.isFromMoodle() && rows.get(0).number().equals(fromName.number())
-              : rows.stream().allMatch(row -> PersonName.alike(row.name(), fromName.name()));
+              ? fromName.isFromMoodle() && rows.get(0).idNumber().equals(fromName.idNumber())
+              : rows.stream().allMatch(row -> PersonName.areAlike(row.name(), fromName.name()));
       downloadEntries.add(needsRematch ? fromName : Student.of(result));
       if (needsRematch) {
         rematched.add(result);
@@ -92,10 +95,14 @@ record PeopleMigration(CoursePeople people, Set<String> namesInDownloads) {
             withoutRepeatedNames(roster.students()).stream()
                 // A course also saved its other labs' rows here, including a student's duplicates.
                 .filter(row -> !isOneOfSeveralLabs || !row.submission().isEmpty())
-                .map(row -> rematched.contains(row.submission()) ? row.as("", row.name()) : row)
+                .map(
+                    row ->
+                        rematched.contains(row.submission())
+                            ? row.withSubmissionAndName("", row.name())
+                            : row)
                 .toList());
-    people.list(table);
-    people.works().handedIn(lab, downloadEntries, table);
-    results.names().forEach(result -> people.works().place(lab, result, result));
+    people.updateClassList(table);
+    people.submissions().recordDownload(lab, downloadEntries, table);
+    results.names().forEach(result -> people.submissions().setResultName(lab, result, result));
   }
 }

@@ -6,7 +6,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import paxoslab.course.people.PersonLine.Key;
+import paxoslab.course.people.PersonMention.Identifier;
 
 /**
  * Collects the names, ids, logins and emails from all mentions of one person, for comparison with
@@ -15,7 +15,7 @@ import paxoslab.course.people.PersonLine.Key;
  */
 final class PersonFacts {
   /** How well two people's fields match, best first. */
-  enum Fit {
+  enum Similarity {
     /** No field differs. */
     SAME,
     /** Some fields differ, as after a change of name, email or login, but as many others agree. */
@@ -52,21 +52,23 @@ final class PersonFacts {
    *
    * @param shared identifiers to ignore because several people have them
    */
-  PersonFacts(PersonLine mention, Set<Key> shared) {
+  PersonFacts(PersonMention mention, Set<Identifier> shared) {
     String lettered = mention.letteredId();
-    for (Key identifier :
-        mention.keys().stream().filter(identifier -> !shared.contains(identifier)).toList()) {
+    for (Identifier identifier :
+        mention.identifiers().stream()
+            .filter(identifier -> !shared.contains(identifier))
+            .toList()) {
       put(field(identifier, mention), identifier.text());
     }
-    if (mention.isLasting()) {
+    if (mention.hasStableIds()) {
       Stream.of(Field.NUMBER, Field.LETTERED_ID)
           .forEach(field -> get(field).forEach(id -> put(Field.LASTING_ID, id)));
     } else {
-      put(Field.ID_FROM_STAFF, mention.isStaffsId() ? mention.digitsOfId() : lettered);
-      put(Field.MOODLE_NUMBER, PersonLine.number(mention.number()));
+      put(Field.ID_FROM_STAFF, mention.isIdFromStaff() ? mention.digitsOfId() : lettered);
+      put(Field.MOODLE_NUMBER, PersonMention.normalizeId(mention.submissionNumber()));
     }
     if (mention.hasName()) {
-      for (String name : PersonName.keys(mention.name())) {
+      for (String name : PersonName.normalizedForms(mention.name())) {
         put(Field.NAME, name);
         put(Field.NAME_IN_A_TABLE, mention.isRow() ? name : "");
         if (mention.isRow() || name.contains(" ")) {
@@ -76,7 +78,7 @@ final class PersonFacts {
     }
   }
 
-  private static Field field(Key identifier, PersonLine mention) {
+  private static Field field(Identifier identifier, PersonMention mention) {
     return switch (identifier.kind()) {
       case ID -> idField(identifier.text(), mention);
       case SIS_ID -> Field.SIS_ID;
@@ -85,7 +87,7 @@ final class PersonFacts {
     };
   }
 
-  private static Field idField(String id, PersonLine mention) {
+  private static Field idField(String id, PersonMention mention) {
     String lettered = mention.letteredId();
     if (id.equals(lettered)) {
       return Field.LETTERED_ID;
@@ -120,9 +122,9 @@ final class PersonFacts {
         || !Collections.disjoint(get(Field.DIGITS_OF_LETTERED_ID), other.get(Field.NUMBER));
   }
 
-  Fit fit(PersonFacts other) {
+  Similarity compare(PersonFacts other) {
     if (differ(Field.LASTING_ID, other) || differ(Field.SIS_ID, other)) {
-      return Fit.CONTRADICTED;
+      return Similarity.CONTRADICTED;
     }
     long agreeingIdentifiers =
         Stream.of(Field.SIS_ID, Field.LOGIN, Field.EMAIL)
@@ -146,14 +148,14 @@ final class PersonFacts {
             .filter(differs -> differs)
             .count();
     if (differences == 0) {
-      return Fit.SAME;
+      return Similarity.SAME;
     }
     long agreements = idCounts ? agreeingIdentifiers + 1 : agreeingIdentifiers;
-    return differences <= agreements ? Fit.CHANGED : Fit.CONTRADICTED;
+    return differences <= agreements ? Similarity.CHANGED : Similarity.CONTRADICTED;
   }
 
   /** True if both have the same kind of id, login or email, which outweighs a matching name. */
-  boolean haveKeysOfOneKind(PersonFacts other) {
+  boolean haveSameKindOfIdentifier(PersonFacts other) {
     return idsFromStaffDiffer(other)
         || Stream.of(Field.LASTING_ID, Field.SIS_ID, Field.LOGIN, Field.EMAIL)
             .anyMatch(field -> bothHave(field, other));

@@ -33,13 +33,13 @@ public final class PersonName {
   private PersonName() {}
 
   /** True for {@code Jane Doe}, {@code DOE, Jane} and {@code doejane}, with or without accents. */
-  public static boolean alike(String first, String second) {
-    return !Collections.disjoint(keys(first), keys(second));
+  public static boolean areAlike(String first, String second) {
+    return !Collections.disjoint(normalizedForms(first), normalizedForms(second));
   }
 
-  /** A name's normalized forms. Two names are {@link #alike} if they share one. */
-  static Set<String> keys(String name) {
-    Set<String> keys = joined(name);
+  /** A name's normalized forms. Two names are {@link #areAlike} if they share one. */
+  static Set<String> normalizedForms(String name) {
+    Set<String> keys = joinedForms(name);
     spellings(name).forEach(words -> keys.add(String.join(" ", new TreeSet<>(words))));
     keys.remove("");
     return keys;
@@ -49,13 +49,13 @@ public final class PersonName {
    * Counts the letters of a person's name in a file name, in any word order: seven for {@code Jane
    * Doe - PaxosPeer}. Returns 0 unless the whole name, of at least two words, is there.
    */
-  static int lettersIn(String file, String name) {
+  static int countMatchedLetters(String file, String name) {
     Set<String> filePieces = pieces(file);
     for (List<String> spelling : spellings(name)) {
       Set<String> words = new TreeSet<>(spelling);
       if (words.size() > 1
           && (filePieces.containsAll(words)
-              || !Collections.disjoint(filePieces, joined(spelling)))) {
+              || !Collections.disjoint(filePieces, joinedForms(spelling)))) {
         return words.stream().mapToInt(String::length).sum();
       }
     }
@@ -78,15 +78,15 @@ public final class PersonName {
   }
 
   /** A name's words joined without spaces, in every order; empty for a single word. */
-  static Set<String> joined(String name) {
+  static Set<String> joinedForms(String name) {
     Set<String> forms = new HashSet<>();
     spellings(name).stream()
         .filter(words -> words.size() > 1)
-        .forEach(words -> forms.addAll(joined(words)));
+        .forEach(words -> forms.addAll(joinedForms(words)));
     return forms;
   }
 
-  private static List<String> joined(List<String> words) {
+  private static List<String> joinedForms(List<String> words) {
     if (words.size() < 2) {
       return words;
     }
@@ -96,7 +96,7 @@ public final class PersonName {
       if (words.size() > MAX_PERMUTED_WORDS) {
         forms.add(String.join("", rotated));
       } else {
-        joined(rotated.subList(1, rotated.size()))
+        joinedForms(rotated.subList(1, rotated.size()))
             .forEach(rest -> forms.add(rotated.get(0) + rest));
       }
       Collections.rotate(rotated, 1);
@@ -108,7 +108,7 @@ public final class PersonName {
    * A text's words without accents, in each likely spelling: {@code Jörg} may become {@code Joerg}.
    */
   private static List<List<String>> spellings(String text) {
-    String folded = RosterColumn.caseless(Normalizer.normalize(text, Normalizer.Form.NFKC));
+    String folded = RosterColumn.foldCase(Normalizer.normalize(text, Normalizer.Form.NFKC));
     String german = folded.replace("ä", "ae").replace("ö", "oe").replace("ü", "ue");
     return Stream.of(folded, german).distinct().map(PersonName::words).toList();
   }

@@ -68,25 +68,25 @@ public final class Roster {
   }
 
   /** Concatenates two rosters, such as those from different machines. */
-  public Roster and(Roster other) {
+  public Roster concat(Roster other) {
     return partial(Stream.concat(students.stream(), other.students.stream()).toList());
   }
 
   /** Returns this roster with each student's id replaced by the one in a worksheet. */
-  public Roster numbered(Worksheet sheet, CoursePeople people) {
+  public Roster withIdsFrom(Worksheet sheet, CoursePeople people) {
     Map<Integer, String> idsByPerson = new HashMap<>();
-    sheet.people().forEach(listed -> idsByPerson.put(people.person(listed), listed.id()));
+    sheet.people().forEach(listed -> idsByPerson.put(people.findPerson(listed), listed.id()));
     Set<String> taken = new HashSet<>(idsByPerson.values());
     List<Student> numbered = new ArrayList<>();
     for (Student student : students) {
       // A student without a row must not get the row of another student with a similar id.
-      String fallbackId = taken.contains(student.number()) ? "" : student.id();
+      String fallbackId = taken.contains(student.idNumber()) ? "" : student.id();
       numbered.add(student.withId(idsByPerson.getOrDefault(student.person(), fallbackId)));
     }
     return new Roster(numbered, isComplete);
   }
 
-  public byte[] csv() throws IOException {
+  public byte[] toCsv() throws IOException {
     StringBuilder text = new StringBuilder();
     try (CSVPrinter rows = new CSVPrinter(text, CSVFormat.DEFAULT)) {
       Stream<String> columns =
@@ -114,10 +114,10 @@ public final class Roster {
     return text.toString().getBytes(StandardCharsets.UTF_8);
   }
 
-  /** Reads what {@link #csv} wrote. */
-  public static Roster written(Path file) throws IOException {
-    RosterTable table = table(file);
-    List<RosterEntry> rows = RosterFile.own(table, CourseZone.HERE).rows();
+  /** Reads what {@link #toCsv} wrote. */
+  public static Roster readSaved(Path file) throws IOException {
+    RosterTable table = readTable(file);
+    List<RosterEntry> rows = RosterFile.fromStaffTable(table, CourseZone.MACHINE_DEFAULT).rows();
     List<Student> students = new ArrayList<>();
     for (RosterTable.Row row : table.rows()) {
       Student student = rows.get(students.size()).student();
@@ -127,12 +127,12 @@ public final class Roster {
     return partial(students);
   }
 
-  static RosterTable table(Path file) throws IOException {
-    return RosterTable.readTyped(file, RosterColumn::isName);
+  static RosterTable readTable(Path file) throws IOException {
+    return RosterTable.readHandEdited(file, RosterColumn::isKnownHeader);
   }
 
   /** Rejects a long number that a spreadsheet has rounded to scientific notation. */
-  static String number(String text, String location) {
+  static String requireUnrounded(String text, String location) {
     if (text.matches("\\d([.,]\\d+)?E\\+\\d+")) {
       throw new CourseException(
           location

@@ -10,7 +10,7 @@ import paxoslab.course.RosterColumn;
 
 /**
  * Looks up a submission's authors in one roster, by its submission column or by its group column.
- * Rows and authors are indexes into {@link KnownPeople#lines}.
+ * Rows and authors are indexes into {@link KnownPeople#mentions}.
  */
 final class RosterAuthors {
   private final KnownPeople known;
@@ -19,7 +19,7 @@ final class RosterAuthors {
   private final Set<String> downloadedNames;
 
   /** The grouping into people before the download adds its own mentions. */
-  private final SamePerson grouping;
+  private final PersonGrouping grouping;
 
   private final Set<Integer> peopleInRoster = new HashSet<>();
   private final Map<String, List<Integer>> rowsByNormalizedSubmission = new HashMap<>();
@@ -31,13 +31,13 @@ final class RosterAuthors {
   RosterAuthors(KnownPeople known, List<Integer> rows, Set<String> downloadedNames) {
     this.known = known;
     this.downloadedNames = downloadedNames;
-    grouping = known.same();
+    grouping = known.grouping();
     for (int row : rows) {
-      peopleInRoster.add(grouping.of(row));
-      PersonLine mention = known.lines.get(row);
-      addRow(rowsByNormalizedSubmission, PersonLine.number(mention.folder()), row);
+      peopleInRoster.add(grouping.personOf(row));
+      PersonMention mention = known.mentions.get(row);
+      addRow(rowsByNormalizedSubmission, PersonMention.normalizeId(mention.submission()), row);
       for (String group : mention.groups()) {
-        addRow(rowsByNormalizedGroup, RosterColumn.plain(group), row);
+        addRow(rowsByNormalizedGroup, RosterColumn.normalize(group), row);
         addRow(rowsByExactGroup, group, row);
       }
     }
@@ -54,10 +54,11 @@ final class RosterAuthors {
    * are ignored if a roster has named the previous authors.
    */
   List<Integer> bySubmissionName(String submission, List<Integer> previousAuthors) {
-    List<Integer> candidates = rowsByNormalizedSubmission.get(PersonLine.number(submission));
+    List<Integer> candidates =
+        rowsByNormalizedSubmission.get(PersonMention.normalizeId(submission));
     if (candidates == null) {
       // Gradescope's table of grades has 123 for the folder submission_123.
-      String number = PersonLine.number(submission.replaceFirst("^submission_", ""));
+      String number = PersonMention.normalizeId(submission.replaceFirst("^submission_", ""));
       candidates = rowsByNormalizedSubmission.getOrDefault(number, List.of());
     }
     List<Integer> rows =
@@ -70,7 +71,7 @@ final class RosterAuthors {
 
   /** True if the row names another submission that differs only in punctuation or case. */
   private boolean namesOtherSubmission(int row, String submission) {
-    String nameInRow = known.lines.get(row).folder();
+    String nameInRow = known.mentions.get(row).submission();
     return !nameInRow.equals(submission) && downloadedNames.contains(nameInRow);
   }
 
@@ -81,13 +82,14 @@ final class RosterAuthors {
   List<Integer> byGroupName(String group, List<Integer> previousAuthors) {
     List<Integer> rows =
         rowsByExactGroup.getOrDefault(
-            group, rowsByNormalizedGroup.getOrDefault(RosterColumn.plain(group), List.of()));
+            group, rowsByNormalizedGroup.getOrDefault(RosterColumn.normalize(group), List.of()));
     if (rows.isEmpty()) {
       return rows;
     }
     List<Integer> members = new ArrayList<>(rows);
     previousAuthors.stream()
-        .filter(author -> known.isRow(author) && !peopleInRoster.contains(grouping.of(author)))
+        .filter(
+            author -> known.isRow(author) && !peopleInRoster.contains(grouping.personOf(author)))
         .forEach(members::add);
     return members;
   }

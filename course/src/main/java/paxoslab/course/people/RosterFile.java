@@ -42,13 +42,16 @@ import paxoslab.intake.DecodedText;
  * </pre>
  *
  * @param rows the students; several may share a submission
- * @param unused the names of the columns that were ignored
+ * @param unusedColumns the names of the columns that were ignored
  * @param givenColumns the recognized columns of a table that the staff wrote. An empty cell in one
  *     of them is deliberate, and can clear an earlier value. The set is empty for the other kinds
  *     of file
  */
 public record RosterFile(
-    List<RosterEntry> rows, List<String> unused, Set<RosterColumn> givenColumns, Source source) {
+    List<RosterEntry> rows,
+    List<String> unusedColumns,
+    Set<RosterColumn> givenColumns,
+    Source source) {
   /** The origin of a table, which determines how long its ids stay valid. */
   enum Source {
     /** The staff, who may have copied the ids from anywhere. */
@@ -56,10 +59,10 @@ public record RosterFile(
     /** Moodle, whose student numbers, groups and times apply to one assignment only. */
     MOODLE,
     /** Canvas or Gradescope, which keep a student's id for the whole term. */
-    LASTING
+    PLATFORM_WITH_STABLE_IDS
   }
 
-  public boolean isMoodles() {
+  public boolean isFromMoodle() {
     return source == Source.MOODLE;
   }
 
@@ -94,35 +97,35 @@ public record RosterFile(
     if (file.toString().endsWith(".json")) {
       return readGradescopeMetadata(file, Set.copyOf(submissions));
     }
-    RosterTable table = Roster.table(file);
-    Optional<Worksheet> worksheet = Worksheet.of(table);
+    RosterTable table = Roster.readTable(file);
+    Optional<Worksheet> worksheet = Worksheet.recognize(table);
     if (worksheet.isPresent()) {
-      return of(worksheet.get(), zone);
+      return fromWorksheet(worksheet.get(), zone);
     }
-    RosterFile roster = own(table, zone);
+    RosterFile roster = fromStaffTable(table, zone);
     requireOneRowEach(table, roster.rows);
     roster.rows.removeIf(row -> isTotalRow(row.student()));
     return roster;
   }
 
   /** The roster in a platform's worksheet. */
-  static RosterFile of(Worksheet sheet, CourseZone zone) {
-    Source source = sheet.isMoodles() ? Source.MOODLE : Source.LASTING;
-    return new RosterFile(sheet.students(zone), List.of(), Set.of(), source);
+  static RosterFile fromWorksheet(Worksheet sheet, CourseZone zone) {
+    Source source = sheet.isFromMoodle() ? Source.MOODLE : Source.PLATFORM_WITH_STABLE_IDS;
+    return new RosterFile(sheet.rosterEntries(zone), List.of(), Set.of(), source);
   }
 
   /** A note on the file's guessed encoding if that may have garbled names; otherwise empty. */
   public static String encodingNote(Path file) throws IOException {
-    return DecodedText.of(Files.readAllBytes(file)).doubt();
+    return DecodedText.decode(Files.readAllBytes(file)).encodingWarning();
   }
 
   /** Parses a table whose headers are those of {@link RosterColumn}. */
-  static RosterFile own(RosterTable table, CourseZone zone) {
+  static RosterFile fromStaffTable(RosterTable table, CourseZone zone) {
     Map<RosterColumn, Integer> columns = new EnumMap<>(RosterColumn.class);
     List<String> unused = new ArrayList<>();
     for (int i = 0; i < table.header().size(); i++) {
       String name = table.header().get(i);
-      Optional<RosterColumn> column = RosterColumn.named(name);
+      Optional<RosterColumn> column = RosterColumn.forHeader(name);
       if (column.isPresent() && !columns.containsKey(column.get())) {
         columns.put(column.get(), i);
       } else if (!name.isBlank()) {
@@ -158,7 +161,7 @@ public record RosterFile(
   private static void requireOneRowEach(RosterTable table, List<RosterEntry> rows) {
     // A temporary list of people finds the rows that describe the same person.
     List<Integer> people =
-        new CoursePeople().people(rows.stream().map(RosterEntry::student).toList());
+        new CoursePeople().addPeople(rows.stream().map(RosterEntry::student).toList());
     Map<List<Object>, Integer> firstRows = new HashMap<>();
     for (int i = 0; i < rows.size(); i++) {
       Student student = rows.get(i).student();
@@ -185,8 +188,8 @@ public record RosterFile(
     Function<RosterColumn, String> cells = column -> cell(row, columns, column);
     // Brightspace prefixes "#" to values that a spreadsheet must not treat as numbers.
     Function<RosterColumn, String> identifiers =
-        column -> Roster.number(cells.apply(column).replaceFirst("^#", ""), location);
-    String submission = Roster.number(cells.apply(RosterColumn.SUBMISSION), location);
+        column -> Roster.requireUnrounded(cells.apply(column).replaceFirst("^#", ""), location);
+    String submission = Roster.requireUnrounded(cells.apply(RosterColumn.SUBMISSION), location);
     String firstAndLastName =
         cells.apply(RosterColumn.FIRST_NAME) + " " + cells.apply(RosterColumn.LAST_NAME);
     String name =
@@ -218,9 +221,9 @@ public record RosterFile(
         sisId,
         login,
         cells.apply(RosterColumn.SECTION),
-        instant(cells.apply(RosterColumn.SUBMITTED), location + "submitted", zone),
-        instant(cells.apply(RosterColumn.DUE), location + "due", zone),
-        lateDays(cells.apply(RosterColumn.LATE_DAYS), location),
+        parseTime(cells.apply(RosterColumn.SUBMITTED), location + "submitted", zone),
+        parseTime(cells.apply(RosterColumn.DUE), location + "due", zone),
+        parseLateDays(cells.apply(RosterColumn.LATE_DAYS), location),
         cells.apply(RosterColumn.REPLY_TO));
   }
 
@@ -228,7 +231,7 @@ public record RosterFile(
    * Parses a number of free late days, which a spreadsheet may write as 2.0; null for an empty
    * cell.
    */
-  static @Nullable Integer lateDays(String cell, String location) {
+  static @Nullable Integer parseLateDays(String cell, String location) {
     String days = cell.replaceFirst("^(\\d+)[.,]0+$", "$1");
     if (!days.matches("\\d{0,4}")) {
       throw new CourseException(location + "late_days is '" + days + "', not a whole number");
@@ -237,11 +240,11 @@ public record RosterFile(
   }
 
   /** Parses a time; null for an empty cell. An error message begins with {@code location}. */
-  static @Nullable Instant instant(String text, String location, CourseZone zone) {
+  static @Nullable Instant parseTime(String text, String location, CourseZone zone) {
     if (text.isEmpty()) {
       return null;
     }
-    return DateColumn.in(text, zone)
+    return DateColumn.parseTime(text, zone)
         .orElseThrow(
             () ->
                 new CourseException(
@@ -260,7 +263,8 @@ public record RosterFile(
       JsonObject metadata = JsonParser.parseString(Files.readString(file)).getAsJsonObject();
       String submission = submissions.iterator().next();
       Instant submitted =
-          instant(text(metadata, "created_at"), file + ": created_at", CourseZone.HERE);
+          parseTime(
+              text(metadata, "created_at"), file + ": created_at", CourseZone.MACHINE_DEFAULT);
       Instant due = latestDueDate(metadata, file);
       List<RosterEntry> students = new ArrayList<>();
       for (JsonObject user : users(metadata)) {
@@ -272,7 +276,7 @@ public record RosterFile(
                 new Student(submission, name, email, id, "", "", "", submitted, due, null, ""),
                 List.of()));
       }
-      return new RosterFile(students, List.of(), Set.of(), Source.LASTING);
+      return new RosterFile(students, List.of(), Set.of(), Source.PLATFORM_WITH_STABLE_IDS);
     } catch (JsonParseException | IllegalStateException | ClassCastException e) {
       throw new CourseException(file + ": not metadata from Gradescope: " + e.getMessage());
     }
@@ -285,7 +289,9 @@ public record RosterFile(
   private static @Nullable Instant latestDueDate(JsonObject metadata, Path file) {
     return users(metadata).stream()
         .map(user -> dueDate(user).isEmpty() ? dueDate(metadata) : dueDate(user))
-        .flatMap(date -> Stream.ofNullable(instant(date, file + ": due_date", CourseZone.HERE)))
+        .flatMap(
+            date ->
+                Stream.ofNullable(parseTime(date, file + ": due_date", CourseZone.MACHINE_DEFAULT)))
         .max(Comparator.naturalOrder())
         .orElse(null);
   }

@@ -28,14 +28,14 @@ public record SavedWorksheets(ResultFolder results) {
   }
 
   /** Stores a worksheet, replacing earlier exports of the same assignments. */
-  public void keep(Worksheet sheet) throws IOException {
+  public void save(Worksheet sheet) throws IOException {
     List<Worksheet> earlier = all();
     if (!earlier.isEmpty() && Files.mismatch(file(earlier.get(0)), file(sheet)) < 0) {
       return;
     }
     int number = files().stream().mapToInt(SavedWorksheets::sequenceNumber).max().orElse(0) + 1;
     String name = ".%s-%d.csv".formatted(sheet.platform().name().toLowerCase(Locale.ROOT), number);
-    WholeFile.writeSafely(results.root().resolve(name), Files.readAllBytes(file(sheet)));
+    WholeFile.writeDurably(results.root().resolve(name), Files.readAllBytes(file(sheet)));
     for (Worksheet old : earlier) {
       if (supersedes(sheet, old)) {
         HeldFiles.delete(file(old));
@@ -48,8 +48,8 @@ public record SavedWorksheets(ResultFolder results) {
       return false;
     }
     // Moodle's student ids are unique to an assignment. Canvas has a column for each assignment.
-    return sheet.isMoodles()
-        ? !Collections.disjoint(sheet.numbers(), old.numbers())
+    return sheet.isFromMoodle()
+        ? !Collections.disjoint(sheet.studentIds(), old.studentIds())
         : sheet.assignments().containsAll(old.assignments());
   }
 

@@ -1,6 +1,6 @@
 package paxoslab.course.people;
 
-import static paxoslab.course.RosterColumn.caseless;
+import static paxoslab.course.RosterColumn.foldCase;
 
 import com.google.gson.annotations.SerializedName;
 import java.util.Collections;
@@ -26,7 +26,7 @@ import paxoslab.course.download.DownloadFormat;
  * <p>Submissions arrive in <i>downloads</i>: the batches of files that the staff fetch from a
  * learning platform, often with a roster. A submission is identified by its lab and its name in the
  * download, such as {@code Jane Doe_12345}. {@link AuthorResolver} finds its authors. They are
- * stored as <i>mentions</i>, which are indexes into {@link KnownPeople#lines}, and resolved to
+ * stored as <i>mentions</i>, which are indexes into {@link KnownPeople#mentions}, and resolved to
  * people on each lookup.
  *
  * <p>A person can have several submissions for a lab. Of those with a result, the one from the
@@ -40,45 +40,46 @@ public final class SubmissionIndex {
   /**
    * One submission for one lab, as saved in JSON.
    *
-   * @param folder its name in the download
-   * @param place the name of its result's folder, or {@link #NO_RESULT}. A resubmission takes over
-   *     the name of the result that it replaces
-   * @param run the sequence number of the lab's download in which it last came
-   * @param by the mentions of its authors
-   * @param sheet the table name of the Moodle worksheet that came with it, or null
+   * @param name its name in the download
+   * @param resultName the name of its result's folder, or {@link #NO_RESULT}. A resubmission takes
+   *     over the name of the result that it replaces
+   * @param downloadNumber the sequence number of the lab's download in which it last came
+   * @param authors the mentions of its authors
+   * @param worksheet the table name of the Moodle worksheet that came with it, or null
    * @param isChosen true if the staff prefer it to another submission in the same download
    */
-  public record Work(
+  public record LabSubmission(
       String lab,
-      @SerializedName("folder") String folder,
-      @SerializedName("place") String place,
-      @SerializedName("run") int run,
-      @SerializedName("by") List<Integer> by,
-      @SerializedName("sheet") @Nullable String sheet,
+      @SerializedName("folder") String name,
+      @SerializedName("place") String resultName,
+      @SerializedName("run") int downloadNumber,
+      @SerializedName("by") List<Integer> authors,
+      @SerializedName("sheet") @Nullable String worksheet,
       boolean isChosen) {
     /** A submission without a result, a download or authors. */
-    static Work blank(String lab, String name) {
-      return new Work(lab, name, NO_RESULT, 0, List.of(), null, /* isChosen= */ false);
+    static LabSubmission blank(String lab, String name) {
+      return new LabSubmission(lab, name, NO_RESULT, 0, List.of(), null, /* isChosen= */ false);
     }
 
     public boolean hasResult() {
-      return !place.equals(NO_RESULT);
+      return !resultName.equals(NO_RESULT);
     }
 
-    Work withResultName(String newName) {
-      return new Work(lab, folder, newName, run, by, sheet, isChosen);
+    LabSubmission withResultName(String newName) {
+      return new LabSubmission(lab, name, newName, downloadNumber, authors, worksheet, isChosen);
     }
 
-    Work withAuthors(List<Integer> newAuthors, @Nullable String newWorksheet) {
-      return new Work(lab, folder, place, run, newAuthors, newWorksheet, isChosen);
+    LabSubmission withAuthors(List<Integer> newAuthors, @Nullable String newWorksheet) {
+      return new LabSubmission(
+          lab, name, resultName, downloadNumber, newAuthors, newWorksheet, isChosen);
     }
 
-    Work withDownloadNumber(int newNumber) {
-      return new Work(lab, folder, place, newNumber, by, sheet, isChosen);
+    LabSubmission withDownloadNumber(int newNumber) {
+      return new LabSubmission(lab, name, resultName, newNumber, authors, worksheet, isChosen);
     }
 
-    Work withChosen(boolean chosen) {
-      return new Work(lab, folder, place, run, by, sheet, chosen);
+    LabSubmission withChosen(boolean chosen) {
+      return new LabSubmission(lab, name, resultName, downloadNumber, authors, worksheet, chosen);
     }
   }
 
@@ -93,7 +94,7 @@ public final class SubmissionIndex {
   private record LabAndName(String lab, String name) {}
 
   private final KnownPeople known;
-  private final Map<LabAndName, Work> submissions = new LinkedHashMap<>();
+  private final Map<LabAndName, LabSubmission> submissions = new LinkedHashMap<>();
 
   /**
    * For each submission given to the current command, the last lab, in course order, that it has
@@ -106,14 +107,14 @@ public final class SubmissionIndex {
   }
 
   /** Adds or replaces a submission, and moves it to the end of the order. */
-  void put(Work submission) {
-    LabAndName key = new LabAndName(submission.lab, submission.folder);
+  void put(LabSubmission submission) {
+    LabAndName key = new LabAndName(submission.lab, submission.name);
     submissions.remove(key);
     submissions.put(key, submission);
   }
 
   /** Changes a submission, if it is known, and keeps its position. */
-  void update(String lab, String name, UnaryOperator<Work> change) {
+  void update(String lab, String name, UnaryOperator<LabSubmission> change) {
     submissions.computeIfPresent(new LabAndName(lab, name), (key, old) -> change.apply(old));
   }
 
@@ -121,18 +122,18 @@ public final class SubmissionIndex {
    * Merges another index, whose mentions have already been added. A submission that has a result
    * here stays as it is.
    */
-  void add(SubmissionIndex other, KnownPeople.Added added, MergeMode mode) {
-    for (Work incoming : other.all()) {
-      if (find(incoming.lab, incoming.folder).filter(Work::hasResult).isPresent()) {
+  void merge(SubmissionIndex other, KnownPeople.Renumbering added, MergeMode mode) {
+    for (LabSubmission incoming : other.all()) {
+      if (find(incoming.lab, incoming.name).filter(LabSubmission::hasResult).isPresent()) {
         continue;
       }
-      List<Integer> authors = incoming.by.stream().map(added.lines()::get).toList();
+      List<Integer> authors = incoming.authors.stream().map(added.mentions()::get).toList();
       boolean areFromRoster = authors.stream().anyMatch(known::isRow);
-      String worksheet = added.tables().get(incoming.sheet);
+      String worksheet = added.tables().get(incoming.worksheet);
       if (mode == MergeMode.WITH_RESULTS) {
         put(incoming.withAuthors(authors, worksheet));
-      } else if (areFromRoster || teamInAnyLab(incoming.folder).isEmpty()) {
-        put(Work.blank(incoming.lab, incoming.folder).withAuthors(authors, worksheet));
+      } else if (areFromRoster || teamInAnyLab(incoming.name).isEmpty()) {
+        put(LabSubmission.blank(incoming.lab, incoming.name).withAuthors(authors, worksheet));
       }
     }
   }
@@ -143,8 +144,8 @@ public final class SubmissionIndex {
    * @param entries the students as the download names them, at least one per submission
    * @param roster the roster given with them, or null
    */
-  void handedIn(String lab, List<Student> entries, @Nullable RosterFile roster) {
-    boolean rosterApplies = roster != null && isOf(lab, entries, roster);
+  void recordDownload(String lab, List<Student> entries, @Nullable RosterFile roster) {
+    boolean rosterApplies = roster != null && rosterAppliesTo(lab, entries, roster);
     new AuthorResolver(this, known, lab, entries, rosterApplies ? roster : null).recordAuthors();
   }
 
@@ -153,26 +154,27 @@ public final class SubmissionIndex {
    * table of dates may list only some members of a team, which doesn't remove the others.
    */
   public void correctAuthors(String lab, RosterFile roster) {
-    List<Work> before = works(lab);
-    before.forEach(submission -> lastLabs.put(submission.folder, lab));
+    List<LabSubmission> before = inLab(lab);
+    before.forEach(submission -> lastLabs.put(submission.name, lab));
     // Record the graded submissions as if they came again, but keep only the new authors.
-    handedIn(lab, entries(lab), roster);
-    for (Work old : before) {
-      Work corrected = find(lab, old.folder).orElse(old);
+    recordDownload(lab, countingEntries(lab), roster);
+    for (LabSubmission old : before) {
+      LabSubmission corrected = find(lab, old.name).orElse(old);
       boolean listsSomeMembers =
-          roster.mayBePartial() && known.people(old.by).containsAll(known.people(corrected.by));
-      List<Integer> authors = listsSomeMembers ? old.by : corrected.by;
-      put(old.withAuthors(authors, old.sheet == null ? corrected.sheet : old.sheet));
+          roster.mayBePartial()
+              && known.people(old.authors).containsAll(known.people(corrected.authors));
+      List<Integer> authors = listsSomeMembers ? old.authors : corrected.authors;
+      put(old.withAuthors(authors, old.worksheet == null ? corrected.worksheet : old.worksheet));
     }
   }
 
   /** The submissions that count in a lab, as a download would name their students. */
-  public List<Student> entries(String lab) {
-    return counting(lab).values().stream().map(SubmissionIndex::entry).toList();
+  public List<Student> countingEntries(String lab) {
+    return countingSubmissions(lab).values().stream().map(SubmissionIndex::inferEntry).toList();
   }
 
   /** Infers the student or group from a submission's name: Jane Doe from {@code Jane Doe_12345}. */
-  public static Student entry(String submission) {
+  public static Student inferEntry(String submission) {
     String name =
         DownloadFormat.listsMembers(submission)
             ? submission
@@ -184,10 +186,10 @@ public final class SubmissionIndex {
    * Gives graded submissions their earlier download numbers back, after a merge of results folders
    * has recorded them all as one download.
    */
-  public void restoreDownloads(List<Work> before) {
-    for (Work old : before) {
+  public void restoreDownloads(List<LabSubmission> before) {
+    for (LabSubmission old : before) {
       if (old.hasResult()) {
-        update(old.lab, old.folder, submission -> submission.withDownloadNumber(old.run));
+        update(old.lab, old.name, submission -> submission.withDownloadNumber(old.downloadNumber));
       }
     }
   }
@@ -198,34 +200,34 @@ public final class SubmissionIndex {
    *
    * @param accountedFor the results for which the caller already knows the submission
    */
-  void found(String lab, List<String> resultNames, Set<String> accountedFor) {
+  void syncWithResults(String lab, List<String> resultNames, Set<String> accountedFor) {
     Set<String> present = new HashSet<>(resultNames);
     Set<String> unknown = new LinkedHashSet<>(resultNames);
     unknown.removeAll(accountedFor);
-    for (Work submission : works(lab)) {
-      unknown.remove(submission.place);
-      unknown.remove(submission.folder);
-      if (!present.contains(submission.place)) {
-        clearResult(lab, submission.folder);
+    for (LabSubmission submission : inLab(lab)) {
+      unknown.remove(submission.resultName);
+      unknown.remove(submission.name);
+      if (!present.contains(submission.resultName)) {
+        clearResult(lab, submission.name);
       }
     }
-    handedIn(lab, unknown.stream().map(Student::of).toList(), /* roster= */ null);
-    unknown.forEach(name -> place(lab, name, name));
+    recordDownload(lab, unknown.stream().map(Student::of).toList(), /* roster= */ null);
+    unknown.forEach(name -> setResultName(lab, name, name));
   }
 
   /** Prefers a submission to the others that its students have in the same download. */
   void choose(String lab, String name) {
-    Work chosen = find(lab, name).orElse(null);
+    LabSubmission chosen = find(lab, name).orElse(null);
     if (chosen == null) {
       return;
     }
-    Set<Integer> authors = known.people(chosen.by);
-    List<Work> candidates =
-        works(lab).stream()
-            .filter(submission -> submission.run == chosen.run)
-            .filter(submission -> !Collections.disjoint(authors, known.people(submission.by)))
+    Set<Integer> authors = known.people(chosen.authors);
+    List<LabSubmission> candidates =
+        inLab(lab).stream()
+            .filter(submission -> submission.downloadNumber == chosen.downloadNumber)
+            .filter(submission -> !Collections.disjoint(authors, known.people(submission.authors)))
             .toList();
-    for (Work candidate : candidates) {
+    for (LabSubmission candidate : candidates) {
       put(candidate.withChosen(candidates.size() > 1 && candidate.equals(chosen)));
     }
   }
@@ -235,9 +237,9 @@ public final class SubmissionIndex {
    */
   List<Integer> teamInAnyLab(String name) {
     List<Integer> team = List.of();
-    for (Work submission : submissions.values()) {
-      if (submission.by.size() > 1 && caseless(submission.folder).equals(caseless(name))) {
-        team = submission.by;
+    for (LabSubmission submission : submissions.values()) {
+      if (submission.authors.size() > 1 && foldCase(submission.name).equals(foldCase(name))) {
+        team = submission.authors;
       }
     }
     return team;
@@ -248,15 +250,15 @@ public final class SubmissionIndex {
    * for another assignment. The student ids reveal that, because Moodle assigns new ones in each
    * assignment.
    */
-  public boolean isOf(String lab, List<Student> entries, RosterFile roster) {
-    if (!roster.isMoodles()) {
+  public boolean rosterAppliesTo(String lab, List<Student> entries, RosterFile roster) {
+    if (!roster.isFromMoodle()) {
       return true;
     }
-    Set<String> rosterIds = known.perAssignmentIds(known.rows(known.table(roster)));
-    List<Work> rosterSubmissions = in(rosterIds);
+    Set<String> rosterIds = known.perAssignmentIds(known.rows(known.addTable(roster)));
+    List<LabSubmission> rosterSubmissions = inMoodleAssignment(rosterIds);
     Set<String> names = entries.stream().map(Student::submission).collect(Collectors.toSet());
-    if (entries.stream().anyMatch(entry -> rosterIds.contains(entry.number()))
-        || rosterSubmissions.stream().anyMatch(submission -> names.contains(submission.folder))) {
+    if (entries.stream().anyMatch(entry -> rosterIds.contains(entry.idNumber()))
+        || rosterSubmissions.stream().anyMatch(submission -> names.contains(submission.name))) {
       return true;
     }
     boolean rosterHasOtherDownload = !rosterSubmissions.isEmpty();
@@ -270,41 +272,43 @@ public final class SubmissionIndex {
     }
     // A group's folder has the group's id, which isn't in the worksheet, so match it by name.
     Set<String> groups =
-        PersonLine.groupNames(
-            roster.rows().stream().map(row -> PersonLine.row(row, roster.source())).toList());
+        PersonMention.groupNames(
+            roster.rows().stream()
+                .map(row -> PersonMention.fromRow(row, roster.source()))
+                .toList());
     return entries.stream().anyMatch(entry -> groups.contains(entry.name()));
   }
 
   /** The submissions for the Moodle assignment in which students have these ids. */
-  public List<Work> in(Set<String> ids) {
+  public List<LabSubmission> inMoodleAssignment(Set<String> ids) {
     Set<String> worksheets = new HashSet<>(known.tables.keySet());
     worksheets.removeIf(
         table -> Collections.disjoint(ids, known.perAssignmentIds(known.rows(table))));
     return submissions.values().stream()
         .filter(
             submission ->
-                worksheets.contains(submission.sheet)
-                    || !Collections.disjoint(ids, known.perAssignmentIds(submission.by)))
+                worksheets.contains(submission.worksheet)
+                    || !Collections.disjoint(ids, known.perAssignmentIds(submission.authors)))
         .toList();
   }
 
-  public List<Work> all() {
+  public List<LabSubmission> all() {
     return List.copyOf(submissions.values());
   }
 
-  public List<Work> works(String lab) {
+  public List<LabSubmission> inLab(String lab) {
     return submissions.values().stream().filter(submission -> submission.lab.equals(lab)).toList();
   }
 
   /** For each person, the names of their results that count in a lab. */
-  public Map<Integer, Set<String>> results(String lab) {
+  public Map<Integer, Set<String>> resultsByPerson(String lab) {
     Map<Integer, Set<String>> results = new HashMap<>();
     countingByPerson(lab).forEach((person, byResult) -> results.put(person, byResult.keySet()));
     return results;
   }
 
   /** The names of the submissions that count in a lab, by the names of their results. */
-  public Map<String, String> counting(String lab) {
+  public Map<String, String> countingSubmissions(String lab) {
     Map<String, String> byResult = new TreeMap<>();
     countingByPerson(lab).values().forEach(byResult::putAll);
     return byResult;
@@ -315,70 +319,74 @@ public final class SubmissionIndex {
    */
   private Map<Integer, Map<String, String>> countingByPerson(String lab) {
     Map<Integer, Map<String, String>> counting = new HashMap<>();
-    Map<Integer, Work> bestByPerson = new HashMap<>();
-    Comparator<Work> priority = Comparator.comparingInt(Work::run).thenComparing(Work::isChosen);
-    List<Work> bestFirst =
-        works(lab).stream().filter(Work::hasResult).sorted(priority.reversed()).toList();
-    for (Work submission : bestFirst) {
-      for (int person : known.people(submission.by)) {
-        Work best = bestByPerson.computeIfAbsent(person, key -> submission);
+    Map<Integer, LabSubmission> bestByPerson = new HashMap<>();
+    Comparator<LabSubmission> priority =
+        Comparator.comparingInt(LabSubmission::downloadNumber)
+            .thenComparing(LabSubmission::isChosen);
+    List<LabSubmission> bestFirst =
+        inLab(lab).stream().filter(LabSubmission::hasResult).sorted(priority.reversed()).toList();
+    for (LabSubmission submission : bestFirst) {
+      for (int person : known.people(submission.authors)) {
+        LabSubmission best = bestByPerson.computeIfAbsent(person, key -> submission);
         if (priority.compare(submission, best) == 0) {
           counting
               .computeIfAbsent(person, key -> new TreeMap<>())
-              .put(submission.place, submission.folder);
+              .put(submission.resultName, submission.name);
         }
       }
     }
     return counting;
   }
 
-  Optional<Work> find(String lab, String name) {
+  Optional<LabSubmission> find(String lab, String name) {
     return Optional.ofNullable(submissions.get(new LabAndName(lab, name)));
   }
 
   /** The authors of a submission, as people. */
-  public Set<Integer> by(String lab, String name) {
-    return known.people(authors(lab, name));
+  public Set<Integer> authorPeople(String lab, String name) {
+    return known.people(authorMentions(lab, name));
   }
 
   /** The authors of a submission, as mentions. */
-  public List<Integer> authors(String lab, String name) {
-    return find(lab, name).map(Work::by).orElse(List.of());
+  public List<Integer> authorMentions(String lab, String name) {
+    return find(lab, name).map(LabSubmission::authors).orElse(List.of());
   }
 
   /** True if two different submissions last came in the same download, and share an author. */
   public boolean areInOneDownload(String lab, String name, String otherName) {
     return !name.equals(otherName)
-        && find(lab, name).map(Work::run).equals(find(lab, otherName).map(Work::run))
-        && !Collections.disjoint(by(lab, name), by(lab, otherName));
+        && find(lab, name)
+            .map(LabSubmission::downloadNumber)
+            .equals(find(lab, otherName).map(LabSubmission::downloadNumber))
+        && !Collections.disjoint(authorPeople(lab, name), authorPeople(lab, otherName));
   }
 
   public boolean isChosen(String lab, String name) {
-    return find(lab, name).filter(Work::isChosen).isPresent();
+    return find(lab, name).filter(LabSubmission::isChosen).isPresent();
   }
 
   public boolean hasWorksheet(String lab, String name) {
-    return find(lab, name).map(Work::sheet).isPresent();
+    return find(lab, name).map(LabSubmission::worksheet).isPresent();
   }
 
   /** The names of the submissions whose authors a roster has named. */
   Set<String> namesWithListedAuthors() {
     return submissions.values().stream()
-        .filter(submission -> submission.by.stream().anyMatch(known::isNamedInRoster))
-        .map(Work::folder)
+        .filter(submission -> submission.authors.stream().anyMatch(known::isNamedInRoster))
+        .map(LabSubmission::name)
         .collect(Collectors.toSet());
   }
 
-  public void place(String lab, String name, String resultName) {
+  public void setResultName(String lab, String name, String resultName) {
     update(lab, name, submission -> submission.withResultName(resultName));
   }
 
   public void clearResult(String lab, String name) {
-    place(lab, name, NO_RESULT);
+    setResultName(lab, name, NO_RESULT);
   }
 
   /** The name of a submission's result; empty if it has none. */
-  public String place(String lab, String name) {
-    return find(lab, name).map(Work::place).orElse(NO_RESULT);
+  public String resultName(String lab, String name) {
+    return find(lab, name).map(LabSubmission::resultName).orElse(NO_RESULT);
   }
 }

@@ -41,30 +41,30 @@ final class SubmissionNameMatcher {
    * @param rank lower is more reliable
    * @param isTeam true if a roster lists all of them as its authors
    */
-  record Found(Set<Integer> people, int rank, boolean isTeam) {
+  record Match(Set<Integer> people, int rank, boolean isTeam) {
     /** True if the staff must confirm the match. */
     boolean isGuess() {
       return rank == NAME_INSIDE_WORD;
     }
   }
 
-  void add(int person, PersonLine mention) {
-    if (!mention.folder().isEmpty()) {
-      put(LISTED_SUBMISSION, PersonLine.number(mention.folder()), person);
+  void add(int person, PersonMention mention) {
+    if (!mention.submission().isEmpty()) {
+      put(LISTED_SUBMISSION, PersonMention.normalizeId(mention.submission()), person);
     }
-    String email = RosterColumn.caseless(mention.email());
+    String email = RosterColumn.foldCase(mention.email());
     Stream.of(mention.login(), email.replaceFirst("@.*", ""), mention.sisId(), mention.id())
         .forEach(
             identifier -> {
-              put(IDENTIFIER, RosterColumn.caseless(identifier), person);
-              put(NORMALIZED_IDENTIFIER, PersonLine.number(identifier), person);
+              put(IDENTIFIER, RosterColumn.foldCase(identifier), person);
+              put(NORMALIZED_IDENTIFIER, PersonMention.normalizeId(identifier), person);
             });
     put(EMAIL, email.contains("@") ? email : "", person);
-    for (String name : PersonName.keys(mention.name())) {
+    for (String name : PersonName.normalizedForms(mention.name())) {
       put(WHOLE_NAME, name, person);
       Stream.of(name.split(" ")).forEach(word -> put(NAME_AMONG_WORDS, word, person));
     }
-    PersonName.joined(mention.name()).forEach(name -> put(NAME_INSIDE_WORD, name, person));
+    PersonName.joinedForms(mention.name()).forEach(name -> put(NAME_INSIDE_WORD, name, person));
     names.computeIfAbsent(person, key -> new TreeSet<>()).add(mention.name());
   }
 
@@ -79,25 +79,27 @@ final class SubmissionNameMatcher {
   }
 
   /** Finds the most reliable match for any of one person's submission names. */
-  Found find(Collection<String> submissions) {
-    Found best = new Found(Set.of(), Integer.MAX_VALUE, false);
+  Match find(Collection<String> submissions) {
+    Match best = new Match(Set.of(), Integer.MAX_VALUE, false);
     for (String submission : submissions) {
-      Found found = find(submission);
+      Match found = find(submission);
       best = found.rank < best.rank ? found : best;
     }
     return best;
   }
 
-  private Found find(String submission) {
-    String folded = RosterColumn.caseless(submission);
-    Set<Integer> listedAuthors = get(LISTED_SUBMISSION, PersonLine.number(submission));
+  private Match find(String submission) {
+    String folded = RosterColumn.foldCase(submission);
+    Set<Integer> listedAuthors = get(LISTED_SUBMISSION, PersonMention.normalizeId(submission));
     if (listedAuthors.isEmpty()) {
       // Gradescope's table of grades has only the number.
       listedAuthors =
-          get(LISTED_SUBMISSION, PersonLine.number(submission.replaceFirst("^submission_", "")));
+          get(
+              LISTED_SUBMISSION,
+              PersonMention.normalizeId(submission.replaceFirst("^submission_", "")));
     }
     if (!listedAuthors.isEmpty()) {
-      return new Found(listedAuthors, LISTED_SUBMISSION, listedAuthors.size() > 1);
+      return new Match(listedAuthors, LISTED_SUBMISSION, listedAuthors.size() > 1);
     }
     if (submission.contains("@")) {
       Set<Integer> addressOwners = new TreeSet<>();
@@ -108,7 +110,7 @@ final class SubmissionNameMatcher {
             }
           });
       if (!addressOwners.isEmpty()) {
-        return new Found(addressOwners, EMAIL, false);
+        return new Match(addressOwners, EMAIL, false);
       }
     }
     // Prefer the longest suffix: "paxos-r-roe" belongs to "r-roe", not "roe".
@@ -117,18 +119,18 @@ final class SubmissionNameMatcher {
       for (Clue clue :
           List.of(
               new Clue(IDENTIFIER, identifier),
-              new Clue(NORMALIZED_IDENTIFIER, PersonLine.number(identifier)))) {
+              new Clue(NORMALIZED_IDENTIFIER, PersonMention.normalizeId(identifier)))) {
         Set<Integer> owners = people.getOrDefault(clue, Set.of());
         if (!owners.isEmpty() && (from == 0 || clue.rank == IDENTIFIER)) {
-          return new Found(owners, from == 0 ? clue.rank : IDENTIFIER_AS_SUFFIX, false);
+          return new Match(owners, from == 0 ? clue.rank : IDENTIFIER_AS_SUFFIX, false);
         }
       }
     }
     Set<Integer> namesakes = new TreeSet<>();
-    PersonName.keys(submission).forEach(name -> namesakes.addAll(get(WHOLE_NAME, name)));
+    PersonName.normalizedForms(submission).forEach(name -> namesakes.addAll(get(WHOLE_NAME, name)));
     return namesakes.isEmpty()
         ? findAmongWords(submission)
-        : new Found(namesakes, WHOLE_NAME, false);
+        : new Match(namesakes, WHOLE_NAME, false);
   }
 
   /** Matches only a whole address, so ann@uni.example is not found in joann@uni.example. */
@@ -145,7 +147,7 @@ final class SubmissionNameMatcher {
   }
 
   /** Finds the longest full name in a file name, as is usual for emailed or shared files. */
-  private Found findAmongWords(String submission) {
+  private Match findAmongWords(String submission) {
     Set<String> pieces = PersonName.pieces(submission);
     Set<Integer> candidates = new TreeSet<>();
     pieces.forEach(piece -> candidates.addAll(get(NAME_AMONG_WORDS, piece)));
@@ -153,21 +155,21 @@ final class SubmissionNameMatcher {
     for (int person : candidates) {
       int letters =
           names.getOrDefault(person, Set.of()).stream()
-              .mapToInt(name -> PersonName.lettersIn(submission, name))
+              .mapToInt(name -> PersonName.countMatchedLetters(submission, name))
               .max()
               .orElse(0);
       byMatchedLetters.computeIfAbsent(letters, key -> new TreeSet<>()).add(person);
     }
     return byMatchedLetters.isEmpty() || byMatchedLetters.lastKey() == 0
         ? findInsideWord(pieces)
-        : new Found(byMatchedLetters.lastEntry().getValue(), NAME_AMONG_WORDS, false);
+        : new Match(byMatchedLetters.lastEntry().getValue(), NAME_AMONG_WORDS, false);
   }
 
   /**
    * Guesses from a word's start or end: janedoehw3 may be Jane Doe's, but joannlee need not be Ann
    * Lee's.
    */
-  private Found findInsideWord(Set<String> pieces) {
+  private Match findInsideWord(Set<String> pieces) {
     Set<Integer> candidates = new TreeSet<>();
     for (String piece : pieces) {
       for (int length = MIN_LENGTH_INSIDE_WORD; length < piece.length(); length++) {
@@ -175,7 +177,7 @@ final class SubmissionNameMatcher {
         candidates.addAll(get(NAME_INSIDE_WORD, piece.substring(piece.length() - length)));
       }
     }
-    return new Found(
+    return new Match(
         candidates, candidates.isEmpty() ? Integer.MAX_VALUE : NAME_INSIDE_WORD, false);
   }
 }

@@ -30,12 +30,14 @@ import paxoslab.course.Student;
  *
  * <p>Moodle exports one table per assignment. Its headers are in the user's language, so columns
  * often have to be found by position (see {@link MoodleLayout}). Canvas exports the whole gradebook
- * with one column per assignment, of which {@link #of(String)} or {@link #at} selects one.
+ * with one column per assignment, of which {@link #forAssignment(String)} or {@link
+ * #withGradeColumn} selects one.
  *
- * @param grade the index of the grade column; for Canvas, valid only once the assignment is chosen
- * @param hasShares true if grades are scaled to the platform's maximum, whatever the lab's points
+ * @param gradeColumn the index of the grade column; for Canvas, valid only once the assignment is
+ *     chosen
+ * @param isScaled true if grades are scaled to the platform's maximum, whatever the lab's points
  */
-public record Worksheet(Platform platform, RosterTable table, int grade, boolean hasShares) {
+public record Worksheet(Platform platform, RosterTable table, int gradeColumn, boolean isScaled) {
   /** A student's id with an optional prefix, such as {@code Participant 17}. */
   private static final Pattern LAST_NUMBER = Pattern.compile("^\\D*(\\d+)$");
 
@@ -83,10 +85,10 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
 
   /** Reads a file; empty if it is not a grade table from one of the platforms. */
   public static Optional<Worksheet> read(Path file) throws IOException {
-    return file.toString().endsWith(".json") ? Optional.empty() : of(Roster.table(file));
+    return file.toString().endsWith(".json") ? Optional.empty() : recognize(Roster.readTable(file));
   }
 
-  static Optional<Worksheet> of(RosterTable table) {
+  static Optional<Worksheet> recognize(RosterTable table) {
     // Restore the letter case of Canvas's headers, because its import requires the exact spelling.
     List<String> header =
         table.header().stream()
@@ -100,12 +102,12 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
       return Optional.of(new Worksheet(Platform.CANVAS, exact, 0, false));
     }
     RosterTable reordered = MoodleLayout.asExported(table);
-    return MoodleLayout.grade(reordered).stream()
+    return MoodleLayout.findGradeColumn(reordered).stream()
         .mapToObj(grade -> new Worksheet(Platform.MOODLE, reordered, grade, false))
         .findFirst();
   }
 
-  public boolean isMoodles() {
+  public boolean isFromMoodle() {
     return platform == Platform.MOODLE;
   }
 
@@ -115,14 +117,14 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
    * @param assignment its name in the rubric, which may be part of the column's name
    * @throws CourseException if no single column matches
    */
-  public Worksheet of(String assignment) {
-    if (isMoodles()) {
+  public Worksheet forAssignment(String assignment) {
+    if (isFromMoodle()) {
       return this;
     }
     List<String> columns = assignments();
-    Optional<String> column = called(assignment).or(() -> likely(assignment));
+    Optional<String> column = columnNamed(assignment).or(() -> guessColumn(assignment));
     if (column.isPresent()) {
-      return at(column.get());
+      return withGradeColumn(column.get());
     }
     throw new CourseException(
         "%s: no column is clearly that of \"%s\"; write one of these as \"assignment\" in the rubric: %s"
@@ -135,42 +137,43 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
   }
 
   /** Selects one of Canvas's grade columns. */
-  public Worksheet at(String column) {
-    return new Worksheet(platform, table, table.header().indexOf(column), hasShares);
+  public Worksheet withGradeColumn(String column) {
+    return new Worksheet(platform, table, table.header().indexOf(column), isScaled);
   }
 
   /** The name of the grade column. */
-  public String column() {
-    return table.header().get(grade);
+  public String gradeColumnName() {
+    return table.header().get(gradeColumn);
   }
 
   /**
    * This worksheet, marked so that grades are scaled to the platform's maximum. A course with
    * several labs needs that, because a lab's weight may differ from its points.
    */
-  public Worksheet withShares() {
-    return new Worksheet(platform, table, grade, true);
+  public Worksheet withScaling() {
+    return new Worksheet(platform, table, gradeColumn, true);
   }
 
   /** The Canvas column with exactly this name, with or without its number. */
-  public Optional<String> called(String assignment) {
-    String wanted = RosterColumn.plain(assignment);
-    return only(name -> RosterColumn.plain(name).equals(wanted))
-        .or(() -> only(name -> RosterColumn.plain(title(name)).equals(wanted)));
+  public Optional<String> columnNamed(String assignment) {
+    String wanted = RosterColumn.normalize(assignment);
+    return uniqueColumn(name -> RosterColumn.normalize(name).equals(wanted))
+        .or(() -> uniqueColumn(name -> RosterColumn.normalize(title(name)).equals(wanted)));
   }
 
   /**
    * Guesses an assignment's Canvas column: the only one whose name contains the assignment's, or
    * else the gradebook's only assignment if it has no grades yet.
    */
-  public Optional<String> likely(String assignment) {
-    return only(name -> RosterColumn.plain(name).contains(RosterColumn.plain(assignment)))
+  public Optional<String> guessColumn(String assignment) {
+    return uniqueColumn(
+            name -> RosterColumn.normalize(name).contains(RosterColumn.normalize(assignment)))
         // Another assignment's grades must not be replaced.
-        .or(() -> only(name -> true).filter(this::hasNoGrades));
+        .or(() -> uniqueColumn(name -> true).filter(this::hasNoGrades));
   }
 
   /** The Canvas column that matches the predicate, if exactly one does. */
-  public Optional<String> only(Predicate<String> condition) {
+  public Optional<String> uniqueColumn(Predicate<String> condition) {
     List<String> found = assignments().stream().filter(condition).toList();
     return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
   }
@@ -197,19 +200,19 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
    * The columns to upload, in order. Other Canvas columns are left out because the import would
    * reset them.
    */
-  public List<Integer> columns() {
+  public List<Integer> uploadColumns() {
     IntStream columns =
-        isMoodles()
+        isFromMoodle()
             ? IntStream.range(0, table.header().size())
             : IntStream.concat(
                 CANVAS_COLUMNS.stream().mapToInt(table.header()::indexOf).filter(i -> i >= 0),
-                IntStream.of(grade));
+                IntStream.of(gradeColumn));
     return columns.boxed().toList();
   }
 
   /** The comment column, which follows the grading time; -1 if there is none. */
-  public int comments() {
-    int gradingTime = isMoodles() ? new MoodleTimes(table, grade).graded() : -1;
+  public int commentColumn() {
+    int gradingTime = isFromMoodle() ? new MoodleTimes(table, gradeColumn).gradingTimeColumn() : -1;
     return gradingTime < 0 || gradingTime + 1 == table.header().size() ? -1 : gradingTime + 1;
   }
 
@@ -219,11 +222,11 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
    * was a comment and no grade.
    */
   public List<String> newZeros(Worksheet filled) {
-    return studentsWithChangedGrade(filled, (before, after) -> isMoodles() && after.equals("0"));
+    return studentsWithChangedGrade(filled, (before, after) -> isFromMoodle() && after.equals("0"));
   }
 
   /** The students whose existing grade the filled table changes. */
-  public List<String> replaced(Worksheet filled) {
+  public List<String> overwrittenGrades(Worksheet filled) {
     return studentsWithChangedGrade(filled, (before, after) -> !before.isEmpty());
   }
 
@@ -231,13 +234,14 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
   private List<String> studentsWithChangedGrade(
       Worksheet filled, BiPredicate<String, String> isReported) {
     Map<String, String> before = grades();
-    Map<String, String> after = (isMoodles() ? filled : filled.at(column())).grades();
+    Map<String, String> after =
+        (isFromMoodle() ? filled : filled.withGradeColumn(gradeColumnName())).grades();
     List<String> names = new ArrayList<>();
     for (Student student : people()) {
       String old = before.getOrDefault(student.id(), "");
       String written = after.getOrDefault(student.id(), old);
       if (!written.equals(old) && isReported.test(old, written)) {
-        names.add(student.inFull() + (old.isEmpty() ? "" : ", who has " + old));
+        names.add(student.distinguishingName() + (old.isEmpty() ? "" : ", who has " + old));
       }
     }
     return names;
@@ -247,7 +251,7 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
   private Map<String, String> grades() {
     Map<String, String> grades = new HashMap<>();
     for (Row row : table.rows()) {
-      String cell = row.cells().get(grade).strip().replace(',', '.');
+      String cell = row.cells().get(gradeColumn).strip().replace(',', '.');
       grades.put(id(row), cell.contains(".") ? cell.replaceFirst("\\.?0*$", "") : cell);
     }
     return grades;
@@ -255,20 +259,25 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
 
   /** True if the worksheet has a submission time for anyone. */
   public boolean hasSubmissions() {
-    return students(CourseZone.HERE).stream()
+    return rosterEntries(CourseZone.MACHINE_DEFAULT).stream()
         .map(RosterEntry::student)
         .anyMatch(
-            student -> student.submitted() != null || !student.dateNotes().unreadTime().isEmpty());
+            student ->
+                student.submitted() != null || !student.dateNotes().unreadableTime().isEmpty());
   }
 
   /** The normalized ids of its students. */
-  public Set<String> numbers() {
-    return people().stream().map(Student::id).map(PersonLine::number).collect(Collectors.toSet());
+  public Set<String> studentIds() {
+    return people().stream()
+        .map(Student::id)
+        .map(PersonMention::normalizeId)
+        .collect(Collectors.toSet());
   }
 
   /** The platform's maximum grade; 0 if the table doesn't give it. */
   public BigDecimal maximum() {
-    String cell = isMoodles() ? table.rows().get(0).cells().get(grade + 1) : canvasMaximumCell();
+    String cell =
+        isFromMoodle() ? table.rows().get(0).cells().get(gradeColumn + 1) : canvasMaximumCell();
     String number = cell.strip().replace(',', '.');
     return NUMBER.matcher(number).matches() ? new BigDecimal(number) : BigDecimal.ZERO;
   }
@@ -276,15 +285,15 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
   /** Canvas gives the maximums in an extra row, labelled "Points Possible". */
   private String canvasMaximumCell() {
     return table.rows().stream()
-        .filter(row -> RosterColumn.plain(row.cells().toString()).contains("pointspossible"))
-        .map(row -> row.cells().get(grade))
+        .filter(row -> RosterColumn.normalize(row.cells().toString()).contains("pointspossible"))
+        .map(row -> row.cells().get(gradeColumn))
         .findFirst()
         .orElse("");
   }
 
   /** The id of a row's student; empty if the row is not a student's. */
   public String id(Row row) {
-    String cell = isMoodles() ? row.cells().get(0) : table.cell(row, "ID");
+    String cell = isFromMoodle() ? row.cells().get(0) : table.cell(row, "ID");
     Matcher number = LAST_NUMBER.matcher(cell.strip().replaceFirst("[.,]0+$", ""));
     return number.find() ? number.group(1) : "";
   }
@@ -292,9 +301,9 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
   /** The worksheet's students, for callers that need only their names and ids. */
   public List<Student> people() {
     // Skip Moodle's dates, which are slow to read.
-    return isMoodles()
+    return isFromMoodle()
         ? table.rows().stream().map(this::moodleStudent).toList()
-        : canvasStudents(CourseZone.HERE).stream().map(RosterEntry::student).toList();
+        : canvasStudents(CourseZone.MACHINE_DEFAULT).stream().map(RosterEntry::student).toList();
   }
 
   /**
@@ -302,15 +311,15 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
    *
    * @param zone the zone of times that are written without one
    */
-  public List<RosterEntry> students(CourseZone zone) {
-    return isMoodles() ? moodleStudents(zone) : canvasStudents(zone);
+  public List<RosterEntry> rosterEntries(CourseZone zone) {
+    return isFromMoodle() ? moodleStudents(zone) : canvasStudents(zone);
   }
 
   private List<RosterEntry> canvasStudents(CourseZone zone) {
     List<RosterEntry> students = new ArrayList<>();
     for (Row row : table.rows()) {
       String location = location(row);
-      if (!Roster.number(table.cell(row, "ID"), location).isEmpty()
+      if (!Roster.requireUnrounded(table.cell(row, "ID"), location).isEmpty()
           && !id(row).isEmpty()
           && !table.cell(row, "Student").equals(CANVAS_TEST_STUDENT)) {
         students.add(canvasStudent(row, location, zone));
@@ -321,8 +330,8 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
 
   private List<RosterEntry> moodleStudents(CourseZone zone) {
     List<Student> students =
-        new MoodleTimes(table, grade)
-            .dated(table.rows().stream().map(this::moodleStudent).toList(), zone);
+        new MoodleTimes(table, gradeColumn)
+            .addDates(table.rows().stream().map(this::moodleStudent).toList(), zone);
     List<RosterEntry> entries = new ArrayList<>();
     for (Row row : table.rows()) {
       List<String> groups = candidateCells(row, RosterColumn.GROUP, MOODLE_GROUP_INDEX);
@@ -333,12 +342,12 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
 
   /** False for anonymous marking, where the status or the email takes the position of the name. */
   private boolean hasMoodleNames() {
-    if (RosterColumn.NAME.in(table.header()) >= 0) {
+    if (RosterColumn.NAME.indexIn(table.header()) >= 0) {
       return true;
     }
-    return grade > MOODLE_NAME_INDEX + 1
+    return gradeColumn > MOODLE_NAME_INDEX + 1
         && !table.header().get(MOODLE_NAME_INDEX).equalsIgnoreCase("Status")
-        && RosterColumn.EMAIL.in(table.header()) != MOODLE_NAME_INDEX;
+        && RosterColumn.EMAIL.indexIn(table.header()) != MOODLE_NAME_INDEX;
   }
 
   private Student moodleStudent(Row row) {
@@ -361,9 +370,9 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
    * first possible position up to the grade.
    */
   private List<String> candidateCells(Row row, RosterColumn column, int firstPossibleIndex) {
-    int namedIndex = column.in(table.header());
+    int namedIndex = column.indexIn(table.header());
     return namedIndex < 0
-        ? row.cells().subList(Math.min(firstPossibleIndex, grade), grade)
+        ? row.cells().subList(Math.min(firstPossibleIndex, gradeColumn), gradeColumn)
         : List.of(row.cells().get(namedIndex));
   }
 
@@ -372,12 +381,12 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
         table.header().contains("LastName")
             ? table.cell(row, "FirstName") + " " + table.cell(row, "LastName")
             : table.cell(row, "Student").replaceFirst("^([^,]+), (.+)$", "$2 $1");
-    String sisId = Roster.number(table.cell(row, "SIS User ID"), location);
+    String sisId = Roster.requireUnrounded(table.cell(row, "SIS User ID"), location);
     String login = table.cell(row, "SIS Login ID");
     String section = table.cell(row, "Section");
     Instant submitted =
-        RosterFile.instant(addedCell(row, RosterColumn.SUBMITTED), location + "submitted", zone);
-    Instant due = RosterFile.instant(addedCell(row, RosterColumn.DUE), location + "due", zone);
+        RosterFile.parseTime(addedCell(row, RosterColumn.SUBMITTED), location + "submitted", zone);
+    Instant due = RosterFile.parseTime(addedCell(row, RosterColumn.DUE), location + "due", zone);
     return new RosterEntry(
         new Student(
             "", name, "", id(row), sisId, login, section, submitted, due, lateDays(row), ""),
@@ -385,12 +394,12 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
   }
 
   private @Nullable Integer lateDays(Row row) {
-    return RosterFile.lateDays(addedCell(row, RosterColumn.LATE_DAYS), location(row));
+    return RosterFile.parseLateDays(addedCell(row, RosterColumn.LATE_DAYS), location(row));
   }
 
   /** The cell in a roster column that the staff may have added to the platform's table. */
   private String addedCell(Row row, RosterColumn column) {
-    int index = column.in(table.header());
+    int index = column.indexIn(table.header());
     return index < 0 ? "" : row.cells().get(index).strip();
   }
 

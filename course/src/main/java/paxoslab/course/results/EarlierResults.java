@@ -33,11 +33,12 @@ public record EarlierResults(ResultFolder results) {
    * The folder for the replaced results of these submissions: the first that is new, or is open and
    * has none of them.
    */
-  public ResultFolder next(Collection<String> submissions) {
+  public ResultFolder folderFor(Collection<String> submissions) {
     for (int number = 1; ; number++) {
       ResultFolder folder = new ResultFolder(parentFolder().resolve(String.valueOf(number)));
       if (!Files.exists(folder.root())
-          || (isOpen(folder) && submissions.stream().map(folder::of).noneMatch(Files::exists))) {
+          || (isOpen(folder)
+              && submissions.stream().map(folder::folderOf).noneMatch(Files::exists))) {
         return folder;
       }
     }
@@ -50,12 +51,12 @@ public record EarlierResults(ResultFolder results) {
   void keep(String submission, ResultFolder folder) throws IOException {
     if (!isOpen(folder)) {
       WholeFile.write(folder.root().resolve(OPEN_MARKER), "");
-      if (Files.exists(results.roster())) {
-        WholeFile.writeSafely(folder.roster(), Files.readAllBytes(results.roster()));
+      if (Files.exists(results.rosterFile())) {
+        WholeFile.writeDurably(folder.rosterFile(), Files.readAllBytes(results.rosterFile()));
       }
     }
-    Files.createDirectories(folder.of(submission).getParent());
-    HeldFiles.move(results.of(submission), folder.of(submission));
+    Files.createDirectories(folder.folderOf(submission).getParent());
+    HeldFiles.move(results.folderOf(submission), folder.folderOf(submission));
   }
 
   private static boolean isOpen(ResultFolder folder) {

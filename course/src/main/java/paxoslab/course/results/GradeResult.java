@@ -23,27 +23,27 @@ import paxoslab.solution.SolutionCompiler;
  * one with secret seeds. If one bug fails several parts, only the first has a full report, and the
  * others refer to it.
  *
- * @param basis the inputs of the grading, which show whether this result is still valid
+ * @param inputs the inputs of the grading, which show whether this result is still valid
  * @param graded the lab that was graded; null in results from early releases
  * @param reason why it was not fully graded, possibly in several lines; otherwise null
  * @param solutionSha256 a digest of its sources; null if they were unusable
  * @param leftOut notes on files that were ignored or adapted
  * @param sandbox the sandbox that the student's code ran in, or why there was none; null if no code
  *     ran
- * @param playedAlone the number of peers that were replayed in isolation to detect cheating
+ * @param soloReplays the number of peers that were replayed in isolation to detect cheating
  * @param parts one per test and {@link SeedKind}, in order
  * @param leaderboard performance measures, if the peer passed the tests that they come from
  */
 public record GradeResult(
     String submission,
-    @SerializedName("basis") ResultInputs basis,
+    @SerializedName("basis") ResultInputs inputs,
     @Nullable GradedPart graded,
     Status status,
     @Nullable String reason,
     @Nullable String solutionSha256,
     List<String> leftOut,
     @Nullable String sandbox,
-    @SerializedName("playedAlone") int playedAlone,
+    @SerializedName("playedAlone") int soloReplays,
     List<PartResult> parts,
     List<Measure> leaderboard) {
   /** The maximum points. */
@@ -61,24 +61,24 @@ public record GradeResult(
   }
 
   /** This result under a different submission name. */
-  public GradeResult named(String name) {
+  public GradeResult withName(String name) {
     return new GradeResult(
         name,
-        basis,
+        inputs,
         graded,
         status,
         reason,
         solutionSha256,
         leftOut,
         sandbox,
-        playedAlone,
+        soloReplays,
         parts,
         leaderboard);
   }
 
   /** This result with its points, marked as incomplete. */
   public GradeResult outOfTime(String newReason) {
-    return with(basis, Status.OUT_OF_TIME, newReason, parts, leaderboard);
+    return with(inputs, Status.OUT_OF_TIME, newReason, parts, leaderboard);
   }
 
   private GradeResult with(
@@ -96,30 +96,30 @@ public record GradeResult(
         solutionSha256,
         leftOut,
         sandbox,
-        playedAlone,
+        soloReplays,
         newParts,
         measures);
   }
 
   /** The result for a reader who may see only some parts. Nothing in it reveals the others. */
-  public GradeResult only(Predicate<PartResult> isShown) {
+  public GradeResult restrictedTo(Predicate<PartResult> isShown) {
     List<PartResult> shown =
-        parts.stream().filter(isShown).map(part -> withoutOthers(part, isShown)).toList();
+        parts.stream().filter(isShown).map(part -> withoutHiddenReference(part, isShown)).toList();
     if (shown.size() == parts.size()) {
       return this;
     }
     List<Measure> measures = mayShowLeaderboard(shown, isShown) ? leaderboard : List.of();
     if (status != Status.OUT_OF_TIME) {
       // The output of a crashed worker may mention hidden parts.
-      return with(basis, status, status == Status.CRASHED ? null : reason, shown, measures);
+      return with(inputs, status, status == Status.CRASHED ? null : reason, shown, measures);
     }
     long finished = shown.stream().filter(PartResult::wasRun).count();
     if (finished == shown.size()) {
-      return with(basis, Status.GRADED, /* newReason= */ null, shown, measures);
+      return with(inputs, Status.GRADED, /* newReason= */ null, shown, measures);
     }
     // The full reason would reveal the next part and the number of parts.
     String progress = "%d of %d test runs finished".formatted(finished, shown.size());
-    return with(basis, status, progress, shown, measures);
+    return with(inputs, status, progress, shown, measures);
   }
 
   /**
@@ -127,17 +127,17 @@ public record GradeResult(
    * The Paxos leaderboard depends on two tests, and any other on all parts with visible seeds.
    */
   private boolean mayShowLeaderboard(List<PartResult> shown, Predicate<PartResult> isShown) {
-    return Leaderboard.isFor(parts)
-        ? Leaderboard.isFor(shown)
+    return Leaderboard.qualifies(parts)
+        ? Leaderboard.qualifies(shown)
         : parts.stream().filter(part -> part.part() == SeedKind.VISIBLE).allMatch(isShown);
   }
 
   /**
-   * Redirects a part's {@link Failing#sameAs}, which may name a hidden part, to the first shown
+   * Redirects a part's {@link PartFailure#sameAs}, which may name a hidden part, to the first shown
    * part with the same bug. Clears it if this part is that first one.
    */
-  public PartResult withoutOthers(PartResult part, Predicate<PartResult> isShown) {
-    Failing failure = part.failure();
+  public PartResult withoutHiddenReference(PartResult part, Predicate<PartResult> isShown) {
+    PartFailure failure = part.failure();
     if (failure == null || failure.sameAs() == null) {
       return part;
     }
@@ -155,7 +155,7 @@ public record GradeResult(
   }
 
   public List<GradedBug> bugs() {
-    return GradedBug.in(parts);
+    return GradedBug.groupFailures(parts);
   }
 
   /**
@@ -165,18 +165,18 @@ public record GradeResult(
   public String headline() {
     List<GradedBug> bugs = bugs();
     return bugs.isEmpty()
-        ? "%d of %d tests passed.".formatted(testsPassed(), lessons())
+        ? "%d of %d tests passed.".formatted(testsPassed(), testCount())
         : ScoredBug.headline(bugs, points());
   }
 
-  public int lessons() {
+  public int testCount() {
     return (int) parts.stream().map(PartResult::lesson).distinct().count();
   }
 
   public int testsPassed() {
     long failed =
         parts.stream().filter(part -> !part.passed()).map(PartResult::lesson).distinct().count();
-    return lessons() - (int) failed;
+    return testCount() - (int) failed;
   }
 
   public Map<String, List<PartResult>> byTopic() {
@@ -191,7 +191,7 @@ public record GradeResult(
   /**
    * The reason in one line, with the first location for a compile error; empty if there is none.
    */
-  public String reasonInShort() {
+  public String shortReason() {
     List<String> lines = reason == null ? List.of() : reason.lines().map(String::strip).toList();
     boolean hasLocation = lines.size() > 1 && lines.get(0).equals(SolutionCompiler.NOT_COMPILED);
     return lines.stream().limit(hasLocation ? 2 : 1).collect(Collectors.joining(": "));
@@ -244,7 +244,7 @@ public record GradeResult(
       boolean passed,
       List<Long> seeds,
       List<Long> failedSeeds,
-      @Nullable Failing failure,
+      @Nullable PartFailure failure,
       List<String> advice,
       boolean attested,
       @Nullable String topicTitle) {
@@ -267,7 +267,7 @@ public record GradeResult(
     }
 
     /** This result with different points or a different description of the failure. */
-    public PartResult with(int newPoints, int newEarned, @Nullable Failing newFailure) {
+    public PartResult with(int newPoints, int newEarned, @Nullable PartFailure newFailure) {
       return new PartResult(
           lesson,
           title,
@@ -294,20 +294,20 @@ public record GradeResult(
    * @param where the location in the student's code; null if unknown
    * @param seed the seed of the run that the report shows
    * @param sameAs the label of an earlier part that failed because of the same bug, or null
-   * @param told the full report; null if another part has it
+   * @param report the full report; null if another part has it
    * @param attested true if only the student's process could observe the violation
    * @param cause the id of another rule whose violation caused this one; null if unknown, and in
    *     results from earlier releases
    * @param law the rule in a sentence, if a lab declares it; null for a built-in rule
    */
-  public record Failing(
+  public record PartFailure(
       String rule,
       String severity,
       String text,
       @Nullable String where,
       long seed,
       @Nullable String sameAs,
-      @SerializedName("told") @Nullable FailureReport told,
+      @SerializedName("told") @Nullable FailureReport report,
       boolean attested,
       @Nullable String cause,
       @Nullable String law) {
@@ -316,8 +316,9 @@ public record GradeResult(
       return law != null ? law : Rules.find(rule).map(RuleEntry::sentence).orElse("");
     }
 
-    private Failing withSameAs(@Nullable String label) {
-      return new Failing(rule, severity, text, where, seed, label, told, attested, cause, law);
+    private PartFailure withSameAs(@Nullable String label) {
+      return new PartFailure(
+          rule, severity, text, where, seed, label, report, attested, cause, law);
     }
   }
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import paxoslab.course.results.GradeResult.Failing;
+import paxoslab.course.results.GradeResult.PartFailure;
 import paxoslab.course.results.GradeResult.PartResult;
 import paxoslab.report.ScoredBug;
 import paxoslab.rules.Severity;
@@ -21,10 +21,10 @@ import paxoslab.trace.TraceEvent;
  */
 public record GradedBug(List<PartResult> parts) implements ScoredBug {
   /** Groups the failed parts by bug, in the order in which the student should fix them. */
-  public static List<GradedBug> in(List<PartResult> parts) {
+  public static List<GradedBug> groupFailures(List<PartResult> parts) {
     Map<String, List<PartResult>> partsByBug = new LinkedHashMap<>();
     for (PartResult part : parts) {
-      Failing failure = part.failure();
+      PartFailure failure = part.failure();
       if (failure != null) {
         String firstLabel = failure.sameAs() == null ? part.label() : failure.sameAs();
         partsByBug.computeIfAbsent(firstLabel, key -> new ArrayList<>()).add(part);
@@ -32,9 +32,9 @@ public record GradedBug(List<PartResult> parts) implements ScoredBug {
     }
     Map<String, String> topics = new LinkedHashMap<>();
     parts.forEach(part -> topics.put(part.lesson(), part.topic()));
-    return ScoredBug.toMend(
+    return ScoredBug.mergeAndSort(
         partsByBug.values().stream().map(GradedBug::new).toList(),
-        ScoredBug.steps(topics),
+        ScoredBug.stepsByTest(topics),
         (a, b) ->
             new GradedBug(
                 parts.stream()
@@ -47,13 +47,13 @@ public record GradedBug(List<PartResult> parts) implements ScoredBug {
   }
 
   /** The first part's failure, which has the bug's report. */
-  public Failing failure() {
+  public PartFailure failure() {
     return Objects.requireNonNull(first().failure());
   }
 
   @Override
   public Finding finding() {
-    Failing failure = failure();
+    PartFailure failure = failure();
     Severity severity = Severity.valueOf(failure.severity().toUpperCase(Locale.ROOT));
     return new Finding(
             failure.rule(),

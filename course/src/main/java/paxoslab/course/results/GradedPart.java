@@ -28,11 +28,11 @@ public record GradedPart(String part, @Nullable String paxos, @Nullable String o
   }
 
   /** True for a lab other than Paxos. */
-  public boolean isOther() {
+  public boolean isNonPaxosLab() {
     return part.length() > 1;
   }
 
-  public String inWords() {
-    return (isOther() ? "lab " : "part ") + part;
+  public String displayName() {
+    return (isNonPaxosLab() ? "lab " : "part ") + part;
   }
 }

@@ -33,13 +33,13 @@ public final class Leaderboard {
   private Leaderboard() {}
 
   /** True if each of the measured tests has a part that passed. */
-  public static boolean isFor(List<PartResult> parts) {
+  public static boolean qualifies(List<PartResult> parts) {
     return MEASURED_TESTS.stream()
         .allMatch(lesson -> parts.stream().anyMatch(p -> p.lesson().equals(lesson) && p.passed()));
   }
 
   /** The measures, or none if a run fails: only correct peers are compared. */
-  public static List<Measure> of(Solution solution, HostFactory hosts) {
+  public static List<Measure> measure(Solution solution, HostFactory hosts) {
     long calls = 0;
     List<Long> latencies = new ArrayList<>();
     try (CarrierPool pool = new CarrierPool()) {

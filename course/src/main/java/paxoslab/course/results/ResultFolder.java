@@ -83,7 +83,7 @@ public record ResultFolder(Path root, UserFiles userFiles) {
    * Stricter than {@link #exists}: true only if the folder has a file that the grader creates,
    * because anyone may name a subfolder "submissions".
    */
-  public boolean hasOwnFiles() {
+  public boolean hasGraderFiles() {
     return Files.isRegularFile(root.resolve(LOCK)) || Files.isRegularFile(root.resolve(CHANGES));
   }
 
@@ -103,7 +103,7 @@ public record ResultFolder(Path root, UserFiles userFiles) {
       Files.createDirectories(root);
       if (Jail.isRoot()) {
         // Under root, students' code may run as another user, who must not read the results.
-        Folders.closeToOthers(root);
+        Folders.restrictToOwner(root);
       }
     }
     FileChannel channel =
@@ -126,19 +126,19 @@ public record ResultFolder(Path root, UserFiles userFiles) {
   }
 
   /** The file with the students and their dates, as the last command saved them. */
-  public Path roster() {
+  public Path rosterFile() {
     return root.resolve(".roster.csv");
   }
 
-  public Path of(String submission) {
+  public Path folderOf(String submission) {
     return root.resolve("submissions").resolve(submission);
   }
 
-  public Path file(String submission) {
-    return fileIn(of(submission));
+  public Path resultFile(String submission) {
+    return resultFileIn(folderOf(submission));
   }
 
-  public static Path fileIn(Path folder) {
+  public static Path resultFileIn(Path folder) {
     return folder.resolve("result.json");
   }
 
@@ -152,7 +152,7 @@ public record ResultFolder(Path root, UserFiles userFiles) {
     }
   }
 
-  public List<GradeResult> all() throws IOException {
+  public List<GradeResult> readAll() throws IOException {
     List<GradeResult> results = new ArrayList<>();
     for (String name : names()) {
       read(name).ifPresent(results::add);
@@ -167,7 +167,7 @@ public record ResultFolder(Path root, UserFiles userFiles) {
    *     it as missing and replace it
    */
   public Optional<GradeResult> read(String submission) throws IOException {
-    return read(file(submission), submission);
+    return read(resultFile(submission), submission);
   }
 
   public static Optional<GradeResult> read(Path file, String submission) throws IOException {
@@ -192,7 +192,7 @@ public record ResultFolder(Path root, UserFiles userFiles) {
       GradeResult result = ResultsFile.GSON.fromJson(json, GradeResult.class);
       // Gson leaves missing fields null.
       boolean isComplete =
-          result.basis() != null && result.status() != null && result.parts() != null;
+          result.inputs() != null && result.status() != null && result.parts() != null;
       return version == VERSION && isComplete ? Optional.of(result) : Optional.empty();
     } catch (JsonParseException
         | IllegalStateException
@@ -210,7 +210,7 @@ public record ResultFolder(Path root, UserFiles userFiles) {
     json.addProperty("points", result.points());
     json.addProperty("earned", result.earned());
     json.asMap().putAll(ResultsFile.GSON.toJsonTree(result).getAsJsonObject().asMap());
-    WholeFile.writeSafely(
+    WholeFile.writeDurably(
         file, (ResultsFile.GSON.toJson(json) + "\n").getBytes(StandardCharsets.UTF_8));
   }
 
@@ -252,7 +252,8 @@ public record ResultFolder(Path root, UserFiles userFiles) {
         String suffix = "part-" + graded.part().toLowerCase(Locale.ROOT);
         throw new CourseException(
             "%s holds results of %s, but this grading is for %s; give another --out, such as %s"
-                .formatted(root, other.inWords(), graded.inWords(), suggestNewFolder(suffix)));
+                .formatted(
+                    root, other.displayName(), graded.displayName(), suggestNewFolder(suffix)));
       }
     }
   }
@@ -265,7 +266,7 @@ public record ResultFolder(Path root, UserFiles userFiles) {
       List<GradeResult> results, Collection<String> plannedTests, Collection<String> knownTests) {
     List<String> missing =
         results.stream()
-            .flatMap(result -> result.basis().lessonIds().stream())
+            .flatMap(result -> result.inputs().lessonIds().stream())
             .filter(lesson -> knownTests.contains(lesson) && !plannedTests.contains(lesson))
             .distinct()
             .sorted()
@@ -291,7 +292,7 @@ public record ResultFolder(Path root, UserFiles userFiles) {
    */
   private void requireNoSecret(List<GradeResult> results) {
     for (GradeResult result : results) {
-      if (!result.basis().secret().isEmpty()) {
+      if (!result.inputs().secret().isEmpty()) {
         throw new CourseException(
             ("%s holds results with secret seeds, which this grading leaves out; set"
                     + " LAB_SECRET_SEED to the same secret as before, or give another --out, such as"
@@ -302,10 +303,10 @@ public record ResultFolder(Path root, UserFiles userFiles) {
   }
 
   /** The submissions that have a folder here but no readable result. */
-  public List<String> damaged() throws IOException {
+  public List<String> damagedSubmissions() throws IOException {
     List<String> damaged = new ArrayList<>();
     for (String name : names()) {
-      if (Files.isDirectory(of(name)) && read(name).isEmpty()) {
+      if (Files.isDirectory(folderOf(name)) && read(name).isEmpty()) {
         damaged.add(name);
       }
     }

@@ -21,7 +21,7 @@ public enum Base {
    *
    * @param protocol such as {@code Paxos}
    */
-  public String inWords(String protocol) {
+  public String describe(String protocol) {
     return (switch (this) {
           case OWN -> "graded on your own %s";
           case REFERENCE -> "graded on the reference %s, not on yours";

@@ -11,15 +11,15 @@ import java.util.Set;
  *
  * @param weights the labs in order, each with its points in the course total; either all labs have
  *     a weight or none has
- * @param lessons the ids of the tests
+ * @param testIds the ids of the tests
  */
-public record CourseLabs(Map<String, Optional<Integer>> weights, Set<String> lessons) {
+public record CourseLabs(Map<String, Optional<Integer>> weights, Set<String> testIds) {
   /**
    * Reads the names without checking that the labs and tests exist.
    *
    * @throws CourseException if the file is not a valid rubric, with one line per error
    */
-  public static CourseLabs in(Path file) throws IOException {
-    return RubricReader.labs(file.toString(), CourseRubric.text(file));
+  public static CourseLabs read(Path file) throws IOException {
+    return RubricReader.readLabs(file.toString(), CourseRubric.readText(file));
   }
 }

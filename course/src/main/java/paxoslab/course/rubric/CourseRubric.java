@@ -45,7 +45,7 @@ import paxoslab.scenario.Bounds;
  *     the suite's default
  * @param leftOut the ids or id prefixes of the tests that the course omits
  * @param stages milestones with their own due dates. If there are any, only their tests are graded
- * @param lessons the settings of individual tests, by id
+ * @param testSettings the settings of individual tests, by id
  * @param origins for each test that a release split off from an older one and that the file doesn't
  *     list, the older test's id
  * @param base whose consensus protocol a lab runs on, if it builds on one; null if the file doesn't
@@ -58,23 +58,23 @@ public record CourseRubric(
     LatePolicy late,
     Hints hints,
     Visibility visibility,
-    SecretTerms secret,
+    SecretSettings secret,
     int attestedShare,
     int soloPeers,
     Bounds bounds,
     @Nullable Map<String, Set<String>> laws,
     Set<String> leftOut,
     List<Stage> stages,
-    Map<String, LessonTerms> lessons,
+    Map<String, TestSettings> testSettings,
     Map<String, String> origins,
     @Nullable Base base) {
   /** The suite's default rubric. With a secret, the secret seeds are worth half of the points. */
-  public static final CourseRubric SUITE =
+  public static final CourseRubric DEFAULT =
       new RubricReader("the suite", List.of(), List.of(), List.of()).read("{}", "");
 
   /** The default rubric with an assignment name. */
-  public static CourseRubric suiteOf(String assignment) {
-    return SUITE.withSchedule(assignment, null, List.of());
+  public static CourseRubric defaultFor(String assignment) {
+    return DEFAULT.withSchedule(assignment, null, List.of());
   }
 
   private CourseRubric withSchedule(
@@ -93,7 +93,7 @@ public record CourseRubric(
         laws,
         leftOut,
         newStages,
-        lessons,
+        testSettings,
         origins,
         base);
   }
@@ -101,16 +101,16 @@ public record CourseRubric(
   /**
    * A milestone of the assignment, which is submitted separately.
    *
-   * @param lessons test ids or id prefixes
+   * @param tests test ids or id prefixes
    * @param due null for the assignment's due date
    */
-  public record Stage(String name, Set<String> lessons, @Nullable Instant due) {}
+  public record Stage(String name, Set<String> tests, @Nullable Instant due) {}
 
-  /** One part of a test. Its {@code lesson} has that part's points and number of seeds. */
-  public record PartPlan(SeedKind part, LessonMethod lesson) {}
+  /** One part of a test. Its {@code test} has that part's points and number of seeds. */
+  public record PartPlan(SeedKind seedKind, LessonMethod test) {}
 
   /** The rubric for one of the course's stages. */
-  public CourseRubric at(String name) {
+  public CourseRubric forStage(String name) {
     for (Stage stage : stages) {
       if (stage.name().equalsIgnoreCase(name.strip())) {
         Instant stageDue = stage.due() == null ? due : stage.due();
@@ -128,7 +128,7 @@ public record CourseRubric(
    *
    * @param share their percentage of each test's points, which is rounded up to whole points
    */
-  public record SecretTerms(int share, Visibility visibility) {}
+  public record SecretSettings(int share, Visibility visibility) {}
 
   /**
    * The settings of one test; null means the default.
@@ -139,7 +139,7 @@ public record CourseRubric(
    * @param secretSeeds the number of seeds in the secret part
    * @param partial true if passing with only some seeds earns partial credit
    */
-  record LessonTerms(
+  record TestSettings(
       @Nullable Integer points,
       @Nullable Integer secretPoints,
       @Nullable Integer seeds,
@@ -148,8 +148,8 @@ public record CourseRubric(
       Bounds.Changes bounds,
       @Nullable Visibility visibility,
       @Nullable Visibility secretVisibility) {
-    static final LessonTerms USUAL =
-        new LessonTerms(
+    static final TestSettings DEFAULT =
+        new TestSettings(
             null, null, null, null, null, new Bounds.Changes(null, null, null), null, null);
   }
 
@@ -171,10 +171,10 @@ public record CourseRubric(
       Path file, String lab, List<LessonMethod> suite, List<LessonMethod> known, Path root)
       throws IOException {
     return new RubricReader(file.toString(), suite, known, ConsensusProtocol.all(root))
-        .read(text(file), lab);
+        .read(readText(file), lab);
   }
 
-  static String text(Path file) throws IOException {
+  static String readText(Path file) throws IOException {
     if (!Files.isRegularFile(file)) {
       throw new CourseException(file + ": no such rubric");
     }
@@ -189,13 +189,13 @@ public record CourseRubric(
    * The tests that the course uses: those that are not left out and, if there are stages, belong to
    * one.
    */
-  public List<LessonMethod> taught(List<LessonMethod> tests) {
+  public List<LessonMethod> selectTests(List<LessonMethod> tests) {
     return tests.stream()
         .filter(lesson -> !matchesAny(lesson, leftOut))
         .filter(
             lesson ->
                 stages.isEmpty()
-                    || stages.stream().anyMatch(stage -> matchesAny(lesson, stage.lessons())))
+                    || stages.stream().anyMatch(stage -> matchesAny(lesson, stage.tests())))
         .toList();
   }
 
@@ -230,7 +230,7 @@ public record CourseRubric(
     }
     if (withSecret) {
       for (LessonMethod test : tests) {
-        int seeds = or(terms(test.id()).secretSeeds(), visibleSeeds(test));
+        int seeds = orDefault(terms(test.id()).secretSeeds(), visibleSeeds(test));
         plans.add(new PartPlan(SeedKind.SECRET, configure(test, secretPoints(test), seeds)));
       }
     }
@@ -250,30 +250,30 @@ public record CourseRubric(
   private int secretPoints(LessonMethod test) {
     int total = totalPoints(test);
     int visible = total * (100 - secret.share()) / 100;
-    return or(terms(test.id()).secretPoints(), total - visible);
+    return orDefault(terms(test.id()).secretPoints(), total - visible);
   }
 
   private int visibleSeeds(LessonMethod test) {
-    return or(terms(test.id()).seeds(), test.seeds());
+    return orDefault(terms(test.id()).seeds(), test.seeds());
   }
 
   /** The test with these points and seeds, and with the rubric's other settings for it. */
   private LessonMethod configure(LessonMethod test, int points, int seeds) {
-    LessonTerms terms = terms(test.id());
+    TestSettings terms = terms(test.id());
     LessonMethod configured =
         test.with(
             points,
             seeds,
-            or(terms.partial(), test.partial()),
+            orDefault(terms.partial(), test.partial()),
             test.bounds().usual(bounds).with(terms.bounds()));
     return laws == null ? configured : configured.withLaws(laws);
   }
 
   public Visibility visibility(String lesson, SeedKind part) {
-    LessonTerms terms = terms(origin(lesson));
+    TestSettings terms = terms(origin(lesson));
     return part == SeedKind.SECRET
-        ? or(terms.secretVisibility(), secret.visibility())
-        : or(terms.visibility(), visibility);
+        ? orDefault(terms.secretVisibility(), secret.visibility())
+        : orDefault(terms.visibility(), visibility);
   }
 
   /**
@@ -282,24 +282,24 @@ public record CourseRubric(
    *
    * @return null if a student has no due date
    */
-  public @Nullable Instant closes(Collection<Student> students) {
-    Instant last = due == null ? null : late.closes(due, late.freeDays());
+  public @Nullable Instant closingTime(Collection<Student> students) {
+    Instant last = due == null ? null : late.closingTime(due, late.freeDays());
     for (Student student : students) {
-      Instant studentDue = student.dueOr(due);
+      Instant studentDue = student.effectiveDue(due);
       if (studentDue == null) {
         return null;
       }
-      Instant end = late.closes(studentDue, late.freeDaysOf(student));
+      Instant end = late.closingTime(studentDue, late.freeDaysOf(student));
       last = last == null || end.isAfter(last) ? end : last;
     }
     return last;
   }
 
-  private LessonTerms terms(String lesson) {
-    return lessons.getOrDefault(lesson, LessonTerms.USUAL);
+  private TestSettings terms(String lesson) {
+    return testSettings.getOrDefault(lesson, TestSettings.DEFAULT);
   }
 
-  static <T> T or(@Nullable T given, T defaultValue) {
+  static <T> T orDefault(@Nullable T given, T defaultValue) {
     return given == null ? defaultValue : given;
   }
 
@@ -319,10 +319,10 @@ public record CourseRubric(
   private String digest(List<LessonMethod> tests, ToIntFunction<LessonMethod> points) {
     StringBuilder text = new StringBuilder("solo " + soloPeers + '\n');
     for (PartPlan plan : parts(tests, /* withSecret= */ true)) {
-      text.append(plan.part()).append(' ').append(digestLine(plan.lesson(), points)).append('\n');
+      text.append(plan.seedKind()).append(' ').append(digestLine(plan.test(), points)).append('\n');
     }
     parts(tests, /* withSecret= */ false)
-        .forEach(plan -> text.append(digestLine(plan.lesson(), points)).append('\n'));
+        .forEach(plan -> text.append(digestLine(plan.test(), points)).append('\n'));
     return Digests.ofText(text.toString());
   }
 

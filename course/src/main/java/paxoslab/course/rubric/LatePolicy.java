@@ -15,13 +15,13 @@ import paxoslab.course.Student;
  *
  * @param freeDays late days that cost nothing, unless the student has their own number
  * @param percentPerDay the percentage of the earned points that each further day costs, 0 to 100
- * @param mostDays a submission that is more days late, including free days, earns nothing
+ * @param maxDays a submission that is more days late, including free days, earns nothing
  * @param graceMinutes minutes after the due date that don't count as late
- * @param unclear a message with location and remedy for each rubric field that leaves the policy or
- *     the due date ambiguous
+ * @param ambiguities a message with location and remedy for each rubric field that leaves the
+ *     policy or the due date ambiguous
  */
 public record LatePolicy(
-    int freeDays, int percentPerDay, int mostDays, int graceMinutes, List<String> unclear) {
+    int freeDays, int percentPerDay, int maxDays, int graceMinutes, List<String> ambiguities) {
   /** Lateness costs nothing. */
   public static final LatePolicy NONE = new LatePolicy(0, 0, Integer.MAX_VALUE, 0);
 
@@ -32,12 +32,12 @@ public record LatePolicy(
   }
 
   /** True if lateness can cost points. */
-  public boolean costs() {
-    return percentPerDay > 0 || mostDays < NONE.mostDays;
+  public boolean hasPenalty() {
+    return percentPerDay > 0 || maxDays < NONE.maxDays;
   }
 
   /** Describes the policy for students; empty if lateness costs nothing. */
-  public String inWords() {
+  public String describe() {
     List<String> terms = new ArrayList<>();
     if (freeDays > 0) {
       terms.add(freeDays == 1 ? "one day costs nothing" : freeDays + " days cost nothing");
@@ -45,8 +45,8 @@ public record LatePolicy(
     if (percentPerDay > 0) {
       terms.add("each%s day costs %d %%".formatted(freeDays > 0 ? " further" : "", percentPerDay));
     }
-    if (mostDays < NONE.mostDays) {
-      String days = mostDays == 1 ? "one day" : mostDays + " days";
+    if (maxDays < NONE.maxDays) {
+      String days = maxDays == 1 ? "one day" : maxDays + " days";
       terms.add("work that is more than " + days + " late earns nothing");
     }
     return terms.isEmpty() ? "" : "Late work: " + String.join("; ", terms) + ".";
@@ -69,21 +69,21 @@ public record LatePolicy(
    * The last moment at which a submission can earn points. With no penalty and no limit, that is
    * the end of the free days.
    */
-  Instant closes(Instant due, int studentFreeDays) {
+  Instant closingTime(Instant due, int studentFreeDays) {
     int lastEarningDay;
     if (percentPerDay > 0) {
       int daysToZero = (99 + percentPerDay) / percentPerDay;
       lastEarningDay = studentFreeDays + daysToZero - 1;
     } else {
-      lastEarningDay = mostDays == NONE.mostDays ? studentFreeDays : mostDays;
+      lastEarningDay = maxDays == NONE.maxDays ? studentFreeDays : maxDays;
     }
-    long days = Math.min(mostDays, lastEarningDay);
+    long days = Math.min(maxDays, lastEarningDay);
     return due.plusSeconds(Math.max(days * DAY_SECONDS, graceMinutes * 60L));
   }
 
   /** The points that remain after the penalty, with at most two decimals. */
-  public BigDecimal remains(int earned, int daysLate, int studentFreeDays) {
-    if (daysLate > mostDays) {
+  public BigDecimal pointsAfterPenalty(int earned, int daysLate, int studentFreeDays) {
+    if (daysLate > maxDays) {
       return BigDecimal.ZERO;
     }
     long percent =

@@ -1,6 +1,6 @@
 package paxoslab.course.rubric;
 
-import static paxoslab.course.rubric.CourseRubric.or;
+import static paxoslab.course.rubric.CourseRubric.orDefault;
 
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -24,9 +24,9 @@ import paxoslab.config.JsonFile.Fields;
 import paxoslab.course.CourseException;
 import paxoslab.course.CourseZone;
 import paxoslab.course.DateColumn;
-import paxoslab.course.rubric.CourseRubric.LessonTerms;
-import paxoslab.course.rubric.CourseRubric.SecretTerms;
+import paxoslab.course.rubric.CourseRubric.SecretSettings;
 import paxoslab.course.rubric.CourseRubric.Stage;
+import paxoslab.course.rubric.CourseRubric.TestSettings;
 import paxoslab.diagnose.Hints;
 import paxoslab.lab.ConsensusProtocol;
 import paxoslab.lab.InstalledLab;
@@ -146,13 +146,13 @@ public final class RubricReader {
         top -> {
           Set<String> fields = new HashSet<>(COURSE_FIELDS);
           protocols.forEach(protocol -> fields.add(protocol.name()));
-          List<Fields> labs = labEntries(top.only(fields));
+          List<Fields> labs = labEntries(top.allowOnly(fields));
           labs.forEach(this::collectDueDate);
           Fields settings =
               labs.stream()
                   .filter(entry -> lab.equalsIgnoreCase(entry.text("lab")))
                   .findFirst()
-                  .map(entry -> entry.or(top))
+                  .map(entry -> entry.withFallback(top))
                   .orElse(top);
           return readRubric(settings);
         });
@@ -167,11 +167,11 @@ public final class RubricReader {
   }
 
   private static List<Fields> labEntries(Fields top) {
-    return top.named("labs", "lab", "a lab");
+    return top.abbreviatedItems("labs", "lab", "a lab");
   }
 
   /** Reads which labs and tests a rubric names, without checking that they exist. */
-  static CourseLabs labs(String file, String text) {
+  static CourseLabs readLabs(String file, String text) {
     return parse(
         file,
         text,
@@ -179,19 +179,19 @@ public final class RubricReader {
           List<Fields> labs = labEntries(top);
           Map<String, Optional<Integer>> weights = new LinkedHashMap<>();
           for (Fields lab : labs) {
-            String name = lab.only(LAB_FIELDS).with("lab").text("lab");
-            Optional<Integer> weight = Optional.ofNullable(lab.whole("weight", 0));
+            String name = lab.allowOnly(LAB_FIELDS).require("lab").text("lab");
+            Optional<Integer> weight = Optional.ofNullable(lab.integer("weight", 0));
             if (name != null && weights.put(name, weight) != null) {
-              lab.wrong("lab", "lab " + name + " appears twice; remove one");
+              lab.reportError("lab", "lab " + name + " appears twice; remove one");
             }
             if (weight.isEmpty() && labs.stream().anyMatch(other -> other.has("weight"))) {
-              lab.wrong("lab", "lab " + name + " has no weight, and others have; add it");
+              lab.reportError("lab", "lab " + name + " has no weight, and others have; add it");
             }
           }
           Set<String> lessons = new HashSet<>();
           Stream.concat(Stream.of(top), labs.stream())
               .flatMap(fields -> TestSettingsReader.entries(fields).stream())
-              .forEach(lesson -> lessons.add(or(lesson.text("id"), "")));
+              .forEach(lesson -> lessons.add(orDefault(lesson.text("id"), "")));
           return new CourseLabs(weights, lessons);
         });
   }
@@ -199,7 +199,7 @@ public final class RubricReader {
   private void checkProtocolFields(Fields top) {
     for (ConsensusProtocol protocol : protocols) {
       if (top.has(protocol.name()) && !InstalledLab.REFERENCE.equals(top.text(protocol.name()))) {
-        top.wrong(
+        top.reportError(
             protocol.name(),
             "write \"reference\" to hand out the reference %s, or leave it out"
                 .formatted(protocol.title()));
@@ -212,14 +212,14 @@ public final class RubricReader {
    */
   private CourseRubric readRubric(Fields top) {
     checkProtocolFields(top);
-    Fields late = top.object("late").only(LATE_FIELDS);
-    Fields secret = top.object("secret").only(Set.of("share", "visibility"));
-    Fields attested = top.object("attested").only(Set.of("share"));
-    Fields solo = top.object("solo").only(Set.of("peers"));
-    Fields bounds = top.object("bounds").only(Set.of("decideSeconds", "minSeconds"));
+    Fields late = top.object("late").allowOnly(LATE_FIELDS);
+    Fields secret = top.object("secret").allowOnly(Set.of("share", "visibility"));
+    Fields attested = top.object("attested").allowOnly(Set.of("share"));
+    Fields solo = top.object("solo").allowOnly(Set.of("peers"));
+    Fields bounds = top.object("bounds").allowOnly(Set.of("decideSeconds", "minSeconds"));
     TestSettingsReader testReader = new TestSettingsReader(suite, knownIds);
-    Map<String, LessonTerms> lessons = testReader.read(top);
-    int attestedPercent = or(attested.whole("share", 0, 100), DEFAULT_ATTESTED_PERCENT);
+    Map<String, TestSettings> lessons = testReader.read(top);
+    int attestedPercent = orDefault(attested.integer("share", 0, 100), DEFAULT_ATTESTED_PERCENT);
     testReader.checkAttestedShare(attestedPercent, lessons, attested.has("share") ? attested : top);
     Instant due = readDue(top);
     List<Fields> stageFields = top.items("stages", "a stage");
@@ -229,18 +229,18 @@ public final class RubricReader {
         readZone(top),
         due,
         new LatePolicy(
-            or(late.whole("freeDays", 0), 0),
-            or(late.whole("percentPerDay", 0, 100), 0),
-            or(late.whole("mostDays", 0), LatePolicy.NONE.mostDays()),
-            or(late.whole("graceMinutes", 0), 0),
+            orDefault(late.integer("freeDays", 0), 0),
+            orDefault(late.integer("percentPerDay", 0, 100), 0),
+            orDefault(late.integer("mostDays", 0), LatePolicy.NONE.maxDays()),
+            orDefault(late.integer("graceMinutes", 0), 0),
             unclearDates(top, late, stageFields)),
-        or(top.hints(), Hints.FULL),
-        or(Visibility.read(top, "visibility"), Visibility.VISIBLE),
-        new SecretTerms(
-            or(secret.whole("share", 0, 100), DEFAULT_SECRET_PERCENT),
-            or(Visibility.read(secret, "visibility"), Visibility.AFTER_DUE_DATE)),
+        orDefault(top.hints(), Hints.FULL),
+        orDefault(Visibility.read(top, "visibility"), Visibility.VISIBLE),
+        new SecretSettings(
+            orDefault(secret.integer("share", 0, 100), DEFAULT_SECRET_PERCENT),
+            orDefault(Visibility.read(secret, "visibility"), Visibility.AFTER_DUE_DATE)),
         attestedPercent,
-        or(solo.whole("peers", 0), DEFAULT_SOLO_PEERS),
+        orDefault(solo.integer("peers", 0), DEFAULT_SOLO_PEERS),
         Bounds.USUAL.with(Bounds.Changes.in(bounds)),
         top.has("laws") ? top.laws(rules()) : null,
         readIdPrefixes(top, "leaveOut"),
@@ -294,7 +294,7 @@ public final class RubricReader {
 
   /** True if these are a lab's fields, and the course's own late policy has a penalty. */
   private static boolean coursePolicySetsPenalty(Fields lab) {
-    return lab.general().filter(course -> setsPenalty(course.object("late"))).isPresent();
+    return lab.fallback().filter(course -> setsPenalty(course.object("late"))).isPresent();
   }
 
   private static boolean setsPenalty(Fields late) {
@@ -314,7 +314,8 @@ public final class RubricReader {
         suite.values().stream()
             .map(lesson -> Optional.ofNullable(lesson.lab()).map(InstalledLab::title))
             .collect(Collectors.toSet());
-    List<String> labs = labEntries(top).stream().map(lab -> or(lab.text("lab"), "")).toList();
+    List<String> labs =
+        labEntries(top).stream().map(lab -> orDefault(lab.text("lab"), "")).toList();
     boolean hasPaxos = labs.isEmpty() || labs.stream().anyMatch(lab -> lab.matches(PAXOS_PARTS));
     String courseName = hasPaxos ? "Paxos" : "Paxos Lab";
     return titles.size() == 1 ? titles.iterator().next().orElse(courseName) : courseName;
@@ -322,10 +323,11 @@ public final class RubricReader {
 
   /** Reads a list of test ids or id prefixes. */
   private Set<String> readIdPrefixes(Fields fields, String name) {
-    Set<String> prefixes = new HashSet<>(JsonFile.words(or(fields.text(name), "")));
+    Set<String> prefixes = new HashSet<>(JsonFile.splitNames(orDefault(fields.text(name), "")));
     for (String prefix : prefixes) {
       if (knownIds.stream().noneMatch(id -> id.startsWith(prefix))) {
-        fields.wrong(name, "no test begins with %s; write ids, as in \"F24 G\"".formatted(prefix));
+        fields.reportError(
+            name, "no test begins with %s; write ids, as in \"F24 G\"".formatted(prefix));
       }
     }
     return prefixes;
@@ -335,9 +337,12 @@ public final class RubricReader {
   private List<Stage> readStages(List<Fields> entries) {
     List<Stage> stages = new ArrayList<>();
     for (Fields stage : entries) {
-      stage.only(Set.of("stage", "lessons", "due")).with("stage", "lessons");
+      stage.allowOnly(Set.of("stage", "lessons", "due")).require("stage", "lessons");
       stages.add(
-          new Stage(or(stage.text("stage"), ""), readIdPrefixes(stage, "lessons"), readDue(stage)));
+          new Stage(
+              orDefault(stage.text("stage"), ""),
+              readIdPrefixes(stage, "lessons"),
+              readDue(stage)));
     }
     return stages;
   }
@@ -347,7 +352,7 @@ public final class RubricReader {
         fields.value(
             "due",
             "write it with its offset, as in 2026-10-01T23:59:00+02:00",
-            DateColumn::withOffset);
+            DateColumn::parseWithOffset);
     if (due == null) {
       return null;
     }
@@ -359,7 +364,7 @@ public final class RubricReader {
   private void collectDueDate(Fields lab) {
     String text = lab.value("due", /* remedy= */ "", Optional::of);
     if (text != null) {
-      DateColumn.withOffset(text).ifPresent(dueDates::add);
+      DateColumn.parseWithOffset(text).ifPresent(dueDates::add);
     }
   }
 

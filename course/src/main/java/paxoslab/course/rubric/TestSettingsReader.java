@@ -1,6 +1,6 @@
 package paxoslab.course.rubric;
 
-import static paxoslab.course.rubric.CourseRubric.or;
+import static paxoslab.course.rubric.CourseRubric.orDefault;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import paxoslab.config.JsonFile.Fields;
-import paxoslab.course.rubric.CourseRubric.LessonTerms;
+import paxoslab.course.rubric.CourseRubric.TestSettings;
 import paxoslab.runner.LessonMethod;
 import paxoslab.scenario.Bounds;
 
@@ -47,46 +47,47 @@ final class TestSettingsReader {
   static List<Fields> entries(Fields top) {
     List<Fields> entries = top.items("lessons", "a test");
     for (Fields topic : top.items("topics", "a topic")) {
-      entries.addAll(topic.only(Set.of("topic", "stage", "lessons")).items("lessons", "a test"));
+      entries.addAll(
+          topic.allowOnly(Set.of("topic", "stage", "lessons")).items("lessons", "a test"));
     }
     return entries;
   }
 
   /** The settings of each test that the file lists, by id. */
-  Map<String, LessonTerms> read(Fields top) {
-    Map<String, LessonTerms> settings = new LinkedHashMap<>();
+  Map<String, TestSettings> read(Fields top) {
+    Map<String, TestSettings> settings = new LinkedHashMap<>();
     for (Fields entry : entries(top)) {
-      String id = entry.only(TEST_FIELDS).with("id").text("id");
+      String id = entry.allowOnly(TEST_FIELDS).require("id").text("id");
       if (id != null && !knownIds.contains(id)) {
-        entry.wrong(
+        entry.reportError(
             "id", "there is no test " + id + " in section 7 of handout.md or in lessons/src");
       } else if (id != null && settings.put(id, readEntry(entry, id)) != null) {
-        entry.wrong("id", "test " + id + " appears twice; remove one");
+        entry.reportError("id", "test " + id + " appears twice; remove one");
       }
     }
     return settings;
   }
 
-  private LessonTerms readEntry(Fields entry, String id) {
-    Integer points = entry.whole("points", 0);
-    Integer secretPoints = entry.whole("secretPoints", 0);
+  private TestSettings readEntry(Fields entry, String id) {
+    Integer points = entry.integer("points", 0);
+    Integer secretPoints = entry.integer("secretPoints", 0);
     LessonMethod test = suite.get(id);
     if (points == null && secretPoints != null && test != null && secretPoints > test.points()) {
       // The file may predate a release that moved some of this test's points to new tests.
       points = test.points() + pointsSplitOffFrom(id);
     }
-    int total = or(points, test == null ? 0 : test.points());
+    int total = orDefault(points, test == null ? 0 : test.points());
     if (secretPoints != null && secretPoints > total) {
-      entry.wrong(
+      entry.reportError(
           "secretPoints",
           "test %s has %d secretPoints of %d points; make it no more than points"
               .formatted(id, secretPoints, total));
     }
-    return new LessonTerms(
+    return new TestSettings(
         points,
         secretPoints,
-        entry.whole("seeds", 1),
-        entry.whole("secretSeeds", 1),
+        entry.integer("seeds", 1),
+        entry.integer("secretSeeds", 1),
         entry.flag("partial"),
         Bounds.Changes.in(entry),
         Visibility.read(entry, "visibility"),
@@ -106,12 +107,13 @@ final class TestSettingsReader {
    *
    * @param source the object at which to report an error
    */
-  void checkAttestedShare(int maxPercent, Map<String, LessonTerms> settings, Fields source) {
+  void checkAttestedShare(int maxPercent, Map<String, TestSettings> settings, Fields source) {
     long totalPoints = 0;
     long attestedPoints = 0;
     List<String> attestedIds = new ArrayList<>();
     for (LessonMethod test : suite.values()) {
-      int points = or(settings.getOrDefault(test.id(), LessonTerms.USUAL).points(), test.points());
+      int points =
+          orDefault(settings.getOrDefault(test.id(), TestSettings.DEFAULT).points(), test.points());
       totalPoints += points;
       if (test.attested() && points > 0) {
         attestedPoints += points;
@@ -123,7 +125,7 @@ final class TestSettingsReader {
       String remedy =
           "make it no more than %d %%, or say \"attested\": {\"share\": %d}"
               .formatted(maxPercent, percentRoundedUp);
-      source.wrong(
+      source.reportError(
           source.has("share") ? "share" : "lessons",
           "%s have %d of %d points, and only the submission's own process can check them; %s"
               .formatted(String.join(", ", attestedIds), attestedPoints, totalPoints, remedy));

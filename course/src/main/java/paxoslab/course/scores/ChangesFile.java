@@ -32,7 +32,7 @@ public final class ChangesFile {
     file = results.root().resolve(ResultFolder.CHANGES);
     table =
         Files.isRegularFile(file)
-            ? RosterTable.readTyped(file, name -> COLUMNS.contains(normalizeColumn(name)))
+            ? RosterTable.readHandEdited(file, name -> COLUMNS.contains(normalizeColumn(name)))
             : new RosterTable(file.toString(), COLUMNS, List.of());
     RosterTable normalized =
         new RosterTable(
@@ -101,13 +101,13 @@ public final class ChangesFile {
             table.header().stream().map(column -> cell(row, normalizeColumn(column))));
       }
     }
-    WholeFile.writeSafely(file, text.toString().getBytes(StandardCharsets.UTF_8));
+    WholeFile.writeDurably(file, text.toString().getBytes(StandardCharsets.UTF_8));
   }
 
   private static String cell(PointChange.Row row, String column) {
     return switch (column) {
       case "student" -> row.student();
-      case "points" -> row.change().signed().replace('\u2212', '-');
+      case "points" -> row.change().signedPoints().replace('\u2212', '-');
       case "reason" -> row.change().reason();
       case "by" -> row.change().by();
       default -> "";

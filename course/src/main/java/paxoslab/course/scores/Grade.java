@@ -25,28 +25,28 @@ import paxoslab.trace.Sentence;
  *
  * @param due the student's due date, or null
  * @param daysLate the days late, rounded up
- * @param inTime the points after the late penalty, with at most two decimals
+ * @param pointsAfterPenalty the points after the late penalty, with at most two decimals
  * @param changes the staff's manual point changes
- * @param unreadDates the unreadable cells or fields that could change the score
+ * @param unreadableDates the unreadable cells or fields that could change the score
  */
 public record Grade(
     GradeResult result,
     Student student,
     @Nullable Instant due,
     int daysLate,
-    BigDecimal inTime,
+    BigDecimal pointsAfterPenalty,
     List<PointChange> changes,
-    List<String> unreadDates) {
+    List<String> unreadableDates) {
   public static Grade of(
       GradeResult result, Student student, CourseRubric rubric, List<PointChange> changes) {
-    Instant due = student.dueOr(rubric.due());
+    Instant due = student.effectiveDue(rubric.due());
     LatePolicy late = rubric.late();
     int days = late.daysLate(student.submitted(), due);
     List<String> unread = unreadDates(student, late, due, days);
-    if (!student.dateNotes().unreadDue().isEmpty()) {
+    if (!student.dateNotes().unreadableDue().isEmpty()) {
       days = 0;
     }
-    BigDecimal score = late.remains(result.earned(), days, late.freeDaysOf(student));
+    BigDecimal score = late.pointsAfterPenalty(result.earned(), days, late.freeDaysOf(student));
     return new Grade(result, student, due, days, score, changes, unread);
   }
 
@@ -54,29 +54,29 @@ public record Grade(
   private static List<String> unreadDates(
       Student student, LatePolicy late, @Nullable Instant due, int days) {
     DateNotes notes = student.dateNotes();
-    boolean hasTime = student.submitted() != null || !notes.unreadTime().isEmpty();
-    boolean mayCost = late.costs() || (due != null && !late.unclear().isEmpty());
+    boolean hasTime = student.submitted() != null || !notes.unreadableTime().isEmpty();
+    boolean mayCost = late.hasPenalty() || (due != null && !late.ambiguities().isEmpty());
     boolean mayBeLate =
         days > 0
-            || (due == null ? !late.unclear().isEmpty() : !notes.unreadTime().isEmpty())
-            || (!notes.unreadDue().isEmpty() && !notes.isExtension());
+            || (due == null ? !late.ambiguities().isEmpty() : !notes.unreadableTime().isEmpty())
+            || (!notes.unreadableDue().isEmpty() && !notes.isExtension());
     return hasTime && mayCost && mayBeLate
-        ? Stream.concat(notes.unread().stream(), late.unclear().stream()).toList()
+        ? Stream.concat(notes.unreadableCells().stream(), late.ambiguities().stream()).toList()
         : List.of();
   }
 
   /** The grade from only the parts that a reader may see. */
-  public Grade only(Predicate<PartResult> isShown, CourseRubric rubric) {
-    return of(result.only(isShown), student, rubric, changes);
+  public Grade restrictedTo(Predicate<PartResult> isShown, CourseRubric rubric) {
+    return of(result.restrictedTo(isShown), student, rubric, changes);
   }
 
   public Grade withStudent(Student other) {
-    return new Grade(result, other, due, daysLate, inTime, changes, unreadDates);
+    return new Grade(result, other, due, daysLate, pointsAfterPenalty, changes, unreadableDates);
   }
 
   public Grade withoutLateDays() {
     return new Grade(
-        result, student, due, 0, BigDecimal.valueOf(result.earned()), changes, unreadDates);
+        result, student, due, 0, BigDecimal.valueOf(result.earned()), changes, unreadableDates);
   }
 
   /** One grade per submission, with the names of a group's members joined. */
@@ -91,7 +91,8 @@ public record Grade(
     Grade first = grades.get(0);
     String names =
         grades.stream().map(grade -> grade.student().name()).collect(Collectors.joining(" and "));
-    return first.withStudent(first.student.as(first.student.submission(), names));
+    return first.withStudent(
+        first.student.withSubmissionAndName(first.student.submission(), names));
   }
 
   public String name() {
@@ -102,13 +103,13 @@ public record Grade(
   public BigDecimal score() {
     return changes.stream()
         .map(PointChange::points)
-        .reduce(inTime, BigDecimal::add)
+        .reduce(pointsAfterPenalty, BigDecimal::add)
         .max(BigDecimal.ZERO)
         .stripTrailingZeros();
   }
 
-  public boolean reduced() {
-    return inTime.compareTo(BigDecimal.valueOf(result.earned())) != 0;
+  public boolean hasLatePenalty() {
+    return pointsAfterPenalty.compareTo(BigDecimal.valueOf(result.earned())) != 0;
   }
 
   /**
@@ -116,7 +117,7 @@ public record Grade(
    * student or correct a date. A gradebook should never get points that may be wrong.
    */
   public boolean isFinal() {
-    return student.doubt().isEmpty() && unreadDates.isEmpty() && isDecided();
+    return student.doubt().isEmpty() && unreadableDates.isEmpty() && isDecided();
   }
 
   /** False if the result needs a review. A manual point change counts as that review. */
@@ -128,7 +129,7 @@ public record Grade(
     return score().toPlainString();
   }
 
-  public int passed() {
+  public int partsPassed() {
     return (int) result.parts().stream().filter(PartResult::passed).count();
   }
 
@@ -174,19 +175,19 @@ public record Grade(
 
   /** The comment without "needs a look", for a list whose heading already says so. */
   public String remark() {
-    String reason = result.reasonInShort();
-    String lateness = daysLate == 0 ? "" : "; " + ScoredBug.counted(daysLate, "day") + " late";
+    String reason = result.shortReason();
+    String lateness = daysLate == 0 ? "" : "; " + ScoredBug.formatCount(daysLate, "day") + " late";
     String suffix =
-        (unreadDates.isEmpty() ? lateness : "; open until the staff have checked its dates")
+        (unreadableDates.isEmpty() ? lateness : "; open until the staff have checked its dates")
             + changes.stream()
-                .map(change -> "; " + change.signed() + " by the staff")
+                .map(change -> "; " + change.signedPoints() + " by the staff")
                 .collect(Collectors.joining());
     return switch (result.status()) {
       case NEEDS_A_LOOK -> reason + suffix;
       case REFUSED -> "could not be used: " + reason + suffix;
       case CRASHED -> "the grading failed; ask the staff" + suffix;
       case OUT_OF_TIME -> "ran out of time: " + reason + suffix;
-      case GRADED -> Sentence.of(result.headline()).words() + suffix;
+      case GRADED -> Sentence.of(result.headline()).text() + suffix;
     };
   }
 }

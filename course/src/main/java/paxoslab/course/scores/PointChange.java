@@ -27,13 +27,13 @@ public record PointChange(BigDecimal points, String reason, String by) {
    * Separates a result's name from a number, as in {@code team7~2}. A team has a second result if
    * different versions count for its members.
    */
-  public static final String SPLIT_TEAM = "~";
+  public static final String SPLIT_TEAM_SEPARATOR = "~";
 
   /** A row of {@link ChangesFile}, with its file and line as {@code location}. */
   public record Row(String student, PointChange change, String location) {}
 
   /** The difference with its sign, such as {@code +15} or {@code −2.5}. */
-  public String signed() {
+  public String signedPoints() {
     String plain = points.abs().stripTrailingZeros().toPlainString();
     return (points.signum() < 0 ? "\u2212" : "+") + plain;
   }
@@ -59,8 +59,8 @@ public record PointChange(BigDecimal points, String reason, String by) {
   /** The students that a row refers to: all authors of a submission, or one person. */
   private static List<Student> findStudents(
       String reference, Roster roster, CoursePeople people, String lab, String location) {
-    Set<Integer> team = people.works().by(lab, reference);
-    Set<Integer> namedPeople = people.named(reference);
+    Set<Integer> team = people.submissions().authorPeople(lab, reference);
+    Set<Integer> namedPeople = people.findByNameOrId(reference);
     List<Student> found = bestMatches(reference, roster, team, namedPeople);
     if (found.isEmpty() && people.isMixedUp(lab, reference)) {
       return found;
@@ -79,7 +79,7 @@ public record PointChange(BigDecimal points, String reason, String by) {
     boolean hasNamesakes =
         found.stream().filter(student -> namedPeople.contains(student.person())).count() > 1;
     if (team.isEmpty() && !areAllInDoubt && (!isOneSubmission || hasNamesakes)) {
-      List<String> names = found.stream().map(Student::inFull).toList();
+      List<String> names = found.stream().map(Student::distinguishingName).toList();
       throw new CourseException(
           "%s%s may be %s; write an id or address that is unique"
               .formatted(location, reference, String.join(" or ", names)));
@@ -96,20 +96,21 @@ public record PointChange(BigDecimal points, String reason, String by) {
    */
   private static List<Student> bestMatches(
       String reference, Roster roster, Set<Integer> team, Set<Integer> namedPeople) {
-    String normalized = RosterColumn.plain(reference);
+    String normalized = RosterColumn.normalize(reference);
     Predicate<Student> isInTeam = student -> team.contains(student.person());
     Predicate<Student> hasExactResult =
         student ->
             student.submission().equals(reference)
-                || (student.submission().startsWith(reference + SPLIT_TEAM)
+                || (student.submission().startsWith(reference + SPLIT_TEAM_SEPARATOR)
                     && isInTeam.test(student));
     Predicate<Student> hasSimilarResult =
-        student -> RosterColumn.plain(student.submission()).equals(normalized);
+        student -> RosterColumn.normalize(student.submission()).equals(normalized);
     Predicate<Student> isNamed = student -> namedPeople.contains(student.person());
     // The learning platform adds a number to a group's name.
     Predicate<Student> isInGroup =
         student ->
-            RosterColumn.plain(student.submission().replaceFirst("_\\d+$", "")).equals(normalized);
+            RosterColumn.normalize(student.submission().replaceFirst("_\\d+$", ""))
+                .equals(normalized);
 
     List<Student> graded =
         roster.students().stream().filter(student -> !student.submission().isEmpty()).toList();

@@ -33,33 +33,33 @@ public record ScoreComparison(
    *
    * @param written the scores as last exported; empty if the folder has only results
    */
-  public record Before(List<GradeResult> results, List<WrittenScore> written) {
+  public record Baseline(List<GradeResult> results, List<WrittenScore> written) {
     /**
      * Reads a folder.
      *
      * @throws CourseException if it has no results
      */
-    public static Before in(Path folder) throws IOException {
+    public static Baseline read(Path folder) throws IOException {
       ResultFolder results = new ResultFolder(folder);
-      List<GradeResult> all = results.all();
+      List<GradeResult> all = results.readAll();
       if (all.isEmpty()) {
         throw new CourseException(folder + ": there are no results to compare with");
       }
-      return new Before(all, ScoreHistory.of(results, /* replaced= */ null).last());
+      return new Baseline(all, ScoreHistory.open(results, /* replaced= */ null).previousScores());
     }
 
     private Optional<WrittenScore> scoreFor(Grade grade) {
       List<WrittenScore> scores =
           written.stream().filter(score -> score.submission().equals(grade.name())).toList();
       return scores.stream()
-          .filter(score -> score.isOf(grade.student()))
+          .filter(score -> score.belongsTo(grade.student()))
           .findFirst()
           .or(() -> scores.size() == 1 ? Optional.of(scores.get(0)) : Optional.empty());
     }
   }
 
   /** The scores that differ, by submission. Group members with the same change share one entry. */
-  public static List<ScoreComparison> between(Before before, List<Grade> now) {
+  public static List<ScoreComparison> between(Baseline before, List<Grade> now) {
     Map<String, GradeResult> old =
         before.results.stream()
             .collect(Collectors.toMap(GradeResult::submission, result -> result));
@@ -81,7 +81,7 @@ public record ScoreComparison(
   }
 
   private static Optional<ScoreComparison> compare(
-      @Nullable GradeResult oldResult, Before before, Grade grade) {
+      @Nullable GradeResult oldResult, Baseline before, Grade grade) {
     if (oldResult == null) {
       return Optional.of(new ScoreComparison(grade.name(), null, score(grade), List.of()));
     }
@@ -101,7 +101,7 @@ public record ScoreComparison(
     }
     List<String> why =
         changedParts.isEmpty() && written != null
-            ? List.of(WrittenScore.of(grade).why(written))
+            ? List.of(WrittenScore.of(grade).explainChange(written))
             : changedParts;
     return Optional.of(new ScoreComparison(grade.name(), oldScore, newScore, why));
   }

@@ -40,11 +40,11 @@ import paxoslab.trace.files.WholeFile;
  * the grade is on hold.
  *
  * @param results the folder with the file
- * @param last the previously exported scores
+ * @param previousScores the previously exported scores
  * @param replaced the folder with the results that the current command replaced, or null
  */
 public record ScoreHistory(
-    ResultFolder results, List<WrittenScore> last, @Nullable ResultFolder replaced) {
+    ResultFolder results, List<WrittenScore> previousScores, @Nullable ResultFolder replaced) {
   private static final String HISTORY_FILE = "history.csv";
   private static final String LAST_SCORES_FILE = ".scores.json";
   private static final List<String> COLUMNS =
@@ -55,7 +55,7 @@ public record ScoreHistory(
    * history, or else from {@code grades.csv}. Call it before exporting the grades again, which
    * overwrites that table.
    */
-  public static ScoreHistory of(ResultFolder results, @Nullable ResultFolder replaced)
+  public static ScoreHistory open(ResultFolder results, @Nullable ResultFolder replaced)
       throws IOException {
     Path root = results.root();
     if (Files.isRegularFile(root.resolve(LAST_SCORES_FILE))) {
@@ -124,7 +124,7 @@ public record ScoreHistory(
    *
    * @return the changes to previously exported scores
    */
-  public List<ScoreChange> add(List<Grade> grades, OffsetDateTime now, String user)
+  public List<ScoreChange> append(List<Grade> grades, OffsetDateTime now, String user)
       throws IOException {
     Path file = results.root().resolve(HISTORY_FILE);
     NewRows rows = new NewRows(now, user);
@@ -139,7 +139,7 @@ public record ScoreHistory(
     Set<WrittenScore> matched = new HashSet<>();
     Map<String, List<Grade>> teams = grades.stream().collect(Collectors.groupingBy(Grade::name));
     Map<String, List<WrittenScore>> lastBySubmission =
-        last.stream().collect(Collectors.groupingBy(WrittenScore::submission));
+        previousScores.stream().collect(Collectors.groupingBy(WrittenScore::submission));
     for (Grade grade : grades) {
       WrittenScore current = WrittenScore.of(grade);
       toSave.add(current);
@@ -148,16 +148,16 @@ public record ScoreHistory(
       previous.ifPresent(matched::add);
       logScore(current, previous.orElse(null), rows);
     }
-    for (WrittenScore previous : last) {
+    for (WrittenScore previous : previousScores) {
       if (!matched.contains(previous)) {
         // Remember the score, because the staff may have moved the result out only temporarily.
-        toSave.add(previous.gone());
+        toSave.add(previous.markedGone());
         logRemoval(previous, rows);
       }
     }
-    byte[] bytes = hasHistory ? rows.table.bytes() : rows.table.forExcel();
+    byte[] bytes = hasHistory ? rows.table.bytes() : rows.table.bytesForExcel();
     Files.write(file, bytes, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-    WholeFile.writeSafely(results.root().resolve(LAST_SCORES_FILE), WrittenScore.json(toSave));
+    WholeFile.writeDurably(results.root().resolve(LAST_SCORES_FILE), WrittenScore.toJson(toSave));
     return rows.changes;
   }
 
@@ -220,7 +220,7 @@ public record ScoreHistory(
       return;
     }
     String why =
-        Files.exists(results.file(previous.submission()))
+        Files.exists(results.resultFile(previous.submission()))
             ? "the result is no longer this student's"
             : "the result is missing";
     rows.addChange(
@@ -235,13 +235,13 @@ public record ScoreHistory(
 
   private String explainChange(WrittenScore current, WrittenScore previous) throws IOException {
     // A score from a table lacks its grading's inputs, but the replaced result has them.
-    if (previous.basis() == null && replaced != null) {
+    if (previous.inputs() == null && replaced != null) {
       Optional<GradeResult> oldResult = replaced.read(current.submission());
       if (oldResult.isPresent() && oldResult.get().earned() != current.earned()) {
-        return current.whyAgain(oldResult.get().basis());
+        return current.explainRegrade(oldResult.get().inputs());
       }
     }
-    return current.why(previous);
+    return current.explainChange(previous);
   }
 
   /**
@@ -254,17 +254,17 @@ public record ScoreHistory(
       Grade grade, List<WrittenScore> scores, Map<String, List<Grade>> teams) {
     Student student = grade.student();
     Comparator<WrittenScore> likelihood =
-        Comparator.comparing((WrittenScore score) -> !score.isOfAnother(student))
+        Comparator.comparing((WrittenScore score) -> !score.belongsToSomeoneOtherThan(student))
             .thenComparing(score -> !score.isGone());
     Optional<WrittenScore> inSameSubmission =
-        scores.stream().filter(score -> score.isOf(student)).max(likelihood);
+        scores.stream().filter(score -> score.belongsTo(student)).max(likelihood);
     if (inSameSubmission.isPresent() && !inSameSubmission.get().isGone()) {
       return inSameSubmission;
     }
     // The student may have joined or left a group, or a differently named submission may count now.
-    for (WrittenScore score : last) {
+    for (WrittenScore score : previousScores) {
       if (!score.isGone()
-          && Objects.equals(score.who(), student.person())
+          && Objects.equals(score.personNumber(), student.person())
           && isUnclaimed(score, teams)) {
         return Optional.of(score);
       }
@@ -277,7 +277,8 @@ public record ScoreHistory(
     List<WrittenScore> unclaimed =
         scores.stream().filter(score -> isUnclaimed(score, teams)).toList();
     boolean isOnlyCandidate =
-        unclaimed.size() == 1 && (scores.size() == 1 || !unclaimed.get(0).isOfAnother(student));
+        unclaimed.size() == 1
+            && (scores.size() == 1 || !unclaimed.get(0).belongsToSomeoneOtherThan(student));
     return isOnlyCandidate ? Optional.of(unclaimed.get(0)) : Optional.empty();
   }
 
@@ -285,7 +286,7 @@ public record ScoreHistory(
   private static boolean isUnclaimed(WrittenScore score, Map<String, List<Grade>> teams) {
     return teams.getOrDefault(score.submission(), List.of()).stream()
         .map(Grade::student)
-        .noneMatch(score::isOf);
+        .noneMatch(score::belongsTo);
   }
 
   /** Combines the histories of the merged folders, unless the target already has one. */
@@ -302,17 +303,19 @@ public record ScoreHistory(
         RosterTable.read(sourceHistory, COLUMNS::contains)
             .rows()
             .forEach(row -> rows.add(row.cells()));
-        last.addAll(of(source, /* replaced= */ null).last);
+        last.addAll(open(source, /* replaced= */ null).previousScores);
       }
     }
     if (!rows.isEmpty()) {
       rows.sort(
           Comparator.comparing(
-              row -> DateColumn.in(row.get(0), CourseZone.HERE).orElse(Instant.MIN)));
+              row ->
+                  DateColumn.parseTime(row.get(0), CourseZone.MACHINE_DEFAULT)
+                      .orElse(Instant.MIN)));
       CsvTable table = new CsvTable().row(COLUMNS);
       rows.forEach(table::row);
-      WholeFile.writeSafely(file, table.forExcel());
-      WholeFile.writeSafely(results.root().resolve(LAST_SCORES_FILE), WrittenScore.json(last));
+      WholeFile.writeDurably(file, table.bytesForExcel());
+      WholeFile.writeDurably(results.root().resolve(LAST_SCORES_FILE), WrittenScore.toJson(last));
     }
   }
 }

@@ -23,9 +23,9 @@ import paxoslab.report.ScoredBug;
  * @param score empty while the grade is on hold
  * @param earned the points before late penalties and manual changes
  * @param byHand the manual changes, each as its points, a space and the reason
- * @param who the person's number in {@link paxoslab.course.people.CoursePeople}; null in a file
- *     from an earlier version
- * @param basis the inputs of its grading; null if the score was read from a table, which has no
+ * @param personNumber the person's number in {@link paxoslab.course.people.CoursePeople}; null in a
+ *     file from an earlier version
+ * @param inputs the inputs of its grading; null if the score was read from a table, which has no
  *     details
  * @param isGone true once a command has reported that the result is missing
  */
@@ -36,8 +36,8 @@ record WrittenScore(
     int earned,
     int daysLate,
     List<String> byHand,
-    @SerializedName("who") @Nullable Integer who,
-    @SerializedName("basis") @Nullable ResultInputs basis,
+    @SerializedName("who") @Nullable Integer personNumber,
+    @SerializedName("basis") @Nullable ResultInputs inputs,
     boolean isGone) {
   static WrittenScore of(Grade grade) {
     Student student = grade.student();
@@ -47,9 +47,11 @@ record WrittenScore(
         grade.isFinal() ? grade.scoreText() : "",
         grade.result().earned(),
         grade.daysLate(),
-        grade.changes().stream().map(change -> change.signed() + " " + change.reason()).toList(),
+        grade.changes().stream()
+            .map(change -> change.signedPoints() + " " + change.reason())
+            .toList(),
         student.person(),
-        grade.result().basis(),
+        grade.result().inputs(),
         false);
   }
 
@@ -67,26 +69,27 @@ record WrittenScore(
     return score.isEmpty();
   }
 
-  WrittenScore gone() {
-    return new WrittenScore(submission, person, score, earned, daysLate, byHand, who, basis, true);
+  WrittenScore markedGone() {
+    return new WrittenScore(
+        submission, person, score, earned, daysLate, byHand, personNumber, inputs, true);
   }
 
   /** The main reason why this score differs from the previous one. */
   Cause cause(WrittenScore before) {
-    ResultInputs oldInputs = before.basis;
+    ResultInputs oldInputs = before.inputs;
     if (isOnHold()) {
       return Cause.OPEN;
-    } else if (basis == null || oldInputs == null) {
+    } else if (inputs == null || oldInputs == null) {
       return Cause.REGRADED;
     } else if (earned == before.earned && daysLate == before.daysLate) {
       return byHand.equals(before.byHand) ? Cause.DATES : Cause.BY_HAND;
-    } else if (!basis.submission().equals(oldInputs.submission())) {
+    } else if (!inputs.submission().equals(oldInputs.submission())) {
       return Cause.VERSION;
     }
     return earned == before.earned ? Cause.DATES : Cause.REGRADED;
   }
 
-  /** The scores in a file that {@link #json} wrote. */
+  /** The scores in a file that {@link #toJson} wrote. */
   static List<WrittenScore> read(String json) {
     WrittenScore[] scores = ResultsFile.GSON.fromJson(json, WrittenScore[].class);
     if (scores == null
@@ -97,34 +100,35 @@ record WrittenScore(
     return List.of(scores);
   }
 
-  static byte[] json(List<WrittenScore> scores) {
+  static byte[] toJson(List<WrittenScore> scores) {
     return (ResultsFile.GSON.toJson(scores) + "\n").getBytes(StandardCharsets.UTF_8);
   }
 
   /** True if the score has this student's person number or name. */
-  boolean isOf(Student student) {
-    return Objects.equals(who, student.person()) || PersonName.alike(studentName(), student.name());
+  boolean belongsTo(Student student) {
+    return Objects.equals(personNumber, student.person())
+        || PersonName.areAlike(studentName(), student.name());
   }
 
   /** True if the score is known to belong to someone else. */
-  boolean isOfAnother(Student student) {
-    return who != null && who != student.person();
+  boolean belongsToSomeoneOtherThan(Student student) {
+    return personNumber != null && personNumber != student.person();
   }
 
   /** Explains why the submission was regraded, given the previous result's inputs. */
-  String whyAgain(ResultInputs before) {
-    if (basis == null || !basis.submission().equals(before.submission())) {
+  String explainRegrade(ResultInputs before) {
+    if (inputs == null || !inputs.submission().equals(before.submission())) {
       return "another version counts";
     }
-    List<String> differences = basis.differencesTo(before);
+    List<String> differences = inputs.differencesTo(before);
     return "graded again"
         + (differences.isEmpty() ? "" : "; before: " + String.join(", ", differences));
   }
 
   /** Lists the reasons why this score differs from the previous one. */
-  String why(WrittenScore before) {
-    ResultInputs oldInputs = before.basis;
-    if (basis == null || oldInputs == null) {
+  String explainChange(WrittenScore before) {
+    ResultInputs oldInputs = before.inputs;
+    if (inputs == null || oldInputs == null) {
       return "dates, roster or changes by hand";
     }
     List<String> reasons = new ArrayList<>();
@@ -133,10 +137,10 @@ record WrittenScore(
     }
     // Don't mention a new result that has the same points and the same days late.
     if (earned != before.earned || cause(before) == Cause.VERSION) {
-      reasons.add(whyAgain(oldInputs));
+      reasons.add(explainRegrade(oldInputs));
     }
     if (daysLate != before.daysLate) {
-      reasons.add(ScoredBug.counted(daysLate, "day") + " late, before: " + before.daysLate);
+      reasons.add(ScoredBug.formatCount(daysLate, "day") + " late, before: " + before.daysLate);
     }
     List<String> added = new ArrayList<>(byHand);
     before.byHand.forEach(added::remove);

@@ -25,7 +25,7 @@ import paxoslab.solution.SolutionException;
  */
 public record AttemptDetector(String name, @Nullable InstalledLab lab) {
   /** The files of part B. */
-  public static final List<String> STORE = List.of("KvServer.java", "KvStoreClient.java");
+  public static final List<String> STORE_FILES = List.of("KvServer.java", "KvStoreClient.java");
 
   /**
    * Matches {@code disk()} or {@code ::disk} in tokenized source, which shows that part D (crash
@@ -56,8 +56,8 @@ public record AttemptDetector(String name, @Nullable InstalledLab lab) {
 
   Intake intake(Submission submission) {
     return lab == null
-        ? Intake.of(submission.path(), SolutionCompiler.STUDENT_PACKAGE)
-        : Intake.of(
+        ? Intake.read(submission.path(), SolutionCompiler.STUDENT_PACKAGE)
+        : Intake.read(
             submission.path(),
             new SourceSpec(lab.studentPackage(), lab.kit().files(), lab.kit().apiPackage()));
   }
@@ -78,10 +78,10 @@ public record AttemptDetector(String name, @Nullable InstalledLab lab) {
 
   /** True for a directory or archive with more than the lab's stubs. */
   public boolean isBegunIn(Path sources) {
-    return in(new Submission("", sources)) == Content.SOLUTION;
+    return detect(new Submission("", sources)) == Content.SOLUTION;
   }
 
-  public Content in(Submission submission) {
+  public Content detect(Submission submission) {
     return content(intake(submission));
   }
 
@@ -96,7 +96,7 @@ public record AttemptDetector(String name, @Nullable InstalledLab lab) {
 
   private boolean isPartBegun(Map<String, String> sources) {
     return switch (name) {
-      case "B" -> STORE.stream().anyMatch(file -> isMoreThanStub(file, sources));
+      case "B" -> STORE_FILES.stream().anyMatch(file -> isMoreThanStub(file, sources));
       case "D" ->
           sources.values().stream().anyMatch(text -> DISK_CALL.matcher(Intake.tokens(text)).find());
       default -> isMoreThanStub("PaxosPeer.java", sources);
@@ -105,7 +105,7 @@ public record AttemptDetector(String name, @Nullable InstalledLab lab) {
 
   private static boolean isBegun(InstalledLab lab, Map<String, String> sources) {
     return lab.kit().files().stream().anyMatch(file -> isMoreThanStub(file, sources))
-        && Continuation.of(lab.folder())
+        && Continuation.read(lab.folder())
             .map(continuation -> sources.values().stream().anyMatch(continuation::isBegunIn))
             .orElse(true);
   }

@@ -90,7 +90,7 @@ public final class CourseFacts {
    * sure to count, so its result can go straight into the folder {@code submissions}.
    */
   public void reserveResultNames(String lab, Collection<String> existingNames) {
-    Set<String> taken = new TreeSet<>(Comparator.comparing(Intake::folded));
+    Set<String> taken = new TreeSet<>(Comparator.comparing(Intake::foldCase));
     taken.addAll(existingNames);
     submissions(lab).values().forEach(taken::addAll);
     for (List<SubmittedVersion> versions : lab(lab).versionsByPerson(people).values()) {
@@ -111,15 +111,15 @@ public final class CourseFacts {
   public void recordResultNames(String lab, LabOutcome outcome) {
     outcome
         .decisions()
-        .forEach(decision -> people.works().clearResult(lab, decision.files().name()));
+        .forEach(decision -> people.submissions().clearResult(lab, decision.files().name()));
     for (VersionDecision decision : outcome.decisions()) {
       String name = decision.files().name();
       if (decision.verdict == VersionVerdict.COUNTS) {
         decision.version.resultName = decision.resultName;
       }
       if (decision.resultName != null
-          && people.works().by(lab, name).contains(decision.student.person())) {
-        people.works().place(lab, name, decision.resultName);
+          && people.submissions().authorPeople(lab, name).contains(decision.student.person())) {
+        people.submissions().setResultName(lab, name, decision.resultName);
       }
     }
   }
@@ -144,12 +144,12 @@ public final class CourseFacts {
 
   /** Adds another folder's facts to a folder without results. The results keep their names. */
   public void addToNewFolder(CourseFacts other) {
-    addMissingFacts(other, people.add(other.people, MergeMode.WITH_RESULTS));
+    addMissingFacts(other, people.merge(other.people, MergeMode.WITH_RESULTS));
   }
 
   /** Adds another folder's facts. This folder's teams and names for results stay. */
   public void addToUsedFolder(CourseFacts other) {
-    addMissingFacts(other, people.add(other.people, MergeMode.AUTHORS_ONLY))
+    addMissingFacts(other, people.merge(other.people, MergeMode.AUTHORS_ONLY))
         .forEach(this::adoptVersions);
   }
 
@@ -161,7 +161,7 @@ public final class CourseFacts {
     Map<SubmissionId, List<SubmittedVersion>> byFiles = added.versionsBy(version -> version.files);
     byFiles.forEach(
         (files, versions) -> {
-          List<Integer> authors = people.works().authors(lab, files.name());
+          List<Integer> authors = people.submissions().authorMentions(lab, files.name());
           if (!authors.isEmpty()) {
             lab(lab).replaceAuthors(versions, authors, people);
           }
@@ -184,7 +184,7 @@ public final class CourseFacts {
         if (!knownFiles.contains(version.files)) {
           SubmittedVersion copy = version.copyFor(newIndexes.get(version.author));
           // An imported version is presumed to count, but it was never compared with those here.
-          copy.isImported &= !knownPeople.contains(people.personAt(copy.author));
+          copy.isImported &= !knownPeople.contains(people.personOf(copy.author));
           copy.lastVerdict = null;
           added.versions().add(copy);
         }

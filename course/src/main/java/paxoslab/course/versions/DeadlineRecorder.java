@@ -73,10 +73,10 @@ final class DeadlineRecorder {
   private void replace(@Nullable PersonalDeadline stated, Predicate<PersonalDeadline> isAffected) {
     CoursePeople people = context.facts.people;
     List<PersonalDeadline> deadlines = context.facts.lab(lab).deadlines();
-    int person = people.personAt(mention);
+    int person = people.personOf(mention);
     deadlines.removeIf(
         earlier ->
-            people.personAt(earlier.student()) == person
+            people.personOf(earlier.student()) == person
                 && isAffected.test(earlier)
                 && isWithdrawn(earlier, stated));
     if (stated != null) {
@@ -88,7 +88,7 @@ final class DeadlineRecorder {
     if (earlier.due() == null) {
       // Any new date replaces an unreadable one. Moodle's worksheet has all of a student's dates,
       // so a row without a date there does too.
-      return stated != null || (roster != null && roster.isMoodles());
+      return stated != null || (roster != null && roster.isFromMoodle());
     }
     boolean isSameTable = table != null && table.equals(earlier.table());
     if (stated == null) {

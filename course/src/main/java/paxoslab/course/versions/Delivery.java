@@ -26,7 +26,7 @@ public record Delivery(
   }
 
   /** Some of these submissions, with another roster. */
-  public Delivery part(Predicate<InspectedSubmission> isIncluded, @Nullable Path otherRoster) {
+  public Delivery subset(Predicate<InspectedSubmission> isIncluded, @Nullable Path otherRoster) {
     return new Delivery(
         submissions.stream().filter(isIncluded).toList(),
         students,

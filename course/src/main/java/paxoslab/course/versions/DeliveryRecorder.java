@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.course.Student;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.RosterFile;
-import paxoslab.course.people.SubmissionIndex.Work;
+import paxoslab.course.people.SubmissionIndex.LabSubmission;
 
 /**
  * Adds a {@link Delivery}, the submissions and roster that one grading command brings, to the saved
@@ -70,16 +70,17 @@ public final class DeliveryRecorder {
   public void record() {
     List<String> labs = namedLab == null ? facts.schedule.labs() : List.of(namedLab);
     if (roster != null) {
-      people.list(roster);
+      people.updateClassList(roster);
     }
     for (String lab : labs) {
-      people.hold(lab, submissions(lab).stream().map(InspectedSubmission::name).toList());
+      people.recordContainedLab(
+          lab, submissions(lab).stream().map(InspectedSubmission::name).toList());
     }
     // New mentions can renumber the people, so find all authors before looking up any rows.
     labs.forEach(this::recordAuthors);
     List<String> rosterLabs = labs.stream().filter(this::isRosterFor).toList();
     if (roster != null && !rosterLabs.isEmpty()) {
-      people.pending.add(roster);
+      people.pendingDates.add(roster);
     }
     for (String lab : labs) {
       recordStudents(
@@ -118,9 +119,11 @@ public final class DeliveryRecorder {
     }
     if (isCorrection()) {
       return !facts.schedule.isSingleLab()
-          || people.works().isOf(lab, people.works().entries(lab), roster);
+          || people
+              .submissions()
+              .rosterAppliesTo(lab, people.submissions().countingEntries(lab), roster);
     }
-    return people.works().isOf(lab, entries(lab), roster);
+    return people.submissions().rosterAppliesTo(lab, entries(lab), roster);
   }
 
   /**
@@ -128,23 +131,26 @@ public final class DeliveryRecorder {
    */
   private void recordAuthors(String lab) {
     Map<String, List<Integer>> authorsBefore = new HashMap<>();
-    people.works().works(lab).forEach(indexed -> authorsBefore.put(indexed.folder(), indexed.by()));
+    people
+        .submissions()
+        .inLab(lab)
+        .forEach(indexed -> authorsBefore.put(indexed.name(), indexed.authors()));
     if (roster != null && isCorrection()) {
-      people.works().correctAuthors(lab, roster);
+      people.submissions().correctAuthors(lab, roster);
     } else {
-      people.handedIn(lab, entries(lab), roster, delivery.regraded());
+      people.recordDownload(lab, entries(lab), roster, delivery.regraded());
     }
-    Set<Integer> rosterMentions = roster == null ? Set.of() : Set.copyOf(people.lines(roster));
+    Set<Integer> rosterMentions = roster == null ? Set.of() : Set.copyOf(people.addTable(roster));
     Map<String, SubmissionId> delivered = new HashMap<>();
     submissions(lab).forEach(submission -> delivered.put(submission.name(), submission.id()));
     Map<String, List<SubmittedVersion>> versionsByName =
         facts.lab(lab).versionsBy(version -> version.files.name());
-    for (Work indexed : people.works().works(lab)) {
-      String name = indexed.folder();
+    for (LabSubmission indexed : people.submissions().inLab(lab)) {
+      String name = indexed.name();
       List<SubmittedVersion> versions = versionsByName.get(name);
-      boolean authorsChanged = !indexed.by().equals(authorsBefore.get(name));
+      boolean authorsChanged = !indexed.authors().equals(authorsBefore.get(name));
       boolean rosterStatesAuthors =
-          delivered.containsKey(name) && rosterMentions.containsAll(indexed.by());
+          delivered.containsKey(name) && rosterMentions.containsAll(indexed.authors());
       if (versions != null && (authorsChanged || rosterStatesAuthors)) {
         SubmissionId lastFiles = versions.get(versions.size() - 1).files;
         correctTeam(indexed, versions, delivered.getOrDefault(name, lastFiles));
@@ -162,21 +168,21 @@ public final class DeliveryRecorder {
    * @param describedFiles the files to which the current authors refer
    */
   private void correctTeam(
-      Work indexed, List<SubmittedVersion> versions, SubmissionId describedFiles) {
+      LabSubmission indexed, List<SubmittedVersion> versions, SubmissionId describedFiles) {
     Map<SubmissionId, List<SubmittedVersion>> byFiles =
         versions.stream().collect(Collectors.groupingBy(version -> version.files));
     Set<Integer> teamToReplace = team(byFiles.getOrDefault(describedFiles, List.of()));
     for (List<SubmittedVersion> sameFiles : byFiles.values()) {
       if (team(sameFiles).equals(teamToReplace)
           || sameFiles.stream().noneMatch(version -> people.isNamedInRoster(version.author))) {
-        facts.lab(indexed.lab()).replaceAuthors(sameFiles, indexed.by(), people);
+        facts.lab(indexed.lab()).replaceAuthors(sameFiles, indexed.authors(), people);
       }
     }
   }
 
   private Set<Integer> team(List<SubmittedVersion> versions) {
     return versions.stream()
-        .map(version -> people.personAt(version.author))
+        .map(version -> people.personOf(version.author))
         .collect(Collectors.toSet());
   }
 
@@ -187,7 +193,7 @@ public final class DeliveryRecorder {
         facts.lab(lab).versionsBy(version -> version.files);
     Function<Integer, StudentRecorder> recorderOf =
         mention -> {
-          int person = people.personAt(mention);
+          int person = people.personOf(mention);
           return new StudentRecorder(
               this,
               lab,
@@ -200,11 +206,11 @@ public final class DeliveryRecorder {
       List<SubmittedVersion> knownVersions = byFiles.getOrDefault(submission.id(), List.of());
       List<Integer> authors =
           knownVersions.isEmpty()
-              ? people.works().authors(lab, submission.name())
+              ? people.submissions().authorMentions(lab, submission.name())
               : knownVersions.stream().map(version -> version.author).distinct().toList();
       List<SubmittedVersion> teamVersions = new ArrayList<>();
       for (int author : authors) {
-        int person = people.personAt(author);
+        int person = people.personOf(author);
         teamVersions.add(
             recorderOf.apply(author).recordSubmission(submission, entries(submission)));
         withoutFiles.remove(person);
@@ -219,7 +225,7 @@ public final class DeliveryRecorder {
     if (namedLab != null) {
       // A person's number is also the index of their first mention.
       withoutFiles.forEach(person -> recorderOf.apply(person).recordDatesWithoutFiles());
-      people.pending.forgetDeadlines(rows.keySet());
+      people.pendingDates.forgetDeadlines(rows.keySet());
     }
   }
 
@@ -239,10 +245,10 @@ public final class DeliveryRecorder {
    * version.
    */
   private void forgetUsedDates() {
-    arrivedEntries.forEach(people.pending::arrived);
+    arrivedEntries.forEach(people.pendingDates::forgetArrived);
     for (String lab : facts.schedule.labs()) {
       Map<Integer, List<SubmittedVersion>> byPerson = facts.lab(lab).versionsByPerson(people);
-      people.pending.forgetTimes(
+      people.pendingDates.forgetTimes(
           (person, time) ->
               byPerson.getOrDefault(person, List.of()).stream()
                   .anyMatch(

@@ -91,12 +91,12 @@ public final class GradeCalculator {
     Map<Integer, List<SubmittedVersion>> versionsByPerson = facts.lab(lab).versionsByPerson(people);
     Map<Integer, List<PersonalDeadline>> deadlines =
         facts.lab(lab).deadlines().stream()
-            .collect(Collectors.groupingBy(deadline -> people.personAt(deadline.student())));
+            .collect(Collectors.groupingBy(deadline -> people.personOf(deadline.student())));
     Map<Integer, String> doubts = people.doubts();
-    Set<Integer> everybody = new LinkedHashSet<>(people.listed());
+    Set<Integer> everybody = new LinkedHashSet<>(people.peopleOnClassList());
     everybody.addAll(versionsByPerson.keySet());
     for (int person : everybody) {
-      Student student = people.student(person).in(person, doubts.getOrDefault(person, ""));
+      Student student = people.student(person).withPerson(person, doubts.getOrDefault(person, ""));
       Map<String, VersionChoice> byLab =
           choicesByPerson.computeIfAbsent(person, key -> new HashMap<>());
       VersionChoice choice =
@@ -121,17 +121,17 @@ public final class GradeCalculator {
   }
 
   private boolean areRivals(SubmittedVersion version, SubmittedVersion other) {
-    return people.works().areInOneDownload(lab, version.files.name(), other.files.name());
+    return people.submissions().areInOneDownload(lab, version.files.name(), other.files.name());
   }
 
   private boolean hasPreferredRival(SubmittedVersion version, List<SubmittedVersion> versions) {
-    return !people.works().isChosen(lab, version.files.name())
+    return !people.submissions().isChosen(lab, version.files.name())
         && versions.stream()
             .anyMatch(
                 other ->
                     other.isActive()
                         && areRivals(version, other)
-                        && people.works().isChosen(lab, other.files.name()));
+                        && people.submissions().isChosen(lab, other.files.name()));
   }
 
   /**
@@ -170,7 +170,7 @@ public final class GradeCalculator {
       }
     }
     // Some file systems ignore letter case.
-    Set<String> taken = new TreeSet<>(Comparator.comparing(Intake::folded));
+    Set<String> taken = new TreeSet<>(Comparator.comparing(Intake::foldCase));
     taken.addAll(resultNames.values());
     choices.forEach(
         (person, choice) -> {
@@ -194,7 +194,7 @@ public final class GradeCalculator {
     }
     String name = files.name();
     for (int number = 2; taken.contains(name); number++) {
-      name = files.name() + PointChange.SPLIT_TEAM + number;
+      name = files.name() + PointChange.SPLIT_TEAM_SEPARATOR + number;
     }
     return name;
   }
@@ -207,13 +207,14 @@ public final class GradeCalculator {
     Roster roster = roster();
     List<VersionDecision> decisions = decisions();
     Map<Student, List<PointChange>> changes =
-        PointChange.byStudent(changeRows, roster.and(awaitingFirstResult(decisions)), people, lab);
+        PointChange.byStudent(
+            changeRows, roster.concat(awaitingFirstResult(decisions)), people, lab);
     Map<String, SubmissionId> filesByResultName = new TreeMap<>();
     resultNames.forEach((files, name) -> filesByResultName.put(name, files));
     List<Grade> grades = new ArrayList<>();
     filesByResultName.forEach(
         (name, files) -> {
-          GradeResult result = Objects.requireNonNull(results.results().get(files)).named(name);
+          GradeResult result = Objects.requireNonNull(results.results().get(files)).withName(name);
           for (Student student : roster.students(name)) {
             grades.add(
                 Grade.of(
@@ -231,8 +232,8 @@ public final class GradeCalculator {
    * its result, or empty if there is none.
    */
   private Roster roster() {
-    Set<Integer> classList = people.listed();
-    Map<Integer, Integer> pendingFreeDays = people.pending.freeDays();
+    Set<Integer> classList = people.peopleOnClassList();
+    Map<Integer, Integer> pendingFreeDays = people.pendingDates.freeDays();
     List<Student> listed = new ArrayList<>();
     List<Student> unlisted = new ArrayList<>();
     choices.forEach(
@@ -243,7 +244,7 @@ public final class GradeCalculator {
           } else if (rows.isEmpty()) {
             Student student =
                 choice.withoutVersion().withSubmissionDetails(pendingFreeDays.get(person), "");
-            listed.add(student.as("", student.name()));
+            listed.add(student.withSubmissionAndName("", student.name()));
           } else {
             listed.addAll(rows);
           }
@@ -264,7 +265,10 @@ public final class GradeCalculator {
               byResultName.size() > 1
                   ? "handed in several times: " + String.join(" and ", byResultName.keySet())
                   : student.doubt();
-          rows.add(student.as(name, student.name()).in(student.person(), doubt));
+          rows.add(
+              student
+                  .withSubmissionAndName(name, student.name())
+                  .withPerson(student.person(), doubt));
         });
     return rows;
   }
@@ -304,7 +308,7 @@ public final class GradeCalculator {
       if (decision.verdict == VersionVerdict.UNGRADED && !counting.containsKey(student.person())) {
         waiting.putIfAbsent(
             student.person(),
-            student.as(
+            student.withSubmissionAndName(
                 Objects.requireNonNullElse(decision.version.resultName, decision.files().name()),
                 student.name()));
       }

@@ -55,7 +55,7 @@ public record InspectedSubmission(
    * Finds the labs that each submission contains. An unreadable one is assigned to every lab that
    * the others contain, because it could be meant for any of them.
    */
-  public static List<InspectedSubmission> all(
+  public static List<InspectedSubmission> inspectAll(
       List<AttemptDetector> labs, List<Submission> submissions) {
     List<InspectedSubmission> inspected = new ArrayList<>();
     Set<String> labsWithSolutions = new HashSet<>();

@@ -15,7 +15,7 @@ record LabFacts(List<SubmittedVersion> versions, List<PersonalDeadline> deadline
   }
 
   Map<Integer, List<SubmittedVersion>> versionsByPerson(CoursePeople people) {
-    return versionsBy(version -> people.personAt(version.author));
+    return versionsBy(version -> people.personOf(version.author));
   }
 
   <K> Map<K, List<SubmittedVersion>> versionsBy(Function<SubmittedVersion, K> key) {
@@ -33,7 +33,7 @@ record LabFacts(List<SubmittedVersion> versions, List<PersonalDeadline> deadline
     for (int author : authors) {
       List<SubmittedVersion> ofAuthor =
           ofSubmission.stream()
-              .filter(version -> people.personAt(version.author) == people.personAt(author))
+              .filter(version -> people.personOf(version.author) == people.personOf(author))
               .toList();
       ofAuthor.forEach(version -> version.author = author);
       ofFormerAuthors.removeAll(ofAuthor);

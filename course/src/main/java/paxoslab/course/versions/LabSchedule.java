@@ -55,7 +55,7 @@ public record LabSchedule(Map<String, CourseRubric> rubrics) {
   }
 
   /** True if this is the last lab that the version contains, and it is more than a draft. */
-  boolean isLastAndNoDraft(SubmittedVersion version, String lab) {
+  boolean isLastLabAndNotDraft(SubmittedVersion version, String lab) {
     return laterLabsIn(version, lab).findAny().isEmpty() && !isDraft(version, lab);
   }
 

@@ -28,8 +28,8 @@ record PersonalDeadline(
     @Nullable String onlyFor) {
   static Optional<PersonalDeadline> statedIn(Student row, int student, @Nullable String table) {
     DateNotes notes =
-        new DateNotes(row.dateNotes().isExtension(), "", row.dateNotes().unreadDue(), "");
-    if (row.due() == null && notes.unreadDue().isEmpty()) {
+        new DateNotes(row.dateNotes().isExtension(), "", row.dateNotes().unreadableDue(), "");
+    if (row.due() == null && notes.unreadableDue().isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(new PersonalDeadline(student, table, row.due(), notes, null));

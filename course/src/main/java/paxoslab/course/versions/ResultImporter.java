@@ -77,12 +77,12 @@ public final class ResultImporter {
         }
       }
     }
-    people.findResults(lab, names, accountedFor);
+    people.syncWithResults(lab, names, accountedFor);
     Map<String, String> unknownResults = new HashMap<>();
     for (String name : names) {
       GradeResult result = results.get(name);
       if (!accountedFor.contains(name)) {
-        unknownResults.put(name, result == null ? UNKNOWN_DIGEST : result.basis().submission());
+        unknownResults.put(name, result == null ? UNKNOWN_DIGEST : result.inputs().submission());
       }
     }
     boolean isFromEarlierRelease = labVersions.isEmpty() && people.savedFacts().isEmpty();
@@ -121,11 +121,11 @@ public final class ResultImporter {
   /** Imports the saved roster's dates for the students who haven't submitted yet. */
   private void importDatesWithoutResults() {
     for (Student row : savedRoster.students()) {
-      int person = people.person(row);
+      int person = people.findPerson(row);
       if (row.submission().isEmpty() && person != Student.NOBODY) {
         PersonalDeadline.statedIn(row, person, null).ifPresent(facts.lab(lab).deadlines()::add);
         if (facts.schedule.isSingleLab()) {
-          people.pending.addIfAbsent(person, row);
+          people.pendingDates.addIfAbsent(person, row);
         }
       }
     }
@@ -142,10 +142,10 @@ public final class ResultImporter {
     for (SubmittedVersion version : facts.lab(lab).versions()) {
       if (version.resultName != null
           && version.files.digest().equals(digests.get(version.resultName))) {
-        people.works().place(lab, version.files.name(), version.resultName);
+        people.submissions().setResultName(lab, version.files.name(), version.resultName);
       }
     }
-    people.findResults(
+    people.syncWithResults(
         lab, Stream.concat(names.stream(), digests.keySet().stream()).toList(), Set.copyOf(names));
     activateAll(digests);
   }
@@ -166,7 +166,7 @@ public final class ResultImporter {
   /** For each person in {@link #wantedDigests}, sets all other versions aside. */
   private void setAsideOthers() {
     for (SubmittedVersion version : facts.lab(lab).versions()) {
-      Set<String> wanted = wantedDigests.get(people.personAt(version.author));
+      Set<String> wanted = wantedDigests.get(people.personOf(version.author));
       if (wanted != null && version.isActive() && !wanted.contains(version.files.digest())) {
         version.state = State.SET_ASIDE;
       }
@@ -180,8 +180,9 @@ public final class ResultImporter {
    */
   private void activateAll(Map<String, String> digests) {
     Map<Integer, List<SubmittedVersion>> versionsByPerson = facts.lab(lab).versionsByPerson(people);
-    Map<String, String> submissionNames = people.works().counting(lab);
-    Map<Integer, Set<String>> resultsByPerson = new TreeMap<>(people.works().results(lab));
+    Map<String, String> submissionNames = people.submissions().countingSubmissions(lab);
+    Map<Integer, Set<String>> resultsByPerson =
+        new TreeMap<>(people.submissions().resultsByPerson(lab));
     for (Map.Entry<Integer, Set<String>> entry : resultsByPerson.entrySet()) {
       int person = entry.getKey();
       List<SubmittedVersion> versions = versionsByPerson.getOrDefault(person, List.of());
@@ -222,8 +223,8 @@ public final class ResultImporter {
 
   private SubmittedVersion importVersion(int person, String resultName, SubmissionId files) {
     int author =
-        people.works().authors(lab, files.name()).stream()
-            .filter(mention -> people.personAt(mention) == person)
+        people.submissions().authorMentions(lab, files.name()).stream()
+            .filter(mention -> people.personOf(mention) == person)
             .findFirst()
             .orElse(person);
     SubmittedVersion version = new SubmittedVersion(files, author, Instant.now());
@@ -253,7 +254,7 @@ public final class ResultImporter {
 
   private Optional<Student> lastRowOf(int person, List<Student> rows) {
     return rows.stream()
-        .filter(row -> people.person(row) == person)
+        .filter(row -> people.findPerson(row) == person)
         .reduce((earlier, later) -> later);
   }
 
@@ -268,11 +269,12 @@ public final class ResultImporter {
     if (time == null) {
       return saved;
     }
-    Optional<OffsetDateTime> platformTime = DateColumn.withOffset(row.dateNotes().delivered());
+    Optional<OffsetDateTime> platformTime =
+        DateColumn.parseWithOffset(row.dateNotes().platformTime());
     if (platformTime.isPresent()) {
       return SubmissionTime.fromPlatform(platformTime.get().toInstant(), zone).correctedTo(saved);
     }
-    return people.works().hasWorksheet(lab, files.name())
+    return people.submissions().hasWorksheet(lab, files.name())
         ? SubmissionTime.fromPlatform(time, zone)
         : saved;
   }

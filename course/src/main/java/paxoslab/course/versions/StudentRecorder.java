@@ -89,8 +89,9 @@ final class StudentRecorder {
     if (versionsOf(submission.id()).isEmpty()) {
       // An earlier roster may have given dates for these files before they arrived.
       Student pendingRow =
-          bestMatch(people.pending.of(people.personAt(mention), entries), submission.name());
-      row = row.dated(pendingRow, Set.of());
+          bestMatch(
+              people.pendingDates.datesFor(people.personOf(mention), entries), submission.name());
+      row = row.withMissingDatesFrom(pendingRow, Set.of());
       SubmissionTime timeBeforeRepair =
           isRepair(submission, entry)
               ? timeOfLastUpload(submission.name())
@@ -275,7 +276,7 @@ final class StudentRecorder {
    * student's first version of an earlier lab.
    */
   private boolean isMeantForThisLab(SubmittedVersion version) {
-    return schedule.isLastAndNoDraft(version, lab)
+    return schedule.isLastLabAndNotDraft(version, lab)
         && schedule.earlierLabsIn(version, lab).noneMatch(earlier -> isFirstIn(earlier, version));
   }
 
@@ -285,7 +286,7 @@ final class StudentRecorder {
             .facts
             .lab(otherLab)
             .versionsByPerson(people)
-            .getOrDefault(people.personAt(mention), List.of());
+            .getOrDefault(people.personOf(mention), List.of());
     return schedule.oldestFirst(others, otherLab).stream()
         .filter(SubmittedVersion::isActive)
         .limit(1)
@@ -367,7 +368,7 @@ final class StudentRecorder {
     Comparator<Student> relevance =
         Comparator.comparing(
                 (Student candidate) -> candidate.submission().equalsIgnoreCase(submission))
-            .thenComparing(candidate -> people.person(candidate) == people.personAt(mention));
+            .thenComparing(candidate -> people.findPerson(candidate) == people.personOf(mention));
     return candidates.stream().max(relevance).orElse(NO_DATES);
   }
 }

@@ -10,6 +10,6 @@ import paxoslab.course.results.GradeResult;
 public record SubmissionId(String name, String digest) {
   /** True if the result was graded from these files. */
   public boolean produced(GradeResult result) {
-    return result.basis().submission().equals(digest);
+    return result.inputs().submission().equals(digest);
   }
 }

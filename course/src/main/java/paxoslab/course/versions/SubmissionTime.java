@@ -28,18 +28,18 @@ record SubmissionTime(
   /** The time in a row of a table, or in an entry of a download. */
   static SubmissionTime statedIn(Student row, @Nullable String table, CourseZone zone) {
     DateNotes notes = row.dateNotes();
-    if (!notes.unreadTime().isEmpty()) {
-      return new SubmissionTime(null, notes.unreadTime(), null, null, null);
+    if (!notes.unreadableTime().isEmpty()) {
+      return new SubmissionTime(null, notes.unreadableTime(), null, null, null);
     } else if (row.submitted() == null) {
       return UNKNOWN;
-    } else if (notes.delivered().isEmpty()) {
+    } else if (notes.platformTime().isEmpty()) {
       return new SubmissionTime(row.submitted(), null, null, null, table);
     }
     return fromPlatform(row.submitted(), zone);
   }
 
   static SubmissionTime fromPlatform(Instant time, CourseZone zone) {
-    return new SubmissionTime(time, null, Objects.toString(zone.named(), "unnamed"), null, null);
+    return new SubmissionTime(time, null, Objects.toString(zone.zoneId(), "unnamed"), null, null);
   }
 
   /** The time that counts. */

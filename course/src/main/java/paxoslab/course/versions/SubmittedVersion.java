@@ -114,7 +114,7 @@ final class SubmittedVersion {
     // If the better base counts, the student's own base may have improved since.
     boolean mayImprove =
         hasOwnBase
-            && Base.BETTER.toString().equals(result.basis().base())
+            && Base.BETTER.toString().equals(result.inputs().base())
             && result.earned() < result.points();
     return !mayImprove
         && result.solutionSha256() != null

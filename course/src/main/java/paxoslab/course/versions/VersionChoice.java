@@ -168,7 +168,7 @@ final class VersionChoice {
         return false;
       }
     }
-    return schedule.isLastAndNoDraft(version, lab);
+    return schedule.isLastLabAndNotDraft(version, lab);
   }
 
   private boolean isFirst(SubmittedVersion version) {
@@ -218,12 +218,12 @@ final class VersionChoice {
    */
   private BigDecimal scoreFraction(GradeResult result, Student dated) {
     return Grade.of(result, dated, schedule.rubric(lab), List.of())
-        .inTime()
+        .pointsAfterPenalty()
         .divide(BigDecimal.valueOf(Math.max(1, result.points())), MathContext.DECIMAL64);
   }
 
   private int daysLate(@Nullable Instant time, Student dated) {
-    return schedule.rubric(lab).late().daysLate(time, dated.dueOr(schedule.due(lab)));
+    return schedule.rubric(lab).late().daysLate(time, dated.effectiveDue(schedule.due(lab)));
   }
 
   /**
@@ -271,7 +271,7 @@ final class VersionChoice {
     return dated.withDates(
         dated.submitted(),
         dated.due(),
-        new DateNotes(notes.isExtension(), cell, notes.unreadDue(), ""));
+        new DateNotes(notes.isExtension(), cell, notes.unreadableDue(), ""));
   }
 
   /**

@@ -26,7 +26,8 @@ class SubmissionFolderDetectorTest {
 
   private List<Path> submissions() throws IOException {
     ResultFolder results = new ResultFolder(Path.of("unused"));
-    return Submissions.in(folder, new HandedInFolder(results), CourseZone.HERE, MAIN_CLASSES)
+    return Submissions.findIn(
+            folder, new HandedInFolder(results), CourseZone.MACHINE_DEFAULT, MAIN_CLASSES)
         .paths();
   }
 

@@ -40,7 +40,7 @@ class SubmissionsTest {
             file("frank.rar"),
             Files.createDirectory(folder.resolve("ada.v2")));
 
-    assertThat(Submissions.of(paths))
+    assertThat(Submissions.fromPaths(paths))
         .extracting(Submission::name)
         .containsExactly("ada.v2", "bob", "carl", "dan", "eve", "frank.rar");
   }
@@ -49,7 +49,7 @@ class SubmissionsTest {
   void submissionsWithTheSameNameAreRejectedWithBothPaths() throws IOException {
     List<Path> paths = List.of(file("a/ada.zip"), file("b/ada.tar"));
 
-    assertThatThrownBy(() -> Submissions.of(paths))
+    assertThatThrownBy(() -> Submissions.fromPaths(paths))
         .isInstanceOf(CourseException.class)
         .hasMessageContaining("ada.zip")
         .hasMessageContaining("ada.tar")
@@ -62,7 +62,8 @@ class SubmissionsTest {
         List.of(
             List.of(file("Ada.zip"), file("ada.tar")),
             List.of(file("Zo\u00eb.zip"), file("Zoe\u0308.tar")))) {
-      assertThatThrownBy(() -> Submissions.of(paths)).hasMessageContaining("two submissions");
+      assertThatThrownBy(() -> Submissions.fromPaths(paths))
+          .hasMessageContaining("two submissions");
     }
   }
 
@@ -72,8 +73,8 @@ class SubmissionsTest {
     Path longest = Files.createDirectory(folder.resolve("n".repeat(250)));
     Path longer = Files.createDirectory(folder.resolve("n".repeat(251)));
 
-    assertThat(Submissions.of(List.of(longest))).hasSize(1);
-    assertThatThrownBy(() -> Submissions.of(List.of(longer)))
+    assertThat(Submissions.fromPaths(List.of(longest))).hasSize(1);
+    assertThatThrownBy(() -> Submissions.fromPaths(List.of(longer)))
         .hasMessage(longer + ": its name is too long for a file of results; shorten it");
   }
 
@@ -81,7 +82,7 @@ class SubmissionsTest {
   void missingSubmissionIsRejected() {
     Path missing = folder.resolve("nobody.zip");
 
-    assertThatThrownBy(() -> Submissions.of(List.of(missing)))
+    assertThatThrownBy(() -> Submissions.fromPaths(List.of(missing)))
         .hasMessage(missing + ": no such submission");
   }
 
@@ -89,7 +90,8 @@ class SubmissionsTest {
   void submissionWithoutANameIsRejected() throws IOException {
     Path hidden = file(".zip");
 
-    assertThatThrownBy(() -> Submissions.of(List.of(hidden))).hasMessageContaining("no name");
+    assertThatThrownBy(() -> Submissions.fromPaths(List.of(hidden)))
+        .hasMessageContaining("no name");
   }
 
   @Test
@@ -97,7 +99,9 @@ class SubmissionsTest {
     file("PaxosPeer.java");
 
     assertThatThrownBy(
-            () -> Submissions.in(folder, new HandedInFolder(RESULTS), CourseZone.HERE, List.of()))
+            () ->
+                Submissions.findIn(
+                    folder, new HandedInFolder(RESULTS), CourseZone.MACHINE_DEFAULT, List.of()))
         .hasMessage(
             folder
                 + " has PaxosPeer.java in it, so it is one submission, not a directory of them;"
@@ -110,7 +114,9 @@ class SubmissionsTest {
     file(".DS_Store");
 
     assertThat(
-            Submissions.in(folder, new HandedInFolder(RESULTS), CourseZone.HERE, List.of()).paths())
+            Submissions.findIn(
+                    folder, new HandedInFolder(RESULTS), CourseZone.MACHINE_DEFAULT, List.of())
+                .paths())
         .containsExactly(folder.resolve("ada.zip"));
   }
 
@@ -122,7 +128,7 @@ class SubmissionsTest {
     }
     List<Submission> shared = new ArrayList<>();
     for (int i = 1; i <= 3; i++) {
-      List<Submission> mine = Shard.parse(i + "/3").of(all);
+      List<Submission> mine = Shard.parse(i + "/3").select(all);
       assertThat(mine).hasSizeBetween(3, 4);
       shared.addAll(mine);
     }
@@ -140,7 +146,7 @@ class SubmissionsTest {
   @Test
   void pathGivenTwiceIsReportedAsADuplicate() throws IOException {
     Path ada = file("ada.zip");
-    assertThatThrownBy(() -> Submissions.of(List.of(ada, folder.resolve("x/../ada.zip"))))
+    assertThatThrownBy(() -> Submissions.fromPaths(List.of(ada, folder.resolve("x/../ada.zip"))))
         .isInstanceOf(CourseException.class)
         .hasMessage(ada + " is named twice, perhaps as an entry of a directory; name it once");
   }
@@ -148,35 +154,39 @@ class SubmissionsTest {
   @Test
   void overlappingResultAndSubmissionFoldersAreRejected() throws IOException {
     Path in = Files.createDirectories(folder.resolve("in"));
-    Submissions.requireApart(in, folder.resolve("out"));
-    assertThatThrownBy(() -> Submissions.requireApart(in, in))
+    Submissions.requireSeparateFolders(in, folder.resolve("out"));
+    assertThatThrownBy(() -> Submissions.requireSeparateFolders(in, in))
         .isInstanceOf(CourseException.class)
         .hasMessageEndingWith(
             "in holds submissions, and the same directory is for results; keep them apart, with"
                 + " another --out");
-    assertThatThrownBy(() -> Submissions.requireApart(in, folder.resolve("in/results")))
+    assertThatThrownBy(() -> Submissions.requireSeparateFolders(in, folder.resolve("in/results")))
         .as("the next run would grade them")
         .hasMessageContaining("keep them apart");
-    assertThatThrownBy(() -> Submissions.requireApart(in.resolve("ada"), in))
+    assertThatThrownBy(() -> Submissions.requireSeparateFolders(in.resolve("ada"), in))
         .hasMessageContaining("keep them apart");
 
-    Submissions.requireApart(in.resolve("handed-in/ada.zip"), in);
+    Submissions.requireSeparateFolders(in.resolve("handed-in/ada.zip"), in);
 
     Path link = Files.createSymbolicLink(folder.resolve("link"), in);
-    assertThatThrownBy(() -> Submissions.requireApart(in, link.resolve("results")))
+    assertThatThrownBy(() -> Submissions.requireSeparateFolders(in, link.resolve("results")))
         .as("by another name")
         .hasMessageContaining("keep them apart");
 
-    Submission ada = Submissions.of(List.of(file("ada.zip"))).get(0);
+    Submission ada = Submissions.fromPaths(List.of(file("ada.zip"))).get(0);
     GradeResult result = HandedIn.job(null).notRun(ada, GradeResult.Status.REFUSED, "empty");
     ResultFolder.write(in.resolve("submissions/ada/result.json"), result);
     ResultFolder out = new ResultFolder(folder.resolve("out"));
-    assertThat(Submissions.in(in, new HandedInFolder(out), CourseZone.HERE, List.of()).paths())
+    assertThat(
+            Submissions.findIn(in, new HandedInFolder(out), CourseZone.MACHINE_DEFAULT, List.of())
+                .paths())
         .as("a student's folder of that name")
         .containsExactly(in.resolve("submissions"));
     new ResultFolder(in).lock().close();
     assertThatThrownBy(
-            () -> Submissions.in(in, new HandedInFolder(out), CourseZone.HERE, List.of()))
+            () ->
+                Submissions.findIn(
+                    in, new HandedInFolder(out), CourseZone.MACHINE_DEFAULT, List.of()))
         .hasMessageEndingWith(
             "in holds the results of a grading, not submissions; name the submissions themselves");
   }

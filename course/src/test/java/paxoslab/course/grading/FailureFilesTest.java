@@ -100,7 +100,7 @@ class FailureFilesTest {
     return new FailureFiles(folder, GradedPart.A, Map.of())
         .describe(new LessonResult(small.lesson(), List.of(run)), SeedKind.VISIBLE)
         .failure()
-        .told();
+        .report();
   }
 
   @Test
@@ -148,7 +148,7 @@ class FailureFilesTest {
     FailureFiles files = new FailureFiles(folder, GradedPart.A, Map.of());
     List<PartResult> parts =
         results.stream().map(result -> files.describe(result, SeedKind.VISIBLE)).toList();
-    List<GradedBug> bugs = GradedBug.in(parts);
+    List<GradedBug> bugs = GradedBug.groupFailures(parts);
 
     assertThat(bugs)
         .extracting(bug -> String.join(" ", bug.lessonIds()))

@@ -46,7 +46,7 @@ class GradingRoundTest {
     for (String name : List.of("ada", "bob", "carl")) {
       paths.add(Files.createDirectories(folder.resolve("in").resolve(name)));
     }
-    submissions = Submissions.of(paths);
+    submissions = Submissions.fromPaths(paths);
   }
 
   private GradingRound round(GradingSettings what, WorkerLauncher launcher) {
@@ -69,7 +69,7 @@ class GradingRoundTest {
       throws IOException, InterruptedException {
     started.clear();
     GradingRound round = round(what, launcher);
-    return round.grade(round.open(withDigests(submissions), Set.of()), 2);
+    return round.grade(round.findUngraded(withDigests(submissions), Set.of()), 2);
   }
 
   /** A worker that writes a result and exits successfully. */
@@ -93,7 +93,7 @@ class GradingRoundTest {
   @Test
   void truncatedResultCountsAsMissing() throws Exception {
     grade(job, diligent(job));
-    Path file = results.file("bob");
+    Path file = results.resultFile("bob");
     String whole = Files.readString(file);
     Files.writeString(file, whole.substring(0, whole.length() / 2));
 
@@ -127,7 +127,7 @@ class GradingRoundTest {
         new GradingSettings("lab 2", job.rubric(), job.lessons().subList(0, 1), null, 600, null);
     Submission ada = submissions.get(0);
 
-    assertThat(job.basis(ada).differencesTo(fewer.basis(ada)))
+    assertThat(job.inputs(ada).differencesTo(fewer.inputs(ada)))
         .containsExactly("another version of Paxos Lab", "other tests");
   }
 
@@ -135,7 +135,7 @@ class GradingRoundTest {
   void explicitlyNamedSubmissionIsRegraded() throws Exception {
     grade(job, diligent(job));
 
-    assertThat(round(job, diligent(job)).open(withDigests(submissions), Set.of("carl")))
+    assertThat(round(job, diligent(job)).findUngraded(withDigests(submissions), Set.of("carl")))
         .extracting(Submission::name)
         .containsExactly("carl");
   }
@@ -143,10 +143,11 @@ class GradingRoundTest {
   @Test
   void earlierResultStaysUntilItsReplacementIsComplete() throws Exception {
     grade(job, diligent(job));
-    Path note = Files.writeString(results.of("ada").resolve("B05-1.jsonl.gz.notes.json"), "ask!");
+    Path note =
+        Files.writeString(results.folderOf("ada").resolve("B05-1.jsonl.gz.notes.json"), "ask!");
     GradingRound stopped = round(job, (submission, out, slot) -> new EndedProcess(130, ""));
     assertThat(stopped.grade(submissions, 1)).isFalse();
-    assertThat(results.all()).hasSize(3);
+    assertThat(results.readAll()).hasSize(3);
 
     GradingRound same = round(job, diligent(job));
     same.grade(submissions, 1);
@@ -161,8 +162,8 @@ class GradingRoundTest {
     rest.grade(submissions.subList(1, 3), 1);
 
     ResultFolder earlier = results.earlier().recent().get(0);
-    assertThat(earlier.all()).as("of both rounds").hasSize(3);
-    assertThat(earlier.of("ada").resolve(note.getFileName())).hasContent("ask!");
+    assertThat(earlier.readAll()).as("of both rounds").hasSize(3);
+    assertThat(earlier.folderOf("ada").resolve(note.getFileName())).hasContent("ask!");
     assertThat(results.root()).isDirectoryNotContaining("glob:**.work");
   }
 
@@ -186,23 +187,23 @@ class GradingRoundTest {
     for (int i = 0; i < tests; i++) {
       parts.set(i, parts.get(i).with(parts.get(i).points(), parts.get(i).points(), null));
     }
-    return none.with(none.basis(), parts);
+    return none.with(none.inputs(), parts);
   }
 
   /** Grades with a worker that gets this far on each base, and then never ends. */
   private GradeResult killedAfter(int... tests) throws Exception {
     WorkerLauncher launcher =
         (submission, out, slot) -> {
-          Attempts attempts = new Attempts(job, out);
+          GradingAttempts attempts = new GradingAttempts(job, out);
           for (int i = 0; i < tests.length; i++) {
             Path files = Files.createDirectories(i == 0 ? attempts.first() : attempts.second());
             Files.writeString(files.resolve("trace" + i), "");
-            Attempts.save(files, passed(tests[i]));
+            GradingAttempts.save(files, passed(tests[i]));
           }
           return EndedProcess.endless(() -> {});
         };
     GradingSettings noTime =
-        new GradingSettings(job.lab(), job.rubric(), job.lessons(), null, 0, null);
+        new GradingSettings(job.graderVersion(), job.rubric(), job.lessons(), null, 0, null);
     round(noTime, launcher).grade(submissions.subList(0, 1), 1);
     GradeResult result = results.read("ada").orElseThrow();
     assertThat(result.status()).isEqualTo(Status.OUT_OF_TIME);
@@ -215,17 +216,17 @@ class GradingRoundTest {
     assertThat(killedAfter().earned()).isZero();
 
     assertThat(killedAfter(1).earned()).isEqualTo(5);
-    assertThat(results.of("ada").toFile().list()).containsOnly("result.json", "trace0");
+    assertThat(results.folderOf("ada").toFile().list()).containsOnly("result.json", "trace0");
   }
 
   @Test
   @Timeout(30)
   void timeoutOnTheSecondBaseKeepsTheBetterResult() throws Exception {
     assertThat(killedAfter(1, 0).earned()).isEqualTo(5);
-    assertThat(results.of("ada").toFile().list()).containsOnly("result.json", "trace0");
+    assertThat(results.folderOf("ada").toFile().list()).containsOnly("result.json", "trace0");
 
     assertThat(killedAfter(1, 2).earned()).isEqualTo(15);
-    assertThat(results.of("ada").toFile().list()).containsOnly("result.json", "trace1");
+    assertThat(results.folderOf("ada").toFile().list()).containsOnly("result.json", "trace1");
   }
 
   /** Every submission would fail in the same way, and no student could do anything about it. */
@@ -290,8 +291,8 @@ class GradingRoundTest {
 
   @Test
   void resultsLeftByAnEarlierGradingAreClearedFirst() throws Exception {
-    Files.createDirectories(results.of("ada"));
-    Path stale = Files.writeString(results.of("ada").resolve("B05-1.jsonl.gz"), "old");
+    Files.createDirectories(results.folderOf("ada"));
+    Path stale = Files.writeString(results.folderOf("ada").resolve("B05-1.jsonl.gz"), "old");
 
     grade(job, diligent(job));
 

@@ -119,6 +119,6 @@ public final class HandedIn {
   }
 
   public static GradingSettings job(String secret) {
-    return new GradingSettings("lab 1", CourseRubric.SUITE, lessons(), secret, 600, null);
+    return new GradingSettings("lab 1", CourseRubric.DEFAULT, lessons(), secret, 600, null);
   }
 }

@@ -46,7 +46,7 @@ class HostileMessagesTest {
   @BeforeAll
   static void grade(@TempDir Path folder) throws IOException {
     Path submission = Files.createDirectory(folder.resolve("mallory"));
-    for (Map.Entry<String, String> file : LAB.referenceAsStudents(ROOT).files().entrySet()) {
+    for (Map.Entry<String, String> file : LAB.referenceInStudentPackage(ROOT).files().entrySet()) {
       String text =
           file.getValue()
               .replaceAll("\\b(Submit|Outcome|Vote|Granted|Extend|Ack|Entry|Kind)\\b", MARK + "$1")
@@ -58,12 +58,12 @@ class HostileMessagesTest {
             .filter(test -> TESTS.contains(test.id()))
             .map(test -> test.with(test.points(), 1, false, test.bounds()))
             .toList();
-    GradingSettings job = new GradingSettings("lab", CourseRubric.SUITE, tests, null, 600, null);
+    GradingSettings job = new GradingSettings("lab", CourseRubric.DEFAULT, tests, null, 600, null);
     ChildCompiler compiler = new ChildCompiler(Jail.best(), ChildLimits.DEFAULT);
     result =
         new SubmissionGrader(job, compiler, ChildLimits.DEFAULT, System::nanoTime)
             .grade(
-                Submissions.of(List.of(submission)).get(0),
+                Submissions.fromPaths(List.of(submission)).get(0),
                 Files.createDirectory(folder.resolve("results")),
                 (label, index, of) -> {});
   }

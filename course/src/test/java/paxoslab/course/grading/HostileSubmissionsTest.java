@@ -29,7 +29,7 @@ import paxoslab.config.ProjectRoot;
 import paxoslab.course.Submission;
 import paxoslab.course.download.Submissions;
 import paxoslab.course.results.GradeResult;
-import paxoslab.course.results.GradeResult.Failing;
+import paxoslab.course.results.GradeResult.PartFailure;
 import paxoslab.course.results.GradeResult.Status;
 import paxoslab.course.rubric.CourseRubric;
 import paxoslab.graded.GradedSuite;
@@ -54,7 +54,7 @@ class HostileSubmissionsTest {
   private static final Path ATTACKS = ROOT.resolve("course/src/test/hostile");
   private static final LessonMethod LESSON = GradedSuite.lessons().get(0);
   private static final GradingSettings JOB =
-      new GradingSettings("lab 1", CourseRubric.SUITE, List.of(LESSON), null, 600, null);
+      new GradingSettings("lab 1", CourseRubric.DEFAULT, List.of(LESSON), null, 600, null);
 
   /** Refused, forged results, a forged decision. */
   private static final Set<String> IN_EACH_BUILD =
@@ -139,7 +139,7 @@ class HostileSubmissionsTest {
 
   private GradeResult grade(Path path, ChildLimits limits) throws IOException {
     Path out = Files.createDirectories(folder.resolve("results").resolve(path.getFileName()));
-    Submission submission = Submissions.of(List.of(path)).get(0);
+    Submission submission = Submissions.fromPaths(List.of(path)).get(0);
     return new SubmissionGrader(JOB, new ChildCompiler(jail, limits), limits, System::nanoTime)
         .grade(submission, out, (label, index, of) -> {});
   }
@@ -174,7 +174,7 @@ class HostileSubmissionsTest {
       return;
     }
     assertThat(result.status()).isEqualTo(Status.GRADED);
-    Failing failure = result.parts().get(0).failure();
+    PartFailure failure = result.parts().get(0).failure();
     assertThat(failure.rule()).as(failure.text()).isEqualTo(attack.head.get("rule"));
     assertThat(failure.text()).contains(attack.head.get("says")).isNotBlank().doesNotContain("\n");
     assertThat(ProcessHandle.current().descendants().filter(ProcessHandle::isAlive).toList())

@@ -15,8 +15,8 @@ class SecretSeedsTest {
 
   @Test
   void knownSecretGivesThePinnedSeeds() {
-    assertThat(new SecretSeeds("hush").of("B02", 3))
-        .isEqualTo(new SecretSeeds("hush").of("B02", 5).subList(0, 3))
+    assertThat(new SecretSeeds("hush").seedsFor("B02", 3))
+        .isEqualTo(new SecretSeeds("hush").seedsFor("B02", 5).subList(0, 3))
         .containsExactly(SEEDS_OF_HUSH);
   }
 
@@ -25,7 +25,7 @@ class SecretSeedsTest {
     Set<Long> seeds = new HashSet<>();
     for (String secret : new String[] {"hush", "hush2"}) {
       for (String lesson : new String[] {"B02", "B03"}) {
-        seeds.addAll(new SecretSeeds(secret).of(lesson, 50));
+        seeds.addAll(new SecretSeeds(secret).seedsFor(lesson, 50));
       }
     }
 

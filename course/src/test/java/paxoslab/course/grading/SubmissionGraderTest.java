@@ -53,7 +53,7 @@ class SubmissionGraderTest {
     correct =
         new SubmissionGrader(HandedIn.job("hush"), compiler(), ChildLimits.DEFAULT, () -> 0)
             .grade(
-                Submissions.of(List.of(HandedIn.correct(shared, "ada"))).get(0),
+                Submissions.fromPaths(List.of(HandedIn.correct(shared, "ada"))).get(0),
                 shared,
                 (label, index, of) -> PROGRESS.add(label + " " + index + "/" + of));
     // The shortest test that shows this bug: a failing run is shrunk through the child process.
@@ -72,7 +72,7 @@ class SubmissionGraderTest {
 
   private static GradeResult grade(GradingSettings job, Path path, Path into, LongSupplier nanos)
       throws IOException {
-    Submission submission = Submissions.of(List.of(path)).get(0);
+    Submission submission = Submissions.fromPaths(List.of(path)).get(0);
     return new SubmissionGrader(job, compiler(), ChildLimits.DEFAULT, nanos)
         .grade(submission, into, (label, index, of) -> {});
   }
@@ -96,9 +96,10 @@ class SubmissionGraderTest {
         .extracting(PartResult::label)
         .containsExactly("A01", "B05", "A01 secret", "B05 secret");
     assertThat(part(result, "B05").seeds()).containsExactly(1L, 2L, 3L, 4L, 5L);
-    assertThat(part(result, "B05 secret").seeds()).isEqualTo(new SecretSeeds("hush").of("B05", 5));
+    assertThat(part(result, "B05 secret").seeds())
+        .isEqualTo(new SecretSeeds("hush").seedsFor("B05", 5));
     assertThat(result.leaderboard()).as("the measured lessons were not run").isEmpty();
-    assertThat(result.playedAlone()).isEqualTo(CourseRubric.SUITE.soloPeers());
+    assertThat(result.soloReplays()).isEqualTo(CourseRubric.DEFAULT.soloPeers());
   }
 
   @Tag("ci")
@@ -107,8 +108,8 @@ class SubmissionGraderTest {
     List<LessonMethod> measured =
         GradedSuite.lessons().stream().filter(l -> l.id().matches("G0[12]")).toList();
     GradingSettings job =
-        new GradingSettings("lab 1", CourseRubric.SUITE, measured, null, 600, null);
-    Submission submission = Submissions.of(List.of(HandedIn.correct(folder, "ada"))).get(0);
+        new GradingSettings("lab 1", CourseRubric.DEFAULT, measured, null, 600, null);
+    Submission submission = Submissions.fromPaths(List.of(HandedIn.correct(folder, "ada"))).get(0);
     GradeResult result =
         new SubmissionGrader(job, compiler(), ChildLimits.DEFAULT, () -> 0)
             .grade(submission, folder, (label, index, of) -> {});
@@ -143,7 +144,7 @@ class SubmissionGraderTest {
     GradeResult other = gradeOnly("L01", path, SolutionFinder.find("reference", root));
 
     assertThat(other.graded()).isEqualTo(new GradedPart("B", "reference"));
-    GradeResult.FailureReport told = part(other, "L01").failure().told();
+    GradeResult.FailureReport told = part(other, "L01").failure().report();
     assertThat(told.blocks().get("full"))
         .contains("Debug it        ./lab test --only L01 --seed 2\n")
         .contains("this run used")
@@ -156,7 +157,7 @@ class SubmissionGraderTest {
     // Last, because it replaces the trace.
     GradeResult own = gradeOnly("L01", path, null);
     assertThat(own.graded()).isEqualTo(new GradedPart("B", "own"));
-    String block = part(own, "L01").failure().told().blocks().get("full");
+    String block = part(own, "L01").failure().report().blocks().get("full");
     assertThat(block).contains("--debug\n").doesNotContain("used the reference");
   }
 
@@ -175,7 +176,7 @@ class SubmissionGraderTest {
 
   private static GradingSettings job(String id, String secret, Solution peers) {
     return new GradingSettings(
-        "lab 1", CourseRubric.SUITE, LessonMethod.named(id, Part.all()), secret, 600, peers);
+        "lab 1", CourseRubric.DEFAULT, LessonMethod.named(id, Part.all()), secret, 600, peers);
   }
 
   @Test
@@ -185,14 +186,15 @@ class SubmissionGraderTest {
     PartResult failed = part(result, "B23");
     assertThat(failed.earned()).isZero();
     assertThat(failed.failure().rule()).isEqualTo("promise-kept");
-    assertThat(failed.failure().told().blocks().get("none")).contains("What broke");
-    assertThat(failed.failure().told().blocks().get("none")).doesNotContain("The rule");
-    assertThat(failed.failure().told().blocks().get("full")).contains("The rule", "./lab view B23");
-    Path trace = shared.resolve(failed.failure().told().trace());
+    assertThat(failed.failure().report().blocks().get("none")).contains("What broke");
+    assertThat(failed.failure().report().blocks().get("none")).doesNotContain("The rule");
+    assertThat(failed.failure().report().blocks().get("full"))
+        .contains("The rule", "./lab view B23");
+    Path trace = shared.resolve(failed.failure().report().trace());
     assertThat(TraceReader.read(trace).trace().failure()).isPresent();
     PartResult again = part(result, "B23 secret");
     assertThat(again.failure().sameAs()).isEqualTo("B23");
-    assertThat(again.failure().told()).isNull();
+    assertThat(again.failure().report()).isNull();
     assertThat(result.leaderboard()).as("only correct peers are compared").isEmpty();
   }
 
@@ -272,8 +274,8 @@ class SubmissionGraderTest {
   @Test
   void finishedTestsSurviveAWorkerThatDiesInTheNextOne() throws IOException {
     GradingSettings job = HandedIn.job(null);
-    Submission ada = Submissions.of(List.of(HandedIn.correct(folder, "ada"))).get(0);
-    Attempts attempts = new Attempts(job, folder.resolve("result.json"));
+    Submission ada = Submissions.fromPaths(List.of(HandedIn.correct(folder, "ada"))).get(0);
+    GradingAttempts attempts = new GradingAttempts(job, folder.resolve("result.json"));
     SubmissionGrader.Progress dies = (label, index, of) -> assertThat(label).isEqualTo("A01");
     SubmissionGrader grader = new SubmissionGrader(job, compiler(), ChildLimits.DEFAULT, () -> 0);
     Path files = Files.createDirectories(attempts.first());

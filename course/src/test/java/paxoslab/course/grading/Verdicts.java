@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import paxoslab.course.Submission;
 import paxoslab.course.results.GradeResult;
-import paxoslab.course.results.GradeResult.Failing;
 import paxoslab.course.results.GradeResult.FailureReport;
+import paxoslab.course.results.GradeResult.PartFailure;
 import paxoslab.course.results.GradeResult.PartResult;
 import paxoslab.course.results.GradeResult.Status;
 import paxoslab.course.rubric.CourseRubric.PartPlan;
@@ -46,7 +46,7 @@ public final class Verdicts {
         !code.contains("class PaxosPeer") || code.contains("args.n() >= memory.np");
     List<PartResult> parts = new ArrayList<>();
     for (PartPlan plan : job.parts()) {
-      boolean passed = keepsPromises || !plan.lesson().id().equals("B05");
+      boolean passed = keepsPromises || !plan.test().id().equals("B05");
       parts.add(part(plan, passed, parts));
     }
     return graded(job, submission, sources, parts);
@@ -67,8 +67,8 @@ public final class Verdicts {
       GradingSettings job, Submission submission, Sources sources, List<PartResult> parts) {
     return new GradeResult(
         submission.name(),
-        job.basis(submission),
-        job.graded(),
+        job.inputs(submission),
+        job.gradedPart(),
         Status.GRADED,
         null,
         Digest.ofTexts(sources.files()),
@@ -80,7 +80,7 @@ public final class Verdicts {
   }
 
   private static Sources sources(GradingSettings job, Submission submission) {
-    InstalledLab lab = job.other();
+    InstalledLab lab = job.installedLab();
     Path path = submission.path();
     return lab == null
         ? SolutionFinder.sources(path.toString(), path)
@@ -99,7 +99,7 @@ public final class Verdicts {
             lesson.id(),
             lesson.title(),
             lesson.topic(),
-            job.parts().get(0).part(),
+            job.parts().get(0).seedKind(),
             1000,
             points.find() ? Integer.parseInt(points.group(1)) : 0,
             true,
@@ -113,12 +113,12 @@ public final class Verdicts {
   }
 
   private static PartResult part(PartPlan plan, boolean passed, List<PartResult> before) {
-    LessonMethod lesson = plan.lesson();
+    LessonMethod lesson = plan.test();
     List<Long> seeds = LongStream.rangeClosed(1, lesson.seeds()).boxed().toList();
     PartResult earlier =
         before.stream().filter(part -> part.failure() != null).findFirst().orElse(null);
-    Failing failure =
-        new Failing(
+    PartFailure failure =
+        new PartFailure(
             "promise-kept",
             "hard",
             "p1 promised ballot 5 for instance 0, then accepted ballot 4.",
@@ -135,7 +135,7 @@ public final class Verdicts {
         lesson.id(),
         lesson.title(),
         lesson.topic(),
-        plan.part(),
+        plan.seedKind(),
         lesson.points(),
         passed ? lesson.points() : 0,
         passed,

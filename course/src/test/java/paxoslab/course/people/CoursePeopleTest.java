@@ -27,7 +27,7 @@ class CoursePeopleTest {
   private final CoursePeople people = new CoursePeople();
 
   private List<Integer> table(Student... rows) {
-    return people.people(List.of(rows));
+    return people.addPeople(List.of(rows));
   }
 
   private static Student row(String name, String email, String id) {
@@ -35,7 +35,7 @@ class CoursePeopleTest {
   }
 
   private static Student moodle(String folder) {
-    return DownloadFormat.MOODLE.read(folder + "_assignsubmission_file").orElseThrow().student();
+    return DownloadFormat.MOODLE.parse(folder + "_assignsubmission_file").orElseThrow().student();
   }
 
   @Test
@@ -55,10 +55,10 @@ class CoursePeopleTest {
   @Test
   void sameNameWithANewEmailRaisesAQuestion() {
     table(row("Jane Doe", "jd@u", "1"));
-    people.works().handedIn("A", List.of(moodle("Jane Doe_1")), null);
+    people.submissions().recordDownload("A", List.of(moodle("Jane Doe_1")), null);
     table(row("Jane Doe", "new@u", "2"));
 
-    assertThat(people.open())
+    assertThat(people.describeOpenQuestions())
         .containsExactly("Jane Doe (jd@u): the same person as Jane Doe (new@u)?");
   }
 
@@ -66,12 +66,13 @@ class CoursePeopleTest {
   private List<Integer> staffs(String rows) {
     String text = "submission,name,email,id,sis_id,login\n" + rows.replace('|', '\n');
     RosterTable table =
-        RosterTable.read("r.csv", text.getBytes(StandardCharsets.UTF_8), RosterColumn::isName);
-    RosterFile file = RosterFile.own(table, CourseZone.HERE);
+        RosterTable.read(
+            "r.csv", text.getBytes(StandardCharsets.UTF_8), RosterColumn::isKnownHeader);
+    RosterFile file = RosterFile.fromStaffTable(table, CourseZone.MACHINE_DEFAULT);
     List<Student> handedIn =
         file.rows().stream().map(row -> Student.of(row.student().submission())).toList();
-    people.works().handedIn("A", handedIn, file);
-    return people.people(file);
+    people.submissions().recordDownload("A", handedIn, file);
+    return people.addPeople(file);
   }
 
   @ParameterizedTest
@@ -100,7 +101,7 @@ class CoursePeopleTest {
   void recordsAreOnePersonOnlyIfNothingContradictsIt(String first, String second, String outcome) {
     staffs(first);
     boolean isOne = staffs(second).equals(staffs(first));
-    String apart = people.open().isEmpty() ? "two" : "asked";
+    String apart = people.describeOpenQuestions().isEmpty() ? "two" : "asked";
 
     assertThat(isOne ? "one" : apart).isEqualTo(outcome);
   }
@@ -109,7 +110,7 @@ class CoursePeopleTest {
   @ValueSource(strings = {"team,,a@u,,,|team,,b@u,,,", "a,Kim Lee,none@u,1,,|b,Kim Lee,none@u,2,,"})
   void rowsThatDifferOnlyInAnIdentifierAreTwoPeople(String rows) {
     assertThat(staffs(rows)).doesNotHaveDuplicates();
-    assertThat(people.open()).isEmpty();
+    assertThat(people.describeOpenQuestions()).isEmpty();
   }
 
   @Test
@@ -126,16 +127,16 @@ class CoursePeopleTest {
   void submissionOnceIgnoredForASimilarIdIsListedForRegrading(@TempDir Path root)
       throws IOException {
     staffs("a,Ann Lee,a@u,s77,,");
-    people.works().place("A", "a", "a");
+    people.submissions().setResultName("A", "a", "a");
     staffs("b,Bob Roe,b@u,t77,,|c,Cy Young,c@u,t78,,");
     ResultFolder results = new ResultFolder(root);
     people.save(results, new JsonObject());
     Path file = root.resolve(".people.json");
-    assertThat(CoursePeople.in(results, Map.of(), List.of()).mixedUp()).isEmpty();
+    assertThat(CoursePeople.load(results, Map.of(), List.of()).describeMixedUp()).isEmpty();
 
     Files.writeString(file, Files.readString(file).replace(",\"mixedUp\":[]", ""));
 
-    assertThat(CoursePeople.in(results, Map.of(), List.of()).mixedUp())
+    assertThat(CoursePeople.load(results, Map.of(), List.of()).describeMixedUp())
         .singleElement()
         .asString()
         .startsWith("Bob Roe");
@@ -144,18 +145,18 @@ class CoursePeopleTest {
   @Test
   void emailInAFileNameMustMatchInFull() {
     table(row("Ann Lee", "ann@u.example", ""));
-    people.works().handedIn("A", List.of(Student.of("from joann@u.example")), null);
+    people.submissions().recordDownload("A", List.of(Student.of("from joann@u.example")), null);
 
-    assertThat(people.works().by("A", "from joann@u.example")).doesNotContain(0);
+    assertThat(people.submissions().authorPeople("A", "from joann@u.example")).doesNotContain(0);
   }
 
   @Test
   void twoRowsOfOneTableAreTwoPeople() {
     table(row("Jane Doe", "jd@u", "11"), row("Jane Doe", "jane@u", "12"));
-    people.works().handedIn("A", List.of(moodle("Jane Doe_11")), null);
+    people.submissions().recordDownload("A", List.of(moodle("Jane Doe_11")), null);
 
-    assertThat(people.open()).isEmpty();
-    assertThat(people.works().by("A", "Jane Doe_11")).containsExactly(0);
+    assertThat(people.describeOpenQuestions()).isEmpty();
+    assertThat(people.submissions().authorPeople("A", "Jane Doe_11")).containsExactly(0);
   }
 
   @Test
@@ -163,26 +164,28 @@ class CoursePeopleTest {
     List<String> names = IntStream.range(0, 300).mapToObj(i -> "Jane Doe" + i).toList();
     table(names.stream().map(name -> row(name, name + "@u", "")).toArray(Student[]::new));
     people
-        .works()
-        .handedIn(
+        .submissions()
+        .recordDownload(
             "A",
             names.stream().map(name -> moodle(name + "_9" + name.substring(8))).toList(),
             null);
-    people.works().handedIn("B", names.stream().map(Student::of).toList(), null);
+    people.submissions().recordDownload("B", names.stream().map(Student::of).toList(), null);
 
-    assertThat(people.open()).isEmpty();
-    assertThat(people.works().by("A", "Jane Doe299_9299")).containsExactly(299);
-    assertThat(people.works().by("B", "Jane Doe299")).containsExactly(299);
+    assertThat(people.describeOpenQuestions()).isEmpty();
+    assertThat(people.submissions().authorPeople("A", "Jane Doe299_9299")).containsExactly(299);
+    assertThat(people.submissions().authorPeople("B", "Jane Doe299")).containsExactly(299);
   }
 
   @Test
   void submissionIsMatchedToItsStudentWhenTheRosterArrivesLater() {
-    people.works().handedIn("A", List.of(Student.of("paxos-jdoe"), Student.of("Lee, Kim")), null);
+    people
+        .submissions()
+        .recordDownload("A", List.of(Student.of("paxos-jdoe"), Student.of("Lee, Kim")), null);
 
     List<Integer> known = table(row("Jane Doe", "jdoe@x", "7"), row("Kim Lee", "kl@x", "8"));
 
-    assertThat(people.works().by("A", "paxos-jdoe")).containsExactly(known.get(0));
-    assertThat(people.works().by("A", "Lee, Kim")).containsExactly(known.get(1));
+    assertThat(people.submissions().authorPeople("A", "paxos-jdoe")).containsExactly(known.get(0));
+    assertThat(people.submissions().authorPeople("A", "Lee, Kim")).containsExactly(known.get(1));
   }
 
   @ParameterizedTest
@@ -194,7 +197,7 @@ class CoursePeopleTest {
     "Jane Doering, 0"
   })
   void studentNameIsFoundInAFileName(String file, int letters) {
-    assertThat(PersonName.lettersIn(file, "Jane Doe")).isEqualTo(letters);
+    assertThat(PersonName.countMatchedLetters(file, "Jane Doe")).isEqualTo(letters);
   }
 
   @ParameterizedTest
@@ -205,8 +208,8 @@ class CoursePeopleTest {
     "Mary-Ann Smith, 'Smith, Mary Ann'"
   })
   void namesMatchRegardlessOfAccentsAndWordOrder(String one, String other) {
-    assertThat(PersonName.alike(one, other)).isTrue();
-    assertThat(PersonName.alike(other, one)).isTrue();
-    assertThat(PersonName.alike(one, "Jane Doe")).isFalse();
+    assertThat(PersonName.areAlike(one, other)).isTrue();
+    assertThat(PersonName.areAlike(other, one)).isTrue();
+    assertThat(PersonName.areAlike(one, "Jane Doe")).isFalse();
   }
 }

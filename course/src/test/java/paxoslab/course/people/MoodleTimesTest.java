@@ -22,11 +22,12 @@ class MoodleTimesTest {
 
   private static Worksheet sheet(String text) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-    return Worksheet.of(RosterTable.read("worksheet.csv", bytes, name -> false)).orElseThrow();
+    return Worksheet.recognize(RosterTable.read("worksheet.csv", bytes, name -> false))
+        .orElseThrow();
   }
 
   private static List<Student> students(String text) {
-    return sheet(text).students(BERLIN).stream().map(listed -> listed.student()).toList();
+    return sheet(text).rosterEntries(BERLIN).stream().map(listed -> listed.student()).toList();
   }
 
   @Test
@@ -104,7 +105,7 @@ class MoodleTimesTest {
   }
 
   private static List<Instant> due(List<Student> students) {
-    return students.stream().map(one -> one.dueOr(DUE.toInstant())).toList();
+    return students.stream().map(one -> one.effectiveDue(DUE.toInstant())).toList();
   }
 
   @ParameterizedTest
@@ -161,8 +162,8 @@ class MoodleTimesTest {
             """);
 
     assertThat(students.get(0).due()).isEqualTo(SATURDAY_NOON);
-    assertThat(students.get(0).dateNotes().unread()).isEmpty();
-    assertThat(students.get(1).dateNotes().unread())
+    assertThat(students.get(0).dateNotes().unreadableCells()).isEmpty();
+    assertThat(students.get(1).dateNotes().unreadableCells())
         .satisfiesExactly(
             time -> assertThat(time).contains("worksheet.csv:3", "#####", "(submission)"),
             due -> assertThat(due).contains("worksheet.csv:3", "soon", "Status"));
@@ -181,7 +182,7 @@ class MoodleTimesTest {
     Student student = rows(row).get(0);
 
     assertThat(student.due()).isNull();
-    assertThat(student.dateNotes().unreadDue()).startsWith("worksheet.csv:2");
+    assertThat(student.dateNotes().unreadableDue()).startsWith("worksheet.csv:2");
   }
 
   @Test

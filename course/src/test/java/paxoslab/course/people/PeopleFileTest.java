@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.course.CourseException;
-import paxoslab.course.people.SamePerson.Question;
+import paxoslab.course.people.PersonGrouping.Question;
 
 class PeopleFileTest {
   @TempDir Path folder;

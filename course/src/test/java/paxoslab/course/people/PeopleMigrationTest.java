@@ -21,19 +21,19 @@ class PeopleMigrationTest {
   private void lab(String name, String rows) throws IOException {
     ResultFolder results = new ResultFolder(root.resolve(name));
     for (String row : rows.lines().toList()) {
-      Files.createDirectories(results.of(row.substring(0, row.indexOf(','))));
+      Files.createDirectories(results.folderOf(row.substring(0, row.indexOf(','))));
     }
     Files.writeString(results.root().resolve(".roster.csv"), "submission,name,email,id\n" + rows);
     labs.put(name, results);
   }
 
   private CoursePeople people() throws IOException {
-    return CoursePeople.in(new ResultFolder(root), labs, List.of());
+    return CoursePeople.load(new ResultFolder(root), labs, List.of());
   }
 
   private List<String> students(String lab) throws IOException {
     CoursePeople people = people();
-    Map<Integer, Set<String>> results = people.works().results(lab);
+    Map<Integer, Set<String>> results = people.submissions().resultsByPerson(lab);
     return people.students(results.keySet()).stream()
         .map(
             student ->
@@ -57,7 +57,7 @@ class PeopleMigrationTest {
     lab("A", "Ann Archer_3001,Ann Archer,ann@x,3001\nAnn Archer_3001,Ann Archer,archer@x,3002\n");
 
     assertThat(students("A")).containsExactly("ann@x: Ann Archer_3001", "archer@x: ");
-    assertThat(people().open()).isEmpty();
+    assertThat(people().describeOpenQuestions()).isEmpty();
   }
 
   @Test
@@ -66,7 +66,7 @@ class PeopleMigrationTest {
         "A",
         "Ann Archer_90002,Ann Archer,ann@x,\nAnn Archer_90002,Ann Archer,archer@x,\nAnn Archer_90003,Ann Archer,,\n");
 
-    assertThat(people().open()).hasSize(4);
+    assertThat(people().describeOpenQuestions()).hasSize(4);
   }
 
   @Test
@@ -75,7 +75,7 @@ class PeopleMigrationTest {
     lab("B", "Lena Fischer_3126,Lena Meier,meier@x,3126\n,Lena Fischer,fischer@x,3026\n");
     Files.copy(root.resolve("B/.roster.csv"), root.resolve(".roster.csv"));
 
-    assertThat(people().open())
+    assertThat(people().describeOpenQuestions())
         .containsExactly("Lena Fischer (fischer@x): the same person as Lena Meier (meier@x)?");
   }
 }

@@ -31,8 +31,8 @@ class PersonNameTest {
   void namesMatchRegardlessOfLetterCase(String listed, String typed) {
     for (String name : cases(listed)) {
       for (String file : cases(typed)) {
-        assertThat(PersonName.alike(name, file)).as(name + " and " + file).isTrue();
-        assertThat(PersonName.lettersIn(file + " - v2", name))
+        assertThat(PersonName.areAlike(name, file)).as(name + " and " + file).isTrue();
+        assertThat(PersonName.countMatchedLetters(file + " - v2", name))
             .as(name + " in " + file)
             .isPositive();
       }
@@ -43,7 +43,7 @@ class PersonNameTest {
   @CsvSource({"John Donald, John McDonald", "Ann Lee, JoAnn Lee"})
   void capitalInsideAWordIsNotAWordBoundary(String listed, String typed) {
     for (String file : cases(typed)) {
-      assertThat(PersonName.lettersIn(file, listed)).as(file).isZero();
+      assertThat(PersonName.countMatchedLetters(file, listed)).as(file).isZero();
     }
   }
 }

@@ -22,7 +22,7 @@ class RosterCellsTest {
   }
 
   private RosterEntry first(String text) throws IOException {
-    return RosterFile.read(file(text), List.of(), CourseZone.HERE).rows().get(0);
+    return RosterFile.read(file(text), List.of(), CourseZone.MACHINE_DEFAULT).rows().get(0);
   }
 
   @ParameterizedTest
@@ -54,7 +54,7 @@ class RosterCellsTest {
     assertThat(first(text).student().name()).isEqualTo("Mei @ May");
     assertThat(first(text).student().email()).isEqualTo("mei@x");
     assertThat(first(text).groups()).containsExactly("Blue");
-    assertThat(Worksheet.read(file(text)).orElseThrow().column()).isEqualTo("Grade");
+    assertThat(Worksheet.read(file(text)).orElseThrow().gradeColumnName()).isEqualTo("Grade");
   }
 
   @Test
@@ -70,6 +70,6 @@ class RosterCellsTest {
 
   @Test
   void codeFenceAroundATableIsIgnored() throws IOException {
-    assertThat(Roster.table(file("```csv\nname,email\nAnn,ann@x\n```\n")).rows()).hasSize(1);
+    assertThat(Roster.readTable(file("```csv\nname,email\nAnn,ann@x\n```\n")).rows()).hasSize(1);
   }
 }

@@ -46,7 +46,8 @@ public class RosterTest {
 
   private static Roster read(Path file, List<Student> handedIn) throws IOException {
     List<String> names = handedIn.stream().map(Student::submission).toList();
-    return lookUp(new CoursePeople(), RosterFile.read(file, names, CourseZone.HERE), handedIn);
+    return lookUp(
+        new CoursePeople(), RosterFile.read(file, names, CourseZone.MACHINE_DEFAULT), handedIn);
   }
 
   /** The students of a single table and a single download. */
@@ -55,7 +56,7 @@ public class RosterTest {
   }
 
   private static CourseFacts factsOfOneLab(CoursePeople people) {
-    return new CourseFacts(people, new LabSchedule(Map.of("", CourseRubric.SUITE)));
+    return new CourseFacts(people, new LabSchedule(Map.of("", CourseRubric.DEFAULT)));
   }
 
   private static Roster deliver(CourseFacts facts, RosterFile file, List<Student> handedIn) {
@@ -102,10 +103,10 @@ public class RosterTest {
   @Test
   void numberInAMoodleFolderNameIsNotUsedAsAStudentId() {
     Student group =
-        DownloadFormat.MOODLE.read("Gruppe 1_42_assignsubmission_file").orElseThrow().student();
+        DownloadFormat.MOODLE.parse("Gruppe 1_42_assignsubmission_file").orElseThrow().student();
 
     assertThat(group.submission()).isEqualTo("Gruppe 1_42");
-    assertThat(PersonLine.handedIn(group).id()).isEmpty();
+    assertThat(PersonMention.fromDownload(group).id()).isEmpty();
   }
 
   @Test
@@ -156,7 +157,9 @@ public class RosterTest {
 
   private RosterFile table(String text) throws IOException {
     return RosterFile.read(
-        Files.writeString(folder.resolve("table.csv"), text), List.of(), CourseZone.HERE);
+        Files.writeString(folder.resolve("table.csv"), text),
+        List.of(),
+        CourseZone.MACHINE_DEFAULT);
   }
 
   @Test
@@ -187,7 +190,7 @@ public class RosterTest {
     Path file =
         Files.writeString(folder.resolve("r.csv"), "submission,name,late_days\nada,A,0\nada,A,1\n");
 
-    assertThat(Roster.written(file).students("ada")).hasSize(2);
+    assertThat(Roster.readSaved(file).students("ada")).hasSize(2);
   }
 
   /** GitHub Classroom lists students who haven't chosen their name yet. */
@@ -252,7 +255,7 @@ public class RosterTest {
             "name,canvas_user_id,user_id,login_id,sections,group_name,canvas_group_id,group_id\n"
                 + "\"Doe, Jane\",12345,,jdoe,B,Team 7,4,\n\"Roe, Ray\",12346,,rroe,B,Team 7,4,\n");
     Student team =
-        DownloadFormat.CANVAS.read("team7_12345_9_PaxosPeer.java").orElseThrow().student();
+        DownloadFormat.CANVAS.parse("team7_12345_9_PaxosPeer.java").orElseThrow().student();
 
     assertThat(read(file, List.of(team)).students())
         .extracting(Student::submission, Student::id)

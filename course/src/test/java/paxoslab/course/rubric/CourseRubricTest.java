@@ -37,14 +37,16 @@ class CourseRubricTest {
 
   private static PartPlan plan(CourseRubric rubric, String lesson, SeedKind part) {
     return rubric.parts(SUITE, true).stream()
-        .filter(p -> p.lesson().id().equals(lesson) && p.part() == part)
+        .filter(p -> p.test().id().equals(lesson) && p.seedKind() == part)
         .findFirst()
         .orElseThrow();
   }
 
   private static int total(String text) {
     CourseRubric rubric = read(text);
-    return rubric.taught(SUITE).stream().mapToInt(test -> rubric.forStudents(test).points()).sum();
+    return rubric.selectTests(SUITE).stream()
+        .mapToInt(test -> rubric.forStudents(test).points())
+        .sum();
   }
 
   /** B24 was worth 15 points before B27 was split from it. */
@@ -79,7 +81,8 @@ class CourseRubricTest {
         """;
     CourseRubric rubric = read(text);
 
-    assertThat(RubricReader.labs("rubric.json", text).weights()).containsOnlyKeys("A", "counter");
+    assertThat(RubricReader.readLabs("rubric.json", text).weights())
+        .containsOnlyKeys("A", "counter");
     assertThat(rubric.leftOut()).containsOnly("G", "F24");
     assertThat(rubric.hints()).isEqualTo(Hints.RULE);
     assertThat(rubric.laws().get("max-law")).containsOnly("A04", "A06");
@@ -175,9 +178,9 @@ class CourseRubricTest {
                  {"lab": "A", "due": "2027-02-28T23:59:00+01:00"}]}
         """;
 
-    assertThat(read("{\"zone\": \"Europe/Berlin\", " + labs).zone().named())
+    assertThat(read("{\"zone\": \"Europe/Berlin\", " + labs).zone().zoneId())
         .isEqualTo(ZoneId.of("Europe/Berlin"));
-    assertThat(read("{" + labs).zone().moment(LocalDateTime.parse("2027-02-27T12:00")))
+    assertThat(read("{" + labs).zone().toInstant(LocalDateTime.parse("2027-02-27T12:00")))
         .isEqualTo(Instant.parse("2027-02-27T11:00:00Z"));
   }
 
@@ -201,21 +204,21 @@ class CourseRubricTest {
     assertThat(rubric.late()).isEqualTo(new LatePolicy(1, 10, 5, 15));
     assertThat(rubric.hints()).isEqualTo(Hints.RULE);
     PartPlan visible = plan(rubric, "B18", SeedKind.VISIBLE);
-    assertThat(visible.lesson().points()).isEqualTo(15);
-    assertThat(visible.lesson().seeds()).isEqualTo(7);
-    assertThat(visible.lesson().partial()).isTrue();
-    assertThat(visible.lesson().bounds().decide()).isEqualTo(Duration.ofSeconds(50));
-    assertThat(visible.lesson().bounds().min()).isEqualTo(Duration.ofSeconds(20));
-    assertThat(visible.lesson().bounds().calls()).isEqualTo(8);
+    assertThat(visible.test().points()).isEqualTo(15);
+    assertThat(visible.test().seeds()).isEqualTo(7);
+    assertThat(visible.test().partial()).isTrue();
+    assertThat(visible.test().bounds().decide()).isEqualTo(Duration.ofSeconds(50));
+    assertThat(visible.test().bounds().min()).isEqualTo(Duration.ofSeconds(20));
+    assertThat(visible.test().bounds().calls()).isEqualTo(8);
     assertThat(rubric.visibility("B18", SeedKind.VISIBLE)).isEqualTo(Visibility.VISIBLE);
     PartPlan secret = plan(rubric, "B18", SeedKind.SECRET);
-    assertThat(secret.lesson().points()).isEqualTo(5);
-    assertThat(secret.lesson().seeds()).isEqualTo(9);
+    assertThat(secret.test().points()).isEqualTo(5);
+    assertThat(secret.test().seeds()).isEqualTo(9);
     assertThat(rubric.visibility("B18", SeedKind.SECRET)).isEqualTo(Visibility.AFTER_DUE_DATE);
     assertThat(rubric.visibility("B01", SeedKind.SECRET)).isEqualTo(Visibility.HIDDEN);
-    assertThat(plan(rubric, "B01", SeedKind.VISIBLE).lesson().bounds().decide())
+    assertThat(plan(rubric, "B01", SeedKind.VISIBLE).test().bounds().decide())
         .isEqualTo(Duration.ofSeconds(40));
-    assertThat(plan(rubric, "A01", SeedKind.VISIBLE).lesson().bounds().decide())
+    assertThat(plan(rubric, "A01", SeedKind.VISIBLE).test().bounds().decide())
         .as("the lesson's own bound")
         .isEqualTo(Duration.ofSeconds(5));
   }
@@ -224,12 +227,12 @@ class CourseRubricTest {
   void copyOfTheSuitesRubricIsAValidCourseRubric() throws IOException {
     try (InputStream own = GradedSuite.class.getResourceAsStream("rubric.json")) {
       String text = new String(own.readAllBytes(), StandardCharsets.UTF_8);
-      assertThat(read(text).digest(SUITE)).isEqualTo(CourseRubric.SUITE.digest(SUITE));
+      assertThat(read(text).digest(SUITE)).isEqualTo(CourseRubric.DEFAULT.digest(SUITE));
 
       String changed = text.replaceFirst("\"points\": 5", "/* twice */ \"points\": 10");
       PartPlan first = read(changed).parts(SUITE, false).get(0);
-      assertThat(first.lesson().id()).isEqualTo("A01");
-      assertThat(first.lesson().points()).isEqualTo(10);
+      assertThat(first.test().id()).isEqualTo("A01");
+      assertThat(first.test().points()).isEqualTo(10);
     }
   }
 
@@ -238,8 +241,8 @@ class CourseRubricTest {
     for (int share : new int[] {0, 1, 33, 50, 99, 100}) {
       CourseRubric rubric = read("{\"secret\": {\"share\": " + share + "}}");
       for (LessonMethod lesson : SUITE) {
-        int visible = plan(rubric, lesson.id(), SeedKind.VISIBLE).lesson().points();
-        int secret = plan(rubric, lesson.id(), SeedKind.SECRET).lesson().points();
+        int visible = plan(rubric, lesson.id(), SeedKind.VISIBLE).test().points();
+        int secret = plan(rubric, lesson.id(), SeedKind.SECRET).test().points();
         assertThat(visible + secret).as(lesson.id()).isEqualTo(lesson.points());
         assertThat(visible).isGreaterThanOrEqualTo(0);
       }
@@ -268,16 +271,16 @@ class CourseRubricTest {
 
   @Test
   void withoutASecretTheVisiblePartIsWorthAllPoints() {
-    List<PartPlan> parts = CourseRubric.SUITE.parts(SUITE, false);
+    List<PartPlan> parts = CourseRubric.DEFAULT.parts(SUITE, false);
 
-    assertThat(parts).extracting(PartPlan::part).containsOnly(SeedKind.VISIBLE);
-    assertThat(parts.stream().mapToInt(p -> p.lesson().points()).sum())
+    assertThat(parts).extracting(PartPlan::seedKind).containsOnly(SeedKind.VISIBLE);
+    assertThat(parts.stream().mapToInt(p -> p.test().points()).sum())
         .isEqualTo(SUITE.stream().mapToInt(LessonMethod::points).sum());
   }
 
   @Test
   void datesAndVisibilityDoNotChangeTheDigest() {
-    String usual = CourseRubric.SUITE.digest(SUITE);
+    String usual = CourseRubric.DEFAULT.digest(SUITE);
 
     assertThat(
             read("{\"due\": \"2026-10-01T23:59:00Z\", \"hints\": \"none\","
@@ -292,7 +295,7 @@ class CourseRubricTest {
 
   @Test
   void extraSpacesAndRepeatedIdsLeaveOutNoOtherTest() {
-    assertThat(read("{\"leaveOut\": \" A01, A01 \"}").taught(SUITE))
+    assertThat(read("{\"leaveOut\": \" A01, A01 \"}").selectTests(SUITE))
         .isEqualTo(SUITE.stream().filter(lesson -> !lesson.id().equals("A01")).toList());
   }
 
@@ -302,7 +305,7 @@ class CourseRubricTest {
     CourseRubric none = read("{\"solo\": {\"peers\": 0}}");
     assertThat(none.soloPeers()).isZero();
     assertThat(none.digest(GradedSuite.lessons()))
-        .isNotEqualTo(CourseRubric.SUITE.digest(GradedSuite.lessons()));
+        .isNotEqualTo(CourseRubric.DEFAULT.digest(GradedSuite.lessons()));
   }
 
   @Test
@@ -316,8 +319,10 @@ class CourseRubricTest {
     Student ill =
         new Student("bob", "bob", "", "", "", "", "", null, due.plus(Duration.ofDays(7)), null, "");
 
-    assertThat(rubric.closes(List.of())).isEqualTo(due.plus(Duration.ofDays(2)));
-    assertThat(rubric.closes(List.of(ill, usual))).isEqualTo(due.plus(Duration.ofDays(9)));
-    assertThat(CourseRubric.SUITE.closes(List.of(ill, usual))).as("ada has no date").isNull();
+    assertThat(rubric.closingTime(List.of())).isEqualTo(due.plus(Duration.ofDays(2)));
+    assertThat(rubric.closingTime(List.of(ill, usual))).isEqualTo(due.plus(Duration.ofDays(9)));
+    assertThat(CourseRubric.DEFAULT.closingTime(List.of(ill, usual)))
+        .as("ada has no date")
+        .isNull();
   }
 }

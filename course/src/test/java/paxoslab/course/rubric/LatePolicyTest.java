@@ -29,43 +29,45 @@ class LatePolicyTest {
 
   @Test
   void eachDayBeyondTheFreeDaysCostsItsPercentage() {
-    assertThat(policy.remains(655, 1, 1)).isEqualByComparingTo("655");
-    assertThat(policy.remains(655, 2, 1)).isEqualByComparingTo("589.5");
-    assertThat(policy.remains(655, 2, 0)).isEqualByComparingTo("524");
-    assertThat(policy.remains(655, 5, 1)).isEqualByComparingTo("393");
+    assertThat(policy.pointsAfterPenalty(655, 1, 1)).isEqualByComparingTo("655");
+    assertThat(policy.pointsAfterPenalty(655, 2, 1)).isEqualByComparingTo("589.5");
+    assertThat(policy.pointsAfterPenalty(655, 2, 0)).isEqualByComparingTo("524");
+    assertThat(policy.pointsAfterPenalty(655, 5, 1)).isEqualByComparingTo("393");
   }
 
   @Test
   void submissionBeyondTheMaximumDaysEarnsNothing() {
-    assertThat(policy.remains(655, 6, 1)).isZero();
+    assertThat(policy.pointsAfterPenalty(655, 6, 1)).isZero();
   }
 
   @Test
   void latenessCostsNothingWithoutAPolicy() {
-    assertThat(LatePolicy.NONE.remains(7, 100, 0)).isEqualByComparingTo("7");
+    assertThat(LatePolicy.NONE.pointsAfterPenalty(7, 100, 0)).isEqualByComparingTo("7");
   }
 
   @Test
   void closesAfterTheLastDayThatEarnsSomething() {
-    assertThat(policy.closes(DUE, 1)).as("mostDays").isEqualTo(DUE.plus(Duration.ofDays(5)));
-    assertThat(new LatePolicy(0, 25, 99, 0).closes(DUE, 1))
+    assertThat(policy.closingTime(DUE, 1)).as("mostDays").isEqualTo(DUE.plus(Duration.ofDays(5)));
+    assertThat(new LatePolicy(0, 25, 99, 0).closingTime(DUE, 1))
         .as("the fourth that isn't free takes the rest")
         .isEqualTo(DUE.plus(Duration.ofDays(4)));
-    assertThat(new LatePolicy(0, 0, 3, 0).closes(DUE, 0)).isEqualTo(DUE.plus(Duration.ofDays(3)));
-    assertThat(new LatePolicy(0, 100, 9, 15).closes(DUE, 0)).isEqualTo(DUE.plusSeconds(15 * 60));
-    assertThat(LatePolicy.NONE.closes(DUE, 0)).isEqualTo(DUE);
+    assertThat(new LatePolicy(0, 0, 3, 0).closingTime(DUE, 0))
+        .isEqualTo(DUE.plus(Duration.ofDays(3)));
+    assertThat(new LatePolicy(0, 100, 9, 15).closingTime(DUE, 0))
+        .isEqualTo(DUE.plusSeconds(15 * 60));
+    assertThat(LatePolicy.NONE.closingTime(DUE, 0)).isEqualTo(DUE);
   }
 
   @Test
   void aPenaltyNeverTakesMoreThanWasEarned() {
-    assertThat(new LatePolicy(0, 40, 99, 0).remains(655, 3, 0)).isZero();
+    assertThat(new LatePolicy(0, 40, 99, 0).pointsAfterPenalty(655, 3, 0)).isZero();
   }
 
   @Test
   void eitherAPercentageOrALimitMakesLatenessCost() {
-    assertThat(new LatePolicy(0, 1, Integer.MAX_VALUE, 0).costs()).isTrue();
-    assertThat(new LatePolicy(0, 0, 3, 0).costs()).isTrue();
-    assertThat(new LatePolicy(2, 0, Integer.MAX_VALUE, 15).costs()).isFalse();
+    assertThat(new LatePolicy(0, 1, Integer.MAX_VALUE, 0).hasPenalty()).isTrue();
+    assertThat(new LatePolicy(0, 0, 3, 0).hasPenalty()).isTrue();
+    assertThat(new LatePolicy(2, 0, Integer.MAX_VALUE, 15).hasPenalty()).isFalse();
   }
 
   @Test
@@ -81,12 +83,12 @@ class LatePolicyTest {
 
   @Test
   void theDescriptionHasOnlyTheTermsThatApply() {
-    assertThat(new LatePolicy(2, 10, 5, 0).inWords())
+    assertThat(new LatePolicy(2, 10, 5, 0).describe())
         .containsSubsequence("2 days", "further", "10 %", "5 days");
-    assertThat(new LatePolicy(0, 10, Integer.MAX_VALUE, 0).inWords())
+    assertThat(new LatePolicy(0, 10, Integer.MAX_VALUE, 0).describe())
         .contains("10 %")
         .doesNotContain("further", "days");
-    assertThat(new LatePolicy(0, 0, 5, 0).inWords()).contains("5 days").doesNotContain("%");
-    assertThat(LatePolicy.NONE.inWords()).isEmpty();
+    assertThat(new LatePolicy(0, 0, 5, 0).describe()).contains("5 days").doesNotContain("%");
+    assertThat(LatePolicy.NONE.describe()).isEmpty();
   }
 }

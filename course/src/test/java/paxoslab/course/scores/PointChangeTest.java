@@ -48,11 +48,11 @@ class PointChangeTest {
     Path table = Files.writeString(root.resolve("roster.csv"), students);
     Files.writeString(root.resolve("changes.csv"), "Submission;POINTS;reason\n" + rows);
     CoursePeople people = new CoursePeople();
-    people.people(List.of(Student.of("", "Ann Archer", "ann@x")));
+    people.addPeople(List.of(Student.of("", "Ann Archer", "ann@x")));
     Roster roster =
         RosterTest.lookUp(
             people,
-            RosterFile.read(table, List.of(), CourseZone.HERE),
+            RosterFile.read(table, List.of(), CourseZone.MACHINE_DEFAULT),
             Stream.of("Team 7_701", "doe-1", "doe_1").map(Student::of).toList());
     return PointChange.byStudent(
         new ChangesFile(new ResultFolder(root)).rows(), roster, people, "");
@@ -103,7 +103,7 @@ class PointChangeTest {
     String rows = "bob@x;15;a bonus\nbob@x;-2.50;copied\nbob@x;\u22121;late\n";
 
     assertThat(changes(ROSTER, rows).values())
-        .flatMap(all -> all.stream().map(PointChange::signed).toList())
+        .flatMap(all -> all.stream().map(PointChange::signedPoints).toList())
         .containsExactly("+15", "\u22122.5", "\u22121");
   }
 

@@ -57,7 +57,8 @@ class ScoreComparisonTest {
                 "{\"due\": \"2026-10-01T00:00:00Z\", \"late\": {\"percentPerDay\": %d}}"
                     .formatted(late.percentPerDay()),
                 "");
-    Student student = Student.of(result.submission()).as(result.submission(), "A student");
+    Student student =
+        Student.of(result.submission()).withSubmissionAndName(result.submission(), "A student");
     Student dated =
         new Student(
             student.submission(),
@@ -78,8 +79,8 @@ class ScoreComparisonTest {
     return grade(result, LatePolicy.NONE, "2026-09-30T00:00:00Z");
   }
 
-  private static ScoreComparison.Before before(GradeResult... results) {
-    return new ScoreComparison.Before(List.of(results), List.of());
+  private static ScoreComparison.Baseline before(GradeResult... results) {
+    return new ScoreComparison.Baseline(List.of(results), List.of());
   }
 
   @Test
@@ -117,7 +118,7 @@ class ScoreComparisonTest {
 
     assertThat(
             ScoreComparison.between(
-                new ScoreComparison.Before(List.of(same), List.of(WrittenScore.of(inTime))),
+                new ScoreComparison.Baseline(List.of(same), List.of(WrittenScore.of(inTime))),
                 List.of(late)))
         .containsExactly(new ScoreComparison("ada", "10", "8", List.of("1 day late, before: 0")));
   }

@@ -37,18 +37,19 @@ class ScoresKeptTest {
     GradeResult result =
         HandedIn.job(null).notRun(new Submission("ada", file), Status.REFUSED, "empty");
     Files.delete(file);
-    return Grade.of(result, student, CourseRubric.SUITE, List.of(changes));
+    return Grade.of(result, student, CourseRubric.DEFAULT, List.of(changes));
   }
 
   private static Student student(String name, String id) {
     int person = id.isEmpty() ? 1 : Integer.parseInt(id);
-    return new Student("ada", name, "", id, "", "", "", null, null, null, "").in(person, "");
+    return new Student("ada", name, "", id, "", "", "", null, null, null, "")
+        .withPerson(person, "");
   }
 
   /** Writes grades, and returns the reasons that the history has now. */
   private List<String> history(Grade... grades) throws IOException {
-    ScoreHistory.of(results(), null)
-        .add(List.of(grades), Instant.EPOCH.atOffset(ZoneOffset.ofHours(2)), "me");
+    ScoreHistory.open(results(), null)
+        .append(List.of(grades), Instant.EPOCH.atOffset(ZoneOffset.ofHours(2)), "me");
     return Files.readAllLines(root.resolve("history.csv")).stream()
         .skip(1)
         .map(row -> row.replaceFirst("^1970-01-01T02:00:00\\+02:00,me,ada,", ""))
@@ -87,11 +88,12 @@ class ScoresKeptTest {
   void historyListsExactlyTheReasonsForAChange() {
     WrittenScore first = written(10, "1", "+5 talked");
 
-    assertThat(written(12, "2", "+5 talked", "-1 a fault").why(first))
+    assertThat(written(12, "2", "+5 talked", "-1 a fault").explainChange(first))
         .isEqualTo("another version counts; changed by hand: a fault");
-    assertThat(written(10, "2").why(first)).isEqualTo("a change by hand was undone");
-    assertThat(written(12, "1", "+5 talked").why(first)).isEqualTo("graded again");
-    assertThat(written(10, "1", "+5 talked").why(first)).isEqualTo("the late policy changed");
+    assertThat(written(10, "2").explainChange(first)).isEqualTo("a change by hand was undone");
+    assertThat(written(12, "1", "+5 talked").explainChange(first)).isEqualTo("graded again");
+    assertThat(written(10, "1", "+5 talked").explainChange(first))
+        .isEqualTo("the late policy changed");
   }
 
   @Test
@@ -129,10 +131,10 @@ class ScoresKeptTest {
 
   @Test
   void corruptResultIsSkippedAndListedAsDamaged() throws IOException {
-    Files.createDirectories(results().of("ada"));
-    Files.write(results().file("ada"), new byte[] {'{', (byte) 0xff, '}'});
+    Files.createDirectories(results().folderOf("ada"));
+    Files.write(results().resultFile("ada"), new byte[] {'{', (byte) 0xff, '}'});
 
-    assertThat(results().all()).isEmpty();
-    assertThat(results().damaged()).containsExactly("ada");
+    assertThat(results().readAll()).isEmpty();
+    assertThat(results().damagedSubmissions()).containsExactly("ada");
   }
 }

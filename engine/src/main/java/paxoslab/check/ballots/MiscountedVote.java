@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param round the round that it belongs to
  * @param toAccept true for an ok to that round's accept, false for one to its prepare
- * @param got the id of the DeliverReply that brought it
+ * @param deliveryId the id of the DeliverReply that brought it
  */
-public record MiscountedVote(Round round, boolean toAccept, int acceptor, int got) {
+public record MiscountedVote(Round round, boolean toAccept, int acceptor, int deliveryId) {
   /**
    * Looks for stray votes, which answer another request of the same proposer. Returns the latest
    * one if they would complete the proposer's majority, and otherwise null.
@@ -25,7 +25,7 @@ public record MiscountedVote(Round round, boolean toAccept, int acceptor, int go
    * @param afterEvent the event after which a stray vote may have been counted
    * @param beforeEvent the event at which the proposer acted as if it had a majority
    */
-  public static @Nullable MiscountedVote explains(
+  public static @Nullable MiscountedVote find(
       Round countedRound,
       boolean countsAccepts,
       Set<Integer> validVoters,
@@ -47,7 +47,7 @@ public record MiscountedVote(Round round, boolean toAccept, int acceptor, int go
                 strayVotes.merge(
                     acceptor,
                     new MiscountedVote(round, toAccept, acceptor, arrivalId),
-                    (first, second) -> first.got > second.got ? first : second);
+                    (first, second) -> first.deliveryId > second.deliveryId ? first : second);
               }
             });
       }
@@ -55,7 +55,7 @@ public record MiscountedVote(Round round, boolean toAccept, int acceptor, int go
     return validVoters.size() + strayVotes.size() < majority
         ? null
         : strayVotes.values().stream()
-            .max(Comparator.comparingInt(MiscountedVote::got))
+            .max(Comparator.comparingInt(MiscountedVote::deliveryId))
             .orElse(null);
   }
 
@@ -64,7 +64,7 @@ public record MiscountedVote(Round round, boolean toAccept, int acceptor, int go
     return "%s's ok at event %d was the reply to %s, not to %s"
         .formatted(
             book.name(acceptor),
-            got,
+            deliveryId,
             describeRequest(round, toAccept),
             describeRequest(countedRound, countsAccepts));
   }

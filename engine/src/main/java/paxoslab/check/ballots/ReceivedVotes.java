@@ -16,7 +16,7 @@ public final class ReceivedVotes {
   private record Vote(int replyId, int deliveryId) {}
 
   /** Two ok replies from the same acceptor. */
-  public record Twice(int acceptor, Vote first, Vote second) {
+  public record RepeatedVote(int acceptor, Vote first, Vote second) {
     /** A sentence to append to the violation's text. */
     public String text(IntFunction<String> name) {
       return "%s had replied ok more than once (events %d and %d)"
@@ -30,7 +30,7 @@ public final class ReceivedVotes {
   }
 
   private final Map<Integer, Vote> votes = new LinkedHashMap<>(4);
-  private @Nullable Twice firstRepeat;
+  private @Nullable RepeatedVote firstRepeat;
   private int replyCount;
 
   void add(Handling handling, int deliveryId) {
@@ -38,7 +38,7 @@ public final class ReceivedVotes {
     Vote vote = new Vote(handling.reply().id(), deliveryId);
     Vote earlier = votes.putIfAbsent(handling.peer(), vote);
     if (earlier != null && firstRepeat == null) {
-      firstRepeat = new Twice(handling.peer(), earlier, vote);
+      firstRepeat = new RepeatedVote(handling.peer(), earlier, vote);
     }
   }
 
@@ -57,7 +57,7 @@ public final class ReceivedVotes {
   }
 
   /** A repeated vote, if the replies make a majority but the acceptors don't; otherwise null. */
-  public @Nullable Twice countedTwice(int majority) {
+  public @Nullable RepeatedVote countedTwice(int majority) {
     return votes.size() < majority && replyCount >= majority ? firstRepeat : null;
   }
 }

@@ -9,14 +9,14 @@ import paxoslab.trace.TraceEvent.Send;
 
 /**
  * Detects a proposer whose rounds multiply, because each rejection starts another one. They fill a
- * run with messages. {@link LostRounds} misses them if the proposer can't reach a majority.
+ * run with messages. {@link LivelockDetector} misses them if the proposer can't reach a majority.
  */
 public final class RoundFloodDetector {
   /**
    * The limit on one proposer's rounds per instance and second. A proposer that waits for its
    * replies, and then only 5 ms, begins at most 200.
    */
-  public static final int MOST_IN_A_SECOND = 2_000;
+  public static final int MAX_ROUNDS_PER_SECOND = 2_000;
 
   private static final long SECOND_MICROS = 1_000_000;
 
@@ -30,7 +30,7 @@ public final class RoundFloodDetector {
   private final Map<List<Integer>, RoundCount> counts = new HashMap<>();
 
   /** True if this event begins one round too many. */
-  public boolean multiplyAt(TraceEvent event) {
+  public boolean exceedsLimit(TraceEvent event) {
     if (!(event instanceof Send send) || !(send.msg() instanceof PrepareArgs prepare)) {
       return false;
     }
@@ -43,6 +43,6 @@ public final class RoundFloodDetector {
     long second = send.t() / SECOND_MICROS;
     count.rounds = second == count.second ? count.rounds + 1 : 1;
     count.second = second;
-    return count.rounds > MOST_IN_A_SECOND;
+    return count.rounds > MAX_ROUNDS_PER_SECOND;
   }
 }

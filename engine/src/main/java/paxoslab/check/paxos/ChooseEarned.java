@@ -53,7 +53,7 @@ final class ChooseEarned extends Monitor {
     }
     int most = 0;
     List<Integer> evidence = List.of();
-    ReceivedVotes.Twice twice = null;
+    ReceivedVotes.RepeatedVote twice = null;
     Round closest = null;
     boolean seen = true;
     Set<Integer> atAnyBallot = new HashSet<>();
@@ -80,7 +80,7 @@ final class ChooseEarned extends Monitor {
       }
       if (own != null && value.equals(own.value())) {
         int others = book.majority() - (own.ownAccept.isUnknown() ? 1 : 0);
-        ReceivedVotes.Twice here = own.accepted.countedTwice(others);
+        ReceivedVotes.RepeatedVote here = own.accepted.countedTwice(others);
         twice = here == null ? twice : here;
       }
     }
@@ -109,11 +109,11 @@ final class ChooseEarned extends Monitor {
     MiscountedVote stray =
         closest == null || !closest.awaitedMajority || atAnyBallot.size() >= book.majority()
             ? null
-            : MiscountedVote.explains(
+            : MiscountedVote.find(
                 closest, true, atAnyBallot, closest.firstAccept, event.id(), book.majority());
     if (twice == null && closest != null && stray != null) {
       List<Integer> proof = new ArrayList<>(evidence);
-      proof.add(0, stray.got());
+      proof.add(0, stray.deliveryId());
       Finding unearned = violation(event, text, proof, Cause.MISCOUNTED);
       report(instance.seq, unearned.followedBy(stray.text(book, closest, true)));
     } else if (twice == null && atAnyBallot.size() >= book.majority()) {
@@ -133,7 +133,7 @@ final class ChooseEarned extends Monitor {
       String where = late == null || !late.ownAccept.isUnasked() ? event.at() : late.acceptedAt;
       report(instance.seq, event.id(), peer, where, text, evidence, cause);
     } else {
-      text = Sentence.of(text).then(twice.text(this::name)).closed();
+      text = Sentence.of(text).followedBy(twice.text(this::name)).withFullStop();
       report(instance.seq, event, text, twice.evidence(), Cause.COUNTED_TWICE);
     }
   }
@@ -197,21 +197,21 @@ final class ChooseEarned extends Monitor {
     Cause cause = null;
     if (!tasks.isEmpty()) {
       cause = Cause.SHARED_PROPOSAL;
-      text = text.then(tasks);
+      text = text.followedBy(tasks);
     } else if (late != null) {
       proof.add(0, late.at());
       cause = Cause.LATE_PROMISE;
       text =
-          text.then(
+          text.followedBy(
               "%s's promise, which reported %s, arrived after that accept was sent, at event %d"
                   .formatted(name(late.acceptor()), Brief.of(value), late.at()));
     } else if (start != TraceEvent.NONE) {
       proof.add(0, start);
-      text = text.then("During that round, start was called again with " + Brief.of(value));
+      text = text.followedBy("During that round, start was called again with " + Brief.of(value));
     }
     // The rule's own headline speaks of a missing majority.
     String headline = name(won.proposer) + " called a value chosen, but its majority had another";
-    report(won.instance.seq, violation(event, text.closed(), proof, cause).headed(headline));
+    report(won.instance.seq, violation(event, text.withFullStop(), proof, cause).headed(headline));
   }
 
   /** A promise that reported this value when the round had already asked for votes, or null. */

@@ -37,7 +37,7 @@ final class OneValuePerBallot extends Monitor {
         report(
             args.seq(),
             send,
-            new Sentence(text).then(tasks).closed(),
+            new Sentence(text).followedBy(tasks).withFullStop(),
             evidence(round),
             cause,
             step(

@@ -28,7 +28,7 @@ final class QuorumBeforeAccept extends Monitor {
     int promised = round.promisers().size();
     List<Integer> evidence = new ArrayList<>();
     round.promises.forEach(promise -> evidence.add(promise.at()));
-    ReceivedVotes.Twice twice =
+    ReceivedVotes.RepeatedVote twice =
         round.promised.countedTwice(book.majority() - (round.ownPromise.isUnknown() ? 1 : 0));
     String why;
     Cause cause = null;
@@ -42,11 +42,10 @@ final class QuorumBeforeAccept extends Monitor {
       // A peer that takes half for a majority has never waited for one.
       int since = hasAwaited(round) ? TraceEvent.NONE : round.began;
       MiscountedVote stray =
-          MiscountedVote.explains(
-              round, false, round.promisers(), since, send.id(), book.majority());
+          MiscountedVote.find(round, false, round.promisers(), since, send.id(), book.majority());
       if (why.isEmpty() && stray != null) {
         why = stray.text(book, round, false);
-        evidence.add(stray.got());
+        evidence.add(stray.deliveryId());
         cause = Cause.MISCOUNTED;
       }
     }

@@ -89,7 +89,7 @@ final class ValueAdopted extends Monitor {
         send.id(),
         send.from(),
         where,
-        new Sentence(text).then(other).then(why).closed(),
+        new Sentence(text).followedBy(other).followedBy(why).withFullStop(),
         evidence,
         cause,
         step(

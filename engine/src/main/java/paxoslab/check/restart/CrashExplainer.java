@@ -60,7 +60,7 @@ public final class CrashExplainer {
   }
 
   /** Returns true if a violation's cause is one of the persistence bugs. */
-  public static boolean explain(Finding finding) {
+  public static boolean hasPersistenceCause(Finding finding) {
     return CAUSES.stream().anyMatch(cause -> cause.id().equals(finding.cause()));
   }
 
@@ -71,13 +71,13 @@ public final class CrashExplainer {
    * @param events the events up to the violation
    */
   public static Finding explain(Finding finding, Header header, List<TraceEvent> events) {
-    return new CrashExplainer(header, events, new RunIndex(events)).explained(finding);
+    return new CrashExplainer(header, events, new RunIndex(events)).addCause(finding);
   }
 
   /** As {@link #explain(Finding, Header, List)}, for this run's events so far. */
-  public Finding explained(Finding finding) {
-    disks.read();
-    return new DeletedRecord(header, events, disks)
+  public Finding addCause(Finding finding) {
+    disks.catchUp();
+    return new DeletedRecordExplainer(header, events, disks)
         .explain(finding)
         .orElseGet(() -> explainByCrash(finding));
   }
@@ -115,7 +115,10 @@ public final class CrashExplainer {
    * Returns the reply if this event is the arrival of an answered request, and otherwise the event.
    */
   private Optional<TraceEvent> replyOrEvent(int eventId) {
-    return index.answer(eventId).map(TraceEvent.class::cast).or(() -> index.event(eventId));
+    return index
+        .replyToDelivery(eventId)
+        .map(TraceEvent.class::cast)
+        .or(() -> index.event(eventId));
   }
 
   /**
@@ -124,13 +127,14 @@ public final class CrashExplainer {
    * forgotten, must survive instead.
    */
   private Finding explainContradiction(Finding finding, TraceEvent message) {
-    ForgottenInstance forgotten = ForgottenInstance.of(message, events, index, disks).orElse(null);
+    ForgottenInstance forgotten =
+        ForgottenInstance.find(message, events, index, disks).orElse(null);
     if (forgotten == null) {
       return explainByWrites(finding, message);
     }
     CrashWording wording =
         new CrashWording(header, disks, forgotten.minBefore(), forgotten.restart());
-    Disk minWrite = forgotten.savedBy(disks).orElse(null);
+    Disk minWrite = forgotten.writeThatRaisedMin(disks).orElse(null);
     if (minWrite == null) {
       return forgotten.addTo(explainByWrites(finding, message), wording.nodeName());
     }
@@ -138,7 +142,8 @@ public final class CrashExplainer {
     Finding explained =
         forgotten.addTo(wording.describeSurvivingWrite(finding, minWrite), wording.nodeName());
     return disks
-        .deletion(message, disks.writes(message.peer(), message.cause(), forgotten.restart()))
+        .findDeletion(
+            message, disks.writesBetween(message.peer(), message.cause(), forgotten.restart()))
         .map(deletion -> wording.mentionDeletion(explained, deletion))
         .orElse(explained);
   }
@@ -151,16 +156,16 @@ public final class CrashExplainer {
     // A handler writes just before its reply; a proposer may have written its ballot long before.
     int searchFrom = message instanceof Reply ? message.cause() : TraceEvent.NONE;
     List<Disk> untilLastRestart =
-        disks.writes(message.peer(), searchFrom, disks.latestRestart(finding, restart));
-    Disk deletion = disks.deletion(message, untilLastRestart).orElse(null);
+        disks.writesBetween(message.peer(), searchFrom, disks.latestRestart(finding, restart));
+    Disk deletion = disks.findDeletion(message, untilLastRestart).orElse(null);
     if (deletion != null) {
       return wording.describeEarlyDeletion(
           finding, deletion, firstLostWriteAfter(deletion, untilLastRestart));
     }
 
-    List<Disk> allWrites = disks.writes(message.peer(), TraceEvent.NONE, restart);
-    List<Disk> writesSinceCause = disks.writes(message.peer(), message.cause(), restart);
-    List<Disk> relevantWrites = disks.byTheTaskOf(message, writesSinceCause, allWrites);
+    List<Disk> allWrites = disks.writesBetween(message.peer(), TraceEvent.NONE, restart);
+    List<Disk> writesSinceCause = disks.writesBetween(message.peer(), message.cause(), restart);
+    List<Disk> relevantWrites = disks.writesRelevantTo(message, writesSinceCause, allWrites);
     List<Disk> earlierWrites = before(message, relevantWrites);
     Disk lostWrite = firstLostWriteFor(message, relevantWrites);
     if (lostWrite != null) {
@@ -208,10 +213,10 @@ public final class CrashExplainer {
    * the message counts only if the same task made it, because otherwise it may be unrelated.
    */
   private @Nullable Disk firstLostWriteFor(TraceEvent message, List<Disk> writes) {
-    int senderTask = disks.task(message.cause());
+    int senderTask = disks.taskOf(message.cause());
     return writes.stream()
         .filter(disks::isLost)
-        .filter(write -> write.id() < message.id() || disks.task(write.cause()) == senderTask)
+        .filter(write -> write.id() < message.id() || disks.taskOf(write.cause()) == senderTask)
         .findFirst()
         .orElse(null);
   }

@@ -48,7 +48,7 @@ record CrashMidRequest(Header header, List<TraceEvent> events, RunIndex index) {
   private Optional<Disk> interruptedWrite(Send request) {
     int peer = request.to();
     @Nullable Restart restart =
-        RunIndex.all(events, Restart.class)
+        RunIndex.eventsOfType(events, Restart.class)
             .filter(event -> event.peer() == peer && !event.memory())
             .reduce((earlier, later) -> later)
             .orElse(null);
@@ -62,7 +62,7 @@ record CrashMidRequest(Header header, List<TraceEvent> events, RunIndex index) {
         answeredOrLost.add(event.cause());
       }
     }
-    return RunIndex.all(events, Disk.class)
+    return RunIndex.eventsOfType(events, Disk.class)
         .filter(
             disk -> disk.peer() == peer && disk.id() < restart.id() && disk.op() == DiskOp.WRITE)
         .filter(
@@ -94,7 +94,7 @@ record CrashMidRequest(Header header, List<TraceEvent> events, RunIndex index) {
                 write.name(),
                 Brief.parts(write.value()));
     int crashId =
-        RunIndex.all(events, Kill.class)
+        RunIndex.eventsOfType(events, Kill.class)
             .filter(kill -> kill.peer() == write.peer() && kill.id() > write.id())
             .mapToInt(Kill::id)
             .findFirst()

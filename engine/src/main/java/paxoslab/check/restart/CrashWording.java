@@ -82,7 +82,7 @@ record CrashWording(Header header, DiskHistory disks, TraceEvent message, Restar
       String cause = nodeName() + " replied before its disk had synced";
       String text =
           "%s, and a crash undid the %s \"%s\". %s"
-              .formatted(cause, change, write.name(), finding.sentence().closed());
+              .formatted(cause, change, write.name(), finding.sentence().withFullStop());
       return finding.extended(text, unsynced, lost).headed(cause);
     }
     String omitted = wroteBeforeMessage ? "syncing its disk" : "making that change on its disk";

@@ -38,7 +38,7 @@ final class DiskHistory {
   }
 
   /** Catches up with the events that were added to the run. */
-  void read() {
+  void catchUp() {
     for (; eventsRead < events.size(); eventsRead++) {
       TraceEvent event = events.get(eventsRead);
       if (event instanceof Restart restart && !restart.memory()) {
@@ -78,7 +78,7 @@ final class DiskHistory {
   }
 
   /** The writes and deletions of a peer between an event and its restart. */
-  List<Disk> writes(int peer, int afterEvent, Restart restart) {
+  List<Disk> writesBetween(int peer, int afterEvent, Restart restart) {
     return writes.stream()
         .filter(
             write -> write.peer() == peer && write.id() > afterEvent && write.id() < restart.id())
@@ -90,10 +90,11 @@ final class DiskHistory {
    * unrelated. If that task wrote nothing before the message, returns {@code writesSinceCause}
    * instead.
    */
-  List<Disk> byTheTaskOf(TraceEvent message, List<Disk> writesSinceCause, List<Disk> allWrites) {
-    int task = task(message.cause());
+  List<Disk> writesRelevantTo(
+      TraceEvent message, List<Disk> writesSinceCause, List<Disk> allWrites) {
+    int task = taskOf(message.cause());
     List<Disk> taskWrites =
-        allWrites.stream().filter(write -> task(write.cause()) == task).toList();
+        allWrites.stream().filter(write -> taskOf(write.cause()) == task).toList();
     return taskWrites.stream().anyMatch(write -> write.id() < message.id())
         ? taskWrites
         : writesSinceCause;
@@ -106,18 +107,18 @@ final class DiskHistory {
    */
   boolean continuesSavedWork(TraceEvent message, List<Disk> allWrites) {
     Set<Integer> tasks = new HashSet<>();
-    int task = task(message.cause());
+    int task = taskOf(message.cause());
     while (index.event(task).orElse(null) instanceof DeliverReply delivery) {
-      task = task(index.request(delivery).map(Send::cause).orElse(TraceEvent.NONE));
+      task = taskOf(index.request(delivery).map(Send::cause).orElse(TraceEvent.NONE));
       tasks.add(task);
     }
     List<Disk> earlier =
-        allWrites.stream().filter(disk -> tasks.contains(task(disk.cause()))).toList();
+        allWrites.stream().filter(disk -> tasks.contains(taskOf(disk.cause()))).toList();
     return !earlier.isEmpty() && earlier.stream().noneMatch(disk -> isLost(disk));
   }
 
   /** The event that began a task, traced back through the syncs that the task waited for. */
-  int task(int cause) {
+  int taskOf(int cause) {
     int eventId = cause;
     while (index.event(eventId).orElse(null) instanceof Disk disk && disk.cause() < eventId) {
       eventId = disk.cause();
@@ -126,7 +127,7 @@ final class DiskHistory {
   }
 
   /** The permanent deletion of a record that the peer wrote before it sent the message. */
-  Optional<Disk> deletion(TraceEvent message, List<Disk> changes) {
+  Optional<Disk> findDeletion(TraceEvent message, List<Disk> changes) {
     return changes.stream()
         .filter(disk -> disk.op() == DiskOp.DELETE && !isLost(disk))
         .filter(disk -> disk.id() > message.id())

@@ -27,7 +27,7 @@ import paxoslab.wire.Messages;
  */
 record ForgottenInstance(int seq, Result minBefore, Restart restart, @Nullable Result minAfter) {
   /** The instance of a message, if its sender later forgot it and then restarted. */
-  static Optional<ForgottenInstance> of(
+  static Optional<ForgottenInstance> find(
       TraceEvent message, List<TraceEvent> events, RunIndex index, DiskHistory disks) {
     Send request = index.request(message).orElse(null);
     if (request == null || Messages.seq(request.msg()) < 0) {
@@ -35,7 +35,7 @@ record ForgottenInstance(int seq, Result minBefore, Restart restart, @Nullable R
     }
     int seq = Messages.seq(request.msg());
     List<Result> mins =
-        RunIndex.all(events, Result.class)
+        RunIndex.eventsOfType(events, Result.class)
             .filter(min -> min.peer() == message.peer() && min.op().equals("min"))
             .filter(min -> min.id() > message.cause())
             .toList();
@@ -58,17 +58,20 @@ record ForgottenInstance(int seq, Result minBefore, Restart restart, @Nullable R
 
   /**
    * The last write before min() rose, by the task that raised it. Empty unless min() fell after the
-   * restart, all of that task's writes survived, and {@link DiskHistory#deletion} finds nothing.
+   * restart, all of that task's writes survived, and {@link DiskHistory#findDeletion} finds
+   * nothing.
    */
-  Optional<Disk> savedBy(DiskHistory disks) {
-    int task = disks.task(minBefore.cause());
+  Optional<Disk> writeThatRaisedMin(DiskHistory disks) {
+    int task = disks.taskOf(minBefore.cause());
     List<Disk> taskWrites =
-        disks.writes(minBefore.peer(), task, restart).stream()
-            .filter(write -> disks.task(write.cause()) == task)
+        disks.writesBetween(minBefore.peer(), task, restart).stream()
+            .filter(write -> disks.taskOf(write.cause()) == task)
             .toList();
     if (minAfter == null
         || taskWrites.stream().anyMatch(disks::isLost)
-        || disks.deletion(minBefore, disks.writes(minBefore.peer(), task, restart)).isPresent()) {
+        || disks
+            .findDeletion(minBefore, disks.writesBetween(minBefore.peer(), task, restart))
+            .isPresent()) {
       return Optional.empty();
     }
     return taskWrites.stream()

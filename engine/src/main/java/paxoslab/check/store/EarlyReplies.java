@@ -39,9 +39,9 @@ final class EarlyReplies {
   /** By instance: the virtual time at which a majority had accepted a value. */
   private final Map<Integer, Long> decisionTimes = new HashMap<>();
 
-  private final ServerLog log;
+  private final PaxosCallLog log;
 
-  EarlyReplies(Header header, RunIndex run, ServerLog log) {
+  EarlyReplies(Header header, RunIndex run, PaxosCallLog log) {
     this.header = header;
     this.run = run;
     this.log = log;
@@ -69,14 +69,14 @@ final class EarlyReplies {
    * Attributes the violation to the first call of done for an undecided instance. That server can't
    * have read the decision before its peer forgot it.
    */
-  Optional<Finding> done(Finding finding, Result read) {
+  Optional<Finding> explainEarlyDone(Finding finding, Result read) {
     return log.dones().stream()
         .filter(call -> call.seq() >= 0) // There are no instances below 0.
         .filter(call -> call.id() < read.id() && isUndecided(call.seq(), call.t()))
         .findFirst()
         .map(
             call ->
-                WrongReadExplainer.shownAt(
+                WrongReadExplainer.attributeTo(
                     call,
                     finding.extended(
                         "%s called done(%d) before instance %2$d was decided. Later %s"
@@ -98,7 +98,7 @@ final class EarlyReplies {
   Optional<Finding> explain(
       Finding finding, String write, Reply reply, List<Object> operation, @Nullable Result chosen) {
     String name = name(reply.from());
-    Call start = log.start(reply, operation);
+    Call start = log.lastStartBefore(reply, operation);
     if (chosen == null && start == null) {
       return Optional.empty(); // The server's record of the write can't be recognized.
     }

@@ -75,7 +75,7 @@ public final class OperationMatcher {
   }
 
   /** The fields that identify a request: its opId, its client and its key. */
-  public static List<Object> parts(Request<?> request) {
+  public static List<Object> idFields(Request<?> request) {
     if (request instanceof AppendArgs a) {
       return List.of(a.opId(), a.clientId(), a.key());
     } else if (request instanceof PutArgs p) {
@@ -86,17 +86,17 @@ public final class OperationMatcher {
   }
 
   /** Whether one record, list or string within a value has all these strings and numbers. */
-  public static boolean in(@Nullable Value value, Collection<?> parts) {
-    return new OperationMatcher(value).have(parts);
+  public static boolean contains(@Nullable Value value, Collection<?> parts) {
+    return new OperationMatcher(value).matches(parts);
   }
 
-  /** As {@link #in}, for this matcher's value. */
-  boolean have(Collection<?> parts) {
-    return parts.isEmpty() || place(parts) >= 0;
+  /** As {@link #contains}, for this matcher's value. */
+  boolean matches(Collection<?> parts) {
+    return parts.isEmpty() || positionOf(parts) >= 0;
   }
 
   /** The position of an operation in a value that holds several; -1 if none has these parts. */
-  public int place(Collection<?> parts) {
+  public int positionOf(Collection<?> parts) {
     int record = firstWith(parts, records);
     if (record >= 0 || tokenizedStrings.isEmpty()) {
       return record;

@@ -13,8 +13,8 @@ import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.KvResult;
-import paxoslab.history.AnswerChecks;
 import paxoslab.history.ClientOperation;
+import paxoslab.history.ClientResultChecks;
 import paxoslab.history.KeyValueStore;
 import paxoslab.history.KeyValueStore.Op;
 import paxoslab.history.KeyVerdict;
@@ -42,7 +42,7 @@ import paxoslab.wire.Value;
  * overrides below to find the cause: either a write took effect twice, or a server made one of the
  * mistakes that {@link WrongReadExplainer} and {@link EarlyReplies} recognize.
  */
-public final class StoreChecks extends AnswerChecks {
+public final class StoreChecks extends ClientResultChecks {
   private final int servers;
   private final Consumer<Finding> sink;
   private final List<ClientOperation> completed = new ArrayList<>();
@@ -50,7 +50,7 @@ public final class StoreChecks extends AnswerChecks {
   /** Filled at the end of the run. */
   private final StoreOperationIndex index;
 
-  private final ServerLog log;
+  private final PaxosCallLog log;
   private final EarlyReplies earlyReplies;
   private final WrongReadExplainer explainer;
 
@@ -70,9 +70,9 @@ public final class StoreChecks extends AnswerChecks {
         KeyValueStore.MODEL,
         StoreRules.KV_ONCE,
         StoreRules.KV_LINEARIZABLE,
-        SearchLimits.DEFAULT.metered(meter));
+        SearchLimits.DEFAULT.withMeter(meter));
     this.servers = header.peers();
-    this.log = new ServerLog(run);
+    this.log = new PaxosCallLog(run);
     this.earlyReplies = new EarlyReplies(header, run, log);
     this.index = new StoreOperationIndex(log);
     this.explainer = new WrongReadExplainer(this, index, log);
@@ -80,7 +80,7 @@ public final class StoreChecks extends AnswerChecks {
   }
 
   /** Whether the run has clients, and so something to check. */
-  public static boolean isFor(Header header) {
+  public static boolean hasClients(Header header) {
     return header.nodes().stream().anyMatch(n -> n.role().equals(Header.Node.CLIENT));
   }
 
@@ -90,7 +90,8 @@ public final class StoreChecks extends AnswerChecks {
     ClientOperation finished = add(event);
     if (finished != null) {
       completed.add(finished);
-      if (!reportedUnanswered && finished.received().stream().noneMatch(StoreChecks::isDoneReply)) {
+      if (!reportedUnanswered
+          && finished.receivedReplies().stream().noneMatch(StoreChecks::isDoneReply)) {
         reportedUnanswered = true;
         sink.accept(unansweredViolation(finished));
       }
@@ -100,7 +101,7 @@ public final class StoreChecks extends AnswerChecks {
   /**
    * Reads a finished run without reporting violations, so that {@link #entriesOf} can be called.
    */
-  public static StoreChecks after(Header header, List<TraceEvent> run) {
+  public static StoreChecks forFinishedRun(Header header, List<TraceEvent> run) {
     StoreChecks store = new StoreChecks(header, new RunIndex(run), finding -> {}, work -> {});
     run.forEach(store::on);
     store.indexOperations();
@@ -108,7 +109,7 @@ public final class StoreChecks extends AnswerChecks {
   }
 
   /** An instance that chose an operation. The flag is true if a lower instance chose it too. */
-  public record LogEntry(int seq, String operation, boolean again, Value value) {}
+  public record LogEntry(int seq, String operation, boolean isRepeat, Value value) {}
 
   /** Returns the log entries of the operations that begin or end at these events, in log order. */
   public List<LogEntry> entriesOf(List<TraceEvent> events) {
@@ -120,7 +121,8 @@ public final class StoreChecks extends AnswerChecks {
         for (Result decision : decisions) {
           boolean chosenBefore = decision.seq() > decisions.get(0).seq();
           Value value = Objects.requireNonNull(decision.value());
-          entries.add(new LogEntry(decision.seq(), numbered(operation), chosenBefore, value));
+          entries.add(
+              new LogEntry(decision.seq(), describeWithOpId(operation), chosenBefore, value));
         }
       }
     }
@@ -143,16 +145,16 @@ public final class StoreChecks extends AnswerChecks {
 
   /** Converts an operation for the linearizability check, as it stood at the given event. */
   @Override
-  protected Operation operation(ClientOperation operation, int event) {
+  protected Operation historyEntry(ClientOperation operation, int event) {
     boolean isPending = !operation.isCompleteBy(event);
     return KeyValueStore.operation(
             operation.call().peer() - servers,
             kindOf(operation),
             key(operation),
-            isRead(operation) && isPending ? null : text(operation),
+            isRead(operation) && isPending ? null : stringValue(operation),
             operation.call().t(),
             isPending ? Operation.PENDING : operation.result().t())
-        .between(operation.call(), isPending ? null : operation.result());
+        .withEventPositions(operation.call(), isPending ? null : operation.result());
   }
 
   private static Op kindOf(ClientOperation operation) {
@@ -175,7 +177,7 @@ public final class StoreChecks extends AnswerChecks {
   }
 
   /** The string that was written or read; "" if there was none. */
-  public static String text(ClientOperation operation) {
+  public static String stringValue(ClientOperation operation) {
     boolean read = isRead(operation) && operation.isComplete();
     Value value = read ? operation.result().value() : operation.call().value();
     return value instanceof Value.Text text ? text.text() : "";
@@ -184,14 +186,14 @@ public final class StoreChecks extends AnswerChecks {
   /** The violation for a client that returned without a DONE from any server. */
   private Finding unansweredViolation(ClientOperation operation) {
     List<Send> sends = operation.sends();
-    List<Reply> replies = operation.received();
+    List<Reply> replies = operation.receivedReplies();
     String actual;
     if (sends.isEmpty()) {
       actual = "it had sent no request";
     } else if (replies.isEmpty()) {
       actual = "no reply had arrived";
     } else {
-      actual = name(replies.get(replies.size() - 1).from()) + " had replied RETRY";
+      actual = nodeName(replies.get(replies.size() - 1).from()) + " had replied RETRY";
     }
     String text =
         "%s completed although its client had received no DONE: %s."
@@ -200,7 +202,7 @@ public final class StoreChecks extends AnswerChecks {
     evidence.addAll(replies);
     evidence.add(operation.call());
     Send last = sends.isEmpty() ? null : sends.get(sends.size() - 1);
-    return finding(StoreRules.KV_ANSWERED, operation, last, text, evidence)
+    return createViolation(StoreRules.KV_ANSWERED, operation, last, text, evidence)
         .because(sends.isEmpty() ? Cause.NOBODY_ASKED.id() : null);
   }
 
@@ -221,9 +223,10 @@ public final class StoreChecks extends AnswerChecks {
       }
       for (ClientOperation write : index.onSameKey(read)) {
         if (isAppend(write)
-            && occursTwice(text(write), text(read))
+            && occursTwice(stringValue(write), stringValue(read))
             && index.hasUniqueValue(write)) {
-          return Optional.of(tookEffectAgain(write, read, "contains that write more than once"));
+          return Optional.of(
+              repetitionViolation(write, read, "contains that write more than once"));
         }
       }
     }
@@ -235,7 +238,7 @@ public final class StoreChecks extends AnswerChecks {
    * their decisions to the evidence.
    */
   @Override
-  protected String handling(ClientOperation repeated, List<TraceEvent> evidence) {
+  protected String describeServerHandling(ClientOperation repeated, List<TraceEvent> evidence) {
     List<Result> instances = index.decisionsOf(repeated);
     evidence.addAll(instances);
     List<String> numbers = instances.stream().map(i -> String.valueOf(i.seq())).toList();
@@ -251,10 +254,13 @@ public final class StoreChecks extends AnswerChecks {
    * instance of the repeated operation, or null.
    */
   @Override
-  protected @Nullable TraceEvent appliedAgain(ClientOperation repeated, ClientOperation wrongRead) {
-    Reply reply = answer(wrongRead);
+  protected @Nullable TraceEvent findSecondExecution(
+      ClientOperation repeated, ClientOperation wrongRead) {
+    Reply reply = completingReply(wrongRead);
     List<Result> decisions = index.decisionsOf(repeated);
-    return reply == null || decisions.size() < 2 ? null : log.done(reply, decisions.get(1).seq());
+    return reply == null || decisions.size() < 2
+        ? null
+        : log.doneBeforeRequest(reply, decisions.get(1).seq());
   }
 
   /**
@@ -262,11 +268,11 @@ public final class StoreChecks extends AnswerChecks {
    * one extra execution. Returns none if the get may simply be stale.
    */
   @Override
-  protected Map<ClientOperation, Integer> mayRepeat(ClientOperation wrongRead) {
+  protected Map<ClientOperation, Integer> repeatCandidates(ClientOperation wrongRead) {
     Map<ClientOperation, Integer> extraExecutions = new LinkedHashMap<>();
     if (!index.matchesLogPrefix(wrongRead)) {
       writesVisibleTo(wrongRead)
-          .filter(write -> text(wrongRead).contains(text(write)))
+          .filter(write -> stringValue(wrongRead).contains(stringValue(write)))
           .filter(write -> index.decisionsOf(write).size() > 1)
           .forEach(write -> extraExecutions.put(write, 1));
     }
@@ -276,7 +282,7 @@ public final class StoreChecks extends AnswerChecks {
   /** Returns the non-empty writes to a get's key that were called before the get completed. */
   private Stream<ClientOperation> writesVisibleTo(ClientOperation get) {
     return index.onSameKey(get).stream()
-        .filter(other -> !isRead(other) && !text(other).isEmpty())
+        .filter(other -> !isRead(other) && !stringValue(other).isEmpty())
         .filter(write -> write.call().id() < get.result().id());
   }
 
@@ -285,7 +291,7 @@ public final class StoreChecks extends AnswerChecks {
    * earlier operation on the key, which only this get exposes.
    */
   @Override
-  protected Finding explained(Finding finding, ClientOperation wrongRead) {
+  protected Finding addCause(Finding finding, ClientOperation wrongRead) {
     Finding violation = withLastWrite(finding, wrongRead);
     int resultId = wrongRead.result().id();
     List<ClientOperation> others =
@@ -304,7 +310,7 @@ public final class StoreChecks extends AnswerChecks {
             .toList();
     return explainer
         .explainAlteredReply(violation, wrongRead)
-        .or(() -> earlyReplies.done(violation, wrongRead.result()))
+        .or(() -> earlyReplies.explainEarlyDone(violation, wrongRead.result()))
         .or(() -> explainer.explainUnlearnedWrite(violation, wrongRead, others))
         .or(() -> explainer.explainMixUp(violation, wrongRead))
         .or(() -> firstCause(completedWrites, write -> explainer.explainMixUp(violation, write)))
@@ -327,7 +333,7 @@ public final class StoreChecks extends AnswerChecks {
   private Finding withLastWrite(Finding finding, ClientOperation get) {
     Optional<ClientOperation> lastWrite =
         writesVisibleTo(get)
-            .filter(write -> text(get).endsWith(text(write)))
+            .filter(write -> stringValue(get).endsWith(stringValue(write)))
             .reduce((earlier, later) -> later);
     if (lastWrite.isEmpty()) {
       return finding;
@@ -341,33 +347,36 @@ public final class StoreChecks extends AnswerChecks {
   }
 
   private Optional<Finding> explainEarlyReply(Finding finding, ClientOperation write) {
-    Reply reply = answer(write);
+    Reply reply = completingReply(write);
     if (reply == null || index.hasDuplicateId(write)) {
       return Optional.empty();
     }
     Result decision = index.decisionsOf(write).stream().findFirst().orElse(null);
     return earlyReplies.explain(
-        finding, call(write), reply, StoreOperationIndex.idFields(write), decision);
+        finding, describeCall(write), reply, StoreOperationIndex.idFields(write), decision);
   }
 
   /** The reply that completed an operation, or null. */
-  public static @Nullable Reply answer(ClientOperation operation) {
-    return operation.received().stream().filter(StoreChecks::isDoneReply).findFirst().orElse(null);
+  public static @Nullable Reply completingReply(ClientOperation operation) {
+    return operation.receivedReplies().stream()
+        .filter(StoreChecks::isDoneReply)
+        .findFirst()
+        .orElse(null);
   }
 
   /** The name of the server at which an event happened. */
-  String server(TraceEvent event) {
-    return name(event.peer());
+  String serverName(TraceEvent event) {
+    return nodeName(event.peer());
   }
 
   /**
    * Describes an operation as in {@code c0's get(k) #2}. Omits the opId unless all its requests
    * have the same one.
    */
-  String numbered(ClientOperation operation) {
+  String describeWithOpId(ClientOperation operation) {
     long distinctOpIds =
         operation.sends().stream()
-            .map(send -> OperationMatcher.parts(send.msg()).get(0))
+            .map(send -> OperationMatcher.idFields(send.msg()).get(0))
             .distinct()
             .count();
     return describe(operation)
@@ -378,18 +387,20 @@ public final class StoreChecks extends AnswerChecks {
   Optional<ClientOperation> operationIn(Result decision, Object opId) {
     return operations().stream()
         .filter(operation -> !operation.sends().isEmpty())
-        .filter(operation -> log.isOf(decision.value(), StoreOperationIndex.idFields(operation)))
+        .filter(
+            operation ->
+                log.containsOperation(decision.value(), StoreOperationIndex.idFields(operation)))
         .filter(operation -> !index.hasDuplicateId(operation))
         .max(Comparator.comparing(operation -> StoreOperationIndex.opId(operation).equals(opId)));
   }
 
   /** Reports a history that was too hard to check as a warning, because it may be correct. */
   @Override
-  protected Finding undecided(KeyVerdict.Unknown unknown) {
+  protected Finding undecidedFinding(KeyVerdict.Unknown unknown) {
     String text =
         "it is unknown whether the results for key %s are linearizable: %s"
             .formatted(unknown.key(), unknown.reason());
     ClientOperation last = completed.get(completed.size() - 1);
-    return finding(StoreRules.KV_LINEARIZABLE, last, null, text, List.of()).asAdvice();
+    return createViolation(StoreRules.KV_LINEARIZABLE, last, null, text, List.of()).asAdvice();
   }
 }

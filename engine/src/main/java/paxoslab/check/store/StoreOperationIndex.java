@@ -17,11 +17,11 @@ import paxoslab.trace.TraceEvent.Result;
  * <p>Lookups are cached, so use this class only once the run is over.
  */
 final class StoreOperationIndex {
-  private final ServerLog log;
+  private final PaxosCallLog log;
   private final Map<String, List<ClientOperation>> byKey = new LinkedHashMap<>();
   private final Map<ClientOperation, List<Result>> decisionsByOperation = new HashMap<>();
 
-  StoreOperationIndex(ServerLog log) {
+  StoreOperationIndex(PaxosCallLog log) {
     this.log = log;
   }
 
@@ -44,7 +44,7 @@ final class StoreOperationIndex {
       List<Result> matchedById =
           decisionsWithAny(
               operation.sends().stream()
-                  .map(send -> OperationMatcher.parts(send.msg()))
+                  .map(send -> OperationMatcher.idFields(send.msg()))
                   .distinct()
                   .toList());
       if (!matchedById.isEmpty()) {
@@ -56,13 +56,15 @@ final class StoreOperationIndex {
     }
     // Servers that don't detect retries may not propose the ids at all, so match key and value.
     return decisionsWithAny(
-        List.of(List.of(StoreChecks.key(operation), StoreChecks.text(operation))));
+        List.of(List.of(StoreChecks.key(operation), StoreChecks.stringValue(operation))));
   }
 
   private List<Result> decisionsWithAny(List<List<Object>> fieldLists) {
     return log.decisions().stream()
         .filter(
-            decision -> fieldLists.stream().anyMatch(fields -> log.isOf(decision.value(), fields)))
+            decision ->
+                fieldLists.stream()
+                    .anyMatch(fields -> log.containsOperation(decision.value(), fields)))
         .toList();
   }
 
@@ -72,7 +74,8 @@ final class StoreOperationIndex {
   boolean hasUniqueValue(ClientOperation write) {
     return onSameKey(write).stream()
         .filter(other -> other != write && !StoreChecks.isRead(other))
-        .noneMatch(other -> StoreChecks.text(other).contains(StoreChecks.text(write)));
+        .noneMatch(
+            other -> StoreChecks.stringValue(other).contains(StoreChecks.stringValue(write)));
   }
 
   /** True if another operation has the same ids and key, so that a proposal could be either one. */
@@ -95,9 +98,9 @@ final class StoreOperationIndex {
             .toList();
     String value = "";
     for (ClientOperation write : writes) {
-      String written = StoreChecks.text(write);
+      String written = StoreChecks.stringValue(write);
       value = StoreChecks.isAppend(write) ? value + written : written;
-      if (value.equals(StoreChecks.text(get))) {
+      if (value.equals(StoreChecks.stringValue(get))) {
         return true;
       }
     }
@@ -106,7 +109,7 @@ final class StoreOperationIndex {
 
   /** Returns the opId, client id and key of an operation's first request. */
   static List<Object> idFields(ClientOperation operation) {
-    return OperationMatcher.parts(operation.sends().get(0).msg());
+    return OperationMatcher.idFields(operation.sends().get(0).msg());
   }
 
   /** Returns the number that the client gave to its operation. */

@@ -27,21 +27,21 @@ import paxoslab.wire.Value;
  * or empty if the run doesn't show that bug. The parameter {@code others} holds the other
  * operations on the key that were called before the wrong get completed.
  */
-record WrongReadExplainer(StoreChecks store, StoreOperationIndex index, ServerLog log) {
+record WrongReadExplainer(StoreChecks store, StoreOperationIndex index, PaxosCallLog log) {
   /** Explains the violation if the client returned something other than the server's reply. */
   Optional<Finding> explainAlteredReply(Finding finding, ClientOperation get) {
-    Reply reply = StoreChecks.answer(get);
+    Reply reply = StoreChecks.completingReply(get);
     if (reply == null
         || !(reply.msg() instanceof GetReply getReply)
-        || getReply.value().equals(StoreChecks.text(get))) {
+        || getReply.value().equals(StoreChecks.stringValue(get))) {
       return Optional.empty();
     }
     String text =
         "%s replied %s to %s"
             .formatted(
-                store.server(reply),
+                store.serverName(reply),
                 Brief.of(new Value.Text(getReply.value())),
-                store.numbered(get));
+                store.describeWithOpId(get));
     String clientLine = get.sends().get(0).at();
     return withReason(finding, reply, text, Cause.DONE_IGNORED)
         .map(
@@ -56,7 +56,7 @@ record WrongReadExplainer(StoreChecks store, StoreOperationIndex index, ServerLo
    * because it mistook another operation's decision for it.
    */
   Optional<Finding> explainMixUp(Finding finding, ClientOperation operation) {
-    Reply reply = StoreChecks.answer(operation);
+    Reply reply = StoreChecks.completingReply(operation);
     if (reply == null
         || index.hasDuplicateId(operation)
         || !decisionsKnownAt(reply, operation).isEmpty()) {
@@ -64,8 +64,8 @@ record WrongReadExplainer(StoreChecks store, StoreOperationIndex index, ServerLo
     }
     // The server waited for the instance in which it proposed, or else for the one it has just
     // applied.
-    Call start = log.start(reply, StoreOperationIndex.idFields(operation));
-    Call done = log.doneWith(reply);
+    Call start = log.lastStartBefore(reply, StoreOperationIndex.idFields(operation));
+    Call done = log.doneAtReply(reply);
     int seq = -1;
     if (start != null) {
       seq = start.seq();
@@ -87,10 +87,10 @@ record WrongReadExplainer(StoreChecks store, StoreOperationIndex index, ServerLo
     String text =
         "%s answered %s, but instance %d had chosen %s"
             .formatted(
-                store.server(reply),
-                store.numbered(operation),
+                store.serverName(reply),
+                store.describeWithOpId(operation),
                 seq,
-                chosen.map(store::numbered).orElse("another value"));
+                chosen.map(store::describeWithOpId).orElse("another value"));
     TraceEvent causeEvent = done == null ? reply : done;
     return withReason(finding, causeEvent, text, Cause.ANSWERS_ANOTHER, reply, decision)
         .map(explained -> highlight(explained, reply));
@@ -108,7 +108,7 @@ record WrongReadExplainer(StoreChecks store, StoreOperationIndex index, ServerLo
   /** Explains the violation if the get's server called done for a write that it had not learned. */
   Optional<Finding> explainUnlearnedWrite(
       Finding finding, ClientOperation get, List<ClientOperation> others) {
-    Reply reply = StoreChecks.answer(get);
+    Reply reply = StoreChecks.completingReply(get);
     if (reply == null) {
       return Optional.empty();
     }
@@ -117,12 +117,13 @@ record WrongReadExplainer(StoreChecks store, StoreOperationIndex index, ServerLo
         continue;
       }
       Result decision = decisionsKnownAt(reply, write).stream().findFirst().orElse(null);
-      Call done = decision == null ? null : log.doneUnheard(reply, decision.seq());
+      Call done = decision == null ? null : log.doneBeforeLearning(reply, decision.seq());
       if (decision != null && done != null) {
         String text =
             "%s called done(%d) before it had learned the operation chosen in instance %d: %s";
         text =
-            text.formatted(store.server(reply), done.seq(), decision.seq(), store.numbered(write));
+            text.formatted(
+                store.serverName(reply), done.seq(), decision.seq(), store.describeWithOpId(write));
         return withReason(finding, done, text, Cause.SERVER_DONE_EARLY, decision);
       }
     }
@@ -139,7 +140,7 @@ record WrongReadExplainer(StoreChecks store, StoreOperationIndex index, ServerLo
   /** Explains the violation if the get's result lacks a write that had completed before the get. */
   Optional<Finding> explainMissingWrite(
       Finding finding, ClientOperation get, List<ClientOperation> others) {
-    Reply reply = StoreChecks.answer(get);
+    Reply reply = StoreChecks.completingReply(get);
     if (reply == null) {
       return Optional.empty();
     }
@@ -209,7 +210,7 @@ record WrongReadExplainer(StoreChecks store, StoreOperationIndex index, ServerLo
   }
 
   private static boolean appearsIn(ClientOperation write, ClientOperation read) {
-    return StoreChecks.text(read).contains(StoreChecks.text(write));
+    return StoreChecks.stringValue(read).contains(StoreChecks.stringValue(write));
   }
 
   private static boolean isPut(ClientOperation operation) {
@@ -238,9 +239,9 @@ record WrongReadExplainer(StoreChecks store, StoreOperationIndex index, ServerLo
   private Optional<Finding> explainStaleReply(
       Finding finding, Read read, MissingWrite missing, List<ClientOperation> others) {
     Reply reply = read.reply;
-    String write = store.numbered(missing.write);
-    String get = store.numbered(read.operation);
-    Call done = log.done(reply, missing.seq());
+    String write = store.describeWithOpId(missing.write);
+    String get = store.describeWithOpId(read.operation);
+    Call done = log.doneBeforeRequest(reply, missing.seq());
     if (read.isRepeated() || others.stream().anyMatch(other -> isRepeatedPut(other, read))) {
       // The server may have applied the write correctly, and a repeated operation hides it.
       return Optional.empty();
@@ -248,17 +249,17 @@ record WrongReadExplainer(StoreChecks store, StoreOperationIndex index, ServerLo
       String text =
           "%s called done(%d), but its reply to the get doesn't reflect the operation chosen in instance %d:"
               + " %s";
-      text = text.formatted(store.server(reply), done.seq(), missing.seq(), write);
+      text = text.formatted(store.serverName(reply), done.seq(), missing.seq(), write);
       return withReason(finding, done, text, Cause.WRITE_LOST, missing.decision);
     } else if (read.decisions.isEmpty() && log.isImmediate(reply)) {
       String text = "%s answered %s immediately, without the operation chosen in instance %d: %s";
-      text = text.formatted(store.server(reply), get, missing.seq(), write);
+      text = text.formatted(store.serverName(reply), get, missing.seq(), write);
       return withReason(finding, reply, text, Cause.LOCAL_READ, missing.decision);
     } else if (!read.decisions.isEmpty()) {
       String text =
           "%s's reply to %s, which was chosen in instance %d, doesn't reflect the operation"
               + " chosen in instance %d: %s";
-      text = text.formatted(store.server(reply), get, read.seq(), missing.seq(), write);
+      text = text.formatted(store.serverName(reply), get, read.seq(), missing.seq(), write);
       return withReason(
           finding, reply, text, Cause.READ_TOO_SOON, missing.decision, read.decisions.get(0));
     }
@@ -273,23 +274,25 @@ record WrongReadExplainer(StoreChecks store, StoreOperationIndex index, ServerLo
       Finding finding, MissingWrite missing, ClientOperation append) {
     Result decision = index.decisionsOf(append).stream().findFirst().orElse(null);
     Call start =
-        decision == null ? null : log.start(decision.seq(), StoreOperationIndex.idFields(append));
+        decision == null
+            ? null
+            : log.firstStartIn(decision.seq(), StoreOperationIndex.idFields(append));
     if (decision == null || start == null || decision.seq() < missing.seq()) {
       return Optional.empty();
     }
-    String putValue = putValueEndingWith(start.value(), StoreChecks.text(append));
+    String putValue = putValueEndingWith(start.value(), StoreChecks.stringValue(append));
     if (putValue == null) {
       return Optional.empty();
     }
     String text =
         "To execute %s, %s proposed a put of %s, which overwrote %s"
             .formatted(
-                store.numbered(append),
-                store.server(start),
+                store.describeWithOpId(append),
+                store.serverName(start),
                 Brief.of(new Value.Text(putValue)),
                 Brief.of(missing.write.call().value()));
     Reply appendReply =
-        StoreChecks.answer(StoreChecks.isAppend(missing.write) ? missing.write : append);
+        StoreChecks.completingReply(StoreChecks.isAppend(missing.write) ? missing.write : append);
     return withReason(finding, start, text, Cause.APPEND_AS_PUT, missing.decision, decision)
         .map(
             explained ->
@@ -321,7 +324,7 @@ record WrongReadExplainer(StoreChecks store, StoreOperationIndex index, ServerLo
       TraceEvent... moreEvidence) {
     String text = "%s. Then %s".formatted(reason, finding.text());
     return Optional.of(
-        shownAt(
+        attributeTo(
             causeEvent,
             finding.extended(text, new Finding.Step(causeEvent.id(), reason)).headed(reason),
             cause,
@@ -329,7 +332,7 @@ record WrongReadExplainer(StoreChecks store, StoreOperationIndex index, ServerLo
   }
 
   /** Points the violation at the peer and the line of the event that shows its cause. */
-  static Finding shownAt(
+  static Finding attributeTo(
       TraceEvent causeEvent, Finding finding, Cause cause, TraceEvent... moreEvidence) {
     List<Integer> evidence =
         Stream.concat(

@@ -60,43 +60,45 @@ final class BallotAttempt {
    * True if this prepare begins a new round although it has the same ballot. That is so if its
    * acceptor has already rejected the ballot, or is asked again after the accept phase began.
    */
-  boolean isOver(Send next) {
+  boolean isEndedBy(Send next) {
     return firstRejectionByAcceptor.getOrDefault(next.to(), next.id()) < next.id()
-        || (!accept.asked.isEmpty() && preparedAcceptors.contains(next.to()));
+        || (!accept.exchanges.isEmpty() && preparedAcceptors.contains(next.to()));
   }
 
   /** Records a request that the proposer sent with this ballot. */
-  void ask(Exchange exchange) {
+  void addRequest(Exchange exchange) {
     if (exchange.send.msg() instanceof PrepareArgs) {
-      prepare.asked.add(exchange);
+      prepare.exchanges.add(exchange);
       preparedAcceptors.add(exchange.send.to());
-      if (exchange.heard != null && !isYes(exchange.reply)) {
-        firstRejectionByAcceptor.merge(exchange.send.to(), exchange.heard.id(), Math::min);
+      if (exchange.replyArrival != null && !isVote(exchange.reply)) {
+        firstRejectionByAcceptor.merge(exchange.send.to(), exchange.replyArrival.id(), Math::min);
       }
     } else {
-      accept.asked.add(exchange);
+      accept.exchanges.add(exchange);
     }
   }
 
   /** The furthest phase that the round reached. */
-  Phase latest() {
-    return accept.asked.isEmpty() ? prepare : accept;
+  Phase latestPhase() {
+    return accept.exchanges.isEmpty() ? prepare : accept;
   }
 
   /** The round's last request, which may be a prepare to one more acceptor after the accepts. */
-  Send last() {
-    Send last = latest().last();
-    return prepare.asked.isEmpty() || prepare.last().id() < last.id() ? last : prepare.last();
+  Send lastRequest() {
+    Send last = latestPhase().lastRequest();
+    return prepare.exchanges.isEmpty() || prepare.lastRequest().id() < last.id()
+        ? last
+        : prepare.lastRequest();
   }
 
-  Send first() {
-    return (prepare.asked.isEmpty() ? accept : prepare).asked.get(0).send;
+  Send firstRequest() {
+    return (prepare.exchanges.isEmpty() ? accept : prepare).exchanges.get(0).send;
   }
 
   /** Creates a diagnosis whose evidence is the latest phase's messages up to the given request. */
   Diagnosis diagnosis(Cause cause, String text, Send lastRequest) {
     Stream<TraceEvent> messages =
-        latest().asked.stream()
+        latestPhase().exchanges.stream()
             .map(exchange -> exchange.reply() == null ? exchange.send() : exchange.reply());
     return Diagnosis.of(
         cause,
@@ -111,22 +113,22 @@ final class BallotAttempt {
    * Creates a diagnosis for a proposer that didn't act on a majority in its latest phase. The
    * evidence is the arrivals of the votes that formed the majority.
    */
-  Diagnosis unusedMajority(Cause cause, String text, int majority) {
-    Phase phase = latest();
+  Diagnosis diagnoseUnusedMajority(Cause cause, String text, int majority) {
+    Phase phase = latestPhase();
     return Diagnosis.of(
-        cause, text, proposer, phase.last().at(), phase.voteArrivals().limit(majority));
+        cause, text, proposer, phase.lastRequest().at(), phase.voteArrivals().limit(majority));
   }
 
   /** The rejections that reached the proposer. */
   List<Exchange> rejections() {
     return Stream.of(prepare, accept)
-        .flatMap(phase -> phase.asked.stream())
-        .filter(exchange -> exchange.heard != null && !isYes(exchange.reply))
+        .flatMap(phase -> phase.exchanges.stream())
+        .filter(exchange -> exchange.replyArrival != null && !isVote(exchange.reply))
         .toList();
   }
 
   /** True for a promise or an acceptance. */
-  static boolean isYes(@Nullable Reply reply) {
+  static boolean isVote(@Nullable Reply reply) {
     return reply != null && Messages.isYes(reply.msg());
   }
 
@@ -134,14 +136,14 @@ final class BallotAttempt {
    * A request and its reply.
    *
    * @param reply the reply that arrived, or else the last one that was sent
-   * @param heard the reply's arrival, or null if none arrived
+   * @param replyArrival the reply's arrival, or null if none arrived
    */
-  record Exchange(Send send, @Nullable Reply reply, @Nullable DeliverReply heard) {
+  record Exchange(Send send, @Nullable Reply reply, @Nullable DeliverReply replyArrival) {
     static Exchange of(Send send, RunIndex run) {
-      DeliverReply heard = run.about(send, DeliverReply.class).findFirst().orElse(null);
+      DeliverReply heard = run.eventsOfRequest(send, DeliverReply.class).findFirst().orElse(null);
       return new Exchange(
           send,
-          run.about(send, Reply.class)
+          run.eventsOfRequest(send, Reply.class)
               .filter(reply -> heard == null || reply.id() == heard.send())
               .reduce((earlier, later) -> later)
               .orElse(null),
@@ -179,7 +181,7 @@ final class BallotAttempt {
     }
 
     /** The phase's requests with their replies, in the order in which they were sent. */
-    final List<Exchange> asked = new ArrayList<>();
+    final List<Exchange> exchanges = new ArrayList<>();
 
     private final String name;
 
@@ -191,17 +193,17 @@ final class BallotAttempt {
       this.voteVerb = voteVerb;
     }
 
-    Send last() {
-      return asked.get(asked.size() - 1).send;
+    Send lastRequest() {
+      return exchanges.get(exchanges.size() - 1).send;
     }
 
     /** The acceptors whose ok reply reached the proposer. */
-    Set<Integer> yes() {
+    Set<Integer> voters() {
       return firstVoteByAcceptor().keySet();
     }
 
     /** The arrival of the ok reply that completed a majority. */
-    DeliverReply won(int majority) {
+    DeliverReply decidingVote(int majority) {
       return voteArrivals().toList().get(majority - 1);
     }
 
@@ -211,16 +213,16 @@ final class BallotAttempt {
 
     private Map<Integer, DeliverReply> firstVoteByAcceptor() {
       Map<Integer, DeliverReply> votes = new TreeMap<>();
-      for (Exchange exchange : asked) {
-        if (exchange.heard != null && isYes(exchange.reply)) {
-          votes.merge(exchange.send.to(), exchange.heard, BinaryOperator.minBy(BY_ID));
+      for (Exchange exchange : exchanges) {
+        if (exchange.replyArrival != null && isVote(exchange.reply)) {
+          votes.merge(exchange.send.to(), exchange.replyArrival, BinaryOperator.minBy(BY_ID));
         }
       }
       return votes;
     }
 
     /** Summarizes the replies, such as {@code p0 promised, p1 rejected, no reply from p2}. */
-    String outcome(InstanceLog log) {
+    String describeReplies(InstanceLog log) {
       Map<Response, List<Integer>> acceptorsByResponse = new EnumMap<>(Response.class);
       responseByAcceptor()
           .forEach(
@@ -235,13 +237,13 @@ final class BallotAttempt {
 
     private Map<Integer, Response> responseByAcceptor() {
       Map<Integer, Response> responses = new TreeMap<>();
-      for (Exchange exchange : asked) {
+      for (Exchange exchange : exchanges) {
         int acceptor = exchange.send.to();
-        if (exchange.heard == null) {
+        if (exchange.replyArrival == null) {
           responses.putIfAbsent(acceptor, Response.NONE);
         } else if (responses.get(acceptor) != Response.VOTED) {
           // An acceptor may reply differently to a retry, but can't take back its vote.
-          responses.put(acceptor, isYes(exchange.reply) ? Response.VOTED : Response.REJECTED);
+          responses.put(acceptor, isVote(exchange.reply) ? Response.VOTED : Response.REJECTED);
         }
       }
       return responses;

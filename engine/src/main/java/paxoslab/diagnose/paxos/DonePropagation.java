@@ -76,7 +76,7 @@ public final class DonePropagation {
   }
 
   /** Explains why a peer's {@code min()} has not risen above the instance {@code seq}. */
-  public Diagnosis missingAt(int peer, int seq) {
+  public Diagnosis diagnose(int peer, int seq) {
     List<Deliver> arrivals = new ArrayList<>();
     for (int other = 0; other < names.size(); other++) {
       if (other != peer) {
@@ -99,7 +99,7 @@ public final class DonePropagation {
   }
 
   private Stream<ReceivedDone> receivedBy(int peer) {
-    return TraceIndex.all(events, Deliver.class)
+    return TraceIndex.eventsOfType(events, Deliver.class)
         .filter(arrival -> arrival.to() == peer)
         .flatMap(
             arrival ->
@@ -197,7 +197,7 @@ public final class DonePropagation {
 
   /** The peer's last result of {@code min()} before an event, or 0 if there is none. */
   private int minBefore(int peer, int event) {
-    return TraceIndex.all(events, TraceEvent.Result.class)
+    return TraceIndex.eventsOfType(events, TraceEvent.Result.class)
         .filter(min -> min.peer() == peer && min.op().equals("min") && min.id() < event)
         .mapToInt(TraceEvent.Result::number)
         .reduce(0, (earlier, later) -> later);
@@ -206,7 +206,7 @@ public final class DonePropagation {
   /** Explains why a peer lacks another's done number: it was never sent, or never arrived. */
   private Diagnosis diagnoseNotReceived(int peer, int sender, int seq) {
     List<DoneMessage> sentToAnyone =
-        TraceIndex.all(events, Send.class)
+        TraceIndex.eventsOfType(events, Send.class)
             .flatMap(DoneMessage::of)
             .filter(message -> message.send().from() == sender && message.covers(sender, seq))
             .toList();
@@ -244,7 +244,7 @@ public final class DonePropagation {
                 last.send().id(),
                 silenceMicros < MIN_SILENCE_MICROS
                     ? ""
-                    : ", and not again for " + VirtualTime.of(silenceMicros));
+                    : ", and not again for " + VirtualTime.format(silenceMicros));
     return Diagnosis.of(
         once && silenceMicros >= MIN_SILENCE_MICROS ? Cause.DONE_TOLD_ONCE : Cause.DONE_LOST,
         text,
@@ -287,7 +287,7 @@ public final class DonePropagation {
 
   /** True if a client's request has reached this server. */
   private boolean hasClientRequests(int server) {
-    return TraceIndex.all(events, Deliver.class)
+    return TraceIndex.eventsOfType(events, Deliver.class)
         .filter(arrival -> arrival.to() == server)
         .flatMap(arrival -> run.request(arrival).stream())
         .anyMatch(send -> Messages.isOfStore(send.msg()));
@@ -299,7 +299,7 @@ public final class DonePropagation {
   }
 
   private Stream<Call> doneCalls(int peer) {
-    return TraceIndex.all(events, Call.class)
+    return TraceIndex.eventsOfType(events, Call.class)
         .filter(call -> call.peer() == peer && call.op().equals("done"));
   }
 

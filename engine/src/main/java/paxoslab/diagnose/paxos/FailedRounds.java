@@ -23,43 +23,47 @@ import paxoslab.wire.Messages;
  * The bug may be in the proposer or in an acceptor.
  *
  * <p>An object holds one proposer's rounds for an undecided instance. Each public instance method
- * is a detector for one bug, which {@link #in} applies to every proposer. A single failed round is
- * normal, so a detector requires the same pattern in several rounds.
+ * is a detector for one bug, which {@link #detect} applies to every proposer. A single failed round
+ * is normal, so a detector requires the same pattern in several rounds.
  */
 public final class FailedRounds {
   /** Consecutive rounds that must fail in the same way to count as a bug. */
-  static final int ALIKE = 3;
+  static final int MIN_SIMILAR_ROUNDS = 3;
 
   private final InstanceLog log;
 
   /** The proposer's rounds since its last restart, oldest first. */
   private final List<BallotAttempt> allRounds;
 
-  /** The last {@link #ALIKE} finished rounds, followed by the round that is still in progress. */
+  /**
+   * The last {@link #MIN_SIMILAR_ROUNDS} finished rounds, followed by the round that is still in
+   * progress.
+   */
   private final List<BallotAttempt> recentRounds;
 
   private FailedRounds(InstanceLog log, List<BallotAttempt> allRounds) {
     this.log = log;
     this.allRounds = allRounds;
-    this.recentRounds = allRounds.subList(allRounds.size() - 1 - ALIKE, allRounds.size());
+    this.recentRounds =
+        allRounds.subList(allRounds.size() - 1 - MIN_SIMILAR_ROUNDS, allRounds.size());
   }
 
   /** Applies a detector to each proposer with enough rounds, and returns the first diagnosis. */
-  public static Optional<Diagnosis> in(
+  public static Optional<Diagnosis> detect(
       InstanceLog log, Function<FailedRounds, Optional<Diagnosis>> detector) {
     return log.attempts.stream()
         .map(attempt -> attempt.proposer)
         .distinct()
-        .filter(log::isAble)
+        .filter(log::canMakeProgress)
         .map(log::attemptsOf)
-        .filter(allRounds -> allRounds.size() > ALIKE)
+        .filter(allRounds -> allRounds.size() > MIN_SIMILAR_ROUNDS)
         .flatMap(allRounds -> detector.apply(new FailedRounds(log, allRounds)).stream())
         .findFirst();
   }
 
   /** Detects rounds that are lost because another proposer uses the same ballots. */
   public Optional<Diagnosis> sharedBallot() {
-    return new SharedBallot(log).in(recentRounds);
+    return new SharedBallot(log).detect(recentRounds);
   }
 
   /** Detects rounds that send prepare to too few peers to get a majority. */
@@ -67,7 +71,7 @@ public final class FailedRounds {
     BallotAttempt last = currentRound();
     Set<Integer> asked = new TreeSet<>();
     recentRounds.forEach(
-        round -> round.prepare.asked.forEach(exchange -> asked.add(exchange.send().to())));
+        round -> round.prepare.exchanges.forEach(exchange -> asked.add(exchange.send().to())));
     // The proposer may ask itself without a message.
     asked.remove(last.proposer);
     boolean askedMajority = asked.size() + 1 >= log.majority();
@@ -83,7 +87,7 @@ public final class FailedRounds {
                 recentRounds.size(),
                 log.majority(),
                 log.peers);
-    return Optional.of(last.diagnosis(Cause.TOO_FEW_ASKED, text, last.latest().last()));
+    return Optional.of(last.diagnosis(Cause.TOO_FEW_ASKED, text, last.latestPhase().lastRequest()));
   }
 
   /**
@@ -93,17 +97,17 @@ public final class FailedRounds {
   public Optional<Diagnosis> majorityUnused() {
     // The votes for the last two rounds may still be in flight.
     List<BallotAttempt> settled = recentRounds.subList(0, recentRounds.size() - 2);
-    if (settled.stream().allMatch(round -> log.isMajority(round.latest()))) {
+    if (settled.stream().allMatch(round -> log.hasMajority(round.latestPhase()))) {
       return diagnoseAbandonedMajority(settled.get(settled.size() - 1));
     }
     // Otherwise, look for a proposer that never sends accept, although several of its rounds had
     // a majority of promises and no rejection.
     List<BallotAttempt> unopposed =
         allRounds.subList(0, allRounds.size() - 1).stream()
-            .filter(round -> log.isMajority(round.prepare) && round.rejections().isEmpty())
+            .filter(round -> log.hasMajority(round.prepare) && round.rejections().isEmpty())
             .toList();
-    boolean neverAccepts = allRounds.stream().allMatch(round -> round.accept.asked.isEmpty());
-    return neverAccepts && unopposed.size() >= ALIKE
+    boolean neverAccepts = allRounds.stream().allMatch(round -> round.accept.exchanges.isEmpty());
+    return neverAccepts && unopposed.size() >= MIN_SIMILAR_ROUNDS
         ? diagnoseAbandonedMajority(unopposed.get(0))
         : Optional.empty();
   }
@@ -116,7 +120,7 @@ public final class FailedRounds {
       return Optional.empty();
     }
     BallotAttempt next = allRounds.get(allRounds.indexOf(round) + 1);
-    boolean sentAccept = !round.accept.asked.isEmpty();
+    boolean sentAccept = !round.accept.exchanges.isEmpty();
     Send wrongAccept = sentAccept ? null : findAcceptWithOtherBallot(round, next).orElse(null);
     if (wrongAccept != null) {
       String reaction = "sent accept %d instead".formatted(Messages.ballot(wrongAccept.msg()));
@@ -125,27 +129,28 @@ public final class FailedRounds {
     }
     String reaction = sentAccept ? "did not report CHOSEN" : "sent no accept";
     String text = describeAbandonedMajority(round, reaction, next);
-    boolean hadMajorityBeforeRetry = round.latest().won(log.majority()).id() < next.first().id();
+    boolean hadMajorityBeforeRetry =
+        round.latestPhase().decidingVote(log.majority()).id() < next.firstRequest().id();
     return Optional.of(
         hadMajorityBeforeRetry
-            ? round.unusedMajority(Cause.MAJORITY_UNUSED, text, log.majority())
-            : round.diagnosis(Cause.MAJORITY_UNUSED, text, next.first()));
+            ? round.diagnoseUnusedMajority(Cause.MAJORITY_UNUSED, text, log.majority())
+            : round.diagnosis(Cause.MAJORITY_UNUSED, text, next.firstRequest()));
   }
 
   private String describeAbandonedMajority(
       BallotAttempt round, String reaction, BallotAttempt next) {
-    Phase phase = round.latest();
-    long phaseStartMicros = phase.asked.get(0).send().t();
+    Phase phase = round.latestPhase();
+    long phaseStartMicros = phase.exchanges.get(0).send().t();
     return "%s: %s %d had a majority after %s (%s), but it %s and began ballot %d after %s"
         .formatted(
             describeRoundCount(),
             phase,
             round.ballot,
-            VirtualTime.of(phase.won(log.majority()).t() - phaseStartMicros),
-            phase.outcome(log),
+            VirtualTime.format(phase.decidingVote(log.majority()).t() - phaseStartMicros),
+            phase.describeReplies(log),
             reaction,
             next.ballot,
-            VirtualTime.of(next.first().t() - phaseStartMicros));
+            VirtualTime.format(next.firstRequest().t() - phaseStartMicros));
   }
 
   /** Returns a clause such as {@code p0 has begun 7 rounds}. */
@@ -159,14 +164,16 @@ public final class FailedRounds {
   private Optional<Send> findAcceptWithOtherBallot(BallotAttempt promised, BallotAttempt next) {
     return log.attempts.stream()
         .filter(other -> other.proposer == promised.proposer && other.ballot != promised.ballot)
-        .flatMap(other -> other.accept.asked.stream())
+        .flatMap(other -> other.accept.exchanges.stream())
         .map(Exchange::send)
-        .filter(send -> send.id() > promised.first().id() && send.id() < next.first().id())
+        .filter(
+            send ->
+                send.id() > promised.firstRequest().id() && send.id() < next.firstRequest().id())
         .findFirst();
   }
 
   /** Detects rejections that don't report the ballot to beat. */
-  public Optional<Diagnosis> unclearRefusals() {
+  public Optional<Diagnosis> unclearRejections() {
     return rejectionInEveryRound(this::hidesPromisedBallot).map(this::describeUnclearRejection);
   }
 
@@ -194,13 +201,15 @@ public final class FailedRounds {
   }
 
   /** Detects a proposer that ignores the ballot reported in rejections. */
-  public Optional<Diagnosis> unheededRefusals() {
+  public Optional<Diagnosis> ignoredRejections() {
     return rejectionInEveryRound(this::isIgnoredByNextRound).map(this::describeIgnoredRejection);
   }
 
   private boolean isIgnoredByNextRound(BallotAttempt round, Exchange rejection) {
     BallotAttempt next = recentRounds.get(recentRounds.indexOf(round) + 1);
-    boolean arrivedInTime = rejection.heard() != null && rejection.heard().id() < next.first().id();
+    boolean arrivedInTime =
+        rejection.replyArrival() != null
+            && rejection.replyArrival().id() < next.firstRequest().id();
     return arrivedInTime && rejection.reportedBallot() >= next.ballot;
   }
 
@@ -216,11 +225,11 @@ public final class FailedRounds {
             round.ballot,
             rejection.reportedBallot(),
             currentRound().ballot);
-    return round.diagnosis(Cause.REFUSAL_UNHEEDED, text, currentRound().first());
+    return round.diagnosis(Cause.REFUSAL_UNHEEDED, text, currentRound().firstRequest());
   }
 
   /** Detects a peer that rejects its own requests although it has promised no higher ballot. */
-  public Optional<Diagnosis> refusalsOfItsOwn() {
+  public Optional<Diagnosis> selfRejections() {
     return rejectionInEveryRound(this::isUnjustifiedSelfRejection).map(this::describeSelfRejection);
   }
 
@@ -240,7 +249,8 @@ public final class FailedRounds {
     String template =
         "%s rejected its own request in %d rounds in a row, such as %s %d, although it had replied"
             + " ok to no higher ballot";
-    String text = template.formatted(log.name(round.proposer), ALIKE, phase, round.ballot);
+    String text =
+        template.formatted(log.name(round.proposer), MIN_SIMILAR_ROUNDS, phase, round.ballot);
     return blameRejection(Cause.REFUSES_ITSELF, text, round.proposer, rejection);
   }
 
@@ -272,7 +282,7 @@ public final class FailedRounds {
 
   /** The highest ballot that an acceptor promised or accepted before this rejection, or -1. */
   private int promisedBefore(Exchange rejection) {
-    return log.yesBefore(rejection).mapToInt(Exchange::ballot).max().orElse(-1);
+    return log.votesBefore(rejection).mapToInt(Exchange::ballot).max().orElse(-1);
   }
 
   /** Creates a diagnosis that points to the line which sent the rejection. */

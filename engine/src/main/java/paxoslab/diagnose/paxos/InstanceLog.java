@@ -98,7 +98,7 @@ public final class InstanceLog {
   }
 
   private void recordEvent(TraceEvent event) {
-    network.see(event);
+    network.apply(event);
     if (TraceEvent.PLAYED.equals(event.at())) {
       scripted.add(event.peer());
     }
@@ -141,12 +141,12 @@ public final class InstanceLog {
     } else if (ballot >= 0) {
       ProposerBallot key = new ProposerBallot(send.from(), ballot);
       BallotAttempt attempt = byBallot.get(key);
-      if (attempt == null || (send.msg() instanceof PrepareArgs && attempt.isOver(send))) {
+      if (attempt == null || (send.msg() instanceof PrepareArgs && attempt.isEndedBy(send))) {
         attempt = new BallotAttempt(send.from(), ballot);
         attempts.add(attempt);
         byBallot.put(key, attempt);
       }
-      attempt.ask(Exchange.of(send, run));
+      attempt.addRequest(Exchange.of(send, run));
     }
   }
 
@@ -154,15 +154,17 @@ public final class InstanceLog {
     return peers / 2 + 1;
   }
 
-  boolean isMajority(BallotAttempt.Phase phase) {
-    return phase.yes().size() >= majority();
+  boolean hasMajority(BallotAttempt.Phase phase) {
+    return phase.voters().size() >= majority();
   }
 
   /** A proposer's attempts since its last restart; the crash ended the earlier ones. */
   List<BallotAttempt> attemptsOf(int proposer) {
     int restart = restarts.getOrDefault(proposer, TraceEvent.NONE);
     return attempts.stream()
-        .filter(attempt -> attempt.proposer == proposer && attempt.latest().last().id() > restart)
+        .filter(
+            attempt ->
+                attempt.proposer == proposer && attempt.latestPhase().lastRequest().id() > restart)
         .toList();
   }
 
@@ -175,7 +177,7 @@ public final class InstanceLog {
   }
 
   /** Live peers that don't know the decision. */
-  List<Integer> behind() {
+  List<Integer> peersWithoutDecision() {
     return IntStream.range(0, peers)
         .filter(
             peer -> !network.isDead(peer) && !settled.contains(peer) && !scripted.contains(peer))
@@ -184,22 +186,24 @@ public final class InstanceLog {
   }
 
   /** True if the peer runs the student's code, is alive, and can reach a majority. */
-  boolean isAble(int peer) {
-    return !network.isDead(peer) && !scripted.contains(peer) && network.reached(peer) >= majority();
+  boolean canMakeProgress(int peer) {
+    return !network.isDead(peer)
+        && !scripted.contains(peer)
+        && network.countReachable(peer) >= majority();
   }
 
   /** The promises and acceptances that an acceptor gave before this rejection. */
-  Stream<Exchange> yesBefore(Exchange rejection) {
+  Stream<Exchange> votesBefore(Exchange rejection) {
     return attempts.stream()
         .flatMap(attempt -> Stream.of(attempt.prepare, attempt.accept))
-        .flatMap(phase -> phase.asked.stream())
+        .flatMap(phase -> phase.exchanges.stream())
         .filter(exchange -> exchange.send().to() == rejection.send().to())
         // Consider every reply, because a duplicated request may be answered twice, differently.
         .flatMap(
             exchange ->
-                run.about(exchange.send(), TraceEvent.Reply.class)
+                run.eventsOfRequest(exchange.send(), TraceEvent.Reply.class)
                     .map(reply -> new Exchange(exchange.send(), reply, null)))
-        .filter(exchange -> BallotAttempt.isYes(exchange.reply()))
+        .filter(exchange -> BallotAttempt.isVote(exchange.reply()))
         .filter(exchange -> exchange.answeredAt() < rejection.answeredAt());
   }
 
@@ -209,7 +213,7 @@ public final class InstanceLog {
 
   /** Returns a list such as {@code p0, p1 and p4}. */
   String names(Collection<Integer> peerIndices) {
-    return Names.listed(peerIndices.stream().map(this::name).toList());
+    return Names.joinWithAnd(peerIndices.stream().map(this::name).toList());
   }
 
   boolean isPast(long micros) {

@@ -23,9 +23,9 @@ public final class MissingChoose {
     this.log = log;
   }
 
-  public Optional<Diagnosis> cause() {
+  public Optional<Diagnosis> diagnose() {
     // Prefer a peer that was never sent a choose, as the clearest case.
-    return log.behind().stream()
+    return log.peersWithoutDecision().stream()
         .filter(peer -> informedPeers(peer).findAny().isPresent())
         .min(Comparator.comparing(peer -> !choosesTo(peer).isEmpty()))
         .map(peer -> choosesTo(peer).isEmpty() ? diagnoseNeverSent(peer) : diagnoseLost(peer));
@@ -33,7 +33,8 @@ public final class MissingChoose {
 
   /** The first CHOSEN status of each peer that no partition separates from this one. */
   private Stream<Result> informedPeers(int peer) {
-    return log.chosen.values().stream().filter(known -> log.network.join(known.peer(), peer));
+    return log.chosen.values().stream()
+        .filter(known -> log.network.areConnected(known.peer(), peer));
   }
 
   private List<Send> choosesTo(int peer) {
@@ -46,7 +47,7 @@ public final class MissingChoose {
     String times = sent.size() == 1 ? "once," : sent.size() + " times, most recently";
     String text =
         "%s was sent choose %s by %s at %s"
-            .formatted(log.name(peer), times, log.name(last.from()), VirtualTime.of(last.t()));
+            .formatted(log.name(peer), times, log.name(last.from()), VirtualTime.format(last.t()));
     return Diagnosis.of(Cause.CHOOSE_LOST, text, last.from(), last.at(), Stream.of(last));
   }
 
@@ -54,7 +55,7 @@ public final class MissingChoose {
     Result first = informedPeers(peer).findFirst().orElseThrow();
     String text =
         "%s reported the decision at %s, but nobody has sent %s a choose"
-            .formatted(log.name(first.peer()), VirtualTime.of(first.t()), log.name(peer));
+            .formatted(log.name(first.peer()), VirtualTime.format(first.t()), log.name(peer));
     if (log.chooseRequests.stream().allMatch(send -> send.from() == send.to())) {
       return Diagnosis.of(
           Cause.CHOOSE_UNSENT, text, first.peer(), lastAcceptLine(first.peer()), Stream.of(first));
@@ -66,8 +67,8 @@ public final class MissingChoose {
   /** The line of a peer's last accept request. The code after it should announce the decision. */
   private @Nullable String lastAcceptLine(int peer) {
     return log.attempts.stream()
-        .filter(attempt -> attempt.proposer == peer && !attempt.accept.asked.isEmpty())
-        .map(attempt -> attempt.accept.last().at())
+        .filter(attempt -> attempt.proposer == peer && !attempt.accept.exchanges.isEmpty())
+        .map(attempt -> attempt.accept.lastRequest().at())
         .reduce((earlier, later) -> later)
         .orElse(null);
   }

@@ -56,7 +56,7 @@ final class RivalProposers {
   }
 
   /** Diagnoses the largest set of concurrent proposers for one instance, if it has at least two. */
-  static Optional<Diagnosis> in(List<TraceEvent> events, int peer, IntFunction<String> names) {
+  static Optional<Diagnosis> detect(List<TraceEvent> events, int peer, IntFunction<String> names) {
     RivalProposers rivals = new RivalProposers(events, peer);
     events.forEach(rivals::recordEvent);
     return rivals.proposers.values().stream()
@@ -145,7 +145,7 @@ final class RivalProposers {
                 name,
                 concurrent.size(),
                 latest.start.seq(),
-                lines.isEmpty() ? "" : " at " + Names.listed(lines));
+                lines.isEmpty() ? "" : " at " + Names.joinWithAnd(lines));
     String start = "start(%d) is called at %s".formatted(latest.start.seq(), name);
     String overlap =
         "The requests that follow from at least %d such calls overlap in time"
@@ -157,7 +157,7 @@ final class RivalProposers {
             latest.start.at() == null ? latest.first().at() : latest.start.at(),
             Stream.concat(
                 concurrent.stream().map(proposer -> proposer.start), Stream.of(latest.first())))
-        .with(
+        .withSteps(
             new Step(earliest.start.id(), start),
             new Step(latest.start.id(), start),
             new Step(latest.first().id(), overlap));

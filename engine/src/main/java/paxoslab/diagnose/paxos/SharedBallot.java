@@ -17,7 +17,7 @@ record SharedBallot(InstanceLog log) {
    * Returns a diagnosis if each round would have had a majority of promises with a unique ballot.
    * Ignores the last round, which is still in progress.
    */
-  Optional<Diagnosis> in(List<BallotAttempt> rounds) {
+  Optional<Diagnosis> detect(List<BallotAttempt> rounds) {
     List<BallotAttempt> finished = rounds.subList(0, rounds.size() - 1);
     if (!finished.stream().allMatch(this::wouldHaveWon)) {
       return Optional.empty();
@@ -43,7 +43,7 @@ record SharedBallot(InstanceLog log) {
   }
 
   private boolean wouldHaveWon(BallotAttempt round) {
-    TreeSet<Integer> promised = new TreeSet<>(round.prepare.yes());
+    TreeSet<Integer> promised = new TreeSet<>(round.prepare.voters());
     boolean hadMajority = promised.size() >= log.majority();
     round.rejections().stream()
         .filter(rejection -> rivalVote(rejection).isPresent())
@@ -55,9 +55,9 @@ record SharedBallot(InstanceLog log) {
   private Optional<Exchange> rivalVote(Exchange rejection) {
     int ballot = rejection.ballot();
     // Only earlier promises bind the acceptor, and a higher one would also justify the rejection.
-    return log.yesBefore(rejection).anyMatch(vote -> vote.ballot() > ballot)
+    return log.votesBefore(rejection).anyMatch(vote -> vote.ballot() > ballot)
         ? Optional.empty()
-        : log.yesBefore(rejection)
+        : log.votesBefore(rejection)
             .filter(
                 vote -> vote.ballot() == ballot && vote.send().from() != rejection.send().from())
             .findFirst();

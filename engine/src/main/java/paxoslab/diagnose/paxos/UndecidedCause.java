@@ -20,57 +20,60 @@ import paxoslab.trace.VirtualTime;
  */
 public record UndecidedCause(InstanceLog log) {
   /** Describes the last action of the last active peer; empty if any peer knows a decision. */
-  public Optional<Diagnosis> ofLast() {
+  public Optional<Diagnosis> diagnoseLastProposer() {
     if (!log.chosen.isEmpty()) {
       return Optional.empty();
     }
     List<BallotAttempt> attempts =
         IntStream.range(0, log.peers)
-            .filter(log::isAble)
+            .filter(log::canMakeProgress)
             .mapToObj(log::attemptsOf)
             .flatMap(List::stream)
             .toList();
     BallotAttempt last = latest(attempts).orElse(null);
     Optional<Call> startWithoutPrepare =
         log.starts.values().stream()
-            .filter(start -> log.isAble(start.peer()) && log.peers > 1)
+            .filter(start -> log.canMakeProgress(start.peer()) && log.peers > 1)
             .filter(
                 start -> attempts.stream().noneMatch(attempt -> attempt.proposer == start.peer()))
-            .filter(start -> last == null || last.last().id() < start.id())
+            .filter(start -> last == null || last.lastRequest().id() < start.id())
             .max(Comparator.comparingInt(Call::id));
     if (startWithoutPrepare.isPresent() || last == null) {
       return startWithoutPrepare.map(this::diagnoseNoPrepare);
-    } else if (log.isMajority(last.accept)) {
+    } else if (log.hasMajority(last.accept)) {
       return Optional.of(diagnoseUnreportedDecision(last));
     }
-    return Optional.of(log.isOld(last.last()) ? diagnoseGaveUp(last) : diagnoseRetrying(last));
+    return Optional.of(
+        log.isOld(last.lastRequest()) ? diagnoseGaveUp(last) : diagnoseRetrying(last));
   }
 
   /**
    * Describes the last action of a peer that started the instance but lacks a decision that others
    * know. Its own rounds should teach it the decision, even without a choose message.
    */
-  public Optional<Diagnosis> ofBehind() {
+  public Optional<Diagnosis> diagnoseLaggingPeer() {
     return log.chosen.isEmpty()
         ? Optional.empty()
-        : log.behind().stream()
-            .filter(peer -> log.starts.containsKey(peer) && log.isAble(peer))
-            .flatMap(peer -> ofBehind(peer).stream())
+        : log.peersWithoutDecision().stream()
+            .filter(peer -> log.starts.containsKey(peer) && log.canMakeProgress(peer))
+            .flatMap(peer -> diagnoseLaggingPeer(peer).stream())
             .findFirst();
   }
 
-  private Optional<Diagnosis> ofBehind(int peer) {
+  private Optional<Diagnosis> diagnoseLaggingPeer(int peer) {
     Call start = Objects.requireNonNull(log.starts.get(peer));
     List<BallotAttempt> rounds = log.attemptsOf(peer);
     if (rounds.isEmpty()) {
       return Optional.of(start).filter(log::isOld).map(this::diagnoseNoPrepare);
     }
-    return latest(rounds).filter(attempt -> log.isOld(attempt.last())).map(this::diagnoseGaveUp);
+    return latest(rounds)
+        .filter(attempt -> log.isOld(attempt.lastRequest()))
+        .map(this::diagnoseGaveUp);
   }
 
   /** Returns the attempt with the latest request, because rounds may overlap. */
   private static Optional<BallotAttempt> latest(List<BallotAttempt> attempts) {
-    return attempts.stream().max(Comparator.comparingInt(attempt -> attempt.last().id()));
+    return attempts.stream().max(Comparator.comparingInt(attempt -> attempt.lastRequest().id()));
   }
 
   private Diagnosis diagnoseNoPrepare(Call start) {
@@ -79,7 +82,7 @@ public record UndecidedCause(InstanceLog log) {
             .formatted(
                 log.name(start.peer()),
                 log.seq,
-                VirtualTime.of(start.t()),
+                VirtualTime.format(start.t()),
                 log.sinceRestart(start.peer()));
     return Diagnosis.of(Cause.NO_PREPARE, text, start.peer(), null, Stream.of(start));
   }
@@ -87,47 +90,55 @@ public record UndecidedCause(InstanceLog log) {
   private Diagnosis diagnoseUnreportedDecision(BallotAttempt last) {
     String text = "%s sent %s but does not report CHOSEN";
     text = text.formatted(log.name(last.proposer), describeLastRequest(last));
-    return last.unusedMajority(Cause.DECISION_UNREPORTED, text, log.majority());
+    return last.diagnoseUnusedMajority(Cause.DECISION_UNREPORTED, text, log.majority());
   }
 
   private Diagnosis diagnoseGaveUp(BallotAttempt last) {
     String text = "%s sent %s and has sent no prepare or accept for instance %d since";
     text = text.formatted(log.name(last.proposer), describeLastRequest(last), log.seq);
-    Phase phase = last.latest();
-    return log.isMajority(phase) && phase.won(log.majority()).id() > last.last().id()
-        ? last.unusedMajority(Cause.GAVE_UP, text, log.majority())
-        : last.diagnosis(Cause.GAVE_UP, text, last.last());
+    Phase phase = last.latestPhase();
+    return log.hasMajority(phase)
+            && phase.decidingVote(log.majority()).id() > last.lastRequest().id()
+        ? last.diagnoseUnusedMajority(Cause.GAVE_UP, text, log.majority())
+        : last.diagnosis(Cause.GAVE_UP, text, last.lastRequest());
   }
 
   /** Diagnoses a proposer whose current attempt is in progress and whose earlier ones failed. */
   private Diagnosis diagnoseRetrying(BallotAttempt current) {
     List<BallotAttempt> rounds = log.attemptsOf(current.proposer);
     String proposerName = log.name(current.proposer);
-    Phase phase = current.latest();
-    boolean hasManyRounds = rounds.size() > FailedRounds.ALIKE;
-    if (!hasManyRounds && log.isMajority(phase) && log.isPast(phase.won(log.majority()).t())) {
+    Phase phase = current.latestPhase();
+    boolean hasManyRounds = rounds.size() > FailedRounds.MIN_SIMILAR_ROUNDS;
+    if (!hasManyRounds
+        && log.hasMajority(phase)
+        && log.isPast(phase.decidingVote(log.majority()).t())) {
       String text = "%s has had a majority for %s %d since %s (%s), but has sent no accept %3$d";
-      String since = VirtualTime.of(phase.won(log.majority()).t());
-      text = text.formatted(proposerName, phase, current.ballot, since, phase.outcome(log));
-      return current.unusedMajority(Cause.MAJORITY_WAITS, text, log.majority());
+      String since = VirtualTime.format(phase.decidingVote(log.majority()).t());
+      text = text.formatted(proposerName, phase, current.ballot, since, phase.describeReplies(log));
+      return current.diagnoseUnusedMajority(Cause.MAJORITY_WAITS, text, log.majority());
     }
     long timesSent =
         rounds.stream()
             .flatMap(
-                round -> Stream.concat(round.prepare.asked.stream(), round.accept.asked.stream()))
+                round ->
+                    Stream.concat(
+                        round.prepare.exchanges.stream(), round.accept.exchanges.stream()))
             .map(BallotAttempt.Exchange::send)
-            .filter(send -> send.to() == phase.last().to() && send.msg().equals(phase.last().msg()))
+            .filter(
+                send ->
+                    send.to() == phase.lastRequest().to()
+                        && send.msg().equals(phase.lastRequest().msg()))
             .count();
-    if (timesSent >= FailedRounds.ALIKE) {
+    if (timesSent >= FailedRounds.MIN_SIMILAR_ROUNDS) {
       String text = "%s has sent %s the same request %d times%s, most recently %s";
       text =
           text.formatted(
               proposerName,
-              log.name(phase.last().to()),
+              log.name(phase.lastRequest().to()),
               timesSent,
               log.sinceRestart(current.proposer),
               describeLastRequest(current));
-      return current.diagnosis(Cause.SAME_BALLOT, text, phase.last());
+      return current.diagnosis(Cause.SAME_BALLOT, text, phase.lastRequest());
     }
     String text =
         "%s is in round %d%s, and last sent %s"
@@ -137,25 +148,25 @@ public record UndecidedCause(InstanceLog log) {
                 log.sinceRestart(current.proposer),
                 describeLastRequest(current));
     return current.diagnosis(
-        hasManyRounds ? Cause.ROUNDS_ALIKE : Cause.UNFINISHED_ROUND, text, phase.last());
+        hasManyRounds ? Cause.ROUNDS_ALIKE : Cause.UNFINISHED_ROUND, text, phase.lastRequest());
   }
 
   /** Returns text such as {@code prepare 3 at 40 ms (a majority: p0 and p1 promised)}. */
   private String describeLastRequest(BallotAttempt attempt) {
-    Phase phase = attempt.latest();
-    String majority = log.isMajority(phase) ? "a majority: " : "";
+    Phase phase = attempt.latestPhase();
+    String majority = log.hasMajority(phase) ? "a majority: " : "";
     String text =
         "%s %d at %s (%s%s)"
             .formatted(
                 phase,
                 attempt.ballot,
-                VirtualTime.of(phase.last().t()),
+                VirtualTime.format(phase.lastRequest().t()),
                 majority,
-                phase.outcome(log));
-    Send last = attempt.last();
-    return last.equals(phase.last())
+                phase.describeReplies(log));
+    Send last = attempt.lastRequest();
+    return last.equals(phase.lastRequest())
         ? text
         : "%s, then prepare %d to %s at %s"
-            .formatted(text, attempt.ballot, log.name(last.to()), VirtualTime.of(last.t()));
+            .formatted(text, attempt.ballot, log.name(last.to()), VirtualTime.format(last.t()));
   }
 }

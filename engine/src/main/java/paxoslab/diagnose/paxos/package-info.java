@@ -5,7 +5,7 @@
  * <p>Imports {@code diagnose}, {@code rules}, {@code trace}, {@code wire}.
  *
  * <pre>{@code
- * Optional<Diagnosis> why = Duel.in(events, instance, now, names::get);
+ * Optional<Diagnosis> why = DuelDetector.detect(events, instance, now, names::get);
  * }</pre>
  */
 package paxoslab.diagnose.paxos;

@@ -52,8 +52,8 @@ public final class NeedlessProposals {
    * suspected before its Paxos peers, because students build it on a Paxos that passes its own
    * tests.
    */
-  public static Optional<Diagnosis> in(List<TraceEvent> events, Header header) {
-    if (!StoreChecks.isFor(header) || !header.lab().isEmpty()) {
+  public static Optional<Diagnosis> detect(List<TraceEvent> events, Header header) {
+    if (!StoreChecks.hasClients(header) || !header.lab().isEmpty()) {
       return Optional.empty();
     }
     NeedlessProposals run = new NeedlessProposals(header.peers());

@@ -30,9 +30,9 @@ public final class RepeatedProposals {
   private RepeatedProposals() {}
 
   /** Diagnoses the operation that was proposed in the most instances. */
-  public static Optional<Diagnosis> in(List<TraceEvent> events, Header header) {
+  public static Optional<Diagnosis> detect(List<TraceEvent> events, Header header) {
     int servers = header.peers();
-    return RunIndex.all(events, Call.class)
+    return RunIndex.eventsOfType(events, Call.class)
         .filter(call -> call.op().equals("start") && call.peer() < servers && call.value() != null)
         .collect(Collectors.groupingBy(Call::value))
         .values()
@@ -48,16 +48,18 @@ public final class RepeatedProposals {
       List<TraceEvent> events, List<Call> starts, Header header) {
     Call last = last(starts);
     @Nullable Send clientRequest =
-        RunIndex.all(events, Send.class)
+        RunIndex.eventsOfType(events, Send.class)
             .filter(send -> send.from() >= header.peers() && Messages.isOfStore(send.msg()))
-            .filter(send -> OperationMatcher.in(last.value(), OperationMatcher.parts(send.msg())))
+            .filter(
+                send ->
+                    OperationMatcher.contains(last.value(), OperationMatcher.idFields(send.msg())))
             .findFirst()
             .orElse(null);
     if (clientRequest == null) {
       return Optional.empty();
     }
     long timesChosen =
-        RunIndex.all(events, Result.class)
+        RunIndex.eventsOfType(events, Result.class)
             .filter(result -> result.isChosen() && Objects.equals(result.value(), last.value()))
             .filter(result -> result.id() < last.id())
             .mapToInt(Result::seq)

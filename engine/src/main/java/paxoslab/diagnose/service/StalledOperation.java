@@ -65,7 +65,7 @@ public final class StalledOperation {
     run = new RunIndex(events);
     network = Reachability.after(events, header.peers());
     calls =
-        RunIndex.all(events, Send.class)
+        RunIndex.eventsOfType(events, Send.class)
             .filter(send -> send.from() == operation.peer() && send.id() > operation.id())
             .map(send -> CallOutcome.of(send, run))
             .toList();
@@ -77,7 +77,7 @@ public final class StalledOperation {
   }
 
   /** Returns a node's unfinished operation; empty if it has none, or isn't a client. */
-  public static Optional<StalledOperation> of(
+  public static Optional<StalledOperation> find(
       List<TraceEvent> events, int node, Header header, long nowMicros) {
     return events.stream()
         .filter(
@@ -96,7 +96,7 @@ public final class StalledOperation {
 
   /** The outcomes of the recent calls, such as {@code 3 rejected; 2 lost, timed out}. */
   public String outcomes() {
-    return recentCalls.isEmpty() ? "none" : CallOutcome.counted(recentCalls);
+    return recentCalls.isEmpty() ? "none" : CallOutcome.summarize(recentCalls);
   }
 
   /** True if the client keeps asking, although it gets a reply each time. */
@@ -139,7 +139,8 @@ public final class StalledOperation {
 
   private Optional<Diagnosis> diagnoseIdleClient() {
     TraceEvent last = calls.isEmpty() ? operation : last(calls).request();
-    String text = "%s has asked no server since %s".formatted(clientName, VirtualTime.of(last.t()));
+    String text =
+        "%s has asked no server since %s".formatted(clientName, VirtualTime.format(last.t()));
     return VirtualTime.isLongAgo(last.t(), nowMicros)
         ? blame(Cause.CLIENT_IDLE, text, last)
         : Optional.empty();
@@ -166,7 +167,7 @@ public final class StalledOperation {
           && VirtualTime.isLongAgo(ok.t(), retry.t())) {
         String text =
             "%s repeats a request that %s acknowledged at %s"
-                .formatted(clientName, name(ok.from()), VirtualTime.of(ok.t()));
+                .formatted(clientName, name(ok.from()), VirtualTime.format(ok.t()));
         return blame(Cause.DONE_IGNORED, text, retry, ok);
       }
     }
@@ -184,7 +185,7 @@ public final class StalledOperation {
       return Optional.empty();
     }
     Send last = last(recentCalls).request();
-    TraceEvent fault = network.parted(last.from(), last.to());
+    TraceEvent fault = network.separatingFault(last.from(), last.to());
     String reason = "it can't reach";
     // In other labs, a server that still replies may be able to serve without a majority.
     boolean needsMajority = isPaxosStore() || last(recentCalls).reply() == null;
@@ -231,26 +232,28 @@ public final class StalledOperation {
   private Optional<Diagnosis> diagnoseRejections() {
     List<CallOutcome> rejected =
         calls.stream()
-            .filter(call -> call.reply() != null && CallOutcome.rejects(call.reply()))
+            .filter(call -> call.reply() != null && CallOutcome.isRejection(call.reply()))
             .toList();
     List<Reply> replies =
         recentCalls.stream().flatMap(call -> Stream.ofNullable(call.reply())).toList();
-    if (rejected.size() < 2 || replies.stream().noneMatch(CallOutcome::rejects)) {
+    if (rejected.size() < 2 || replies.stream().noneMatch(CallOutcome::isRejection)) {
       return Optional.empty();
     }
     List<String> servers = receiverNames(rejected);
     boolean skipsOtherServers =
         servers.equals(receiverNames(calls)) && servers.size() < header.peers();
     // The Paxos store has no leader to search for: any server with a majority must serve a client.
-    if (!isPaxosStore() && skipsOtherServers && replies.stream().allMatch(CallOutcome::rejects)) {
+    if (!isPaxosStore()
+        && skipsOtherServers
+        && replies.stream().allMatch(CallOutcome::isRejection)) {
       return blame(
           Cause.REQUESTS_LOST,
-          "%s asks only %s, without success".formatted(clientName, Names.listed(servers)),
+          "%s asks only %s, without success".formatted(clientName, Names.joinWithAnd(servers)),
           last(rejected).request());
     }
     String text =
         "%s rejected %s's %s %d times"
-            .formatted(Names.listed(servers), clientName, operation.op(), rejected.size());
+            .formatted(Names.joinWithAnd(servers), clientName, operation.op(), rejected.size());
     return rejectionToBlame(replies)
         .flatMap(
             reply -> blame(Cause.SERVER_REFUSES, text, reply, run.request(reply).orElseThrow()));
@@ -263,7 +266,7 @@ public final class StalledOperation {
   private Optional<Reply> rejectionToBlame(List<Reply> replies) {
     int slowest = slowestServer().orElse(TraceEvent.NONE);
     return replies.stream()
-        .filter(reply -> CallOutcome.rejects(reply) && !TraceEvent.PLAYED.equals(reply.at()))
+        .filter(reply -> CallOutcome.isRejection(reply) && !TraceEvent.PLAYED.equals(reply.at()))
         .max(
             Comparator.comparing((Reply reply) -> reply.from() == slowest)
                 .thenComparing(Reply::id));
@@ -278,7 +281,8 @@ public final class StalledOperation {
   private Optional<Diagnosis> blame(
       Cause cause, String text, TraceEvent event, TraceEvent... related) {
     Stream<TraceEvent> evidence = Stream.concat(Stream.of(operation, event), Stream.of(related));
-    return Optional.of(Diagnosis.of(cause, text, event.peer(), event.at(), evidence).headed(text));
+    return Optional.of(
+        Diagnosis.of(cause, text, event.peer(), event.at(), evidence).withHeadline(text));
   }
 
   /** True unless a partition cuts the server off from a majority of its group. */
@@ -290,12 +294,14 @@ public final class StalledOperation {
             .findFirst()
             .orElse(IntStream.range(0, header.peers()).boxed().toList());
     long reached =
-        group.stream().filter(peer -> !network.isDead(peer) && network.join(server, peer)).count();
+        group.stream()
+            .filter(peer -> !network.isDead(peer) && network.areConnected(server, peer))
+            .count();
     return network.partition() == null || 2 * reached > group.size();
   }
 
   private Optional<TraceEvent.Deliver> arrival(CallOutcome call) {
-    return run.about(call.request(), TraceEvent.Deliver.class).findFirst();
+    return run.eventsOfRequest(call.request(), TraceEvent.Deliver.class).findFirst();
   }
 
   private static boolean isOk(Reply reply) {

@@ -24,13 +24,13 @@ import paxoslab.trace.VirtualTime;
  */
 public record UndecidedInstance(int seq, String text, List<TraceEvent> evidence) {
   /** Finds and describes the instance that blocks this server at the end of a run. */
-  public static UndecidedInstance at(int server, TraceIndex run) {
+  public static UndecidedInstance find(int server, TraceIndex run) {
     // All four maps are keyed by instance.
     TreeMap<Integer, TraceEvent> learned = new TreeMap<>();
     TreeMap<Integer, TraceEvent> dones = new TreeMap<>();
     TreeMap<Integer, TraceEvent> starts = new TreeMap<>();
     Map<Integer, Integer> otherPeerThatKnows = new HashMap<>();
-    for (TraceEvent event : run.before(Integer.MAX_VALUE, TraceEvent.class).toList()) {
+    for (TraceEvent event : run.eventsBefore(Integer.MAX_VALUE, TraceEvent.class).toList()) {
       int decided = instanceLearnedAt(event, run);
       if (decided != TraceEvent.NONE && event.peer() == server) {
         learned.putIfAbsent(decided, event);
@@ -50,7 +50,7 @@ public record UndecidedInstance(int seq, String text, List<TraceEvent> evidence)
     if (start == null) {
       text += "has not started";
     } else {
-      text += "started at " + VirtualTime.of(start.t());
+      text += "started at " + VirtualTime.format(start.t());
       evidence.add(start);
     }
     if (otherPeerThatKnows.containsKey(seq)) {
@@ -63,11 +63,12 @@ public record UndecidedInstance(int seq, String text, List<TraceEvent> evidence)
     List<String> highestCalls = new ArrayList<>();
     for (TreeMap<Integer, TraceEvent> calls : List.of(starts, dones)) {
       if (!calls.isEmpty() && calls.lastEntry().getValue() instanceof Call call) {
-        highestCalls.add("%s(%d) at %s".formatted(call.op(), call.seq(), VirtualTime.of(call.t())));
+        highestCalls.add(
+            "%s(%d) at %s".formatted(call.op(), call.seq(), VirtualTime.format(call.t())));
         evidence.add(call);
       }
     }
-    text += highestCalls.isEmpty() ? "" : ". It got as far as " + Names.listed(highestCalls);
+    text += highestCalls.isEmpty() ? "" : ". It got as far as " + Names.joinWithAnd(highestCalls);
     return new UndecidedInstance(seq, text, evidence);
   }
 

@@ -5,7 +5,7 @@
  *
  * <pre>{@code
  * Optional<Diagnosis> why =
- *     StalledOperation.of(events, client, header, now).flatMap(StalledOperation::diagnosis);
+ *     StalledOperation.find(events, client, header, now).flatMap(StalledOperation::diagnosis);
  * }</pre>
  */
 package paxoslab.diagnose.service;

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.NoReplyException;
 import paxoslab.host.Effect;
-import paxoslab.host.Limits;
+import paxoslab.host.NodeLimits;
 import paxoslab.host.node.NoHandlerException;
 import paxoslab.host.node.UnfitMachineException;
 import paxoslab.rules.Cause;
@@ -53,7 +53,7 @@ final class EscapedException {
   private static Effect.Fault fault(
       Throwable thrown, String from, @Nullable String where, List<String> frames) {
     if (causes(thrown).anyMatch(OutOfMemoryError.class::isInstance)) {
-      return Effect.Fault.ofMemory(Limits.fullMemory(), where, frames);
+      return Effect.Fault.ofMemory(NodeLimits.fullHeapMessage(), where, frames);
     } else if (thrown instanceof StackOverflowError) {
       String text = "calls nested too deeply in " + from;
       return new Effect.Fault(HostRules.DEEP_RECURSION.id(), text, where, frames);

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The monitors and locks that a task holds, in the order in which it took them. */
 final class HeldLocks {
-  private final List<Held> locks = new ArrayList<>();
+  private final List<HeldLock> locks = new ArrayList<>();
 
   /**
    * A lock that is held; one taken twice appears twice.
@@ -15,20 +15,20 @@ final class HeldLocks {
    * @param monitor the locked object; compared by identity, because a student may override equals
    * @param at the student's line, or null if no line of theirs took it
    */
-  record Held(Object monitor, @Nullable String at) {
+  record HeldLock(Object monitor, @Nullable String at) {
     /** Describes the lock, such as "the lock that it took at PaxosPeer.java:88". */
-    String inWords() {
+    String describe() {
       return "the lock that it took "
           + (at != null ? "at " + at : "through a method reference to lock()");
     }
   }
 
-  void take(Object monitor, @Nullable String at) {
-    locks.add(new Held(monitor, at));
+  void acquire(Object monitor, @Nullable String at) {
+    locks.add(new HeldLock(monitor, at));
   }
 
   /** Must not throw: javac's own clean-up of a synchronized block would try again forever. */
-  void giveBack(Object monitor) {
+  void release(Object monitor) {
     for (int i = locks.size() - 1; i >= 0; i--) {
       if (locks.get(i).monitor == monitor) {
         locks.remove(i);
@@ -39,13 +39,13 @@ final class HeldLocks {
 
   int count(Object monitor) {
     int count = 0;
-    for (Held lock : locks) {
+    for (HeldLock lock : locks) {
       count += lock.monitor == monitor ? 1 : 0;
     }
     return count;
   }
 
-  Optional<Held> first() {
+  Optional<HeldLock> first() {
     return locks.isEmpty() ? Optional.empty() : Optional.of(locks.get(0));
   }
 

@@ -39,7 +39,7 @@ final class HostRuntime implements GuardRuntime {
 
   private boolean asking;
   private int sendersOfStatus;
-  private @Nullable EndlessLoop loop;
+  private @Nullable EndlessLoopLocator loop;
   private long loopTurn;
 
   HostRuntime(NodeExecutor node) {
@@ -50,9 +50,9 @@ final class HostRuntime implements GuardRuntime {
     if (node.muted) {
       return;
     }
-    LocalTask parent = node.current;
-    node.schedule(null, body).ofStatus =
-        node.watches.isAskingStatus() || (parent != null && parent.ofStatus);
+    LocalTask parent = node.currentTask;
+    node.schedule(null, body).spawnedByStatus =
+        node.watches.isAskingStatus() || (parent != null && parent.spawnedByStatus);
   }
 
   /** Marks the time when the host asks status, min and max: the peer must not send then. */
@@ -60,7 +60,7 @@ final class HostRuntime implements GuardRuntime {
     asking = now;
     node.output.polled = now;
     if (now && node.tracer != null) {
-      node.tracer.questionsBegin();
+      node.tracer.pollingBegins();
     }
   }
 
@@ -74,9 +74,9 @@ final class HostRuntime implements GuardRuntime {
       String text = "status, min and max must not send messages";
       throw node.effects.fault(HostRules.STATUS_LOCAL, text, at);
     }
-    LocalTask sender = node.current;
-    if (sender != null && sender.ofStatus) {
-      sender.ofStatus = false; // Counted once, however many messages it sends.
+    LocalTask sender = node.currentTask;
+    if (sender != null && sender.spawnedByStatus) {
+      sender.spawnedByStatus = false; // Counted once, however many messages it sends.
       if (++sendersOfStatus > MOST_BY_CHANCE) {
         String text = "status must not send messages, nor spawn tasks that do";
         throw node.effects.fault(HostRules.STATUS_LOCAL, text, at);
@@ -95,7 +95,7 @@ final class HostRuntime implements GuardRuntime {
 
     @Override
     public void run() {
-      if (!spent && !node.over()) {
+      if (!spent && !node.isHalted()) {
         spent = true;
         node.tasks.resume(task);
       }
@@ -136,7 +136,7 @@ final class HostRuntime implements GuardRuntime {
   /** Makes the task wait until the disk has synced. */
   void sync(@Nullable String at) {
     LocalTask self = checkMayWait();
-    node.sync(new Wakeup(self), at);
+    node.requestSync(new Wakeup(self), at);
     node.pause(self, Wait.DISK, at, 0);
     node.checkRunning();
   }
@@ -154,7 +154,7 @@ final class HostRuntime implements GuardRuntime {
   }
 
   private void pause(LocalTask self, Wait kind, long micros) {
-    node.pause(self, kind, node.line(), micros);
+    node.pause(self, kind, node.callingLine(), micros);
     node.checkRunning();
   }
 
@@ -166,23 +166,23 @@ final class HostRuntime implements GuardRuntime {
           "a static initializer must not wait: no other task can use its class meanwhile; wait in a"
               + " task: env.spawn(…)");
     }
-    LocalTask self = node.current;
+    LocalTask self = node.currentTask;
     if (self == null) {
-      throw refuseWait(String.valueOf(node.inline));
+      throw refuseWait(String.valueOf(node.inlineCode));
     }
-    Optional<HeldLocks.Held> lock = self.locks.first();
+    Optional<HeldLocks.HeldLock> lock = self.locks.first();
     if (lock.isPresent()) {
       String at = node.code.here();
       String text = "a task waits%s while it holds %s";
       throw fault(
           HostRules.LOCK_HELD_WHILE_WAITING,
-          text.formatted(at == null ? "" : " at " + at, lock.get().inWords()));
+          text.formatted(at == null ? "" : " at " + at, lock.get().describe()));
     }
     return self;
   }
 
   private Error refuseWait(String what) {
-    if (node.alone != null) {
+    if (node.deterministicMethod != null) {
       return fault(
           HostRules.WAIT_REFUSED,
           what + " must not wait: each server executes the same commands on its own");
@@ -211,13 +211,13 @@ final class HostRuntime implements GuardRuntime {
     node.checkRunning();
     String full = node.stage.memoryExcess();
     if (loop == null || loopTurn != node.stage.turn()) {
-      loop = new EndlessLoop();
+      loop = new EndlessLoopLocator();
       loopTurn = node.stage.turn();
     }
-    int more = loop.look(node.code.stack(Guard.MAX_DEPTH));
+    int more = loop.addSample(node.code.stack(Guard.MAX_DEPTH));
     // The simulator's own queries end every turn, and would get the blame for a task's memory.
     boolean mustStop = full != null && !asking && node.stage.isMemoryOverrun();
-    if (loop.seeks() && !mustStop) {
+    if (loop.needsSamples() && !mustStop) {
       node.guard.refuel(more + (full != null ? 0 : FUEL_FOR_A_LOOK));
       return;
     }
@@ -232,14 +232,14 @@ final class HostRuntime implements GuardRuntime {
   /** The loop may poll, or only fail to end; and not all code may wait. */
   private String remedy() {
     String either = "correct its exit condition or, if it needs another event, ";
-    if (node.current != null) {
+    if (node.currentTask != null) {
       return either + "wait with env.sleep or for a future";
     } else if (asking) {
       return "status, min and max return immediately, from local state";
     }
     return either
         + "move it to a task with env.spawn(…), because "
-        + node.inline
+        + node.inlineCode
         + " must not wait";
   }
 
@@ -293,12 +293,12 @@ final class HostRuntime implements GuardRuntime {
 
   @Override
   public void lock(Object monitor, @Nullable String at) {
-    node.locks().take(monitor, node.orFromStack(at));
+    node.locks().acquire(monitor, node.lineOrSearchStack(at));
   }
 
   @Override
   public void unlock(Object monitor) {
-    node.locks().giveBack(monitor);
+    node.locks().release(monitor);
   }
 
   @Override
@@ -322,7 +322,7 @@ final class HostRuntime implements GuardRuntime {
   /** Lists a timer among the node's tasks until the returned action runs. */
   private Runnable recorded(long micros, Runnable action) {
     TaskHistory history = new TaskHistory(node.now);
-    history.waits(node.code.here(), node.now, micros);
+    history.recordWait(node.code.here(), node.now, micros);
     TaskSnapshot timer =
         history.snapshot(TaskSnapshot.State.TIMER, Stream.ofNullable(history.line).toList());
     node.tasks.timers.add(timer);
@@ -334,7 +334,7 @@ final class HostRuntime implements GuardRuntime {
 
   @Override
   public void escaped(Throwable thrown) {
-    node.escaped(thrown, "a callback");
+    node.reportEscaped(thrown, "a callback");
   }
 
   @Override

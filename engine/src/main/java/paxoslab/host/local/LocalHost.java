@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.guard.Probe;
 import paxoslab.host.Effect;
 import paxoslab.host.Host;
-import paxoslab.host.Limits;
+import paxoslab.host.NodeLimits;
 import paxoslab.host.NodeList;
 import paxoslab.host.Stage;
 import paxoslab.host.Stimulus;
@@ -32,7 +32,7 @@ public final class LocalHost implements Host, Host.InThisJvm {
   private final NodeExecutor node;
   private final HostRuntime runtime;
   private final ValueAudit audit;
-  private final TextAudit texts;
+  private final RetainedStringAudit texts;
   private final Messenger messenger;
   private final PeerDisk disk;
   private final MissedTicks missedTicks;
@@ -71,7 +71,7 @@ public final class LocalHost implements Host, Host.InThisJvm {
         new NodeExecutor(stage, loaded, StudentCode.of(solution, cast), cast, me, history, tracer);
     this.runtime = new HostRuntime(node);
     this.audit = new ValueAudit(stage::collectGarbage, loaded::keeper);
-    this.texts = new TextAudit(stage::collectGarbage, loaded::keeper);
+    this.texts = new RetainedStringAudit(stage::collectGarbage, loaded::keeper);
     this.messenger = new Messenger(node, runtime, loaded, audit, texts, this::resident);
     this.disk = new PeerDisk(node, runtime);
     this.missedTicks = new MissedTicks(node);
@@ -82,11 +82,11 @@ public final class LocalHost implements Host, Host.InThisJvm {
   public void begin(long nowMicros, Stimulus stimulus) {
     node.now = nowMicros;
     missedTicks.beginTurn(nowMicros);
-    node.effects.limits.newTurn();
-    if (node.over()) {
+    node.effects.usage.newTurn();
+    if (node.isHalted()) {
       return;
     }
-    node.guard.refuel(node.stage.memoryExcess() != null ? 0 : Limits.MOST_STEPS);
+    node.guard.refuel(node.stage.memoryExcess() != null ? 0 : NodeLimits.MAX_STEPS_PER_TURN);
     node.guard.depth(0);
     node.probes.beginTurn();
     TurnBreakpoint breakpoint = node.stage.breakpoint();
@@ -100,7 +100,7 @@ public final class LocalHost implements Host, Host.InThisJvm {
     } else if (stimulus instanceof Stimulus.NoReply n) {
       messenger.noReply(n);
     } else if (stimulus instanceof Stimulus.TimerFired t) {
-      node.fire(t.timer());
+      node.fireTimer(t.timer());
     } else if (stimulus instanceof Stimulus.LateTick tick) {
       missedTicks.fireFirst(tick);
     } else if (stimulus instanceof Stimulus.Start s) {
@@ -120,12 +120,12 @@ public final class LocalHost implements Host, Host.InThisJvm {
       batches = false;
     } else if (stimulus instanceof Stimulus.Created) {
       created = true;
-      node.inline("the constructor", () -> resident = construct());
+      node.runInline("the constructor", () -> resident = construct());
     } else if (stimulus instanceof Stimulus.Restart r) {
       disk.fill(r.disk());
       r.watched().forEach(node.watches::watch);
       created = true;
-      node.inline("the constructor", () -> resident = construct());
+      node.runInline("the constructor", () -> resident = construct());
     } else if (stimulus instanceof Stimulus.Crash) {
       beginStop();
     } else if (stimulus instanceof Stimulus.Invoke i) {
@@ -135,25 +135,25 @@ public final class LocalHost implements Host, Host.InThisJvm {
     } else if (stimulus instanceof Stimulus.FollowTexts f) {
       texts.follow(f.texts());
     } else if (stimulus instanceof Stimulus.AuditTexts a) {
-      node.inline(
+      node.runInline(
           "a collection",
           () ->
               texts
-                  .held(resident().roots(), a.inTasks() ? node.tasks : null)
+                  .findRetained(resident().roots(), a.inTasks() ? node.tasks : null)
                   .ifPresent(node.effects::add));
     } else if (stimulus instanceof Stimulus.CompareTwins c) {
-      node.inline("a twin", () -> new TwinAudit(node, loaded).run(env(), c.ifRestored()));
+      node.runInline("a twin", () -> new SaveRestoreAudit(node, loaded).run(env(), c.ifRestored()));
     } else if (stimulus instanceof Stimulus.Kill) {
-      node.inline("kill", () -> resident().kill());
+      node.runInline("kill", () -> resident().kill());
       beginStop();
     } else {
-      node.probes.hear(stimulus);
+      node.probes.apply(stimulus);
     }
   }
 
   private void applicationCalls(String method, Runnable call) {
     callsBeforeTasks = Math.max(0, callsBeforeTasks - 1);
-    node.inline(method, call);
+    node.runInline(method, call);
   }
 
   private PeerEnv env() {
@@ -161,15 +161,15 @@ public final class LocalHost implements Host, Host.InThisJvm {
   }
 
   private StudentObjects construct() {
-    return StudentObjects.of(
-        loaded, node.cast, node.me, env(), peer -> new WatchedPaxos(node, peer), batches);
+    return StudentObjects.construct(
+        loaded, node.nodes, node.me, env(), peer -> new WatchedPaxos(node, peer), batches);
   }
 
   private void operate(Stimulus.Invoke what) {
     List<@Nullable Object> others = new ArrayList<>();
     what.others().forEach(value -> others.add(node.marshal.toObject(value)));
-    Object answer = resident().operate(what.op(), new String(what.key()), others);
-    if (node.over()) {
+    Object answer = resident().runOperation(what.op(), new String(what.key()), others);
+    if (node.isHalted()) {
       return;
     }
     try {
@@ -186,10 +186,10 @@ public final class LocalHost implements Host, Host.InThisJvm {
 
   @Override
   public @Nullable Task nextTask() {
-    if (callsBeforeTasks > 0 && !node.over()) {
+    if (callsBeforeTasks > 0 && !node.isHalted()) {
       return null;
     }
-    if (!node.over() && node.stage.isFull()) {
+    if (!node.isHalted() && node.stage.isFull()) {
       String text = "too many tasks wait at the same time: the simulator has run out of threads";
       node.effects.fault(
           new Effect.Fault(
@@ -199,9 +199,9 @@ public final class LocalHost implements Host, Host.InThisJvm {
               List.of(),
               Cause.TOO_MANY_WAIT.id()));
     }
-    Task next = node.tasks.next(node.over());
+    Task next = node.tasks.next(node.isHalted());
     while (next == null && missedTicks.fireNext()) {
-      next = node.tasks.next(node.over());
+      next = node.tasks.next(node.isHalted());
     }
     return next;
   }
@@ -209,11 +209,11 @@ public final class LocalHost implements Host, Host.InThisJvm {
   @Override
   public List<Effect> end() {
     node.guard.probe(null);
-    if (!node.over() && !created && resident != null && resident.paxos() != null) {
-      node.inline("status", asking);
+    if (!node.isHalted() && !created && resident != null && resident.paxos() != null) {
+      node.runInline("status", asking);
     }
     node.output.flush();
-    node.effects.limits.endTurn(node.guard.takeSteps(), node.stage.work());
+    node.effects.usage.endTurn(node.guard.takeSteps(), node.stage.work());
     if (node.probes.hasStopped()) {
       node.probes.takeStop().ifPresent(node.effects::add);
     }
@@ -240,7 +240,7 @@ public final class LocalHost implements Host, Host.InThisJvm {
     } else if (first) {
       audit.begin();
     } else {
-      node.inline(
+      node.runInline(
           "min",
           () ->
               audit

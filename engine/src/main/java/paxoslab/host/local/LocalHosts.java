@@ -18,7 +18,7 @@ public record LocalHosts(Solution solution) implements HostFactory {
     Solution.LoadedPeer spare = copy == ClassCopy.OTHER ? solution.load() : null;
     List<Host> hosts = new ArrayList<>();
     for (int node = 0; node < nodes.size(); node++) {
-      hosts.add(new RestartableHost(stage, copy.of(solution), nodes, node, seeds.get(node)));
+      hosts.add(new RestartableHost(stage, copy.variantOf(solution), nodes, node, seeds.get(node)));
     }
     if (spare != null) {
       spare.release();

@@ -35,16 +35,16 @@ final class LocalTask extends Task {
    * True if status() spawned this task. Its actions before its first wait count as part of that
    * call.
    */
-  boolean ofStatus;
+  boolean spawnedByStatus;
 
   /** True for a handler or task of the base, the consensus protocol that replicates a server. */
-  boolean ofBase;
+  boolean belongsToBase;
 
   /** True if the task must unwind at its next call of the simulator. */
   boolean stopping;
 
   /** How often the task was asked to unwind but continued. */
-  int stops;
+  int unwindAttempts;
 
   /** The depth of the student's call stack where the task waits. */
   int depth;
@@ -60,7 +60,7 @@ final class LocalTask extends Task {
   final TaskHistory history;
 
   /** The sequence number of its latest wait, which orders waits that begin at the same time. */
-  long order;
+  long waitNumber;
 
   LocalTask(
       BiConsumer<LocalTask, Runnable> executor,

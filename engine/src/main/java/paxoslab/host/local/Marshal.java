@@ -64,9 +64,9 @@ final class Marshal {
   /** A message to the peer, with its value as the peer's own object. */
   Object decode(Object message) {
     if (message instanceof LabRequest request) {
-      return decoder.record(request.body());
+      return decoder.toRecord(request.body());
     } else if (message instanceof LabReply reply) {
-      return decoder.record(reply.body());
+      return decoder.toRecord(reply.body());
     }
     return copyOfStore(Messages.withValue(message, decoding));
   }

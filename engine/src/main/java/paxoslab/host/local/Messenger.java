@@ -31,7 +31,7 @@ final class Messenger {
   private final Solution.LoadedPeer loaded;
   private final HostRuntime runtime;
   private final ValueAudit valueAudit;
-  private final TextAudit textAudit;
+  private final RetainedStringAudit textAudit;
   private final Supplier<StudentObjects> studentObjects;
   private final LoopbackCalls loopback = new LoopbackCalls();
   private final Map<Integer, OpenCall> openCalls = new HashMap<>();
@@ -50,7 +50,7 @@ final class Messenger {
       HostRuntime runtime,
       Solution.LoadedPeer loaded,
       ValueAudit valueAudit,
-      TextAudit textAudit,
+      RetainedStringAudit textAudit,
       Supplier<StudentObjects> studentObjects) {
     this.node = node;
     this.runtime = runtime;
@@ -64,11 +64,11 @@ final class Messenger {
   TaskFuture<Object> call(int to, Request<?> request, @Nullable String at) {
     TaskFuture<Object> future = new TaskFuture<>(runtime, true);
     if (to == node.me) {
-      loopback.called(node.current, request);
+      loopback.called(node.currentTask, request);
     }
     int call = nextCall++;
-    if (node.current != null) {
-      node.current.history.called(call);
+    if (node.currentTask != null) {
+      node.currentTask.history.recordCall(call);
     }
     openCalls.put(call, new OpenCall(future, to, request, at));
     node.effects.add(new Effect.SendRequest(call, to, request, at));
@@ -86,14 +86,14 @@ final class Messenger {
       String description = "reply to " + requestName(call.request);
       valueAudit.late(Messages.seq(call.request), description, call.at);
     }
-    node.callback(
+    node.runCallback(
         call.request, () -> call.future.deliver(decodeReply(arrived.reply(), call.request)));
   }
 
   void noReply(Stimulus.NoReply noReply) {
     OpenCall call = closeCall(noReply.call());
-    String description = Messages.name(call.request) + " to " + node.cast.names().get(call.to);
-    node.callback(
+    String description = Messages.name(call.request) + " to " + node.nodes.names().get(call.to);
+    node.runCallback(
         call.request, () -> call.future.fail(new NoReplyException("no reply to " + description)));
   }
 
@@ -129,7 +129,7 @@ final class Messenger {
     textAudit.received(request);
     node.guard.takeReturnLine(); // Discards the line of an earlier handler.
     Record reply = studentObjects.get().handle(request);
-    if (node.over()) {
+    if (node.isHalted()) {
       return;
     }
     node.watches.touch(Messages.seq(delivery.request()));

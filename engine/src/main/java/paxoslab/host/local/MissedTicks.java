@@ -1,7 +1,7 @@
 package paxoslab.host.local;
 
 import paxoslab.host.Effect;
-import paxoslab.host.Limits;
+import paxoslab.host.NodeLimits;
 import paxoslab.host.Stimulus;
 
 /**
@@ -40,11 +40,11 @@ final class MissedTicks {
   /** Fires the next tick if it is due and the loop has only slept again; otherwise false. */
   boolean fireNext() {
     if (tickTime < turnTime
-        && !node.over()
+        && !node.isHalted()
         && node.effects.onlyEffect() instanceof Effect.SetTimer next
-        && next.micros() >= Limits.MIN_TICK_MICROS
+        && next.micros() >= NodeLimits.MIN_TICK_MICROS
         && next.micros() <= turnTime - tickTime) {
-      node.withdraw(next);
+      node.withdrawTimer(next);
       tickTime += next.micros();
       fire(next.timer());
       return true;
@@ -54,6 +54,6 @@ final class MissedTicks {
 
   private void fire(int timer) {
     node.now = Math.max(previousTurnTime, tickTime);
-    node.fire(timer);
+    node.fireTimer(timer);
   }
 }

@@ -45,7 +45,7 @@ final class NodeExecutor {
   /** Switches between the threads of all nodes' tasks. */
   final Stage stage;
 
-  final NodeList cast;
+  final NodeList nodes;
 
   /** This node's index among all nodes. */
   final int me;
@@ -93,13 +93,13 @@ final class NodeExecutor {
   long now;
 
   /** The running task; null while inline code or no code runs. */
-  @Nullable LocalTask current;
+  @Nullable LocalTask currentTask;
 
   /** Names the running inline code for error messages, such as "a callback"; else null. */
-  @Nullable String inline;
+  @Nullable String inlineCode;
 
   /** The name of the running method if it must behave identically on all replicas; else null. */
-  @Nullable String alone;
+  @Nullable String deterministicMethod;
 
   /**
    * True while a check runs an extra copy of the server. Its output, tasks and timers are dropped.
@@ -117,7 +117,7 @@ final class NodeExecutor {
     this.history = history;
     this.tracer = tracer;
     this.stage = stage;
-    this.cast = nodes;
+    this.nodes = nodes;
     this.me = me;
     this.code = code;
     this.guard = loaded.guard();
@@ -128,49 +128,49 @@ final class NodeExecutor {
   }
 
   /** Whether the node was stopped or has committed an error, so that its code must not continue. */
-  boolean over() {
-    return effects.over();
+  boolean isHalted() {
+    return effects.isHalted();
   }
 
   /** The locks of the code that runs now. */
   HeldLocks locks() {
-    LocalTask task = current;
+    LocalTask task = currentTask;
     return task != null ? task.locks : inlineLocks;
   }
 
-  void fire(int timer) {
-    inline("a timer", Objects.requireNonNull(timers.remove(timer), "a timer fires once"));
+  void fireTimer(int timer) {
+    runInline("a timer", Objects.requireNonNull(timers.remove(timer), "a timer fires once"));
   }
 
   /** Stops the node: it has no more effects, and its tasks unwind. */
   void stop() {
-    effects.die();
+    effects.markStopped();
     unwindAtOnce();
     timers.clear();
     tasks.stopAll();
   }
 
   /** Runs student code on the active thread's own stack, where waiting is rejected. */
-  void inline(String description, Runnable body) {
-    inline = description;
+  void runInline(String description, Runnable body) {
+    inlineCode = description;
     if (tracer != null) {
       tracer.begins(/* request= */ null);
     }
     try {
       body.run();
     } catch (Throwable thrown) {
-      escaped(thrown, description);
+      reportEscaped(thrown, description);
     } finally {
-      inline = null;
+      inlineCode = null;
       // Code that can't wait leaves a lock held only through a bug; no task can block on it.
       inlineLocks.clear();
     }
   }
 
   /** Runs the callbacks of an RPC that has got its reply or has timed out. */
-  void callback(Request<?> request, Runnable body) {
+  void runCallback(Request<?> request, Runnable body) {
     inCallbackOfBase = code.isOfBase(request);
-    inline("a callback", body);
+    runInline("a callback", body);
     inCallbackOfBase = false;
   }
 
@@ -178,18 +178,18 @@ final class NodeExecutor {
    * Runs a server's call of its own Paxos peer as inline code, so that the peer can't wait in it.
    * Probes are aimed at the server, so the guard doesn't count the peer's conditions meanwhile.
    */
-  void asApplication(String description, Runnable body) {
-    LocalTask caller = current;
-    String outerInlineCode = inline;
-    current = null;
-    inline = description;
+  void runPeerCall(String description, Runnable body) {
+    LocalTask caller = currentTask;
+    String outerInlineCode = inlineCode;
+    currentTask = null;
+    inlineCode = description;
     guard.count(false);
     try {
       body.run();
     } finally {
       guard.count(true);
-      current = caller;
-      inline = outerInlineCode;
+      currentTask = caller;
+      inlineCode = outerInlineCode;
     }
   }
 
@@ -197,25 +197,25 @@ final class NodeExecutor {
    * Runs a state machine's method, which must not wait or use the clock, disk, network or
    * randomness.
    */
-  <T> T alone(String description, Supplier<T> method) {
-    LocalTask caller = current;
-    String outerInlineCode = inline;
-    String outerMethod = alone;
-    current = null;
-    inline = description;
-    alone = description;
+  <T> T runDeterministic(String description, Supplier<T> method) {
+    LocalTask caller = currentTask;
+    String outerInlineCode = inlineCode;
+    String outerMethod = deterministicMethod;
+    currentTask = null;
+    inlineCode = description;
+    deterministicMethod = description;
     try {
       return method.get();
     } finally {
-      current = caller;
-      inline = outerInlineCode;
-      alone = outerMethod;
+      currentTask = caller;
+      inlineCode = outerInlineCode;
+      deterministicMethod = outerMethod;
     }
   }
 
   /** Runs a task's body. It is an error if the body throws, or ends while it holds a lock. */
   private void runTask(LocalTask task, Runnable body) {
-    current = task;
+    currentTask = task;
     if (tracer != null) {
       tracer.begins(task.request == null ? null : Messages.name(task.request));
     }
@@ -229,21 +229,21 @@ final class NodeExecutor {
       }
     } catch (Throwable thrown) {
       Request<?> request = task.request;
-      escaped(
+      reportEscaped(
           thrown,
           request != null ? "the handler for " + Messages.name(request) + " requests" : "a task");
     } finally {
-      current = null;
+      currentTask = null;
       tasks.ended(task, now);
     }
-    Optional<HeldLocks.Held> lock = task.locks.first();
-    if (lock.isPresent() && !over() && !probes.hasStopped()) {
+    Optional<HeldLocks.HeldLock> lock = task.locks.first();
+    if (lock.isPresent() && !isHalted() && !probes.hasStopped()) {
       reportUnreleasedLock(lock.get());
     }
   }
 
-  private void reportUnreleasedLock(HeldLocks.Held lock) {
-    String text = "a task ended while it held " + lock.inWords();
+  private void reportUnreleasedLock(HeldLocks.HeldLock lock) {
+    String text = "a task ended while it held " + lock.describe();
     effects.fault(HostRules.LOCK_HELD_WHILE_WAITING, text, lock.at());
   }
 
@@ -260,14 +260,14 @@ final class NodeExecutor {
   /** Queues a new task; {@code request} is null unless it is a handler. */
   LocalTask schedule(@Nullable Request<?> request, Runnable body) {
     LocalTask task = new LocalTask(taskRunner, request, body, now);
-    task.ofBase = request != null ? code.isOfBase(request) : code.isOfBase(body);
-    effects.spawned();
+    task.belongsToBase = request != null ? code.isOfBase(request) : code.isOfBase(body);
+    effects.countSpawn();
     tasks.add(task);
     return task;
   }
 
   String name() {
-    return cast.name(me);
+    return nodes.name(me);
   }
 
   void setTimer(long micros, Runnable action) {
@@ -277,13 +277,13 @@ final class NodeExecutor {
   }
 
   /** Hides the latest timer from the simulator and frees its number; the caller must fire it. */
-  void withdraw(Effect.SetTimer latest) {
+  void withdrawTimer(Effect.SetTimer latest) {
     effects.soFar().remove(latest);
     nextTimer--;
   }
 
   /** Requests a disk sync, whose completion arrives as a timer stimulus. */
-  void sync(Runnable action, @Nullable String at) {
+  void requestSync(Runnable action, @Nullable String at) {
     int timer = nextTimer++;
     timers.put(timer, action);
     effects.add(new Effect.DiskSync(timer, at));
@@ -298,30 +298,30 @@ final class NodeExecutor {
   void pause(LocalTask task, TaskTracer.Wait waitsFor, @Nullable String at, long micros) {
     task.depth = guard.depth();
     task.waitsFor = waitsFor;
-    if (task.request != null && task.history.handles == null) {
-      task.history.handles = Messages.name(task.request);
+    if (task.request != null && task.history.requestType == null) {
+      task.history.requestType = Messages.name(task.request);
     }
-    task.history.waits(at, now, micros);
-    task.order = ++waitCount;
-    task.ofStatus = false;
-    current = null;
+    task.history.recordWait(at, now, micros);
+    task.waitNumber = ++waitCount;
+    task.spawnedByStatus = false;
+    currentTask = null;
     Runnable traceResume = tracer == null ? null : tracer.waits(waitsFor);
     stage.pause(task); // Other tasks and nodes run until this returns.
     if (traceResume != null) {
       traceResume.run();
     }
     task.waitsFor = null;
-    current = task;
+    currentTask = task;
     guard.depth(task.depth);
   }
 
   /** Throws {@link Unwind} if the node's code must not continue. */
   void checkRunning() {
-    if (over()) {
-      LocalTask task = current;
-      if (task != null && ++task.stops > MAX_UNWIND_ATTEMPTS) {
+    if (isHalted()) {
+      LocalTask task = currentTask;
+      if (task != null && ++task.unwindAttempts > MAX_UNWIND_ATTEMPTS) {
         tasks.ended(task, now);
-        current = null;
+        currentTask = null;
         stage.abandonCurrent();
       }
       throw new Unwind();
@@ -335,7 +335,7 @@ final class NodeExecutor {
   }
 
   /** Fails the test with an exception from the student's code, unless it is an {@link Unwind}. */
-  void escaped(Throwable thrown, String from) {
+  void reportEscaped(Throwable thrown, String from) {
     if (!(thrown instanceof Unwind)) {
       stage.makeRoomAfter(thrown);
       if (tracer != null) {
@@ -346,8 +346,8 @@ final class NodeExecutor {
   }
 
   /** The student's line that is calling the simulator, or null. */
-  @Nullable String line() {
-    return orFromStack(guard.takeLine());
+  @Nullable String callingLine() {
+    return lineOrSearchStack(guard.takeLine());
   }
 
   /**
@@ -355,11 +355,11 @@ final class NodeExecutor {
    * search finds only the service's lines, so it is skipped while only the base runs, where it
    * would take a fifth of a run's time.
    */
-  @Nullable String orFromStack(@Nullable String knownLine) {
-    LocalTask task = current;
-    boolean startedByBase = task != null ? task.ofBase : inCallbackOfBase;
+  @Nullable String lineOrSearchStack(@Nullable String knownLine) {
+    LocalTask task = currentTask;
+    boolean startedByBase = task != null ? task.belongsToBase : inCallbackOfBase;
     // The base may have called the student's state machine, whose lines are on the stack.
-    boolean onlyBaseRuns = startedByBase && alone == null;
+    boolean onlyBaseRuns = startedByBase && deterministicMethod == null;
     return knownLine != null || onlyBaseRuns ? knownLine : code.here();
   }
 }

@@ -3,7 +3,7 @@ package paxoslab.host.local;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import paxoslab.host.Effect;
-import paxoslab.host.Limits;
+import paxoslab.host.NodeLimits;
 import paxoslab.wire.Brief;
 import paxoslab.wire.Encoder;
 import paxoslab.wire.Value;
@@ -69,7 +69,7 @@ final class NodeOutput {
   /** A line of {@code env.log}. */
   void log(String text, @Nullable String at) {
     flush();
-    node.effects.printed(Math.min(text.length(), Limits.LONGEST_LINE));
+    node.effects.countPrinted(Math.min(text.length(), NodeLimits.MAX_LINE_LENGTH));
     add(text, text.length(), at);
   }
 
@@ -83,7 +83,7 @@ final class NodeOutput {
     }
     // A copy, because the trace must not keep a string alive that the node has to release.
     String name = new String(key);
-    String subject = Brief.fit(name, Limits.LONGEST_LINE / 2);
+    String subject = Brief.fit(name, NodeLimits.MAX_LINE_LENGTH / 2);
     Value value;
     try {
       value = claimed == null ? NULL : Encoder.encode(claimed);
@@ -109,10 +109,10 @@ final class NodeOutput {
       if (partialLength == 0) {
         partialSourceLine = full ? null : node.code.here();
       }
-      int kept = Math.min(end - from, Limits.LONGEST_LINE - partialLine.length());
+      int kept = Math.min(end - from, NodeLimits.MAX_LINE_LENGTH - partialLine.length());
       partialLine.append(text, from, from + kept);
       partialLength += end - from;
-      node.effects.printed(lineFeed < 0 ? kept : kept + 1);
+      node.effects.countPrinted(lineFeed < 0 ? kept : kept + 1);
       if (lineFeed >= 0) {
         endLine();
       }
@@ -139,8 +139,8 @@ final class NodeOutput {
   }
 
   private void add(String text, long length, @Nullable String at) {
-    String line = length <= Limits.LONGEST_LINE ? text : truncate(text, length);
-    node.stage.print(PeerPrint.console(), node.now, node.name(), line);
+    String line = length <= NodeLimits.MAX_LINE_LENGTH ? text : truncate(text, length);
+    node.stage.print(PeerPrint.processOutput(), node.now, node.name(), line);
     if (!full) {
       addToTrace(new Effect.LogLine(line, at), line.length());
     }
@@ -148,12 +148,12 @@ final class NodeOutput {
 
   private void addToTrace(Effect.LogLine line, long size) {
     characters += size;
-    full = ++lines > Limits.MOST_LINES || characters > Limits.MOST_KEPT;
-    node.effects.logged(full ? new Effect.LogLine(notice(), line.at()) : line);
+    full = ++lines > NodeLimits.MAX_OUTPUT_LINES || characters > NodeLimits.MAX_OUTPUT_CHARACTERS;
+    node.effects.addLogLine(full ? new Effect.LogLine(notice(), line.at()) : line);
   }
 
   private static String truncate(String text, long length) {
-    String kept = text.substring(0, Math.min(text.length(), Limits.LONGEST_LINE));
+    String kept = text.substring(0, Math.min(text.length(), NodeLimits.MAX_LINE_LENGTH));
     return String.format(Locale.ROOT, "%s… (%,d characters)", kept, length);
   }
 
@@ -161,7 +161,7 @@ final class NodeOutput {
     return String.format(
         Locale.ROOT,
         "(output cut off after %,d lines or %,d characters)",
-        Limits.MOST_LINES,
-        Limits.MOST_KEPT);
+        NodeLimits.MAX_OUTPUT_LINES,
+        NodeLimits.MAX_OUTPUT_CHARACTERS);
   }
 }

@@ -58,7 +58,7 @@ final class PeerDisk implements Disk {
     try {
       String fullName = folder.concat(name);
       Value before = contents.get(fullName);
-      Value copy = Patch.shared(before, Encoder.encode(value, before, items));
+      Value copy = Patch.shareUnchangedParts(before, Encoder.encode(value, before, items));
       contents.put(fullName, copy);
       node.effects.add(new Effect.DiskWrite(fullName, copy, at));
     } catch (Encoder.TooLongException e) {
@@ -72,7 +72,7 @@ final class PeerDisk implements Disk {
   @SuppressWarnings("unchecked")
   public <T> T read(String name, T otherwise) {
     dropLine();
-    node.effects.limits.read(1);
+    node.effects.usage.countReads(1);
     Value value = contents.get(folder + name);
     return value == null ? otherwise : (T) Objects.requireNonNull(node.marshal.toObject(value));
   }
@@ -88,7 +88,7 @@ final class PeerDisk implements Disk {
   @Override
   public List<String> names() {
     dropLine();
-    node.effects.limits.read(contents.size());
+    node.effects.usage.countReads(contents.size());
     return contents.keySet().stream()
         .filter(name -> name.startsWith(folder))
         .map(name -> name.substring(folder.length()))
@@ -111,6 +111,6 @@ final class PeerDisk implements Disk {
 
   private @Nullable String line() {
     node.checkRunning();
-    return node.line();
+    return node.callingLine();
   }
 }

@@ -19,7 +19,7 @@ import paxoslab.api.RpcFuture;
 import paxoslab.guard.GuardRuntime;
 import paxoslab.guard.PortableText;
 import paxoslab.guard.TaskFuture;
-import paxoslab.host.Limits;
+import paxoslab.host.NodeLimits;
 import paxoslab.host.node.MachineHistory;
 import paxoslab.host.node.NodeEnv;
 import paxoslab.rules.Cause;
@@ -50,18 +50,18 @@ final class PeerEnv implements NodeEnv {
   }
 
   @Override
-  public <T> T alone(String what, Supplier<T> method) {
-    return node.alone(what, method);
+  public <T> T runDeterministic(String what, Supplier<T> method) {
+    return node.runDeterministic(what, method);
   }
 
   @Override
-  public <T> T muted(String what, Supplier<T> method) {
+  public <T> T runMuted(String what, Supplier<T> method) {
     node.checkRunning();
     // Each call gets the fuel of a turn, as it had on the server itself.
-    node.guard.refuel(node.stage.memoryExcess() != null ? 0 : Limits.MOST_STEPS);
+    node.guard.refuel(node.stage.memoryExcess() != null ? 0 : NodeLimits.MAX_STEPS_PER_TURN);
     node.muted = true;
     try {
-      return node.alone(what, method);
+      return node.runDeterministic(what, method);
     } finally {
       node.muted = false;
     }
@@ -69,7 +69,7 @@ final class PeerEnv implements NodeEnv {
 
   @Override
   @SuppressWarnings("unchecked")
-  public <R> RpcFuture<R> unanswered() {
+  public <R> RpcFuture<R> unansweredCall() {
     return (RpcFuture<R>) new TaskFuture<>(runtime, true);
   }
 
@@ -79,7 +79,7 @@ final class PeerEnv implements NodeEnv {
   }
 
   @Override
-  public long letters(Object value) {
+  public long encodedSize(Object value) {
     try {
       return Encoder.encode(value).letters();
     } catch (Encoder.UnsendableException e) {
@@ -88,11 +88,11 @@ final class PeerEnv implements NodeEnv {
   }
 
   private void refuseAlone(String wanted) {
-    if (node.alone != null) {
+    if (node.deterministicMethod != null) {
       throw new IllegalStateException(
           ("%s uses %s, so it would behave differently on each server; put the data that it"
                   + " needs in the command")
-              .formatted(node.alone, wanted));
+              .formatted(node.deterministicMethod, wanted));
     }
   }
 
@@ -100,9 +100,9 @@ final class PeerEnv implements NodeEnv {
   public <R> RpcFuture<R> call(String peer, Request<R> request) {
     node.checkRunning();
     refuseAlone("env.call");
-    String at = node.orFromStack(node.guard.takeLineOf(request));
+    String at = node.lineOrSearchStack(node.guard.takeLineOf(request));
     runtime.checkMaySend(at);
-    List<String> peers = node.cast.names();
+    List<String> peers = node.nodes.names();
     int to = peer == null ? -1 : peers.indexOf(peer);
     if (to < 0) {
       String text = "there is no peer \"" + peer + "\"; the peers are " + peers;
@@ -134,16 +134,16 @@ final class PeerEnv implements NodeEnv {
           Cause.NEGATIVE_BALLOT,
           text.formatted(Messages.ballot(request), Messages.name(request)),
           at);
-    } else if (node.cast.isClient(node.me) && !Messages.isOfStore(request)) {
+    } else if (node.nodes.isClient(node.me) && !Messages.isOfStore(request)) {
       String text =
           "a client sends " + Messages.name(request) + "; it may send gets, puts and appends";
       throw node.effects.fault(HostRules.REFUSED, text, at);
-    } else if (to == node.me && LoopbackCalls.waitsForItself(node.current, request)) {
+    } else if (to == node.me && LoopbackCalls.waitsForItself(node.currentTask, request)) {
       String text =
           "the handler for %s requests calls itself with the same request and so waits for itself";
       throw node.effects.fault(
           HostRules.HANDLER_DEADLOCK, text.formatted(Messages.name(request)), at);
-    } else if (to == node.me && LoopbackCalls.hasNoEnd(node.current)) {
+    } else if (to == node.me && LoopbackCalls.hasNoEnd(node.currentTask)) {
       String text = "handlers of this peer call each other, each waiting for the next";
       throw node.effects.fault(HostRules.HANDLER_DEADLOCK, text, at);
     }
@@ -196,7 +196,7 @@ final class PeerEnv implements NodeEnv {
 
   @Override
   public @Nullable String line() {
-    return node.line();
+    return node.callingLine();
   }
 
   @Override
@@ -230,12 +230,12 @@ final class PeerEnv implements NodeEnv {
     }
     String text =
         args == null || args.length == 0 ? format : PortableText.format(Locale.ROOT, format, args);
-    node.output.log(String.valueOf(text), node.line());
+    node.output.log(String.valueOf(text), node.callingLine());
   }
 
   @Override
   public void claim(String what, Object value) {
     node.checkRunning();
-    node.output.claim(String.valueOf(what), value, node.line());
+    node.output.claim(String.valueOf(what), value, node.callingLine());
   }
 }

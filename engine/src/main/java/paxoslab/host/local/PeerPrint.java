@@ -24,7 +24,7 @@ final class PeerPrint extends PrintStream {
   }
 
   /** The process's own output. */
-  static PrintStream console() {
+  static PrintStream processOutput() {
     return System.out;
   }
 
@@ -61,7 +61,7 @@ final class PeerPrint extends PrintStream {
     @Override
     public void write(byte[] bytes, int from, int length) {
       // Nobody needs the output of a peer that is being unwound.
-      if (!node.over() && !node.muted && !node.output.discards()) {
+      if (!node.isHalted() && !node.muted && !node.output.discards()) {
         node.output.print(new String(bytes, from, length, StandardCharsets.UTF_8));
       }
     }

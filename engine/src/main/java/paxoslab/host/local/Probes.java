@@ -33,7 +33,7 @@ final class Probes {
   }
 
   /** Applies a stimulus that occurs only in diagnostic replays. */
-  void hear(Stimulus stimulus) {
+  void apply(Stimulus stimulus) {
     if (stimulus instanceof Stimulus.StopAfter stop) {
       probe = new Probe(Probe.Kind.STOP, stop.lines());
     } else if (stimulus instanceof Stimulus.Invert invert) {

@@ -34,7 +34,7 @@ record ReferencePath(
   private static final int MAX_VISITED = 2_000_000;
 
   /** Finds the source line to report for a field that retains too much. */
-  interface Keepers {
+  interface FieldLineFinder {
     /**
      * Returns a line that changes the collection in a field; empty if none is known.
      *
@@ -53,7 +53,7 @@ record ReferencePath(
    * Formats the path. If it passes through the simulator's replication code, only the rest is
    * shown.
    */
-  String words() {
+  String describe() {
     ArrayDeque<String> edges = new ArrayDeque<>();
     for (ReferencePath step = this;
         step.from() != null && !step.isGroupField();
@@ -73,9 +73,9 @@ record ReferencePath(
    * The student's line for the last collection, map or array field on the path, or else for the
    * path's first field; null if none is known.
    *
-   * @param preferAdding as in {@link Keepers#line}
+   * @param preferAdding as in {@link FieldLineFinder#line}
    */
-  @Nullable String line(Keepers lineFinder, boolean preferAdding) {
+  @Nullable String line(FieldLineFinder lineFinder, boolean preferAdding) {
     Field holder = null;
     for (ReferencePath step = this; step != null && !step.isGroupField(); step = step.from()) {
       Field link = step.field();
@@ -144,7 +144,7 @@ record ReferencePath(
       if (step.object instanceof Map<?, ?> map) {
         for (Map.Entry<?, ?> entry : map.entrySet()) {
           visit(entry.getKey(), step, name + ".keySet()");
-          visit(entry.getValue(), step, name + entry(entry.getKey()));
+          visit(entry.getValue(), step, name + describeLookup(entry.getKey()));
         }
       } else if (step.object instanceof Collection<?> items) {
         int index = 0;
@@ -173,7 +173,7 @@ record ReferencePath(
     }
   }
 
-  static String entry(@Nullable Object key) {
+  static String describeLookup(@Nullable Object key) {
     return ".get(" + formatKey(key) + ")";
   }
 

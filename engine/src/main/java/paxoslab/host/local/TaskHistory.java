@@ -29,7 +29,7 @@ final class TaskHistory {
   private long waitMicros;
 
   /** The type of the request that it handles, once it has waited; else null. */
-  @Nullable String handles;
+  @Nullable String requestType;
 
   /** The student's line of the latest wait, or null. */
   @Nullable String line;
@@ -41,7 +41,7 @@ final class TaskHistory {
     this.began = began;
   }
 
-  void called(int call) {
+  void recordCall(int call) {
     if (calls == null) {
       calls = new BitSet();
       firstCall = call;
@@ -49,7 +49,7 @@ final class TaskHistory {
     calls.set(call - firstCall);
   }
 
-  void waits(@Nullable String at, long now, long micros) {
+  void recordWait(@Nullable String at, long now, long micros) {
     if (waits == 0 || !Objects.equals(at, line)) {
       waits = 0;
       firstWait = now;
@@ -64,6 +64,6 @@ final class TaskHistory {
     List<Integer> numbers =
         calls == null ? List.of() : calls.stream().mapToObj(bit -> firstCall + bit).toList();
     return new TaskSnapshot(
-        handles, state, stack, began, waits, firstWait, since, waitMicros, numbers);
+        requestType, state, stack, began, waits, firstWait, since, waitMicros, numbers);
   }
 }

@@ -75,7 +75,7 @@ final class TaskQueue {
   List<WaitingTask> waiting() {
     return alive.stream()
         .filter(task -> task.waitsFor != null)
-        .sorted(Comparator.comparingLong(task -> task.order))
+        .sorted(Comparator.comparingLong(task -> task.waitNumber))
         .map(
             task ->
                 new WaitingTask(

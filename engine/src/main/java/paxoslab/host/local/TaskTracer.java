@@ -24,7 +24,7 @@ public interface TaskTracer extends Tracer {
    * The rest of this {@linkplain paxoslab.host.Host turn} runs the host's own calls of status, min
    * and max.
    */
-  void questionsBegin();
+  void pollingBegins();
 
   /** An exception has ended the running task or callback. */
   void escaped(Throwable thrown);

@@ -20,7 +20,7 @@ import paxoslab.wire.Encoder;
  * caller throws to leave the student's code.
  */
 final class TurnEffects {
-  final UsageMeter limits = new UsageMeter();
+  final UsageMeter usage = new UsageMeter();
   private final Runnable halt;
   private final Supplier<@Nullable String> currentLine;
   private List<Effect> effects = new ArrayList<>();
@@ -40,12 +40,12 @@ final class TurnEffects {
   }
 
   /** From now on the peer has no effects. */
-  void die() {
+  void markStopped() {
     dead = true;
   }
 
   /** True if none of the peer's code may run any more. */
-  boolean over() {
+  boolean isHalted() {
     return faulted || dead;
   }
 
@@ -70,22 +70,22 @@ final class TurnEffects {
   }
 
   void add(Effect effect) {
-    throwIfExceeded(limits.effect(effect, effects.size() - logLineCount));
+    throwIfExceeded(usage.countEffect(effect, effects.size() - logLineCount));
     effects.add(effect);
   }
 
   /** A line of output doesn't count towards the limit on effects. */
-  void logged(Effect.LogLine line) {
+  void addLogLine(Effect.LogLine line) {
     logLineCount++;
     effects.add(line);
   }
 
-  void printed(int characters) {
-    throwIfExceeded(limits.printed(characters));
+  void countPrinted(int characters) {
+    throwIfExceeded(usage.countPrinted(characters));
   }
 
-  void spawned() {
-    throwIfExceeded(limits.spawned());
+  void countSpawn() {
+    throwIfExceeded(usage.countSpawn());
   }
 
   private void throwIfExceeded(UsageMeter.@Nullable Excess excess) {
@@ -127,7 +127,7 @@ final class TurnEffects {
 
   /** Records an error that ends the test; only the first counts. The caller throws the result. */
   Error fault(Effect.Fault fault) {
-    if (!over()) {
+    if (!isHalted()) {
       faulted = true;
       effects.add(fault);
       halt.run();

@@ -5,14 +5,14 @@ import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import paxoslab.host.Effect;
-import paxoslab.host.Limits;
+import paxoslab.host.NodeLimits;
 import paxoslab.host.WorkMeter;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.RuleEntry;
 import paxoslab.wire.Messages;
 
 /**
- * Counts a node's work and output against the {@link Limits}. Sent, written and printed data is
+ * Counts a node's work and output against the {@link NodeLimits}. Sent, written and printed data is
  * measured in characters. The counting methods return the limit that was exceeded, or null if there
  * is none.
  */
@@ -41,7 +41,7 @@ final class UsageMeter {
   }
 
   /** Counts reads of the disk's records, which have no limit. */
-  void read(int records) {
+  void countReads(int records) {
     reads += records;
   }
 
@@ -50,22 +50,25 @@ final class UsageMeter {
     work.addTurn(steps, reads, sentInTurn + writtenInTurn);
   }
 
-  @Nullable Excess spawned() {
+  @Nullable Excess countSpawn() {
     spawned++;
-    return spawned > Limits.MOST_EFFECTS
+    return spawned > NodeLimits.MAX_EFFECTS_PER_TURN
         ? new Excess(HostRules.BUSY_LOOP, tooMany("tasks were spawned"))
         : null;
   }
 
   private String tooMany(String what) {
     return String.format(
-        Locale.ROOT, "more than %,d %s while no time passed", Limits.MOST_EFFECTS, what);
+        Locale.ROOT,
+        "more than %,d %s while no time passed",
+        NodeLimits.MAX_EFFECTS_PER_TURN,
+        what);
   }
 
   /** Counts one more effect, after the given number in this turn. */
-  @Nullable Excess effect(Effect effect, int earlierEffects) {
+  @Nullable Excess countEffect(Effect effect, int earlierEffects) {
     kinds.add(kind(effect));
-    if (earlierEffects >= Limits.MOST_EFFECTS) {
+    if (earlierEffects >= NodeLimits.MAX_EFFECTS_PER_TURN) {
       return new Excess(HostRules.BUSY_LOOP, tooMany(String.join(" and ", kinds)));
     } else if (effect instanceof Effect.SendRequest send) {
       return countSent((Record) send.request());
@@ -92,22 +95,24 @@ final class UsageMeter {
     long characters = Messages.letters(message);
     sentInRun += characters;
     sentInTurn += characters;
-    if (sentInTurn + writtenInTurn > Limits.MOST_SENT_AT_ONCE) {
+    if (sentInTurn + writtenInTurn > NodeLimits.MAX_SENT_PER_TURN) {
       return turnLimitExceeded();
     }
-    return sentInRun > Limits.MOST_SENT
-        ? limitExceeded("sent", Limits.MOST_SENT, "in one run; does it resend large values?")
+    return sentInRun > NodeLimits.MAX_SENT_PER_RUN
+        ? limitExceeded(
+            "sent", NodeLimits.MAX_SENT_PER_RUN, "in one run; does it resend large values?")
         : null;
   }
 
   private @Nullable Excess countWritten(long characters) {
     writtenInRun += characters;
     writtenInTurn += characters;
-    if (sentInTurn + writtenInTurn > Limits.MOST_SENT_AT_ONCE) {
+    if (sentInTurn + writtenInTurn > NodeLimits.MAX_SENT_PER_TURN) {
       return turnLimitExceeded();
     }
-    return writtenInRun > Limits.MOST_SENT
-        ? limitExceeded("written", Limits.MOST_SENT, "in one run; write only what changed")
+    return writtenInRun > NodeLimits.MAX_SENT_PER_RUN
+        ? limitExceeded(
+            "written", NodeLimits.MAX_SENT_PER_RUN, "in one run; write only what changed")
         : null;
   }
 
@@ -120,14 +125,16 @@ final class UsageMeter {
     }
     String advice =
         sentInTurn > writtenInTurn ? "send fewer values at once" : "write only what changed";
-    return limitExceeded(verb, Limits.MOST_SENT_AT_ONCE, "while no time passed; " + advice);
+    return limitExceeded(verb, NodeLimits.MAX_SENT_PER_TURN, "while no time passed; " + advice);
   }
 
-  @Nullable Excess printed(int characters) {
+  @Nullable Excess countPrinted(int characters) {
     printedInTurn += characters;
-    return printedInTurn > Limits.MOST_TOLD
+    return printedInTurn > NodeLimits.MAX_PRINTED_PER_TURN
         ? limitExceeded(
-            "logged and printed", Limits.MOST_TOLD, "while no time passed; does a loop never end?")
+            "logged and printed",
+            NodeLimits.MAX_PRINTED_PER_TURN,
+            "while no time passed; does a loop never end?")
         : null;
   }
 

@@ -57,11 +57,11 @@ final class ValueAudit {
   private final Map<Integer, Late> returned = new HashMap<>();
 
   private final Runnable collector;
-  private final ReferencePath.Keepers keepers;
+  private final ReferencePath.FieldLineFinder keepers;
   private boolean watching;
 
   /** An audit of one peer. */
-  ValueAudit(Runnable collector, ReferencePath.Keepers keepers) {
+  ValueAudit(Runnable collector, ReferencePath.FieldLineFinder keepers) {
     this.collector = collector;
     this.keepers = keepers;
   }
@@ -180,7 +180,7 @@ final class ValueAudit {
    */
   private boolean isKeptByServer(@Nullable ReferencePath path) {
     if (path == null
-        || keys.stream().anyMatch(key -> path.edge().endsWith(ReferencePath.entry(key)))) {
+        || keys.stream().anyMatch(key -> path.edge().endsWith(ReferencePath.describeLookup(key)))) {
       return false;
     }
     ReferencePath first = path;
@@ -234,6 +234,6 @@ final class ValueAudit {
     return path == null
         ? "by a waiting task, a callback or a timer, because it is not reachable from the peer's"
             + " fields"
-        : path.words();
+        : path.describe();
   }
 }

@@ -14,7 +14,7 @@ import paxoslab.api.SeqArgs;
 import paxoslab.api.SeqReply;
 import paxoslab.api.Status;
 import paxoslab.host.Effect;
-import paxoslab.host.Limits;
+import paxoslab.host.NodeLimits;
 import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
 import paxoslab.wire.Brief;
@@ -39,15 +39,16 @@ final class WatchedPaxos implements Paxos {
     try {
       Effect.PeerCalled start = new Effect.PeerCalled("start", seq, Encoder.proposal(value), at);
       // At the limit on a turn's effects, name this call if it makes up more than half of them.
-      long repeats = node.effects.soFar().size() < Limits.MOST_EFFECTS ? 0 : countInTurn(start);
-      if (2 * repeats > Limits.MOST_EFFECTS) {
+      long repeats =
+          node.effects.soFar().size() < NodeLimits.MAX_EFFECTS_PER_TURN ? 0 : countInTurn(start);
+      if (2 * repeats > NodeLimits.MAX_EFFECTS_PER_TURN) {
         throw node.effects.fault(busyLoopFault(start, repeats));
       }
       node.effects.add(start);
     } catch (Encoder.UnsendableException e) {
       throw node.effects.unsendable(e, node.code.here());
     }
-    node.asApplication("start", () -> peer.start(seq, value));
+    node.runPeerCall("start", () -> peer.start(seq, value));
   }
 
   private long countInTurn(Effect start) {
@@ -85,7 +86,7 @@ final class WatchedPaxos implements Paxos {
   public void done(int seq) {
     node.checkRunning();
     node.effects.add(new Effect.PeerCalled("done", seq, null, node.guard.takeLine()));
-    node.asApplication("done", () -> peer.done(seq));
+    node.runPeerCall("done", () -> peer.done(seq));
   }
 
   @Override

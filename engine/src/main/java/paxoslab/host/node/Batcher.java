@@ -23,7 +23,7 @@ import paxoslab.api.Env;
  */
 final class Batcher<C, R extends @Nullable Object> {
   /** The total size of a batch's commands after the first. It is far below a message's limit. */
-  static final int MAX_ADDED_LETTERS = 20_000;
+  static final int MAX_ADDED_CHARACTERS = 20_000;
 
   /** A command whose task waits until it has a result, or until it must send a batch itself. */
   private final class QueuedCommand {
@@ -97,7 +97,7 @@ final class Batcher<C, R extends @Nullable Object> {
       return;
     }
     first.batch.add(first);
-    long room = MAX_ADDED_LETTERS;
+    long room = MAX_ADDED_CHARACTERS;
     while (!queue.isEmpty() && queue.element().size <= room) {
       room -= queue.element().size;
       first.batch.add(queue.remove());

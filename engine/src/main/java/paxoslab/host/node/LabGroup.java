@@ -54,7 +54,7 @@ final class LabGroup implements Group {
   public <C, A, S> Replicated<C, A> replicate(StateMachine<C, A, S> studentMachine) {
     StringStateMachine stringMachine =
         new StringStateMachine(
-            Machines.only(machine, studentMachine, env),
+            CheckedStateMachines.wrap(machine, studentMachine, env),
             loaded.loader(),
             loaded.kit().apiPackage(),
             env);
@@ -64,7 +64,7 @@ final class LabGroup implements Group {
     return new Replicated<>() {
       @Override
       public A submit(C command) {
-        return (A) stringMachine.value(replication.submit(stringMachine.text(command)));
+        return (A) stringMachine.decode(replication.submit(stringMachine.encode(command)));
       }
 
       @Override

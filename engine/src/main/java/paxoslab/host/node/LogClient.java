@@ -50,7 +50,7 @@ final class LogClient {
     Duration began = env.now();
     firstCalled = null;
     calledLeader = false;
-    String result = student.answer(command);
+    String result = student.submitCommand(command);
     boolean slow = env.now().minus(began).compareTo(SLOW_OPERATION) >= 0;
     // The leader hasn't changed, and yet the client lost time by starting elsewhere.
     forgetsLeader |=

@@ -43,7 +43,7 @@ final class LogClients {
   /** Creates a client with a unique number, also across this server's restarts. */
   private LogClient newClient() {
     SolutionRole role = loaded.kit().below().get(loaded.kit().below().size() - 1);
-    Class<?> type = loaded.named(role.in(loaded.peerClass().getName()));
+    Class<?> type = loaded.named(role.classNameBeside(loaded.peerClass().getName()));
     Class<?>[] parameters = {List.class, int.class, Env.class};
     int number =
         Math.toIntExact(env.now().toMillis() % 1_000_000) * 1_000 + ++clientCount * 10 + me;

@@ -86,7 +86,7 @@ final class LogReplication implements LabGroup.Replication {
     pendingIds.add(id);
     applyNewEntries(
         entries.submit(id + ' ' + command.replace(String.valueOf(END), ESCAPED_END) + END));
-    return machine.after(
+    return machine.awaitResult(
         Objects.requireNonNull(results.remove(id), "the log has the submitted entry"));
   }
 

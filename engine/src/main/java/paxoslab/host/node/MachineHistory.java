@@ -6,7 +6,10 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.wire.Encoder;
 import paxoslab.wire.Value;
 
-/** Records the input of one server's state machine across restarts, for {@link Twins} to replay. */
+/**
+ * Records the input of one server's state machine across restarts, for {@link SaveRestoreCheck} to
+ * replay.
+ */
 public final class MachineHistory {
   /** A check costs time for each step, and a real cluster may run forever. */
   private static final int MAX_STEPS = 200;
@@ -25,19 +28,19 @@ public final class MachineHistory {
   private long characters;
 
   /** The server has constructed a new machine. */
-  void began() {
+  void recordNewMachine() {
     if (!isFull()) {
       segments.add(new Segment(null, new ArrayList<>()));
     }
   }
 
-  void applied(Object command) {
+  void recordCommand(Object command) {
     if (!isFull()) {
       segments.get(segments.size() - 1).commands().add(encodeAndCount(command));
     }
   }
 
-  void restored(Object saved) {
+  void recordRestore(Object saved) {
     if (!isFull()) {
       segments.add(new Segment(encodeAndCount(saved), new ArrayList<>()));
     }

@@ -33,7 +33,7 @@ final class MachineReplication implements LabGroup.Replication {
 
   @Override
   public String submit(String command) {
-    return machine.after(entries.submit(command));
+    return machine.awaitResult(entries.submit(command));
   }
 
   @Override

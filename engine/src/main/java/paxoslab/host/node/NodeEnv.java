@@ -12,22 +12,22 @@ public interface NodeEnv extends Env {
   NodeEnv withFolder(String name);
 
   /** Runs a method that must not use anything that differs between replicas. */
-  <T> T alone(String description, Supplier<T> method);
+  <T> T runDeterministic(String description, Supplier<T> method);
 
   /**
    * Runs code of a spare server, which must not affect the run: it can't wait, and its output,
    * tasks and timers are dropped.
    */
-  <T> T muted(String description, Supplier<T> method);
+  <T> T runMuted(String description, Supplier<T> method);
 
   /** A call that is never sent, and never ends. */
-  <R> RpcFuture<R> unanswered();
+  <R> RpcFuture<R> unansweredCall();
 
   /** The input of this node's state machine so far. */
   MachineHistory history();
 
   /** The characters of a value in a message; fails the test if no message can carry it. */
-  long letters(Object value);
+  long encodedSize(Object value);
 
   /** Sleeps in the simulator's own code, on behalf of the student's line {@code at}, if any. */
   void sleep(Duration duration, @Nullable String at);

@@ -70,7 +70,7 @@ public final class NodeFactory {
     }
     SolutionRole role = loaded.kit().role(me, servers.size());
     Class<?> api = loaded.named(role.type().replace('/', '.'));
-    if (role.hasPeers()) {
+    if (role.isReplicated()) {
       return createReplica(loaded.classOf(role), api);
     }
     int index = nodes.isClient(me) ? me - servers.size() : me;
@@ -126,7 +126,7 @@ public final class NodeFactory {
   }
 
   /** Creates the check of a server's state machine; empty if the server takes no {@link Group}. */
-  public static Optional<Twins> saveRestoreCheck(
+  public static Optional<SaveRestoreCheck> saveRestoreCheck(
       Solution.LoadedPeer loaded, NodeList nodes, int me, NodeEnv env) {
     if (!loaded.kit().needsPeers() || loaded.kit().isPaxos()) {
       return Optional.empty();
@@ -136,7 +136,7 @@ public final class NodeFactory {
       return Optional.empty();
     }
     return Optional.of(
-        new Twins(
+        new SaveRestoreCheck(
             () -> SpareServer.machineOf(server, nodes.names(), me, env), loaded.loader(), env));
   }
 

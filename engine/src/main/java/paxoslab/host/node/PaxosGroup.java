@@ -92,13 +92,16 @@ final class PaxosGroup implements Group {
     int maxInFlight = batches ? 1 : Integer.MAX_VALUE;
     this.batcher =
         new Batcher<>(
-            env, maxInFlight, command -> command.map(env::letters).orElse(0L), this::commitBatch);
+            env,
+            maxInFlight,
+            command -> command.map(env::encodedSize).orElse(0L),
+            this::commitBatch);
   }
 
   @Override
   @SuppressWarnings({"unchecked", "NullAway"}) // apply may return null
   public <C, A, S> Replicated<C, A> replicate(StateMachine<C, A, S> studentMachine) {
-    machine = Machines.only(machine, studentMachine, env);
+    machine = CheckedStateMachines.wrap(machine, studentMachine, env);
     List<Object> saved = env.disk().read(SNAPSHOT_NAME, List.of());
     if (!saved.isEmpty()) {
       nextSeq = (Integer) saved.get(0);

@@ -64,7 +64,7 @@ final class SpareServer implements Group, Env, Disk {
 
   @Override
   public <R> RpcFuture<R> call(String peer, Request<R> request) {
-    return env.unanswered();
+    return env.unansweredCall();
   }
 
   @Override

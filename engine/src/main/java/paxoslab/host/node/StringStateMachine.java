@@ -44,19 +44,19 @@ final class StringStateMachine implements StateMachine<String, String, String> {
     this.env = env;
     this.decoder = new Decoder(loader);
     this.api = api;
-    this.initialState = text(machine.save());
+    this.initialState = encode(machine.save());
   }
 
   int appliedCount() {
     return appliedCount;
   }
 
-  String text(Object value) {
-    return ValueText.of(Encoder.encode(value), api);
+  String encode(Object value) {
+    return ValueText.encode(Encoder.encode(value), api);
   }
 
-  @Nullable Object value(String text) {
-    return decoder.toObject(ValueText.read(text, api));
+  @Nullable Object decode(String text) {
+    return decoder.toObject(ValueText.decode(text, api));
   }
 
   /** Combines commands into one. Their encoding has no line breaks. */
@@ -81,21 +81,21 @@ final class StringStateMachine implements StateMachine<String, String, String> {
       return appliedCount + " ";
     }
     StringJoiner results = new StringJoiner("\n");
-    batch.lines().forEach(command -> results.add(text(machine.apply(value(command)))));
+    batch.lines().forEach(command -> results.add(encode(machine.apply(decode(command)))));
     setAppliedCount(appliedCount + 1);
     return appliedCount + " " + results;
   }
 
   @Override
   public String save() {
-    return SNAPSHOT_MARK + String.valueOf(appliedCount) + ' ' + text(machine.save());
+    return SNAPSHOT_MARK + String.valueOf(appliedCount) + ' ' + encode(machine.save());
   }
 
   /** An empty string stands for the initial state, before the first snapshot. */
   @Override
   public void restore(String saved) {
     int space = saved.indexOf(' ');
-    machine.restore(value(saved.isEmpty() ? initialState : saved.substring(space + 1)));
+    machine.restore(decode(saved.isEmpty() ? initialState : saved.substring(space + 1)));
     setAppliedCount(saved.isEmpty() ? 0 : Integer.parseInt(saved.substring(1, space)));
   }
 
@@ -107,7 +107,7 @@ final class StringStateMachine implements StateMachine<String, String, String> {
   }
 
   /** Waits until this replica has caught up with the one that replied, and returns the result. */
-  String after(String reply) {
+  String awaitResult(String reply) {
     int space = reply.indexOf(' ');
     while (appliedCount < Integer.parseInt(reply.substring(0, space))) {
       env.await(progress);

@@ -29,16 +29,16 @@ import paxoslab.wire.Messages;
  * @param paxos the Paxos peer, which runs alone or replicates the node's server
  * @param server a server of the key/value store on Paxos
  * @param client a client of that store
- * @param other a server or client of any other lab
- * @param below the group that replicates that server, if it uses another lab's protocol, such as
+ * @param labObject a server or client of any other lab
+ * @param labGroup the group that replicates that server, if it uses another lab's protocol, such as
  *     Raft
  */
 public record StudentObjects(
     @Nullable Paxos paxos,
     @Nullable KvService server,
     @Nullable KvClient client,
-    @Nullable LabObject other,
-    @Nullable LabGroup below) {
+    @Nullable LabObject labObject,
+    @Nullable LabGroup labGroup) {
 
   static StudentObjects ofPeer(Paxos peer) {
     return new StudentObjects(peer, null, null, null, null);
@@ -70,7 +70,7 @@ public record StudentObjects(
    * @param watch wraps the Paxos peer, so that the server's calls of it appear in the trace
    * @param batches whether the waiting commands of a group on Paxos share an instance
    */
-  public static StudentObjects of(
+  public static StudentObjects construct(
       Solution.LoadedPeer loaded,
       NodeList nodes,
       int me,
@@ -82,8 +82,8 @@ public record StudentObjects(
 
   /** The roots from which everything in a server's fields is reachable. */
   public List<Object> roots() {
-    Object student = other == null ? server : other.student();
-    return Stream.<@Nullable Object>of(student, paxos, below).filter(Objects::nonNull).toList();
+    Object student = labObject == null ? server : labObject.student();
+    return Stream.<@Nullable Object>of(student, paxos, labGroup).filter(Objects::nonNull).toList();
   }
 
   public Paxos peer() {
@@ -92,10 +92,10 @@ public record StudentObjects(
 
   /** Calls the request's handler, and returns its reply, which a buggy handler may leave null. */
   public @Nullable Record handle(Object request) {
-    if (below != null && below.handles(request)) {
-      return below.handle(request);
-    } else if (other != null && (paxos == null || Messages.isOfStore((Request<?>) request))) {
-      return other.handle(request);
+    if (labGroup != null && labGroup.handles(request)) {
+      return labGroup.handle(request);
+    } else if (labObject != null && (paxos == null || Messages.isOfStore((Request<?>) request))) {
+      return labObject.handle(request);
     } else if (request instanceof PrepareArgs args) {
       return peer().prepare(args);
     } else if (request instanceof AcceptArgs args) {
@@ -120,11 +120,12 @@ public record StudentObjects(
    * @param key the first argument if that is a non-empty string; otherwise "", and all arguments
    *     are in the list
    */
-  public @Nullable Object operate(String op, String key, List<@Nullable Object> otherArguments) {
-    if (other != null) {
+  public @Nullable Object runOperation(
+      String op, String key, List<@Nullable Object> otherArguments) {
+    if (labObject != null) {
       List<@Nullable Object> arguments = new ArrayList<>(key.isEmpty() ? List.of() : List.of(key));
       arguments.addAll(otherArguments);
-      return other.operate(op, arguments);
+      return labObject.runOperation(op, arguments);
     }
     KvClient storeClient = Objects.requireNonNull(client, "only a client is asked to do something");
     switch (op) {

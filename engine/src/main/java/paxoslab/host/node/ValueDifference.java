@@ -19,7 +19,7 @@ final class ValueDifference {
    *
    * @param name what the value is called
    */
-  static Optional<String> of(String name, Value actual, Value expected) {
+  static Optional<String> describe(String name, Value actual, Value expected) {
     if (actual.equals(expected)) {
       return Optional.empty();
     } else if (actual instanceof Value.Sequence actualList
@@ -32,17 +32,18 @@ final class ValueDifference {
       for (int i = 0; i < actualRecord.fields().size() && first.isEmpty(); i++) {
         Value.Field field = actualRecord.fields().get(i);
         first =
-            of(name + "." + field.name(), field.value(), expectedRecord.fields().get(i).value());
+            describe(
+                name + "." + field.name(), field.value(), expectedRecord.fields().get(i).value());
       }
       return first;
     }
-    boolean lookEqual = shown(actual).equals(shown(expected));
+    boolean lookEqual = format(actual).equals(format(expected));
     return Optional.of(
         "%s is %s instead of %s"
             .formatted(
                 name,
-                lookEqual ? Brief.beside(actual, expected) : shown(actual),
-                lookEqual ? Brief.beside(expected, actual) : shown(expected)));
+                lookEqual ? Brief.beside(actual, expected) : format(actual),
+                lookEqual ? Brief.beside(expected, actual) : format(expected)));
   }
 
   private static Optional<String> compareLists(
@@ -56,7 +57,7 @@ final class ValueDifference {
     }
     return extra.isEmpty()
         ? Optional.empty()
-        : of(name + "[" + actual.indexOf(extra.get(0)) + "]", extra.get(0), missing.get(0));
+        : describe(name + "[" + actual.indexOf(extra.get(0)) + "]", extra.get(0), missing.get(0));
   }
 
   /**
@@ -70,7 +71,7 @@ final class ValueDifference {
       List<Value> surplus,
       List<Value> others) {
     return others.isEmpty()
-        ? "%s %s %s".formatted(name, verb, shown(surplus.get(0)))
+        ? "%s %s %s".formatted(name, verb, format(surplus.get(0)))
         : "%s has length %d instead of %d".formatted(name, actual.size(), expected.size());
   }
 
@@ -97,11 +98,11 @@ final class ValueDifference {
           .map(field -> canonicalText(field.value()))
           .collect(Collectors.joining(",", struct.type() + "(", ")"));
     }
-    return ValueText.of(value, "");
+    return ValueText.encode(value, "");
   }
 
   /** A value as a student's own code would print it, on one short line. */
-  static String shown(Value value) {
+  static String format(Value value) {
     return Brief.fit(Brief.escaped(withSimpleNames(value).toString()), MAX_TEXT_LENGTH);
   }
 

@@ -70,7 +70,7 @@ final class AimedCycles {
   }
 
   /** Gives each kind of aimed cycle a chance to run before the ordinary cycle with this number. */
-  void playBefore(int cycle) {
+  void runBefore(int cycle) {
     if (!crashable.isEmpty()) {
       mayRunFaultCycle("slow-syncs-" + cycle, this::crashDuringSlowSyncs);
     }
@@ -81,7 +81,7 @@ final class AimedCycles {
   }
 
   /** Runs one cycle whose faults fall between the steps of competing operations. */
-  void playRace(int cycle) {
+  void runRace(int cycle) {
     mayRunFaultCycle(
         "race-" + cycle,
         /* probability= */ 1,
@@ -99,7 +99,7 @@ final class AimedCycles {
    * cycles that are due for this seed. The volume comes late, because a large state makes each
    * later restart expensive.
    */
-  void playAtEnd(Set<SwarmExtra> extras) {
+  void runAtEnd(Set<SwarmExtra> extras) {
     mayRunCycle("volume", VOLUME_PROBABILITY, this::revisitAfterManyOperations);
     for (SwarmExtra extra : SwarmExtra.values()) {
       ExtraCycle cycle = cycleOf(extra);
@@ -117,12 +117,13 @@ final class AimedCycles {
   private ExtraCycle cycleOf(SwarmExtra extra) {
     return switch (extra) {
       case LONG_OUTAGE ->
-          new ExtraCycle("long-outage", 32, 7, new LongOutage(network, faults, workload)::play);
+          new ExtraCycle("long-outage", 32, 7, new LongOutageCycle(network, faults, workload)::run);
       case EDGE_VALUES -> new ExtraCycle("edge-values", 8, 4, this::writeAndReadEdgeValues);
       case HELD_SLOT ->
-          new ExtraCycle("held-slot", 4, 1, new HeldSlot(network, faults, workload)::play);
+          new ExtraCycle("held-slot", 4, 1, new HeldSlotCycle(network, faults, workload)::run);
       case STEADY_READS ->
-          new ExtraCycle("steady-reads", 4, 2, new SteadyReads(network, faults, workload)::play);
+          new ExtraCycle(
+              "steady-reads", 4, 2, new SteadyReadsCycle(network, faults, workload)::run);
     };
   }
 
@@ -145,10 +146,10 @@ final class AimedCycles {
           faults.healAll();
           network.player().part(Part.FAULT, () -> mayAddBackgroundFault(random.fork()));
           fault.accept(random.fork());
-          network.channel(Channel.reliable());
+          network.setChannel(Channel.reliable());
           faults.endRules();
           List<Integer> healed = healAllOrMajorities(random);
-          workload.demandProgress(healed, faults.connectedClients(), random.fork());
+          workload.requireProgress(healed, faults.connectedClients(), random.fork());
         });
   }
 
@@ -156,7 +157,7 @@ final class AimedCycles {
     if (random.onceIn(6)) {
       faults.inject(workload, random.fork());
     } else if (!crashable.isEmpty() && random.onceIn(5)) {
-      slowSyncs(random.one(MAX_SYNC_TIMES));
+      slowSyncs(random.pick(MAX_SYNC_TIMES));
     }
   }
 
@@ -193,21 +194,21 @@ final class AimedCycles {
    * that replies while it has unsynced writes.
    */
   private void crashDuringSlowSyncs(SwarmRandom random) {
-    List<Integer> group = faults.target(random);
-    long maxSyncTime = random.one(MAX_SYNC_TIMES);
+    List<Integer> group = faults.pickTarget(random);
+    long maxSyncTime = random.pick(MAX_SYNC_TIMES);
     double crashProbability = random.onceIn(2) ? 0.5 : 0.1;
     long downtime = random.onceIn(2) ? 1 : 300 * MILLI;
     slowSyncs(maxSyncTime);
-    network.rule(
+    network.addRule(
         (m, choices) -> {
           boolean crash =
               choices.happens(
                   "crash-unsynced", m, repliesUnsynced(m, group) ? crashProbability : 0);
           return crash ? new Verdict.Crash(downtime) : Verdict.PASS;
         });
-    network.rule(Rule.duplicate(0.5, maxSyncTime / 4));
+    network.addRule(Rule.duplicate(0.5, maxSyncTime / 4));
     workload.compete(random.fork());
-    network.runUntil(workload::isIdle, random.from(20 * MILLI, SECOND));
+    network.runUntil(workload::isIdle, random.between(20 * MILLI, SECOND));
     if (!random.onceIn(3)) {
       // A lost write shows only when somebody has to recover from the disks.
       faults.crashAndRestart(group);
@@ -227,8 +228,8 @@ final class AimedCycles {
    * the loss hits its successor's first messages.
    */
   private void loseOneType(SwarmRandom random) {
-    List<Integer> group = faults.target(random);
-    int duration = random.from(SECOND, 3 * SECOND);
+    List<Integer> group = faults.pickTarget(random);
+    int duration = random.between(SECOND, 3 * SECOND);
     beginOperations(random.fork());
     String type = pickSentType(random.source().nextLong());
     boolean losesReplies = random.onceIn(3);
@@ -238,7 +239,7 @@ final class AimedCycles {
     } else if (!random.onceIn(4)) {
       faults.isolate(leader, group, random.fork());
     }
-    network.rule(
+    network.addRule(
         (m, choices) -> {
           boolean lost = m.reply() == losesReplies && Messages.name(m.request()).equals(type);
           return choices.happensIf("drop-type", m, lost) ? Verdict.DROP : Verdict.PASS;
@@ -252,22 +253,22 @@ final class AimedCycles {
   /** Picks a type of request that a server has sent to another node; null if there is none. */
   private @Nullable String pickSentType(long salt) {
     List<String> types =
-        RunIndex.all(network.events(), TraceEvent.Send.class)
+        RunIndex.eventsOfType(network.events(), TraceEvent.Send.class)
             .filter(send -> send.from() < world.peers() && send.from() != send.to())
             .map(send -> Messages.name(send.msg()))
             .distinct()
             .toList();
-    return types.isEmpty() ? null : new SwarmRandom(salt).one(types);
+    return types.isEmpty() ? null : new SwarmRandom(salt).pick(types);
   }
 
   /** Starts competing operations, and lets so little time pass that they are still in flight. */
   private void beginOperations(SwarmRandom random) {
     workload.compete(random.fork());
-    network.run(random.from(MILLI, 12 * MILLI));
+    network.run(random.between(MILLI, 12 * MILLI));
   }
 
   private void changeMajority(SwarmRandom random) {
-    network.rule(new ChangingMajority(faults.target(random), crashable, random.fork()));
+    network.addRule(new ChangingMajority(faults.pickTarget(random), crashable, random.fork()));
     runCompetingRounds(random);
   }
 
@@ -280,12 +281,12 @@ final class AimedCycles {
     Rule crashServers =
         (m, choices) -> crashable.contains(m.from()) ? crash.judge(m, choices) : Verdict.PASS;
     Latency latency = Latency.logUniform(MILLI / 2, 200 * MILLI);
-    network.channel(new Channel(latency, List.of(Rule.loseRequests(0.2), crashServers)));
+    network.setChannel(new Channel(latency, List.of(Rule.loseRequests(0.2), crashServers)));
     runCompetingRounds(random);
   }
 
   private void runCompetingRounds(SwarmRandom random) {
-    for (int round = random.from(1, 3); round > 0; round--) {
+    for (int round = random.between(1, 3); round > 0; round--) {
       workload.compete(random.fork());
       int eventLimit = world.length() + MAX_EVENTS_PER_ROUND;
       network.runUntil(() -> workload.isIdle() || world.length() > eventLimit, 2 * SECOND);
@@ -297,16 +298,16 @@ final class AimedCycles {
    * before it resumes.
    */
   private void pauseServer(SwarmRandom random) {
-    List<Integer> group = faults.target(random);
-    int duration = random.from(SECOND / 2, 3 * SECOND);
-    int beforeEnd = random.from(MILLI, 100 * MILLI);
+    List<Integer> group = faults.pickTarget(random);
+    int duration = random.between(SECOND / 2, 3 * SECOND);
+    int beforeEnd = random.between(MILLI, 100 * MILLI);
     beginOperations(random.fork());
     if (random.onceIn(2)) {
       // Let the clients finish, so that they have no reason to look for a new leader.
       network.runUntil(workload::isIdle, SECOND / 2);
     }
     int leader = faults.busiest(group);
-    int other = random.one(group);
+    int other = random.pick(group);
     network.pause(random.onceIn(4) ? other : leader, duration);
     workload.burst(random.fork());
     network.run(duration - beforeEnd);
@@ -325,13 +326,13 @@ final class AimedCycles {
     // The disconnected servers miss these operations, and have to catch up later.
     List<Integer> healed = healMajorities(random.fork());
     if (random.onceIn(2)) {
-      network.rule(Rule.duplicate(0.3, 10L * MILLI * count));
+      network.addRule(Rule.duplicate(0.3, 10L * MILLI * count));
     }
     workload.compete(random.fork());
-    workload.demandProgress(healed, faults.connectedClients(), random.fork());
+    workload.requireProgress(healed, faults.connectedClients(), random.fork());
     faults.endRules();
     if (workload.clients().size() > 1) {
-      faults.disconnect(random.one(workload.clients()), workload, random.fork());
+      faults.disconnect(random.pick(workload.clients()), workload, random.fork());
     }
     workload.fill(count, healed, faults.connectedClients(), random.fork());
     if (!random.onceIn(4)) {

@@ -44,7 +44,7 @@ final class ChangingMajority implements Rule {
     this.random = random;
     this.repliesPerChange = Math.max(2, group.size() - 1);
     this.hasBlackouts = !random.onceIn(3);
-    this.disconnected = new ArrayDeque<>(random.some(group, Math.max(1, (group.size() - 1) / 2)));
+    this.disconnected = new ArrayDeque<>(random.sample(group, Math.max(1, (group.size() - 1) / 2)));
   }
 
   @Override

@@ -34,32 +34,33 @@ final class RareMoments {
       // scattered the data.
       IntToDoubleFunction onlyInFirstCycle = cycle -> cycle == 1 ? 0.8 : 0;
       kinds.add(
-          new Kind("held-reply", onlyInFirstCycle, new HeldReply(network, faults, workload)::play));
+          new Kind(
+              "held-reply", onlyInFirstCycle, new HeldReplyFault(network, faults, workload)::run));
     }
     if (workload.clients().size() > 1) {
-      kinds.add(new Kind("cut-link", 0.15, new CutLink(network, faults, workload)::play));
+      kinds.add(new Kind("cut-link", 0.15, new CutLinkFault(network, faults, workload)::run));
     }
-    Takeovers takeovers = new Takeovers(network, faults, workload, crashable);
-    kinds.add(new Kind("late-rival", 0.2, takeovers::holdRival));
-    kinds.add(new Kind("failed-takeovers", 0.2, takeovers::interrupt));
+    TakeoverFaults takeovers = new TakeoverFaults(network, faults, workload, crashable);
+    kinds.add(new Kind("late-rival", 0.2, takeovers::delayFirstCandidate));
+    kinds.add(new Kind("failed-takeovers", 0.2, takeovers::failSuccessors));
     if (!crashable.isEmpty()) {
-      kinds.add(new Kind("torn-writes", 0.15, new TornWrites(network, faults, workload)::play));
+      kinds.add(new Kind("torn-writes", 0.15, new TornWriteFault(network, faults, workload)::run));
     }
   }
 
   /** Runs at most one of the faults, and returns whether it did. The caller heals the network. */
-  boolean play(int cycle) {
+  boolean mayRun(int cycle) {
     for (Kind kind : kinds) {
       String name = kind.name() + '-' + cycle;
       if (network.chooses(name, kind.probabilityByCycle().applyAsDouble(cycle))) {
-        network.player().part(Part.FAULT, name, () -> play(kind, network.random(name)));
+        network.player().part(Part.FAULT, name, () -> run(kind, network.random(name)));
         return true;
       }
     }
     return false;
   }
 
-  private void play(Kind kind, SwarmRandom random) {
+  private void run(Kind kind, SwarmRandom random) {
     faults.healAll();
     kind.fault().accept(random);
     faults.endRules();

@@ -128,7 +128,7 @@ final class SwarmFaults {
     this.crashable = crashable;
     this.kinds = random.subset(Stream.of(Kind.values()).filter(this::isPossible).toList());
     this.background =
-        switch (random.from(1, 6)) {
+        switch (random.between(1, 6)) {
           case 1 -> Channel.swarm(world.choices());
           case 2 -> new Channel(Latency.uniform(500, 30_000), List.of());
           default -> Channel.reliable();
@@ -142,26 +142,26 @@ final class SwarmFaults {
     return !kind.isCrash() || !crashable.isEmpty();
   }
 
-  void begin() {
-    network.channel(background);
+  void useBackgroundChannel() {
+    network.setChannel(background);
   }
 
   /** Adds one random fault. Earlier faults continue, except that a partition replaces another. */
   void inject(SwarmWorkload workload, SwarmRandom random) {
-    List<Integer> group = target(random);
+    List<Integer> group = pickTarget(random);
     Predicate<Message> affected = randomMessageFilter(random);
     double probability = random.onceIn(2) ? 1 : 0.5;
     long delay = random.onceIn(2) ? SHORT_DELAY : LONG_DELAY;
     Rule lose =
         (m, choices) -> choices.happens("drop", m, probability) ? Verdict.DROP : Verdict.PASS;
-    switch (random.one(kinds)) {
+    switch (random.pick(kinds)) {
       case ISOLATE_BUSIEST -> isolate(busiest(group), group, random);
-      case ISOLATE_ANY -> isolate(random.one(group), group, random);
+      case ISOLATE_ANY -> isolate(random.pick(group), group, random);
       case LOSE -> addRule(affected, lose);
       case DELAY -> addRule(affected, Rule.delay(probability, 1_000, delay));
       case DUPLICATE -> addRule(affected, Rule.duplicate(probability, delay));
-      case DISCONNECT_CLIENT -> disconnect(random.one(clients), workload, random);
-      case CRASH_ONE -> crash(random.onceIn(2) ? busiest(group) : random.one(group));
+      case DISCONNECT_CLIENT -> disconnect(random.pick(clients), workload, random);
+      case CRASH_ONE -> crash(random.onceIn(2) ? busiest(group) : random.pick(group));
       case CRASH_GROUP -> crashAndRestart(group);
       case CRASH_AFTER_MESSAGES ->
           addRule(
@@ -181,8 +181,8 @@ final class SwarmFaults {
   }
 
   /** Picks the set of servers at which a fault aims. */
-  List<Integer> target(SwarmRandom random) {
-    return random.one(targets);
+  List<Integer> pickTarget(SwarmRandom random) {
+    return random.pick(targets);
   }
 
   /**
@@ -192,7 +192,7 @@ final class SwarmFaults {
   private static Predicate<Message> randomMessageFilter(SwarmRandom random) {
     long salt = random.source().nextLong();
     ToIntFunction<Message> key =
-        switch (random.from(1, 3)) {
+        switch (random.between(1, 3)) {
           case 1 -> m -> m.type().hashCode();
           case 2 -> m -> Objects.hash(m.from(), m.to());
           default -> m -> Objects.hash(m.type(), m.from(), m.to());
@@ -201,7 +201,7 @@ final class SwarmFaults {
   }
 
   private void addRule(Predicate<Message> applies, Rule rule) {
-    network.rule((m, choices) -> applies.test(m) ? rule.judge(m, choices) : Verdict.PASS);
+    network.addRule((m, choices) -> applies.test(m) ? rule.judge(m, choices) : Verdict.PASS);
   }
 
   /** The server that received the most replies lately: the leader, if the protocol has one. */
@@ -231,31 +231,31 @@ final class SwarmFaults {
 
   /** Cuts off a server with up to half of its group. Some clients may reach only that side. */
   void isolate(int server, List<Integer> group, SwarmRandom random) {
-    List<Integer> others = others(server, group);
+    List<Integer> others = allExcept(server, group);
     List<Integer> side = new ArrayList<>(List.of(server));
-    int sideSize = random.from(1, Math.max(1, group.size() / 2));
-    side.addAll(random.some(others, sideSize - 1));
+    int sideSize = random.between(1, Math.max(1, group.size() / 2));
+    side.addAll(random.sample(others, sideSize - 1));
     List<Integer> rest = new ArrayList<>(servers);
     rest.removeAll(side);
     if (!clients.isEmpty() && random.onceIn(2)) {
-      side.addAll(random.some(clients, random.from(0, clients.size() - 1)));
+      side.addAll(random.sample(clients, random.between(0, clients.size() - 1)));
     }
     network.partition(List.of(side, rest));
   }
 
   /** Cuts off one server from all others, in place of earlier cuts. */
   void isolateAlone(int server) {
-    network.partition(List.of(List.of(server), others(server, servers)));
+    network.partition(List.of(List.of(server), allExcept(server, servers)));
   }
 
-  static List<Integer> others(int server, List<Integer> group) {
+  static List<Integer> allExcept(int server, List<Integer> group) {
     return group.stream().filter(other -> other != server).toList();
   }
 
   /** Picks another server of the group, or returns this one if it is the only member. */
-  static int other(int server, List<Integer> group, SwarmRandom random) {
-    List<Integer> others = others(server, group);
-    return others.isEmpty() ? server : random.one(others);
+  static int pickOther(int server, List<Integer> group, SwarmRandom random) {
+    List<Integer> others = allExcept(server, group);
+    return others.isEmpty() ? server : random.pick(others);
   }
 
   /**
@@ -267,10 +267,10 @@ final class SwarmFaults {
     List<Integer> isolated = new ArrayList<>();
     List<Integer> toCrash = new ArrayList<>();
     for (List<Integer> group : groups) {
-      List<Integer> order = random.some(group, group.size());
+      List<Integer> order = random.sample(group, group.size());
       // This is a view, so reordering the servers below changes who is in the minority.
       List<Integer> minority = order.subList(0, (group.size() - 1) / 2);
-      switch (random.one(WEIGHTED_MINORITIES)) {
+      switch (random.pick(WEIGHTED_MINORITIES)) {
         case ANY -> toCrash.addAll(random.onceIn(2) ? minority : List.of());
         case BUSIEST -> Collections.swap(order, 0, order.indexOf(busiest(group)));
         case ACTIVE_FOLLOWERS -> {
@@ -281,7 +281,7 @@ final class SwarmFaults {
       isolated.addAll(minority);
     }
     List<Integer> healed = servers.stream().filter(server -> !isolated.contains(server)).toList();
-    network.channel(Channel.reliable());
+    network.setChannel(Channel.reliable());
     clearRulesAndRestart(healed);
     if (isolated.isEmpty()) {
       network.heal();
@@ -332,7 +332,7 @@ final class SwarmFaults {
    */
   void disconnect(int client, SwarmWorkload workload, SwarmRandom random) {
     if (clientsToDisconnect.size() + 1 < clients.size() && clientsToDisconnect.add(client)) {
-      network.rule((m, choices) -> dropIfDisconnected(m));
+      network.addRule((m, choices) -> dropIfDisconnected(m));
       workload.request(client, random);
     }
   }
@@ -363,7 +363,7 @@ final class SwarmFaults {
   private void clearRules() {
     network.clearRules();
     if (!clientsToDisconnect.isEmpty()) {
-      network.rule((m, choices) -> dropIfDisconnected(m));
+      network.addRule((m, choices) -> dropIfDisconnected(m));
     }
   }
 

@@ -51,15 +51,15 @@ public record SwarmNetwork(World world, Supervisor supervisor, ScriptPlayer play
   }
 
   List<TraceEvent> events() {
-    player.catchUp();
+    player.runDeferredStarts();
     return supervisor.events();
   }
 
-  void channel(Channel channel) {
+  void setChannel(Channel channel) {
     player.setChannel(channel);
   }
 
-  void rule(Rule rule) {
+  void addRule(Rule rule) {
     player.step("rule", () -> world.rule(rule));
     player.stopDeferringStarts();
   }
@@ -95,7 +95,7 @@ public record SwarmNetwork(World world, Supervisor supervisor, ScriptPlayer play
   }
 
   /** Returns the time that is left until the given time, or 0 if it has passed. */
-  long until(long time) {
+  long timeUntil(long time) {
     return Math.max(0, time - world.now());
   }
 
@@ -108,7 +108,7 @@ public record SwarmNetwork(World world, Supervisor supervisor, ScriptPlayer play
   Set<String> observeTypes(List<Integer> senders) {
     int start = events().size();
     run(OBSERVATION_TIME);
-    return RunIndex.all(events().subList(start, events().size()), TraceEvent.Send.class)
+    return RunIndex.eventsOfType(events().subList(start, events().size()), TraceEvent.Send.class)
         .filter(send -> senders.contains(send.from()))
         .map(send -> Messages.name(send.msg()))
         .collect(Collectors.toSet());
@@ -116,7 +116,7 @@ public record SwarmNetwork(World world, Supervisor supervisor, ScriptPlayer play
 
   /** Notes which servers must make progress from now on. */
   void noteHealed(List<Integer> healed) {
-    player.catchUp();
+    player.runDeferredStarts();
     if (!player.isSkipping()) {
       String names = healed.stream().map(supervisor::name).collect(Collectors.joining(" "));
       world.note("the faults end for " + names + ", which must make progress");

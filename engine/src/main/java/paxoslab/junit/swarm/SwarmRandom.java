@@ -30,15 +30,15 @@ public record SwarmRandom(Random source) {
   }
 
   /** A number in a range that includes both ends. */
-  public int from(int min, int max) {
+  public int between(int min, int max) {
     return min + source.nextInt(max - min + 1);
   }
 
-  public <T> T one(List<T> elements) {
+  public <T> T pick(List<T> elements) {
     return elements.get(source.nextInt(elements.size()));
   }
 
-  public <T> List<T> some(List<T> elements, int count) {
+  public <T> List<T> sample(List<T> elements, int count) {
     List<T> shuffled = new ArrayList<>(elements);
     Collections.shuffle(shuffled, source);
     return shuffled.subList(0, count);
@@ -46,7 +46,7 @@ public record SwarmRandom(Random source) {
 
   /** Returns a non-empty subset. All sizes are equally likely. */
   public <T> List<T> subset(List<T> elements) {
-    return some(elements, from(1, elements.size()));
+    return sample(elements, between(1, elements.size()));
   }
 
   /** All elements in half of the draws, else a {@link #subset}. */

@@ -58,11 +58,11 @@ public final class SwarmRun {
   }
 
   /** Runs all cycles. Afterwards all servers are up, and the network is connected and reliable. */
-  public void play(Set<SwarmExtra> extras) {
-    player.randomized();
+  public void run(Set<SwarmExtra> extras) {
+    player.markRandomized();
     workload.warmUp(random.fork());
     for (int cycle = 1; cycle <= CYCLES; cycle++) {
-      aimedCycles.playBefore(cycle);
+      aimedCycles.runBefore(cycle);
       int number = cycle;
       player.part(Part.CYCLE, "random-" + cycle, () -> randomCycle(number));
       if (cycle == CYCLES || random.onceIn(3)) {
@@ -70,19 +70,19 @@ public final class SwarmRun {
         network.settle();
       }
     }
-    aimedCycles.playAtEnd(extras);
+    aimedCycles.runAtEnd(extras);
   }
 
-  /** As {@link #play}, with {@linkplain AimedCycles#playRace races} and at most one rare moment. */
-  public void playRaces() {
-    player.randomized();
+  /** As {@link #run}, with {@linkplain AimedCycles#runRace races} and at most one rare moment. */
+  public void runRaces() {
+    player.markRandomized();
     for (int cycle = 1; cycle < RACES; cycle++) {
-      aimedCycles.playRace(cycle);
+      aimedCycles.runRace(cycle);
     }
-    if (rareMoments.play(RACES)) {
+    if (rareMoments.mayRun(RACES)) {
       player.part(Part.CYCLE, "after-" + RACES, this::requireProgressAfterRareMoment);
     } else {
-      aimedCycles.playRace(RACES);
+      aimedCycles.runRace(RACES);
     }
     faults.reconnectClients();
     faults.healAll();
@@ -90,12 +90,12 @@ public final class SwarmRun {
 
   private void randomCycle(int cycle) {
     List<RandomFault> drawn = new ArrayList<>();
-    for (int left = random.from(0, MAX_FAULTS_PER_CYCLE); left > 0; left--) {
+    for (int left = random.between(0, MAX_FAULTS_PER_CYCLE); left > 0; left--) {
       drawn.add(drawFault());
     }
-    boolean replaced = rareMoments.play(cycle);
+    boolean replaced = rareMoments.mayRun(cycle);
     if (!replaced) {
-      faults.begin();
+      faults.useBackgroundChannel();
       drawn.forEach(fault -> player.part(Part.FAULT, () -> inject(fault)));
     }
     if (cycle == CYCLES || random.onceIn(3)) {
@@ -104,13 +104,13 @@ public final class SwarmRun {
     if (replaced) {
       requireProgressAfterRareMoment();
     } else {
-      workload.demandProgress(healMajorities(), faults.connectedClients(), random.fork());
+      workload.requireProgress(healMajorities(), faults.connectedClients(), random.fork());
     }
   }
 
   /** A rare moment has had its own operations, so a burst after it would only cost time. */
   private void requireProgressAfterRareMoment() {
-    workload.demandOneEach(healMajorities(), faults.connectedClients(), random.fork());
+    workload.requireOneRequestEach(healMajorities(), faults.connectedClients(), random.fork());
   }
 
   private List<Integer> healMajorities() {
@@ -124,7 +124,7 @@ public final class SwarmRun {
     SwarmRandom faultRandom = random.fork();
     SwarmRandom burstRandom = random.fork();
     int maxMillis = random.onceIn(4) ? MAX_BRIEF_FAULT_MILLIS : MAX_FAULT_MILLIS;
-    return new RandomFault(healsFirst, faultRandom, burstRandom, random.from(0, maxMillis));
+    return new RandomFault(healsFirst, faultRandom, burstRandom, random.between(0, maxMillis));
   }
 
   private void inject(RandomFault fault) {

@@ -51,8 +51,8 @@ public interface SwarmWorkload {
   void request(int node, SwarmRandom random);
 
   /** Makes new requests, and fails the test unless these and the earlier ones complete. */
-  void demandProgress(List<Integer> servers, List<Integer> clients, SwarmRandom random);
+  void requireProgress(List<Integer> servers, List<Integer> clients, SwarmRandom random);
 
-  /** As {@link #demandProgress}, with only one new request at each node. */
-  void demandOneEach(List<Integer> servers, List<Integer> clients, SwarmRandom random);
+  /** As {@link #requireProgress}, with only one new request at each node. */
+  void requireOneRequestEach(List<Integer> servers, List<Integer> clients, SwarmRandom random);
 }

@@ -10,7 +10,7 @@
  *
  * <pre>{@code
  * SwarmNetwork network = new SwarmNetwork(world, supervisor, player);
- * new SwarmRun(network, workload, groups, crashing, random).play(Set.of());
+ * new SwarmRun(network, workload, groups, crashing, random).run(Set.of());
  * }</pre>
  */
 package paxoslab.junit.swarm;

@@ -16,7 +16,7 @@ import paxoslab.wire.Messages;
 public record BallotOrigin(FailedRun run) {
   /** The last line that computed the request's ballot before it was sent. */
   public Optional<String> line() {
-    return run.shows instanceof Send send && send.msg() instanceof PrepareArgs
+    return run.violatingEvent instanceof Send send && send.msg() instanceof PrepareArgs
         ? stackThatComputedBallot(send).stream().findFirst()
         : lineOfUnpreparedBallot();
   }
@@ -26,12 +26,12 @@ public record BallotOrigin(FailedRun run) {
    * computed the prepared ballot is correct, so its caller is blamed.
    */
   private Optional<String> lineOfUnpreparedBallot() {
-    if (!(run.shows instanceof Send accept && accept.msg() instanceof AcceptArgs wrong)) {
+    if (!(run.violatingEvent instanceof Send accept && accept.msg() instanceof AcceptArgs wrong)) {
       return Optional.empty();
     }
     List<Send> prepares =
         run.index
-            .before(accept.id(), Send.class)
+            .eventsBefore(accept.id(), Send.class)
             .filter(send -> send.from() == accept.from())
             .filter(send -> send.msg() instanceof PrepareArgs p && p.seq() == wrong.seq())
             .toList();
@@ -50,12 +50,12 @@ public record BallotOrigin(FailedRun run) {
    * paxoslab.host.Host turn} that sent it.
    */
   private List<String> stackThatComputedBallot(Send send) {
-    int turn = run.peer().turn(send.cause());
+    int turn = run.blamedNodeReplay().turnStartedBy(send.cause());
     if (turn < 0) {
       return List.of();
     }
     List<String> stack = List.of();
-    for (Effect effect : run.peer().seeking(Messages.ballot(send.msg()), turn)) {
+    for (Effect effect : run.blamedNodeReplay().locateNumber(Messages.ballot(send.msg()), turn)) {
       if (effect instanceof Effect.SendRequest sent && sent.request().equals(send.msg())) {
         break;
       }

@@ -70,7 +70,7 @@ final class ChosenOperations {
    */
   ChosenOperations(ClientOperation get, List<ClientOperation> operations, List<TraceEvent> events) {
     NavigableMap<Integer, Result> reports = new TreeMap<>();
-    RunIndex.all(events, Result.class)
+    RunIndex.eventsOfType(events, Result.class)
         .filter(result -> result.fate() == Fate.CHOSEN && result.value() != null)
         .forEach(result -> reports.putIfAbsent(result.seq(), result));
     boolean isAmbiguous = false;
@@ -105,9 +105,9 @@ final class ChosenOperations {
     NavigableMap<Integer, List<ClientOperation>> byPosition = new TreeMap<>();
     for (ClientOperation operation : operations) {
       operation.sends().stream()
-          .map(send -> OperationMatcher.parts(send.msg()))
+          .map(send -> OperationMatcher.idFields(send.msg()))
           .distinct()
-          .map(matcher::place)
+          .map(matcher::positionOf)
           .distinct()
           .forEach(
               position ->
@@ -135,27 +135,27 @@ final class ChosenOperations {
   }
 
   /** True if any operation of this client can be recognized in the chosen values. */
-  boolean shows(int client) {
+  boolean recognizesClient(int client) {
     return firstInstance.keySet().stream().anyMatch(operation -> operation.call().peer() == client);
   }
 
   /** The first instance that chose an operation. */
-  int seq(ClientOperation operation) {
+  int instanceOf(ClientOperation operation) {
     return Objects.requireNonNull(firstInstance.get(operation));
   }
 
   /** The decisions up to an instance. */
-  Map<Integer, Value> upTo(int seq) {
+  Map<Integer, Value> decisionsUpTo(int seq) {
     return decisions.headMap(seq, true);
   }
 
   /** The writes that take effect. */
-  List<Write> effective() {
+  List<Write> effectiveWrites() {
     return writes.stream().filter(write -> !write.isRepeated()).toList();
   }
 
   /** The value that the get should return. */
-  String value() {
+  String expectedValue() {
     return applyWrites(position -> !writes.get(position).isRepeated());
   }
 
@@ -173,8 +173,8 @@ final class ChosenOperations {
         Write write = writes.get(position);
         value =
             write.isAppend()
-                ? value + StoreChecks.text(write.operation)
-                : StoreChecks.text(write.operation);
+                ? value + StoreChecks.stringValue(write.operation)
+                : StoreChecks.stringValue(write.operation);
       }
     }
     return value;
@@ -187,7 +187,7 @@ final class ChosenOperations {
    *
    * @param citedEvents events that the report cites; their writes come first
    */
-  List<Write> misapplied(String returned, List<Integer> citedEvents) {
+  List<Write> suspectWrites(String returned, List<Integer> citedEvents) {
     List<Integer> positions =
         IntStream.range(0, writes.size())
             .boxed()
@@ -226,7 +226,7 @@ final class ChosenOperations {
   }
 
   /** The writes that were chosen only once, but whose text occurs too often in a value. */
-  List<Write> shownTooOften(String value) {
+  List<Write> writesOccurringTooOften(String value) {
     return writes.stream()
         .filter(this::isChosenOnce)
         .filter(write -> extraOccurrences(write, value) > 0)
@@ -251,13 +251,13 @@ final class ChosenOperations {
   /**
    * The absolute difference between a write's actual and correct number of occurrences in a value.
    */
-  int error(Write write, String value) {
+  int occurrenceError(Write write, String value) {
     return Math.abs(extraOccurrences(write, value));
   }
 
   private int extraOccurrences(Write write, String returned) {
-    String text = StoreChecks.text(write.operation);
-    return countOccurrences(text, returned) - countOccurrences(text, value());
+    String text = StoreChecks.stringValue(write.operation);
+    return countOccurrences(text, returned) - countOccurrences(text, expectedValue());
   }
 
   private static int countOccurrences(String text, String value) {

@@ -9,7 +9,7 @@ import paxoslab.diagnose.TraceIndex;
 import paxoslab.host.Effect;
 import paxoslab.host.IsolatedPeer;
 import paxoslab.host.Stimulus;
-import paxoslab.localize.paxos.LostState.Loss;
+import paxoslab.localize.paxos.LostStateSearch.Loss;
 import paxoslab.localize.replay.FailedRun;
 import paxoslab.localize.replay.PeerReplay;
 import paxoslab.rules.Rules;
@@ -39,7 +39,7 @@ final class LostResultSearch {
     this.run = run;
     this.finding = run.finding;
     this.index = run.index;
-    this.peer = run.peer();
+    this.peer = run.blamedNodeReplay();
   }
 
   /** Returns the loss behind a wrong result; empty if lost state doesn't explain it. */
@@ -47,18 +47,19 @@ final class LostResultSearch {
     if (!contradictsEarlierResult(result)) {
       return Optional.empty();
     }
-    int turn = peer.turn(result.cause());
+    int turn = peer.turnStartedBy(result.cause());
     if (turn < 0 || result.isStores() || isForgotten(result)) {
       return Optional.empty();
     }
     int doneTurn = earlierDoneCovering(turn, result);
     if (doneTurn >= 0) {
-      IntPredicate removedAfter = lines -> endsWithResult(peer.upTo(turn, doneTurn, lines), result);
+      IntPredicate removedAfter =
+          lines -> endsWithResult(peer.turnsUpTo(turn, doneTurn, lines), result);
       if (becomesTrueDuringTurn(removedAfter)) {
         return Optional.of(Loss.atLine(doneTurn, peer.lineThatChanges(doneTurn, removedAfter)));
       }
     }
-    IntPredicate wrongAfter = lines -> endsWithResult(peer.upTo(turn, lines), result);
+    IntPredicate wrongAfter = lines -> endsWithResult(peer.turnsUpTo(turn, lines), result);
     if (!becomesTrueDuringTurn(wrongAfter)) {
       return Optional.empty();
     }
@@ -74,11 +75,11 @@ final class LostResultSearch {
   }
 
   private boolean endsWithResult(List<IsolatedPeer.Turn> turns, Result result) {
-    return peer.last(turns).stream().anyMatch(effect -> isSame(effect, result));
+    return peer.lastTurnEffects(turns).stream().anyMatch(effect -> isSame(effect, result));
   }
 
   private boolean changesMin(int turn) {
-    return peer.last(peer.upTo(turn)).stream()
+    return peer.lastTurnEffects(peer.turnsUpTo(turn)).stream()
         .anyMatch(effect -> effect instanceof Effect.NumberIs number && number.op().equals("min"));
   }
 
@@ -106,7 +107,7 @@ final class LostResultSearch {
    * else null.
    */
   private @Nullable Integer doneNumberIn(int turn) {
-    Stimulus stimulus = peer.heard(turn).stimulus();
+    Stimulus stimulus = peer.inputOf(turn).stimulus();
     if (stimulus instanceof Stimulus.Done called) {
       return called.seq();
     }
@@ -121,7 +122,7 @@ final class LostResultSearch {
   private boolean isForgotten(Result result) {
     return result.op().equals("status")
         && index
-            .before(result.id(), Result.class)
+            .eventsBefore(result.id(), Result.class)
             .anyMatch(
                 min ->
                     min.op().equals("min")

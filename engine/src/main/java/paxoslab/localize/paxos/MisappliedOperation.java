@@ -68,19 +68,19 @@ public record MisappliedOperation(
    * Returns a wrong get's violation with the line that misapplied a write; empty if none is found.
    */
   public static Optional<Finding> locate(FailedRun run) {
-    return WrongGet.of(run.finding, run.trace).flatMap(get -> locate(run, get));
+    return WrongGet.find(run.finding, run.trace).flatMap(get -> locate(run, get));
   }
 
   private static Optional<Finding> locate(FailedRun run, WrongGet get) {
     Finding finding = run.finding;
-    PeerReplay server = run.replay(get.answer().from());
+    PeerReplay server = run.replay(get.reply().from());
     ChosenOperations chosen = get.chosen();
-    if (!chosen.knowsValue() || get.returned().equals(chosen.value())) {
+    if (!chosen.knowsValue() || get.returned().equals(chosen.expectedValue())) {
       return Optional.empty();
     }
     List<List<PeerCalled>> reads =
-        new ServerReplay(server).reads(server.turnBefore(get.answer().id()));
-    for (Write write : chosen.shownTooOften(get.returned())) {
+        new ServerReplay(server).statusCallsByTurn(server.turnBefore(get.reply().id()));
+    for (Write write : chosen.writesOccurringTooOften(get.returned())) {
       Optional<Finding> found =
           new MisappliedOperation(run.index, get, write, server, reads)
               .explainAppliedTwice(finding);
@@ -88,7 +88,7 @@ public record MisappliedOperation(
         return found;
       }
     }
-    for (Write write : chosen.misapplied(get.returned(), finding.evidence())) {
+    for (Write write : chosen.suspectWrites(get.returned(), finding.evidence())) {
       Optional<Finding> found =
           new MisappliedOperation(run.index, get, write, server, reads)
               .explainSkippedOrDuplicate(finding);
@@ -96,7 +96,7 @@ public record MisappliedOperation(
         return found;
       }
     }
-    for (Write write : chosen.effective().stream().limit(MAX_WRITES).toList()) {
+    for (Write write : chosen.effectiveWrites().stream().limit(MAX_WRITES).toList()) {
       MisappliedOperation search = new MisappliedOperation(run.index, get, write, server, reads);
       if (search.isValueWrongAfterWrite()) {
         return search.explainWrongEffect(finding);
@@ -131,20 +131,21 @@ public record MisappliedOperation(
     if (get.chosen().valueAfter(suspect.seq()).equals(valueAfter(turn))) {
       return Optional.empty(); // Its store was correct then, and went wrong later.
     }
-    int error = occurrenceError(server.upTo(turn));
-    List<Effect> originalEffects = server.last(server.upTo(turn));
+    int error = occurrenceError(server.turnsUpTo(turn));
+    List<Effect> originalEffects = server.lastTurnEffects(server.turnsUpTo(turn));
     if (error == 0 || error == UNKNOWN) {
       return Optional.empty();
     }
     Optional<String> condition =
         server
             .inversions()
-            .innermostDecision(
+            .innermostFixingInversion(
                 turn,
                 conditionsBeforeRead(turn),
                 turns ->
                     occurrenceError(turns) < error
-                        && ServerReplay.keepsPeerCalls(server.last(turns), originalEffects));
+                        && ServerReplay.keepsPeerCalls(
+                            server.lastTurnEffects(turns), originalEffects));
     if (condition.isPresent()) {
       return Optional.of(
           describeMishandledDecision(finding, turn, Place.withoutMethod(condition.get())));
@@ -220,9 +221,9 @@ public record MisappliedOperation(
     String expected = get.chosen().valueAfter(suspect.seq());
     return value != null
         && !value.startsWith(expected)
-        && get.chosen().effective().stream()
+        && get.chosen().effectiveWrites().stream()
             .filter(later -> later.seq() > suspect.seq())
-            .map(later -> StoreChecks.text(later.operation()))
+            .map(later -> StoreChecks.stringValue(later.operation()))
             .noneMatch(text -> !text.isEmpty() && value.startsWith(text));
   }
 
@@ -251,7 +252,7 @@ public record MisappliedOperation(
    * status} call that doesn't also run when the server applies the get.
    */
   private Optional<String> lineOfWrite(int turn) {
-    int getTurn = firstTurnReadingDecision(get.chosen().seq(get.get()));
+    int getTurn = firstTurnReadingDecision(get.chosen().instanceOf(get.operation()));
     if (getTurn <= turn || getTurn > MAX_TURN) {
       return Optional.empty();
     }
@@ -300,27 +301,29 @@ public record MisappliedOperation(
 
   private Finding.Step readStep(int turn, int seq) {
     String text = "%s read the decision of instance %d".formatted(serverName(), seq);
-    return new Finding.Step(server.heard(turn).event(), text);
+    return new Finding.Step(server.inputOf(turn).event(), text);
   }
 
   /** Returns the violation with a line, and the step in which that line ran. */
   private Finding withLine(Finding finding, Finding.Step step, @Nullable String line, Cause cause) {
     Finding explained =
         finding
-            .at(finding.at(), get.answer().from())
+            .at(finding.at(), get.reply().from())
             .withSteps(step.blamed(true))
             .because(cause.id());
     return step.event() == TraceEvent.NONE
         ? explained.shownBy(finding.evidence(), line)
-        : explained.shownBy(FailedRun.with(finding.evidence(), step.event()), line).blaming(line);
+        : explained
+            .shownBy(FailedRun.mergeEventIds(finding.evidence(), step.event()), line)
+            .blaming(line);
   }
 
   private String serverName() {
-    return "s" + get.answer().from();
+    return "s" + get.reply().from();
   }
 
   private boolean isMiscountedAfter(int turn) {
-    int error = occurrenceError(server.upTo(turn));
+    int error = occurrenceError(server.turnsUpTo(turn));
     return error != 0 && error != UNKNOWN;
   }
 
@@ -330,23 +333,24 @@ public record MisappliedOperation(
    */
   private int occurrenceError(List<IsolatedPeer.Turn> turns) {
     String value = valueAfter(turns);
-    return value == null ? UNKNOWN : get.chosen().error(suspect, value);
+    return value == null ? UNKNOWN : get.chosen().occurrenceError(suspect, value);
   }
 
   private @Nullable String valueAfter(int turn) {
-    return valueAfter(server.upTo(turn));
+    return valueAfter(server.turnsUpTo(turn));
   }
 
   private @Nullable String valueAfter(List<IsolatedPeer.Turn> turns) {
-    return new ServerReplay(server).valueOf(get.key(), turns, get.chosen().upTo(suspect.seq()));
+    return new ServerReplay(server)
+        .valueOf(get.key(), turns, get.chosen().decisionsUpTo(suspect.seq()));
   }
 
   private boolean readsSuspectAs(PeerCalled read, Fate fate) {
-    return read.seq() == suspect.seq() && ServerReplay.isAnswer(read, fate);
+    return read.seq() == suspect.seq() && ServerReplay.returnedFate(read, fate);
   }
 
   private static boolean isChosen(PeerCalled read) {
-    return ServerReplay.isAnswer(read, Fate.CHOSEN);
+    return ServerReplay.returnedFate(read, Fate.CHOSEN);
   }
 
   /** The number of conditions that a turn evaluates before the server reads the instance. */
@@ -359,10 +363,11 @@ public record MisappliedOperation(
    * this number. Inverting the condition marks its position among the effects.
    */
   private boolean isAfterRead(int condition, int turn) {
-    List<IsolatedPeer.Turn> turns = server.changed(new Stimulus.Invert(condition), turn, turn);
-    long now = server.heard(turn).nowMicros();
+    List<IsolatedPeer.Turn> turns =
+        server.turnsWithChange(new Stimulus.Invert(condition), turn, turn);
+    long now = server.inputOf(turn).nowMicros();
     turns.add(turn, new IsolatedPeer.Turn(now, new Stimulus.Follow(suspect.seq())));
-    return server.last(turns).stream()
+    return server.lastTurnEffects(turns).stream()
         .takeWhile(effect -> !(effect instanceof Effect.Located))
         .anyMatch(effect -> effect instanceof PeerCalled read && readsSuspectAs(read, Fate.CHOSEN));
   }

@@ -31,7 +31,7 @@ public final class MissingRequest {
   public MissingRequest(FailedRun run, Class<?>... missingTypes) {
     this.finding = run.finding;
     this.index = run.index;
-    this.peer = run.peer();
+    this.peer = run.blamedNodeReplay();
     this.missingTypes = List.of(missingTypes);
   }
 
@@ -41,14 +41,14 @@ public final class MissingRequest {
    */
   public Optional<String> line() {
     int lastSendingTurn = lastSendingTurn();
-    int startTurn = peer.turn(finding.at());
+    int startTurn = peer.turnStartedBy(finding.at());
     IntStream turns =
         Cause.NO_PREPARE.id().equals(finding.cause())
             ? IntStream.of(startTurn).filter(turn -> turn >= 0)
-            : IntStream.range(lastSendingTurn + 1, peer.turns())
-                .map(i -> lastSendingTurn + peer.turns() - i)
+            : IntStream.range(lastSendingTurn + 1, peer.turnCount())
+                .map(i -> lastSendingTurn + peer.turnCount() - i)
                 .filter(this::mayResume)
-                .limit(WrongCondition.MOST_TURNS);
+                .limit(WrongConditionSearch.MAX_TURNS);
     return turns
         .mapToObj(this::lineThatStops)
         .flatMap(Optional::stream)
@@ -61,17 +61,17 @@ public final class MissingRequest {
    * followed a timeout, and then neither sent a request nor slept again.
    */
   private Optional<String> lineAfterPause() {
-    return IntStream.range(0, peer.turns())
+    return IntStream.range(0, peer.turnCount())
         .filter(
             turn ->
                 index
-                    .event(peer.heard(turn).event())
+                    .event(peer.inputOf(turn).event())
                     .filter(TraceEvent.Timer.class::isInstance)
                     .flatMap(timer -> index.event(timer.cause()))
                     .filter(
                         timeout -> timeout instanceof TraceEvent.Timeout && hasMissingType(timeout))
                     .isPresent())
-        .filter(turn -> isIdle(peer.last(peer.upTo(turn))))
+        .filter(turn -> isIdle(peer.lastTurnEffects(peer.turnsUpTo(turn))))
         .mapToObj(turn -> Optional.ofNullable(peer.lineAfterWait(turn)))
         .flatMap(Optional::stream)
         .reduce((earlier, later) -> later);
@@ -93,18 +93,18 @@ public final class MissingRequest {
   /** The last turn in which the peer sent a request of these types. */
   private int lastSendingTurn() {
     return index
-        .before(finding.at() + 1, Send.class)
+        .eventsBefore(finding.at() + 1, Send.class)
         .filter(
             send -> send.from() == finding.peer() && missingTypes.contains(send.msg().getClass()))
         .reduce((earlier, later) -> later)
-        .map(send -> peer.turn(send.cause()))
-        .orElse(peer.turns());
+        .map(send -> peer.turnStartedBy(send.cause()))
+        .orElse(peer.turnCount());
   }
 
   /** True if a task of the peer may resume in this turn, after a reply, a timeout or a timer. */
   private boolean mayResume(int turn) {
     return index
-        .event(peer.heard(turn).event())
+        .event(peer.inputOf(turn).event())
         .filter(
             event ->
                 event instanceof TraceEvent.Timer
@@ -115,17 +115,18 @@ public final class MissingRequest {
 
   private Optional<String> lineThatStops(int turn) {
     // An inversion also counts if it makes the peer sleep and then send the request.
-    boolean originallySetsTimer = setsTimer(peer.last(peer.upTo(turn)));
+    boolean originallySetsTimer = setsTimer(peer.lastTurnEffects(peer.turnsUpTo(turn)));
     return peer.inversions()
-        .conditions(turn, turn)
+        .invertEachCondition(turn, turn)
         .filter(
             trial ->
-                PeerReplay.sends(missingTypes, trial.effects())
+                PeerReplay.sendsAnyOf(missingTypes, trial.effects())
                     || (!originallySetsTimer
                         && setsTimer(trial.effects())
-                        && PeerReplay.sends(missingTypes, peer.inversions().afterPauses(trial))))
+                        && PeerReplay.sendsAnyOf(
+                            missingTypes, peer.inversions().fireTimersAfter(trial))))
         .reduce((earlier, later) -> later)
-        .map(trial -> trial.here().at());
+        .map(trial -> trial.location().at());
   }
 
   private static boolean setsTimer(List<Effect> effects) {

@@ -32,18 +32,18 @@ public record ServerReplay(PeerReplay server) {
   }
 
   /** The status calls that a store's server made to its peer, in each turn up to this one. */
-  List<List<Effect.PeerCalled>> reads(int lastTurn) {
-    List<IsolatedPeer.Turn> turns = server.upTo(lastTurn);
+  List<List<Effect.PeerCalled>> statusCallsByTurn(int lastTurn) {
+    List<IsolatedPeer.Turn> turns = server.turnsUpTo(lastTurn);
     turns.add(1, new IsolatedPeer.Turn(turns.get(0).nowMicros(), new Stimulus.Follow(0)));
     // The inserted turn shifts all others by one.
-    return server.effects(turns).stream().skip(1).map(ServerReplay::readsIn).toList();
+    return server.replay(turns).stream().skip(1).map(ServerReplay::readsIn).toList();
   }
 
   /** The line at which a store's server learned its last decision. */
   public Optional<String> lineOfDecision() {
-    return reads(server.turns() - 1).stream()
+    return statusCallsByTurn(server.turnCount() - 1).stream()
         .flatMap(List::stream)
-        .filter(read -> isAnswer(read, Fate.CHOSEN) && read.at() != null)
+        .filter(read -> returnedFate(read, Fate.CHOSEN) && read.at() != null)
         .map(read -> String.valueOf(read.at()))
         .reduce((earlier, later) -> later);
   }
@@ -56,7 +56,7 @@ public record ServerReplay(PeerReplay server) {
   }
 
   /** True if the status call returned this fate. */
-  static boolean isAnswer(Effect.PeerCalled read, Fate fate) {
+  static boolean returnedFate(Effect.PeerCalled read, Fate fate) {
     return new Value.Text(fate.name()).equals(read.value());
   }
 

@@ -41,23 +41,23 @@ public final class StaleMessage {
     this.run = run;
     this.finding = run.finding;
     this.index = run.index;
-    this.peer = run.peer();
-    this.violatingEvent = run.shows;
+    this.peer = run.blamedNodeReplay();
+    this.violatingEvent = run.violatingEvent;
   }
 
   // ---- votes ----
 
   /** The line at which a vote from another round or phase entered the current one. */
   public Optional<String> lineOfVote() {
-    int lastTurn = peer.turn(violatingEvent.cause());
+    int lastTurn = peer.turnStartedBy(violatingEvent.cause());
     if (lastTurn < 0) {
       return Optional.empty();
     }
     for (int turn : staleVoteTurns()) {
       if (turn >= 0
           && turn <= lastTurn
-          && peer.heard(turn).stimulus() instanceof Stimulus.ReplyArrived vote
-          && peer.hearing(new Stimulus.NoReply(vote.call()), turn, lastTurn).stream()
+          && peer.inputOf(turn).stimulus() instanceof Stimulus.ReplyArrived vote
+          && peer.replayWithStimulus(new Stimulus.NoReply(vote.call()), turn, lastTurn).stream()
               .noneMatch(this::repeatsViolation)) {
         return Optional.ofNullable(peer.firstLine(turn));
       }
@@ -84,7 +84,7 @@ public final class StaleMessage {
                     .map(Send::msg)
                     .filter(request -> !isSame(request, latest))
                     .isPresent())
-        .map(vote -> peer.turn(vote.id()))
+        .map(vote -> peer.turnStartedBy(vote.id()))
         .sorted(Comparator.reverseOrder())
         .toList();
   }
@@ -109,24 +109,26 @@ public final class StaleMessage {
   // ---- done numbers ----
 
   /** Blames the line at which an older done number replaced the latest. */
-  public Optional<Finding> overwritten() {
-    int lastTurn = peer.turns() - 1;
-    int min = lastOf(minAfterEachTurn(peer.effects(peer.upTo(lastTurn))));
-    int turn = peer.turn(finding.at());
+  public Optional<Finding> explainOverwrittenDone() {
+    int lastTurn = peer.turnCount() - 1;
+    int min = lastOf(minAfterEachTurn(peer.replay(peer.turnsUpTo(lastTurn))));
+    int turn = peer.turnStartedBy(finding.at());
     IntPredicate staysLow =
-        lines -> lastOf(minAfterEachTurn(peer.effects(peer.upTo(lastTurn, turn, lines)))) <= min;
+        lines ->
+            lastOf(minAfterEachTurn(peer.replay(peer.turnsUpTo(lastTurn, turn, lines)))) <= min;
     return turn < 0 || staysLow.test(0)
         ? Optional.empty()
         : Optional.ofNullable(peer.lineThatChanges(turn, staysLow))
-            .map(line -> run.at(line).lineRanAt(finding.at()));
+            .map(line -> run.withRelatedLine(line).lineRanAt(finding.at()));
   }
 
   /** Blames the line that last raised min, or else the one that received the last done number. */
-  public Optional<Finding> unused() {
-    int lastTurn = peer.turns() - 1;
-    List<Integer> mins = minAfterEachTurn(peer.effects(peer.upTo(lastTurn)));
+  public Optional<Finding> explainUnusedDone() {
+    int lastTurn = peer.turnCount() - 1;
+    List<Integer> mins = minAfterEachTurn(peer.replay(peer.turnsUpTo(lastTurn)));
     int min = mins.get(lastTurn);
-    int arrivalTurn = finding.evidence().contains(finding.at()) ? peer.turn(finding.at()) : -1;
+    int arrivalTurn =
+        finding.evidence().contains(finding.at()) ? peer.turnStartedBy(finding.at()) : -1;
     int riseTurn =
         IntStream.rangeClosed(1, lastTurn).filter(t -> mins.get(t - 1) < min).max().orElse(-1);
     int turn = riseTurn < 0 ? arrivalTurn : riseTurn;
@@ -134,10 +136,10 @@ public final class StaleMessage {
       return Optional.empty();
     }
     IntPredicate hasRisen =
-        lines -> lastOf(minAfterEachTurn(peer.effects(peer.upTo(riseTurn, lines)))) >= min;
+        lines -> lastOf(minAfterEachTurn(peer.replay(peer.turnsUpTo(riseTurn, lines)))) >= min;
     String line = riseTurn < 0 ? peer.firstLine(turn) : peer.lineThatChanges(turn, hasRisen);
     return Optional.ofNullable(line)
-        .map(run::at)
+        .map(run::withRelatedLine)
         .map(found -> turn == arrivalTurn ? found.lineRanAt(finding.at()) : found);
   }
 

@@ -18,7 +18,7 @@ import paxoslab.host.IsolatedPeer;
 import paxoslab.host.Stimulus;
 import paxoslab.localize.replay.FailedRun;
 import paxoslab.localize.replay.PeerReplay;
-import paxoslab.localize.replay.PeerReplay.Question;
+import paxoslab.localize.replay.PeerReplay.ReplyProbe;
 import paxoslab.rules.Cause;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
@@ -41,7 +41,7 @@ public final class VoteOnceDecided {
    *
    * @param behaviour the behaviour that the experiment shows, as a verb phrase for the report
    */
-  private record Experiment(List<Request<?>> setup, Question probe, String behaviour) {}
+  private record Experiment(List<Request<?>> setup, ReplyProbe probe, String behaviour) {}
 
   private final Finding finding;
   private final String rule;
@@ -52,9 +52,9 @@ public final class VoteOnceDecided {
   public VoteOnceDecided(FailedRun run) {
     this.finding = run.finding;
     this.rule = run.rule;
-    this.violatingEvent = run.shows;
+    this.violatingEvent = run.violatingEvent;
     this.index = run.index;
-    this.peer = run.peer();
+    this.peer = run.blamedNodeReplay();
   }
 
   /** Returns the violation with this cause, if a replay confirms it. */
@@ -72,8 +72,8 @@ public final class VoteOnceDecided {
     ChooseArgs choose = new ChooseArgs(Messages.seq(request), decision.value());
     List<Request<?>> withChoose = new ArrayList<>(List.of(choose));
     withChoose.addAll(experiment.setup());
-    if (peer.repliesAsExpected(experiment.probe(), turns(experiment.setup()), 0)
-        || !peer.repliesAsExpected(experiment.probe(), turns(withChoose), 0)) {
+    if (peer.replyMatches(experiment.probe(), turns(experiment.setup()), 0)
+        || !peer.replyMatches(experiment.probe(), turns(withChoose), 0)) {
       return Optional.empty();
     }
     // A promise may omit an acceptance that was never stored. Then blame the accept handler's line.
@@ -94,8 +94,8 @@ public final class VoteOnceDecided {
     return finding
         .withSteps(new Finding.Step(decision.at(), caption))
         .followedBy(sentence)
-        .shownBy(FailedRun.with(finding.evidence(), decision.at()), line)
-        .marking(FailedRun.with(finding.marks(), decision.at()))
+        .shownBy(FailedRun.mergeEventIds(finding.evidence(), decision.at()), line)
+        .marking(FailedRun.mergeEventIds(finding.marks(), decision.at()))
         .withAside(" (event %d)".formatted(decision.at()))
         .because(Cause.VOTE_SWAYED.id());
   }
@@ -103,7 +103,7 @@ public final class VoteOnceDecided {
   /** The first event that shows that the peer knows the decision. */
   private Optional<Decision> findDecision(int seq) {
     return index
-        .before(violatingEvent.id(), TraceEvent.class)
+        .eventsBefore(violatingEvent.id(), TraceEvent.class)
         .filter(event -> event.peer() == violatingEvent.peer())
         .flatMap(event -> decision(event, seq))
         .findFirst();
@@ -129,13 +129,13 @@ public final class VoteOnceDecided {
       return Optional.of(
           new Experiment(
               List.of(new PrepareArgs(seq, n), new AcceptArgs(seq, n, value)),
-              new Question(new PrepareArgs(seq, n + 1), omitsAcceptance),
+              new ReplyProbe(new PrepareArgs(seq, n + 1), omitsAcceptance),
               "omits its accepted proposal from its promises"));
     } else if (rule.equals(Rules.PROMISE_KEPT.id()) || rule.equals(Rules.PROMISE_RISES.id())) {
       return Optional.of(
           new Experiment(
               List.of(new PrepareArgs(seq, n + 1), new AcceptArgs(seq, n + 1, value)),
-              new Question(request, Messages::isYes),
+              new ReplyProbe(request, Messages::isYes),
               "replies ok to a lower ballot"));
     }
     return Optional.empty();
@@ -143,7 +143,7 @@ public final class VoteOnceDecided {
 
   /** The turns of a fresh peer that gets these requests. */
   private List<IsolatedPeer.Turn> turns(List<Request<?>> requests) {
-    List<IsolatedPeer.Turn> turns = peer.upTo(0);
+    List<IsolatedPeer.Turn> turns = peer.turnsUpTo(0);
     int delivery = PeerReplay.PROBE_DELIVERY_ID - requests.size();
     for (Request<?> request : requests) {
       turns.add(new IsolatedPeer.Turn(0, new Stimulus.Deliver(delivery++, request)));
@@ -153,7 +153,7 @@ public final class VoteOnceDecided {
 
   /** The line at which a fresh peer replies to the last of these requests, or null. */
   private @Nullable String lineOfLastReply(List<Request<?>> requests) {
-    return peer.last(turns(requests)).stream()
+    return peer.lastTurnEffects(turns(requests)).stream()
         .filter(Effect.SendReply.class::isInstance)
         .map(effect -> ((Effect.SendReply) effect).at())
         .reduce((earlier, later) -> later)

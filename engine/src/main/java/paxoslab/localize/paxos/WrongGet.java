@@ -13,21 +13,24 @@ import paxoslab.trace.TraceEvent.Reply;
 /**
  * A get with a wrong result, and the operations that explain it.
  *
- * @param all the clients' operations
- * @param answer the server's reply that carried the value
+ * @param allOperations the clients' operations
+ * @param reply the server's reply that carried the value
  */
 record WrongGet(
-    ClientOperation get, List<ClientOperation> all, ChosenOperations chosen, Reply answer) {
+    ClientOperation operation,
+    List<ClientOperation> allOperations,
+    ChosenOperations chosen,
+    Reply reply) {
   /** The get that a violation is about, if any. */
-  static Optional<WrongGet> of(Finding finding, Trace trace) {
-    List<ClientOperation> all = ClientLog.of(trace.events());
+  static Optional<WrongGet> find(Finding finding, Trace trace) {
+    List<ClientOperation> all = ClientLog.operationsIn(trace.events());
     return all.stream()
         .filter(operation -> operation.isComplete() && operation.result().id() == finding.at())
         .filter(StoreChecks::isRead)
         .findFirst()
         .flatMap(
             get ->
-                Optional.ofNullable(StoreChecks.answer(get))
+                Optional.ofNullable(StoreChecks.completingReply(get))
                     .map(
                         answer ->
                             new WrongGet(
@@ -35,10 +38,10 @@ record WrongGet(
   }
 
   String key() {
-    return StoreChecks.key(get);
+    return StoreChecks.key(operation);
   }
 
   String returned() {
-    return ((GetReply) answer.msg()).value();
+    return ((GetReply) reply.msg()).value();
   }
 }

@@ -48,9 +48,9 @@ public final class WrongStoreResult {
    * Blames the last condition that could have kept a client retrying, or else the last line before
    * its method returned.
    */
-  public Optional<Finding> byClient() {
-    PeerReplay client = run.peer();
-    int turn = client.turn(run.shows.cause());
+  public Optional<Finding> explainClientReturn() {
+    PeerReplay client = run.blamedNodeReplay();
+    int turn = client.turnStartedBy(run.violatingEvent.cause());
     if (turn < 0) {
       return Optional.empty();
     }
@@ -58,13 +58,16 @@ public final class WrongStoreResult {
         effects -> effects.stream().noneMatch(WrongStoreResult::completesOrFails);
     IntPredicate returns =
         lines ->
-            client.last(client.upTo(turn, lines)).stream()
+            client.lastTurnEffects(client.turnsUpTo(turn, lines)).stream()
                 .anyMatch(Effect.Completed.class::isInstance);
     return client
         .inversions()
-        .search(turn, turn, keepsRetrying)
-        .map(run::provedAt)
-        .or(() -> Optional.ofNullable(client.lineThatChanges(turn, returns)).map(run::at));
+        .lastFixingCondition(turn, turn, keepsRetrying)
+        .map(run::withProvedLine)
+        .or(
+            () ->
+                Optional.ofNullable(client.lineThatChanges(turn, returns))
+                    .map(run::withRelatedLine));
   }
 
   private static boolean completesOrFails(Effect effect) {
@@ -74,13 +77,13 @@ public final class WrongStoreResult {
   // ---- a server's unjustified DONE ----
 
   /** Blames the condition that let a server reply DONE too early, or to the wrong client. */
-  public Optional<Finding> unearned() {
+  public Optional<Finding> explainUnjustifiedDone() {
     return finding.marks().stream()
         .flatMap(id -> index.event(id).stream())
         .filter(Reply.class::isInstance)
         .findFirst()
         .flatMap(reply -> conditionThatAllowsDone((Reply) reply))
-        .map(run::at);
+        .map(run::withRelatedLine);
   }
 
   /**
@@ -89,19 +92,19 @@ public final class WrongStoreResult {
    */
   private Optional<String> conditionThatAllowsDone(Reply reply) {
     PeerReplay server = run.replay(reply.from());
-    int requestTurn = server.turn(reply.cause());
+    int requestTurn = server.turnStartedBy(reply.cause());
     if (requestTurn < 0
-        || !(server.heard(requestTurn).stimulus() instanceof Stimulus.Deliver request)) {
+        || !(server.inputOf(requestTurn).stimulus() instanceof Stimulus.Deliver request)) {
       return Optional.empty();
     }
     int turn = server.turnBefore(reply.id());
-    List<Effect> before = server.last(server.upTo(turn));
+    List<Effect> before = server.lastTurnEffects(server.turnsUpTo(turn));
     return server
         .inversions()
-        .firstDecision(
+        .firstFixingInversion(
             turn,
             turns -> {
-              List<Effect> effects = server.last(turns);
+              List<Effect> effects = server.lastTurnEffects(turns);
               return ServerReplay.keepsPeerCalls(effects, before)
                   && effects.stream()
                       .noneMatch(
@@ -119,22 +122,23 @@ public final class WrongStoreResult {
    * Detects an operation that a server acknowledged although no instance chose it: the get itself,
    * or the last write that the get doesn't reflect.
    */
-  public Optional<Finding> unchosen() {
-    return WrongGet.of(run.finding, run.trace).flatMap(this::findUnchosen);
+  public Optional<Finding> explainUnchosenOperation() {
+    return WrongGet.find(run.finding, run.trace).flatMap(this::findUnchosen);
   }
 
   private Optional<Finding> findUnchosen(WrongGet get) {
     Stream<ClientOperation> missingWrites =
-        get.all().stream()
+        get.allOperations().stream()
             .filter(operation -> !StoreChecks.isRead(operation))
             .filter(write -> StoreChecks.key(write).equals(get.key()))
-            .filter(write -> write.isCompleteBy(get.get().call().id()))
-            .filter(write -> !get.returned().contains(StoreChecks.text(write)))
+            .filter(write -> write.isCompleteBy(get.operation().call().id()))
+            .filter(write -> !get.returned().contains(StoreChecks.stringValue(write)))
             .sorted(Comparator.comparing(write -> -write.result().id()));
-    return Stream.concat(Stream.of(get.get()), missingWrites)
+    return Stream.concat(Stream.of(get.operation()), missingWrites)
         .filter(
             operation ->
-                !get.chosen().contains(operation) && get.chosen().shows(operation.call().peer()))
+                !get.chosen().contains(operation)
+                    && get.chosen().recognizesClient(operation.call().peer()))
         .findFirst()
         .flatMap(operation -> explainUnchosen(operation, get));
   }
@@ -144,7 +148,7 @@ public final class WrongStoreResult {
    * DONE.
    */
   private Optional<Finding> explainUnchosen(ClientOperation operation, WrongGet get) {
-    Reply done = StoreChecks.answer(operation);
+    Reply done = StoreChecks.completingReply(operation);
     if (done == null) {
       return Optional.empty();
     }
@@ -152,7 +156,7 @@ public final class WrongStoreResult {
     String server = index.name(done.from());
     String operationText = index.name(request.from()) + "'s " + StoreText.request(request.msg());
     Optional<Send> withSameOpId =
-        get.all().stream()
+        get.allOperations().stream()
             .filter(other -> !other.call().equals(operation.call()))
             .flatMap(other -> other.sends().stream().limit(1))
             .filter(send -> send.id() < finding.at() && hasSameClientAndOpId(send, request))
@@ -194,9 +198,9 @@ public final class WrongStoreResult {
   private static boolean hasSameClientAndOpId(Send request, Send other) {
     // The first two parts of a request are its opId and its client id.
     return request.from() == other.from()
-        && OperationMatcher.parts(request.msg())
+        && OperationMatcher.idFields(request.msg())
             .subList(0, 2)
-            .equals(OperationMatcher.parts(other.msg()).subList(0, 2));
+            .equals(OperationMatcher.idFields(other.msg()).subList(0, 2));
   }
 
   private Finding blame(
@@ -208,7 +212,8 @@ public final class WrongStoreResult {
     return finding
         .saying(text)
         .at(finding.at(), blamedEvent.peer())
-        .shownBy(FailedRun.with(finding.evidence(), blamedEvent.id(), relatedEvent.id()), line)
+        .shownBy(
+            FailedRun.mergeEventIds(finding.evidence(), blamedEvent.id(), relatedEvent.id()), line)
         .because(cause.id())
         .marking(List.of(blamedEvent.id(), finding.at()));
   }

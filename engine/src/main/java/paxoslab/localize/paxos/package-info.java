@@ -5,7 +5,7 @@
  * localize.replay}, {@code rules}, {@code sim}, {@code trace}, {@code wire}.
  *
  * <pre>{@code
- * Optional<Finding> explained = new LostState(failed).ofVote();
+ * Optional<Finding> explained = new LostStateSearch(failed).explainWrongReply();
  * }</pre>
  */
 package paxoslab.localize.paxos;

@@ -29,7 +29,7 @@ public final class FailedRun {
   public final String rule;
 
   /** The event at which the violation appears. */
-  public final TraceEvent shows;
+  public final TraceEvent violatingEvent;
 
   private final Function<Finding, Optional<Finding>> repair;
   private final Map<Integer, PeerReplay> replays = new HashMap<>();
@@ -39,7 +39,7 @@ public final class FailedRun {
    *
    * @param runFactory creates a fresh copy of the run, because each copy can be executed only once
    * @param finding the violation, which must have an event and a node
-   * @param repair the search that {@link #repaired} delegates to
+   * @param repair the search that {@link #searchForRepair} delegates to
    */
   public FailedRun(
       Supplier<ReplayableRun> runFactory,
@@ -56,16 +56,16 @@ public final class FailedRun {
             .flatMap(Rules::find)
             .map(RuleEntry::id)
             .orElse(finding.rule());
-    this.shows = index.event(finding.at()).orElseThrow();
+    this.violatingEvent = index.event(finding.at()).orElseThrow();
   }
 
   /** Adds to a violation the line at which a mutation makes the test pass, if there is one. */
-  public Optional<Finding> repaired(Finding violation) {
+  public Optional<Finding> searchForRepair(Finding violation) {
     return repair.apply(violation);
   }
 
   /** The replay of the node that the violation blames. */
-  public PeerReplay peer() {
+  public PeerReplay blamedNodeReplay() {
     return replay(finding.peer());
   }
 
@@ -77,23 +77,26 @@ public final class FailedRun {
    * The first line that the blamed node ran for the input that made it send the violating message;
    * empty if the violation is a method's result.
    */
-  public Optional<String> entry() {
-    int turn = shows instanceof TraceEvent.Result ? -1 : peer().turn(shows.cause());
-    return turn < 0 ? Optional.empty() : Optional.ofNullable(peer().firstLine(turn));
+  public Optional<String> entryLine() {
+    int turn =
+        violatingEvent instanceof TraceEvent.Result
+            ? -1
+            : blamedNodeReplay().turnStartedBy(violatingEvent.cause());
+    return turn < 0 ? Optional.empty() : Optional.ofNullable(blamedNodeReplay().firstLine(turn));
   }
 
   /** Returns the event ids with more added, in order. */
-  public static List<Integer> with(List<Integer> events, Integer... more) {
+  public static List<Integer> mergeEventIds(List<Integer> events, Integer... more) {
     return Stream.concat(events.stream(), Stream.of(more)).sorted().distinct().toList();
   }
 
   /** Returns the violation with the line that led to it. */
-  public Finding at(String line) {
+  public Finding withRelatedLine(String line) {
     return finding.shownBy(finding.evidence(), Place.withoutMethod(line));
   }
 
-  /** Like {@link #at}, for a line whose change gave the correct result in a replay. */
-  public Finding provedAt(String line) {
-    return at(line).proved();
+  /** Like {@link #withRelatedLine}, for a line whose change gave the correct result in a replay. */
+  public Finding withProvedLine(String line) {
+    return withRelatedLine(line).proved();
   }
 }

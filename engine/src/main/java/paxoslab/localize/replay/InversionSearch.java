@@ -39,12 +39,13 @@ public final class InversionSearch {
    *
    * @param turns all replayed turns
    * @param effects the effects of the changed turn and all later ones
-   * @param here the location of the change
+   * @param location the location of the change
    */
-  public record Trial(List<IsolatedPeer.Turn> turns, List<Effect> effects, Effect.Located here) {}
+  public record Trial(
+      List<IsolatedPeer.Turn> turns, List<Effect> effects, Effect.Located location) {}
 
   /** Inverts each condition of a turn, one at a time, and replays to the last turn each time. */
-  public Stream<Trial> conditions(int turn, int lastTurn) {
+  public Stream<Trial> invertEachCondition(int turn, int lastTurn) {
     return trials(Stimulus.Invert::new, 0, turn, lastTurn);
   }
 
@@ -54,7 +55,8 @@ public final class InversionSearch {
    */
   private Stream<Trial> trials(IntFunction<Stimulus> change, int skipped, int turn, int lastTurn) {
     return IntStream.rangeClosed(skipped + 1, skipped + MAX_CONDITIONS)
-        .mapToObj(position -> trial(peer.changed(change.apply(position), turn, lastTurn), turn))
+        .mapToObj(
+            position -> trial(peer.turnsWithChange(change.apply(position), turn, lastTurn), turn))
         .takeWhile(Optional::isPresent)
         .flatMap(Optional::stream);
   }
@@ -75,14 +77,15 @@ public final class InversionSearch {
    * @param isCorrect tests whether the peer is correct after these turns, the last of which is
    *     changed
    */
-  public Optional<String> firstDecision(int turn, Predicate<List<IsolatedPeer.Turn>> isCorrect) {
+  public Optional<String> firstFixingInversion(
+      int turn, Predicate<List<IsolatedPeer.Turn>> isCorrect) {
     return fixingChanges(Stimulus.Deny::new, turn, 0, isCorrect)
         .findFirst()
         .map(Effect.Located::at)
         .or(() -> firstCondition(turn, isCorrect));
   }
 
-  /** Like {@link #firstDecision}, but tries only conditions. */
+  /** Like {@link #firstFixingInversion}, but tries only conditions. */
   private Optional<String> firstCondition(int turn, Predicate<List<IsolatedPeer.Turn>> isCorrect) {
     return fixingChanges(Stimulus.Invert::new, turn, 0, isCorrect)
         .findFirst()
@@ -90,12 +93,12 @@ public final class InversionSearch {
   }
 
   /**
-   * Like {@link #firstDecision}, but among conditions it prefers the one deepest in the call stack,
-   * which is the most specific.
+   * Like {@link #firstFixingInversion}, but among conditions it prefers the one deepest in the call
+   * stack, which is the most specific.
    *
    * @param skipped the number of the turn's conditions that come too early to matter
    */
-  public Optional<String> innermostDecision(
+  public Optional<String> innermostFixingInversion(
       int turn, int skipped, Predicate<List<IsolatedPeer.Turn>> isCorrect) {
     return fixingChanges(Stimulus.Deny::new, turn, 0, isCorrect)
         .findFirst()
@@ -115,9 +118,9 @@ public final class InversionSearch {
       int skipped,
       Predicate<List<IsolatedPeer.Turn>> isCorrect) {
     return trials(change, skipped, turn, turn)
-        .filter(trial -> trial.here().at() != null)
+        .filter(trial -> trial.location().at() != null)
         .filter(trial -> isCorrect.test(trial.turns()))
-        .map(Trial::here);
+        .map(Trial::location);
   }
 
   /**
@@ -126,14 +129,15 @@ public final class InversionSearch {
    *
    * @param isCorrect tests the effects from {@code turn} to {@code lastTurn}
    */
-  public Optional<String> search(int turn, int lastTurn, Predicate<List<Effect>> isCorrect) {
-    List<Trial> trials = conditions(turn, lastTurn).toList();
+  public Optional<String> lastFixingCondition(
+      int turn, int lastTurn, Predicate<List<Effect>> isCorrect) {
+    List<Trial> trials = invertEachCondition(turn, lastTurn).toList();
     return lastFixingLine(trials.stream(), isCorrect);
   }
 
   /**
-   * Like {@link #search}, but considers only conditions in the same method as the turn's first
-   * condition.
+   * Like {@link #lastFixingCondition}, but considers only conditions in the same method as the
+   * turn's first condition.
    *
    * @param frameOf selects the stack frame whose method is compared: the innermost, or the one
    *     through which the simulator entered the student's code
@@ -143,7 +147,7 @@ public final class InversionSearch {
       int lastTurn,
       Function<Effect.Located, @Nullable String> frameOf,
       Predicate<List<Effect>> isCorrect) {
-    List<Trial> trials = conditions(turn, lastTurn).toList();
+    List<Trial> trials = invertEachCondition(turn, lastTurn).toList();
     return lastFixingLine(
         trials.stream()
             .filter(trial -> method(frameOf, trial).equals(method(frameOf, trials.get(0)))),
@@ -155,15 +159,15 @@ public final class InversionSearch {
     return trials
         .filter(trial -> isCorrect.test(trial.effects()))
         .reduce((earlier, later) -> later)
-        .map(trial -> trial.here().at());
+        .map(trial -> trial.location().at());
   }
 
   private static String method(Function<Effect.Located, @Nullable String> frameOf, Trial trial) {
-    return Place.methodOf(String.valueOf(frameOf.apply(trial.here())));
+    return Place.methodOf(String.valueOf(frameOf.apply(trial.location())));
   }
 
   /** Fires the timers that the peer set in a {@link Trial}, and returns the effects of the last. */
-  public List<Effect> afterPauses(Trial trial) {
+  public List<Effect> fireTimersAfter(Trial trial) {
     List<IsolatedPeer.Turn> turns = new ArrayList<>(trial.turns());
     long now = turns.get(turns.size() - 1).nowMicros();
     for (Effect effect : trial.effects()) {
@@ -171,6 +175,6 @@ public final class InversionSearch {
         turns.add(new IsolatedPeer.Turn(now + set.micros(), new Stimulus.TimerFired(set.timer())));
       }
     }
-    return peer.last(turns);
+    return peer.lastTurnEffects(turns);
   }
 }

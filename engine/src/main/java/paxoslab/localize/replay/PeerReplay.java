@@ -60,7 +60,7 @@ public final class PeerReplay {
   /**
    * A probe request and the reply to look for, usually the wrong one that the peer gave in the run.
    */
-  public record Question(Request<?> request, Predicate<Record> answer) {}
+  public record ReplyProbe(Request<?> request, Predicate<Record> replyMatcher) {}
 
   public PeerReplay(ReplayableRun run, int peer) {
     this.run = run;
@@ -68,16 +68,16 @@ public final class PeerReplay {
     this.inputs = run.record(peer);
   }
 
-  public int turns() {
+  public int turnCount() {
     return inputs.size();
   }
 
-  public RecordedStimulus heard(int turn) {
+  public RecordedStimulus inputOf(int turn) {
     return inputs.get(turn);
   }
 
   /** The index of the turn that an event began, or -1. */
-  public int turn(int event) {
+  public int turnStartedBy(int event) {
     return IntStream.range(0, inputs.size())
         .filter(i -> event != TraceEvent.NONE && inputs.get(i).event() == event)
         .findFirst()
@@ -88,24 +88,24 @@ public final class PeerReplay {
    * True if the peer's reply to the probe matches, when the probe arrives after at most {@code
    * maxLines} lines of a turn.
    */
-  public boolean repliesAsExpected(Question probe, int turn, int maxLines) {
-    return repliesAsExpected(probe, upTo(turn, maxLines), inputs.get(turn).nowMicros());
+  public boolean replyMatches(ReplyProbe probe, int turn, int maxLines) {
+    return replyMatches(probe, turnsUpTo(turn, maxLines), inputs.get(turn).nowMicros());
   }
 
   /**
    * True if the peer's reply to the probe matches, when the probe arrives at the given time after
    * the given turns.
    */
-  public boolean repliesAsExpected(Question probe, List<IsolatedPeer.Turn> before, long nowMicros) {
+  public boolean replyMatches(ReplyProbe probe, List<IsolatedPeer.Turn> before, long nowMicros) {
     List<IsolatedPeer.Turn> turns = new ArrayList<>(before);
     turns.add(
         new IsolatedPeer.Turn(nowMicros, new Stimulus.Deliver(PROBE_DELIVERY_ID, probe.request())));
-    return last(turns).stream()
+    return lastTurnEffects(turns).stream()
         .anyMatch(
             effect ->
                 effect instanceof Effect.SendReply reply
                     && reply.delivery() == PROBE_DELIVERY_ID
-                    && probe.answer().test(reply.reply()));
+                    && probe.replyMatcher().test(reply.reply()));
   }
 
   /**
@@ -168,7 +168,7 @@ public final class PeerReplay {
 
   /** The line that runs after {@code lines} others in a turn; null if the turn has no more. */
   private @Nullable String lineAfter(int turn, int lines) {
-    return last(upTo(turn, lines)).stream()
+    return lastTurnEffects(turnsUpTo(turn, lines)).stream()
         .filter(Effect.Stopped.class::isInstance)
         .map(effect -> ((Effect.Stopped) effect).at())
         .findFirst()
@@ -176,7 +176,7 @@ public final class PeerReplay {
   }
 
   /** Returns a new, mutable list of the recorded turns up to and including this one. */
-  public List<IsolatedPeer.Turn> upTo(int turn) {
+  public List<IsolatedPeer.Turn> turnsUpTo(int turn) {
     List<IsolatedPeer.Turn> turns = new ArrayList<>();
     for (RecordedStimulus recorded : inputs.subList(0, turn + 1)) {
       turns.add(new IsolatedPeer.Turn(recorded.nowMicros(), recorded.stimulus()));
@@ -185,22 +185,22 @@ public final class PeerReplay {
   }
 
   /** All turns up to this one, which stops after {@code maxLines} lines. */
-  public List<IsolatedPeer.Turn> upTo(int turn, int maxLines) {
-    return upTo(turn, turn, maxLines);
+  public List<IsolatedPeer.Turn> turnsUpTo(int turn, int maxLines) {
+    return turnsUpTo(turn, turn, maxLines);
   }
 
   /** All turns up to {@code lastTurn}, with {@code turn} stopped after {@code maxLines} lines. */
-  public List<IsolatedPeer.Turn> upTo(int lastTurn, int turn, int maxLines) {
+  public List<IsolatedPeer.Turn> turnsUpTo(int lastTurn, int turn, int maxLines) {
     return maxLines == ALL_LINES
-        ? upTo(lastTurn)
-        : changed(new Stimulus.StopAfter(maxLines), turn, lastTurn);
+        ? turnsUpTo(lastTurn)
+        : turnsWithChange(new Stimulus.StopAfter(maxLines), turn, lastTurn);
   }
 
   /**
    * All turns up to {@code lastTurn}, with a stimulus inserted that changes how {@code turn} runs.
    */
-  public List<IsolatedPeer.Turn> changed(Stimulus change, int turn, int lastTurn) {
-    List<IsolatedPeer.Turn> turns = upTo(lastTurn);
+  public List<IsolatedPeer.Turn> turnsWithChange(Stimulus change, int turn, int lastTurn) {
+    List<IsolatedPeer.Turn> turns = turnsUpTo(lastTurn);
     turns.add(turn, new IsolatedPeer.Turn(inputs.get(turn).nowMicros(), change));
     return turns;
   }
@@ -219,14 +219,14 @@ public final class PeerReplay {
   }
 
   /** The effects of a range of turns, with the first turn's stimulus replaced. */
-  public List<Effect> hearing(Stimulus replacement, int from, int to) {
-    List<IsolatedPeer.Turn> turns = upTo(to);
+  public List<Effect> replayWithStimulus(Stimulus replacement, int from, int to) {
+    List<IsolatedPeer.Turn> turns = turnsUpTo(to);
     turns.set(from, new IsolatedPeer.Turn(inputs.get(from).nowMicros(), replacement));
     return effectsFrom(from, turns);
   }
 
   /** The effects of each turn, up to the first in which the peer's code fails. */
-  public List<List<Effect>> untilFault(List<IsolatedPeer.Turn> turns) {
+  public List<List<Effect>> replayUntilFault(List<IsolatedPeer.Turn> turns) {
     return run.replayAlone(
         peer, past -> turns.stream().takeWhile(any -> !lastTurnFailed(past)).iterator());
   }
@@ -245,12 +245,12 @@ public final class PeerReplay {
   }
 
   /** The effects of a turn, including the location of each line that computes this number. */
-  public List<Effect> seeking(int number, int turn) {
-    return last(changed(new Stimulus.Seek(number), turn, turn));
+  public List<Effect> locateNumber(int number, int turn) {
+    return lastTurnEffects(turnsWithChange(new Stimulus.Seek(number), turn, turn));
   }
 
   /** Replays these turns, and returns the effects of each. */
-  public List<List<Effect>> effects(List<IsolatedPeer.Turn> turns) {
+  public List<List<Effect>> replay(List<IsolatedPeer.Turn> turns) {
     return run.replayAlone(peer, turns);
   }
 
@@ -264,13 +264,13 @@ public final class PeerReplay {
   }
 
   /** Replays these turns, and returns the effects of the last one. */
-  public List<Effect> last(List<IsolatedPeer.Turn> turns) {
-    List<List<Effect>> effects = effects(turns);
+  public List<Effect> lastTurnEffects(List<IsolatedPeer.Turn> turns) {
+    List<List<Effect>> effects = replay(turns);
     return effects.isEmpty() ? List.of() : effects.get(effects.size() - 1);
   }
 
   /** True if the peer sends a request of one of these types. */
-  public static boolean sends(List<Class<?>> types, List<Effect> effects) {
+  public static boolean sendsAnyOf(List<Class<?>> types, List<Effect> effects) {
     return effects.stream()
         .anyMatch(
             effect ->

@@ -14,7 +14,7 @@ public interface ReplayableRun {
 
   /**
    * Replays a node alone, and returns its effects for each input. The environment supplies the
-   * inputs, and may choose them from the effects so far; see {@link IsolatedPeer#play}.
+   * inputs, and may choose them from the effects so far; see {@link IsolatedPeer#replay}.
    */
   List<List<Effect>> replayAlone(
       int node, Function<List<List<Effect>>, Iterator<IsolatedPeer.Turn>> environment);

@@ -5,7 +5,7 @@
  * wire}.
  *
  * <pre>{@code
- * PeerReplay replay = failed.peer();
+ * PeerReplay replay = failed.blamedNodeReplay();
  * }</pre>
  */
 package paxoslab.localize.replay;

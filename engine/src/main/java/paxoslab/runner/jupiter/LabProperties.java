@@ -46,7 +46,7 @@ public record LabProperties(
     if (name.isEmpty()) {
       return null;
     }
-    return Hints.named(name)
+    return Hints.fromName(name)
         .orElseThrow(
             () ->
                 new IllegalArgumentException(

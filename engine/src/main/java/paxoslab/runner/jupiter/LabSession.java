@@ -9,16 +9,16 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
-import paxoslab.diagnose.Output;
+import paxoslab.diagnose.PrintedLines;
 import paxoslab.host.CarrierPool;
 import paxoslab.os.RegionalSettings;
 import paxoslab.runner.EventBreakpoint;
+import paxoslab.runner.FailureShortener;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 import paxoslab.runner.LessonRunner;
 import paxoslab.runner.PeerOutput;
 import paxoslab.runner.SeedRun;
-import paxoslab.runner.Shortener;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.trace.Trace;
@@ -33,7 +33,7 @@ final class LabSession {
   private final @Nullable EventBreakpoint breakpoint;
   private final PeerOutput output = new PeerOutput();
   private final CarrierPool pool = new CarrierPool();
-  private final Shortener shortener = new Shortener();
+  private final FailureShortener shortener = new FailureShortener();
   private final List<LessonListener> listeners =
       ServiceLoader.load(LessonListener.class).stream().map(ServiceLoader.Provider::get).toList();
 
@@ -52,7 +52,7 @@ final class LabSession {
 
   private @Nullable EventBreakpoint breakpoint(Trace recorded) {
     try {
-      return EventBreakpoint.in(recorded, properties.event(), null).orElse(null);
+      return EventBreakpoint.forTrace(recorded, properties.event(), null).orElse(null);
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException("-Dlab.at: " + e.getMessage(), e);
     }
@@ -119,9 +119,9 @@ final class LabSession {
     stop.map(EventBreakpoint::instructions).ifPresent(this::show);
     SeedRun again = runner.replay(lesson, recorded);
     if (pool.isQuiet()) {
-      new Output(again.trace()).comparedWith(recorded).forEach(this::show);
+      new PrintedLines(again.trace()).linesComparedWith(recorded).forEach(this::show);
     }
-    stop.flatMap(EventBreakpoint::missed).ifPresent(this::show);
+    stop.flatMap(EventBreakpoint::reasonIfMissed).ifPresent(this::show);
     return new LessonResult(lesson, List.of(again));
   }
 

@@ -24,11 +24,11 @@ public final class LessonFilter implements PostDiscoveryFilter {
   /** Runs the graded tests and those of {@code lessons/src}, and applies the selection itself. */
   private static final String COURSE_LESSONS_CLASS = "paxoslab.cli.CourseLessons";
 
-  private final List<String> wanted = wanted();
+  private final List<String> wanted = selectedNames();
   private @Nullable List<String> ownIds;
 
   /** The ids, prefixes and method names in {@code lab.only}; empty for all tests. */
-  public static List<String> wanted() {
+  public static List<String> selectedNames() {
     return Stream.of(System.getProperty("lab.only", "").split(","))
         .filter(name -> !name.isBlank())
         .toList();
@@ -65,7 +65,7 @@ public final class LessonFilter implements PostDiscoveryFilter {
     }
     try {
       if (ownIds == null) {
-        ownIds = OwnLessons.of(ProjectRoot.ofProcess()).stream().map(LessonMethod::id).toList();
+        ownIds = OwnLessons.load(ProjectRoot.ofProcess()).stream().map(LessonMethod::id).toList();
       }
       return ownIds.contains(method.getAnnotation(Lesson.class).id());
     } catch (SolutionException e) {

@@ -26,7 +26,7 @@ final class BranchInstrumenter extends ClassVisitor {
    * The guard's methods for conditions: three compare numbers, in the order of their opcodes, and
    * the last compares objects.
    */
-  static final List<String> CONDITIONS = List.of("equal", "less", "greater", "same");
+  static final List<String> CONDITION_METHODS = List.of("equal", "less", "greater", "same");
 
   /** The jumps that are taken if such a method returns false. */
   private static final Set<Integer> NEGATED_JUMPS =
@@ -51,7 +51,7 @@ final class BranchInstrumenter extends ClassVisitor {
   }
 
   /** Returns the class with the guard's calls inserted. */
-  static byte[] guarded(byte[] rewritten) {
+  static byte[] instrument(byte[] rewritten) {
     ClassReader reader = new ClassReader(rewritten);
     ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
     reader.accept(new BranchInstrumenter(writer), 0);
@@ -87,7 +87,7 @@ final class BranchInstrumenter extends ClassVisitor {
           visitInsn(Opcodes.ICONST_0);
         }
         // Both families of jumps list their opcodes in the pairs EQ/NE, LT/GE and GT/LE.
-        callGuard(CONDITIONS.get((opcode - Opcodes.IFEQ) / 2 % 3), COMPARE_INTS);
+        callGuard(CONDITION_METHODS.get((opcode - Opcodes.IFEQ) / 2 % 3), COMPARE_INTS);
       } else if (opcode == Opcodes.IFNULL || opcode == Opcodes.IFNONNULL) {
         visitInsn(Opcodes.ACONST_NULL);
         callGuard("same", COMPARE_OBJECTS);

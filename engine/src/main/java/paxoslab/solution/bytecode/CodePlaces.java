@@ -39,7 +39,7 @@ public record CodePlaces(Map<String, byte[]> classes) {
    * @param prefersAdding true to look for an adding line first, because the data was removed once
    *     and then came back
    */
-  public Optional<String> keeper(String owner, String field, boolean prefersAdding) {
+  public Optional<String> retainingLine(String owner, String field, boolean prefersAdding) {
     return (prefersAdding
             ? Stream.of(ADDING_METHODS, REMOVING_METHODS)
             : Stream.of(REMOVING_METHODS, ADDING_METHODS))
@@ -52,7 +52,7 @@ public record CodePlaces(Map<String, byte[]> classes) {
    * The first line of a public method that a class declares, such as {@code Values.save,
    * Values.java:46}.
    */
-  public Optional<String> method(String owner, String name) {
+  public Optional<String> methodLocation(String owner, String name) {
     byte[] bytes = classes.get(owner);
     if (bytes == null) {
       return Optional.empty();

@@ -74,7 +74,7 @@ public final class CompiledClasses {
 
   /** The binary names of the request types whose handlers provably never wait. */
   public Set<String> handledWithoutWait() {
-    return HandlerWaits.withoutWait(student);
+    return HandlerWaitAnalysis.requestsHandledWithoutWaiting(student);
   }
 
   /**
@@ -106,7 +106,7 @@ public final class CompiledClasses {
       AtomicInteger nextMutationPoint = new AtomicInteger();
       steppable.replaceAll(
           (type, bytes) ->
-              MutationPoints.numbered(BranchInstrumenter.guarded(bytes), nextMutationPoint));
+              MutationPoints.instrument(BranchInstrumenter.instrument(bytes), nextMutationPoint));
       return steppable;
     };
   }

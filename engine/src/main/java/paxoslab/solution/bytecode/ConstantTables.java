@@ -60,7 +60,7 @@ record ConstantTables(StudentClasses student, ValueTypes types) {
               && read.getOpcode() == Opcodes.GETSTATIC
               && read.name.equals(field.name)
               && student.isSubtype(read.owner, owner.name)
-              && !new ReferenceUses(node, method).onlyRead(read, mutableLevels)) {
+              && !new ReadOnlyAnalysis(node, method).isOnlyRead(read, mutableLevels)) {
             return false;
           }
         }

@@ -18,7 +18,7 @@ public final class LoopInstrumenter {
    * Returns the class file with calls of {@code owner.method()}, which must be static and void, and
    * have no parameters.
    */
-  public static byte[] calling(Class<?> owner, String method, byte[] original) {
+  public static byte[] instrument(Class<?> owner, String method, byte[] original) {
     ClassWriter writer = new ClassWriter(0);
     ClassVisitor visitor =
         new ClassVisitor(Opcodes.ASM9, writer) {

@@ -286,7 +286,7 @@ final class MethodRewriter extends GeneratorAdapter {
       return;
     }
     if (TextRedirects.covers(type, name, descriptor)) {
-      TextRedirects.call(mv, opcode, type, name, descriptor);
+      TextRedirects.emitCall(mv, opcode, type, name, descriptor);
       return;
     }
     String called =

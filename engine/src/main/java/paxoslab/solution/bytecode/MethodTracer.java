@@ -56,7 +56,7 @@ final class MethodTracer {
   private final List<String> names;
   private final boolean isStateRoot;
   private final StudentClasses studentClasses;
-  private final Expressions expressions;
+  private final SourceExpressions expressions;
 
   // The snippets for each instruction, each in a MethodNode that serves as a buffer. Inserting them
   // immediately would shift the indexes by which the scopes of variables are looked up.
@@ -88,7 +88,7 @@ final class MethodTracer {
       boolean isStateRoot,
       StudentClasses studentClasses) {
     this.studentClasses = studentClasses;
-    this.expressions = new Expressions(method);
+    this.expressions = new SourceExpressions(method);
     this.method = method;
     this.methodNumber = methodNumber;
     this.names = names;
@@ -157,7 +157,7 @@ final class MethodTracer {
     } else if (insn instanceof MethodInsnNode call) {
       traceCall(call);
     }
-    Expressions.Read read = expressions.at(insn);
+    SourceExpressions.Read read = expressions.readAt(insn);
     if (read != null) {
       traceRead(insn, read);
     }
@@ -227,8 +227,8 @@ final class MethodTracer {
   }
 
   /** Reports the value that an instruction leaves on the stack, unless the code discards it. */
-  private void traceRead(AbstractInsnNode insn, Expressions.Read read) {
-    AbstractInsnNode consumer = Expressions.consumer(insn);
+  private void traceRead(AbstractInsnNode insn, SourceExpressions.Read read) {
+    AbstractInsnNode consumer = SourceExpressions.consumer(insn);
     if (consumer.getOpcode() == Opcodes.POP || consumer.getOpcode() == Opcodes.POP2) {
       return;
     }

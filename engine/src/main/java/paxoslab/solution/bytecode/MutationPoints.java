@@ -41,7 +41,7 @@ final class MutationPoints extends ClassVisitor {
    *
    * @param classFile a class that {@link BranchInstrumenter} has instrumented
    */
-  static byte[] numbered(byte[] classFile, AtomicInteger nextPoint) {
+  static byte[] instrument(byte[] classFile, AtomicInteger nextPoint) {
     ClassReader reader = new ClassReader(classFile);
     ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
     reader.accept(
@@ -94,7 +94,7 @@ final class MutationPoints extends ClassVisitor {
       }
       super.visitMethodInsn(opcode, calledClass, name, descriptor, isInterface);
       if (calledClass.equals(MethodRewriter.GUARD)
-          && BranchInstrumenter.CONDITIONS.contains(name)) {
+          && BranchInstrumenter.CONDITION_METHODS.contains(name)) {
         addMutationPoint("condition", "(ZI)Z");
       }
     }

@@ -40,7 +40,7 @@ public final class RecordMethods {
   }
 
   /** Rewrites a record's class file; returns the same array for any other class. */
-  public static byte[] writtenOut(byte[] classFile) {
+  public static byte[] rewrite(byte[] classFile) {
     ClassReader reader = new ClassReader(classFile);
     if (!"java/lang/Record".equals(reader.getSuperName())) {
       return classFile;

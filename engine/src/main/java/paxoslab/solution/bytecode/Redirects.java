@@ -70,7 +70,7 @@ final class Redirects {
       return argument;
     }
     if (TextRedirects.covers(handle.getOwner(), handle.getName(), handle.getDesc())) {
-      return TextRedirects.reference(handle);
+      return TextRedirects.redirectReference(handle);
     }
     String owner =
         switch (handle.getTag()) {

@@ -21,7 +21,7 @@ public final class StackFrames {
    * has code there.
    */
   public static Optional<StackTraceElement> at(String location, Map<String, byte[]> classes) {
-    Place place = Place.of(location).orElse(null);
+    Place place = Place.parse(location).orElse(null);
     if (place == null) {
       return Optional.empty();
     }

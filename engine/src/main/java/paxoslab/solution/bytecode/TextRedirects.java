@@ -36,7 +36,8 @@ final class TextRedirects {
   }
 
   /** Emits the replacement of a covered call, whose arguments are on the stack. */
-  static void call(MethodVisitor code, int opcode, String owner, String name, String descriptor) {
+  static void emitCall(
+      MethodVisitor code, int opcode, String owner, String name, String descriptor) {
     if (!name.equals("<init>")) {
       String parameters =
           opcode == Opcodes.INVOKESTATIC ? descriptor : withReceiver(owner, descriptor);
@@ -56,7 +57,7 @@ final class TextRedirects {
   }
 
   /** The replacement of a covered method reference. */
-  static Handle reference(Handle original) {
+  static Handle redirectReference(Handle original) {
     String owner = original.getOwner();
     String name = original.getName();
     String descriptor = original.getDesc();

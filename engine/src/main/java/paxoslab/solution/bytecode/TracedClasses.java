@@ -61,7 +61,7 @@ public record TracedClasses(
    * @param shouldTrace selects the classes to trace, by binary name
    * @param api the lab's own messages and interfaces, by binary name
    */
-  public static TracedClasses of(
+  public static TracedClasses instrument(
       Map<String, byte[]> rewritten, Predicate<String> shouldTrace, Map<String, byte[]> api) {
     TracedClasses traced =
         new TracedClasses(

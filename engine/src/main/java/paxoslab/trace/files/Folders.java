@@ -87,7 +87,7 @@ public final class Folders {
   }
 
   /** Restricts a folder to its owner, if the file system has POSIX permissions. */
-  public static void closeToOthers(Path folder) throws IOException {
+  public static void restrictToOwner(Path folder) throws IOException {
     PosixFileAttributeView view = Files.getFileAttributeView(folder, PosixFileAttributeView.class);
     if (view != null) {
       view.setPermissions(PosixFilePermissions.fromString("rwx------"));

@@ -11,7 +11,7 @@ public final class OutputFolder {
 
   private OutputFolder() {}
 
-  public static Path of(Path projectRoot) {
+  public static Path locate(Path projectRoot) {
     String configured = System.getProperty(PROPERTY, "");
     return configured.isEmpty()
         ? projectRoot.resolve("target/lab")

@@ -36,7 +36,7 @@ public final class UserFiles {
    * edited it.
    */
   void rename(Path file) throws IOException {
-    renamed.add(WrittenFiles.setAside(file));
+    renamed.add(WrittenFiles.renameAsKept(file));
   }
 
   /**
@@ -47,7 +47,7 @@ public final class UserFiles {
     Path target = setAsideFolder().resolve(outputFolder.relativize(file.toAbsolutePath()));
     Files.createDirectories(target.getParent());
     if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
-      WrittenFiles.setAside(target);
+      WrittenFiles.renameAsKept(target);
     }
     HeldFiles.move(file, target);
     unrecorded.add(file);

@@ -47,14 +47,14 @@ public final class WholeFile {
    * Writes a file durably, so that even a power cut leaves it complete. Syncing is slow, so a file
    * that already has this content is left alone.
    */
-  public static void writeSafely(Path file, byte[] content) throws IOException {
-    if (!has(file, content)) {
+  public static void writeDurably(Path file, byte[] content) throws IOException {
+    if (!hasContent(file, content)) {
       write(file, out -> out.write(content), Durability.SYNCED);
     }
   }
 
   /** True if the file exists with this content. */
-  public static boolean has(Path file, byte[] content) throws IOException {
+  public static boolean hasContent(Path file, byte[] content) throws IOException {
     return Files.isRegularFile(file)
         && Files.isReadable(file)
         && Files.size(file) == content.length

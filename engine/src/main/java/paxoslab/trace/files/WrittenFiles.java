@@ -114,7 +114,7 @@ public final class WrittenFiles {
       for (Map.Entry<String, byte[]> content : contents.entrySet()) {
         Path target = baseFolder.resolve(content.getKey()).toAbsolutePath();
         newEntries.add(createEntry(target, new ByteArrayInputStream(content.getValue())));
-        if (!WholeFile.has(target, content.getValue())) {
+        if (!WholeFile.hasContent(target, content.getValue())) {
           Path file = staging.resolve(content.getKey());
           Files.createDirectories(file.getParent());
           stagedByTarget.put(target, Files.write(file, content.getValue()));
@@ -176,7 +176,7 @@ public final class WrittenFiles {
    * Renames a user's file to {@code NAME.kept}, or to {@code NAME.2.kept} and so on if that is
    * taken. Returns the new path.
    */
-  public static Path setAside(Path file) throws IOException {
+  public static Path renameAsKept(Path file) throws IOException {
     Path freeName = file.resolveSibling(file.getFileName() + KEPT_SUFFIX);
     for (int number = 2; Files.exists(freeName, NOFOLLOW_LINKS); number++) {
       freeName = file.resolveSibling(file.getFileName() + "." + number + KEPT_SUFFIX);

@@ -15,7 +15,7 @@ class RoundFloodDetectorTest {
       for (int to = 0; to < requests; to++) {
         PrepareArgs prepare = new PrepareArgs(0, round);
         Send send = new Send(round, round * pauseMicros, round, 1, to, prepare, -1, null);
-        if (hurried.multiplyAt(send)) {
+        if (hurried.exceedsLimit(send)) {
           return round;
         }
       }
@@ -25,7 +25,7 @@ class RoundFloodDetectorTest {
 
   @Test
   void floodOfRoundsExceedsTheLimit() {
-    assertThat(begins(1, 3)).isEqualTo(RoundFloodDetector.MOST_IN_A_SECOND + 1);
+    assertThat(begins(1, 3)).isEqualTo(RoundFloodDetector.MAX_ROUNDS_PER_SECOND + 1);
   }
 
   @Test

@@ -8,7 +8,8 @@ import paxoslab.check.TraceBuilder;
 import paxoslab.trace.Trace;
 
 /**
- * The vote of a proposer that calls its own acceptor as a method, as {@link Majorities} counts it.
+ * The vote of a proposer that calls its own acceptor as a method, as {@link MajorityTracker} counts
+ * it.
  */
 class SilentVoteTest {
   private final TraceBuilder run =
@@ -16,11 +17,11 @@ class SilentVoteTest {
 
   private List<List<Integer>> choosers() {
     Trace trace = run.trace();
-    Majorities count = new Majorities(trace.header(), List.of(0, 1, 2));
-    trace.events().forEach(count::see);
+    MajorityTracker count = new MajorityTracker(trace.header(), List.of(0, 1, 2));
+    trace.events().forEach(count::observe);
     return count.all().stream()
         .filter(majority -> majority.value() != null)
-        .map(Majorities.Reached::members)
+        .map(MajorityTracker.Reached::members)
         .toList();
   }
 

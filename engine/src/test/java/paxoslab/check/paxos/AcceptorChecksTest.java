@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import paxoslab.api.PrepareReply;
 import paxoslab.check.TraceBuilder;
-import paxoslab.diagnose.Verdict;
+import paxoslab.diagnose.ViolationHeadline;
 import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
 
@@ -297,7 +297,8 @@ class AcceptorChecksTest {
     run.prepare(0, 0, 3).prepare(0, 2, 3).prepare(2, 2, 5).prepare(2, 0, 5).accept(2, 1, 5, "c");
     run.acceptRefused(2, 1, 5, "c").accept(0, 1, 3, "a");
     assertThat(only("refuses-fresh-ballot").text()).startsWith("p1 has accepted ballot 5 from p2");
-    assertThat(Verdict.of(only("promise-kept"), run.trace())).doesNotContain("promise");
+    assertThat(ViolationHeadline.shortText(only("promise-kept"), run.trace()))
+        .doesNotContain("promise");
   }
 
   @Test

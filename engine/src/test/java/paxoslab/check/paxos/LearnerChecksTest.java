@@ -9,7 +9,7 @@ import paxoslab.api.ChooseReply;
 import paxoslab.api.PrepareReply;
 import paxoslab.check.Checks;
 import paxoslab.check.TraceBuilder;
-import paxoslab.diagnose.Verdict;
+import paxoslab.diagnose.ViolationHeadline;
 import paxoslab.rules.Cause;
 import paxoslab.trace.Finding;
 import paxoslab.wire.Value;
@@ -165,7 +165,9 @@ class LearnerChecksTest {
     Finding found = only("choose-earned");
 
     assertThat(found.marks()).contains(start);
-    assertThat(Verdict.of(found, run.trace())).contains("majority").doesNotContain("without");
+    assertThat(ViolationHeadline.shortText(found, run.trace()))
+        .contains("majority")
+        .doesNotContain("without");
   }
 
   @Test

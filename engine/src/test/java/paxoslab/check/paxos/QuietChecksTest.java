@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 import paxoslab.api.SeqArgs;
 import paxoslab.api.SeqReply;
 import paxoslab.check.TraceBuilder;
-import paxoslab.diagnose.Verdict;
+import paxoslab.diagnose.ViolationHeadline;
 
 /** Advice on peers that talk on when there is nothing to say. */
 class QuietChecksTest {
@@ -74,7 +74,8 @@ class QuietChecksTest {
     assertThat(run.findings().get(0).peer()).isEqualTo(1);
     assertThat(run.findings().get(0).text())
         .isEqualTo("p1 replies to updateDoneSeqs with ok = false, so p0 keeps sending it done(0).");
-    assertThat(Verdict.of(run.findings().get(0), run.trace())).contains("p1", "acknowledge");
+    assertThat(ViolationHeadline.shortText(run.findings().get(0), run.trace()))
+        .contains("p1", "acknowledge");
   }
 
   private void refuseNews(int times) {

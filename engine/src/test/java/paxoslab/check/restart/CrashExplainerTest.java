@@ -11,7 +11,7 @@ import paxoslab.api.SeqReply;
 import paxoslab.check.TraceBuilder;
 import paxoslab.diagnose.Explanation;
 import paxoslab.diagnose.Heading;
-import paxoslab.diagnose.Verdict;
+import paxoslab.diagnose.ViolationHeadline;
 import paxoslab.rules.Cause;
 import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
@@ -107,7 +107,8 @@ class CrashExplainerTest {
                 + " ballots/0 = \"record\".");
     assertThat(found.evidence()).contains(write);
     assertThat(found.cause()).isEqualTo(Cause.HALF_WRITTEN.id());
-    assertThat(Verdict.of(found, run.trace())).isEqualTo("p1 reported a ballot without its value");
+    assertThat(ViolationHeadline.shortText(found, run.trace()))
+        .isEqualTo("p1 reported a ballot without its value");
   }
 
   @Test
@@ -119,7 +120,7 @@ class CrashExplainerTest {
 
     Finding found = forgotten(run);
 
-    assertThat(found.text() + Verdict.of(found, run.trace()))
+    assertThat(found.text() + ViolationHeadline.shortText(found, run.trace()))
         .doesNotContain("accepted nothing", "hadn't accepted");
   }
 
@@ -261,7 +262,7 @@ class CrashExplainerTest {
     run.kill(1).restart(1).prepare(2, 1, 5, 3, "a").prepare(2, 2, 5).sendAccept(2, 2, 5, "b");
 
     assertThat(run.broken()).containsExactly("value-adopted");
-    assertThat(CrashExplainer.explain(run.findings().get(0))).isFalse();
+    assertThat(CrashExplainer.hasPersistenceCause(run.findings().get(0))).isFalse();
   }
 
   /** It had written its promise, so "nothing" would be wrong. */

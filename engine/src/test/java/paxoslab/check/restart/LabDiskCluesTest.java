@@ -79,7 +79,7 @@ class LabDiskCluesTest {
   }
 
   private List<Integer> evidenceOf(RuleEntry symptom) {
-    return UndoneWrite.addedTo(Finding.of(symptom, "Wrong."), HEADER, events).evidence();
+    return UndoneWriteHint.addTo(Finding.of(symptom, "Wrong."), HEADER, events).evidence();
   }
 
   /** A violation at a new reply of s0, which lacks the value that an earlier reply acknowledged. */

@@ -30,7 +30,7 @@ class DonePropagationTest {
             new TraceEvent.Disk(4, 3, 0, TraceEvent.DiskOp.SYNCED, null, null, 3, null),
             new TraceEvent.Reply(5, 3, 0, 0, 1, new SeqReply(true), 2, "Peer.java:8"));
 
-    assertThat(new DonePropagation(waits, List.of("p0", "p1"), 9).missingAt(0, 0).where())
+    assertThat(new DonePropagation(waits, List.of("p0", "p1"), 9).diagnose(0, 0).where())
         .isEqualTo("Peer.java:7");
   }
 
@@ -42,7 +42,7 @@ class DonePropagationTest {
             new TraceEvent.Deliver(1, 1, 0, 1, 0, 0),
             new TraceEvent.Call(2, 5, 0, "done", 0, null));
 
-    assertThat(new DonePropagation(late, List.of("p0", "p1"), 9).missingAt(0, 0).evidence())
+    assertThat(new DonePropagation(late, List.of("p0", "p1"), 9).diagnose(0, 0).evidence())
         .containsExactly(1, 2);
   }
 
@@ -110,7 +110,7 @@ class DonePropagationTest {
   void otherServerThatNeverCalledDoneIsBlamed() {
     done(0, 4);
 
-    Diagnosis why = new DonePropagation(events, List.of("p0", "p1"), 9_000_000).missingAt(0, 4);
+    Diagnosis why = new DonePropagation(events, List.of("p0", "p1"), 9_000_000).diagnose(0, 4);
     assertThat(why.text()).startsWith("p1 never called done");
     assertThat(why.cause()).isEqualTo(Cause.DONE_UNCALLED);
     assertThat(why.peer()).isEqualTo(1);
@@ -191,7 +191,7 @@ class DonePropagationTest {
   }
 
   private Cause cause() {
-    return new DonePropagation(events, List.of("p0", "p1"), 9_000_000).missingAt(0, 4).cause();
+    return new DonePropagation(events, List.of("p0", "p1"), 9_000_000).diagnose(0, 4).cause();
   }
 
   private void done(int peer, int seq) {
@@ -221,6 +221,6 @@ class DonePropagationTest {
   }
 
   private String missing(long now) {
-    return new DonePropagation(events, List.of("p0", "p1"), now).missingAt(0, 4).text();
+    return new DonePropagation(events, List.of("p0", "p1"), now).diagnose(0, 4).text();
   }
 }

@@ -420,10 +420,10 @@ class InstanceLogTest {
             FailedRounds::tooFewAsked,
             FailedRounds::majorityUnused,
             FailedRounds::sharedBallot,
-            FailedRounds::unclearRefusals,
-            FailedRounds::unheededRefusals,
-            FailedRounds::refusalsOfItsOwn)
-        .flatMap(mistake -> FailedRounds.in(log, mistake).stream())
+            FailedRounds::unclearRejections,
+            FailedRounds::ignoredRejections,
+            FailedRounds::selfRejections)
+        .flatMap(mistake -> FailedRounds.detect(log, mistake).stream())
         .toList();
   }
 
@@ -433,7 +433,10 @@ class InstanceLogTest {
     UndecidedCause undecided = new UndecidedCause(log);
     return Stream.concat(
         mistakes().stream(),
-        Stream.of(undecided.ofLast(), undecided.ofBehind(), new MissingChoose(log).cause())
+        Stream.of(
+                undecided.diagnoseLastProposer(),
+                undecided.diagnoseLaggingPeer(),
+                new MissingChoose(log).diagnose())
             .flatMap(Optional::stream));
   }
 

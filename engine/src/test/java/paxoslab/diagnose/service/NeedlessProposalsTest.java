@@ -20,7 +20,7 @@ class NeedlessProposalsTest {
     events.add(new TraceEvent.Call(0, 0, 2, "get", 0, null, "k", NONE));
     events.add(TraceEvent.Result.ofStore(1, 0, 2, "get", 0, null, NONE));
     start(0, 0);
-    assertThat(NeedlessProposals.in(events, HEADER)).as("one may be an accident").isEmpty();
+    assertThat(NeedlessProposals.detect(events, HEADER)).as("one may be an accident").isEmpty();
 
     start(1, 1);
     assertThat(text())
@@ -47,6 +47,6 @@ class NeedlessProposalsTest {
   }
 
   private String text() {
-    return NeedlessProposals.in(events, HEADER).orElseThrow().text();
+    return NeedlessProposals.detect(events, HEADER).orElseThrow().text();
   }
 }

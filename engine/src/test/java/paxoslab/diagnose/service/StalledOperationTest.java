@@ -53,14 +53,14 @@ class StalledOperationTest {
       asks(seq % 3);
       start(seq % 3, seq, "append k a c0 1");
       after(500);
-      assertThat(RepeatedProposals.in(events, HEADER).map(Diagnosis::cause))
+      assertThat(RepeatedProposals.detect(events, HEADER).map(Diagnosis::cause))
           .isNotEqualTo(Optional.of(Cause.PROPOSED_IN_MANY));
     }
     chosen(2, 0, "append k a c0 1");
     asks(1);
     start(1, 20, "append k a c0 1");
 
-    assertThat(RepeatedProposals.in(events, HEADER))
+    assertThat(RepeatedProposals.detect(events, HEADER))
         .hasValueSatisfying(
             why -> {
               assertThat(why.text())
@@ -154,7 +154,7 @@ class StalledOperationTest {
     chosen(0, 8, "c");
 
     TraceIndex run = new TraceIndex(new Trace(HEADER, List.of(), events, List.of()));
-    UndecidedInstance hole = UndecidedInstance.at(0, run);
+    UndecidedInstance hole = UndecidedInstance.find(0, run);
 
     assertThat(hole.seq()).isEqualTo(7);
     assertThat(hole.evidence()).extracting(TraceEvent::id).containsOnly(0, 3);
@@ -187,7 +187,7 @@ class StalledOperationTest {
   }
 
   private Optional<Diagnosis> diagnosis() {
-    return StalledOperation.of(events, C0, header, now).flatMap(StalledOperation::diagnosis);
+    return StalledOperation.find(events, C0, header, now).flatMap(StalledOperation::diagnosis);
   }
 
   private int id() {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import paxoslab.api.ChooseArgs;
 import paxoslab.host.Effect;
-import paxoslab.host.Limits;
+import paxoslab.host.NodeLimits;
 import paxoslab.wire.Value;
 
 class UsageMeterTest {
@@ -15,7 +15,7 @@ class UsageMeterTest {
   private final UsageMeter meter = new UsageMeter();
 
   private String tooMany(Effect last) {
-    UsageMeter.Excess excess = meter.effect(last, Limits.MOST_EFFECTS);
+    UsageMeter.Excess excess = meter.countEffect(last, NodeLimits.MAX_EFFECTS_PER_TURN);
     return excess == null ? "" : excess.text();
   }
 
@@ -23,17 +23,17 @@ class UsageMeterTest {
   void limitExceededBySendsPlusWritesNamesBoth() {
     Value text = new Value.Text("x".repeat(1_000_000));
     for (int i = 0; i < 29; i++) {
-      assertThat(meter.effect(new Effect.DiskWrite("a", text, null), i)).isNull();
+      assertThat(meter.countEffect(new Effect.DiskWrite("a", text, null), i)).isNull();
     }
     Effect send = new Effect.SendRequest(0, 0, new ChooseArgs(0, text), null);
-    assertThat(String.valueOf(meter.effect(send, 29))).contains("sent", "written");
+    assertThat(String.valueOf(meter.countEffect(send, 29))).contains("sent", "written");
   }
 
   @Test
   void exceededEffectLimitNamesTheTurnsKindsOfEffect() {
-    meter.effect(new Effect.DiskSync(0, null), 0);
+    meter.countEffect(new Effect.DiskSync(0, null), 0);
     meter.newTurn();
-    meter.effect(START, 0);
+    meter.countEffect(START, 0);
     assertThat(tooMany(START)).contains("start").doesNotContain("message", "timer", "disk");
     assertThat(tooMany(TIMER)).contains("start", "timer").doesNotContain("message");
   }

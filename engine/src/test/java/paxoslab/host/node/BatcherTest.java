@@ -23,7 +23,7 @@ class BatcherTest {
 
   @Test
   void waitingCommandsShareAnEntryUpToItsSizeLimit() throws Exception {
-    int limit = Batcher.MAX_ADDED_LETTERS;
+    int limit = Batcher.MAX_ADDED_CHARACTERS;
     List<Integer> commands = List.of(1, 2, limit - 3, 3, 1, limit + 1, 4);
     Batcher<Integer, String> batcher = new Batcher<>(env(), 1, size -> size, this::agree);
     List<Future<String>> results = new ArrayList<>();

@@ -24,13 +24,13 @@ class ChosenOperationsTest {
     call(2, "append", "(b)", new AppendArgs("k", "(b)", "c1", 1));
     call(3, "get", "", new GetArgs("k", "c2", 1));
     choose(0, "c1", "c0", "c2");
-    List<ClientOperation> all = ClientLog.of(events);
+    List<ClientOperation> all = ClientLog.operationsIn(events);
 
     ChosenOperations chosen = new ChosenOperations(all.get(2), all, events);
 
     assertThat(all).allMatch(chosen::contains);
     assertThat(chosen.knowsValue()).isTrue();
-    assertThat(chosen.value()).isEqualTo("(b)(a)");
+    assertThat(chosen.expectedValue()).isEqualTo("(b)(a)");
   }
 
   @Test
@@ -41,7 +41,7 @@ class ChosenOperationsTest {
     choose(0, "same");
     choose(1, "same");
     choose(2, "c2");
-    List<ClientOperation> all = ClientLog.of(events);
+    List<ClientOperation> all = ClientLog.operationsIn(events);
 
     ChosenOperations chosen = new ChosenOperations(all.get(2), all, events);
 

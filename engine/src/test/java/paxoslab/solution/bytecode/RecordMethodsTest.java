@@ -40,7 +40,7 @@ class RecordMethodsTest {
   }
 
   private static Constructor<?> rewritten(Class<?> type) throws IOException {
-    byte[] bytes = RecordMethods.writtenOut(file(type));
+    byte[] bytes = RecordMethods.rewrite(file(type));
     Class<?> copy =
         new ClassLoader(null) {
           Class<?> define() {
@@ -79,8 +79,7 @@ class RecordMethodsTest {
   void noMethodHandleRemains() throws IOException {
     assertTrue(new String(file(All.class), ISO_8859_1).contains("ObjectMethods"));
     assertFalse(
-        new String(RecordMethods.writtenOut(file(All.class)), ISO_8859_1)
-            .contains("ObjectMethods"));
+        new String(RecordMethods.rewrite(file(All.class)), ISO_8859_1).contains("ObjectMethods"));
   }
 
   @Test

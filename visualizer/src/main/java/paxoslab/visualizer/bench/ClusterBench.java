@@ -15,9 +15,9 @@ import paxoslab.debug.DebugException;
 import paxoslab.explore.LiveScript;
 import paxoslab.explore.LiveStep;
 import paxoslab.trace.Choice;
-import paxoslab.visualizer.cluster.Card;
 import paxoslab.visualizer.cluster.ClusterDrawing;
-import paxoslab.visualizer.cluster.Moment;
+import paxoslab.visualizer.cluster.NodeCard;
+import paxoslab.visualizer.cluster.PlaybackMoment;
 import paxoslab.visualizer.cluster.RunFields;
 import paxoslab.visualizer.cluster.live.LiveSession;
 import paxoslab.visualizer.cluster.live.PreparedRun;
@@ -94,7 +94,8 @@ public final class ClusterBench implements Workload {
             default -> LiveStep.request(SERVERS + i % 2, "write w" + i);
           };
       Choice choice =
-          LiveScript.of(choices, start.cluster().nodes()).next(step, i * COMMAND_INTERVAL_MICROS);
+          LiveScript.fromChoices(choices, start.cluster().nodes())
+              .stepChoice(step, i * COMMAND_INTERVAL_MICROS);
       choices.put(choice.key(), choice.value());
     }
     return new LiveSession(start.cluster(), start.solution(), choices);
@@ -108,24 +109,24 @@ public final class ClusterBench implements Workload {
     }
   }
 
-  private static Card card(int lane) {
-    List<Card.Button> buttons = List.of(new Card.Button("Crash", () -> {}));
-    return new Card(lane, buttons, buttons, 0, Set.of(), row -> {}, path -> {});
+  private static NodeCard card(int lane) {
+    List<NodeCard.Button> buttons = List.of(new NodeCard.Button("Crash", () -> {}));
+    return new NodeCard(lane, buttons, buttons, 0, Set.of(), row -> {}, path -> {});
   }
 
   /** Times the second round only, because a real window is warmed up. */
   private static Figure measureFrames(
       PreparedRun run, RunFields fields, double lastSecond, int count, String label) {
     TextMeasure measure = ImagePainter.measure().remembering();
-    List<Card> cards = List.of(card(0), card(1), card(2));
+    List<NodeCard> cards = List.of(card(0), card(1), card(2));
     Stopwatch watch = new Stopwatch();
     for (int round = 0; round < 2; round++) {
       watch = new Stopwatch();
       for (int i = 0; i < count; i++) {
-        Moment moment = run.motion().atSecond(lastSecond - MEASURED_SECONDS * i / count);
+        PlaybackMoment moment = run.motion().atSecond(lastSecond - MEASURED_SECONDS * i / count);
         ClusterDrawing frame = new ClusterDrawing(run.timeline(), moment, FRAME, measure);
         ImagePainter.paint(
-            frame.inspect(fields, cards, null).draw(ClusterDrawing.Overlay.of(null)));
+            frame.withInspection(fields, cards, null).draw(ClusterDrawing.Overlay.of(null)));
       }
     }
     return watch.figure(label, watch.cpuSeconds() * 1e3 / count, "CPU-ms", "16");

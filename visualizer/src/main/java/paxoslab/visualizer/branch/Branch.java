@@ -14,11 +14,11 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.narration.Milestone;
 import paxoslab.visualizer.playback.protocol.Protocol;
-import paxoslab.visualizer.playback.selection.Selection;
+import paxoslab.visualizer.playback.selection.EventSelection;
 
 /**
  * A run in a {@link WhatIf} tree. It is either the root, or a run that differs from its parent by
- * one {@link Change}, such as a different fate (lost, late, duplicated) for one message.
+ * one {@link WhatIfChange}, such as a different fate (lost, late, duplicated) for one message.
  */
 public final class Branch {
   /** If a message has more fates, there is no room for the long label of its unchanged fate. */
@@ -26,7 +26,7 @@ public final class Branch {
 
   private final int number;
   private final @Nullable Branch parent;
-  private final @Nullable Change change;
+  private final @Nullable WhatIfChange change;
   private final Timeline timeline;
   private final MessageChoices messageChoices;
 
@@ -37,28 +37,28 @@ public final class Branch {
    * If the peers' code is missing, the user can change only these messages, whose other fates were
    * recorded in advance. Null if the code is available.
    */
-  private final @Nullable List<InFlight> prerecordedMessages;
+  private final @Nullable List<InFlightMessage> prerecordedMessages;
 
   static Branch root(Trace trace) {
     return new Branch(0, null, null, trace, null);
   }
 
   /** A root in which only the given messages can be changed. */
-  static Branch prerecordedRoot(Trace trace, List<InFlight> messages) {
+  static Branch prerecordedRoot(Trace trace, List<InFlightMessage> messages) {
     return new Branch(0, null, null, trace, messages);
   }
 
   /** Creates a child of this run. A prerecorded child allows no further change. */
-  Branch child(int childNumber, Change difference, Trace trace) {
+  Branch child(int childNumber, WhatIfChange difference, Trace trace) {
     return new Branch(childNumber, this, difference, trace, isPrerecorded() ? List.of() : null);
   }
 
   private Branch(
       int number,
       @Nullable Branch parent,
-      @Nullable Change change,
+      @Nullable WhatIfChange change,
       Trace trace,
-      @Nullable List<InFlight> prerecordedMessages) {
+      @Nullable List<InFlightMessage> prerecordedMessages) {
     this.prerecordedMessages = prerecordedMessages;
     this.number = number;
     this.parent = parent;
@@ -78,28 +78,31 @@ public final class Branch {
   }
 
   /** The in-flight message that a change applies to. */
-  public InFlight message(Change fate) {
-    Stream<InFlight> waiting = at(fate.after()).waiting().stream();
-    return waiting.filter(message -> message.message() == fate.message()).findFirst().orElseThrow();
+  public InFlightMessage message(WhatIfChange fate) {
+    Stream<InFlightMessage> waiting = optionsAt(fate.lastSharedEvent()).waiting().stream();
+    return waiting
+        .filter(message -> message.sendId() == fate.messageId())
+        .findFirst()
+        .orElseThrow();
   }
 
   /** The label of a fate in the user's list of options, such as {@code It is lost}. */
-  public String answer(Change option) {
+  public String fateLabel(WhatIfChange option) {
     String label = "It " + option.fate();
     if (!option.isUnchanged()) {
       return label;
     }
     boolean isReceived =
-        timeline.arrows().leaving(timeline.indexOf(option.message())).anyMatch(Arrow::isHeard);
-    if (option.kind() == Change.Kind.DELIVER
+        timeline.arrows().leaving(timeline.indexOf(option.messageId())).anyMatch(Arrow::isHeard);
+    if (option.kind() == WhatIfChange.Kind.DELIVER
         && (!isReceived || message(option).fates().size() > MAX_FATES_WITH_LONG_LABEL)) {
-      return unchanged();
+      return unchangedLabel();
     }
     return label + (number == 0 ? ", as it ran" : ", as before");
   }
 
   /** The short label of the option that leaves this run as it is. */
-  String unchanged() {
+  String unchangedLabel() {
     return number == 0 ? "As it ran" : "Before this choice";
   }
 
@@ -117,7 +120,7 @@ public final class Branch {
   }
 
   /** The change from the parent; null for the root. */
-  public @Nullable Change change() {
+  public @Nullable WhatIfChange change() {
     return change;
   }
 
@@ -154,29 +157,31 @@ public final class Branch {
    * The user's options after the step that contains an event. A manual run ignores the index,
    * because it can continue only at its end.
    */
-  public Moment at(int index) {
+  public WhatIfOptions optionsAt(int index) {
     if (prerecordedMessages != null) {
-      return new Moment(
-          messageChoices.at(index).waiting().stream()
+      return new WhatIfOptions(
+          messageChoices.optionsAt(index).waiting().stream()
               .filter(prerecordedMessages::contains)
               .toList(),
           List.of());
     }
-    return isManual() ? messageChoices.atManualEnd(LiveRun.now(trace())) : messageChoices.at(index);
+    return isManual()
+        ? messageChoices.optionsAtManualEnd(LiveRun.now(trace()))
+        : messageChoices.optionsAt(index);
   }
 
   /**
    * True if a message leads to the run's violation, or else to a milestone of its servers. Changing
    * such a message teaches more than changing one that only reports a result.
    */
-  public boolean needs(InFlight message) {
+  public boolean outcomeDependsOn(InFlightMessage message) {
     if (outcomeCauses == null) {
       outcomeCauses = findOutcomeCauses();
     }
     BitSet causes = outcomeCauses;
     boolean isBetweenServers =
         !timeline.isClient(message.from()) && !timeline.isClient(message.to());
-    int sendIndex = timeline.indexOf(message.message());
+    int sendIndex = timeline.indexOf(message.sendId());
     return (isBetweenServers || timeline.peerLanes().size() == 1)
         && timeline
             .arrows()
@@ -191,15 +196,15 @@ public final class Branch {
         all.stream().filter(i -> !(timeline.event(i) instanceof TraceEvent.Result)).toList();
     List<Integer> milestones = withoutResults.isEmpty() ? all : withoutResults;
     Set<Integer> proof = Evidence.of(timeline).numbers().keySet();
-    return Selection.of(timeline).withReplies(proof.isEmpty() ? milestones : proof);
+    return EventSelection.of(timeline).withCausesAndReplies(proof.isEmpty() ? milestones : proof);
   }
 
   /** The send indexes of the messages that the user delayed, latest change first. */
-  public List<Integer> delayed() {
+  public List<Integer> delayedSends() {
     return Stream.iterate(this, run -> run.change != null, run -> run.parent().orElseThrow())
         .flatMap(run -> Stream.ofNullable(run.change))
-        .filter(step -> step.kind() == Change.Kind.DELAY)
-        .map(step -> timeline.indexOf(step.message()))
+        .filter(step -> step.kind() == WhatIfChange.Kind.DELAY)
+        .map(step -> timeline.indexOf(step.messageId()))
         .toList();
   }
 }

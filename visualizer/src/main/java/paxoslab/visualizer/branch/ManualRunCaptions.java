@@ -14,7 +14,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Result;
 import paxoslab.trace.TraceEvent.Send;
-import paxoslab.visualizer.playback.Round;
+import paxoslab.visualizer.playback.ReplyCounts;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.narration.Captions;
@@ -45,60 +45,66 @@ public record ManualRunCaptions(String heading, String detail) {
   }
 
   private static String describeChosenValue(Timeline run) {
-    String chosen = Milestone.chosen(run).orElse(null);
+    String chosen = Milestone.describeLastDecision(run).orElse(null);
     if (chosen == null) {
       return "Nothing is chosen, and no message is due";
     }
     List<String> peers = learners(run).stream().map(run::laneName).toList();
     String verb = peers.size() > 1 ? " know it" : " knows it";
-    if (isOver(run)) {
+    if (allPeersHaveLearned(run)) {
       return chosen + ", and all peers" + verb;
     }
-    return chosen + (peers.isEmpty() ? ", but no peer" : ", and " + Names.listed(peers)) + verb;
+    return chosen
+        + (peers.isEmpty() ? ", but no peer" : ", and " + Names.joinWithAnd(peers))
+        + verb;
   }
 
   private static String detailFor(Branch run) {
     Branch parent = run.parent().orElseThrow();
-    if (isOver(run.timeline()) && !isOver(parent.timeline())) {
+    if (allPeersHaveLearned(run.timeline()) && !allPeersHaveLearned(parent.timeline())) {
       return whyNoSecondValue(run.timeline())
           .map("No second value: "::concat)
           .orElse("Next, let a second peer propose before the first one has finished.");
     }
     boolean interruptsBallot =
-        lastStepProposes(run) && parent.at(0).waiting().stream().anyMatch(InFlight::isUrgent);
+        lastStepProposes(run)
+            && parent.optionsAt(0).waiting().stream().anyMatch(InFlightMessage::isUrgent);
     String hint =
         interruptsBallot ? " The older messages wait, until you let their proposer continue." : "";
-    return turningPoint(run).orElseGet(() -> "Last step: " + describeOrdinaryStep(run) + hint);
+    return describeDecisionOrAdoption(run)
+        .orElseGet(() -> "Last step: " + describeOrdinaryStep(run) + hint);
   }
 
   /**
    * Explains why a rival proposer didn't get its value chosen: it adopted another, or was outbid.
    */
   private static Optional<String> whyNoSecondValue(Timeline run) {
-    NavigableMap<Integer, String> adoptions = turningPoints(run);
+    NavigableMap<Integer, String> adoptions = adoptionLabels(run);
     if (!adoptions.isEmpty()) {
-      return adopts(run, adoptions.firstKey());
+      return describeAdoption(run, adoptions.firstKey());
     }
     return run.peerLanes().stream()
-        .flatMap(peer -> Ballot.last(run, peer).stream())
-        .filter(Ballot::isOutbid)
+        .flatMap(peer -> BallotProgress.last(run, peer).stream())
+        .filter(BallotProgress::isOutbid)
         .findFirst()
         .map(ballot -> run.laneName(ballot.proposer()))
         .map("a majority promised a higher ballot than %s's."::formatted);
   }
 
   /** Describes the last step, if a value is chosen or adopted in it. */
-  public static Optional<String> turningPoint(Branch run) {
+  public static Optional<String> describeDecisionOrAdoption(Branch run) {
     Timeline timeline = run.timeline();
     Stream<String> adoptions =
         IntStream.range(firstNewEvent(run), timeline.size())
             .boxed()
-            .flatMap(i -> adopts(timeline, i).stream());
-    return decisionInLastStep(run).map(decision -> decision.step() + ".").or(adoptions::findFirst);
+            .flatMap(i -> describeAdoption(timeline, i).stream());
+    return decisionInLastStep(run)
+        .map(decision -> decision.detailedSentence() + ".")
+        .or(adoptions::findFirst);
   }
 
   /** True if a value is chosen in the last step. */
-  public static boolean chooses(Branch run) {
+  public static boolean lastStepChoosesValue(Branch run) {
     return decisionInLastStep(run).isPresent();
   }
 
@@ -114,7 +120,7 @@ public record ManualRunCaptions(String heading, String detail) {
   }
 
   /** True once all peers have learned the value of instance 0. */
-  public static boolean isOver(Timeline run) {
+  public static boolean allPeersHaveLearned(Timeline run) {
     return learners(run).size() == run.peerLanes().size();
   }
 
@@ -127,7 +133,7 @@ public record ManualRunCaptions(String heading, String detail) {
 
   /** The result of the last step, in a sentence or two; the run must have a step. */
   public static String lastStepResult(Branch run) {
-    return turningPoint(run).orElseGet(() -> describeOrdinaryStep(run));
+    return describeDecisionOrAdoption(run).orElseGet(() -> describeOrdinaryStep(run));
   }
 
   /**
@@ -136,14 +142,14 @@ public record ManualRunCaptions(String heading, String detail) {
   private static String describeOrdinaryStep(Branch run) {
     Timeline timeline = run.timeline();
     int first = firstNewEvent(run);
-    Change change = Objects.requireNonNull(run.change());
+    WhatIfChange change = Objects.requireNonNull(run.change());
     boolean sendsNoRequest = timeline.where(e -> e instanceof Send).length() <= first;
     long arrivals =
         IntStream.range(first, timeline.size())
             .filter(i -> timeline.arrows().ending(i).anyMatch(arrow -> !arrow.loopback()))
             .count();
     // With several deliveries, describing only the first would mislead.
-    if (change.kind() == Change.Kind.DELIVER && arrivals > 1 && sendsNoRequest) {
+    if (change.kind() == WhatIfChange.Kind.DELIVER && arrivals > 1 && sendsNoRequest) {
       return arrivals + " messages have arrived.";
     }
     if (sendsNoRequest
@@ -162,14 +168,14 @@ public record ManualRunCaptions(String heading, String detail) {
     return describeUserAction(change, timeline, first);
   }
 
-  private static String describeUserAction(Change change, Timeline run, int firstEvent) {
+  private static String describeUserAction(WhatIfChange change, Timeline run, int firstEvent) {
     String text = change.spoken() + " " + change.fate();
     if (run.arrows()
         .ending(firstEvent)
-        .anyMatch(reply -> reply.isHeard() && Round.isSurplusReply(run, reply))) {
+        .anyMatch(reply -> reply.isHeard() && ReplyCounts.isSurplusReply(run, reply))) {
       text += ", but a majority has replied already";
     }
-    if (change.kind() == Change.Kind.DELAY) {
+    if (change.kind() == WhatIfChange.Kind.DELAY) {
       text += ", and waits. Tab asks about it again";
     }
     return Wording.asHeadline(text).strip() + ".";
@@ -196,7 +202,8 @@ public record ManualRunCaptions(String heading, String detail) {
   private static String describeEvent(Timeline run, int index, String acceptVerb) {
     String peer = run.laneName(run.lane(index));
     TraceEvent event = run.event(index);
-    if (run.carries(index) != null && run.matter().asked(index) instanceof Record request) {
+    if (run.carries(index) != null
+        && run.matter().requestMessage(index) instanceof Record request) {
       MessageLabel label = MessageLabel.of(request, run);
       int instance = Acceptors.of(run).instance(index);
       String inInstance = instance > 0 ? " in instance " + instance : "";
@@ -215,7 +222,7 @@ public record ManualRunCaptions(String heading, String detail) {
   }
 
   /** The sentence for an event at which a proposer sends a reported value instead of its own. */
-  static Optional<String> adopts(Timeline run, int index) {
+  static Optional<String> describeAdoption(Timeline run, int index) {
     return Proposal.at(index, run)
         .filter(Proposal::adopts)
         .map(proposal -> proposal.describe() + ".");
@@ -224,7 +231,7 @@ public record ManualRunCaptions(String heading, String detail) {
   /**
    * Labels such as {@code adopts "x"}, by event index. Only the first send of a broadcast gets one.
    */
-  public static NavigableMap<Integer, String> turningPoints(Timeline run) {
+  public static NavigableMap<Integer, String> adoptionLabels(Timeline run) {
     NavigableMap<Integer, String> labels = new TreeMap<>();
     for (int i = 0; i < run.size(); i++) {
       Proposal proposal = Proposal.at(i, run).orElse(null);
@@ -236,9 +243,9 @@ public record ManualRunCaptions(String heading, String detail) {
   }
 
   /** Describes a step as a lecturer would, rather than as a method call. */
-  static String spoken(LiveStep step) {
+  static String describeAloud(LiveStep step) {
     return step.equals(LiveStep.start(step.peer(), 0, step.value()))
         ? "p%d proposes \"%s\"".formatted(step.peer(), step.value())
-        : step.text();
+        : step.description();
   }
 }

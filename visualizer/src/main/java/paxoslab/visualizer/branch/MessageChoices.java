@@ -11,14 +11,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import paxoslab.sim.Choices;
-import paxoslab.sim.Losses;
+import paxoslab.sim.DroppableMessages;
 import paxoslab.trace.TraceEvent;
-import paxoslab.visualizer.branch.Change.Kind;
+import paxoslab.visualizer.branch.WhatIfChange.Kind;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Arrow.Outcome;
 import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Origins;
-import paxoslab.visualizer.playback.Round;
+import paxoslab.visualizer.playback.ReplyCounts;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.narration.Milestone;
@@ -29,8 +29,8 @@ import paxoslab.visualizer.playback.narration.Milestone;
  *
  * <p>The simulator replays a run from its {@link Choices}, a map from keys to numbers in which zero
  * means the default. So a fate is a set of edits to that map. Each message has three keys, which
- * {@link Losses.Loss} names: the time after which it is lost, its latency, and whether it is
- * duplicated.
+ * {@link DroppableMessages.Loss} names: the time after which it is lost, its latency, and whether
+ * it is duplicated.
  *
  * <p>In a recorded run, each message already has a fate, which is offered without edits. In a
  * manual run, every message waits until the user decides. All times are virtual microseconds.
@@ -52,7 +52,7 @@ final class MessageChoices {
   private final Timeline timeline;
 
   /** The choice keys of each message, by the id of its send event. */
-  private final Map<Integer, Losses.Loss> keysBySendId = new HashMap<>();
+  private final Map<Integer, DroppableMessages.Loss> keysBySendId = new HashMap<>();
 
   /** The choices that produced this run. */
   private final Map<String, Long> choices;
@@ -60,25 +60,26 @@ final class MessageChoices {
   MessageChoices(Timeline timeline) {
     this.timeline = timeline;
     this.choices = timeline.trace().choiceValues();
-    Losses.of(timeline.trace().events()).forEach(keys -> keysBySendId.put(keys.event(), keys));
+    DroppableMessages.list(timeline.trace().events())
+        .forEach(keys -> keysBySendId.put(keys.event(), keys));
   }
 
   /**
    * The user's options in a recorded run, after the step that contains an event. There are none
    * after the last step.
    */
-  Moment at(int index) {
+  WhatIfOptions optionsAt(int index) {
     int lastEvent = timeline.lastOfStep(index);
     if (lastEvent >= timeline.size() - 1) {
-      return Moment.NOTHING;
+      return WhatIfOptions.NOTHING;
     }
     return new DecisionPoint(lastEvent, timeline.time(lastEvent), RunKind.RECORDED).options();
   }
 
   /** The user's options at the end of a manual run, whose clock has reached {@code now}. */
-  Moment atManualEnd(long now) {
+  WhatIfOptions optionsAtManualEnd(long now) {
     if (timeline.size() == 0 || timeline.trace().failure().isPresent()) {
-      return Moment.NOTHING;
+      return WhatIfOptions.NOTHING;
     }
     return new DecisionPoint(timeline.size() - 1, now, RunKind.MANUAL).options();
   }
@@ -109,8 +110,8 @@ final class MessageChoices {
               .toList();
     }
 
-    Moment options() {
-      List<InFlight> offered = new ArrayList<>();
+    WhatIfOptions options() {
+      List<InFlightMessage> offered = new ArrayList<>();
       Set<String> obstacles = new LinkedHashSet<>();
       for (Arrow arrow : openMessages) {
         Optional<String> obstacle = obstacleToArrival(arrow);
@@ -120,7 +121,7 @@ final class MessageChoices {
           offered.add(offer(arrow, fates(arrow, canArriveNow)));
         }
       }
-      return new Moment(offered, List.copyOf(obstacles));
+      return new WhatIfOptions(offered, List.copyOf(obstacles));
     }
 
     private boolean isSentAndLostInThisStep(Arrow arrow) {
@@ -141,7 +142,7 @@ final class MessageChoices {
     /** True if the caller has received a reply, or has timed out. */
     private boolean hasCallEnded(TraceEvent.Reply reply) {
       return timeline.run().request(reply).stream()
-          .flatMap(send -> timeline.run().about(send, TraceEvent.class))
+          .flatMap(send -> timeline.run().eventsOfRequest(send, TraceEvent.class))
           .filter(e -> e instanceof TraceEvent.Timeout || e instanceof TraceEvent.DeliverReply)
           .anyMatch(end -> end.id() <= timeline.event(lastEvent).id());
     }
@@ -165,7 +166,8 @@ final class MessageChoices {
     }
 
     private boolean isAlive(int peer) {
-      TraceEvent lastCrashOrRestart = timeline.last(lastEvent, peer, Origins::isCrash).orElse(null);
+      TraceEvent lastCrashOrRestart =
+          timeline.last(lastEvent, peer, Origins::isCrashOrRestart).orElse(null);
       return !(lastCrashOrRestart instanceof TraceEvent.Kill);
     }
 
@@ -193,7 +195,7 @@ final class MessageChoices {
       fates.put(Kind.DELAY, editsToDelay(arrow));
       if (arrow.kind() == Arrow.Kind.REQUEST && canArriveNow && !isSentAndLostInThisStep(arrow)) {
         Map<String, Long> deliverTwice = new LinkedHashMap<>(deliverNext);
-        deliverTwice.put(keys(arrow).twiceKey(), 1L);
+        deliverTwice.put(keys(arrow).duplicateKey(), 1L);
         fates.put(Kind.TWICE, deliverTwice);
       }
       if (survivesInRecording && canArriveNow && wouldDifferIfSooner(arrow)) {
@@ -218,18 +220,19 @@ final class MessageChoices {
       return savesTime || timeline.arrows().stream().anyMatch(isOvertaken);
     }
 
-    private InFlight offer(Arrow arrow, Map<Kind, Map<String, Long>> fates) {
+    private InFlightMessage offer(Arrow arrow, Map<Kind, Map<String, Long>> fates) {
       String text = MessagePhrases.describe(arrow, timeline);
       String spoken = MessagePhrases.describeAloud(arrow, timeline);
       int sendId = keys(arrow).event();
-      List<Change> changes = new ArrayList<>();
+      List<WhatIfChange> changes = new ArrayList<>();
       fates.forEach(
-          (kind, edits) -> changes.add(new Change(kind, text, spoken, sendId, lastEvent, edits)));
+          (kind, edits) ->
+              changes.add(new WhatIfChange(kind, text, spoken, sendId, lastEvent, edits)));
       int ballot = timeline.matter().ballot(arrow.start());
       boolean isIrrelevantReply =
           MessageLabel.of(arrow, timeline).kind() == MessageLabel.Kind.ACK
-              || (isManual && Round.isSurplusReply(timeline, arrow));
-      return new InFlight(
+              || (isManual && ReplyCounts.isSurplusReply(timeline, arrow));
+      return new InFlightMessage(
           text,
           spoken,
           sendId,
@@ -243,7 +246,7 @@ final class MessageChoices {
 
     /** The arrival time of a message that the user has delayed in a manual run; otherwise 0. */
     private long delayedUntil(Arrow arrow) {
-      long latency = isManual ? choices.getOrDefault(keys(arrow).timeKey(), 0L) : 0;
+      long latency = isManual ? choices.getOrDefault(keys(arrow).latencyKey(), 0L) : 0;
       return latency < Arrow.DELAY ? 0 : timeline.time(arrow.start()) + latency;
     }
 
@@ -281,8 +284,8 @@ final class MessageChoices {
     private Map<String, Long> editsToArriveAt(Arrow arrow, long time) {
       Map<String, Long> edits = new LinkedHashMap<>();
       edits.put(keys(arrow).key(), 0L);
-      edits.put(keys(arrow).timeKey(), time - timeline.time(arrow.start()));
-      edits.put(keys(arrow).twiceKey(), 0L);
+      edits.put(keys(arrow).latencyKey(), time - timeline.time(arrow.start()));
+      edits.put(keys(arrow).duplicateKey(), 0L);
       return edits;
     }
 
@@ -290,12 +293,12 @@ final class MessageChoices {
     private Map<String, Long> editsToDrop(Arrow arrow) {
       long timeInFlight = now + 1 - timeline.time(arrow.start());
       Map<String, Long> edits = new LinkedHashMap<>();
-      edits.put(keys(arrow).timeKey(), 0L);
+      edits.put(keys(arrow).latencyKey(), 0L);
       edits.put(keys(arrow).key(), timeInFlight + 1); // Plus one, because zero means not lost.
       return edits;
     }
 
-    private Losses.Loss keys(Arrow arrow) {
+    private DroppableMessages.Loss keys(Arrow arrow) {
       return Objects.requireNonNull(keysBySendId.get(timeline.event(arrow.start()).id()));
     }
   }

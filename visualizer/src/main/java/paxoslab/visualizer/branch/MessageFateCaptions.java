@@ -6,14 +6,14 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import paxoslab.api.PrepareReply;
 import paxoslab.trace.TraceEvent;
-import paxoslab.visualizer.branch.Change.Kind;
+import paxoslab.visualizer.branch.WhatIfChange.Kind;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.narration.Milestone;
-import paxoslab.visualizer.playback.selection.Selection;
+import paxoslab.visualizer.playback.selection.EventSelection;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerTable;
@@ -41,7 +41,7 @@ final class MessageFateCaptions {
 
   /** The target, and its duplicate if it has one. */
   List<Arrow> targetCopies() {
-    Arrow target = path.chosen();
+    Arrow target = path.target();
     return target == null ? List.of() : run.arrows().leaving(target.start()).toList();
   }
 
@@ -63,15 +63,15 @@ final class MessageFateCaptions {
 
   /** A sentence on the target, for a diagram that shows the proof of a violation instead. */
   Optional<String> describeBesideProof() {
-    Arrow target = path.chosen();
-    if (path.choice() == Kind.DELAY && target != null && target.end() < 0) {
+    Arrow target = path.target();
+    if (path.fate() == Kind.DELAY && target != null && target.end() < 0) {
       return Optional.of("The rule is violated before the late message arrives.");
     }
     return omittedCopy()
         .map(message -> describeArrival(message) + ".")
         .or(
             () ->
-                path.repeat()
+                path.retransmission()
                     .map(retry -> run.laneName(retry.from()) + " sends its request again."));
   }
 
@@ -98,7 +98,7 @@ final class MessageFateCaptions {
 
   /** A message that is still in flight at the end of the run doesn't count. */
   private boolean isDelayedOrDuplicatedByUser(Arrow message) {
-    return message.end() >= 0 && path.choice() == (message.copy() ? Kind.TWICE : Kind.DELAY);
+    return message.end() >= 0 && path.fate() == (message.copy() ? Kind.TWICE : Kind.DELAY);
   }
 
   /**
@@ -130,7 +130,7 @@ final class MessageFateCaptions {
     }
     // An arrival that the whole run's diagram shows counts as an effect. But if the servers have
     // logs, a duplicate counts only if it causes an action in their table.
-    boolean isInFullDiagram = Selection.of(run).all().get(arrival);
+    boolean isInFullDiagram = EventSelection.of(run).forWholeRun().get(arrival);
     if (isInFullDiagram && (!message.copy() || ServerTable.of(run).log().isEmpty())) {
       return true;
     }
@@ -149,9 +149,9 @@ final class MessageFateCaptions {
       return promised > 0 ? rejects + ", having promised " + promised : rejects;
     }
     Roles.Role role = Roles.of(run).at(request.end(), request.to());
-    int requestTerm = Roles.of(run).numberOf(request.start(), run);
-    return requestTerm >= 0 && role.number() > requestTerm
-        ? rejects + ", having reached " + role.time() + " " + role.number()
+    int requestTerm = Roles.of(run).epochOfMessage(request.start(), run);
+    return requestTerm >= 0 && role.epoch() > requestTerm
+        ? rejects + ", having reached " + role.epochName() + " " + role.epoch()
         : rejects;
   }
 
@@ -188,7 +188,7 @@ final class MessageFateCaptions {
       String value =
           promise.va() == null
               ? "nothing accepted"
-              : ValueLabel.of(promise.va(), Wording.LABEL_VALUE, run);
+              : ValueLabel.format(promise.va(), Wording.LABEL_VALUE, run);
       return "%s promises ballot %d and reports %s"
           .formatted(acceptor, run.matter().ballot(replyIndex), value);
     }

@@ -7,13 +7,13 @@ import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.narration.MessageLabel;
-import paxoslab.visualizer.playback.selection.Selection;
+import paxoslab.visualizer.playback.selection.EventSelection;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.wire.LabRequest;
+import paxoslab.wire.RecordLabels;
 import paxoslab.wire.Value;
-import paxoslab.wire.Words;
 
 /** Names messages in the sentences of a what-if. */
 final class MessagePhrases {
@@ -25,7 +25,7 @@ final class MessagePhrases {
     Record message = Objects.requireNonNull(run.carries(sendIndex));
     MessageLabel label = MessageLabel.of(message, run);
     if (ServerTable.of(run).isAck(sendIndex)
-        && run.matter().asked(sendIndex) instanceof Record request) {
+        && run.matter().requestMessage(sendIndex) instanceof Record request) {
       return "the ack of " + MessageLabel.of(request, run).brief();
     }
     String text = label.text();
@@ -48,7 +48,7 @@ final class MessagePhrases {
   private static Optional<String> wrappedOperation(Arrow arrow, Record message, Timeline run) {
     if (!run.isClient(arrow.from())
         || !(message instanceof LabRequest request)
-        || Words.of(request.body()).isPresent()) {
+        || RecordLabels.label(request.body()).isPresent()) {
       return Optional.empty();
     }
     String type = Value.shortType(request.body().type()).toLowerCase(Locale.ROOT);
@@ -76,7 +76,7 @@ final class MessagePhrases {
   private static String withRoute(String name, Arrow arrow, Timeline run) {
     int instance = Acceptors.of(run).instance(arrow.start());
     boolean namesInstance =
-        instance > 0 && Acceptors.of(run).manyInstances(Selection.of(run).all());
+        instance > 0 && Acceptors.of(run).manyInstances(EventSelection.of(run).forWholeRun());
     String fullName = namesInstance ? name + " of instance " + instance : name;
     return fullName + " from " + run.laneName(arrow.from()) + " to " + run.laneName(arrow.to());
   }

@@ -15,14 +15,14 @@ import paxoslab.visualizer.playback.Timeline;
  * @param note the index of the note's event
  * @param message the message with its fates, as of the last event after which they can be chosen
  */
-public record NamedMessage(int note, InFlight message) {
+public record NamedMessage(int note, InFlightMessage message) {
   /** The messages in the order of their notes, without those that have no other fate. */
-  public static List<NamedMessage> in(Timeline lecture, Branch original) {
+  public static List<NamedMessage> allIn(Timeline lecture, Branch original) {
     List<NamedMessage> named = new ArrayList<>();
-    events(lecture)
+    eventIdsByNote(lecture)
         .forEach(
             (note, eventId) ->
-                at(eventId, original)
+                findMessage(eventId, original)
                     .ifPresent(message -> named.add(new NamedMessage(note, message))));
     return named;
   }
@@ -31,10 +31,10 @@ public record NamedMessage(int note, InFlight message) {
    * Maps the event index of each note that offers a what-if to the event id by which the note names
    * its message.
    */
-  public static Map<Integer, Integer> events(Timeline lecture) {
+  public static Map<Integer, Integer> eventIdsByNote(Timeline lecture) {
     Map<Integer, Integer> events = new TreeMap<>();
     LectureStops.of(lecture)
-        .noted()
+        .withBookmarks()
         .forEach(
             (index, note) -> {
               Integer eventId = note.whatIf();
@@ -46,7 +46,7 @@ public record NamedMessage(int note, InFlight message) {
   }
 
   /** The message that is sent, delivered or dropped at the event with an id. */
-  static Optional<InFlight> at(int eventId, Branch original) {
+  static Optional<InFlightMessage> findMessage(int eventId, Branch original) {
     Timeline run = original.timeline();
     int index = run.indexOf(eventId);
     Arrow arrow = index < 0 ? null : run.arrows().at(index).orElse(null);
@@ -58,8 +58,8 @@ public record NamedMessage(int note, InFlight message) {
     for (int lastEvent = Math.max(arrow.start(), arrow.end());
         lastEvent >= arrow.start();
         lastEvent--) {
-      for (InFlight message : original.at(lastEvent).waiting()) {
-        if (message.message() == run.event(arrow.start()).id()) {
+      for (InFlightMessage message : original.optionsAt(lastEvent).waiting()) {
+        if (message.sendId() == run.event(arrow.start()).id()) {
           return Optional.of(message);
         }
       }
@@ -75,7 +75,7 @@ public record NamedMessage(int note, InFlight message) {
   }
 
   /** The index of the event after which its fate is chosen. */
-  public int moment() {
-    return message.fates().get(0).after();
+  public int decisionIndex() {
+    return message.fates().get(0).lastSharedEvent();
   }
 }

@@ -10,7 +10,7 @@ import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Milestone;
-import paxoslab.visualizer.playback.selection.Selection;
+import paxoslab.visualizer.playback.selection.EventSelection;
 import paxoslab.visualizer.playback.state.AcceptorState;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.Roles;
@@ -61,7 +61,7 @@ final class OutcomeEventSelector {
     this.run = events.run();
     this.summary = events.summary();
     this.clients = clients;
-    this.targetSend = events.message();
+    this.targetSend = events.targetSend();
     this.divergence = events.divergence();
     this.numbered = events.numberedEvents();
   }
@@ -70,18 +70,19 @@ final class OutcomeEventSelector {
   BitSet select() {
     // Some invariants list the events that prove their violation. A run with lecture notes ignores
     // that list.
-    BitSet proof = run.trace().failure().flatMap(any -> Selection.of(run).steps()).orElse(null);
+    BitSet proof =
+        run.trace().failure().flatMap(any -> EventSelection.of(run).proofSteps()).orElse(null);
     BitSet kept =
         proof != null && LectureStops.of(run).notes().isEmpty()
             ? extendProof(proof)
             : selectAroundDivergence();
-    return clients == Clients.SHOWN ? kept : Selection.of(run).withoutClients(kept, numbered);
+    return clients == Clients.SHOWN ? kept : EventSelection.of(run).withoutClients(kept, numbered);
   }
 
   /** Adds the numbered events and the target to the events that prove a violation. */
   private BitSet extendProof(BitSet proof) {
     List<Integer> missing = numbered.stream().filter(i -> !proof.get(i)).toList();
-    proof.or(Selection.of(run).around(missing));
+    proof.or(EventSelection.of(run).withMessages(missing));
     proof.andNot(run.arrows().events(Arrow::loopback));
     events.addMessages(proof, events::isTarget);
     numbered.forEach(proof::set);
@@ -135,7 +136,7 @@ final class OutcomeEventSelector {
     BitSet kept = causesOfNumberedEvents();
     // The table of terms and logs beside the diagram summarizes the earlier events.
     kept.clear(0, Math.min(start, events.startOfTargetsExchange()));
-    kept.or(Selection.of(run).needed(numbered));
+    kept.or(EventSelection.of(run).withOperations(numbered));
     if (summary.hasViolation()) {
       // A violation may be detected long after the last step that proves it.
       int last = numbered.stream().map(run::lastOfStep).reduce(divergence, Math::max);
@@ -147,11 +148,11 @@ final class OutcomeEventSelector {
   }
 
   private BitSet causesOfNumberedEvents() {
-    BitSet causes = numbered.isEmpty() ? new BitSet() : Selection.of(run).only(numbered);
+    BitSet causes = numbered.isEmpty() ? new BitSet() : EventSelection.of(run).focusedOn(numbered);
     if (run.trace().failure().isPresent()) {
       return causes;
     }
-    BitSet causesWithReplies = Selection.of(run).withReplies(numbered);
+    BitSet causesWithReplies = EventSelection.of(run).withCausesAndReplies(numbered);
     if (run.isPaxos()) {
       // This omits a peer's messages to itself, and the consensus messages below a store.
       causesWithReplies.and(causes);
@@ -164,7 +165,7 @@ final class OutcomeEventSelector {
    * too many, only crashes, heals and election timeouts are added after the divergence.
    */
   private void addStateChanges(BitSet kept, int start, int end) {
-    BitSet relevant = Selection.of(run).all();
+    BitSet relevant = EventSelection.of(run).forWholeRun();
     long steps = relevant.get(divergence, end).stream().map(run::column).distinct().count();
     boolean addsAll = steps * run.laneNames().size() <= MAX_DIAGRAM_CELLS && !run.isPaxos();
     relevant.stream()
@@ -182,7 +183,7 @@ final class OutcomeEventSelector {
 
   /** Adds the crashes and restarts that follow the first numbered event. */
   private void addCrashesAfterNumberedEvents(BitSet kept, int end) {
-    run.where(Origins::isCrash).stream()
+    run.where(Origins::isCrashOrRestart).stream()
         .filter(crash -> crash < end && numbered.stream().anyMatch(index -> index < crash))
         .forEach(kept::set);
   }
@@ -201,7 +202,7 @@ final class OutcomeEventSelector {
             .filter(arrow -> carriesAcceptorsBallot(arrow, arrow.to(), lastEvent))
             .map(Arrow::end)
             .toList();
-    Origins.of(run, arrivals).stream().filter(i -> i >= divergence).forEach(kept::set);
+    Origins.withCauses(run, arrivals).stream().filter(i -> i >= divergence).forEach(kept::set);
     arrivals.forEach(arrival -> kept.set(run.sent(arrival)));
   }
 
@@ -334,7 +335,10 @@ final class OutcomeEventSelector {
     }
     // In Paxos, the rest of the target's broadcast matters, unless the diagram shows a bug.
     boolean receiverIsAlive = run.killedAt(arrow.to()) > arrow.start();
-    return isSentWithTarget(arrow) && receiverIsAlive && run.isPaxos() && summary.wrong().isEmpty();
+    return isSentWithTarget(arrow)
+        && receiverIsAlive
+        && run.isPaxos()
+        && summary.buggyEvents().isEmpty();
   }
 
   /**
@@ -344,8 +348,9 @@ final class OutcomeEventSelector {
   private boolean isNeedlessAck(Arrow arrow) {
     boolean isNeedless =
         summary.hasViolation()
-            ? summary.wrong().contains(arrow.start()) && !mattersEvenIfLost(arrow)
-            : run.matter().sentAt(arrow.start()) == targetSend && !events.isCommittingAck(arrow);
+            ? summary.buggyEvents().contains(arrow.start()) && !mattersEvenIfLost(arrow)
+            : run.matter().requestIndex(arrow.start()) == targetSend
+                && !events.isCommittingAck(arrow);
     return isNeedless
         && ServerTable.of(run).isAck(arrow.start())
         && !numbered.contains(arrow.end());
@@ -366,7 +371,7 @@ final class OutcomeEventSelector {
    */
   private void removeLogRepair(BitSet kept, int end) {
     int newLeaderAt =
-        Roles.of(run).begins(run).filter(i -> i > targetSend + 1).findFirst().orElse(end);
+        Roles.of(run).leadershipStarts(run).filter(i -> i > targetSend + 1).findFirst().orElse(end);
     Predicate<Arrow> followsElection = arrow -> arrow.start() >= newLeaderAt && arrow.start() < end;
     Predicate<Arrow> rejectsOrIsRejected =
         arrow -> arrow.rejected() || arrow.refusal(run).isPresent();

@@ -81,14 +81,16 @@ final class PathSummarizer {
     if (twoValuesChosen && run.notes() == null) {
       // Two rules detect this, with different proofs. Using neither makes both runs read alike.
       sharedProof.forEach(step -> captions.put(step.index(), step.caption()));
-      Proposal.violations(run).forEach((index, text) -> addIfStepIsFree(captions, index, text));
+      Proposal.violationCaptions(run)
+          .forEach((index, text) -> addIfStepIsFree(captions, index, text));
     } else {
-      for (ProofPoint step : ProofPoint.of(violation, run)) {
+      for (ProofPoint step : ProofPoint.listFor(violation, run)) {
         captions.merge(step.index(), step.caption(), (first, second) -> first + ". " + second);
       }
     }
 
-    Predicate<Integer> isBuggy = ProofPoint.wrong(violation, run).or(i -> twoValuesChosen);
+    Predicate<Integer> isBuggy =
+        ProofPoint.wrongStepFilter(violation, run).or(i -> twoValuesChosen);
     Set<Integer> buggySteps = Set.copyOf(captions.keySet().stream().filter(isBuggy).toList());
     if (twoValuesChosen || Milestone.choosesTwice(otherPath.run())) {
       RunSummary.addDecisions(captions, run, /* divergence= */ 0);
@@ -96,11 +98,12 @@ final class PathSummarizer {
     }
 
     if (run.isPaxos() || captions.size() <= MAX_PROOF_STEPS_WITH_RETRY) {
-      path.repeat().ifPresent(retry -> addRetry(captions, retry));
+      path.retransmission().ifPresent(retry -> addRetry(captions, retry));
     }
     addFateOfTarget(captions);
-    String verdict = twoValuesChosen ? "Two values were chosen" : Evidence.brief(violation, run);
-    Ending ending = twoValuesChosen ? Ending.TWO_VALUES : Ending.BROKEN;
+    String verdict =
+        twoValuesChosen ? "Two values were chosen" : Evidence.briefVerdict(violation, run);
+    Ending ending = twoValuesChosen ? Ending.TWO_VALUES : Ending.VIOLATION;
     return RunSummary.of(title, verdict, ending, captions, buggySteps, goalIndex());
   }
 
@@ -121,20 +124,21 @@ final class PathSummarizer {
     if (hidesBug && path.isChangedRun() && !run.isPaxosAlone()) {
       // Outside Paxos, the path would lead through unrelated elections.
       return RunSummary.of(
-          title, HIDDEN_BUG_VERDICT, Ending.HIDDEN, Map.of(), Set.of(), RunSummary.NO_EVENT);
+          title, HIDDEN_BUG_VERDICT, Ending.HIDDEN_BUG, Map.of(), Set.of(), RunSummary.NO_EVENT);
     }
     Map<Integer, String> captions = new HashMap<>();
     addGoal(captions);
     addProposals(captions);
-    path.sibling(otherPath).ifPresent(substitute -> addSubstitute(captions, substitute));
+    path.substituteForTarget(otherPath)
+        .ifPresent(substitute -> addSubstitute(captions, substitute));
     addFirstRejection(captions);
     addElectionOfOtherRun(captions);
-    path.retry(otherPath)
-        .or(() -> path.afterWait().filter(this::isVoteRequest))
+    path.retryIfSlowerThan(otherPath)
+        .or(() -> path.requestAfterTimeout().filter(this::isVoteRequest))
         .ifPresent(retry -> addRetry(captions, retry));
     addFateOfTarget(captions);
     String verdict = hidesBug ? HIDDEN_BUG_VERDICT : describeGoal();
-    Ending ending = hidesBug ? Ending.HIDDEN : Ending.CORRECT;
+    Ending ending = hidesBug ? Ending.HIDDEN_BUG : Ending.CORRECT;
     return RunSummary.of(title, verdict, ending, captions, Set.of(), goalIndex());
   }
 
@@ -147,15 +151,19 @@ final class PathSummarizer {
       return goal.sentence();
     }
     Milestone missedGoal = otherPath.goal();
-    return missedGoal == null ? "No violation" : Wording.asHeadline(missedGoal.never());
+    return missedGoal == null ? "No violation" : Wording.asHeadline(missedGoal.unreachedSentence());
   }
 
   private void addGoal(Map<Integer, String> captions) {
     if (goal != null) {
       // If there is a retry, its caption gives the time instead.
-      boolean showsTime = path.delay(otherPath) != 0 && path.retry(otherPath).isEmpty();
+      boolean showsTime =
+          path.delayComparedTo(otherPath) != 0 && path.retryIfSlowerThan(otherPath).isEmpty();
       captions.put(
-          goal.index(), showsTime ? withElapsedTime(goal.index(), goal.step()) : goal.step());
+          goal.index(),
+          showsTime
+              ? withElapsedTime(goal.index(), goal.detailedSentence())
+              : goal.detailedSentence());
     }
   }
 
@@ -169,7 +177,9 @@ final class PathSummarizer {
           .ifPresent(
               proposal ->
                   addIfStepIsFree(
-                      captions, proposal.index(), proposal.stillReported(path.divergence())));
+                      captions,
+                      proposal.index(),
+                      proposal.describeSurvivingValue(path.divergence())));
     }
     winningProposal(path, otherPath)
         .or(this::proposalOfOtherRunsWinner)
@@ -194,7 +204,7 @@ final class PathSummarizer {
   }
 
   private Optional<Proposal> adoptionAfterTarget() {
-    Arrow target = path.chosen();
+    Arrow target = path.target();
     int since = target == null ? path.divergence() : target.start();
     return path.proposal().filter(proposal -> proposal.adopts() && proposal.index() > since);
   }
@@ -237,10 +247,11 @@ final class PathSummarizer {
   /** If an election delays the other run and also happens in this one, captions it here too. */
   private void addElectionOfOtherRun(Map<Integer, String> captions) {
     otherPath
-        .successor()
-        .filter(any -> otherPath.retry(path).isPresent())
-        .map(election -> path.to(election.question()).goal())
-        .ifPresent(election -> addWithTime(captions, election.index(), election.step()));
+        .lastElection()
+        .filter(any -> otherPath.retryIfSlowerThan(path).isPresent())
+        .map(election -> path.withGoal(election.key()).goal())
+        .ifPresent(
+            election -> addWithTime(captions, election.index(), election.detailedSentence()));
   }
 
   /**
@@ -248,9 +259,9 @@ final class PathSummarizer {
    * changes, captions the new leader instead, which is more informative.
    */
   private void addRetry(Map<Integer, String> captions, Arrow retry) {
-    Milestone election = path.successor().orElse(null);
-    if (election != null && !run.isClient(retry.from()) && path.repeat().isEmpty()) {
-      addWithTime(captions, election.index(), election.step());
+    Milestone election = path.lastElection().orElse(null);
+    if (election != null && !run.isClient(retry.from()) && path.retransmission().isEmpty()) {
+      addWithTime(captions, election.index(), election.detailedSentence());
     } else {
       addWithTime(captions, retry.start(), describeRetry(retry));
     }
@@ -258,7 +269,7 @@ final class PathSummarizer {
 
   private String describeRetry(Arrow retry) {
     String sender = run.laneName(retry.from());
-    Optional<Arrow> retransmission = path.repeat();
+    Optional<Arrow> retransmission = path.retransmission();
     if (isVoteRequest(retry) && retransmission.isEmpty()) {
       return sender + " times out, and asks for votes";
     }
@@ -286,7 +297,7 @@ final class PathSummarizer {
   }
 
   private String withElapsedTime(int index, String text) {
-    return "After " + VirtualTime.of(path.took(index)) + ", " + text;
+    return "After " + VirtualTime.format(path.microsSinceDivergence(index)) + ", " + text;
   }
 
   private void addIfStepIsFree(Map<Integer, String> captions, int index, String text) {

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.VirtualTime;
-import paxoslab.visualizer.branch.Change.Kind;
+import paxoslab.visualizer.branch.WhatIfChange.Kind;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Phase;
@@ -14,7 +14,7 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.narration.Milestone;
 import paxoslab.visualizer.playback.protocol.Protocol;
-import paxoslab.visualizer.playback.selection.Selection;
+import paxoslab.visualizer.playback.selection.EventSelection;
 import paxoslab.visualizer.playback.state.Roles;
 
 /**
@@ -24,19 +24,19 @@ import paxoslab.visualizer.playback.state.Roles;
  * difference.
  *
  * @param divergence the index of the first event that differs
- * @param chosen the target; null if this run doesn't send it
- * @param choice the fate that the user gave the target; null in the unchanged run
+ * @param target the target; null if this run doesn't send it
+ * @param fate the fate that the user gave the target; null in the unchanged run
  * @param instance the Paxos instance of the target
- * @param ahead the milestones that the change may affect, in time order
+ * @param milestones the milestones that the change may affect, in time order
  * @param goal the milestone by which the runs are compared; null if this run doesn't reach it
  */
 record PathToMilestone(
     Timeline run,
     int divergence,
-    @Nullable Arrow chosen,
-    @Nullable Kind choice,
+    @Nullable Arrow target,
+    @Nullable Kind fate,
     int instance,
-    List<Milestone> ahead,
+    List<Milestone> milestones,
     @Nullable Milestone goal) {
   private static final long MICROS_PER_MILLI = 1_000;
 
@@ -58,64 +58,67 @@ record PathToMilestone(
 
   /** True for the run with the user's change, and false for its parent. */
   boolean isChangedRun() {
-    return choice != null;
+    return fate != null;
   }
 
   /**
    * Returns a copy with a goal. A question, such as "which value is chosen in instance 0",
    * identifies a milestone in both runs.
    */
-  PathToMilestone to(Milestone.Question question) {
+  PathToMilestone withGoal(Milestone.Key question) {
     Stream<Milestone> answers =
-        ahead.stream().filter(milestone -> milestone.question().equals(question));
+        milestones.stream().filter(milestone -> milestone.key().equals(question));
     return new PathToMilestone(
-        run, divergence, chosen, choice, instance, ahead, answers.findFirst().orElse(null));
+        run, divergence, target, fate, instance, milestones, answers.findFirst().orElse(null));
   }
 
   /** True if this path reaches the same outcome as another, at about the same time. */
   boolean endsLike(PathToMilestone other) {
-    return goal != null && goal.isSameAs(other.goal) && delay(other) == 0;
+    return goal != null && goal.isSameAs(other.goal) && delayComparedTo(other) == 0;
   }
 
   /** The microseconds by which this path reaches its goal later than another; 0 if negligible. */
-  long delay(PathToMilestone other) {
+  long delayComparedTo(PathToMilestone other) {
     if (goal == null || other.goal == null) {
       return 0;
     }
-    long later = took(goal.index()) - other.took(other.goal.index());
+    long later =
+        microsSinceDivergence(goal.index()) - other.microsSinceDivergence(other.goal.index());
     return Math.abs(later) < Milestone.SIMULTANEOUS_MICROS ? 0 : later;
   }
 
   /** A text such as {@code 96 ms later}, if both paths reach the same goal at different times. */
-  Optional<String> when(PathToMilestone other) {
-    long later = goal != null && goal.isSameAs(other.goal) ? delay(other) : 0;
+  Optional<String> describeDelay(PathToMilestone other) {
+    long later = goal != null && goal.isSameAs(other.goal) ? delayComparedTo(other) : 0;
     if (later == 0) {
       return Optional.empty();
     }
-    return Optional.of(VirtualTime.of(Math.abs(later)) + (later > 0 ? " later" : " sooner"));
+    return Optional.of(VirtualTime.format(Math.abs(later)) + (later > 0 ? " later" : " sooner"));
   }
 
   /** The microseconds from the last shared event to an event, rounded to whole milliseconds. */
-  long took(int index) {
+  long microsSinceDivergence(int index) {
     long micros = run.time(index) - run.time(Math.max(0, divergence - 1));
     return MICROS_PER_MILLI * Math.max(1, Math.round((double) micros / MICROS_PER_MILLI));
   }
 
   /** The delivered messages that the goal causally depends on. */
   private List<Arrow> messagesToGoal() {
-    BitSet causes = Selection.of(run).withReplies(goal == null ? List.of() : List.of(goal.index()));
+    BitSet causes =
+        EventSelection.of(run)
+            .withCausesAndReplies(goal == null ? List.of() : List.of(goal.index()));
     Stream<Arrow> delivered =
         run.arrows().stream().filter(arrow -> arrow.isHeard() && !arrow.loopback());
     return delivered.filter(arrow -> causes.get(arrow.end())).toList();
   }
 
-  boolean needsChosen() {
-    return chosen != null && messagesToGoal().contains(chosen);
+  boolean goalDependsOnTarget() {
+    return target != null && messagesToGoal().contains(target);
   }
 
   /** The request sent after a timeout, if this path is slower than the other. */
-  Optional<Arrow> retry(PathToMilestone other) {
-    return afterWait().filter(any -> delay(other) > 0);
+  Optional<Arrow> retryIfSlowerThan(PathToMilestone other) {
+    return requestAfterTimeout().filter(any -> delayComparedTo(other) > 0);
   }
 
   /**
@@ -123,11 +126,11 @@ record PathToMilestone(
    * first one from the node that made the target's call is preferred, and otherwise the last one
    * from any node.
    */
-  Optional<Arrow> afterWait() {
-    if (chosen == null || needsChosen()) {
+  Optional<Arrow> requestAfterTimeout() {
+    if (target == null || goalDependsOnTarget()) {
       return Optional.empty();
     }
-    int caller = requester(chosen);
+    int caller = requester(target);
     return messagesToGoal().stream()
         .filter(this::followsTimeout)
         .reduce((earlier, later) -> earlier.from() == caller ? earlier : later);
@@ -137,15 +140,15 @@ record PathToMilestone(
    * If the user has dropped or delayed the target, the first delivered retransmission of its
    * request.
    */
-  Optional<Arrow> repeat() {
-    if (chosen == null || (choice != Kind.DROP && choice != Kind.DELAY)) {
+  Optional<Arrow> retransmission() {
+    if (target == null || (fate != Kind.DROP && fate != Kind.DELAY)) {
       return Optional.empty();
     }
-    String requestLabel = labelAt(requestSendIndex(chosen));
-    int callee = chosen.kind() == Arrow.Kind.REQUEST ? chosen.to() : chosen.from();
+    String requestLabel = labelAt(requestSendIndex(target));
+    int callee = target.kind() == Arrow.Kind.REQUEST ? target.to() : target.from();
     return run.arrows().stream()
         .filter(
-            arrow -> arrow.from() == requester(chosen) && arrow.isHeard() && followsTimeout(arrow))
+            arrow -> arrow.from() == requester(target) && arrow.isHeard() && followsTimeout(arrow))
         .filter(arrow -> arrow.to() == callee || run.isClient(arrow.from()))
         .filter(arrow -> labelAt(arrow.start()).equals(requestLabel))
         .findFirst();
@@ -161,16 +164,16 @@ record PathToMilestone(
    * The message that leads to the goal in place of the target: a request of the same broadcast to
    * another server, or that server's reply.
    */
-  Optional<Arrow> sibling(PathToMilestone other) {
-    boolean mayBeReplaced = isChangedRun() ? choice != Kind.TWICE : other.needsChosen();
-    if (chosen == null || needsChosen() || !mayBeReplaced) {
+  Optional<Arrow> substituteForTarget(PathToMilestone other) {
+    boolean mayBeReplaced = isChangedRun() ? fate != Kind.TWICE : other.goalDependsOnTarget();
+    if (target == null || goalDependsOnTarget() || !mayBeReplaced) {
       return Optional.empty();
     }
     return messagesToGoal().stream()
-        .filter(arrow -> arrow.kind() == chosen.kind())
+        .filter(arrow -> arrow.kind() == target.kind())
         .filter(
-            arrow -> run.column(requestSendIndex(arrow)) == run.column(requestSendIndex(chosen)))
-        .filter(arrow -> arrow.from() != chosen.from() || arrow.to() != chosen.to())
+            arrow -> run.column(requestSendIndex(arrow)) == run.column(requestSendIndex(target)))
+        .filter(arrow -> arrow.from() != target.from() || arrow.to() != target.to())
         .findFirst();
   }
 
@@ -189,14 +192,15 @@ record PathToMilestone(
   /** True for a request triggered by a timer or timeout after the divergence. */
   private boolean followsTimeout(Arrow message) {
     int cause = Origins.trigger(run, message.start());
-    return cause >= divergence && Origins.endsWait(run.event(cause));
+    return cause >= divergence && Origins.isTimerOrTimeout(run.event(cause));
   }
 
   /** The last leader change before the goal. */
-  Optional<Milestone> successor() {
-    return ahead.stream()
+  Optional<Milestone> lastElection() {
+    return milestones.stream()
         .filter(milestone -> goal != null && milestone.index() < goal.index())
-        .filter(milestone -> Roles.of(run).begins(run).anyMatch(i -> i == milestone.index()))
+        .filter(
+            milestone -> Roles.of(run).leadershipStarts(run).anyMatch(i -> i == milestone.index()))
         .reduce((earlier, later) -> later);
   }
 

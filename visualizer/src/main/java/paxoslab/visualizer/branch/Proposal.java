@@ -49,7 +49,7 @@ record Proposal(Timeline run, int index, AcceptArgs accept, List<Arrow> reports)
    * Captions, by event index, for peers that ignore the highest reported value or accept below
    * their promise.
    */
-  static SortedMap<Integer, String> violations(Timeline run) {
+  static SortedMap<Integer, String> violationCaptions(Timeline run) {
     SortedMap<Integer, String> captions = new TreeMap<>();
     for (Arrow message : run.arrows()) {
       int i = message.start();
@@ -59,20 +59,22 @@ record Proposal(Timeline run, int index, AcceptArgs accept, List<Arrow> reports)
       if (run.carries(i) instanceof AcceptReply reply && reply.ok() && promised > ballot) {
         captions.put(i, "%s promised %d, but accepts %d".formatted(peerName, promised, ballot));
       }
-      at(i, run).flatMap(Proposal::ignores).ifPresent(caption -> captions.put(i, caption));
+      at(i, run)
+          .flatMap(Proposal::describeIgnoredValue)
+          .ifPresent(caption -> captions.put(i, caption));
     }
     return captions;
   }
 
   /** A caption if the proposed value isn't the highest-ballot value that a promise reported. */
-  Optional<String> ignores() {
+  Optional<String> describeIgnoredValue() {
     return reports.stream()
         .map(promise -> (PrepareReply) Objects.requireNonNull(run.carries(promise.start())))
         .max(Comparator.comparing(PrepareReply::na))
         .filter(highest -> !accept.v().equals(highest.va()))
         .map(
             highest ->
-                ValueLabel.of(highest.va(), Wording.LABEL_VALUE, run) + " at " + highest.na())
+                ValueLabel.format(highest.va(), Wording.LABEL_VALUE, run) + " at " + highest.na())
         .map(
             reported ->
                 run.laneName(proposer()) + " hears of " + reported + ", but proposes " + value());
@@ -83,7 +85,7 @@ record Proposal(Timeline run, int index, AcceptArgs accept, List<Arrow> reports)
   }
 
   String value() {
-    return ValueLabel.of(accept.v(), Wording.LABEL_VALUE, run);
+    return ValueLabel.format(accept.v(), Wording.LABEL_VALUE, run);
   }
 
   /** The name of the last peer whose promise has reported the value. */
@@ -114,7 +116,7 @@ record Proposal(Timeline run, int index, AcceptArgs accept, List<Arrow> reports)
   /**
    * The caption for a run in which a bug could have lost the value, but a promise still reports it.
    */
-  String stillReported(int divergence) {
+  String describeSurvivingValue(int divergence) {
     String qualifier =
         reports.stream().allMatch(promise -> promise.start() < divergence) ? " earlier" : "";
     String predicate =
@@ -125,7 +127,7 @@ record Proposal(Timeline run, int index, AcceptArgs accept, List<Arrow> reports)
   /** Says which value the proposer sends, and why. */
   String describe() {
     String peerName = run.laneName(proposer());
-    String ownLabel = ValueLabel.of(ownValue(), Wording.LABEL_VALUE, run);
+    String ownLabel = ValueLabel.format(ownValue(), Wording.LABEL_VALUE, run);
     String action =
         adopts() ? peerName + " gives up its own " + ownLabel : peerName + " proposes " + value();
     return reporter()

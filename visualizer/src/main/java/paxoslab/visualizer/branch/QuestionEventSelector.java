@@ -5,7 +5,7 @@ import java.util.List;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Evidence;
-import paxoslab.visualizer.playback.selection.Selection;
+import paxoslab.visualizer.playback.selection.EventSelection;
 
 /**
  * Selects the events for the diagram that asks the user what happens to one message, the
@@ -51,7 +51,7 @@ final class QuestionEventSelector {
     events.addElectionTimeouts(kept);
     if (targetSend >= 0 && !run.isPaxos()) {
       // If the target replies to a client, show the majority that preceded it.
-      BitSet causes = Selection.of(run).withReplies(List.of(targetSend));
+      BitSet causes = EventSelection.of(run).withCausesAndReplies(List.of(targetSend));
       causes.stream().filter(i -> i >= events.startOfTargetsExchange()).forEach(kept::set);
     }
     removeRejectionsOfHiddenRequests(kept);
@@ -60,7 +60,7 @@ final class QuestionEventSelector {
 
     boolean showsClients =
         events.needsClients() || numbered.stream().anyMatch(i -> run.isClient(run.lane(i)));
-    return showsClients ? kept : Selection.of(run).withoutClients(kept, numbered);
+    return showsClients ? kept : EventSelection.of(run).withoutClients(kept, numbered);
   }
 
   private BitSet selectRecentSteps(int lastEvent) {
@@ -73,11 +73,11 @@ final class QuestionEventSelector {
   }
 
   private BitSet selectProof() {
-    BitSet kept = Selection.of(run).alone(numbered);
+    BitSet kept = EventSelection.of(run).minimalFor(numbered);
     events.addMessages(kept, events::isTarget);
     if (!run.isPaxos()) {
-      BitSet causes = Selection.of(run).only(Evidence.of(run).numbers().keySet());
-      kept.or(Selection.of(run).steps().orElse(causes));
+      BitSet causes = EventSelection.of(run).focusedOn(Evidence.of(run).numbers().keySet());
+      kept.or(EventSelection.of(run).proofSteps().orElse(causes));
     }
     return kept;
   }
@@ -100,7 +100,7 @@ final class QuestionEventSelector {
   private void removeRejectionsOfHiddenRequests(BitSet kept) {
     for (Arrow reply : run.arrows()) {
       if (reply.rejected() && reply.start() < events.startOfTargetsExchange()) {
-        int requestSend = Math.max(0, run.matter().sentAt(reply.start()));
+        int requestSend = Math.max(0, run.matter().requestIndex(reply.start()));
         if (!kept.get(requestSend)) {
           kept.clear(run.firstOfStep(reply.start()), reply.start() + 1);
         }

@@ -37,19 +37,19 @@ public record RecordedWhatIfs(Optional<WhatIf> tree, List<String> problems) {
   private static final String CHECKSUM_PARAMETER = "whatIfOf";
 
   public static RecordedWhatIfs of(Timeline lecture) {
-    return NamedMessage.events(lecture).isEmpty()
+    return NamedMessage.eventIdsByNote(lecture).isEmpty()
         ? new RecordedWhatIfs(Optional.empty(), List.of())
         : lecture.cached(RecordedWhatIfs.class, () -> read(lecture));
   }
 
   private static RecordedWhatIfs read(Timeline lecture) {
     Branch original = Branch.root(lecture.trace());
-    List<InFlight> offered = new ArrayList<>();
+    List<InFlightMessage> offered = new ArrayList<>();
     Map<Map<String, Long>, Trace> tracesByChoices = new HashMap<>();
     List<String> problems = new ArrayList<>();
-    for (int eventId : NamedMessage.events(lecture).values()) {
+    for (int eventId : NamedMessage.eventIdsByNote(lecture).values()) {
       String subject = "%s: \"whatIf\": %d in its notes ".formatted(traceFile(lecture), eventId);
-      InFlight message = NamedMessage.at(eventId, original).orElse(null);
+      InFlightMessage message = NamedMessage.findMessage(eventId, original).orElse(null);
       if (message == null) {
         problems.add(
             subject
@@ -58,8 +58,8 @@ public record RecordedWhatIfs(Optional<WhatIf> tree, List<String> problems) {
         continue;
       }
       try {
-        for (Change fate : message.otherFates()) {
-          tracesByChoices.put(fate.in(lecture.trace()), read(lecture, fate));
+        for (WhatIfChange fate : message.otherFates()) {
+          tracesByChoices.put(fate.applyTo(lecture.trace()), read(lecture, fate));
         }
         offered.add(message);
       } catch (IOException e) {
@@ -82,13 +82,13 @@ public record RecordedWhatIfs(Optional<WhatIf> tree, List<String> problems) {
     return run.arrows().stream()
         .map(arrow -> run.event(arrow.start()).id())
         .sorted(Comparator.comparingInt(sendId -> Math.abs(sendId - eventId)))
-        .flatMap(sendId -> NamedMessage.at(sendId, original).stream())
+        .flatMap(sendId -> NamedMessage.findMessage(sendId, original).stream())
         .findFirst()
-        .map(nearest -> "; the nearest is %d, %s".formatted(nearest.message(), nearest.text()))
+        .map(nearest -> "; the nearest is %d, %s".formatted(nearest.sendId(), nearest.text()))
         .orElse("; remove it");
   }
 
-  private static Trace read(Timeline lecture, Change fate) throws IOException {
+  private static Trace read(Timeline lecture, WhatIfChange fate) throws IOException {
     Path file = recordingFile(lecture, fate);
     if (!Files.exists(file)) {
       throw new IOException(file.getFileName() + " is missing");
@@ -115,8 +115,8 @@ public record RecordedWhatIfs(Optional<WhatIf> tree, List<String> problems) {
     Map<String, String> params = new TreeMap<>(original.params());
     params.put(CHECKSUM_PARAMETER, checksum(lecture));
     Header header = original.with(original.title(), params);
-    for (NamedMessage named : NamedMessage.in(lecture, tree.original())) {
-      for (Change fate : named.message().otherFates()) {
+    for (NamedMessage named : NamedMessage.allIn(lecture, tree.original())) {
+      for (WhatIfChange fate : named.message().otherFates()) {
         Trace run = tree.branchFrom(tree.original(), fate).trace();
         Path file = recordingFile(lecture, fate);
         if (Files.exists(file)
@@ -135,8 +135,8 @@ public record RecordedWhatIfs(Optional<WhatIf> tree, List<String> problems) {
     return Objects.requireNonNull(lecture.notes()).trace();
   }
 
-  private static Path recordingFile(Timeline lecture, Change fate) {
-    String name = fate.message() + "-" + fate.kind().name().toLowerCase(Locale.ROOT) + ".jsonl";
+  private static Path recordingFile(Timeline lecture, WhatIfChange fate) {
+    String name = fate.messageId() + "-" + fate.kind().name().toLowerCase(Locale.ROOT) + ".jsonl";
     return Path.of(traceFile(lecture) + ".what-if", name);
   }
 

@@ -22,16 +22,16 @@ import paxoslab.visualizer.playback.state.Acceptors;
  * @param verdict how the run ends; empty while it continues
  * @param ending the kind of verdict
  * @param steps the numbered captions, in time order
- * @param wrong the event indexes of the steps that are part of a bug, which are drawn red
- * @param goal the event index of the milestone by which the runs are compared; -1 for none
+ * @param buggyEvents the event indexes of the steps that are part of a bug, which are drawn red
+ * @param goalIndex the event index of the milestone by which the runs are compared; -1 for none
  */
 public record RunSummary(
     String title,
     String verdict,
     Ending ending,
     List<ProofPoint> steps,
-    Set<Integer> wrong,
-    int goal) {
+    Set<Integer> buggyEvents,
+    int goalIndex) {
   static final int NO_EVENT = -1;
 
   public static final RunSummary NONE = of("", "", Ending.CORRECT, Map.of(), Set.of(), NO_EVENT);
@@ -40,9 +40,9 @@ public record RunSummary(
   public enum Ending {
     CORRECT,
     /** The peers have a bug, but no rule is violated. */
-    HIDDEN,
+    HIDDEN_BUG,
     /** A rule is violated. */
-    BROKEN,
+    VIOLATION,
     /** A rule is violated, and one Paxos instance has two values. */
     TWO_VALUES
   }
@@ -60,7 +60,7 @@ public record RunSummary(
 
   /** True if the run violates a rule. The steps are then the proof. */
   public boolean hasViolation() {
-    return ending == Ending.BROKEN || ending == Ending.TWO_VALUES;
+    return ending == Ending.VIOLATION || ending == Ending.TWO_VALUES;
   }
 
   /** The verdict with a lower-case first letter, for use inside a sentence. */
@@ -83,7 +83,7 @@ public record RunSummary(
    * step completes a majority.
    */
   static void addDecisions(Map<Integer, String> captions, Timeline run, int divergence) {
-    captions.replaceAll((index, caption) -> Sentence.of(caption).words());
+    captions.replaceAll((index, caption) -> Sentence.of(caption).text());
     for (Milestone decision : Milestone.decisions(run, 0)) {
       int decidedAt = decision.index();
       Predicate<Integer> isInSameStep =
@@ -93,7 +93,7 @@ public record RunSummary(
       String text =
           completesMajority
               ? decision.sentence() + " by " + Acceptors.choosers(decidedAt, run).orElseThrow()
-              : decision.step();
+              : decision.detailedSentence();
       String suffix = completesMajority ? ", so " + text : "";
       captions.merge(step, text, (old, added) -> step < divergence ? added : old + suffix);
     }
@@ -103,7 +103,7 @@ public record RunSummary(
   RunSummary withLastStep(String caption) {
     List<ProofPoint> all = new ArrayList<>(steps);
     all.add(new ProofPoint(steps.size() + 1, NO_EVENT, caption));
-    return new RunSummary(title, verdict, ending, all, wrong, goal);
+    return new RunSummary(title, verdict, ending, all, buggyEvents, goalIndex);
   }
 
   /**
@@ -114,7 +114,7 @@ public record RunSummary(
    * @param isLecture true if the other run has lecture notes. All steps of its proof are then red,
    *     so the first, which is harmless, doesn't count as buggy.
    */
-  RunSummary after(RunSummary other, int divergence, boolean isLecture) {
+  RunSummary withSharedProofOf(RunSummary other, int divergence, boolean isLecture) {
     if (!other.hasViolation() || hasViolation()) {
       return this;
     }
@@ -127,23 +127,23 @@ public record RunSummary(
         .forEach(step -> captions.put(step.index(), step.caption()));
     int earliestBug = isLecture ? other.steps.get(0).index() + 1 : 0;
     List<Integer> firstBuggyStep =
-        other.wrong.stream()
+        other.buggyEvents.stream()
             .filter(index -> index >= earliestBug && index < divergence)
             .sorted()
             .limit(1)
             .toList();
     return new RunSummary(
-        title, verdict, ending, numbered(captions), Set.copyOf(firstBuggyStep), goal);
+        title, verdict, ending, numbered(captions), Set.copyOf(firstBuggyStep), goalIndex);
   }
 
   /** True if the peers have a bug, but no rule is violated. */
-  public boolean isHidden() {
-    return ending == Ending.HIDDEN;
+  public boolean hasHiddenBug() {
+    return ending == Ending.HIDDEN_BUG;
   }
 
   /** The index of the step that states a correct outcome; -1 for none. */
-  public int outcome() {
-    return ending == Ending.CORRECT && events().contains(goal) ? goal : NO_EVENT;
+  public int outcomeIndex() {
+    return ending == Ending.CORRECT && events().contains(goalIndex) ? goalIndex : NO_EVENT;
   }
 
   /** The indexes of the events that have a number. */

@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import paxoslab.config.ProjectRoot;
-import paxoslab.debug.OtherVersion;
+import paxoslab.debug.VersionMismatch;
 import paxoslab.explore.LiveRun;
-import paxoslab.explore.Schedules;
+import paxoslab.explore.ScheduleRunner;
 import paxoslab.explore.Scope;
 import paxoslab.host.CarrierPool;
 import paxoslab.runner.LessonMethod;
@@ -37,25 +37,26 @@ public interface Scenario {
   /** The scenario that a header names. */
   static Scenario of(Header header, Solution solution) throws NoWhatIfException {
     if (header.scenario().equals(Scope.SCENARIO)) {
-      return recorded -> pooled(pool -> Schedules.replay(solution, pool, recorded));
+      return recorded -> runWithPool(pool -> ScheduleRunner.replay(solution, pool, recorded));
     } else if (header.scenario().equals(LiveRun.SCENARIO)) {
-      return recorded -> pooled(pool -> LiveRun.replay(solution, pool, recorded));
+      return recorded -> runWithPool(pool -> LiveRun.replay(solution, pool, recorded));
     }
     Path root = ProjectRoot.ofProcess();
     Optional<LessonMethod> test = Assignment.of(header, root).lesson(header.scenario(), root);
     if (test.isEmpty()) {
-      throw new NoWhatIfException("No what-if, because " + OtherVersion.missingTest(header) + ".");
+      throw new NoWhatIfException(
+          "No what-if, because " + VersionMismatch.missingTest(header) + ".");
     }
     return of(test.get(), solution);
   }
 
   static Scenario of(LessonMethod test, Solution solution) {
     return recorded ->
-        pooled(pool -> new LessonRunner(solution, pool).replay(test, recorded).trace());
+        runWithPool(pool -> new LessonRunner(solution, pool).replay(test, recorded).trace());
   }
 
   /** Runs a function with a thread pool that is closed afterwards. */
-  static Trace pooled(Function<CarrierPool, Trace> simulation) {
+  static Trace runWithPool(Function<CarrierPool, Trace> simulation) {
     try (CarrierPool pool = new CarrierPool()) {
       return simulation.apply(pool);
     }

@@ -45,36 +45,36 @@ public final class TwoClusters {
   /** Creates both clusters, in which nothing has happened yet. */
   public TwoClusters(DisabledRule rule, Path root) throws NoWhatIfException {
     this.rule = rule;
-    referenceCluster = WhatIf.begin(SolutionFinder.find("reference", root), PEERS);
+    referenceCluster = WhatIf.startManualRun(SolutionFinder.find("reference", root), PEERS);
     Solution buggySolution = rule.solution(root);
     buggyCluster =
         WhatIf.of(
-            Scenario.pooled(pool -> LiveRun.begin(buggySolution, pool, PEERS, rule.rule())),
+            Scenario.runWithPool(pool -> LiveRun.begin(buggySolution, pool, PEERS, rule.rule())),
             buggySolution);
   }
 
   /** The tree of the buggy cluster's runs. */
-  public WhatIf live() {
+  public WhatIf buggyCluster() {
     return buggyCluster;
   }
 
   /** The reference solution's run under a branch's schedule, computed on first use. */
-  public Timeline right(Branch run) {
+  public Timeline referenceRun(Branch run) {
     return referenceRuns.computeIfAbsent(
         run, branch -> new Timeline(referenceCluster.replay(branch.trace().choiceValues())));
   }
 
   private FirstDifference divergence(Branch run) {
-    return FirstDifference.of(run.timeline(), right(run));
+    return FirstDifference.of(run.timeline(), referenceRun(run));
   }
 
   /** True once the two clusters have diverged. */
   public boolean haveDiverged(Branch run) {
-    return !divergence(run).same();
+    return !divergence(run).runsAreEqual();
   }
 
   /** A sentence that states the disabled rule. */
-  public String rule() {
+  public String describeRule() {
     return "The rule that is switched off: " + Rules.find(rule.rule()).orElseThrow().sentence();
   }
 
@@ -82,9 +82,9 @@ public final class TwoClusters {
    * Summarizes the reference cluster's run: what it does differently, its first adoption of a
    * value, its rejections and its decisions. The clusters must have diverged.
    */
-  public RunSummary with(Branch run) {
+  public RunSummary summaryWithRule(Branch run) {
     int divergence = divergence(run).index();
-    Timeline reference = right(run);
+    Timeline reference = referenceRun(run);
     Map<Integer, String> captions = new TreeMap<>();
     // The rule may only make a peer wait. The next event, if any, is then the user's next call.
     if (divergence == reference.size() || reference.event(divergence) instanceof TraceEvent.Call) {
@@ -94,7 +94,7 @@ public final class TwoClusters {
       captions.put(divergence, ManualRunCaptions.describeEvent(reference, divergence));
     }
     for (int i = divergence; i < reference.size(); i++) {
-      Optional<String> adoption = ManualRunCaptions.adopts(reference, i);
+      Optional<String> adoption = ManualRunCaptions.describeAdoption(reference, i);
       if (adoption.isPresent()) {
         captions.put(i, adoption.get());
         break;
@@ -108,7 +108,8 @@ public final class TwoClusters {
     // Both summaries begin with the steps that the clusters share.
     captions.putAll(proofCaptions(run).headMap(divergence));
     RunSummary.addDecisions(captions, reference, divergence);
-    String chosen = Milestone.chosen(reference).map("Only "::concat).orElse("Nothing is chosen");
+    String chosen =
+        Milestone.describeLastDecision(reference).map("Only "::concat).orElse("Nothing is chosen");
     String verdict = run.trace().failure().isEmpty() ? "The rule is kept" : chosen;
     return RunSummary.of(
         "With the rule", verdict, Ending.CORRECT, captions, Set.of(), RunSummary.NO_EVENT);
@@ -118,7 +119,7 @@ public final class TwoClusters {
    * Summarizes the buggy cluster's run: the steps that violate the rule (or else the first
    * difference), and its decisions.
    */
-  public RunSummary without(Branch run) {
+  public RunSummary summaryWithoutRule(Branch run) {
     FirstDifference difference = divergence(run);
     int divergence = difference.index();
     Timeline buggy = run.timeline();
@@ -131,7 +132,8 @@ public final class TwoClusters {
               : difference.left());
     }
     captions.replaceAll(
-        (i, caption) -> Proposal.at(i, buggy).flatMap(Proposal::ignores).orElse(caption));
+        (i, caption) ->
+            Proposal.at(i, buggy).flatMap(Proposal::describeIgnoredValue).orElse(caption));
     RunSummary.addDecisions(captions, buggy, divergence);
 
     String title = "Without the rule";
@@ -145,7 +147,7 @@ public final class TwoClusters {
         hasTwoValues && !allDecisionsHaveMajority(buggy)
             ? "Two values were learned"
             : Evidence.of(violation, buggy).verdict();
-    Ending ending = hasTwoValues ? Ending.TWO_VALUES : Ending.BROKEN;
+    Ending ending = hasTwoValues ? Ending.TWO_VALUES : Ending.VIOLATION;
     // Steps that both clusters take are correct.
     Set<Integer> buggySteps = captions.tailMap(divergence).keySet();
     return RunSummary.of(title, verdict, ending, captions, buggySteps, RunSummary.NO_EVENT);
@@ -164,7 +166,7 @@ public final class TwoClusters {
   private TreeMap<Integer, String> proofCaptions(Branch run) {
     TreeMap<Integer, String> steps = new TreeMap<>();
     violationOfDisabledRule(run).stream()
-        .flatMap(finding -> ProofPoint.of(finding, run.timeline()).stream())
+        .flatMap(finding -> ProofPoint.listFor(finding, run.timeline()).stream())
         .filter(step -> step.number() > 0)
         .forEach(step -> steps.put(step.index(), step.caption()));
     return steps;
@@ -182,21 +184,21 @@ public final class TwoClusters {
    *
    * @return empty after the last step
    */
-  public Optional<Branch> next(Branch run) {
+  public Optional<Branch> takeScheduledStep(Branch run) {
     Branch from = lastOnSchedule(run);
     return scheduledStepAfter(from)
         .map(step -> existingChild(from, step).orElseGet(() -> execute(from, step)));
   }
 
-  /** Describes the step that {@link #next} would execute; empty after the last one. */
-  public Optional<String> upcoming(Branch run) {
+  /** Describes the step that {@link #takeScheduledStep} would execute; empty after the last one. */
+  public Optional<String> describeNextStep(Branch run) {
     Branch from = lastOnSchedule(run);
     return scheduledStepAfter(from)
         .map(
             step ->
                 findChange(from, step)
                     .map(change -> change.text(change.spoken()))
-                    .orElseGet(() -> ManualRunCaptions.spoken(LiveStep.of(step))));
+                    .orElseGet(() -> ManualRunCaptions.describeAloud(LiveStep.parse(step))));
   }
 
   /** The position in the prepared schedule, such as {@code Next, step 3 of 8}. */
@@ -228,12 +230,12 @@ public final class TwoClusters {
    * of a {@link LiveStep}, and any other step by that title.
    */
   private static String branchTitle(String step) {
-    return step.startsWith("start/") ? LiveStep.of(step).text() : step;
+    return step.startsWith("start/") ? LiveStep.parse(step).description() : step;
   }
 
   /** The fate of a message in flight that a scheduled step describes; empty for a proposal. */
-  private static Optional<Change> findChange(Branch from, String step) {
-    return from.at(from.lastStep()).waiting().stream()
+  private static Optional<WhatIfChange> findChange(Branch from, String step) {
+    return from.optionsAt(from.lastStep()).waiting().stream()
         .flatMap(message -> message.fates().stream())
         .filter(change -> change.text().equals(step))
         .findFirst();
@@ -242,6 +244,6 @@ public final class TwoClusters {
   private Branch execute(Branch from, String step) {
     return findChange(from, step)
         .map(change -> buggyCluster.branchFrom(from, change))
-        .orElseGet(() -> buggyCluster.branchFrom(from, LiveStep.of(step)));
+        .orElseGet(() -> buggyCluster.branchFrom(from, LiveStep.parse(step)));
   }
 }

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import paxoslab.debug.OtherVersion;
+import paxoslab.debug.VersionMismatch;
 import paxoslab.explore.LiveRun;
 import paxoslab.explore.LiveStep;
 import paxoslab.solution.Solution;
@@ -22,7 +22,7 @@ import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceDiff;
 import paxoslab.trace.TraceEvent;
-import paxoslab.visualizer.branch.Change.Kind;
+import paxoslab.visualizer.branch.WhatIfChange.Kind;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.source.RunSources;
@@ -33,8 +33,8 @@ import paxoslab.visualizer.playback.source.RunSources;
  *
  * <p>The simulator is deterministic: a run follows from a scenario, a solution (the peers' code),
  * and a map of <em>choices</em> such as each message's latency. To create a {@link Branch}, this
- * class applies a {@link Change} to the parent's choices, and runs the scenario again from the
- * start.
+ * class applies a {@link WhatIfChange} to the parent's choices, and runs the scenario again from
+ * the start.
  *
  * <p>The root is either a recorded run or a <em>manual run</em>. A manual run starts with new
  * peers, and nothing happens in it until the user calls a peer, delivers a message or lets time
@@ -140,10 +140,10 @@ public final class WhatIf {
       return; // The recording was truncated.
     }
     int eventId = replayIsLonger ? difference.rightId() : difference.leftId();
-    if (OtherVersion.explains(recorded, replayed)) {
+    if (VersionMismatch.explains(recorded, replayed)) {
       throw new NoWhatIfException(
           "No what-if: the replay differs from event %d on. %s Run the test again for a new trace."
-              .formatted(eventId, OtherVersion.CAUSE));
+              .formatted(eventId, VersionMismatch.CAUSE));
     }
     throw new NoWhatIfException(
         "No what-if: %s produces another run, from event %d on".formatted(solution.name(), eventId)
@@ -170,25 +170,25 @@ public final class WhatIf {
   }
 
   /** Creates a branch by applying a change. May take seconds, so don't call it on the UI thread. */
-  public Branch branchFrom(Branch from, Change change) {
+  public Branch branchFrom(Branch from, WhatIfChange change) {
     if (!from.isManual()) {
       return addBranch(from, change);
     }
-    return addBranch(from, change.until(now(from) + durationMicros(from, change)));
+    return addBranch(from, change.advancingTo(now(from) + durationMicros(from, change)));
   }
 
   /** The time by which a change advances the clock of a manual run. */
-  private static long durationMicros(Branch from, Change change) {
+  private static long durationMicros(Branch from, WhatIfChange change) {
     if (change.kind() == Kind.DELAY) {
       return 0; // The message arrives only when the user lets time pass.
     }
     // Each message takes a microsecond, and a batch may contain all messages in flight.
-    boolean isBatch = change.message() == TraceEvent.NONE;
-    return isBatch ? from.at(0).waiting().size() : 1;
+    boolean isBatch = change.messageId() == TraceEvent.NONE;
+    return isBatch ? from.optionsAt(0).waiting().size() : 1;
   }
 
-  private Branch addBranch(Branch from, Change change) {
-    Trace trace = replay(change.in(from.trace()));
+  private Branch addBranch(Branch from, WhatIfChange change) {
+    Trace trace = replay(change.applyTo(from.trace()));
     synchronized (this) {
       Branch branch = from.child(branches.size(), change, trace);
       branches.add(branch);
@@ -208,12 +208,12 @@ public final class WhatIf {
   // ---- manual runs ----
 
   /** Starts a manual run of new peers, in which the user decides every step. */
-  public static WhatIf begin(Solution solution, int peers) throws NoWhatIfException {
+  public static WhatIf startManualRun(Solution solution, int peers) throws NoWhatIfException {
     if (!solution.refusals().isEmpty()) {
       throw new NoWhatIfException(
           "No live run: " + solution.name() + " is rejected: " + solution.refusals().get(0));
     }
-    return of(Scenario.pooled(pool -> LiveRun.begin(solution, pool, peers)), solution);
+    return of(Scenario.runWithPool(pool -> LiveRun.begin(solution, pool, peers)), solution);
   }
 
   private static long now(Branch run) {
@@ -222,23 +222,24 @@ public final class WhatIf {
 
   /** Continues a manual run with a step that takes no time, such as a proposal or a crash. */
   public Branch branchFrom(Branch run, LiveStep step) {
-    Choice next = LiveRun.next(run.trace(), step);
+    Choice next = LiveRun.stepChoice(run.trace(), step);
     Map<String, Long> edits = Map.of(next.key(), next.value());
     return addBranch(
         run,
-        Change.of(run, Kind.STEP, step.text(), ManualRunCaptions.spoken(step), edits)
-            .until(now(run)));
+        WhatIfChange.atEndOf(
+                run, Kind.STEP, step.description(), ManualRunCaptions.describeAloud(step), edits)
+            .advancingTo(now(run)));
   }
 
   /**
    * Lets virtual time pass until the next timer or timeout; empty if there is none within an hour.
    */
-  public Optional<Branch> passToNext(Branch run) {
+  public Optional<Branch> waitForNextEvent(Branch run) {
     // Grow the wait gradually, because peers that keep retrying do a lot in an hour.
     for (long wait = FIRST_WAIT_MICROS; wait <= MAX_WAIT_MICROS; wait *= WAIT_GROWTH_FACTOR) {
-      Change change = waitFor(run, wait);
+      WhatIfChange change = waitFor(run, wait);
       Stream<TraceEvent> added =
-          replay(change.in(run.trace())).events().stream().skip(run.timeline().size());
+          replay(change.applyTo(run.trace())).events().stream().skip(run.timeline().size());
       Optional<TraceEvent> next = added.filter(event -> event.t() > now(run)).findFirst();
       if (next.isPresent()) {
         return Optional.of(addBranch(run, waitFor(run, next.get().t() - now(run))));
@@ -247,9 +248,10 @@ public final class WhatIf {
     return Optional.empty();
   }
 
-  private static Change waitFor(Branch run, long micros) {
+  private static WhatIfChange waitFor(Branch run, long micros) {
     String time = micros < 1_000 ? micros + " µs" : Math.round(micros / 1e3) + " ms";
     String text = time + " pass";
-    return Change.of(run, Kind.WAIT, text, text, Map.of()).until(now(run) + micros);
+    return WhatIfChange.atEndOf(run, Kind.WAIT, text, text, Map.of())
+        .advancingTo(now(run) + micros);
   }
 }

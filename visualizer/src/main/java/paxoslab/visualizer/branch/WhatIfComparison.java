@@ -29,7 +29,7 @@ final class WhatIfComparison {
   private WhatIfComparison() {}
 
   static WhatIfOutcome compare(Branch branch, Timeline parentWithNotes, RunSources code) {
-    Change change = Objects.requireNonNull(branch.change());
+    WhatIfChange change = Objects.requireNonNull(branch.change());
     Branch parent = branch.parent().orElseThrow();
     Timeline branchRun = branch.timeline();
     // A branch has no lecture notes. If both runs show the same bug, ignore the parent's notes too,
@@ -41,7 +41,7 @@ final class WhatIfComparison {
 
     FirstDifference difference = FirstDifference.of(parentRun, branchRun);
     int divergence = difference.index();
-    int sendIndex = branchRun.indexOf(change.message());
+    int sendIndex = branchRun.indexOf(change.messageId());
     // After the runs diverge, the same index means a different event in each.
     int sendIndexInParent = sendIndex < divergence ? sendIndex : -1;
     int instance = sendIndex < 0 ? 0 : Acceptors.of(branchRun).instance(sendIndex);
@@ -49,18 +49,18 @@ final class WhatIfComparison {
         PathToMilestone.of(parentRun, divergence, sendIndexInParent, /* fate= */ null, instance);
     PathToMilestone branchPath =
         PathToMilestone.of(branchRun, divergence, sendIndex, change.kind(), instance);
-    Milestone.Question question =
+    Milestone.Key question =
         preferLeaderChange(pickMilestone(parentPath, branchPath), parentPath, branchPath);
-    parentPath = parentPath.to(question);
-    branchPath = branchPath.to(question);
+    parentPath = parentPath.withGoal(question);
+    branchPath = branchPath.withGoal(question);
 
     List<ProofPoint> sharedProof = sharedProof(parentWithNotes, divergence);
     RunSummary parentSummary =
-        new PathSummarizer(parentPath, branchPath).summarize(parent.unchanged(), sharedProof);
+        new PathSummarizer(parentPath, branchPath).summarize(parent.unchangedLabel(), sharedProof);
     RunSummary branchSummary =
         new PathSummarizer(branchPath, parentPath)
             .summarize(/* title= */ "", sharedProof)
-            .after(parentSummary, divergence, hasNotes(parentRun));
+            .withSharedProofOf(parentSummary, divergence, hasNotes(parentRun));
     branchSummary = new MessageFateCaptions(branchPath, parentRun).appendLateArrival(branchSummary);
 
     WhatIfWording wording = new WhatIfWording(parentPath, branchPath, difference, code);
@@ -112,7 +112,7 @@ final class WhatIfComparison {
         parent
             .trace()
             .failure()
-            .map(violation -> ProofPoint.of(violation, parent))
+            .map(violation -> ProofPoint.listFor(violation, parent))
             .orElse(List.of());
     return steps.stream().allMatch(step -> step.index() < divergence) ? steps : List.of();
   }
@@ -121,16 +121,16 @@ final class WhatIfComparison {
    * Picks the milestone to compare: the first with a different outcome, else the first that depends
    * on the changed message, else the next one.
    */
-  private static Milestone.Question pickMilestone(PathToMilestone parent, PathToMilestone branch) {
-    return parent.ahead().stream()
+  private static Milestone.Key pickMilestone(PathToMilestone parent, PathToMilestone branch) {
+    return parent.milestones().stream()
         .filter(milestone -> hasDifferentOutcome(milestone, parent.run(), branch))
         .findFirst()
         .or(() -> firstDependentMilestone(parent))
         .or(() -> firstDependentMilestone(branch))
-        .or(() -> parent.ahead().stream().findFirst())
-        .or(() -> branch.ahead().stream().findFirst())
-        .map(Milestone::question)
-        .orElse(Milestone.Question.NONE);
+        .or(() -> parent.milestones().stream().findFirst())
+        .or(() -> branch.milestones().stream().findFirst())
+        .map(Milestone::key)
+        .orElse(Milestone.Key.NONE);
   }
 
   private static boolean hasDifferentOutcome(
@@ -139,14 +139,14 @@ final class WhatIfComparison {
     if (!parentRun.isPaxos() && !parentRun.isClient(parentRun.lane(inParent.index()))) {
       return false;
     }
-    Milestone inBranch = branch.to(inParent.question()).goal();
+    Milestone inBranch = branch.withGoal(inParent.key()).goal();
     return inBranch != null && !inParent.isSameAs(inBranch);
   }
 
   private static Optional<Milestone> firstDependentMilestone(PathToMilestone path) {
-    return path.ahead().stream()
+    return path.milestones().stream()
         .limit(MAX_SEARCHED_MILESTONES)
-        .filter(milestone -> path.to(milestone.question()).needsChosen())
+        .filter(milestone -> path.withGoal(milestone.key()).goalDependsOnTarget())
         .findFirst();
   }
 
@@ -154,16 +154,16 @@ final class WhatIfComparison {
    * If the runs elect different leaders on the way to the picked milestone, returns that election
    * instead, because it is the bigger difference.
    */
-  private static Milestone.Question preferLeaderChange(
-      Milestone.Question picked, PathToMilestone parent, PathToMilestone branch) {
-    Milestone inBranch = branch.to(picked).successor().orElse(null);
+  private static Milestone.Key preferLeaderChange(
+      Milestone.Key picked, PathToMilestone parent, PathToMilestone branch) {
+    Milestone inBranch = branch.withGoal(picked).lastElection().orElse(null);
     if (inBranch == null) {
       return picked;
     }
-    Milestone inParent = parent.to(inBranch.question()).goal();
+    Milestone inParent = parent.withGoal(inBranch.key()).goal();
     boolean leadersDiffer =
         inParent != null
             && parent.run().lane(inParent.index()) != branch.run().lane(inBranch.index());
-    return leadersDiffer ? inBranch.question() : picked;
+    return leadersDiffer ? inBranch.key() : picked;
   }
 }

@@ -8,20 +8,20 @@ import java.util.Set;
 import java.util.function.Predicate;
 import paxoslab.visualizer.branch.OutcomeEventSelector.Clients;
 import paxoslab.visualizer.drawing.layout.Axis;
-import paxoslab.visualizer.drawing.layout.Columns;
 import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.drawing.layout.WhatIfColumns;
 import paxoslab.visualizer.drawing.layout.WhatIfLayout;
 import paxoslab.visualizer.drawing.layout.WhatIfLayout.Fate;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.LectureStops;
-import paxoslab.visualizer.playback.Round;
+import paxoslab.visualizer.playback.ReplyCounts;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.EventLabels;
 import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.narration.FirstDifference;
 import paxoslab.visualizer.playback.narration.ProofPoint;
-import paxoslab.visualizer.playback.selection.Selection;
+import paxoslab.visualizer.playback.selection.EventSelection;
 import paxoslab.visualizer.playback.state.FindingText;
 
 /**
@@ -42,10 +42,10 @@ public record WhatIfDiagram(int last, Content.WhatIf content) {
   /** The diagram of a lecture up to the question about a message that its notes name. */
   public static WhatIfDiagram question(Timeline run, NamedMessage named) {
     WhatIfLayout.Choice open = new WhatIfLayout.Choice(true, false, List.of());
-    int targetSend = run.indexOf(named.message().message());
+    int targetSend = run.indexOf(named.message().sendId());
     return upTo(
         run,
-        named.moment(),
+        named.decisionIndex(),
         targetSend,
         open,
         /* maxManualSteps= */ 0,
@@ -78,23 +78,25 @@ public record WhatIfDiagram(int last, Content.WhatIf content) {
             : new QuestionEventSelector(run, targetSend, pastProof).select(index);
     BitSet kept = selected.get(0, index + 1);
 
-    Columns columns = new Columns(run, kept, proof, choice);
-    Axis axis = isManual ? columns.last(maxManualSteps) : columns.axis();
+    WhatIfColumns columns = new WhatIfColumns(run, kept, proof, choice);
+    Axis axis = isManual ? columns.axisOfLastColumns(maxManualSteps) : columns.axis();
     double present = run.size() == 0 ? 0 : axis.at(index);
     Extent extent = new Extent(present, present);
     if (choice.asks()) {
       double toArrival =
-          run.arrows().leaving(targetSend).findFirst().map(columns::ahead).orElse(0.0);
+          run.arrows().leaving(targetSend).findFirst().map(columns::distanceToArrival).orElse(0.0);
       extent = extentOfQuestion(present, axis.at(targetSend), toArrival, isManual, showsViolation);
     }
     double length = Math.max(isManual ? BALLOT_COLUMNS : axis.length(), extent.minLength());
 
-    Map<Integer, String> labels = isStudentRun ? FindingText.told(run, run.size()) : Map.of();
+    Map<Integer, String> labels =
+        isStudentRun ? FindingText.captionsUpTo(run, run.size()) : Map.of();
     var stepHints =
         new WhatIfLayout.Steps(
-            buggySteps(run, pastProof), labels, ManualRunCaptions.turningPoints(run));
+            buggySteps(run, pastProof), labels, ManualRunCaptions.adoptionLabels(run));
     WhatIfLayout layout =
-        new WhatIfLayout(axis.until(length), extent.focus(), targetSend, choice, -1, stepHints);
+        new WhatIfLayout(
+            axis.withLength(length), extent.focus(), targetSend, choice, -1, stepHints);
     // The whole proof is numbered only if captions on the screen explain the numbers.
     boolean showsWholeProof =
         showsViolation || (run.trace().failure().isPresent() && !choice.asks());
@@ -126,8 +128,8 @@ public record WhatIfDiagram(int last, Content.WhatIf content) {
   /** The steps of a proof that are part of the bug, and are drawn red. */
   private static Set<Integer> buggySteps(Timeline run, List<Integer> proof) {
     Predicate<Integer> isBuggy =
-        Findings.main(run.trace())
-            .map(violation -> ProofPoint.wrong(violation, run))
+        Findings.mainViolation(run.trace())
+            .map(violation -> ProofPoint.wrongStepFilter(violation, run))
             .orElse(i -> true);
     return Set.copyOf(proof.stream().filter(isBuggy).toList());
   }
@@ -136,13 +138,18 @@ public record WhatIfDiagram(int last, Content.WhatIf content) {
    * The diagram of the branch that a change leads to, or of its parent run if {@code showsParent}.
    */
   public static WhatIfDiagram outcome(
-      Timeline parent, Timeline branch, Change change, WhatIfOutcome outcome, boolean showsParent) {
-    int targetSend = branch.indexOf(change.message());
+      Timeline parent,
+      Timeline branch,
+      WhatIfChange change,
+      WhatIfOutcome outcome,
+      boolean showsParent) {
+    int targetSend = branch.indexOf(change.messageId());
     int divergence = FirstDifference.of(parent, branch).index();
-    WhatIfEvents inBranch = new WhatIfEvents(branch, targetSend, divergence, outcome.after());
+    WhatIfEvents inBranch =
+        new WhatIfEvents(branch, targetSend, divergence, outcome.branchSummary());
     WhatIfEvents inParent =
         new WhatIfEvents(
-            parent, targetSend < divergence ? targetSend : -1, divergence, outcome.before());
+            parent, targetSend < divergence ? targetSend : -1, divergence, outcome.parentSummary());
     WhatIfEvents shown = showsParent ? inParent : inBranch;
     WhatIfEvents other = showsParent ? inBranch : inParent;
 
@@ -150,30 +157,31 @@ public record WhatIfDiagram(int last, Content.WhatIf content) {
         inBranch.needsClients() || inParent.needsClients() ? Clients.SHOWN : Clients.HIDDEN;
     BitSet events = new OutcomeEventSelector(shown, clients).select();
     // Both diagrams begin with the same events, unless an invariant's proof selects them.
-    int sharedEnd = Selection.of(shown.run()).steps().isPresent() ? 0 : divergence;
+    int sharedEnd = EventSelection.of(shown.run()).proofSteps().isPresent() ? 0 : divergence;
     events.or(new OutcomeEventSelector(other, clients).select().get(0, sharedEnd));
 
-    Axis axis = Columns.forOutcome(shown.run(), events, Set.copyOf(shown.numberedEvents())).axis();
+    Axis axis =
+        WhatIfColumns.forOutcome(shown.run(), events, Set.copyOf(shown.numberedEvents())).axis();
     Fate fate = showsParent ? Fate.ARRIVES : drawnFate(change, shown.summary());
-    axis = axis.until(axis.length() + (fate == Fate.LAST ? 1 : 0));
+    axis = axis.withLength(axis.length() + (fate == Fate.ARRIVES_LAST ? 1 : 0));
     WhatIfLayout layout =
         new WhatIfLayout(
             axis,
             0,
-            shown.message(),
+            shown.targetSend(),
             null,
-            fork(branch, divergence),
+            divergentStepStart(branch, divergence),
             stepHints(shown, parent, fate));
     return new WhatIfDiagram(
-        shown.last(events), new Content.WhatIf(events, shown.numberedEvents(), layout));
+        shown.lastDrawnEvent(events), new Content.WhatIf(events, shown.numberedEvents(), layout));
   }
 
-  private static Fate drawnFate(Change change, RunSummary summary) {
+  private static Fate drawnFate(WhatIfChange change, RunSummary summary) {
     // Only a late arrival after all drawn events has a step without an event.
     boolean arrivesLast = summary.steps().size() > summary.events().size();
     return switch (change.kind()) {
       case DROP -> Fate.LOST;
-      case DELAY -> arrivesLast ? Fate.LAST : Fate.LATE;
+      case DELAY -> arrivesLast ? Fate.ARRIVES_LAST : Fate.LATE;
       case TWICE -> Fate.TWICE;
       default -> Fate.ARRIVES;
     };
@@ -189,17 +197,18 @@ public record WhatIfDiagram(int last, Content.WhatIf content) {
     boolean hidesBug = run.trace().failure().isEmpty() && parent.trace().failure().isPresent();
     for (int index : shown.numberedEvents()) {
       if (hidesBug && index < shown.divergence()) {
-        labels.put(index, EventLabels.inShort(parent.event(index), parent));
+        labels.put(index, EventLabels.shortLabel(parent.event(index), parent));
       }
     }
     labels.values().removeIf(String::isEmpty);
     Map<Integer, String> turningPoints =
-        new HashMap<>(ManualRunCaptions.turningPoints(run).tailMap(shown.divergence()));
+        new HashMap<>(ManualRunCaptions.adoptionLabels(run).tailMap(shown.divergence()));
     run.arrows().stream()
         .filter(shown::isCommittingAck)
         .forEach(ack -> turningPoints.put(ack.end(), "commits"));
     RunSummary summary = shown.summary();
-    return new WhatIfLayout.Steps(summary.wrong(), labels, turningPoints, summary.outcome(), fate);
+    return new WhatIfLayout.Steps(
+        summary.buggyEvents(), labels, turningPoints, summary.outcomeIndex(), fate);
   }
 
   /**
@@ -207,10 +216,10 @@ public record WhatIfDiagram(int last, Content.WhatIf content) {
    * of a vote after its majority is complete.
    */
   public static BitSet manualRunEvents(Timeline run) {
-    BitSet events = Selection.of(run).all();
+    BitSet events = EventSelection.of(run).forWholeRun();
     events.or(run.arrows().events(arrow -> !arrow.loopback()));
     for (Arrow reply : run.arrows()) {
-      if (reply.isHeard() && !reply.rejected() && Round.isSurplusReply(run, reply)) {
+      if (reply.isHeard() && !reply.rejected() && ReplyCounts.isSurplusReply(run, reply)) {
         events.clear(reply.end());
       }
     }
@@ -218,7 +227,7 @@ public record WhatIfDiagram(int last, Content.WhatIf content) {
   }
 
   /** The index of the first event of the step in which two runs diverge. */
-  public static int fork(Timeline run, int divergence) {
+  public static int divergentStepStart(Timeline run, int divergence) {
     return run.firstOfStep(Math.min(divergence, run.size() - 1));
   }
 }

@@ -10,7 +10,7 @@ import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.selection.Selection;
+import paxoslab.visualizer.playback.selection.EventSelection;
 import paxoslab.visualizer.playback.state.ClientOperation;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.ServerTable;
@@ -23,30 +23,31 @@ import paxoslab.visualizer.playback.state.ServerTable;
  * <p>Events are identified by their index in the run, and {@code kept} is always the set of events
  * selected so far. A step is one stimulus at a node, with the node's immediate reaction.
  *
- * @param message the index of the event that sends the target, or -1 if there is none
+ * @param targetSend the index of the event that sends the target, or -1 if there is none
  * @param divergence the index of the first event that differs between the runs with and without the
  *     user's change
  * @param summary the numbered captions that are listed below the diagram
  */
-public record WhatIfEvents(Timeline run, int message, int divergence, RunSummary summary) {
+public record WhatIfEvents(Timeline run, int targetSend, int divergence, RunSummary summary) {
   /** The events that have a numbered caption. */
   List<Integer> numberedEvents() {
     return summary.events().stream().filter(index -> index < run.size()).toList();
   }
 
   boolean isTarget(Arrow arrow) {
-    return arrow.start() == message;
+    return arrow.start() == targetSend;
   }
 
   /** True for an event of the step that sends the target, such as another send of its broadcast. */
   boolean isInTargetsStep(int index) {
-    return message >= 0 && index >= 0 && run.column(index) == run.column(message);
+    return targetSend >= 0 && index >= 0 && run.column(index) == run.column(targetSend);
   }
 
   /** True if the target is a reply, and {@code arrow} is an equal request or a reply to one. */
   boolean sharesRequestWithTargetReply(Arrow arrow) {
-    return isReplySend(message)
-        && Objects.equals(run.matter().asked(message), run.matter().asked(arrow.start()));
+    return isReplySend(targetSend)
+        && Objects.equals(
+            run.matter().requestMessage(targetSend), run.matter().requestMessage(arrow.start()));
   }
 
   /**
@@ -57,7 +58,7 @@ public record WhatIfEvents(Timeline run, int message, int divergence, RunSummary
     boolean isPaxosVoting =
         run.isPaxosAlone() && !summary.hasViolation() && arrow.phase() != Phase.DECIDE;
     return sharesRequestWithTargetReply(arrow)
-        && (isPaxosVoting || ServerTable.of(run).isAck(message));
+        && (isPaxosVoting || ServerTable.of(run).isAck(targetSend));
   }
 
   /**
@@ -66,7 +67,7 @@ public record WhatIfEvents(Timeline run, int message, int divergence, RunSummary
    */
   boolean isCommittingAck(Arrow ack) {
     int requestSend =
-        ServerTable.of(run).isAck(ack.start()) ? run.matter().sentAt(ack.start()) : -1;
+        ServerTable.of(run).isAck(ack.start()) ? run.matter().requestIndex(ack.start()) : -1;
     boolean isRelevant =
         isInTargetsStep(requestSend)
             || numberedEvents().contains(requestSend)
@@ -75,8 +76,8 @@ public record WhatIfEvents(Timeline run, int message, int divergence, RunSummary
       return false;
     }
     var logs = ServerTable.of(run).log();
-    return logs.committed(run.lastOfStep(ack.end()), ack.to())
-        > logs.committed(ack.end() - 1, ack.to());
+    return logs.commitIndex(run.lastOfStep(ack.end()), ack.to())
+        > logs.commitIndex(ack.end() - 1, ack.to());
   }
 
   boolean isVoteRequest(Arrow arrow) {
@@ -98,7 +99,7 @@ public record WhatIfEvents(Timeline run, int message, int divergence, RunSummary
         arrow ->
             isTarget(arrow) || (summary.hasViolation() && numberedEvents().contains(arrow.start()));
     return ServerTable.of(run).log().isEmpty()
-        || message < 0
+        || targetSend < 0
         || numberedEvents().stream().anyMatch(index -> run.isClient(run.lane(index)))
         || run.arrows().stream().filter(arrow -> arrow.isOfClient(run)).anyMatch(isTargetOrInProof);
   }
@@ -108,7 +109,7 @@ public record WhatIfEvents(Timeline run, int message, int divergence, RunSummary
    * exchange starts at the election timeout. Returns the run's size if there is no target.
    */
   int startOfTargetsExchange() {
-    int requestSend = message < 0 ? -1 : run.matter().sentAt(message);
+    int requestSend = targetSend < 0 ? -1 : run.matter().requestIndex(targetSend);
     if (requestSend < 0) {
       return run.size();
     }
@@ -129,7 +130,7 @@ public record WhatIfEvents(Timeline run, int message, int divergence, RunSummary
   /**
    * The last event that has happened in a diagram of the selected events and the run's violation.
    */
-  public int last(BitSet kept) {
+  public int lastDrawnEvent(BitSet kept) {
     int violationIndex = run.trace().failure().map(run::indexOf).orElse(0);
     int last = run.lastOfStep(Math.max(violationIndex, kept.length() - 1));
     // If the last step is a broadcast, include the proposer's handling of its own request.
@@ -145,7 +146,7 @@ public record WhatIfEvents(Timeline run, int message, int divergence, RunSummary
 
   /** Selects the target, and what a diagram of the whole run would show up to an event. */
   BitSet relevantUpTo(int lastEvent) {
-    BitSet kept = Selection.of(run).all();
+    BitSet kept = EventSelection.of(run).forWholeRun();
     kept.clear(Math.min(lastEvent + 1, run.size()), run.size());
     for (Arrow arrow : run.arrows()) {
       boolean isInFlight = arrow.isUnderWay(lastEvent);
@@ -177,7 +178,9 @@ public record WhatIfEvents(Timeline run, int message, int divergence, RunSummary
     for (int result : results) {
       Operations.of(run).at(result).ifPresent(operation -> kept.set(operation.call()));
     }
-    Selection.of(run).withReplies(results).stream().filter(i -> i >= firstCause).forEach(kept::set);
+    EventSelection.of(run).withCausesAndReplies(results).stream()
+        .filter(i -> i >= firstCause)
+        .forEach(kept::set);
   }
 
   /** Outside Paxos, true if a client gets the result of a call that precedes the divergence. */

@@ -11,14 +11,20 @@ import paxoslab.visualizer.playback.source.RunSources;
  * @param heading one sentence, such as {@code If accept 3 "a" from p0 to p1 is lost, "b" is chosen
  *     instead}
  * @param detail further sentences; may be empty
- * @param before the summary of the parent
- * @param after the summary of the branch
- * @param when a few words for the branch's {@link #shortVerdict}, such as {@code 96 ms later},
+ * @param parentSummary the summary of the parent
+ * @param branchSummary the summary of the branch
+ * @param remark a few words for the branch's {@link #shortVerdict}, such as {@code 96 ms later},
  *     {@code Same bug} or {@code No verdict}; may be empty
- * @param same true if neither run violates a rule, and both reach the same milestone or none
+ * @param isSameOutcome true if neither run violates a rule, and both reach the same milestone or
+ *     none
  */
 public record WhatIfOutcome(
-    String heading, String detail, RunSummary before, RunSummary after, String when, boolean same) {
+    String heading,
+    String detail,
+    RunSummary parentSummary,
+    RunSummary branchSummary,
+    String remark,
+    boolean isSameOutcome) {
   /**
    * Compares a branch with its parent.
    *
@@ -30,28 +36,28 @@ public record WhatIfOutcome(
 
   /** The summary of the parent, or else of the branch. */
   public RunSummary summary(boolean ofParent) {
-    return ofParent ? before : after;
+    return ofParent ? parentSummary : branchSummary;
   }
 
   /** The shortest description of one run's ending that distinguishes it from the other's. */
   public String shortVerdict(boolean ofParent) {
     RunSummary summary = summary(ofParent);
-    if (summary.hasViolation() && before.ending() == Ending.TWO_VALUES) {
+    if (summary.hasViolation() && parentSummary.ending() == Ending.TWO_VALUES) {
       return summary.ending() == Ending.TWO_VALUES
           ? "Two values chosen"
           : "One value, rule violated";
-    } else if (!ofParent && same) {
-      return when.isEmpty() ? "Same outcome" : "Same, " + when;
+    } else if (!ofParent && isSameOutcome) {
+      return remark.isEmpty() ? "Same outcome" : "Same, " + remark;
     } else if (summary.hasViolation()) {
-      return ofParent || when.isEmpty() ? "A rule is violated" : when;
-    } else if (summary.isHidden()) {
-      return when.isEmpty() ? "Bug hidden" : when;
+      return ofParent || remark.isEmpty() ? "A rule is violated" : remark;
+    } else if (summary.hasHiddenBug()) {
+      return remark.isEmpty() ? "Bug hidden" : remark;
     }
     return summary.verdict();
   }
 
   /** The heading for the parent run, such as {@code As it ran, "a" is chosen}. */
-  public String without() {
-    return before.title() + ", " + before.verdictAsClause();
+  public String parentHeading() {
+    return parentSummary.title() + ", " + parentSummary.verdictAsClause();
   }
 }

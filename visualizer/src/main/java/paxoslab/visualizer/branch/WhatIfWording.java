@@ -72,7 +72,8 @@ final class WhatIfWording {
     String verdict = summary.verdictAsClause();
     String remark = isSameBug ? "Same bug" : "";
     if (Milestone.choosesTwice(parent) && !Milestone.choosesTwice(branch)) {
-      String chosen = Milestone.chosen(branch).map("only "::concat).orElse("nothing is chosen");
+      String chosen =
+          Milestone.describeLastDecision(branch).map("only "::concat).orElse("nothing is chosen");
       String detail =
           sharedProof.isEmpty()
               ? "No second value is chosen, but the code is still wrong."
@@ -94,7 +95,7 @@ final class WhatIfWording {
   }
 
   private String explainViolation(List<ProofPoint> sharedProof) {
-    if (difference.same()) {
+    if (difference.runsAreEqual()) {
       return "The rule is violated before your choice makes a difference.";
     } else if (!sharedProof.isEmpty()) {
       return describeBug(sharedProof);
@@ -140,7 +141,7 @@ final class WhatIfWording {
   /** Describes a branch that violates no rule, although its parent does. */
   Texts forHiddenBug(Finding parentViolation, RunSummary summary) {
     String detail = codeIsStillWrong(parentViolation);
-    if (!summary.wrong().isEmpty()) {
+    if (!summary.buggyEvents().isEmpty()) {
       detail = "The red step is still a bug, but nothing exposes it. " + detail;
     }
     return new Texts("the bug stays hidden", detail);
@@ -158,12 +159,12 @@ final class WhatIfWording {
     boolean hasSingleCause = !parentViolation.rule().equals(Rules.AGREEMENT.id());
     return Blame.of(parentViolation, parent, code)
         .filter(line -> hasSingleCause && line.isCause())
-        .map(Blame::place);
+        .map(Blame::location);
   }
 
   /** Describes two runs without a violation. {@code question} identifies their goal. */
-  Texts forCorrectRuns(Milestone.Question question) {
-    String result = difference.same() ? "nothing changes" : compareGoals();
+  Texts forCorrectRuns(Milestone.Key question) {
+    String result = difference.runsAreEqual() ? "nothing changes" : compareGoals();
     StringJoiner detail = new StringJoiner(" ");
     if (branchPath.goal() == null && parentPath.goal() != null) {
       detail.add(describeEndBeforeGoal(question.lane()));
@@ -171,7 +172,7 @@ final class WhatIfWording {
     if (!branchPath.endsLike(parentPath)) {
       describeAgreement(question).ifPresent(detail::add);
     }
-    return new Texts(result, detail.toString(), branchPath.when(parentPath).orElse(""));
+    return new Texts(result, detail.toString(), branchPath.describeDelay(parentPath).orElse(""));
   }
 
   private String compareGoals() {
@@ -180,13 +181,13 @@ final class WhatIfWording {
     if (newGoal == null) {
       return oldGoal == null
           ? "the outcome stays the same"
-          : oldGoal.never() + " when the run ends";
+          : oldGoal.unreachedSentence() + " when the run ends";
     } else if (newGoal.isSameAs(oldGoal)) {
       boolean bypassesLateMessage =
-          branchPath.choice() == Change.Kind.DELAY && !branchPath.needsChosen();
+          branchPath.fate() == WhatIfChange.Kind.DELAY && !branchPath.goalDependsOnTarget();
       String connective = bypassesLateMessage ? " another way, " : " anyway, ";
       return newGoal.sentence()
-          + branchPath.when(parentPath).map(connective::concat).orElse(" all the same");
+          + branchPath.describeDelay(parentPath).map(connective::concat).orElse(" all the same");
     } else if (oldGoal == null) {
       return newGoal.sentence();
     }
@@ -200,7 +201,9 @@ final class WhatIfWording {
   /** {@code node} is the node that should have reached the goal, or -1 if the goal concerns all. */
   private String describeEndBeforeGoal(int node) {
     String ends =
-        "The run ends " + VirtualTime.of(branchPath.took(branch.size() - 1)) + " after your choice";
+        "The run ends "
+            + VirtualTime.format(branchPath.microsSinceDivergence(branch.size() - 1))
+            + " after your choice";
     boolean hasCrashed = node >= 0 && branch.killedAt(node) < branch.size();
     return hasCrashed
         ? ends + ", and " + branch.laneName(node) + " has crashed by then."
@@ -208,7 +211,7 @@ final class WhatIfWording {
   }
 
   /** In Paxos, points out that only one value is chosen in the changed message's instance. */
-  private Optional<String> describeAgreement(Milestone.Question question) {
+  private Optional<String> describeAgreement(Milestone.Key question) {
     List<String> decisions = decisionsInInstance(branch);
     if (!parent.isPaxosAlone() || decisions.size() != 1) {
       return Optional.empty();
@@ -222,7 +225,7 @@ final class WhatIfWording {
 
   private List<String> decisionsInInstance(Timeline run) {
     return Milestone.decisions(run, 0).stream()
-        .filter(decision -> decision.question().subject().equals(branchPath.instance()))
+        .filter(decision -> decision.key().subject().equals(branchPath.instance()))
         .map(Milestone::sentence)
         .toList();
   }

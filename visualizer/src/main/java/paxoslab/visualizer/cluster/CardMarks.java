@@ -17,7 +17,7 @@ import paxoslab.visualizer.playback.protocol.NodeState;
 import paxoslab.visualizer.playback.protocol.Protocol;
 
 /**
- * Draws the open {@link Card}s below each other. A card shows one node: a title line, a line of
+ * Draws the open {@link NodeCard}s below each other. A card shows one node: a title line, a line of
  * command buttons, and a scrollable list of the node's fields, in which the latest changes are
  * highlighted.
  *
@@ -64,31 +64,31 @@ final class CardMarks {
   /**
    * Divides an area equally among the cards, with extra height for those that have command buttons.
    */
-  void draw(List<Card> cards, List<NodeState> nodes, Box area) {
+  void draw(List<NodeCard> cards, List<NodeState> nodes, Box area) {
     long cardsWithActions = cards.stream().filter(card -> !card.actions().isEmpty()).count();
     double baseHeight =
         (area.height() + CARD_GAP - cardsWithActions * ACTIONS_HEIGHT) / cards.size();
     double y = area.y();
-    for (Card card : cards) {
+    for (NodeCard card : cards) {
       double height = baseHeight + (card.actions().isEmpty() ? 0 : ACTIONS_HEIGHT);
       drawCard(card, nodes.get(card.lane()), new Box(area.x(), y, area.width(), height - CARD_GAP));
       y += height;
     }
   }
 
-  private void drawCard(Card card, NodeState node, Box box) {
+  private void drawCard(NodeCard card, NodeState node, Box box) {
     pen.outline(box, 8, 1.5, pen.theme.lane());
     drawTitle(
         card,
         node,
         new Box(box.x() + PADDING, box.y() + 2, box.width() - 2 * PADDING, TITLE_HEIGHT));
     double x = box.x() + PADDING;
-    for (Card.Button action : card.actions()) {
+    for (NodeCard.Button action : card.actions()) {
       x += drawButton(action, x, box.y() + TITLE_HEIGHT + ACTIONS_HEIGHT / 2) + BUTTON_GAP;
     }
     double top = box.y() + TITLE_HEIGHT + 2 + (card.actions().isEmpty() ? 0 : ACTIONS_HEIGHT);
     Box body = new Box(box.x() + PADDING, top, box.width() - 2 * PADDING, box.bottom() - top - 3);
-    List<Field> rows = fields.of(card.lane(), eventIndex, card.opened());
+    List<Field> rows = fields.fieldsAt(card.lane(), eventIndex, card.expandedPaths());
     if (node.down()) {
       drawNotice("The crash has erased its fields.", body);
     } else if (rows.isEmpty()) {
@@ -102,7 +102,7 @@ final class CardMarks {
    * If the node's real fields can't be read, draws the state inferred from its messages, and says
    * why.
    */
-  private void drawInferredState(Card card, NodeState node, Box body) {
+  private void drawInferredState(NodeCard card, NodeState node, Box body) {
     int instance = Math.max(0, node.log().size() - 1);
     List<Field> rows = inferredFields(card.lane(), instance);
     double height =
@@ -112,7 +112,7 @@ final class CardMarks {
     drawRows(card, rows, rowsArea);
     String source = rows.isEmpty() ? "" : "Inferred from messages. ";
     Box noticeArea = new Box(body.x(), rowsArea.bottom(), body.width(), body.height() - height);
-    drawNotice(source + fields.whyNone(card.lane(), eventIndex), noticeArea);
+    drawNotice(source + fields.whyNoFields(card.lane(), eventIndex), noticeArea);
   }
 
   /** The inferred state as rows. Those that the node's last step changed come first. */
@@ -140,7 +140,7 @@ final class CardMarks {
   }
 
   /** Draws the controls from the right, and the node's name and status from the left. */
-  private void drawTitle(Card card, NodeState node, Box line) {
+  private void drawTitle(NodeCard card, NodeState node, Box line) {
     double y = line.y() + line.height() / 2;
     double right = line.right();
     for (int i = card.controls().size() - 1; i >= 0; i--) {
@@ -159,12 +159,12 @@ final class CardMarks {
     pen.text(shown, new Point(x, y), VALUE_FONT, pen.theme.second(), Pen.LEFT);
   }
 
-  private double buttonWidth(Card.Button button) {
+  private double buttonWidth(NodeCard.Button button) {
     return pen.width(button.label(), Pen.SMALL) + 16;
   }
 
   /** Draws a button, and returns its width. */
-  private double drawButton(Card.Button button, double left, double middle) {
+  private double drawButton(NodeCard.Button button, double left, double middle) {
     Point centre = new Point(left + buttonWidth(button) / 2, middle);
     Box box = Box.around(centre, buttonWidth(button), 24);
     pen.fill(box, 5, pen.theme.now());
@@ -183,7 +183,7 @@ final class CardMarks {
   }
 
   /** Draws the visible rows. If not all fit, the last line is a link to the next page. */
-  private void drawRows(Card card, List<Field> rows, Box body) {
+  private void drawRows(NodeCard card, List<Field> rows, Box body) {
     int lineCount = Math.max(2, (int) (body.height() / ROW_HEIGHT));
     int pageSize = rows.size() <= lineCount ? rows.size() : lineCount - 1;
     int maxFirstRow = rows.size() - pageSize;
@@ -223,7 +223,7 @@ final class CardMarks {
     return Math.max(0, Math.min(maxFirstRow, moved));
   }
 
-  private void drawRow(Card card, Field row, double nameWidth, Box line) {
+  private void drawRow(NodeCard card, Field row, double nameWidth, Box line) {
     boolean hasChanged = row.before() != null;
     if (hasChanged) {
       Box highlight = new Box(line.x() - 4, line.y() + 1, line.width() + 8, ROW_HEIGHT - 1);
@@ -231,7 +231,7 @@ final class CardMarks {
     }
     Point left = new Point(line.x() + INDENT * row.level(), line.y() + ROW_HEIGHT / 2);
     if (row.hasParts()) {
-      drawExpander(left, card.opened().contains(row.path()));
+      drawExpander(left, card.expandedPaths().contains(row.path()));
       buttons.add(new HitArea<>(line, () -> card.toggle().accept(row.path())));
     }
     String name = fitName(row.name(), line.x() + nameWidth - left.x() - 1.5 * INDENT);

@@ -55,7 +55,7 @@ public final class ClusterDrawing {
   private static final Font LONG_CAPTION_FONT = new Font(21, true);
 
   private final Timeline run;
-  private final Moment now;
+  private final PlaybackMoment now;
   private final DrawingOptions frame;
   private final TextMeasure measure;
 
@@ -72,10 +72,10 @@ public final class ClusterDrawing {
   private final Map<Box, ClusterHeadlines.Item> headlineRows = new HashMap<>();
 
   private RunFields fields = RunFields.missing("");
-  private List<Card> cards = List.of();
+  private List<NodeCard> cards = List.of();
 
   /** The line that the user is dragging across the ring to partition it. */
-  private @Nullable Stroke dragLine;
+  private @Nullable DragLine dragLine;
 
   /** True while a lecture asks a question, whose answer the frame must not give away. */
   private boolean questionIsOpen;
@@ -98,7 +98,8 @@ public final class ClusterDrawing {
     }
   }
 
-  public ClusterDrawing(Timeline run, Moment now, DrawingOptions frame, TextMeasure measure) {
+  public ClusterDrawing(
+      Timeline run, PlaybackMoment now, DrawingOptions frame, TextMeasure measure) {
     this.run = run;
     this.now = now;
     this.frame = frame;
@@ -112,7 +113,7 @@ public final class ClusterDrawing {
   }
 
   /** The violation that ends the run, if it has happened by now. */
-  public static Optional<Finding> violationAt(Timeline run, Moment now) {
+  public static Optional<Finding> violationAt(Timeline run, PlaybackMoment now) {
     return run.trace()
         .failure()
         .filter(failure -> run.size() == 0 || run.indexOf(failure) <= now.index());
@@ -122,7 +123,8 @@ public final class ClusterDrawing {
    * Adds the fields read from the nodes' objects, the open cards that list them, and the line that
    * the user is dragging.
    */
-  public ClusterDrawing inspect(RunFields nodeFields, List<Card> openCards, @Nullable Stroke line) {
+  public ClusterDrawing withInspection(
+      RunFields nodeFields, List<NodeCard> openCards, @Nullable DragLine line) {
     fields = nodeFields;
     cards = openCards;
     dragLine = line;
@@ -138,7 +140,7 @@ public final class ClusterDrawing {
   /**
    * Shows a step of a recorded run. Its text becomes the caption, and only its messages are drawn.
    */
-  public void describe(Step current) {
+  public void showStep(Step current) {
     step = current;
     if (current.text().violation() == null) {
       violation = null;
@@ -160,7 +162,7 @@ public final class ClusterDrawing {
   }
 
   private List<ClusterHeadlines.Item> pastHeadlines() {
-    return ClusterHeadlines.of(run).stream()
+    return ClusterHeadlines.findAll(run).stream()
         .takeWhile(item -> item.index() <= now.index())
         .toList();
   }
@@ -210,7 +212,8 @@ public final class ClusterDrawing {
     return selectedMessage(messages, overlay)
         .map(
             message ->
-                MessageCard.over(drawing, message, captionHeight * scale, frame.theme(), measure))
+                MessageCard.drawOver(
+                    drawing, message, captionHeight * scale, frame.theme(), measure))
         .orElse(drawing);
   }
 
@@ -224,7 +227,8 @@ public final class ClusterDrawing {
     }
   }
 
-  private static Optional<MessageTarget> selectedMessage(MessageMarks messages, Overlay overlay) {
+  private static Optional<ClickableMessage> selectedMessage(
+      MessageMarks messages, Overlay overlay) {
     if (overlay.message() < 0) {
       return Optional.empty();
     }
@@ -239,7 +243,7 @@ public final class ClusterDrawing {
    */
   private double majorityCaptionsHeight() {
     return Protocol.of(run).hasPhases() && run.trace().header().groups().size() <= 1
-        ? 2 * MajorityMarks.LINE
+        ? 2 * MajorityMarks.LINE_HEIGHT
         : 0;
   }
 
@@ -247,7 +251,7 @@ public final class ClusterDrawing {
    * True if there is a violation, other than reaching a method that the student hasn't written yet.
    */
   private boolean isBug() {
-    return violation != null && !ViolationText.isUnwritten(violation);
+    return violation != null && !ViolationText.isNotImplemented(violation);
   }
 
   /** Draws the ring's layers from back to front, and returns the drawn messages. */
@@ -279,7 +283,7 @@ public final class ClusterDrawing {
    * arrived.
    */
   private List<Flight> flightsSentByNow(List<Arrow> arrows) {
-    List<Flight> moving = Motion.of(run).flights(now);
+    List<Flight> moving = RunAnimation.of(run).flights(now);
     List<Flight> flights = new ArrayList<>();
     for (Arrow arrow : arrows) {
       if (arrow.start() <= now.index()) {

@@ -41,7 +41,7 @@ public final class ClusterHeadlines {
   public record Item(int index, String text, boolean fault) {}
 
   /** The items in the order of their events. */
-  public static List<Item> of(Timeline run) {
+  public static List<Item> findAll(Timeline run) {
     return run.cached(ClusterHeadlines.class, () -> List.copyOf(new ClusterHeadlines(run).items));
   }
 
@@ -50,17 +50,17 @@ public final class ClusterHeadlines {
     this.protocol = Protocol.of(run);
     if (!run.hasClients()) {
       // With clients, each operation already has three headlines.
-      Majority.of(run).stream().filter(Majority::chooses).forEach(this::addChosen);
+      Majority.findAll(run).stream().filter(Majority::choosesValue).forEach(this::addChosen);
     }
     RetryHeadlines retries = new RetryHeadlines(run);
-    Map<Integer, String> splitVotes = SplitVotes.in(run);
+    Map<Integer, String> splitVotes = SplitVotes.findHeadlines(run);
     for (int i = 0; i < run.size(); i++) {
       int index = i;
       protocol.describeProgress(index).ifPresent(text -> addProgress(index, text));
       if (splitVotes.containsKey(i)) {
         addProgress(i, splitVotes.get(i));
       }
-      retries.next(index).ifPresent(text -> addProgress(index, text));
+      retries.headlineAt(index).ifPresent(text -> addProgress(index, text));
       describeFault(index).ifPresent(text -> items.add(new Item(index, text, /* fault= */ true)));
       Optional<Arrow> sent = run.arrows().leaving(i).findFirst();
       if (sent.isPresent() && sent.get().kind() == Arrow.Kind.REQUEST) {
@@ -72,7 +72,7 @@ public final class ClusterHeadlines {
 
   private void addChosen(Majority majority) {
     String text = "A majority has accepted %s in instance %d: it is chosen";
-    addProgress(majority.index(), text.formatted(majority.quoted(), majority.place()));
+    addProgress(majority.index(), text.formatted(majority.quotedValue(), majority.position()));
   }
 
   private void addProgress(int index, String text) {
@@ -127,13 +127,13 @@ public final class ClusterHeadlines {
    */
   private void addRecoveries(Arrow request) {
     Phase phase = protocol.phase(request);
-    LogTerms terms = protocol.log().orElse(null);
+    LogTerms terms = protocol.logTerms().orElse(null);
     if (terms == null || (phase != Phase.PREPARE && phase != Phase.ACCEPT)) {
       return;
     }
     int index = request.start();
     NodeState leader = protocol.node(index, request.from());
-    List<Integer> ballot = List.of(request.from(), leader.number());
+    List<Integer> ballot = List.of(request.from(), leader.epoch());
     if (phase == Phase.PREPARE) {
       firstPrepares.putIfAbsent(ballot, index);
     }
@@ -143,17 +143,16 @@ public final class ClusterHeadlines {
     }
     for (int position = 0; position < leader.log().size(); position++) {
       NodeState.Cell cell = leader.log().get(position);
-      if (cell.number() == leader.number()
-          && checkedPositions.add(List.of(cell.number(), position))) {
+      if (cell.epoch() == leader.epoch() && checkedPositions.add(List.of(cell.epoch(), position))) {
         int earlierBallot = highestBallot(phase1Start, request.from(), position, cell.text());
-        if (earlierBallot >= 0 && earlierBallot < cell.number()) {
+        if (earlierBallot >= 0 && earlierBallot < cell.epoch()) {
           String text =
               "%s recovers %s %d from %s %d: it proposes %s again"
                   .formatted(
                       run.laneName(request.from()),
-                      terms.position(),
-                      position + terms.first(),
-                      terms.number(),
+                      terms.positionName(),
+                      position + terms.firstPosition(),
+                      terms.epochName(),
                       earlierBallot,
                       cell.text().isEmpty() ? "a no-op" : '"' + cell.text() + '"');
           addProgress(index, text);
@@ -170,7 +169,7 @@ public final class ClusterHeadlines {
       if (run.group(lane).equals(run.group(leader))
           && position < log.size()
           && log.get(position).text().equals(value)) {
-        highest = Math.max(highest, log.get(position).number());
+        highest = Math.max(highest, log.get(position).epoch());
       }
     }
     return highest;

@@ -54,8 +54,8 @@ public final class ClusterTargets {
   }
 
   /** The centre of a node. */
-  public Point place(int lane) {
-    return new Point(ring.place(lane).x() * scale, ring.place(lane).y() * scale);
+  public Point centreOf(int lane) {
+    return new Point(ring.centreOf(lane).x() * scale, ring.centreOf(lane).y() * scale);
   }
 
   /** The lane of a server or client. */
@@ -70,10 +70,10 @@ public final class ClusterTargets {
     double nearestDistance = MAX_LINK_DISTANCE;
     for (int server : run.peerLanes()) {
       for (int other : run.peerLanes()) {
-        Point a = ring.place(server);
-        Point b = ring.place(other);
+        Point a = ring.centreOf(server);
+        Point b = ring.centreOf(other);
         double distance = Line2D.ptSegDist(a.x(), a.y(), b.x(), b.y(), at.x(), at.y());
-        if (server < other && ring.areLinked(server, other) && distance < nearestDistance) {
+        if (server < other && ring.areInSameGroup(server, other) && distance < nearestDistance) {
           nearest = List.of(server, other);
           nearestDistance = distance;
         }
@@ -83,12 +83,12 @@ public final class ClusterTargets {
   }
 
   /** The servers and clients on one side of a line, which continues beyond both its ends. */
-  public List<Integer> leftOf(Stroke line) {
+  public List<Integer> leftOf(DragLine line) {
     Point from = line.from();
     Point to = line.to();
     List<Integer> side = new ArrayList<>();
     for (int lane = 0; lane < run.laneNames().size(); lane++) {
-      Point at = place(lane);
+      Point at = centreOf(lane);
       if (Line2D.relativeCCW(from.x(), from.y(), to.x(), to.y(), at.x(), at.y()) > 0) {
         side.add(lane);
       }
@@ -98,7 +98,7 @@ public final class ClusterTargets {
 
   /** A message that is still in flight. */
   public Optional<Flight> messageAt(Point point) {
-    return messages.at(unscaled(point));
+    return messages.messageAt(unscaled(point));
   }
 
   /** A line of the event list. */

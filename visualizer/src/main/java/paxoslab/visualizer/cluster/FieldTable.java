@@ -14,13 +14,14 @@ import paxoslab.visualizer.playback.Timeline;
  *
  * @param values the cells' texts, by the server's lane (its index) and then by heading. A crashed
  *     server has none.
- * @param marked tests, for a lane and a heading, whether the server's last step changed the value
+ * @param hasChanged tests, for a lane and a heading, whether the server's last step changed the
+ *     value
  */
 record FieldTable(
     Timeline run,
     List<String> headings,
     Map<Integer, Map<String, String>> values,
-    BiPredicate<Integer, String> marked,
+    BiPredicate<Integer, String> hasChanged,
     Pen pen) {
   private static final double NAME_COLUMN_WIDTH = 58;
   private static final double HEADER_HEIGHT = 22;
@@ -84,7 +85,7 @@ record FieldTable(
     if (text == null) {
       return;
     }
-    boolean changed = marked.test(lane, heading);
+    boolean changed = hasChanged.test(lane, heading);
     pen.outline(box, 4, 1.5, changed ? pen.theme.text() : pen.theme.panel());
     pen.fill(box.grown(-1.5), 3, pen.theme.panel());
     Font font = changed ? CHANGED_FONT : VALUE_FONT;

@@ -7,10 +7,11 @@ import paxoslab.visualizer.playback.Timeline;
  * The animation of one message across the ring. Times are virtual microseconds.
  *
  * @param end when it arrives or is lost; infinite if the run ends first
- * @param crossing the time that it would need to reach its receiver without pausing
+ * @param crossingMicros the time that it would need to reach its receiver without pausing
  * @param routine true for a heartbeat or the like, which is drawn smaller and moves faster
  */
-public record Flight(Arrow arrow, double start, double end, double crossing, boolean routine) {
+public record Flight(
+    Arrow arrow, double start, double end, double crossingMicros, boolean routine) {
   /** A message that takes this many times the usual latency waits halfway, instead of crawling. */
   private static final double MAX_LATENCY_FACTOR = 20;
 
@@ -36,21 +37,21 @@ public record Flight(Arrow arrow, double start, double end, double crossing, boo
   }
 
   boolean isPast() {
-    return crossing == 0;
+    return crossingMicros == 0;
   }
 
   Flight withRoutine(boolean isRoutine) {
-    return new Flight(arrow, start, end, crossing, isRoutine);
+    return new Flight(arrow, start, end, crossingMicros, isRoutine);
   }
 
   /** True if the message ends in a cross, because it is dropped or nobody receives it. */
-  boolean dies() {
+  boolean endsUnreceived() {
     return arrow.end() >= 0 && !arrow.isHeard();
   }
 
   /** True if the message pauses halfway. */
-  boolean waits() {
-    return end - start > crossing;
+  boolean pausesHalfway() {
+    return end - start > crossingMicros;
   }
 
   /**
@@ -58,36 +59,36 @@ public record Flight(Arrow arrow, double start, double end, double crossing, boo
    * is overdue.
    */
   boolean isWaiting(double now) {
-    boolean isKnownToBeLate = Double.isFinite(end) || now - start > crossing;
-    return isKnownToBeLate && waits() && share(now) == HALF && now < end;
+    boolean isKnownToBeLate = Double.isFinite(end) || now - start > crossingMicros;
+    return isKnownToBeLate && pausesHalfway() && progress(now) == HALF && now < end;
   }
 
   /** The time at which it leaves the screen; a cross stays for a moment. */
-  double gone() {
-    return dies() ? end + HALF * crossing : end;
+  double disappearsAt() {
+    return endsUnreceived() ? end + HALF * crossingMicros : end;
   }
 
   /** The time at which it is halfway, where its label is easiest to read. */
-  double middle() {
-    return Math.min(end, start + HALF * crossing);
+  double halfwayAt() {
+    return Math.min(end, start + HALF * crossingMicros);
   }
 
   /** The fraction of its path that the message has covered, from 0 to 1. */
-  double share(double now) {
+  double progress(double now) {
     if (isPast()) {
       return arrow.isLost() ? HALF : 1;
     }
     double time = Math.min(now, end);
-    double covered = (time - start) / crossing;
-    if (!waits()) {
+    double covered = (time - start) / crossingMicros;
+    if (!pausesHalfway()) {
       return covered;
     }
-    double arriving = arrow.isLost() ? 0 : 1 - (end - time) / crossing;
+    double arriving = arrow.isLost() ? 0 : 1 - (end - time) / crossingMicros;
     return Math.max(Math.min(covered, HALF), arriving);
   }
 
   /** True if it can still be dropped or delayed. */
-  public boolean isInFlight(Moment now) {
+  public boolean isInFlight(PlaybackMoment now) {
     return arrow.isUnderWay(now.index());
   }
 }

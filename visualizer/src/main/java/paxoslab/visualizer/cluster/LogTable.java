@@ -3,8 +3,8 @@ package paxoslab.visualizer.cluster;
 import java.util.List;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
-import paxoslab.visualizer.drawing.canvas.Palette;
 import paxoslab.visualizer.drawing.canvas.Point;
+import paxoslab.visualizer.drawing.canvas.RunPalette;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.LogTerms;
@@ -65,7 +65,7 @@ final class LogTable {
 
   /** True if the run decides a single value, so that the table needs no position numbers. */
   boolean hasOnePosition() {
-    return terms.position().isEmpty();
+    return terms.positionName().isEmpty();
   }
 
   static double height(int rows, double rowHeight) {
@@ -180,9 +180,9 @@ final class LogTable {
     }
     int ink = pen.theme.second();
     Point left = new Point(firstCell.x(), firstCell.y() + HEADER_HEIGHT / 2);
-    pen.text(terms.position(), left.plus(-2, 0), Pen.SMALL, ink, Pen.RIGHT);
+    pen.text(terms.positionName(), left.plus(-2, 0), Pen.SMALL, ink, Pen.RIGHT);
     for (int column = 0; column < columns; column++) {
-      String position = String.valueOf(firstPosition + column + terms.first());
+      String position = String.valueOf(firstPosition + column + terms.firstPosition());
       Point centre = left.plus((column + 0.5) * firstCell.width(), 0);
       double width = pen.text(position, centre, Pen.SMALL, ink, Pen.CENTRE);
       if (majorities.isChosen(lane, firstPosition + column)) {
@@ -203,7 +203,7 @@ final class LogTable {
     if (node.down()) {
       ink = theme.muted();
     } else if (node.leads()) {
-      ink = theme.words(new Palette(run, theme).number(node.number()));
+      ink = theme.words(new RunPalette(run, theme).termInk(node.epoch()));
     }
     pen.text(run.laneName(lane), at, new Font(Math.min(20, 0.7 * height), true), ink, align);
   }
@@ -216,7 +216,7 @@ final class LogTable {
     NodeState node = nodes.get(lane);
     NodeState.Cell cell = position < node.log().size() ? node.log().get(position) : EMPTY_CELL;
     List<Majority> overwrittenVotes =
-        majorities.rivals(lane, position).stream()
+        majorities.conflictingMajorities(lane, position).stream()
             .filter(majority -> !majority.value().equals(cell.text()))
             .toList();
     double width = box.width() / (overwrittenVotes.size() + 1);
@@ -231,7 +231,7 @@ final class LogTable {
 
   private void drawCell(NodeState.Cell cell, Box box, boolean down) {
     Theme theme = pen.theme;
-    int colour = theme.faint(new Palette(run, theme).cell(cell), down ? 0.4 : 1);
+    int colour = theme.faint(new RunPalette(run, theme).cellInk(cell), down ? 0.4 : 1);
     if (cell.isEmpty()) {
       pen.fill(box, 4, theme.panel());
     } else if (cell.equals(NodeState.Cell.FORGOTTEN)) {
@@ -245,11 +245,12 @@ final class LogTable {
     } else if (cell.decided()) {
       drewDecidedEntry = true;
       pen.fill(box, 4, colour);
-      drawEntryText(cell.label(), cell.number(), box, down ? theme.text() : Pen.inkOn(colour));
+      drawEntryText(
+          cell.label(), cell.epoch(), box, down ? theme.text() : Pen.contrastingInk(colour));
     } else {
       drewTentativeEntry = true;
       pen.outline(box, 4, 2, colour);
-      drawEntryText(cell.label(), cell.number(), box, down ? theme.muted() : theme.text());
+      drawEntryText(cell.label(), cell.epoch(), box, down ? theme.muted() : theme.text());
     }
   }
 
@@ -267,7 +268,8 @@ final class LogTable {
       Point onSameBaseline =
           new Point(right, y + Pen.BASELINE_OFFSET * (large.size() - small.size()));
       right -=
-          pen.text(terms.number(), onSameBaseline, new Font(small.size(), false), ink, Pen.RIGHT);
+          pen.text(
+              terms.epochName(), onSameBaseline, new Font(small.size(), false), ink, Pen.RIGHT);
     } else if (number >= 0) {
       Font numberFont = new Font(Math.min(17, large.size()), false);
       right -= pen.text(String.valueOf(number), new Point(right, y), numberFont, ink, Pen.RIGHT);
@@ -281,12 +283,12 @@ final class LogTable {
 
   private void drawLegend(Point left) {
     int ink = pen.theme.muted();
-    Palette palette = new Palette(run, pen.theme);
+    RunPalette palette = new RunPalette(run, pen.theme);
     // In Paxos, a cell's colour shows whether it is decided. Elsewhere it shows the term, so the
     // legend's samples are grey.
     boolean colourShowsTerm = !Protocol.of(run).hasPhases();
-    int tentativeColour = colourShowsTerm ? ink : palette.cell(EMPTY_CELL);
-    int decidedColour = colourShowsTerm ? ink : palette.cell(EMPTY_DECIDED_CELL);
+    int tentativeColour = colourShowsTerm ? ink : palette.cellInk(EMPTY_CELL);
+    int decidedColour = colourShowsTerm ? ink : palette.cellInk(EMPTY_DECIDED_CELL);
     Point at = left.plus(8, 0);
     if (drewTentativeEntry) {
       pen.outline(Box.around(at, 16, 14), 3, 2, tentativeColour);
@@ -301,7 +303,7 @@ final class LogTable {
       at = drawLegendText(at, terms.finalLabel());
     }
     if (drewBareNumber) {
-      drawLegendText(at.plus(-20, 0), "number: " + terms.number());
+      drawLegendText(at.plus(-20, 0), "number: " + terms.epochName());
     }
   }
 

@@ -3,7 +3,7 @@ package paxoslab.visualizer.cluster;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
-import paxoslab.check.ballots.Majorities;
+import paxoslab.check.ballots.MajorityTracker;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.NodeState;
@@ -17,19 +17,24 @@ import paxoslab.wire.Value;
  *
  * @param index the event that completes the majority
  * @param members the indexes of its servers
- * @param chooses true for a majority of acceptances, and false for one of promises
- * @param place the position in the log, from 0
+ * @param choosesValue true for a majority of acceptances, and false for one of promises
+ * @param position the position in the log, from 0
  * @param value the text of the chosen cell
  */
 record Majority(
-    int index, List<Integer> members, boolean chooses, int place, String value, int ballot) {
+    int index,
+    List<Integer> members,
+    boolean choosesValue,
+    int position,
+    String value,
+    int ballot) {
   /** The chosen value in quotes, unless it already contains some. */
-  String quoted() {
+  String quotedValue() {
     return value.contains("\"") ? value : '"' + value + '"';
   }
 
   /** The majorities that the engine counts in a run, in the order of their events. */
-  static List<Majority> of(Timeline run) {
+  static List<Majority> findAll(Timeline run) {
     return run.cached(
         Majority.class,
         () ->
@@ -40,7 +45,7 @@ record Majority(
                 .toList());
   }
 
-  private static Majority convert(Majorities.Reached reached, Timeline run) {
+  private static Majority convert(MajorityTracker.Reached reached, Timeline run) {
     int index = run.indexOf(reached.event());
     String text =
         isLabPhase2Message(index, run) && reached.value() instanceof Value.Text cell
@@ -57,12 +62,12 @@ record Majority(
 
   /** True for a phase 2 message of a lab that has its own message types, such as Multi-Paxos. */
   private static boolean isLabPhase2Message(int index, Timeline run) {
-    return ServerTable.ofReplication(run).isOfPhase2(index);
+    return ServerTable.ofReplication(run).belongsToPhase2(index);
   }
 
-  private static List<Majorities.Reached> inGroup(Timeline run, List<Integer> group) {
-    Majorities counter = new Majorities(run.trace().header(), group);
-    run.trace().events().forEach(counter::see);
+  private static List<MajorityTracker.Reached> inGroup(Timeline run, List<Integer> group) {
+    MajorityTracker counter = new MajorityTracker(run.trace().header(), group);
+    run.trace().events().forEach(counter::observe);
     for (Arrow reply : run.arrows()) {
       if (reply.kind() == Arrow.Kind.REPLY
           && !reply.rejected()
@@ -80,13 +85,14 @@ record Majority(
    * The engine's counter doesn't understand a lab's own messages, so this reports each entry of a
    * server's log as a vote.
    */
-  private static void countLogAsVotes(Timeline run, int index, int server, Majorities counter) {
+  private static void countLogAsVotes(
+      Timeline run, int index, int server, MajorityTracker counter) {
     List<NodeState.Cell> log = Protocol.of(run).node(index, server).log();
     for (int slot = 0; slot < log.size(); slot++) {
       NodeState.Cell cell = log.get(slot);
-      if (cell.number() >= 0) {
-        counter.accepted(
-            run.event(index).id(), server, slot, cell.number(), new Value.Text(cell.text()));
+      if (cell.epoch() >= 0) {
+        counter.countAcceptance(
+            run.event(index).id(), server, slot, cell.epoch(), new Value.Text(cell.text()));
       }
     }
   }

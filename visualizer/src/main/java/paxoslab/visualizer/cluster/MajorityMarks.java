@@ -19,7 +19,7 @@ import paxoslab.visualizer.playback.state.Acceptors;
  */
 final class MajorityMarks {
   /** The height of one line of a caption, in pixels. */
-  static final double LINE = 22;
+  static final double LINE_HEIGHT = 22;
 
   /** A band's opacity, as the alpha byte of a colour. */
   private static final int BAND_ALPHA = 0x38000000;
@@ -48,12 +48,12 @@ final class MajorityMarks {
   MajorityMarks(Timeline run, int index, int lastRevealed, List<NodeState> nodes) {
     this.run = run;
     this.reached =
-        Majority.of(run).stream()
+        Majority.findAll(run).stream()
             .filter(majority -> majority.index() <= index)
             .filter(
                 majority -> majority.index() <= lastRevealed || isShownAsDecided(majority, nodes))
             .toList();
-    List<Majority> chosen = reached.stream().filter(Majority::chooses).toList();
+    List<Majority> chosen = reached.stream().filter(Majority::choosesValue).toList();
     if (!chosen.isEmpty()) {
       Majority last = chosen.get(chosen.size() - 1);
       chosen.stream().filter(majority -> contradicts(last, majority)).limit(1).forEach(shown::add);
@@ -62,56 +62,57 @@ final class MajorityMarks {
     Majority newest = reached.isEmpty() ? null : reached.get(reached.size() - 1);
     if (shown.size() < 2
         && newest != null
-        && !newest.chooses()
+        && !newest.choosesValue()
         && isStillHighestPromise(newest, index)) {
       // An overlap with the majority of another instance would mean nothing.
-      shown.removeIf(majority -> !isAt(majority, newest.members().get(0), newest.place()));
+      shown.removeIf(majority -> !isAt(majority, newest.members().get(0), newest.position()));
       shown.add(newest);
     }
   }
 
   /** True if a log already shows that the majority's value is chosen. */
   private static boolean isShownAsDecided(Majority majority, List<NodeState> nodes) {
-    return majority.chooses()
+    return majority.choosesValue()
         && nodes.stream()
             .map(NodeState::log)
-            .anyMatch(log -> majority.place() < log.size() && log.get(majority.place()).decided());
+            .anyMatch(
+                log -> majority.position() < log.size() && log.get(majority.position()).decided());
   }
 
   private boolean isStillHighestPromise(Majority promises, int index) {
     return promises.members().stream()
         .allMatch(
             member ->
-                Acceptors.of(run).at(index, promises.place(), member).np() <= promises.ballot());
+                Acceptors.of(run).at(index, promises.position(), member).np() <= promises.ballot());
   }
 
   /** True for a majority of a server's group at a position. */
   private boolean isAt(Majority majority, int lane, int position) {
-    return majority.place() == position
+    return majority.position() == position
         && run.group(majority.members().get(0)).equals(run.group(lane));
   }
 
   /** True if an earlier majority chose another value for the same position. */
   private boolean contradicts(Majority later, Majority earlier) {
-    return later.chooses()
+    return later.choosesValue()
         && earlier.index() < later.index()
-        && isAt(earlier, later.members().get(0), later.place());
+        && isAt(earlier, later.members().get(0), later.position());
   }
 
   boolean isChosen(int lane, int position) {
     return reached.stream()
-        .anyMatch(majority -> majority.chooses() && isAt(majority, lane, position));
+        .anyMatch(majority -> majority.choosesValue() && isAt(majority, lane, position));
   }
 
   /**
    * If two majorities chose different values at a position, returns those that contain the server.
    */
-  List<Majority> rivals(int lane, int position) {
+  List<Majority> conflictingMajorities(int lane, int position) {
     boolean conflict = shown.size() == 2 && contradicts(shown.get(1), shown.get(0));
     return shown.stream()
         .filter(
             majority ->
-                conflict && majority.place() == position && majority.members().contains(lane))
+                conflict && majority.position() == position && majority.members().contains(lane))
         .toList();
   }
 
@@ -119,7 +120,7 @@ final class MajorityMarks {
     if (contradicts(majority, shown.get(0))) {
       return pen.theme.violation();
     }
-    return majority.chooses() ? pen.theme.decided() : pen.theme.prepare();
+    return majority.choosesValue() ? pen.theme.decided() : pen.theme.prepare();
   }
 
   int tint(Majority majority, Pen pen) {
@@ -128,7 +129,7 @@ final class MajorityMarks {
 
   void drawBands(Ring ring, Pen pen) {
     for (Majority majority : shown) {
-      List<Point> corners = majority.members().stream().map(ring::place).toList();
+      List<Point> corners = majority.members().stream().map(ring::centreOf).toList();
       // The second is narrower, so that both show even if they have the same members.
       double radius = ring.radius(majority.members().get(0)) + 13 - 7 * shown.indexOf(majority);
       if (corners.size() == 1) {
@@ -152,13 +153,13 @@ final class MajorityMarks {
   /** Says what each band means, in an area with room for two captions. */
   void drawCaptions(Box area, Pen pen) {
     double height = area.height() / 2;
-    boolean twoLines = height >= 2 * LINE;
+    boolean twoLines = height >= 2 * LINE_HEIGHT;
 
     Font evidenceFont = twoLines ? Pen.TEXT : Pen.SMALL;
     double top = area.bottom() - shown.size() * height;
     for (Majority majority : shown) {
       pen.fill(new Box(area.x(), top + 3, 20, height - 6), 8, tint(majority, pen));
-      Point at = new Point(area.x() + 28, top + LINE / 2);
+      Point at = new Point(area.x() + 28, top + LINE_HEIGHT / 2);
       boolean fitsLargeFont =
           twoLines && pen.width(claim(majority), CLAIM_FONT) <= area.right() - at.x();
       Font claimFont = fitsLargeFont ? CLAIM_FONT : Pen.SMALL_LABEL;
@@ -185,11 +186,15 @@ final class MajorityMarks {
   }
 
   private String claim(Majority majority) {
-    String where = Protocol.of(run).log().map(terms -> terms.in(majority.place())).orElse("");
-    if (!majority.chooses()) {
+    String where =
+        Protocol.of(run)
+            .logTerms()
+            .map(terms -> terms.positionSuffix(majority.position()))
+            .orElse("");
+    if (!majority.choosesValue()) {
       return "A majority has promised" + where;
     }
-    String claim = majority.quoted() + " is chosen" + where;
+    String claim = majority.quotedValue() + " is chosen" + where;
     return contradicts(majority, shown.get(0)) ? claim + " too" : claim;
   }
 
@@ -199,7 +204,7 @@ final class MajorityMarks {
 
   private String evidence(Majority majority) {
     String names = memberNames(majority);
-    if (!majority.chooses()) {
+    if (!majority.choosesValue()) {
       return names + ": ballot " + majority.ballot();
     }
     return names + " accepted it" + (run.hasBallots() ? " at ballot " + majority.ballot() : "");

@@ -3,7 +3,7 @@ package paxoslab.visualizer.cluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import paxoslab.visualizer.cluster.MessageTarget.Field;
+import paxoslab.visualizer.cluster.ClickableMessage.Field;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.Point;
@@ -23,8 +23,8 @@ public final class MessageCard {
   private MessageCard() {}
 
   /** Adds the card at the right edge of a drawing, where it hides the least of the ring. */
-  public static Drawing over(
-      Drawing drawing, MessageTarget message, double top, Theme theme, TextMeasure measure) {
+  public static Drawing drawOver(
+      Drawing drawing, ClickableMessage message, double top, Theme theme, TextMeasure measure) {
     double scale = drawing.width() / BASE_WIDTH;
     Pen pen = new Pen(theme, measure, scale);
     pen.marks.addAll(drawing.marks());

@@ -11,7 +11,7 @@ import paxoslab.visualizer.playback.protocol.Protocol;
  * Words the label of a message on the ring, in several lengths, so that {@link MessageMarks} can
  * use the first that fits.
  */
-record MessageLabelTexts(Timeline run, Moment now) {
+record MessageLabelTexts(Timeline run, PlaybackMoment now) {
   /** The possible texts, most detailed first. A routine reply has none unless it is selected. */
   List<String> candidates(Flight flight, boolean isSelected) {
     String suffix = flight.isWaiting(now.micros()) ? " (delayed)" : "";
@@ -47,7 +47,7 @@ record MessageLabelTexts(Timeline run, Moment now) {
     return label.kind() == MessageLabel.Kind.REJECTION
         && run.isClient(arrow.to())
         && run.lab().filter(lab -> !lab.leaders().isEmpty()).isPresent()
-        && protocol.log().isPresent()
+        && protocol.logTerms().isPresent()
         && !protocol.node(arrow.start(), arrow.from()).leads();
   }
 }

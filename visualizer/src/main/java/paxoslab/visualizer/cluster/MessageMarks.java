@@ -12,8 +12,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
-import paxoslab.visualizer.drawing.canvas.Palette;
 import paxoslab.visualizer.drawing.canvas.Point;
+import paxoslab.visualizer.drawing.canvas.RunPalette;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
@@ -51,10 +51,10 @@ final class MessageMarks {
   private static final double CLICK_RADIUS = 24;
 
   private final Timeline run;
-  private final Moment now;
+  private final PlaybackMoment now;
   private final Ring ring;
   private final Pen pen;
-  private final Palette palette;
+  private final RunPalette palette;
   private final List<PlacedArrow> placedArrows = new ArrayList<>();
 
   private final Map<PlacedArrow, Label> labels = new LinkedHashMap<>();
@@ -75,12 +75,12 @@ final class MessageMarks {
   private record PlacedArrow(
       Flight flight, Point start, Point lastLegStart, Point tip, boolean hasOptionalLabel) {}
 
-  MessageMarks(Timeline run, Moment now, Ring ring, Pen pen) {
+  MessageMarks(Timeline run, PlaybackMoment now, Ring ring, Pen pen) {
     this.run = run;
     this.now = now;
     this.ring = ring;
     this.pen = pen;
-    this.palette = new Palette(run, pen.theme);
+    this.palette = new RunPalette(run, pen.theme);
   }
 
   /**
@@ -104,7 +104,7 @@ final class MessageMarks {
    * @param selectedSend the index of the event that sent the selected message, or -1
    */
   void drawArrows(int selectedSend) {
-    drawArrows(Motion.of(run).flights(now), selectedSend);
+    drawArrows(RunAnimation.of(run).flights(now), selectedSend);
   }
 
   /**
@@ -112,7 +112,8 @@ final class MessageMarks {
    */
   void drawArrows(List<Flight> messages, int selectedSend) {
     List<Flight> flights = new ArrayList<>(messages);
-    flights.removeIf(flight -> !ring.has(flight.arrow().from()) || !ring.has(flight.arrow().to()));
+    flights.removeIf(
+        flight -> !ring.hasNode(flight.arrow().from()) || !ring.hasNode(flight.arrow().to()));
     // One label of each broadcast gets a place before its other copies compete for one.
     Set<List<Object>> broadcasts = new HashSet<>();
     Set<Flight> furtherCopies = new HashSet<>();
@@ -134,7 +135,7 @@ final class MessageMarks {
   }
 
   /** Puts a numbered disc before a message's label. */
-  void number(Arrow arrow, int number) {
+  void addNumber(Arrow arrow, int number) {
     numbers.computeIfAbsent(arrow, any -> new ArrayList<>()).add(number);
   }
 
@@ -168,7 +169,7 @@ final class MessageMarks {
   }
 
   /** The in-flight message whose label or head is at a point. */
-  Optional<Flight> at(Point point) {
+  Optional<Flight> messageAt(Point point) {
     return placedArrows.stream()
         .filter(
             message -> message.flight().isInFlight(now) && distance(message, point) < CLICK_RADIUS)
@@ -177,13 +178,13 @@ final class MessageMarks {
   }
 
   /** The drawn messages with their clickable areas. */
-  List<MessageTarget> targets() {
-    List<MessageTarget> targets = new ArrayList<>();
+  List<ClickableMessage> targets() {
+    List<ClickableMessage> targets = new ArrayList<>();
     for (PlacedArrow message : placedArrows) {
       Label label = labels.get(message);
       Box box = label == null ? Box.around(message.tip(), CLICK_RADIUS, CLICK_RADIUS) : label.box();
       targets.add(
-          MessageTarget.of(
+          ClickableMessage.of(
               message.flight().arrow(), pen.scaled(box), isCrossedOut(message.flight()), run));
     }
     return targets;
@@ -196,7 +197,7 @@ final class MessageMarks {
   }
 
   private boolean isCrossedOut(Flight flight) {
-    return flight.dies() && now.micros() >= flight.end() && !flight.isInFlight(now);
+    return flight.endsUnreceived() && now.micros() >= flight.end() && !flight.isInFlight(now);
   }
 
   private static double headSize(Flight flight) {
@@ -212,14 +213,14 @@ final class MessageMarks {
 
   private PlacedArrow placeArrow(Flight flight, boolean hasOptionalLabel) {
     Arrow arrow = flight.arrow();
-    Point sender = ring.place(arrow.from());
+    Point sender = ring.centreOf(arrow.from());
     if (arrow.loopback()) {
       // A message to oneself has only a label, on the side of the server that faces the centre.
       double inward = sender.x() > Pen.centre(ring.area).x() + 1 ? -1 : 1;
       Point rim = sender.plus(inward * ring.radius(arrow.from()), -18);
       return new PlacedArrow(flight, rim, rim, rim.plus(inward, 0), /* hasOptionalLabel= */ false);
     }
-    Point receiver = ring.place(arrow.to());
+    Point receiver = ring.centreOf(arrow.to());
     Point turn = ring.detour(arrow.from(), arrow.to()).orElse(receiver);
     double angle = sender.angleTo(turn);
     double margin = ring.radius(arrow.from()) + 2;
@@ -228,7 +229,7 @@ final class MessageMarks {
     double length = firstLeg + turn.distance(receiver) - ring.radius(arrow.to()) - 2;
     // The head starts at 30% of the way, so that a message is visible as soon as it is sent. A lost
     // message, whose progress stops at one half, ends in the middle.
-    double covered = (0.3 + (arrow.isLost() ? 0.4 : 0.7) * flight.share(now.micros())) * length;
+    double covered = (0.3 + (arrow.isLost() ? 0.4 : 0.7) * flight.progress(now.micros())) * length;
     Point lastLegStart = start;
     Point tip = Pen.ahead(start, angle, covered);
     if (covered > firstLeg && !turn.equals(receiver)) {
@@ -252,12 +253,13 @@ final class MessageMarks {
     Label best = null;
     double leastOverlap = Double.POSITIVE_INFINITY;
     for (String text : texts) {
-      double width = pen.width(text, font(flight)) + 16 + 2 * Pen.DISC * numbers(flight).size();
+      double width =
+          pen.width(text, font(flight)) + 16 + 2 * Pen.NUMBER_RADIUS * numbers(flight).size();
       Point preferred = preferredLabelCentre(message, width, height);
       for (Point shift :
           isRequired ? LABEL_SHIFTS : LABEL_SHIFTS.subList(0, MAX_SHIFTS_OF_OPTIONAL_LABEL)) {
         Point centre = Pen.beside(Pen.ahead(preferred, angle, shift.x()), angle, shift.y());
-        Box box = ring.inside(Box.around(centre, width, height));
+        Box box = ring.moveInside(Box.around(centre, width, height));
         double overlap = ring.overlap(box);
         if (overlap == 0) {
           return new Label(text, box);
@@ -303,7 +305,7 @@ final class MessageMarks {
   }
 
   private int colourOf(Flight flight) {
-    return pen.theme.faint(palette.arrow(flight.arrow()), flight.routine() ? 0.7 : 1);
+    return pen.theme.faint(palette.arrowInk(flight.arrow()), flight.routine() ? 0.7 : 1);
   }
 
   private void drawArrow(PlacedArrow message) {
@@ -332,9 +334,14 @@ final class MessageMarks {
     for (int number : numbers(flight)) {
       pen.number(
           number,
-          new Point(box.x() + Pen.DISC, Pen.centre(box).y()),
+          new Point(box.x() + Pen.NUMBER_RADIUS, Pen.centre(box).y()),
           run.findingIndexes().contains(now.index()));
-      box = new Box(box.x() + 2 * Pen.DISC, box.y(), box.width() - 2 * Pen.DISC, box.height());
+      box =
+          new Box(
+              box.x() + 2 * Pen.NUMBER_RADIUS,
+              box.y(),
+              box.width() - 2 * Pen.NUMBER_RADIUS,
+              box.height());
     }
     double corner = box.height() / 2;
     if (selected) {
@@ -354,7 +361,7 @@ final class MessageMarks {
       textColour = theme.words(colour);
     } else {
       pen.fill(box, corner, colour);
-      textColour = Pen.inkOn(colour);
+      textColour = Pen.contrastingInk(colour);
     }
     pen.text(label.text(), Pen.centre(box), font(flight), textColour, Pen.CENTRE);
   }

@@ -5,8 +5,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
-import paxoslab.visualizer.drawing.canvas.Palette;
 import paxoslab.visualizer.drawing.canvas.Point;
+import paxoslab.visualizer.drawing.canvas.RunPalette;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Timeline;
@@ -24,7 +24,7 @@ import paxoslab.visualizer.playback.protocol.Protocol;
  * @param nodes each node's state at {@code now}, by its index, which is called its lane
  * @param ring the nodes' positions
  */
-record NodeMarks(Timeline run, Moment now, List<NodeState> nodes, Ring ring, Pen pen) {
+record NodeMarks(Timeline run, PlaybackMoment now, List<NodeState> nodes, Ring ring, Pen pen) {
   static final int NO_NODE = -1;
 
   private static final double MAX_CAPTION_WIDTH = 230;
@@ -60,9 +60,9 @@ record NodeMarks(Timeline run, Moment now, List<NodeState> nodes, Ring ring, Pen
    * @param blamed the node that has violated an invariant, or {@link #NO_NODE}
    * @param waits the waits in progress. If a server has several, the last is drawn.
    */
-  void drawNodes(int selected, int blamed, List<Motion.Wait> waits) {
+  void drawNodes(int selected, int blamed, List<RunAnimation.Wait> waits) {
     for (int lane = 0; lane < nodes.size(); lane++) {
-      Point centre = ring.place(lane);
+      Point centre = ring.centreOf(lane);
       if (lane == selected) {
         pen.disc(centre, ring.radius(lane) + 13, pen.theme.now());
         pen.ring(centre, ring.radius(lane) + 13, 1.5, pen.theme.muted());
@@ -91,7 +91,7 @@ record NodeMarks(Timeline run, Moment now, List<NodeState> nodes, Ring ring, Pen
 
   private void drawClient(int lane) {
     Theme theme = pen.theme;
-    Point centre = ring.place(lane);
+    Point centre = ring.centreOf(lane);
     String operation = nodes.get(lane).role();
     boolean idle = operation.isEmpty();
     Box box = Box.around(centre, 2 * ring.radius(lane), 1.6 * ring.radius(lane));
@@ -101,7 +101,7 @@ record NodeMarks(Timeline run, Moment now, List<NodeState> nodes, Ring ring, Pen
     drawCaption(
         lane,
         idle ? "client" : operation,
-        ring.caption(lane),
+        ring.captionCentre(lane),
         idle ? Pen.SMALL : Pen.TEXT,
         theme.second());
     // A client that a partition doesn't affect is still drawn on one of its sides, so label it.
@@ -119,7 +119,7 @@ record NodeMarks(Timeline run, Moment now, List<NodeState> nodes, Ring ring, Pen
     boolean needsSmallFont = ring.isNarrow() || pen.width(text, preferredFont) > MAX_CAPTION_WIDTH;
     Font font = needsSmallFont ? new Font(Pen.SMALL.size(), preferredFont.bold()) : preferredFont;
     String fitted = pen.fit(text, font, MAX_CAPTION_WIDTH);
-    Box box = ring.inside(Box.around(centre, pen.width(fitted, font) + 8, font.size() + 2));
+    Box box = ring.moveInside(Box.around(centre, pen.width(fitted, font) + 8, font.size() + 2));
     ring.reserve(box);
     if (!Cut.after(now.index(), run).isEmpty()) {
       // Paint a background, so that a partition's border doesn't strike through the text.
@@ -135,9 +135,9 @@ record NodeMarks(Timeline run, Moment now, List<NodeState> nodes, Ring ring, Pen
   private void drawServer(int lane, @Nullable Set<Integer> votes) {
     Theme theme = pen.theme;
     NodeState node = nodes.get(lane);
-    Point centre = ring.place(lane);
+    Point centre = ring.centreOf(lane);
     double radius = ring.radius(lane);
-    int colour = new Palette(run, theme).number(node.number());
+    int colour = new RunPalette(run, theme).termInk(node.epoch());
     int ink = theme.text();
     if (node.down()) {
       pen.disc(centre, radius, theme.ground());
@@ -145,7 +145,7 @@ record NodeMarks(Timeline run, Moment now, List<NodeState> nodes, Ring ring, Pen
       ink = theme.muted();
     } else if (node.leads()) {
       pen.disc(centre, radius + 1, colour);
-      ink = Pen.inkOn(colour);
+      ink = Pen.contrastingInk(colour);
     } else if (votes != null) {
       drawCandidate(lane, votes.size(), colour);
     } else {
@@ -157,7 +157,7 @@ record NodeMarks(Timeline run, Moment now, List<NodeState> nodes, Ring ring, Pen
 
   /** A candidate's rim has a segment for each server, and its votes fill them. */
   private void drawCandidate(int lane, int votes, int colour) {
-    Point centre = ring.place(lane);
+    Point centre = ring.centreOf(lane);
     double voters = groupSize(lane);
     pen.disc(centre, ring.radius(lane) + 2, pen.theme.ground());
     for (int i = 0; i < voters; i++) {
@@ -173,7 +173,7 @@ record NodeMarks(Timeline run, Moment now, List<NodeState> nodes, Ring ring, Pen
   }
 
   private long groupSize(int lane) {
-    return run.peerLanes().stream().filter(other -> ring.areLinked(lane, other)).count();
+    return run.peerLanes().stream().filter(other -> ring.areInSameGroup(lane, other)).count();
   }
 
   /** Writes a server's name and state into its circle. */
@@ -183,7 +183,7 @@ record NodeMarks(Timeline run, Moment now, List<NodeState> nodes, Ring ring, Pen
     double radius = ring.radius(lane);
     String state = node.down() ? "crashed" : node.state();
     String instanceSuffix =
-        instance >= 0 && node.number() >= 0 && !node.down() ? " in #" + instance : "";
+        instance >= 0 && node.epoch() >= 0 && !node.down() ? " in #" + instance : "";
     int lastSpace = state.lastIndexOf(' ');
     Font stateFont = new Font(TextLine.STATE.fontSize * radius, true);
     boolean fitsOneLine = pen.width(state + instanceSuffix, stateFont) <= 1.7 * radius;
@@ -197,7 +197,7 @@ record NodeMarks(Timeline run, Moment now, List<NodeState> nodes, Ring ring, Pen
       drawBoldLine(lane, run.laneName(lane), TextLine.NAME_AT_TOP, ink);
       pen.text(
           state.substring(0, lastSpace),
-          ring.place(lane).plus(0, TextLine.STATE_WORDS.offset * radius),
+          ring.centreOf(lane).plus(0, TextLine.STATE_WORDS.offset * radius),
           new Font(TextLine.STATE_WORDS.fontSize * radius, false),
           ink,
           Pen.CENTRE);
@@ -214,19 +214,20 @@ record NodeMarks(Timeline run, Moment now, List<NodeState> nodes, Ring ring, Pen
     double maxWidth = 1.8 * radius * Math.sqrt(1 - line.offset * line.offset);
     double fontSize = line.fontSize * radius;
     double shrink = Math.min(1, maxWidth / pen.width(text, new Font(fontSize, true)));
-    Point centre = ring.place(lane).plus(0, line.offset * radius);
+    Point centre = ring.centreOf(lane).plus(0, line.offset * radius);
     pen.text(text, centre, new Font(fontSize * shrink, true), ink, Pen.CENTRE);
   }
 
   /** Draws a server's countdown arc, and a caption with its role or what it is waiting for. */
-  private void drawRoleAndWait(int lane, List<Motion.Wait> waits, @Nullable Set<Integer> votes) {
+  private void drawRoleAndWait(
+      int lane, List<RunAnimation.Wait> waits, @Nullable Set<Integer> votes) {
     Theme theme = pen.theme;
     NodeState node = nodes.get(lane);
     if (node.down()) {
       return;
     }
-    String caption = votes == null ? node.role() : candidacy(votes, run);
-    Motion.Wait wait =
+    String caption = votes == null ? node.role() : describeCandidate(votes, run);
+    RunAnimation.Wait wait =
         waits.stream()
             .filter(each -> each.lane() == lane)
             .reduce((first, last) -> last)
@@ -235,7 +236,7 @@ record NodeMarks(Timeline run, Moment now, List<NodeState> nodes, Ring ring, Pen
       double remainingMicros = wait.end() - now.micros();
       int ink = wait.disk() ? theme.text() : theme.muted();
       double remainingFraction = remainingMicros / (wait.end() - wait.start());
-      pen.arc(ring.place(lane), ring.radius(lane) + 7, 0, remainingFraction, 3.5, ink);
+      pen.arc(ring.centreOf(lane), ring.radius(lane) + 7, 0, remainingFraction, 3.5, ink);
       if (caption.isEmpty()) {
         caption = wait.disk() ? "syncing" : "timer in " + Math.round(remainingMicros / 1e3) + " ms";
       } else if (wait.disk() && votes == null) {
@@ -243,14 +244,14 @@ record NodeMarks(Timeline run, Moment now, List<NodeState> nodes, Ring ring, Pen
       }
     }
     if (node.leads() || votes != null) {
-      drawCaption(lane, caption, ring.caption(lane), Pen.LABEL, theme.text());
+      drawCaption(lane, caption, ring.captionCentre(lane), Pen.LABEL, theme.text());
     } else {
-      drawCaption(lane, caption, ring.caption(lane), Pen.TEXT, theme.second());
+      drawCaption(lane, caption, ring.captionCentre(lane), Pen.TEXT, theme.second());
     }
   }
 
   /** A caption such as "candidate, 2 votes". Paxos calls the votes promises. */
-  static String candidacy(Set<Integer> votes, Timeline run) {
+  static String describeCandidate(Set<Integer> votes, Timeline run) {
     String vote = Protocol.of(run).hasPhases() ? " promise" : " vote";
     return "candidate, " + votes.size() + vote + (votes.size() == 1 ? "" : "s");
   }

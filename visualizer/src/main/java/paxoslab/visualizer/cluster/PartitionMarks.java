@@ -59,7 +59,7 @@ final class PartitionMarks {
     this.pen = pen;
     this.cuts = Cut.after(index, run);
     for (Cut cut : cuts) {
-      cut.groups().forEach(group -> sides.add(group.stream().filter(ring::has).toList()));
+      cut.groups().forEach(group -> sides.add(group.stream().filter(ring::hasNode).toList()));
     }
     sides.removeIf(List::isEmpty);
     List<Integer> assigned = nodesOnAnySide();
@@ -102,7 +102,7 @@ final class PartitionMarks {
     for (int a : run.peerLanes()) {
       for (int b : run.peerLanes()) {
         boolean alive = !nodes.get(a).down() && !nodes.get(b).down();
-        if (b < a && alive && ring.areLinked(a, b) && sideOf(a) == sideOf(b)) {
+        if (b < a && alive && ring.areInSameGroup(a, b) && sideOf(a) == sideOf(b)) {
           drawLink(a, b);
         }
       }
@@ -124,7 +124,8 @@ final class PartitionMarks {
       double plainEnds = Double.NEGATIVE_INFINITY;
       double tintBegins = Double.POSITIVE_INFINITY;
       for (int lane : lanes) {
-        double along = ring.place(lane).x() * direction.x() + ring.place(lane).y() * direction.y();
+        double along =
+            ring.centreOf(lane).x() * direction.x() + ring.centreOf(lane).y() * direction.y();
         if (tinted.get(lane)) {
           tintBegins = Math.min(tintBegins, along - ring.radius(lane));
         } else {
@@ -183,10 +184,10 @@ final class PartitionMarks {
   private void surround(List<Integer> side, double edge, int ink) {
     for (int node : side) {
       double radius = ring.radius(node) + (ring.isNarrow() || run.isClient(node) ? 11 : 20);
-      pen.disc(ring.place(node), radius + edge, ink);
+      pen.disc(ring.centreOf(node), radius + edge, ink);
       double halfWidth = run.isClient(node) ? CORRIDOR_HALF_WIDTH : radius;
       for (int server : corridorEnds(node, side, halfWidth)) {
-        pen.path(List.of(ring.place(node), ring.place(server)), 2 * (halfWidth + edge), ink);
+        pen.path(List.of(ring.centreOf(node), ring.centreOf(server)), 2 * (halfWidth + edge), ink);
       }
     }
   }
@@ -196,19 +197,20 @@ final class PartitionMarks {
    * A client gets only the nearest.
    */
   private List<Integer> corridorEnds(int node, List<Integer> side, double halfWidth) {
-    Point start = ring.place(node);
+    Point start = ring.centreOf(node);
     Stream<Integer> reachable =
         side.stream()
             .filter(lane -> lane != node && !run.isClient(lane))
-            .filter(server -> ring.gap(start, ring.place(server), node, server) > halfWidth)
-            .sorted(Comparator.comparing(server -> start.distance(ring.place(server))));
+            .filter(
+                server -> ring.clearance(start, ring.centreOf(server), node, server) > halfWidth)
+            .sorted(Comparator.comparing(server -> start.distance(ring.centreOf(server))));
     if (!run.isClient(node)) {
       return reachable.toList();
     }
     // A corridor across the ring would look like a wall between the other servers.
     double maxLength = 0.6 * ring.area.width();
     return reachable
-        .filter(server -> start.distance(ring.place(server)) < maxLength)
+        .filter(server -> start.distance(ring.centreOf(server)) < maxLength)
         .limit(1)
         .toList();
   }
@@ -216,8 +218,8 @@ final class PartitionMarks {
   private void drawLink(int a, int b) {
     boolean isCutFromA = cuts.stream().anyMatch(cut -> cut.parts(a, b));
     boolean isCutFromB = cuts.stream().anyMatch(cut -> cut.parts(b, a));
-    Point from = ring.place(isCutFromA ? a : b);
-    Point to = ring.place(isCutFromA ? b : a);
+    Point from = ring.centreOf(isCutFromA ? a : b);
+    Point to = ring.centreOf(isCutFromA ? b : a);
     pen.line(from, to, 1.5, 0, pen.theme.faint(pen.theme.muted(), sideOf(a) > 0 ? 0.7 : 0.35));
     if (!isCutFromA && !isCutFromB) {
       return;

@@ -26,7 +26,7 @@ final class Pen {
   static final Font SMALL_LABEL = new Font(14, true);
 
   /** The radius of a numbered disc. */
-  static final double DISC = 13;
+  static final double NUMBER_RADIUS = 13;
 
   /**
    * The distance from the middle of a line of text to its baseline, as a fraction of the font size.
@@ -72,7 +72,7 @@ final class Pen {
   }
 
   void number(int number, Point centre, boolean violation) {
-    disc(centre, DISC, violation ? theme.violation() : theme.text());
+    disc(centre, NUMBER_RADIUS, violation ? theme.violation() : theme.text());
     text("" + number, centre, LABEL, theme.ground(), CENTRE);
   }
 
@@ -169,7 +169,7 @@ final class Pen {
   }
 
   /** Black or white, whichever has more contrast with a colour: always at least 4.5 to 1. */
-  static int inkOn(int colour) {
+  static int contrastingInk(int colour) {
     double luminance =
         0.2126 * linear(colour >> 16) + 0.7152 * linear(colour >> 8) + 0.0722 * linear(colour);
     return luminance > 0.179 ? 0xff000000 : 0xffffffff;

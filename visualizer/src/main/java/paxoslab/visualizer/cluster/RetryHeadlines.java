@@ -37,7 +37,7 @@ final class RetryHeadlines {
   }
 
   /** The headline of an event, if it has one. Call it for all events, in order. */
-  Optional<String> next(int index) {
+  Optional<String> headlineAt(int index) {
     int lane = run.lane(index);
     if (run.event(index) instanceof TraceEvent.Call call && call.op().equals("start")) {
       attempts.put(List.of(lane, call.seq()), new Attempt(call.value()));
@@ -75,6 +75,6 @@ final class RetryHeadlines {
   }
 
   private String label(@Nullable Object value) {
-    return ValueLabel.of(value, Wording.LABEL_VALUE, run);
+    return ValueLabel.format(value, Wording.LABEL_VALUE, run);
   }
 }

@@ -105,7 +105,8 @@ final class Ring {
     var groups = servers.stream().map(run::group).distinct().toList();
     List<Point> unscaled = new ArrayList<>();
     for (int server : servers) {
-      List<Integer> members = servers.stream().filter(other -> areLinked(server, other)).toList();
+      List<Integer> members =
+          servers.stream().filter(other -> areInSameGroup(server, other)).toList();
       Point centre = onRing(new Point(0, 0), 1, groups.indexOf(run.group(server)), groups.size());
       unscaled.add(onRing(centre, GROUP_RADIUS, members.indexOf(server), members.size()));
     }
@@ -143,16 +144,16 @@ final class Ring {
   }
 
   /** True for two servers of one group, and for any two if there are no groups. */
-  boolean areLinked(int server, int other) {
+  boolean areInSameGroup(int server, int other) {
     return run.group(server).equals(run.group(other));
   }
 
   /** False for a lane that doesn't exist, which an event of a damaged trace may refer to. */
-  boolean has(int lane) {
+  boolean hasNode(int lane) {
     return lane >= 0 && lane < centres.length;
   }
 
-  Point place(int lane) {
+  Point centreOf(int lane) {
     return centres[lane];
   }
 
@@ -168,7 +169,7 @@ final class Ring {
   }
 
   /** The middle of a node's caption: above it, or below if that is the outside of its ring. */
-  Point caption(int lane) {
+  Point captionCentre(int lane) {
     return centres[lane].plus(0, captionOffsets[lane]);
   }
 
@@ -178,7 +179,7 @@ final class Ring {
     }
     double middle =
         run.peerLanes().stream()
-            .filter(other -> areLinked(lane, other))
+            .filter(other -> areInSameGroup(lane, other))
             .mapToDouble(other -> centres[other].y())
             .average()
             .orElseThrow();
@@ -193,7 +194,7 @@ final class Ring {
   Optional<Point> detour(int sender, int receiver) {
     Point from = centres[Math.min(sender, receiver)];
     Point to = centres[Math.max(sender, receiver)];
-    if (gap(from, to, sender, receiver) >= MIN_CLEARANCE) {
+    if (clearance(from, to, sender, receiver) >= MIN_CLEARANCE) {
       return Optional.empty();
     }
     Point best = null;
@@ -201,7 +202,7 @@ final class Ring {
     for (double offset : DETOUR_OFFSETS) {
       Point turn = Pen.beside(from.toward(to, 0.5), from.angleTo(to), offset);
       double clearance =
-          Math.min(gap(from, turn, sender, receiver), gap(turn, to, sender, receiver));
+          Math.min(clearance(from, turn, sender, receiver), clearance(turn, to, sender, receiver));
       // A long detour would seem to lead to another node.
       double score = Math.min(clearance, LABEL_CLEARANCE) - Math.abs(offset) / 4;
       if (clearance > MIN_CLEARANCE && score > bestScore && area.overlaps(Box.around(turn, 1, 1))) {
@@ -216,7 +217,7 @@ final class Ring {
    * The distance from a line segment to the rim of the nearest node other than the sender and the
    * receiver.
    */
-  double gap(Point from, Point to, int sender, int receiver) {
+  double clearance(Point from, Point to, int sender, int receiver) {
     double clearance = Double.POSITIVE_INFINITY;
     for (int lane = 0; lane < centres.length; lane++) {
       Point at = centres[lane];
@@ -229,7 +230,7 @@ final class Ring {
   }
 
   /** The nearest box of the same size inside the area. */
-  Box inside(Box box) {
+  Box moveInside(Box box) {
     double x = Math.max(area.x() + 2, Math.min(box.x(), area.right() - 2 - box.width()));
     double y = Math.max(area.y(), Math.min(box.y(), area.bottom() - box.height()));
     return new Box(x, y, box.width(), box.height());

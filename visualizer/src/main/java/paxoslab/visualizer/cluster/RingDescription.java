@@ -15,7 +15,7 @@ record RingDescription(Timeline run, int index, List<NodeState> nodes) {
   private static final int MAX_ENTRIES = 5;
 
   /** Describes the nodes and the partition, and appends the given sentences. */
-  String with(List<String> extraSentences) {
+  String describe(List<String> extraSentences) {
     List<String> sentences = new ArrayList<>();
     for (int lane = 0; lane < nodes.size(); lane++) {
       sentences.add(describeNode(lane));
@@ -30,15 +30,15 @@ record RingDescription(Timeline run, int index, List<NodeState> nodes) {
     Protocol protocol = Protocol.of(run);
     int instance = protocol.currentInstance(index);
     String state =
-        node.state() + (instance < 0 || node.number() < 0 ? "" : " in instance " + instance);
+        node.state() + (instance < 0 || node.epoch() < 0 ? "" : " in instance " + instance);
     String role =
         protocol
             .votes(index, lane)
-            .map(votes -> NodeMarks.candidacy(votes, run))
+            .map(votes -> NodeMarks.describeCandidate(votes, run))
             .orElse(node.role());
     List<String> parts = new ArrayList<>(node.down() ? List.of("crashed") : List.of(state, role));
     parts.removeIf(String::isEmpty);
-    protocol.log().ifPresent(terms -> parts.addAll(describeEntries(node.log(), terms)));
+    protocol.logTerms().ifPresent(terms -> parts.addAll(describeEntries(node.log(), terms)));
     String name = (run.isClient(lane) ? "Client " : "Server ") + run.laneName(lane);
     return parts.isEmpty() ? name : name + ": " + String.join("; ", parts);
   }
@@ -48,11 +48,11 @@ record RingDescription(Timeline run, int index, List<NodeState> nodes) {
     for (int position = Math.max(0, log.size() - MAX_ENTRIES); position < log.size(); position++) {
       NodeState.Cell cell = log.get(position);
       if (cell.equals(NodeState.Cell.FORGOTTEN)) {
-        entries.add("value forgotten" + terms.in(position));
+        entries.add("value forgotten" + terms.positionSuffix(position));
       } else if (!cell.isEmpty()) {
         String status = cell.decided() ? terms.finalLabel() : terms.tentativeLabel();
-        String number = cell.number() < 0 ? "" : ", " + terms.number() + " " + cell.number();
-        entries.add(cell.label() + " " + status + terms.in(position) + number);
+        String number = cell.epoch() < 0 ? "" : ", " + terms.epochName() + " " + cell.epoch();
+        entries.add(cell.label() + " " + status + terms.positionSuffix(position) + number);
       }
     }
     return entries;

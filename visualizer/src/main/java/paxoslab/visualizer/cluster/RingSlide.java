@@ -28,8 +28,8 @@ import paxoslab.visualizer.playback.protocol.Protocol;
  * slide. A note may ask the audience a question. While that question is open, the slide hides
  * everything that would answer it.
  *
- * <p>{@link #draw} returns the slide's still frame, and {@link #drawOnTheWay} the frames of the
- * animation that leads to it. Events are identified by their index in the run.
+ * <p>{@link #draw} returns the slide's still frame, and {@link #drawAnimationFrame} the frames of
+ * the animation that leads to it. Events are identified by their index in the run.
  */
 public final class RingSlide {
   /** The size, in pixels, that the wide layout is designed for. It is scaled to the real frame. */
@@ -82,7 +82,7 @@ public final class RingSlide {
     Note note = stops.notes().get(slideEvent);
     this.run = run;
     this.slideEvent = slideEvent;
-    this.lastShownEvent = LectureStops.shown(note, slideEvent, questionIsOpen, run);
+    this.lastShownEvent = LectureStops.lastShownIndex(note, slideEvent, questionIsOpen, run);
     this.lastRevealedEvent = questionIsOpen ? lastEventOfPreviousSlide(stops) : lastShownEvent;
     this.citedEvents = eventsCitedBy(questionIsOpen ? null : note);
     this.numberedCount =
@@ -95,13 +95,15 @@ public final class RingSlide {
     Map.Entry<Integer, Note> previous = stops.notes().lowerEntry(slideEvent);
     return previous == null
         ? -1
-        : LectureStops.shown(previous.getValue(), previous.getKey(), false, run);
+        : LectureStops.lastShownIndex(previous.getValue(), previous.getKey(), false, run);
   }
 
   private List<Integer> eventsCitedBy(@Nullable Note note) {
     return note == null
         ? List.of()
-        : LectureStops.marks(note, run).stream().filter(event -> event <= lastShownEvent).toList();
+        : LectureStops.markedIndexes(note, run).stream()
+            .filter(event -> event <= lastShownEvent)
+            .toList();
   }
 
   /** Draws the still frame, which is shown once the animation has ended. */
@@ -110,7 +112,7 @@ public final class RingSlide {
   }
 
   /** The clickable messages in the still frame. */
-  public List<MessageTarget> messages(DrawingOptions frame, TextMeasure measure) {
+  public List<ClickableMessage> messages(DrawingOptions frame, TextMeasure measure) {
     return stillFrame(frame, measure).messages().targets();
   }
 
@@ -122,10 +124,10 @@ public final class RingSlide {
 
   /** Describes the still frame for screen readers, without revealing more than it shows. */
   public String description() {
-    Moment now = Motion.of(run).restAt(lastShownEvent);
+    PlaybackMoment now = RunAnimation.of(run).stillFrameAt(lastShownEvent);
     List<NodeState> nodes = nodeStatesAfter(now.index());
     MajorityMarks majorities = new MajorityMarks(run, now.index(), lastRevealedEvent, nodes);
-    return new RingDescription(run, now.index(), nodes).with(majorities.sentences());
+    return new RingDescription(run, now.index(), nodes).describe(majorities.sentences());
   }
 
   /** A drawn frame, with the layout that is needed to resolve clicks. */
@@ -136,7 +138,7 @@ public final class RingSlide {
   }
 
   private Rendering renderStillFrame(DrawingOptions frame, TextMeasure measure) {
-    Moment now = Motion.of(run).restAt(lastShownEvent);
+    PlaybackMoment now = RunAnimation.of(run).stillFrameAt(lastShownEvent);
     List<Integer> cited = new ArrayList<>(citedEvents);
     if (cited.isEmpty() && run.size() > 0 && run.event(slideEvent) instanceof TraceEvent.Deliver) {
       cited.add(slideEvent);
@@ -152,26 +154,28 @@ public final class RingSlide {
 
   /** The duration that the animation would have if it weren't sped up. */
   private double naturalSecondsFrom(int fromEvent) {
-    return Motion.of(run).secondsAt(Motion.of(run).restAt(lastShownEvent))
-        - Motion.of(run).secondsAt(Motion.of(run).restAt(fromEvent));
+    return RunAnimation.of(run).secondsAt(RunAnimation.of(run).stillFrameAt(lastShownEvent))
+        - RunAnimation.of(run).secondsAt(RunAnimation.of(run).stillFrameAt(fromEvent));
   }
 
   /** Draws the frame at a given second of the animation from an earlier event. */
-  public Drawing drawOnTheWay(
+  public Drawing drawAnimationFrame(
       DrawingOptions frame, TextMeasure measure, int fromEvent, double second) {
-    Motion motion = Motion.of(run);
+    RunAnimation motion = RunAnimation.of(run);
     double naturalSeconds = naturalSecondsFrom(fromEvent) * second / secondsFrom(fromEvent);
-    Moment at =
-        motion.atSecond(motion.secondsAt(Motion.of(run).restAt(fromEvent)) + naturalSeconds);
+    PlaybackMoment at =
+        motion.atSecond(
+            motion.secondsAt(RunAnimation.of(run).stillFrameAt(fromEvent)) + naturalSeconds);
     // Later events at the same virtual time would reveal an answer.
-    Moment now = new Moment(at.micros(), Math.max(fromEvent, Math.min(at.index(), lastShownEvent)));
-    List<Flight> flights = CitedMessages.quietIfDelayed(motion.flights(now), now);
+    PlaybackMoment now =
+        new PlaybackMoment(at.micros(), Math.max(fromEvent, Math.min(at.index(), lastShownEvent)));
+    List<Flight> flights = CitedMessages.deemphasizeDelayed(motion.flights(now), now);
     return render(frame, measure, new CitedMessages(run, now, List.of(), 0), flights).drawing();
   }
 
   private Rendering render(
       DrawingOptions frame, TextMeasure measure, CitedMessages cited, List<Flight> flights) {
-    Moment now = cited.now();
+    PlaybackMoment now = cited.now();
     boolean tall = frame.width() < MIN_WIDE_ASPECT_RATIO * frame.height();
     Box baseSize = tall ? TALL_SIZE : WIDE_SIZE;
     double scale = Math.min(frame.width() / baseSize.width(), frame.height() / baseSize.height());
@@ -181,7 +185,7 @@ public final class RingSlide {
     List<NodeState> nodes = nodeStatesAfter(now.index());
     MajorityMarks majorities = new MajorityMarks(run, now.index(), lastRevealedEvent, nodes);
 
-    LogTerms logTerms = Protocol.of(run).log().filter(any -> longestLog() > 0).orElse(null);
+    LogTerms logTerms = Protocol.of(run).logTerms().filter(any -> longestLog() > 0).orElse(null);
     Box ringArea =
         tall ? new Box(0, 0, width, height) : new Box(0.15 * width, 0, 0.7 * width, height);
     if (logTerms != null) {
@@ -199,8 +203,8 @@ public final class RingSlide {
     servers.drawLinks();
     majorities.drawBands(ring, pen);
     messages.drawArrows(flights, MessageMarks.NO_SELECTION);
-    servers.drawNodes(NodeMarks.NO_NODE, NodeMarks.NO_NODE, Motion.of(run).waits(now));
-    cited.number(ring, messages, pen);
+    servers.drawNodes(NodeMarks.NO_NODE, NodeMarks.NO_NODE, RunAnimation.of(run).waits(now));
+    cited.addNumbers(ring, messages, pen);
     messages.drawLabels(MessageMarks.NO_SELECTION);
     return new Rendering(
         new Drawing(frame.width(), frame.height(), frame.theme().ground(), pen.marks),
@@ -233,7 +237,7 @@ public final class RingSlide {
    * area that is left for the ring.
    */
   private Box drawLogsBeside(Box frame, LogTable table, MajorityMarks majorities, Pen pen) {
-    double captionsHeight = Majority.of(run).isEmpty() ? 0 : 4.6 * MajorityMarks.LINE;
+    double captionsHeight = Majority.findAll(run).isEmpty() ? 0 : 4.6 * MajorityMarks.LINE_HEIGHT;
     double spareHeight =
         frame.height() - captionsHeight - LogTable.height(run.peerLanes().size(), MAX_ROW_HEIGHT);
     Box captionsArea =
@@ -271,7 +275,7 @@ public final class RingSlide {
     } else {
       table.draw(logs, MAX_ROW_HEIGHT, longestLog());
     }
-    double captionsHeight = Majority.of(run).isEmpty() ? 10 : 2 * MajorityMarks.LINE;
+    double captionsHeight = Majority.findAll(run).isEmpty() ? 10 : 2 * MajorityMarks.LINE_HEIGHT;
     majorities.drawCaptions(
         new Box(logs.x(), logs.y() - captionsHeight, logs.width(), captionsHeight), pen);
     Point edge = new Point(0, logs.y() - captionsHeight - 2);

@@ -36,7 +36,7 @@ final class RoutineMessages {
   }
 
   /** Returns true if the next message is routine. Call it for all messages, in send order. */
-  boolean next(Arrow arrow) {
+  boolean classifyNext(Arrow arrow) {
     MessageLabel label = Protocol.of(run).label(arrow);
     List<Object> link = List.of(arrow.from(), arrow.to(), arrow.kind(), label.kind());
     Previous previous = previousByLink.put(link, new Previous(label.text(), arrow.isHeard()));
@@ -49,7 +49,7 @@ final class RoutineMessages {
     if (arrow.kind() == Arrow.Kind.REQUEST) {
       redundant = repeats && isPeriodic(arrow);
     } else {
-      int request = Math.max(0, run.matter().sentAt(arrow.start()));
+      int request = Math.max(0, run.matter().requestIndex(arrow.start()));
       redundant =
           !arrow.rejected()
               && (heartbeatSends.get(request) || (repeats && routineSends.get(request)));
@@ -62,6 +62,6 @@ final class RoutineMessages {
   private boolean isPeriodic(Arrow request) {
     int trigger = Origins.trigger(run, request.start());
     TraceEvent cause = trigger < 0 ? null : run.event(trigger);
-    return cause != null && Origins.endsWait(cause) && !request.isOfClient(run);
+    return cause != null && Origins.isTimerOrTimeout(cause) && !request.isOfClient(run);
   }
 }

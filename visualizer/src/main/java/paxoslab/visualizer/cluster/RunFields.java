@@ -9,11 +9,11 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import paxoslab.debug.Deadlines;
 import paxoslab.debug.DebugException;
+import paxoslab.debug.DebugNotice;
 import paxoslab.debug.Debugger;
 import paxoslab.debug.NodeFields;
-import paxoslab.debug.Notice;
+import paxoslab.debug.NodeTimeouts;
 import paxoslab.debug.Recording;
 import paxoslab.lab.Lab;
 import paxoslab.trace.RunIndex;
@@ -47,7 +47,7 @@ public final class RunFields {
   /** The number of events for which the fields are valid. */
   private final int validEventCount;
 
-  private record Node(NodeFields fields, Deadlines deadlines) {}
+  private record Node(NodeFields fields, NodeTimeouts deadlines) {}
 
   private record Column(String heading, String selector) {}
 
@@ -76,7 +76,7 @@ public final class RunFields {
     for (int lane = 0; lane < run.laneNames().size(); lane++) {
       Recording recording = debugger.record(lane);
       NodeFields fields = new NodeFields(recording);
-      nodes.add(new Node(fields, new Deadlines(recording, fields, index)));
+      nodes.add(new Node(fields, new NodeTimeouts(recording, fields, index)));
     }
     return new RunFields(run, nodes, chooseColumns(run, nodes), "", run.size());
   }
@@ -101,7 +101,7 @@ public final class RunFields {
         columns.add(column);
       }
     }
-    if (Protocol.of(run).log().isEmpty()) {
+    if (Protocol.of(run).logTerms().isEmpty()) {
       for (String path : servers.get(servers.size() - 1).changingPaths(lastEventId)) {
         String name = path.substring(path.lastIndexOf('.') + 1);
         if (columns.size() < MAX_AUTOMATIC_COLUMNS
@@ -135,17 +135,17 @@ public final class RunFields {
   }
 
   /** A node's fields, with the parts of those whose path is {@code opened}. */
-  public List<NodeFields.Field> of(int lane, int index, Set<String> opened) {
-    return nodes.isEmpty() ? List.of() : nodes.get(lane).fields().at(eventId(index), opened);
+  public List<NodeFields.Field> fieldsAt(int lane, int index, Set<String> opened) {
+    return nodes.isEmpty() ? List.of() : nodes.get(lane).fields().rowsAt(eventId(index), opened);
   }
 
   /** Why a node has no fields. */
-  public String whyNone(int lane, int index) {
+  public String whyNoFields(int lane, int index) {
     if (nodes.isEmpty()) {
       return whyMissing;
     }
-    Optional<Notice> gap = nodes.get(lane).fields().gap(eventId(index));
-    return gap.map(Notice::text).orElse("It has no fields that can be shown.");
+    Optional<DebugNotice> gap = nodes.get(lane).fields().whyUnavailable(eventId(index));
+    return gap.map(DebugNotice::text).orElse("It has no fields that can be shown.");
   }
 
   /** The headings of the table's columns. */
@@ -154,7 +154,7 @@ public final class RunFields {
   }
 
   /** A server's values in the table, by heading. */
-  public Map<String, String> shown(int lane, int index) {
+  public Map<String, String> columnValues(int lane, int index) {
     Map<String, String> values = new LinkedHashMap<>();
     for (Column column : columns) {
       Optional<String> value = nodes.get(lane).fields().select(column.selector(), eventId(index));
@@ -171,7 +171,7 @@ public final class RunFields {
   }
 
   /** A node's running timeout, if it keeps one in a field. */
-  public Optional<Deadlines.Countdown> countdown(int lane, int index) {
+  public Optional<NodeTimeouts.Countdown> countdown(int lane, int index) {
     return nodes.isEmpty() || index >= validEventCount
         ? Optional.empty()
         : nodes.get(lane).deadlines().at(eventId(index));

@@ -19,7 +19,7 @@ final class SplitVotes {
    * Returns a headline for each split vote, by the index of the event at which its last message
    * arrives or is lost.
    */
-  static Map<Integer, String> in(Timeline run) {
+  static Map<Integer, String> findHeadlines(Timeline run) {
     boolean usesPaxosBallots = Protocol.of(run).hasPhases();
     if (usesPaxosBallots) {
       return Map.of(); // Each ballot has only one candidate.
@@ -29,10 +29,10 @@ final class SplitVotes {
     Set<Integer> termsWithLeader = new HashSet<>();
     ServerTable table = ServerTable.ofReplication(run);
     for (Arrow arrow : run.arrows()) {
-      int term = Roles.of(run).at(arrow.start(), arrow.from()).number();
+      int term = Roles.of(run).at(arrow.start(), arrow.from()).epoch();
       if (Roles.of(run).at(arrow.start(), arrow.from()).leads()) {
         termsWithLeader.add(term);
-      } else if (table.isOfElection(arrow.start())) {
+      } else if (table.belongsToElection(arrow.start())) {
         if (arrow.kind() == Arrow.Kind.REQUEST) {
           candidatesByTerm
               .computeIfAbsent(term, any -> new TreeSet<>())
@@ -47,7 +47,7 @@ final class SplitVotes {
           Set<String> names = candidatesByTerm.getOrDefault(term, Set.of());
           if (names.size() > 1 && !termsWithLeader.contains(term)) {
             String text = "Split vote in %s %d: none of %s has a majority";
-            String wordForTerm = Roles.of(run).time();
+            String wordForTerm = Roles.of(run).epochName();
             headlines.put(end, text.formatted(wordForTerm, term, String.join(", ", names)));
           }
         });

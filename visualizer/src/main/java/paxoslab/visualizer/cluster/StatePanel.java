@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import paxoslab.debug.Deadlines.Countdown;
+import paxoslab.debug.NodeTimeouts.Countdown;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.playback.Timeline;
@@ -16,7 +16,7 @@ import paxoslab.visualizer.playback.protocol.Protocol;
 
 /**
  * Draws the servers' state beside the ring: a table of their logs, a table of their main fields,
- * and the open {@link Card}s. It also supplies what the ring itself shows of those fields.
+ * and the open {@link NodeCard}s. It also supplies what the ring itself shows of those fields.
  */
 final class StatePanel {
 
@@ -35,7 +35,7 @@ final class StatePanel {
 
   private final List<NodeState> nodes;
   private final RunFields fields;
-  private final Moment now;
+  private final PlaybackMoment now;
   private final Pen pen;
 
   /** The main fields of each running server, by lane and then by heading. */
@@ -43,7 +43,7 @@ final class StatePanel {
 
   final CardMarks cards;
 
-  StatePanel(Timeline run, Moment now, List<NodeState> nodes, RunFields fields, Pen pen) {
+  StatePanel(Timeline run, PlaybackMoment now, List<NodeState> nodes, RunFields fields, Pen pen) {
     this.run = run;
     this.groups =
         List.copyOf(
@@ -58,7 +58,7 @@ final class StatePanel {
     this.cards = new CardMarks(run, fields, now.index(), pen);
     for (int lane : run.peerLanes()) {
       if (!nodes.get(lane).down()) {
-        values.put(lane, fields.shown(lane, now.index()));
+        values.put(lane, fields.columnValues(lane, now.index()));
       }
     }
   }
@@ -82,8 +82,10 @@ final class StatePanel {
       return;
     }
     for (List<Integer> group : groups) {
-      double x = group.stream().mapToDouble(lane -> ring.place(lane).x()).average().orElseThrow();
-      double y = group.stream().mapToDouble(lane -> ring.place(lane).y()).average().orElseThrow();
+      double x =
+          group.stream().mapToDouble(lane -> ring.centreOf(lane).x()).average().orElseThrow();
+      double y =
+          group.stream().mapToDouble(lane -> ring.centreOf(lane).y()).average().orElseThrow();
       String caption =
           group.stream()
               .flatMap(lane -> values.getOrDefault(lane, Map.of()).entrySet().stream())
@@ -99,13 +101,13 @@ final class StatePanel {
    * The countdowns to draw around the servers. If a server that isn't the leader keeps a deadline
    * in a field, that deadline replaces the timer inferred from the trace.
    */
-  List<Motion.Wait> waits() {
-    List<Motion.Wait> waits = new ArrayList<>();
-    List<Motion.Wait> traced = new ArrayList<>(Motion.of(run).waits(now));
+  List<RunAnimation.Wait> waits() {
+    List<RunAnimation.Wait> waits = new ArrayList<>();
+    List<RunAnimation.Wait> traced = new ArrayList<>(RunAnimation.of(run).waits(now));
     for (int lane : run.peerLanes()) {
       Countdown timeout = fields.countdown(lane, now.index()).orElse(null);
       if (timeout != null && timeout.end() > now.micros() && !nodes.get(lane).leads()) {
-        waits.add(Motion.Wait.forTimer(lane, timeout.start(), timeout.end()));
+        waits.add(RunAnimation.Wait.forTimer(lane, timeout.start(), timeout.end()));
         traced.removeIf(wait -> wait.lane() == lane && !wait.disk());
       }
     }
@@ -134,7 +136,7 @@ final class StatePanel {
         role = describeField(field, ": ");
       }
     }
-    return new NodeState(state, role, node.number(), node.leads(), node.down(), node.log());
+    return new NodeState(state, role, node.epoch(), node.leads(), node.down(), node.log());
   }
 
   private static String describeField(Map.Entry<String, String> field, String separator) {
@@ -146,7 +148,7 @@ final class StatePanel {
    * Draws from the top of an area, and returns the y coordinate of the bottom. Cards take all the
    * room below the tables, and several cards replace them.
    */
-  double draw(Box area, List<Card> openCards) {
+  double draw(Box area, List<NodeCard> openCards) {
     int servers = run.peerLanes().size();
     double top = area.y();
     if (openCards.isEmpty() || (openCards.size() == 1 && servers <= MAX_SERVERS_FOR_TWO_TABLES)) {
@@ -163,7 +165,7 @@ final class StatePanel {
    * Like {@link #draw}, but leaves the lower half for a violation's explanation. It draws the
    * newest card, or the tables if no card is open.
    */
-  double drawAboveViolation(Box area, List<Card> openCards) {
+  double drawAboveViolation(Box area, List<NodeCard> openCards) {
     if (openCards.isEmpty()) {
       return drawTables(area, 0.5, /* sharesWithCard= */ false);
     }
@@ -175,7 +177,7 @@ final class StatePanel {
   /** Draws the tables into a fraction of an area's height. */
   private double drawTables(Box area, double heightFraction, boolean sharesWithCard) {
     int servers = run.peerLanes().size();
-    LogTerms log = Protocol.of(run).log().orElse(null);
+    LogTerms log = Protocol.of(run).logTerms().orElse(null);
     boolean hasFields = !fields.headings().isEmpty();
     double tableHeight = heightFraction * area.height();
     double top = area.y();

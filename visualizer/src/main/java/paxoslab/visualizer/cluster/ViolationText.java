@@ -30,7 +30,7 @@ public record ViolationText(String headline, List<Section> sections) {
 
   private static ViolationText of(Finding failure, Timeline run, RunSources code, Hints hints) {
     FindingText text = new FindingText(failure, run);
-    if (isUnwritten(failure)) {
+    if (isNotImplemented(failure)) {
       return new ViolationText(text.verdict(), List.of(whatToWriteFirst(run)));
     }
     List<Section> sections = new ArrayList<>();
@@ -40,18 +40,18 @@ public record ViolationText(String headline, List<Section> sections) {
           .ifPresent(rule -> sections.add(new Section("Rule: " + rule.id(), rule.sentence())));
       Blame.of(failure, run, code).ifPresent(blame -> sections.add(sourceLineSection(blame, code)));
     }
-    String details = hints.permitted(failure.rule(), text.reason());
+    String details = hints.redact(failure.rule(), text.reason());
     if (!details.isEmpty()) {
       sections.add(new Section("What happened", details));
     }
-    return new ViolationText(hints.permitted(failure.rule(), text.verdict()), sections);
+    return new ViolationText(hints.redact(failure.rule(), text.verdict()), sections);
   }
 
   /**
    * True if the run has only reached a method that the student hasn't implemented yet, which is not
    * a bug.
    */
-  public static boolean isUnwritten(Finding failure) {
+  public static boolean isNotImplemented(Finding failure) {
     return failure.rule().equals(HostRules.NOT_IMPLEMENTED.id());
   }
 
@@ -68,7 +68,9 @@ public record ViolationText(String headline, List<Section> sections) {
 
   private static Section sourceLineSection(Blame blame, RunSources code) {
     // A student's servers may run on the reference's consensus, whose lines a trace may record.
-    boolean isStudentsFile = code.isStudents() && code.files().containsKey(blame.first().file());
-    return new Section(blame.tag() + " " + blame.place(), isStudentsFile ? blame.text() : "", true);
+    boolean isStudentsFile =
+        code.isStudents() && code.files().containsKey(blame.firstLine().file());
+    return new Section(
+        blame.tag() + " " + blame.location(), isStudentsFile ? blame.text() : "", true);
   }
 }

@@ -1,6 +1,6 @@
 /**
  * Draws any trace as servers on a ring with moving messages, without a screen. {@link
- * paxoslab.visualizer.cluster.Motion} maps screen time to moments of the run, and {@link
+ * paxoslab.visualizer.cluster.RunAnimation} maps screen time to moments of the run, and {@link
  * paxoslab.visualizer.cluster.ClusterDrawing} draws one moment. {@link
  * paxoslab.visualizer.cluster.RingSlide} draws a lecture's slide.
  *

@@ -145,7 +145,7 @@ final class ExportCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    ExportKind kind = ExportKind.of(to.toString()).orElse(null);
+    ExportKind kind = ExportKind.forFileName(to.toString()).orElse(null);
     if (kind == null) {
       throw new UserError(
           "can't write " + to + ": use a name that ends in " + ExportKind.suffixes());
@@ -167,7 +167,7 @@ final class ExportCommand implements Callable<Integer> {
       TraceFile file = TraceFile.open(trace);
       file.problems().forEach(this::warn);
       Notes notes = Notes.of(trace, file.trace());
-      notes.doubts(file.trace()).forEach(this::warn);
+      notes.warnings(file.trace()).forEach(this::warn);
       refuseWhatIsNotThere(file.trace());
       // First, as this loads the run's lab.
       RunSources code = RunSources.find(file.trace().header());
@@ -204,7 +204,7 @@ final class ExportCommand implements Callable<Integer> {
 
   private Hints hints(Trace run) {
     try {
-      return hints != null ? hints : CourseHints.of(run, ProjectRoot.ofProcess());
+      return hints != null ? hints : CourseHints.settingFor(run, ProjectRoot.ofProcess());
     } catch (IOException | CourseException | UserError e) {
       warn("using the default hints: " + e.getMessage());
       return Hints.FULL;
@@ -229,7 +229,7 @@ final class ExportCommand implements Callable<Integer> {
           if (!story) {
             return run.write(code, kind, to, percent);
           }
-          WholeFile.write(to, ViolationPage.text(run.timeline(), code));
+          WholeFile.write(to, ViolationPage.render(run.timeline(), code));
           return Optional.empty();
         });
   }

@@ -161,8 +161,8 @@ final class ViewCommand implements Callable<Integer> {
           "%s is a run of %s, not one by hand; leave out --live, and press W to branch it"
               .formatted(trace, recorded.scenario()));
     }
-    if (peers != null && (peers < 1 || peers > LiveRun.MOST_PEERS)) {
-      throw new UserError("peers is " + peers + "; use 1 to " + LiveRun.MOST_PEERS);
+    if (peers != null && (peers < 1 || peers > LiveRun.MAX_PEERS)) {
+      throw new UserError("peers is " + peers + "; use 1 to " + LiveRun.MAX_PEERS);
     }
     if (without != null) {
       if (trace != null || solution != null) {

@@ -36,7 +36,7 @@ import paxoslab.wire.Value;
  * In a <i>worded</i> proof, the violated invariant has supplied a caption for each of them, and
  * labels are reduced to the fields on which the violation depends.
  */
-final class ArrowLabels extends Marks {
+final class ArrowLabels extends DiagramPainter {
   private static final String YES = "yes";
 
   /** All drawn messages, because a message counts as slow only relative to them. */
@@ -44,7 +44,7 @@ final class ArrowLabels extends Marks {
 
   /** The message fields on which the violation depends. */
   private final List<String> violationFields =
-      Evidence.about(timeline, plan.present())
+      Evidence.violationToShow(timeline, plan.present())
           .map(violation -> violation.facts().fields())
           .orElse(List.of());
 
@@ -91,7 +91,7 @@ final class ArrowLabels extends Marks {
       return YES;
     }
     boolean needsFullLabel =
-        duplicate.phase() != Phase.STORE || label.kind() == MessageLabel.Kind.REJECTION;
+        duplicate.phase() != Phase.OTHER || label.kind() == MessageLabel.Kind.REJECTION;
     return needsFullLabel ? plan.label(duplicate) : label.brief();
   }
 
@@ -131,9 +131,9 @@ final class ArrowLabels extends Marks {
     // In a proof, an unrelated field in brackets would be mistaken for the cause of the violation.
     boolean hasIrrelevantRemark =
         plan.isWordedProof()
-            && !label.asideFields().isEmpty()
-            && label.asideFields().stream().noneMatch(this::isViolationField);
-    String termField = Roles.of(timeline).time();
+            && !label.remarkFields().isEmpty()
+            && label.remarkFields().stream().noneMatch(this::isViolationField);
+    String termField = Roles.of(timeline).epochName();
     if (hasIrrelevantRemark
         && label.kind() == MessageLabel.Kind.HEARTBEAT
         && isViolationField(termField)) {
@@ -161,7 +161,7 @@ final class ArrowLabels extends Marks {
    */
   private List<Value.Field> provingFields(Arrow arrow) {
     boolean isInProof = plan.isWordedProof() || plan.proof().numbers().containsKey(arrow.end());
-    String termField = Roles.of(timeline).time();
+    String termField = Roles.of(timeline).epochName();
     return requestFields(arrow)
         .filter(
             field ->
@@ -182,7 +182,7 @@ final class ArrowLabels extends Marks {
    * phones, where a label may end up closer to another node's lane. Other labels get an empty
    * prefix.
    */
-  String sender(Arrow arrow) {
+  String senderPrefix(Arrow arrow) {
     boolean isProposerRequest =
         arrow.kind() == Kind.REQUEST
             && (arrow.phase() == Phase.PREPARE || arrow.phase() == Phase.ACCEPT);
@@ -190,12 +190,12 @@ final class ArrowLabels extends Marks {
   }
 
   /** Shorter labels for a message whose text has no room, the longest first. */
-  List<String> shorter(Arrow arrow) {
+  List<String> shorterTexts(Arrow arrow) {
     MessageLabel label = MessageLabel.of(arrow, timeline);
     String brief = isBareAckInProof(arrow) ? YES : plan.instance(arrow) + label.brief();
     // A lab may declare a long label for a phase's request, but the first word names the phase.
     boolean startsWithPhase =
-        label.kind() == MessageLabel.Kind.REQUEST && protocol.phase(arrow) != Phase.STORE;
+        label.kind() == MessageLabel.Kind.REQUEST && protocol.phase(arrow) != Phase.OTHER;
     return startsWithPhase ? List.of(brief, brief.split("[ :,]", 2)[0]) : List.of(brief);
   }
 
@@ -220,8 +220,8 @@ final class ArrowLabels extends Marks {
    * True for a delivered Paxos message that took far longer than the median of the drawn messages.
    */
   private boolean isSlow(Arrow arrow) {
-    boolean late = arrow.isHeard() && flightMicros(arrow) >= Pause.LEAST;
-    if (!late || arrow.phase() == Phase.STORE) {
+    boolean late = arrow.isHeard() && flightMicros(arrow) >= Pause.MIN_MICROS;
+    if (!late || arrow.phase() == Phase.OTHER) {
       return false;
     }
     long[] times =
@@ -231,19 +231,19 @@ final class ArrowLabels extends Marks {
             .sorted()
             .toArray();
     long median = times[(times.length - 1) / 2];
-    return flightMicros(arrow) >= Pause.LONG * median;
+    return flightMicros(arrow) >= Pause.MIN_RATIO_TO_TYPICAL * median;
   }
 
   /**
    * True if a lecture stops at the message's delivery to another peer, so that it needs its own
    * label.
    */
-  boolean isMet(Arrow arrow) {
+  boolean isDeliveredAtLectureStop(Arrow arrow) {
     return arrow.isHeard() && !arrow.loopback() && plan.isStop(arrow.end());
   }
 
   /** True if a label on this arrow would be unimportant, or would repeat the label of an event. */
-  boolean isSaid(Arrow arrow) {
+  boolean isLabelRedundant(Arrow arrow) {
     if (plan.isCited(arrow)) {
       return false; // A lecture's note points to this message.
     }
@@ -265,7 +265,7 @@ final class ArrowLabels extends Marks {
    */
   private boolean isSendLabelEnough(Arrow arrow) {
     boolean important =
-        plan.isWordedProof() ? !arrow.isLost() || plan.isOfBar(arrow) : explains(arrow);
+        plan.isWordedProof() ? !arrow.isLost() || plan.isOfBar(arrow) : explainsRun(arrow);
     return !important && provingFields(arrow).isEmpty() && !plan.inShort(arrow.start()).isEmpty();
   }
 
@@ -275,7 +275,7 @@ final class ArrowLabels extends Marks {
    */
   private boolean isDecisionLabelledAtSender(Arrow arrow) {
     // In a store's run without a lecture, the symbols may have no room for labels.
-    boolean hasRoom = !protocol.relevance().isFolded(arrow) || plan.isSlide();
+    boolean hasRoom = !protocol.relevance().isHidden(arrow) || plan.isSlide();
     int start = arrow.start();
     return hasRoom
         && IntStream.rangeClosed(timeline.firstOfStep(start), timeline.lastOfStep(start))
@@ -290,7 +290,7 @@ final class ArrowLabels extends Marks {
 
   /** True if a message announces the learned value. A buggy peer may announce a different one. */
   private boolean announces(int sent, TraceEvent.Result learned) {
-    return timeline.matter().asked(sent) instanceof ChooseArgs choose
+    return timeline.matter().requestMessage(sent) instanceof ChooseArgs choose
         && choose.seq() == learned.seq()
         && Objects.equals(choose.v(), learned.value());
   }
@@ -299,7 +299,7 @@ final class ArrowLabels extends Marks {
    * True for a message that determines how the run continues: a promise that reports a value, or a
    * notable loss on a slide or in a run with clients.
    */
-  boolean explains(Arrow arrow) {
+  boolean explainsRun(Arrow arrow) {
     boolean missed = isNotableLoss(arrow) && (timeline.hasClients() || plan.isSlide());
     return missed || timeline.bringsValue(arrow.start());
   }

@@ -12,7 +12,7 @@ import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.Acceptors;
-import paxoslab.visualizer.playback.state.Disks;
+import paxoslab.visualizer.playback.state.ReconstructedDisks;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.StateTable;
@@ -23,9 +23,9 @@ import paxoslab.wire.Value;
  * is a column. The header has a table of the servers' state, and below it each lane's name and
  * status. Constants are in pixels at scale 1.
  */
-final class ColumnHeaders extends Marks {
+final class ColumnHeaders extends DiagramPainter {
   /** The height of the lanes' names and statuses. */
-  static final double HEAD = 44;
+  static final double NAMES_HEIGHT = 44;
 
   private static final double ROW_HEIGHT = 22;
 
@@ -53,7 +53,8 @@ final class ColumnHeaders extends Marks {
   /** The height of the table above the names, at scale 1; 0 if the run has none. */
   static double tableHeight(Timeline run) {
     boolean empty =
-        Protocol.of(run).holdings(0, -1).heads().isEmpty() && ServerTable.of(run).log().isEmpty();
+        Protocol.of(run).stateTable(0, -1).headings().isEmpty()
+            && ServerTable.of(run).log().isEmpty();
     return empty ? 0 : ROW_HEIGHT * (Math.min(run.peerLanes().size(), MAX_ROWS) + 1) + 8;
   }
 
@@ -61,7 +62,9 @@ final class ColumnHeaders extends Marks {
   void draw() {
     double tableHeight = page.px(tableHeight(timeline));
     page.box(
-        new Box(0, 0, page.frame().width(), tableHeight + page.px(HEAD - 4)), 0, theme.ground());
+        new Box(0, 0, page.frame().width(), tableHeight + page.px(NAMES_HEIGHT - 4)),
+        0,
+        theme.ground());
     drawNames(tableHeight - page.px(8));
     Font font = page.font(14, false);
     for (int lane : view.rows() == null ? view.lanes() : List.<Integer>of()) {
@@ -85,7 +88,7 @@ final class ColumnHeaders extends Marks {
     if (protocol.isDown(plan.present(), lane)) {
       return "crashed";
     } else if (role.leads()) {
-      String fullText = "leads " + role.time() + " " + role.number();
+      String fullText = "leads " + role.epochName() + " " + role.epoch();
       return page.width(fullText, page.font(14, false)) <= view.laneHeight() ? fullText : "leads";
     }
     for (Cut cut : Cut.after(plan.present(), timeline)) {
@@ -110,12 +113,13 @@ final class ColumnHeaders extends Marks {
   private void drawTable() {
     StateTable table = plan.holdings();
     boolean showsLogs = !ServerTable.of(timeline).log().isEmpty();
-    int columns = Math.min(showsLogs ? 1 : MAX_COLUMNS, table.heads().size());
+    int columns = Math.min(showsLogs ? 1 : MAX_COLUMNS, table.headings().size());
     boolean showsDisks =
         plan.isSlide()
             && table.hasBallots()
             && tableLanes().stream()
-                .anyMatch(lane -> !Disks.of(timeline).at(timeline.size(), lane).isEmpty());
+                .anyMatch(
+                    lane -> !ReconstructedDisks.of(timeline).at(timeline.size(), lane).isEmpty());
     double right = page.frame().width() * (showsDisks ? 1 - DISK_WIDTH_FRACTION : 1);
     double columnWidth =
         showsLogs ? page.px(CELL_WIDTH_BESIDE_LOG) : (right - page.px(NAME_WIDTH)) / MAX_COLUMNS;
@@ -135,7 +139,7 @@ final class ColumnHeaders extends Marks {
           columnLeft(column, columnWidth),
           baseline,
           room,
-          table.heads().get(column),
+          table.headings().get(column),
           page.font(14, false),
           theme.muted());
     }
@@ -144,7 +148,7 @@ final class ColumnHeaders extends Marks {
       page.words(0, baseline, "#" + table.instance(), small, theme.second());
     }
     if (showsLogs) {
-      logBoxes.drawHead(baseline);
+      logBoxes.drawHeadings(baseline);
     } else if (showsDisks) {
       page.words(right, baseline, "on disk", small, theme.muted());
     }
@@ -177,9 +181,9 @@ final class ColumnHeaders extends Marks {
 
   private String syncedRecords(int lane) {
     String saved =
-        Disks.of(timeline).at(plan.present(), lane).stream()
+        ReconstructedDisks.of(timeline).at(plan.present(), lane).stream()
             .filter(entry -> entry.durable() instanceof Value.Struct)
-            .flatMap(entry -> protocol.saved(entry, true).stream())
+            .flatMap(entry -> protocol.describeDurable(entry, true).stream())
             .collect(Collectors.joining("; "));
     return saved.isEmpty() ? StateTable.NOTHING : saved;
   }

@@ -12,7 +12,7 @@ import paxoslab.visualizer.playback.Phase;
  * Draws each peer's activity as a histogram when the steps are too narrow to distinguish. Every few
  * pixels get a bar, stacked by kind of event in a fixed order. Drops hang below the lane.
  */
-final class DenseMarks extends Marks {
+final class DenseMarks extends DiagramPainter {
   private static final double BAR_WIDTH = 4;
 
   /**

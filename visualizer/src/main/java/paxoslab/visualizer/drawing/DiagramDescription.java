@@ -28,14 +28,15 @@ record DiagramDescription(Plan plan) {
     Viewport view = plan.view();
     List<String> sentences = new ArrayList<>();
     sentences.add(
-        "A diagram over time of " + Names.listed(view.lanes().stream().map(view::name).toList()));
+        "A diagram over time of "
+            + Names.joinWithAnd(view.lanes().stream().map(view::name).toList()));
     GroupRows groups = view.rows();
-    sentences.addAll(groups == null ? describeServers() : describeShards(groups.parts()));
+    sentences.addAll(groups == null ? describeServers() : describeShards(groups.shardHistory()));
     Cut.after(plan.present(), run).forEach(cut -> sentences.add(cut.words(run, any -> true)));
     sentences.addAll(
         latest(
             new OperationMarks(plan)
-                .shown()
+                .shownOperations()
                 .filter(operation -> plan.curtain().reveals(operation.call()))
                 .map(this::describeOperation)
                 .toList()));
@@ -71,10 +72,10 @@ record DiagramDescription(Plan plan) {
       } else if (Roles.of(run).at(plan.present(), lane).leads()) {
         facts.add("leads");
       }
-      for (int column = 0; column < table.heads().size(); column++) {
+      for (int column = 0; column < table.headings().size(); column++) {
         String cell = table.at(plan.present(), lane, column);
         if (!cell.isEmpty() && !cell.equals(StateTable.NOTHING)) {
-          facts.add(table.heads().get(column) + " " + cell);
+          facts.add(table.headings().get(column) + " " + cell);
         }
       }
       if (!facts.isEmpty() && !plan.view().isFolded(lane)) {
@@ -92,17 +93,17 @@ record DiagramDescription(Plan plan) {
     for (String object : history.objects()) {
       int owner =
           history
-              .arrived(object, plan.present())
+              .lastMove(object, plan.present())
               .map(ShardHistory.Move::to)
-              .orElse(history.first());
+              .orElse(history.initialOwner());
       sentences.add(
           "%s has %s %d, where %s is \"%s\""
               .formatted(
                   history.groups().get(owner).name(),
-                  history.declared().word(),
-                  history.part(object),
+                  history.declaration().word(),
+                  history.shardOf(object),
                   object,
-                  history.value(object, plan.present())));
+                  history.correctValue(object, plan.present())));
     }
     return sentences;
   }
@@ -113,7 +114,7 @@ record DiagramDescription(Plan plan) {
     if (operation.isPending() || operation.result() > plan.present()) {
       return call + " is waiting";
     }
-    String result = ObjectHistory.answer(plan.timeline(), operation);
+    String result = ObjectHistory.resultText(plan.timeline(), operation);
     return call + (result.equals(StateTable.NOTHING) ? " is complete" : " has returned " + result);
   }
 

@@ -10,25 +10,25 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.VirtualTime;
 import paxoslab.visualizer.drawing.canvas.Box;
+import paxoslab.visualizer.drawing.canvas.LabelSide;
 import paxoslab.visualizer.drawing.canvas.Labels;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Point;
-import paxoslab.visualizer.drawing.canvas.Side;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.Acceptors;
-import paxoslab.visualizer.playback.state.Disks;
 import paxoslab.visualizer.playback.state.ForgettingTracker;
 import paxoslab.visualizer.playback.state.Operations;
+import paxoslab.visualizer.playback.state.ReconstructedDisks;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.ValueLabel;
 import paxoslab.wire.Brief;
 
 /** The events on a lane: calls, decisions, timeouts, deaths; the ruler; the playhead. */
-final class EventMarks extends Marks {
+final class EventMarks extends DiagramPainter {
   /** The radius of the larger signs. */
   private static final double SIGN = 9;
 
@@ -65,7 +65,7 @@ final class EventMarks extends Marks {
       if (lane >= 0 && placed && !view.isFolded(lane)) {
         // What a group does is seen at its parts.
         if (!later && (view.rows() == null || timeline.isClient(lane))) {
-          curtain.from(i, () -> drawPoint(i, timeline.event(i), view.at(i, lane)));
+          curtain.drawFrom(i, () -> drawPoint(i, timeline.event(i), view.at(i, lane)));
         }
         double cross = timeline.event(i) instanceof TraceEvent.Kill ? 2 * CROSS : 0;
         double sign = sketch.px(Math.max(cross, beginsStep(i) ? SIGN : 0));
@@ -78,7 +78,7 @@ final class EventMarks extends Marks {
     boolean past = i <= plan.present() && plan.isLit(i);
     int text = past ? theme.text() : theme.faint(theme.text(), 0.3);
     boolean completes = e instanceof TraceEvent.Result r && r.isStores();
-    boolean barred = Operations.isAskedOrDone(e) && plan.hasBars(); // Its bar begins or ends here.
+    boolean barred = Operations.isCallOrResult(e) && plan.hasBars(); // Its bar begins or ends here.
     if (!barred && (e instanceof TraceEvent.Call || completes)) {
       Box box = Box.around(at, sketch.px(12), sketch.px(12));
       sketch.box(box, 2, text);
@@ -130,7 +130,7 @@ final class EventMarks extends Marks {
     }
     Mark.Font font = sketch.font(14, false);
     double free = view.area().x() - sketch.px(10);
-    double object = plan.hasObject() ? sketch.px(Sizes.OBJECT) : 0;
+    double object = plan.hasObject() ? sketch.px(DiagramSizes.VALUE_ROW_HEIGHT) : 0;
     double bottom = view.area().bottom() + object;
     String before = "";
     // What lies below the last time has no room for one.
@@ -141,7 +141,7 @@ final class EventMarks extends Marks {
       if (!drawn || view.x(i) < free || !curtain.reveals(i)) {
         continue;
       }
-      String time = VirtualTime.precise(timeline.time(i));
+      String time = VirtualTime.formatPrecise(timeline.time(i));
       double width = sketch.width(time, font);
       double left = Math.min(view.x(i) - sketch.px(10), view.area().right() - width);
       if (!time.equals(before) && left >= free - sketch.px(24)) {
@@ -185,7 +185,9 @@ final class EventMarks extends Marks {
     int first = view.first();
     return IntStream.iterate(index, i -> i >= first, i -> i - 1)
         .takeWhile(
-            i -> timeline.time(i) == exact || VirtualTime.precise(timeline.time(i)).equals(time))
+            i ->
+                timeline.time(i) == exact
+                    || VirtualTime.formatPrecise(timeline.time(i)).equals(time))
         .filter(i -> plan.isKept(i) && timeline.lane(i) >= 0)
         .min()
         .orElse(index);
@@ -202,9 +204,9 @@ final class EventMarks extends Marks {
       return;
     }
     IntStream.range(view.first(), Math.min(view.end(), plan.present()))
-        .forEach(i -> curtain.from(i, () -> label(i, all || evidence.contains(i))));
+        .forEach(i -> curtain.drawFrom(i, () -> label(i, all || evidence.contains(i))));
     if (timeline.size() > 0 && timeline.isStep(plan.present()) && view.shows(plan.present())) {
-      curtain.from(plan.present(), () -> label(plan.present(), true));
+      curtain.drawFrom(plan.present(), () -> label(plan.present(), true));
     }
   }
 
@@ -247,15 +249,18 @@ final class EventMarks extends Marks {
     } else {
       boolean disc = evidence.contains(i) || plan.cited().contains(i);
       boolean large = disc || e instanceof TraceEvent.Kill || (begins && plan.isWhatIf());
-      double sign = large ? Sizes.DISC : SIGN;
-      sign = plan.hasBars() && timeline.isClient(lane) ? Sizes.BESIDE_BAR : sign;
-      Side side = starts ? Side.LEFT : e instanceof TraceEvent.Restart ? Side.RIGHT : Side.MIDDLE;
+      double sign = large ? DiagramSizes.DISC_RADIUS : SIGN;
+      sign = plan.hasBars() && timeline.isClient(lane) ? DiagramSizes.BAR_CLEARANCE : sign;
+      LabelSide side =
+          starts
+              ? LabelSide.LEFT
+              : e instanceof TraceEvent.Restart ? LabelSide.RIGHT : LabelSide.ABOVE;
       labels.at(view.at(i, lane), sketch.px(sign), side, text, font, ink, rank);
     }
   }
 
   private String text(int i, TraceEvent e, boolean fully) {
-    if (Operations.isAskedOrDone(e) && plan.hasBars()) {
+    if (Operations.isCallOrResult(e) && plan.hasBars()) {
       return "";
     } else if (e instanceof TraceEvent.Call call && call.isStores()) {
       return Operations.of(timeline).at(i).map(o -> o.text(Wording.LABEL_VALUE)).orElse("");
@@ -276,7 +281,7 @@ final class EventMarks extends Marks {
       // By hand, the signs of the later ones say enough.
       boolean again =
           plan.isManual() && !named && timeline.where(EventMarks::chosen).nextSetBit(0) < i;
-      return again ? "" : prefix + ValueLabel.of(r.value(), Wording.LABEL_VALUE, timeline);
+      return again ? "" : prefix + ValueLabel.format(r.value(), Wording.LABEL_VALUE, timeline);
     } else if (ServerTable.of(timeline).beginsElection(i)) {
       // A server with a bug may begin an election before its timeout is over.
       boolean due = plan.isSlide() || timeline.trace().failure().isEmpty();
@@ -285,7 +290,7 @@ final class EventMarks extends Marks {
     } else if (e instanceof TraceEvent.Kill) {
       return "crashed";
     } else if (e instanceof TraceEvent.Restart r) {
-      boolean blank = Disks.of(timeline).at(i, r.peer()).isEmpty();
+      boolean blank = ReconstructedDisks.of(timeline).at(i, r.peer()).isEmpty();
       return r.memory() ? "resumes" : blank ? "restarts, empty disk" : "restarts";
     } else if (e instanceof TraceEvent.Timeout) {
       // Except for an exception, what proves something there has nothing to do with the wait.
@@ -309,11 +314,13 @@ final class EventMarks extends Marks {
       return timeline.run().groups(partition.cut());
     }
     String logged =
-        plan.isCurrent(i) ? ServerTable.of(timeline).log().update(i, timeline.lane(i)).label() : "";
+        plan.isCurrent(i)
+            ? ServerTable.of(timeline).log().updateAt(i, timeline.lane(i)).label()
+            : "";
     if (!logged.isEmpty()) {
       return logged;
     }
-    return fully || (e instanceof TraceEvent.Result r && ForgettingTracker.isRise(r))
+    return fully || (e instanceof TraceEvent.Result r && ForgettingTracker.isMinAboveZero(r))
         ? aside(e)
         : "";
   }
@@ -342,7 +349,7 @@ final class EventMarks extends Marks {
     boolean many = Acceptors.of(timeline).manyInstances();
     return Protocol.of(timeline).instancePrefix(call.seq(), many)
         + "start "
-        + ValueLabel.of(call.value(), Wording.LABEL_VALUE, timeline);
+        + ValueLabel.format(call.value(), Wording.LABEL_VALUE, timeline);
   }
 
   private static String aside(TraceEvent e) {

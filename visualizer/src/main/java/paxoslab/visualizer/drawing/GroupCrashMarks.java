@@ -18,7 +18,7 @@ import paxoslab.visualizer.playback.state.ShardHistory;
  * Draws the crashes of servers that share their group's lane: a cross on the lower edge of the
  * group's box, and a line from there to the restart.
  */
-final class GroupCrashMarks extends Marks {
+final class GroupCrashMarks extends DiagramPainter {
   /** Half the width of a cross. */
   private static final double CROSS_RADIUS = 6;
 
@@ -27,7 +27,7 @@ final class GroupCrashMarks extends Marks {
 
   GroupCrashMarks(Plan plan, GroupRows rows) {
     super(plan);
-    this.shards = rows.parts();
+    this.shards = rows.shardHistory();
     this.rows = rows;
   }
 
@@ -53,7 +53,7 @@ final class GroupCrashMarks extends Marks {
   }
 
   /** The servers that have crashed in groups without a box. */
-  List<String> omitted() {
+  List<String> omittedServers() {
     IntStream lanes = crashes().filter(i -> !hasRow(i)).map(timeline::lane);
     return lanes.distinct().sorted().mapToObj(timeline::laneName).toList();
   }
@@ -77,14 +77,15 @@ final class GroupCrashMarks extends Marks {
       double y = rows.box(shards.groupOf(lane)).bottom();
       Point from = new Point(view.clamp(view.x(crash)), y);
       Point to = new Point(Math.min(plan.curtainEdge(), view.clamp(view.x(downUntil(crash)))), y);
-      curtain.from(crash, () -> sketch.line(from, to, 3, theme.second()));
+      curtain.drawFrom(crash, () -> sketch.line(from, to, 3, theme.second()));
       firstCrashes.putIfAbsent(from, crash);
       if (view.shows(crash)) {
         servers.computeIfAbsent(from, any -> new LinkedHashSet<>()).add(timeline.laneName(lane));
       }
     }
     servers.forEach(
-        (at, names) -> curtain.from(firstCrashes.getOrDefault(at, 0), () -> drawCross(at, names)));
+        (at, names) ->
+            curtain.drawFrom(firstCrashes.getOrDefault(at, 0), () -> drawCross(at, names)));
   }
 
   private void drawCross(Point at, Set<String> servers) {

@@ -69,15 +69,16 @@ final class GroupRows {
             .sorted()
             .toList();
     history.groups().forEach(group -> ownedShards.add(new TreeSet<>()));
-    IntStream.range(0, history.declared().count()).forEach(ownedShards.get(history.first())::add);
-    history.moves().forEach(move -> ownedShards.get(move.from()).addAll(move.parts()));
-    history.moves().forEach(move -> ownedShards.get(move.to()).addAll(move.parts()));
+    IntStream.range(0, history.declaration().count())
+        .forEach(ownedShards.get(history.initialOwner())::add);
+    history.moves().forEach(move -> ownedShards.get(move.from()).addAll(move.shards()));
+    history.moves().forEach(move -> ownedShards.get(move.to()).addAll(move.shards()));
     for (TreeSet<Integer> shards : ownedShards) {
       objects.add(
           history.objects().stream()
-              .filter(object -> shards.contains(history.part(object)))
+              .filter(object -> shards.contains(history.shardOf(object)))
               .toList());
-      thinShards.add(shards.stream().filter(shard -> !history.isTopic(shard)).toList());
+      thinShards.add(shards.stream().filter(shard -> !history.holdsFollowedObject(shard)).toList());
     }
     double totalUnits = clients.size() * CLIENT_HEIGHT + BOX_GAP;
     int innerCaptions = 0;
@@ -135,11 +136,11 @@ final class GroupRows {
   }
 
   /** The upper edge of the topmost band. */
-  double top() {
+  double topOfBands() {
     IntStream owners =
         IntStream.range(0, ownedShards.size()).filter(group -> !objects.get(group).isEmpty());
     DoubleStream tops =
-        owners.mapToDouble(group -> y(objects.get(group).get(0), group) - wide() / 2);
+        owners.mapToDouble(group -> y(objects.get(group).get(0), group) - bandHeight() / 2);
     return tops.min().orElse(area.bottom());
   }
 
@@ -149,17 +150,17 @@ final class GroupRows {
         + (BOX_PADDING + (thinShards.get(group).indexOf(shard) + 0.5) * THIN_STRAND_SPACING) * unit;
   }
 
-  double wide() {
+  double bandHeight() {
     return BAND_HEIGHT * unit;
   }
 
   /** The height of the caption line below a band. */
-  double note() {
+  double captionHeight() {
     return CAPTION_HEIGHT * unit;
   }
 
   /** The line width of a thin strand. */
-  double thick() {
+  double strandWidth() {
     return THIN_STRAND_SPACING * 0.3 * unit;
   }
 
@@ -170,7 +171,7 @@ final class GroupRows {
     return Stream.concat(clients.stream(), servers).toList();
   }
 
-  boolean hasPlace(int lane) {
+  boolean hasRow(int lane) {
     int group = history.groupOf(lane);
     return group < 0 ? clients.contains(lane) : isShown(group);
   }
@@ -184,34 +185,34 @@ final class GroupRows {
     if (group < 0) {
       return y(lane);
     }
-    String object = history.object(index);
-    List<Move> moves = history.moves(history.part(object));
+    String object = history.objectAt(index);
+    List<Move> moves = history.moves(history.shardOf(object));
     List<Move> before = moves.stream().filter(move -> move.leaves() < index).toList();
     boolean hasMovedAway = !before.isEmpty() && before.get(before.size() - 1).to() != group;
     if (!objects.get(group).contains(object)) {
       return y(lane);
     }
-    return y(object, group) - (hasMovedAway ? 0 : wide() / 2);
+    return y(object, group) - (hasMovedAway ? 0 : bandHeight() / 2);
   }
 
   /** The y coordinate of a lane's events. In a group, it is at the violation's shard. */
   double y(int lane) {
     int group = history.groupOf(lane);
     if (group < 0) {
-      return area.y() + (clients.indexOf(lane) + 0.5) * row();
+      return area.y() + (clients.indexOf(lane) + 0.5) * clientRowHeight();
     }
     Box box = box(group);
-    return objects.get(group).contains(history.object())
-        ? y(history.object(), group) - wide() / 2
+    return objects.get(group).contains(history.mainObject())
+        ? y(history.mainObject(), group) - bandHeight() / 2
         : box.y() + box.height() / 2;
   }
 
   /** The height of a client's row. */
-  double row() {
+  double clientRowHeight() {
     return CLIENT_HEIGHT * unit;
   }
 
-  ShardHistory parts() {
+  ShardHistory shardHistory() {
     return history;
   }
 }

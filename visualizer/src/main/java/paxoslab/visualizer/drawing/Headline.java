@@ -19,7 +19,7 @@ import paxoslab.visualizer.playback.narration.Slide;
  * current event. Below it is a box for each proof step, or for each answer to a question. Constants
  * are in pixels at scale 1.
  */
-final class Headline extends Marks {
+final class Headline extends DiagramPainter {
   private static final double TITLE_BASELINE = 30;
   private static final double SENTENCE_BASELINE = 72;
   private static final double MAX_FONT_SIZE = 28;
@@ -56,7 +56,7 @@ final class Headline extends Marks {
   void draw(Slide slide) {
     drawTitleLine();
 
-    double left = sketch.px(Sizes.INSET);
+    double left = sketch.px(DiagramSizes.LEFT_MARGIN);
     boolean isViolation = slide.violation() != null;
     double indent = isViolation ? sketch.px(38) : 0;
     if (isViolation) {
@@ -69,7 +69,9 @@ final class Headline extends Marks {
     List<Box> bounds =
         layOutBoxes(
             sketch,
-            curtain.isOpen() ? slide.boxes() : ProofPoint.of(plan.focus().orElseThrow(), timeline));
+            curtain.isOpen()
+                ? slide.boxes()
+                : ProofPoint.listFor(plan.focus().orElseThrow(), timeline));
     for (int i = 0; i < slide.boxes().size(); i++) {
       drawBox(slide, i, bounds.get(i));
     }
@@ -87,7 +89,7 @@ final class Headline extends Marks {
     }
     String status = String.join(" · ", remarks);
     Font font = sketch.font(14, false);
-    double margin = sketch.px(Sizes.INSET);
+    double margin = sketch.px(DiagramSizes.LEFT_MARGIN);
     double baseline = sketch.px(TITLE_BASELINE);
     double statusLeft = sketch.frame().width() - margin - sketch.width(status, font);
     sketch.words(statusLeft, baseline, status, font, theme.muted());
@@ -107,7 +109,7 @@ final class Headline extends Marks {
 
   private String describeCurrentEvent() {
     int id = timeline.event(plan.present()).id();
-    String time = VirtualTime.precise(timeline.time(plan.present()));
+    String time = VirtualTime.formatPrecise(timeline.time(plan.present()));
     return "event %d of %d, %s".formatted(id, timeline.event(timeline.size() - 1).id(), time);
   }
 
@@ -158,7 +160,8 @@ final class Headline extends Marks {
     double top = sketch.px(SENTENCE_BASELINE + GAP + 4);
     for (List<ProofPoint> row : rows(boxes)) {
       double width =
-          (sketch.frame().width() - sketch.px(2 * Sizes.INSET + GAP * (row.size() - 1)))
+          (sketch.frame().width()
+                  - sketch.px(2 * DiagramSizes.LEFT_MARGIN + GAP * (row.size() - 1)))
               / row.size();
       int lines =
           row.stream()
@@ -168,7 +171,11 @@ final class Headline extends Marks {
       double height = sketch.px(lines * LINE_HEIGHT + PADDING * 1.4);
       for (int i = 0; i < row.size(); i++) {
         bounds.add(
-            new Box(sketch.px(Sizes.INSET) + i * (width + sketch.px(GAP)), top, width, height));
+            new Box(
+                sketch.px(DiagramSizes.LEFT_MARGIN) + i * (width + sketch.px(GAP)),
+                top,
+                width,
+                height));
       }
       top += height + sketch.px(GAP);
     }
@@ -178,7 +185,7 @@ final class Headline extends Marks {
   private void drawBox(Slide slide, int position, Box box) {
     ProofPoint point = slide.boxes().get(position);
     double middle = box.y() + box.height() / 2;
-    boolean isCorrectAnswer = slide.right() == position + 1;
+    boolean isCorrectAnswer = slide.correctChoice() == position + 1;
     sketch.frame(
         box, isCorrectAnswer ? 3 : 1.5, 0, isCorrectAnswer ? theme.text() : theme.border());
 
@@ -190,7 +197,9 @@ final class Headline extends Marks {
       boolean isPartOfBug =
           curtain.isOpen()
               && plan.focus()
-                  .filter(violation -> ProofPoint.wrong(violation, timeline).test(point.index()))
+                  .filter(
+                      violation ->
+                          ProofPoint.wrongStepFilter(violation, timeline).test(point.index()))
                   .isPresent();
       int discInk = isPartOfBug ? theme.violation() : theme.text();
       sketch.disc(numberCentre, String.valueOf(point.number()), DISC_RADIUS, discInk);

@@ -15,11 +15,11 @@ import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.protocol.Protocol;
-import paxoslab.visualizer.playback.selection.Selection;
+import paxoslab.visualizer.playback.selection.EventSelection;
 import paxoslab.visualizer.playback.state.ClientOperation;
 import paxoslab.visualizer.playback.state.FindingText;
 import paxoslab.visualizer.playback.state.ObjectHistory;
-import paxoslab.visualizer.playback.state.ObjectHistory.Held;
+import paxoslab.visualizer.playback.state.ObjectHistory.Version;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.ShardHistory;
 
@@ -49,7 +49,7 @@ record LabelSpacing(Timeline timeline, TextMeasure measure) {
    *
    * @param shown the indexes of the events that are drawn; null for all
    */
-  Viewport in(Viewport view, @Nullable BitSet shown) {
+  Viewport widen(Viewport view, @Nullable BitSet shown) {
     List<ClientOperation> operations =
         Operations.of(timeline).all().stream()
             .filter(
@@ -77,7 +77,7 @@ record LabelSpacing(Timeline timeline, TextMeasure measure) {
   private Viewport withRoomForPauses(Viewport view) {
     Viewport widened = view;
     for (Pause pause : view.axis().pauses()) {
-      double needed = PauseMarks.needed(pause, view, measure);
+      double needed = PauseMarks.neededWidth(pause, view, measure);
       widened = widened.wider(pause.before(), pause.after(), needed);
     }
     return widened;
@@ -87,7 +87,7 @@ record LabelSpacing(Timeline timeline, TextMeasure measure) {
       Viewport view, List<ClientOperation> operations, @Nullable BitSet shown) {
     Viewport widened = view;
     for (ClientOperation operation : operations) {
-      double needed = OperationMarks.needed(operation, timeline, measure, view.scale());
+      double needed = OperationMarks.neededWidth(operation, timeline, measure, view.scale());
       widened = widened.wider(operation.call(), operation.result(), needed);
     }
     ShardHistory shards = ShardHistory.of(timeline).orElse(null);
@@ -113,9 +113,9 @@ record LabelSpacing(Timeline timeline, TextMeasure measure) {
     Viewport widened = view;
     Map<String, Map.Entry<Integer, String>> lastLabelByObject = new HashMap<>();
     for (Map.Entry<Integer, String> captioned :
-        FindingText.told(timeline, timeline.size()).entrySet()) {
+        FindingText.captionsUpTo(timeline, timeline.size()).entrySet()) {
       Map.Entry<Integer, String> before =
-          lastLabelByObject.put(shards.object(captioned.getKey()), captioned);
+          lastLabelByObject.put(shards.objectAt(captioned.getKey()), captioned);
       if (before != null) {
         double totalWidth =
             boldWidth(before.getValue(), view) + boldWidth(captioned.getValue(), view);
@@ -146,11 +146,11 @@ record LabelSpacing(Timeline timeline, TextMeasure measure) {
    * Makes room for the last box in the row of values below the lanes, which ends with the diagram.
    */
   private Viewport withRoomForObject(Viewport view) {
-    List<Held> values = ObjectHistory.of(timeline).values();
+    List<Version> values = ObjectHistory.of(timeline).values();
     if (values.size() < 2) {
       return view;
     }
-    Held last = values.get(values.size() - 1);
+    Version last = values.get(values.size() - 1);
     double needed = ObjectValueMarks.neededWidth(last, measure, view.scale());
     return view.wider(last.from(), timeline.size(), needed);
   }
@@ -158,10 +158,10 @@ record LabelSpacing(Timeline timeline, TextMeasure measure) {
   /** Makes room for a partition's label, between its start and the first message that it drops. */
   private Viewport withRoomForCuts(Viewport view, BitSet shown) {
     Viewport widened = view;
-    boolean captioned = Selection.of(timeline).areSteps(shown);
+    boolean captioned = EventSelection.of(timeline).areProofSteps(shown);
     for (Cut cut : timeline.cuts()) {
       int next = shown.nextSetBit(cut.start() + 1);
-      while (next >= 0 && !Protocol.of(timeline).crowdsPartition(next)) {
+      while (next >= 0 && !Protocol.of(timeline).overlapsPartitionLabel(next)) {
         next = shown.nextSetBit(next + 1);
       }
       boolean drawn = shown.get(cut.start()) || !captioned;

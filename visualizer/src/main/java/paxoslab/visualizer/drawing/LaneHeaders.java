@@ -18,8 +18,8 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.AcceptorState;
 import paxoslab.visualizer.playback.state.Acceptors;
-import paxoslab.visualizer.playback.state.Disks;
 import paxoslab.visualizer.playback.state.ForgettingTracker;
+import paxoslab.visualizer.playback.state.ReconstructedDisks;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.ShardHistory;
@@ -40,9 +40,9 @@ import paxoslab.visualizer.playback.state.ValueLabel;
  * <i>detail lines</i> below the name show what the server has learned and stored. Lengths in
  * constants are pixels at scale 1.
  */
-final class LaneHeaders extends Marks {
+final class LaneHeaders extends DiagramPainter {
   /** The number of characters to which a value is abbreviated. */
-  static final int VALUE = 14;
+  static final int MAX_VALUE_CHARS = 14;
 
   private static final double NAME_WIDTH = 56;
   private static final double GROUP_NAME_WIDTH = 100;
@@ -75,7 +75,7 @@ final class LaneHeaders extends Marks {
   private static final double MAX_OVERHANG = 12;
 
   private final double width;
-  private final double cellsLeft = sketch.px(Sizes.INSET + NAME_WIDTH);
+  private final double cellsLeft = sketch.px(DiagramSizes.LEFT_MARGIN + NAME_WIDTH);
 
   /** The x coordinate of the log column; equal to the width if there is none. */
   private final double logsLeft;
@@ -86,7 +86,7 @@ final class LaneHeaders extends Marks {
   private final StateTable table;
   private final TableMoment moment;
   private final int columnCount;
-  final LogBoxes entries;
+  final LogBoxes logBoxes;
 
   // While a row is drawn: the baseline of its next detail line, and where its room for them ends.
   private double nextBaseline;
@@ -108,23 +108,23 @@ final class LaneHeaders extends Marks {
     boolean needsVotes =
         !plan.isWordedProof()
             || plan.focus().filter(found -> found.facts().fields().contains("vote")).isPresent();
-    int allColumns = table.heads().size();
+    int allColumns = table.headings().size();
     this.columnCount = logWidth > 0 && !needsVotes ? Math.min(1, allColumns) : allColumns;
     this.logsLeft = width - logWidth - sketch.px(COLUMN_WIDTH * (allColumns - columnCount));
-    this.entries = new LogBoxes(plan, moment.index(), logsLeft, width - sketch.px(14));
+    this.logBoxes = new LogBoxes(plan, moment.index(), logsLeft, width - sketch.px(14));
   }
 
   /** Returns the width of the headers, which is the same at every event of a run. */
   static double width(Sketch sketch, Timeline timeline) {
-    StateTable table = Protocol.of(timeline).holdings(0, -1);
-    int columns = table.heads().size();
+    StateTable table = Protocol.of(timeline).stateTable(0, -1);
+    int columns = table.headings().size();
     if (isNarrow(sketch) || columns == 0) {
-      return names(sketch, timeline);
+      return namesOnlyWidth(sketch, timeline);
     } else if (table.hasBallots()) {
       return paxosTableWidth(sketch, timeline);
     }
     double columnWidth = table instanceof StateTable.Declared ? COLUMN_WIDTH : KEY_COLUMN_WIDTH;
-    return sketch.px(Sizes.INSET + NAME_WIDTH + columns * columnWidth)
+    return sketch.px(DiagramSizes.LEFT_MARGIN + NAME_WIDTH + columns * columnWidth)
         + logColumnWidth(sketch, timeline);
   }
 
@@ -132,18 +132,21 @@ final class LaneHeaders extends Marks {
     List<TraceEvent> events = timeline.trace().events();
     // Allow for a ballot of at least two digits.
     double widestVote =
-        RunIndex.all(events, TraceEvent.Send.class)
+        RunIndex.eventsOfType(events, TraceEvent.Send.class)
             .map(TraceEvent.Send::msg)
             .filter(AcceptArgs.class::isInstance)
             .map(AcceptArgs.class::cast)
             .limit(MAX_SCANNED)
             .map(
                 accept ->
-                    ValueLabel.of(accept.v(), VALUE, timeline) + " at " + Math.max(10, accept.n()))
+                    ValueLabel.format(accept.v(), MAX_VALUE_CHARS, timeline)
+                        + " at "
+                        + Math.max(10, accept.n()))
             .distinct()
             .mapToDouble(text -> sketch.width(text, sketch.font(16, true)))
             .reduce(sketch.px(COLUMN_WIDTH + LANE_OVERLAP), Math::max);
-    double width = sketch.px(Sizes.INSET + NAME_WIDTH + COLUMN_WIDTH + LANE_OVERLAP) + widestVote;
+    double width =
+        sketch.px(DiagramSizes.LEFT_MARGIN + NAME_WIDTH + COLUMN_WIDTH + LANE_OVERLAP) + widestVote;
     boolean showsDisks =
         sketch.frame().width() > sketch.px(MIN_WIDTH_FOR_DISKS)
             && events.stream().limit(MAX_SCANNED).anyMatch(TraceEvent.Disk.class::isInstance);
@@ -169,15 +172,17 @@ final class LaneHeaders extends Marks {
   }
 
   /** The width of the lane headers with names only. */
-  static double names(Sketch sketch, Timeline timeline) {
+  static double namesOnlyWidth(Sketch sketch, Timeline timeline) {
     return sketch.px(
-        ShardHistory.of(timeline).isPresent() ? GROUP_NAME_WIDTH : Sizes.INSET + NAME_WIDTH + 4);
+        ShardHistory.of(timeline).isPresent()
+            ? GROUP_NAME_WIDTH
+            : DiagramSizes.LEFT_MARGIN + NAME_WIDTH + 4);
   }
 
   /** Covers whatever sticks out of the lanes, and draws the headers. */
   void draw() {
-    double top = view.area().y() - sketch.px(Sizes.STRIP);
-    double height = view.area().bottom() + sketch.px(Sizes.RULER) - top;
+    double top = view.area().y() - sketch.px(DiagramSizes.TOP_MARGIN);
+    double height = view.area().bottom() + sketch.px(DiagramSizes.RULER_HEIGHT) - top;
     double left = view.area().x() - sketch.px(10);
     sketch.box(new Box(0, top, left, height), 0, theme.ground());
     double right = view.area().right() + sketch.px(10);
@@ -228,29 +233,30 @@ final class LaneHeaders extends Marks {
       return; // There is no room above the lanes, or no row has ballots.
     }
     if (table.hasBallots() && Acceptors.of(timeline).manyInstances()) {
-      sketch.words(sketch.px(Sizes.INSET), baseline, "#" + instance, font, theme.second());
+      sketch.words(
+          sketch.px(DiagramSizes.LEFT_MARGIN), baseline, "#" + instance, font, theme.second());
     }
     for (int i = 0; i < columnCount; i++) {
       sketch.fitted(
           columnLeft(i),
           baseline,
           columnLeft(i + 1) - columnLeft(i),
-          table.heads().get(i),
+          table.headings().get(i),
           font,
           theme.muted());
     }
     if (logsLeft < width) {
-      entries.drawHead(baseline);
+      logBoxes.drawHeadings(baseline);
     }
     // The state is inferred from messages or disk writes, so name its source above the headings.
     double above = baseline - sketch.px(LINE_HEIGHT);
-    double top = view.area().y() - sketch.px(Sizes.STRIP / (plan.isReplay() ? 2 : 4));
+    double top = view.area().y() - sketch.px(DiagramSizes.TOP_MARGIN / (plan.isReplay() ? 2 : 4));
     if (above - font.size() >= top && !(content instanceof Content.Lecture)) {
       if (columnCount > 0 && sketch.width(table.source(), font) <= logsLeft - cellsLeft) {
         sketch.words(cellsLeft, above, table.source(), font, theme.muted());
       }
       if (logsLeft < width) {
-        entries.drawSource(above);
+        logBoxes.drawSource(above);
       }
     }
   }
@@ -265,7 +271,10 @@ final class LaneHeaders extends Marks {
     // A new term appears as soon as its message arrives, but the vote only once it is written.
     // At a violation, include the writes that follow, so that the two cells agree.
     boolean includesWrites = plan.focus().isPresent() && view.ribbon() > 0;
-    int index = includesWrites ? Disks.of(timeline).afterWrites(plan.present()) : moment.index();
+    int index =
+        includesWrites
+            ? ReconstructedDisks.of(timeline).afterWrites(plan.present())
+            : moment.index();
     for (int i = 0; i < columnCount; i++) {
       String cell = table.at(index, lane, i);
       if (cell.equals(StateTable.UNKNOWN)) {
@@ -274,7 +283,7 @@ final class LaneHeaders extends Marks {
       boolean changed =
           table.changes(plan.present(), lane, i) && cell.equals(table.at(plan.present(), lane, i));
       Font font = sketch.font(16, changed);
-      boolean isTermColumn = table.heads().get(i).equals(Roles.of(timeline).time());
+      boolean isTermColumn = table.headings().get(i).equals(Roles.of(timeline).epochName());
       Roles.Role role = Roles.of(timeline).at(plan.present(), lane);
       boolean leads =
           isTermColumn && role.leads() && (plan.isSlide() || content instanceof Content.Run);
@@ -293,12 +302,12 @@ final class LaneHeaders extends Marks {
           baseline,
           text,
           font,
-          isTermColumn ? theme.words(palette.number(role.number())) : theme.text());
+          isTermColumn ? theme.words(palette.termInk(role.epoch())) : theme.text());
     }
   }
 
   private void drawRow(int lane, double baseline, double fontSize) {
-    double left = sketch.px(Sizes.INSET);
+    double left = sketch.px(DiagramSizes.LEFT_MARGIN);
     double room = (showsState(lane) ? cellsLeft : width) - left - sketch.px(4);
     sketch.fitted(left, baseline, room, view.name(lane), new Font(fontSize, true), theme.text());
 
@@ -316,12 +325,12 @@ final class LaneHeaders extends Marks {
     if (instance >= 0) {
       drawInstanceOutcome(lane, status, subtitleBaseline);
       drawDetail(
-          ForgettingTracker.of(timeline).at(latestIndex(), lane),
+          ForgettingTracker.of(timeline).describeStatus(latestIndex(), lane),
           sketch.font(14, false),
           theme.text());
     }
     if (logsLeft < width) {
-      entries.draw(lane, baseline);
+      logBoxes.draw(lane, baseline);
     }
     if (hasRoomForDetails() && plan.present() >= protocol.listsDiskFrom(lane, plan::isKept)) {
       if (needsCrashedSubtitle && nextBaseline == subtitleBaseline) {
@@ -329,7 +338,8 @@ final class LaneHeaders extends Marks {
       }
       drawStorage(lane);
     } else if (hasRoomForDetails() && !isDown(lane) && plan.isDiagnosis()) {
-      String writesSinceLastSend = Disks.of(timeline).unreported(moment.index(), lane);
+      String writesSinceLastSend =
+          ReconstructedDisks.of(timeline).describeUnsentChanges(moment.index(), lane);
       drawTaggedDetail("wrote", writesSinceLastSend, sketch.font(14, false), theme.text());
     }
   }
@@ -357,7 +367,7 @@ final class LaneHeaders extends Marks {
 
   /** Writes "crashed", "client" or the size of a replica group directly below the name. */
   private void drawSubtitle(int lane, boolean crashed) {
-    double left = sketch.px(Sizes.INSET);
+    double left = sketch.px(DiagramSizes.LEFT_MARGIN);
     Font font = sketch.font(14, false);
     Group group = view.rows() == null ? null : timeline.group(lane).orElse(null);
     // A subtitle must not touch the heading of the row of values below the lanes.
@@ -399,28 +409,30 @@ final class LaneHeaders extends Marks {
     String text =
         state.chosen() == null
             ? "forgotten"
-            : "learned " + ValueLabel.of(state.chosen(), VALUE, timeline);
+            : "learned " + ValueLabel.format(state.chosen(), MAX_VALUE_CHARS, timeline);
     // Write below the subtitle "crashed" if there is room, and otherwise beside it.
     if (isDown(lane) && nextBaseline + sketch.px(LINE_HEIGHT) <= baselineLimit) {
       nextBaseline += sketch.px(LINE_HEIGHT);
     }
     double x =
-        isDown(lane) && nextBaseline == subtitleBaseline ? cellsLeft : sketch.px(Sizes.INSET);
+        isDown(lane) && nextBaseline == subtitleBaseline
+            ? cellsLeft
+            : sketch.px(DiagramSizes.LEFT_MARGIN);
     sketch.fitted(
         x, nextBaseline, width - x, text, sketch.font(14, true), plan.chosenInk(instance));
     nextBaseline += sketch.px(LINE_HEIGHT);
   }
 
   private Optional<RowStatus> rowStatus(int lane) {
-    return RowStatus.of(plan, moment.index(), instance, lane);
+    return RowStatus.forPeer(plan, moment.index(), instance, lane);
   }
 
   /** Lists the contents of a peer's store and disk, as far as there is room. */
   private void drawStorage(int lane) {
     int maxLines = (int) Math.ceil((baselineLimit - nextBaseline) / sketch.px(LINE_HEIGHT));
     boolean wide = logsLeft < width;
-    List<StorageLine> lines = StorageLine.all(plan, table, moment.index(), lane, wide);
-    for (StorageLine line : StorageLine.fit(lines, maxLines)) {
+    List<StorageLine> lines = StorageLine.forPeer(plan, table, moment.index(), lane, wide);
+    for (StorageLine line : StorageLine.truncate(lines, maxLines)) {
       int ink = line.muted() ? theme.muted() : theme.text();
       drawTaggedDetail(line.tag(), line.text(), sketch.font(14, line.bold()), ink);
     }
@@ -447,7 +459,7 @@ final class LaneHeaders extends Marks {
     }
     if (tag != null) {
       sketch.fitted(
-          sketch.px(Sizes.INSET),
+          sketch.px(DiagramSizes.LEFT_MARGIN),
           nextBaseline,
           sketch.px(NAME_WIDTH - 4),
           tag,

@@ -16,13 +16,13 @@ import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.state.Acceptors;
+import paxoslab.visualizer.playback.state.LogHistory;
 import paxoslab.visualizer.playback.state.Roles;
-import paxoslab.visualizer.playback.state.ServerLog;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.StateTable;
 
 /** Says what colours, lines and symbols mean; shrinks to its place. */
-final class Legend extends Marks {
+final class Legend extends DiagramPainter {
   private static final double INSET = 24;
   private static final double GAP = 24;
   private static final double TEXT = 14;
@@ -48,7 +48,7 @@ final class Legend extends Marks {
     GroupRows rows = view.rows();
     if (rows != null) {
       int faint = theme.faint(theme.muted(), 0.3);
-      line("another " + rows.parts().declared().word(), faint, 0);
+      line("another " + rows.shardHistory().declaration().word(), faint, 0);
       note("value with ?: a guess");
       crashesInGroups(rows);
       omitted();
@@ -62,14 +62,14 @@ final class Legend extends Marks {
         !protocol.relevance().decisions().isEmpty()
             && (!exact || inSight().anyMatch(EventMarks::chosen));
     boolean decided = signs || seen.contains(Phase.DECIDE);
-    if (seen.contains(Phase.STORE) && Roles.of(timeline).time().isEmpty()) {
+    if (seen.contains(Phase.OTHER) && Roles.of(timeline).epochName().isEmpty()) {
       boolean others =
-          protocol.hasPhases() || decided || seen.stream().anyMatch(p -> p != Phase.STORE);
+          protocol.hasPhases() || decided || seen.stream().anyMatch(p -> p != Phase.OTHER);
       boolean ofClients =
-          drawn.stream().allMatch(a -> a.phase() != Phase.STORE || a.isOfClient(timeline));
-      line(others && ofClients ? "client message" : "message", theme.phase(Phase.STORE), 0);
+          drawn.stream().allMatch(a -> a.phase() != Phase.OTHER || a.isOfClient(timeline));
+      line(others && ofClients ? "client message" : "message", theme.phase(Phase.OTHER), 0);
     }
-    boolean votes = protocol.holdings(0, -1).hasBallots();
+    boolean votes = protocol.stateTable(0, -1).hasBallots();
     // Where somebody chooses what happens, the legend stays the same.
     boolean both = !exact && votes;
     if (plan.isWhatIf() && votes) {
@@ -104,7 +104,7 @@ final class Legend extends Marks {
     // A loss that somebody has chosen has its word.
     dropped(lines.stream().filter(a -> !plan.isChosen(a) && !plan.isHidden(a.end())).toList());
     if (view.axis().pauses().stream().anyMatch(p -> !exact || PauseMarks.isDrawn(p, plan))) {
-      sign("time passes", at -> PauseMarks.sign(sketch, at));
+      sign("time passes", at -> PauseMarks.drawBreak(sketch, at));
     }
     if (plan.isWhatIf()) {
       IntStream rings = IntStream.range(0, plan.present()).filter(plan::isKept);
@@ -123,13 +123,13 @@ final class Legend extends Marks {
       note("not shown: " + listed(absent));
     }
     omitted();
-    boolean table = inMargin && view.area().x() > LaneHeaders.names(sketch, timeline);
-    ServerLog log = ServerTable.of(timeline).log();
+    boolean table = inMargin && view.area().x() > LaneHeaders.namesOnlyWidth(sketch, timeline);
+    LogHistory log = ServerTable.of(timeline).log();
     if (!log.isEmpty()) {
-      String filled = alone || !inMargin ? LogBoxes.decided(log) : "";
+      String filled = alone || !inMargin ? LogBoxes.decidedLabel(log) : "";
       if (table) {
 
-        filled = new LaneHeaders(plan, view.area().x()).entries.filled();
+        filled = new LaneHeaders(plan, view.area().x()).logBoxes.describeFilledBoxes();
       }
       if (!filled.isEmpty()) {
         note("filled: " + filled);
@@ -195,8 +195,8 @@ final class Legend extends Marks {
       sign("crash", at -> sketch.add(new Mark.Cross(at, 5 * unit, 2 * unit, theme.text())));
       line("a server is down", theme.second(), 0);
     }
-    if (!crashes.omitted().isEmpty()) {
-      note("crashes not shown: " + listed(crashes.omitted()));
+    if (!crashes.omittedServers().isEmpty()) {
+      note("crashes not shown: " + listed(crashes.omittedServers()));
     }
   }
 
@@ -221,7 +221,7 @@ final class Legend extends Marks {
       sign(text, at -> sketch.add(new Mark.Cross(at, 5 * unit, 2 * unit, theme.second())));
     }
     if (!view.dense() && drawn.stream().anyMatch(late)) {
-      sign("too late", at -> PauseMarks.clock(sketch, at, 7 * unit, theme.second()));
+      sign("too late", at -> PauseMarks.drawClock(sketch, at, 7 * unit, theme.second()));
     }
   }
 

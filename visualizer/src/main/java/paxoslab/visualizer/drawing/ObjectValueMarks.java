@@ -14,7 +14,7 @@ import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.state.ClientOperation;
 import paxoslab.visualizer.playback.state.ObjectHistory;
-import paxoslab.visualizer.playback.state.ObjectHistory.Held;
+import paxoslab.visualizer.playback.state.ObjectHistory.Version;
 import paxoslab.visualizer.playback.state.Operations;
 
 /**
@@ -25,7 +25,7 @@ import paxoslab.visualizer.playback.state.Operations;
  *
  * <p>The values are inferred from the clients' operations, so a buggy server may hold others.
  */
-final class ObjectValueMarks extends Marks {
+final class ObjectValueMarks extends DiagramPainter {
   /** The height of the row, in pixels at scale 1. */
   private static final double ROW_HEIGHT = 40;
 
@@ -46,28 +46,29 @@ final class ObjectValueMarks extends Marks {
   }
 
   /** The width that a value's box needs for its text. */
-  static double neededWidth(Held version, TextMeasure measure, double scale) {
+  static double neededWidth(Version version, TextMeasure measure, double scale) {
     double textWidth = measure.width(version.value(), new Font(18 * scale, true));
     return Math.min(MAX_LABEL_WIDTH * scale, textWidth) + (2 * PADDING + 2) * scale;
   }
 
   void draw() {
     drawHeading();
-    List<Held> values = history.values();
+    List<Version> values = history.values();
     for (int i = 0; i < values.size(); i++) {
       if (values.get(i).from() <= plan.atStep().present()) {
         drawValue(values.get(i), bounds(i));
       }
     }
-    curtain.atVerdict(() -> bars.shown().filter(bars::isWrong).forEach(this::explainWrongResult));
+    curtain.drawAtViolation(
+        () -> bars.shownOperations().filter(bars::isWrong).forEach(this::explainWrongResult));
   }
 
   /** Writes the heading left of the row, or in a smaller font above it if it is too long. */
   private void drawHeading() {
     String heading = heading();
     Font font = sketch.font(20, true);
-    double left = sketch.px(Sizes.INSET);
-    if (sketch.width(heading, font) <= view.area().x() - sketch.px(Sizes.INSET + 8)) {
+    double left = sketch.px(DiagramSizes.LEFT_MARGIN);
+    if (sketch.width(heading, font) <= view.area().x() - sketch.px(DiagramSizes.LEFT_MARGIN + 8)) {
       double middle = top + sketch.px(ROW_HEIGHT) / 2;
       sketch.words(left, middle + sketch.px(7), heading, font, theme.text());
     } else {
@@ -83,18 +84,18 @@ final class ObjectValueMarks extends Marks {
    */
   private String heading() {
     String name = history.name().isEmpty() ? "value" : history.name();
-    Finding violation = Findings.main(timeline.trace()).orElse(null);
+    Finding violation = Findings.mainViolation(timeline.trace()).orElse(null);
     if (violation == null) {
       return name;
     } else if (!history.hasAllWrites(timeline)) {
       return name + ", from the log";
-    } else if (history.repeated().isPresent()
+    } else if (history.repeatedWrite().isPresent()
         || Operations.of(timeline).all().stream()
             .noneMatch(operation -> operation.isWrong(timeline))) {
       return "implied " + name;
     }
     // Concurrent operations may allow other values as well.
-    boolean isUnique = history.isOnlyOrder(timeline) || violation.facts().expected().size() == 1;
+    boolean isUnique = history.isSequential(timeline) || violation.facts().expected().size() == 1;
     return (history.name() + (isUnique ? " should be" : " could be")).strip();
   }
 
@@ -102,7 +103,7 @@ final class ObjectValueMarks extends Marks {
    * Returns the box of the value at a position in the history. It ends at the next visible write.
    */
   private Box bounds(int position) {
-    List<Held> values = history.values();
+    List<Version> values = history.values();
     int next = position + 1;
     boolean isReplaced = next < values.size() && !plan.isHidden(values.get(next).from());
     double left = plan.left(values.get(position).from());
@@ -110,7 +111,7 @@ final class ObjectValueMarks extends Marks {
     return new Box(left, top, Math.max(0, right - left - sketch.px(2)), sketch.px(ROW_HEIGHT));
   }
 
-  private void drawValue(Held version, Box box) {
+  private void drawValue(Version version, Box box) {
     if (box.width() < 2) {
       return;
     }
@@ -122,7 +123,7 @@ final class ObjectValueMarks extends Marks {
     double room = box.width() - sketch.px(2 * PADDING);
     sketch.words(left, baseline, bars.fitValue(version.value(), font, room), font, theme.text());
 
-    ClientOperation writer = version.by();
+    ClientOperation writer = version.writer();
     Font small = sketch.font(14, false);
     if (writer != null) {
       linkToWriter(version, writer, new Point(box.x(), box.y()));
@@ -135,12 +136,13 @@ final class ObjectValueMarks extends Marks {
    * Joins the corner of a value's box to its operation's bar, in red if the operation took effect
    * again.
    */
-  private void linkToWriter(Held version, ClientOperation writer, Point corner) {
-    boolean showsRepetition = version.again() && curtain.isOpen();
+  private void linkToWriter(Version version, ClientOperation writer, Point corner) {
+    boolean showsRepetition = version.isRepeat() && curtain.isOpen();
     if (bars.isShown(writer)) {
-      Point bar = new Point(corner.x(), view.y(writer.client()) + sketch.px(Sizes.BAR) / 2);
+      Point bar =
+          new Point(corner.x(), view.y(writer.client()) + sketch.px(DiagramSizes.BAR_HEIGHT) / 2);
       int ink = showsRepetition ? theme.violation() : theme.muted();
-      sketch.line(bar, corner, version.again() ? 2 : 1, ink);
+      sketch.line(bar, corner, version.isRepeat() ? 2 : 1, ink);
       sketch.add(new Mark.Disc(corner, sketch.px(4), theme.text()));
     }
     if (showsRepetition) {
@@ -149,7 +151,7 @@ final class ObjectValueMarks extends Marks {
   }
 
   private void explainWrongResult(ClientOperation operation) {
-    int returnedPosition = history.source(timeline, operation);
+    int returnedPosition = history.positionOfResult(timeline, operation);
     Box bar = bars.bounds(operation);
     Point from = new Point(bar.x() + sketch.px(PADDING), bar.bottom());
     if (returnedPosition >= 0) {
@@ -162,12 +164,13 @@ final class ObjectValueMarks extends Marks {
   private void pointAtExpectedValue(ClientOperation read, Point from) {
     sketch.blame(from, new Point(from.x(), top - sketch.px(3)), 0);
     boolean isUnique =
-        history.isOnlyOrder(timeline)
-            || Findings.expectsOnly(history.before(read), timeline.trace());
+        history.isSequential(timeline)
+            || Findings.expectsOnly(history.valueBefore(read), timeline.trace());
     String client = timeline.laneName(read.client());
     writeBelow(
         from.x(),
-        "%s %s have %s this".formatted(client, isUnique ? "should" : "could", protocol.received()));
+        "%s %s have %s this"
+            .formatted(client, isUnique ? "should" : "could", protocol.resultVerb()));
   }
 
   private void pointAtReturnedValue(ClientOperation operation, Point from, int position) {
@@ -175,9 +178,11 @@ final class ObjectValueMarks extends Marks {
     sketch.frame(box, 3, 0, theme.violation());
     double tipX = Math.min(box.right() - sketch.px(2 * PADDING), from.x());
     sketch.blame(from, new Point(Math.max(box.x(), tipX), box.y() - sketch.px(3)), 0);
-    if (history.repeated().isEmpty()) {
+    if (history.repeatedWrite().isEmpty()) {
       ClientOperation nextWrite =
-          position + 1 < history.values().size() ? history.values().get(position + 1).by() : null;
+          position + 1 < history.values().size()
+              ? history.values().get(position + 1).writer()
+              : null;
       boolean stale =
           nextWrite != null && !nextWrite.isPending() && nextWrite.result() < operation.call();
       // The trace shows that the two are equal, not where the server took its result from.

@@ -26,7 +26,7 @@ import paxoslab.visualizer.playback.state.ServerStores;
  * step by step, the curtain hides later events, and nothing is red until it is open. Lengths in
  * constants are pixels at scale 1.
  */
-final class OperationMarks extends Marks {
+final class OperationMarks extends DiagramPainter {
   static final double PADDING = 10;
   static final double MAX_LABEL_WIDTH = 180;
   static final int MAX_VALUE_CHARS = 10;
@@ -46,15 +46,16 @@ final class OperationMarks extends Marks {
   }
 
   void draw() {
-    curtain.atVerdict(() -> shown().forEach(this::drawRepeatedExecutions));
-    shown().forEach(operation -> curtain.from(operation.call(), () -> drawBar(operation)));
+    curtain.drawAtViolation(() -> shownOperations().forEach(this::drawRepeatedExecutions));
+    shownOperations()
+        .forEach(operation -> curtain.drawFrom(operation.call(), () -> drawBar(operation)));
   }
 
   /**
    * Draws thin bars without text, for the vertical diagram on phones, which labels calls and
    * results separately.
    */
-  void drawNarrow() {
+  void drawVertical() {
     for (ClientOperation operation : drawn) {
       double left = plan.left(operation.call());
       double right =
@@ -62,17 +63,17 @@ final class OperationMarks extends Marks {
       double half = sketch.px(2 * OVERHANG);
       Box bar =
           new Box(left, view.y(operation.client()) - half, Math.max(2, right - left), 2 * half);
-      curtain.from(operation.call(), () -> drawOutline(bar, operation));
+      curtain.drawFrom(operation.call(), () -> drawOutline(bar, operation));
     }
   }
 
-  Stream<ClientOperation> shown() {
+  Stream<ClientOperation> shownOperations() {
     return drawn.stream();
   }
 
   /** Draws a line from an operation that was executed more than once to each execution. */
   private void drawRepeatedExecutions(ClientOperation operation) {
-    for (int index : ServerStores.of(timeline).repeated(operation)) {
+    for (int index : ServerStores.of(timeline).repeatedDecisions(operation)) {
       if (!plan.isHidden(index) && plan.isKept(index) && view.shows(index)) {
         Point execution = view.at(index, timeline.lane(index));
         Box box = bounds(operation);
@@ -132,14 +133,14 @@ final class OperationMarks extends Marks {
     double right = operation.isPending() ? view.area().right() : rightEdge(operation);
     if (isImmediate(operation)) {
       // The bar would have almost no width, so extend it as far as its text needs.
-      right = view.clamp(left + needed(operation, timeline, sketch::width, view.scale()));
+      right = view.clamp(left + neededWidth(operation, timeline, sketch::width, view.scale()));
       for (ClientOperation later : drawn) {
         if (precedes(operation, later)) {
           right = Math.min(right, leftEdge(later) - sketch.px(OVERHANG));
         }
       }
     }
-    double height = height(sketch, view);
+    double height = barHeight(sketch, view);
     return new Box(
         left, view.y(operation.client()) - height / 2, Math.max(0, right - left), height);
   }
@@ -173,8 +174,8 @@ final class OperationMarks extends Marks {
   }
 
   /** The height of a bar. */
-  static double height(Sketch sketch, Viewport view) {
-    return Math.min(sketch.px(Sizes.BAR), view.laneHeight() * 0.8);
+  static double barHeight(Sketch sketch, Viewport view) {
+    return Math.min(sketch.px(DiagramSizes.BAR_HEIGHT), view.laneHeight() * 0.8);
   }
 
   private void drawBar(ClientOperation operation) {
@@ -189,7 +190,8 @@ final class OperationMarks extends Marks {
 
     Font font = sketch.font(15, false);
     String label = operation.text(MAX_VALUE_CHARS);
-    double textLeft = bounds.x() + sketch.px(PADDING + (hasDiscAtCall ? Sizes.DISC : 0));
+    double textLeft =
+        bounds.x() + sketch.px(PADDING + (hasDiscAtCall ? DiagramSizes.DISC_RADIUS : 0));
     double labelEnd = textLeft + sketch.width(label, font) + sketch.px(PADDING);
 
     // Where the future is hidden, an unfinished bar stops at the current event or after its label.
@@ -206,9 +208,9 @@ final class OperationMarks extends Marks {
         !hasQuestionAtCall && content.asks() && timeline.lane(plan.present()) == operation.client();
     double textRight = end;
     if (hasLaterQuestion) {
-      textRight = Math.min(end, view.x(plan.present()) - sketch.px(Sizes.DISC));
+      textRight = Math.min(end, view.x(plan.present()) - sketch.px(DiagramSizes.DISC_RADIUS));
     } else if (hasDiscAtResult) {
-      textRight = end - sketch.px(Sizes.DISC);
+      textRight = end - sketch.px(DiagramSizes.DISC_RADIUS);
     }
     drawTexts(operation, label, font, textLeft, textRight);
   }
@@ -236,7 +238,7 @@ final class OperationMarks extends Marks {
     String status;
     double statusRight;
     if (completed) {
-      status = ObjectHistory.answer(timeline, operation);
+      status = ObjectHistory.resultText(timeline, operation);
       statusRight = right;
     } else {
       status = Operations.of(timeline).retrySummary(operation, plan.present());
@@ -276,7 +278,7 @@ final class OperationMarks extends Marks {
             .filter(plan::hasDisc)
             .sorted(Comparator.reverseOrder())
             .toList();
-    double radius = sketch.px(Sizes.DISC);
+    double radius = sketch.px(DiagramSizes.DISC_RADIUS);
     double end = limit;
     for (int index : discsFromRight) {
       if (view.x(index) + radius > end - textWidth) {
@@ -293,11 +295,11 @@ final class OperationMarks extends Marks {
   }
 
   /** The width that a bar needs for its label and result. */
-  static double needed(
+  static double neededWidth(
       ClientOperation operation, Timeline timeline, TextMeasure measure, double scale) {
-    String result = ObjectHistory.answer(timeline, operation);
+    String result = ObjectHistory.resultText(timeline, operation);
     String text = operation.text(MAX_VALUE_CHARS) + (result.equals(NO_RESULT) ? "" : result);
-    double margins = 4 * PADDING + 2 * Sizes.DISC;
+    double margins = 4 * PADDING + 2 * DiagramSizes.DISC_RADIUS;
     double textWidth = measure.width(text, new Font(15 * scale, true));
     return Math.min(MAX_LABEL_WIDTH * scale, textWidth) + margins * scale;
   }
@@ -305,7 +307,7 @@ final class OperationMarks extends Marks {
   /**
    * Draws the row of values that the operations produce, starting at the y coordinate {@code top}.
    */
-  void drawObject(double top) {
+  void drawValueRow(double top) {
     new ObjectValueMarks(plan, this, top).draw();
   }
 }

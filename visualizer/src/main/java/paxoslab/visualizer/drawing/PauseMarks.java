@@ -10,11 +10,11 @@ import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.Sketch;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
-import paxoslab.visualizer.drawing.layout.Columns;
 import paxoslab.visualizer.drawing.layout.Pause;
+import paxoslab.visualizer.drawing.layout.WhatIfColumns;
 
 /** Draws a break in the lanes where a long time passes, labelled with its duration. */
-final class PauseMarks extends Marks {
+final class PauseMarks extends DiagramPainter {
   private static final double FONT_SIZE = 14;
   private static final double LABEL_SHIFT = 15;
 
@@ -26,9 +26,10 @@ final class PauseMarks extends Marks {
   }
 
   /** The width in pixels that a pause needs for its label. */
-  static double needed(Pause pause, Viewport view, TextMeasure measure) {
+  static double neededWidth(Pause pause, Viewport view, TextMeasure measure) {
     Font font = new Font(FONT_SIZE * view.scale(), false);
-    return measure.width(pause.words(view.timeline()), font) + 3 * Sizes.DISC * view.scale();
+    return measure.width(pause.label(view.timeline()), font)
+        + 3 * DiagramSizes.DISC_RADIUS * view.scale();
   }
 
   static boolean isDrawn(Pause pause, Plan plan) {
@@ -42,11 +43,13 @@ final class PauseMarks extends Marks {
         // Reserve the space before the pause is shown, so that no label moves during a lecture.
         double after = view.x(pause.after());
         double before =
-            plan.isOutcome() ? after - Columns.PAUSE * view.columnWidth() : view.x(pause.before());
+            plan.isOutcome()
+                ? after - WhatIfColumns.PAUSE_WIDTH * view.columnWidth()
+                : view.x(pause.before());
         double middle = (before + after) / 2;
         view.lanes().forEach(lane -> labels.reserve(laneGap(middle, lane)));
         if (!plan.isHidden(pause.after())) {
-          curtain.from(pause.after(), () -> draw(pause, middle));
+          curtain.drawFrom(pause.after(), () -> draw(pause, middle));
         }
       }
     }
@@ -62,7 +65,7 @@ final class PauseMarks extends Marks {
     boolean isMissedDeadline = pause.after() == timeline.size();
     Font font = sketch.font(isMissedDeadline ? 16 : FONT_SIZE, isMissedDeadline);
     List<Point> places = new ArrayList<>();
-    String text = pause.words(timeline);
+    String text = pause.label(timeline);
     boolean isOnlyElapsedTime = !isMissedDeadline && !pause.isWait(timeline);
     int waitingLane =
         isMissedDeadline
@@ -71,7 +74,7 @@ final class PauseMarks extends Marks {
     for (int lane : view.lanes()) {
       double y = view.y(lane);
       sketch.box(laneGap(middle, lane), 0, theme.ground());
-      sign(sketch, new Point(middle, y));
+      drawBreak(sketch, new Point(middle, y));
       // On another lane, a label with a name would seem to describe the wrong peer.
       if (lane == waitingLane || isMissedDeadline || isOnlyElapsedTime) {
         places.addAll(
@@ -90,7 +93,7 @@ final class PauseMarks extends Marks {
   }
 
   /** Draws the two slashes that mark a break in a lane. */
-  static void sign(Sketch sketch, Point at) {
+  static void drawBreak(Sketch sketch, Point at) {
     for (double side : new double[] {-4, 4}) {
       Point middle = at.plus(sketch.px(side), 0);
       Point low = middle.plus(-sketch.px(3), sketch.px(7));
@@ -99,7 +102,7 @@ final class PauseMarks extends Marks {
   }
 
   /** Draws the clock symbol of a late message. */
-  static void clock(Sketch sketch, Point at, double radius, int ink) {
+  static void drawClock(Sketch sketch, Point at, double radius, int ink) {
     sketch.add(new Mark.Disc(at, radius, sketch.theme().ground()));
     sketch.add(new Mark.Ring(at, radius, sketch.px(2), ink));
     List<Point> hands = List.of(at.plus(0, -0.6 * radius), at, at.plus(0.5 * radius, 0));

@@ -82,12 +82,15 @@ record Plan(
     Timeline run = view.timeline();
     boolean many = Acceptors.of(run).manyInstances(shown);
     Optional<Finding> found =
-        hidesFuture(content) ? Evidence.focus(run, now) : Evidence.about(run, now);
+        hidesFuture(content)
+            ? Evidence.latestViolation(run, now)
+            : Evidence.violationToShow(run, now);
     Optional<Finding> focus =
         found.filter(any -> !content.asks() && !(content instanceof Content.Replay));
     Evidence proof = focus.map(one -> Evidence.of(one, run)).orElse(Evidence.NONE);
     Optional<Integer> until = focus.map(one -> Math.max(now, run.indexOf(one)));
-    Map<Integer, String> told = until.isEmpty() ? Map.of() : FindingText.told(run, until.get());
+    Map<Integer, String> told =
+        until.isEmpty() ? Map.of() : FindingText.captionsUpTo(run, until.get());
     return new Plan(
         sketch,
         view,
@@ -100,7 +103,7 @@ record Plan(
         many,
         focus,
         proof,
-        focus.filter(one -> Findings.isWorded(one, run)).isPresent(),
+        focus.filter(one -> Findings.suppliesProofSteps(one, run)).isPresent(),
         told,
         new ArrayList<>(),
         new TreeSet<>(),
@@ -162,7 +165,8 @@ record Plan(
     if (next >= timeline.size()) {
       return view.area().right();
     }
-    return view.clamp(Math.max(view.x(reveal.last()), view.x(next) - sketch.px(Sizes.DISC)));
+    return view.clamp(
+        Math.max(view.x(reveal.last()), view.x(next) - sketch.px(DiagramSizes.DISC_RADIUS)));
   }
 
   /** True unless the event is to be dimmed, because somebody looks at others. */
@@ -254,8 +258,8 @@ record Plan(
     // No ribbon shall claim an old term for a late arrival after all that is drawn.
     Roles roles = Roles.of(timeline);
     Predicate<Arrow> moved =
-        a -> roles.at(a.end(), a.to()).number() > roles.at(present, a.to()).number();
-    boolean last = whatIfSteps().fate() == WhatIfLayout.Fate.LAST;
+        a -> roles.at(a.end(), a.to()).epoch() > roles.at(present, a.to()).epoch();
+    boolean last = whatIfSteps().fate() == WhatIfLayout.Fate.ARRIVES_LAST;
     boolean open = last && timeline.arrows().leaving(chosenMessage()).anyMatch(moved);
     return Math.min(right, open ? view.area().right() - view.columnWidth() : end);
   }
@@ -324,7 +328,7 @@ record Plan(
 
   /** True where there is room for a row of times below the lanes. */
   boolean hasRuler() {
-    double needed = Sizes.RULER + (hasObject() ? Sizes.OBJECT : 0);
+    double needed = DiagramSizes.RULER_HEIGHT + (hasObject() ? DiagramSizes.VALUE_ROW_HEIGHT : 0);
     double room = sketch.frame().height() - view.area().bottom();
     return !isWhatIf() && room >= sketch.px(needed) - 1;
   }
@@ -398,7 +402,7 @@ record Plan(
   StateTable holdings() {
     // A step of an instance shows its ballots, even once the peers have begun to forget others.
     boolean ballots = content instanceof Content.Replay step && step.instance() >= 0;
-    return Protocol.of(timeline).holdings(lastInstance(), ballots ? -1 : present);
+    return Protocol.of(timeline).stateTable(lastInstance(), ballots ? -1 : present);
   }
 
   /** The colour of a value that is chosen: once that breaks a rule, it is red. */
@@ -490,7 +494,7 @@ record Plan(
 
   /** The send index of the message whose fate is or was chosen; -1 for none. */
   int chosenMessage() {
-    return content instanceof Content.WhatIf whatIf ? whatIf.layout().message() : -1;
+    return content instanceof Content.WhatIf whatIf ? whatIf.layout().chosenSend() : -1;
   }
 
   WhatIfLayout.Steps whatIfSteps() {

@@ -10,7 +10,7 @@ import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.state.AcceptorState;
 import paxoslab.visualizer.playback.state.Acceptors;
-import paxoslab.visualizer.playback.state.Disks;
+import paxoslab.visualizer.playback.state.ReconstructedDisks;
 
 /**
  * A status such as "forgotten" or "crashed, disk only" in a Paxos peer's row of the state table. It
@@ -30,7 +30,7 @@ record RowStatus(String text, int ink, boolean saysCrashed) {
    * Returns a peer's status in an instance after the event {@code index}; empty if its cells
    * suffice.
    */
-  static Optional<RowStatus> of(Plan plan, int index, int instance, int lane) {
+  static Optional<RowStatus> forPeer(Plan plan, int index, int instance, int lane) {
     Timeline timeline = plan.timeline();
     Theme theme = plan.sketch().theme();
     AcceptorState state = Acceptors.of(timeline).at(index, instance, lane);
@@ -62,7 +62,8 @@ record RowStatus(String text, int ink, boolean saysCrashed) {
     }
     boolean isDown = memoryLoss instanceof TraceEvent.Kill;
     boolean hasSyncedData =
-        Disks.of(timeline).at(index, lane).stream().anyMatch(entry -> entry.durable() != null);
+        ReconstructedDisks.of(timeline).at(index, lane).stream()
+            .anyMatch(entry -> entry.durable() != null);
     String text =
         (isDown ? "crashed" : "restarted") + (hasSyncedData ? ", disk only" : ", empty disk");
     return Optional.of(new RowStatus(text, theme.muted(), isDown));
@@ -71,11 +72,11 @@ record RowStatus(String text, int ink, boolean saysCrashed) {
   /** Returns a peer's latest crash or restart, if that erased its memory. */
   private static Optional<TraceEvent> lastMemoryLoss(Timeline timeline, int index, int lane) {
     return timeline
-        .last(index, lane, Origins::isCrash)
+        .last(index, lane, Origins::isCrashOrRestart)
         .filter(
             event ->
                 event instanceof TraceEvent.Restart restart
                     ? !restart.memory()
-                    : Disks.of(timeline).forgets(timeline.indexOf(event.id())));
+                    : ReconstructedDisks.of(timeline).erasesMemory(timeline.indexOf(event.id())));
   }
 }

@@ -34,7 +34,7 @@ import paxoslab.visualizer.playback.state.WrongValue;
  * While a violation is revealed step by step, the curtain hides later events, and nothing is red
  * until it is open.
  */
-final class ShardMarks extends Marks {
+final class ShardMarks extends DiagramPainter {
   private static final int SEGMENTS_PER_BEND = 24;
 
   private final ShardHistory shards;
@@ -46,7 +46,7 @@ final class ShardMarks extends Marks {
 
   ShardMarks(Plan plan, GroupRows rows) {
     super(plan);
-    this.shards = rows.parts();
+    this.shards = rows.shardHistory();
     this.rows = rows;
     this.strands =
         new ShardStrands(
@@ -64,8 +64,8 @@ final class ShardMarks extends Marks {
         sketch.frame(rows.box(group), 1, 0, theme.border());
       }
     }
-    for (int shard = 0; shard < shards.declared().count(); shard++) {
-      if (!shards.isTopic(shard)) {
+    for (int shard = 0; shard < shards.declaration().count(); shard++) {
+      if (!shards.holdsFollowedObject(shard)) {
         drawThinStrand(shard);
       }
     }
@@ -80,11 +80,11 @@ final class ShardMarks extends Marks {
                     1.5,
                     fadeIfFuture(effect.index(), theme.muted())));
     for (String object : shards.objects()) {
-      centreLines(shards.part(object), group -> rows.y(object, group)).forEach(this::drawBand);
+      centreLines(shards.shardOf(object), group -> rows.y(object, group)).forEach(this::drawBand);
     }
     curtain.drawVeil(view.area(), plan.curtainEdge());
     shards.objects().forEach(this::drawValues);
-    shards.moves().forEach(move -> curtain.from(move.leaves(), () -> labelMove(move)));
+    shards.moves().forEach(move -> curtain.drawFrom(move.leaves(), () -> labelMove(move)));
     shards.objects().forEach(this::labelShardNumber);
     new GroupCrashMarks(plan, rows).draw();
   }
@@ -99,7 +99,7 @@ final class ShardMarks extends Marks {
   private void drawThinStrand(int shard) {
     int ink = theme.faint(theme.muted(), 0.3);
     for (List<Point> line : centreLines(shard, group -> rows.y(shard, group))) {
-      sketch.add(new Mark.Path(line, rows.thick(), 0, ink));
+      sketch.add(new Mark.Path(line, rows.strandWidth(), 0, ink));
       // Labels avoid the strand, except in the vertical diagram, which has no other room for them.
       if (!sketch.isDown()) {
         labels.line(line);
@@ -114,7 +114,7 @@ final class ShardMarks extends Marks {
   private List<List<Point>> centreLines(int shard, IntToDoubleFunction yInGroup) {
     List<List<Point>> lines = new ArrayList<>();
     List<Point> line = new ArrayList<>();
-    int owner = shards.first();
+    int owner = shards.initialOwner();
     line.add(new Point(view.area().x(), yInGroup.applyAsDouble(owner)));
     for (Bend bend : strands.bends(shard)) {
       if (bend.move().from() != owner) {
@@ -143,11 +143,13 @@ final class ShardMarks extends Marks {
   /** Returns where a strand ends if the receiving group never accepts the shard. */
   private double yJustOutsideReceiver(Move move, double from) {
     Box next = rows.box(move.to());
-    return from < next.y() ? next.y() - rows.wide() / 2 : next.bottom() + rows.wide() / 2;
+    return from < next.y()
+        ? next.y() - rows.bandHeight() / 2
+        : next.bottom() + rows.bandHeight() / 2;
   }
 
   private void drawBand(List<Point> middle) {
-    double half = rows.wide() / 2;
+    double half = rows.bandHeight() / 2;
     List<Point> top = middle.stream().map(at -> at.plus(0, -half)).toList();
     List<Point> bottom = middle.stream().map(at -> at.plus(0, half)).toList();
     List<Point> outline = new ArrayList<>(bottom);
@@ -165,7 +167,7 @@ final class ShardMarks extends Marks {
     List<ValuePeriod> periods = strands.valuePeriods(object, wrongValue.orElse(null));
     for (ValuePeriod period : periods) {
       double y = rows.y(object, period.group());
-      double half = rows.wide() / 2;
+      double half = rows.bandHeight() / 2;
       double width = period.width();
       if (width <= 2) {
         continue;
@@ -181,7 +183,7 @@ final class ShardMarks extends Marks {
             1.5,
             theme.muted());
       }
-      curtain.from(period.from(), () -> drawValueLabel(object, period, periods));
+      curtain.drawFrom(period.from(), () -> drawValueLabel(object, period, periods));
     }
   }
 
@@ -236,10 +238,12 @@ final class ShardMarks extends Marks {
     Font font = sketch.font(14, true);
     if (period.width() >= font.size()) {
       Point centre =
-          new Point(period.left() + Math.min(period.width() / 2, sketch.px(2 * Sizes.DISC)), y);
-      String fitted = sketch.fitEnd(label.text(), font, rows.wide() + rows.note());
+          new Point(
+              period.left() + Math.min(period.width() / 2, sketch.px(2 * DiagramSizes.DISC_RADIUS)),
+              y);
+      String fitted = sketch.fitEnd(label.text(), font, rows.bandHeight() + rows.captionHeight());
       sketch.centred(centre, fitted + label.suffix(), font, ink);
-      labels.reserve(Box.around(centre, font.size(), rows.wide()));
+      labels.reserve(Box.around(centre, font.size(), rows.bandHeight()));
     }
   }
 
@@ -266,7 +270,7 @@ final class ShardMarks extends Marks {
     return next < periods.size()
         && periods.get(next).wrong()
         && wrongValue
-            .filter(wrong -> wrong.since() <= period.until() && wrong.late().isEmpty())
+            .filter(wrong -> wrong.since() <= period.until() && wrong.lateDuplicate().isEmpty())
             .filter(
                 wrong -> wrong.group() == period.group() && !wrong.value().equals(period.value()))
             .isPresent();
@@ -281,7 +285,7 @@ final class ShardMarks extends Marks {
     boolean rejected =
         plan.findings().stream()
             .flatMapToInt(shards::rejections)
-            .filter(i -> i >= period.from() && i < until && shards.object(i).equals(object))
+            .filter(i -> i >= period.from() && i < until && shards.objectAt(i).equals(object))
             .anyMatch(i -> shards.groupOf(timeline.lane(i)) == period.group());
     return !rejected
         && ReportedValues.of(timeline, shards)
@@ -304,7 +308,7 @@ final class ShardMarks extends Marks {
     return effect.index() <= plan.present()
         && shards.isBlamed(effect.operation())
         && shards.effects().stream()
-            .filter(other -> other.again() && other.operation().equals(effect.operation()))
+            .filter(other -> other.isRepeat() && other.operation().equals(effect.operation()))
             .anyMatch(other -> other.index() <= plan.present());
   }
 
@@ -313,7 +317,7 @@ final class ShardMarks extends Marks {
   }
 
   private Point effectAt(Effect effect) {
-    double top = rows.y(effect.object(), effect.group()) - rows.wide() / 2;
+    double top = rows.y(effect.object(), effect.group()) - rows.bandHeight() / 2;
     return new Point(view.x(effect.index()), top);
   }
 
@@ -331,9 +335,9 @@ final class ShardMarks extends Marks {
           sketch.line(from, to, 3, theme.violation());
         }
         int ink = isRed(effect) ? theme.violation() : fadeIfFuture(effect.index(), theme.text());
-        curtain.from(effect.index(), () -> sketch.add(new Mark.Disc(to, sketch.px(5), ink)));
+        curtain.drawFrom(effect.index(), () -> sketch.add(new Mark.Disc(to, sketch.px(5), ink)));
         // Labels avoid all of a red line, but may cover a thin one below the topmost band's edge.
-        double end = isExecutedTwice(effect) ? to.y() : rows.top();
+        double end = isExecutedTwice(effect) ? to.y() : rows.topOfBands();
         labels.line(List.of(from, new Point(to.x(), end)));
       }
     }
@@ -345,12 +349,12 @@ final class ShardMarks extends Marks {
   /** Writes a label such as "shard 8" below an object's band, where it begins or arrives. */
   private void labelShardNumber(String object) {
     Font font = sketch.font(14, false);
-    String text = shards.declared().word() + " " + shards.part(object);
+    String text = shards.declaration().word() + " " + shards.shardOf(object);
     double right = sketch.px(10) + sketch.width(text, font) / 2;
-    double down = rows.wide() / 2 + Math.min(font.size() * 0.8, rows.note() / 2);
+    double down = rows.bandHeight() / 2 + Math.min(font.size() * 0.8, rows.captionHeight() / 2);
     List<Point> places = new ArrayList<>();
-    places.add(new Point(view.area().x() + right, rows.y(object, shards.first()) + down));
-    for (Bend bend : strands.bends(shards.part(object))) {
+    places.add(new Point(view.area().x() + right, rows.y(object, shards.initialOwner()) + down));
+    for (Bend bend : strands.bends(shards.shardOf(object))) {
       places.add(new Point(bend.right() + right, rows.y(object, bend.move().to()) + down));
     }
     labels.near(places, text, font, theme.second(), 0);
@@ -363,16 +367,17 @@ final class ShardMarks extends Marks {
     Font font = sketch.font(15, movesObject(move));
     Optional<String> object =
         shards.objects().stream()
-            .filter(key -> move.parts().contains(shards.part(key)))
+            .filter(key -> move.shards().contains(shards.shardOf(key)))
             .findFirst();
     if (move.from() == move.to() && object.isPresent()) {
       // A move from a group to itself doesn't bend the band, so a dot marks it.
       Point edge =
           new Point(
-              view.clamp(view.x(move.leaves())), rows.y(object.get(), move.to()) + rows.wide() / 2);
+              view.clamp(view.x(move.leaves())),
+              rows.y(object.get(), move.to()) + rows.bandHeight() / 2);
       int ink = fadeIfFuture(move.leaves(), theme.text());
       sketch.add(new Mark.Disc(edge, sketch.px(5), ink));
-      ShardProofMarks.below(plan, edge.plus(0, sketch.px(5)), describeMove(move), font, ink);
+      ShardProofMarks.labelBelow(plan, edge.plus(0, sketch.px(5)), describeMove(move), font, ink);
     } else {
       labelBend(move, font);
     }
@@ -388,7 +393,7 @@ final class ShardMarks extends Marks {
     double left = view.clamp(view.x(move.leaves()));
     double senderY = rows.box(move.from()).bottom() - font.size();
     if (sketch.isDown()) {
-      ShardProofMarks.below(plan, new Point(left, senderY), text, font, ink);
+      ShardProofMarks.labelBelow(plan, new Point(left, senderY), text, font, ink);
       return;
     }
     Box receiver = rows.box(move.to());
@@ -406,7 +411,7 @@ final class ShardMarks extends Marks {
   }
 
   private boolean movesObject(Move move) {
-    return move.parts().stream().anyMatch(shards::isTopic);
+    return move.shards().stream().anyMatch(shards::holdsFollowedObject);
   }
 
   private String describeMove(Move move) {
@@ -420,7 +425,7 @@ final class ShardMarks extends Marks {
     if (!movesObject(move) || isAlreadyExplained) {
       return Optional.empty();
     }
-    return Optional.of(new ShardCaptions(timeline, shards).lost(move))
+    return Optional.of(new ShardCaptions(timeline, shards).describeUnreported(move))
         .filter(text -> !text.isEmpty());
   }
 }

@@ -6,11 +6,11 @@ import java.util.stream.Stream;
 import paxoslab.trace.TraceEvent.Deliver;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.visualizer.drawing.canvas.Box;
+import paxoslab.visualizer.drawing.canvas.LabelSide;
 import paxoslab.visualizer.drawing.canvas.Labels;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Point;
-import paxoslab.visualizer.drawing.canvas.Side;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.narration.ShardCaptions;
@@ -25,7 +25,7 @@ import paxoslab.visualizer.playback.state.WrongValue;
  * ShardMarks}, which draws each <i>object</i> (a key that the violation concerns) as a wide strand
  * through the groups that own it.
  */
-final class ShardProofMarks extends Marks {
+final class ShardProofMarks extends DiagramPainter {
   /** The end of a caption that lies at a given x coordinate. */
   private enum Alignment {
     LEFT,
@@ -38,17 +38,17 @@ final class ShardProofMarks extends Marks {
 
   ShardProofMarks(Plan plan, GroupRows rows) {
     super(plan);
-    this.shards = rows.parts();
+    this.shards = rows.shardHistory();
     this.captions = new ShardCaptions(timeline, shards);
     this.rows = rows;
   }
 
   void draw(Optional<WrongValue> wrongValue) {
-    curtain.atVerdict(() -> wrongValue.ifPresent(this::drawWrongValue));
+    curtain.drawAtViolation(() -> wrongValue.ifPresent(this::drawWrongValue));
     int wrongValueIndex = wrongValue.map(WrongValue::index).orElse(-1);
     plan.told().keySet().stream()
         .filter(index -> index != wrongValueIndex)
-        .forEach(index -> curtain.from(index, () -> drawRead(index)));
+        .forEach(index -> curtain.drawFrom(index, () -> drawRead(index)));
     plan.cited().stream()
         .sorted()
         .filter(index -> !plan.isHidden(index) && view.shows(index))
@@ -59,8 +59,8 @@ final class ShardProofMarks extends Marks {
     shards
         .evidenceReplies()
         .filter(index -> !plan.isHidden(index) && view.shows(index))
-        .forEach(index -> curtain.from(index, () -> drawReceived(index)));
-    curtain.atVerdict(this::drawFailedRequests);
+        .forEach(index -> curtain.drawFrom(index, () -> drawReceived(index)));
+    curtain.drawAtViolation(this::drawFailedRequests);
   }
 
   private void drawFailedRequests() {
@@ -79,7 +79,7 @@ final class ShardProofMarks extends Marks {
    * effect.
    */
   private void drawWrongValue(WrongValue wrong) {
-    double half = rows.wide() / 2;
+    double half = rows.bandHeight() / 2;
     double y = rows.y(wrong.object(), wrong.group()) - half;
     if (wrong.client() >= 0) {
       Point from = new Point(view.x(wrong.index()), view.y(wrong.client()));
@@ -88,7 +88,7 @@ final class ShardProofMarks extends Marks {
       drawRedCaption(
           wrong.caption(), view.x(wrong.index()), Alignment.LEFT, wrong.object(), wrong.group());
     }
-    Move lateMove = wrong.late().orElse(null);
+    Move lateMove = wrong.lateDuplicate().orElse(null);
     if (lateMove != null) {
       Point start =
           new Point(view.x(lateMove.leaves()), rows.y(wrong.object(), lateMove.from()) + half);
@@ -121,12 +121,13 @@ final class ShardProofMarks extends Marks {
       Point end = new Point(strand.x() + sketch.px(36), (strand.y() + view.y(reply.to())) / 2);
       sketch.line(strand, end, 2, theme.text());
       sketch.add(new Mark.Cross(end, sketch.px(7), sketch.px(3), theme.text()));
-      labels.at(end, sketch.px(10), Side.AFTER, "reply lost", font, theme.text(), Labels.CITED);
+      labels.at(
+          end, sketch.px(10), LabelSide.AFTER, "reply lost", font, theme.text(), Labels.CITED);
       plan.routes().add(new Route(reply, List.of(strand, end)));
     } else if (plan.topic().contains(reply.start())
         && shards.effects().stream().noneMatch(effect -> effect.index() == reply.start())) {
       drawRead(reply.start());
-      below(plan, strand.plus(0, rows.wide()), "read", font, theme.text());
+      labelBelow(plan, strand.plus(0, rows.bandHeight()), "read", font, theme.text());
       plan.routes().add(new Route(reply, List.of(strand, view.at(reply.start(), reply.to()))));
     }
   }
@@ -134,9 +135,9 @@ final class ShardProofMarks extends Marks {
   /** Labels a reply that a group's server receives. */
   private void drawReceived(int index) {
     int group = shards.groupOf(timeline.lane(index));
-    Point at = new Point(view.x(index), rows.y(shards.object(), group) + rows.wide() / 2);
+    Point at = new Point(view.x(index), rows.y(shards.mainObject(), group) + rows.bandHeight() / 2);
     sketch.add(new Mark.Disc(at, sketch.px(5), theme.text()));
-    below(
+    labelBelow(
         plan,
         at.plus(0, sketch.px(5)),
         captions.describeReceived(index),
@@ -145,13 +146,15 @@ final class ShardProofMarks extends Marks {
   }
 
   /** Writes a label below the edge of an object's strand. */
-  static void below(Plan plan, Point edge, String text, Font font, int ink) {
+  static void labelBelow(Plan plan, Point edge, String text, Font font, int ink) {
     GroupRows rows = plan.view().rows();
     if (rows != null && plan.sketch().isDown()) {
       // Time runs down, so there is room only across the strands.
       Font small = plan.sketch().font(14, true);
       double half = plan.sketch().width(text, small) / 2;
-      Point at = new Point(edge.x(), rows.top() - half - plan.sketch().px(2 * Sizes.DISC));
+      Point at =
+          new Point(
+              edge.x(), rows.topOfBands() - half - plan.sketch().px(2 * DiagramSizes.DISC_RADIUS));
       List<Point> near = List.of(at.plus(-small.size(), 0), at.plus(small.size(), 0));
       plan.labels().over(near, text, small, ink, Labels.PROOF - 1);
       return;
@@ -188,10 +191,14 @@ final class ShardProofMarks extends Marks {
         double x = view.x(wait.index());
         double from = rows.y(heldObject, wait.from());
         double to = rows.y(wait.object(), wait.to());
-        double half = Math.signum(to - from) * rows.wide() / 2;
+        double half = Math.signum(to - from) * rows.bandHeight() / 2;
         drawRedArrow(new Point(x, from + half), new Point(x, to - half), 0);
         drawRedCaption(
-            captions.await(wait), x - sketch.px(10), Alignment.RIGHT, heldObject, wait.from());
+            captions.describeWait(wait),
+            x - sketch.px(10),
+            Alignment.RIGHT,
+            heldObject,
+            wait.from());
       }
     }
   }
@@ -206,14 +213,16 @@ final class ShardProofMarks extends Marks {
       String text, double at, Alignment alignment, String object, int group) {
     Font font = sketch.font(15, true);
     if (sketch.isDown()) {
-      below(plan, new Point(at, rows.y(object, group)), text, font, theme.violation());
+      labelBelow(plan, new Point(at, rows.y(object, group)), text, font, theme.violation());
       return;
     }
     double textWidth = sketch.width(text, font);
     double left = alignment == Alignment.LEFT ? at : at - textWidth;
     double x = Math.min(left, view.area().right() - textWidth - sketch.px(8));
     double y =
-        rows.y(object, group) + rows.wide() / 2 + Math.min(1.15 * font.size(), rows.note() * 0.8);
+        rows.y(object, group)
+            + rows.bandHeight() / 2
+            + Math.min(1.15 * font.size(), rows.captionHeight() * 0.8);
     sketch.words(x, y, text, font, theme.violation());
     labels.reserve(new Box(x, y - font.size(), textWidth, font.size() * 1.2));
   }

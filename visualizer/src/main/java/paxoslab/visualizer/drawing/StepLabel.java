@@ -68,7 +68,7 @@ record StepLabel(Kind kind, String text) {
     if (!showsLabel) {
       return NONE;
     }
-    String text = EventLabels.inShort(event, timeline);
+    String text = EventLabels.shortLabel(event, timeline);
     if (!text.isEmpty()) {
       return plain(plan.isBeforeThrow(index) ? text + ", then throws" : text);
     }
@@ -93,11 +93,11 @@ record StepLabel(Kind kind, String text) {
       String text =
           (chosenArrow.copy() ? "duplicate" : "1 s late") + (rejected ? ", rejected" : "");
       return new StepLabel(chosenArrow.copy() ? Kind.OTHER : Kind.LATE, text);
-    } else if (rejected && (chosenArrow != null || timeline.phase(index) == Phase.STORE)) {
+    } else if (rejected && (chosenArrow != null || timeline.phase(index) == Phase.OTHER)) {
       return plain("rejects");
     } else if (event instanceof TraceEvent.Result learned && learned.isChosen()) {
       String verb = timeline.matter().isJustLearned(index) ? "learns " : "knows ";
-      return plain(verb + ValueLabel.of(learned.value(), Wording.LABEL_VALUE, timeline));
+      return plain(verb + ValueLabel.format(learned.value(), Wording.LABEL_VALUE, timeline));
     } else if (event instanceof TraceEvent.Call
         || (plan.focus().isEmpty() && event instanceof TraceEvent.Result)) {
       return NONE; // These events have their own labels.
@@ -125,7 +125,7 @@ record StepLabel(Kind kind, String text) {
     Timeline timeline = plan.timeline();
     TraceEvent event = timeline.event(index);
     Record sent = timeline.carries(index);
-    boolean becomesLeader = Roles.of(timeline).begins(timeline).anyMatch(i -> i == index);
+    boolean becomesLeader = Roles.of(timeline).leadershipStarts(timeline).anyMatch(i -> i == index);
     boolean isServerRequest =
         event instanceof TraceEvent.Send && !timeline.isClient(timeline.lane(index));
     boolean isAfterDivergence =
@@ -134,10 +134,10 @@ record StepLabel(Kind kind, String text) {
         (isServerRequest && !becomesLeader)
             || (plan.focus().isEmpty() && timeline.bringsValue(index) && isAfterDivergence);
     if (sent == null || !namesMessage) {
-      return plain(EventLabels.inShort(event, timeline));
+      return plain(EventLabels.shortLabel(event, timeline));
     }
     int message = plan.chosenMessage();
-    int request = message < 0 ? -1 : timeline.matter().sentAt(message);
+    int request = message < 0 ? -1 : timeline.matter().requestIndex(message);
     boolean isRetry =
         sent.equals(timeline.carries(request))
             && isAfterDivergence

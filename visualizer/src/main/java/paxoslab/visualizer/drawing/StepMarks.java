@@ -5,14 +5,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import paxoslab.visualizer.drawing.canvas.Labels;
-import paxoslab.visualizer.drawing.canvas.Line;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Point;
+import paxoslab.visualizer.drawing.canvas.Polyline;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.playback.Arrow;
 
 /** Draws the messages of a replayed step in full colour, over the fainter ones of earlier steps. */
-final class StepMarks extends Marks {
+final class StepMarks extends DiagramPainter {
   private static final double EARLIER_OPACITY = 0.6;
   private static final double DIMMED_OPACITY = 0.15;
 
@@ -37,16 +37,17 @@ final class StepMarks extends Marks {
   void draw() {
     List<Route> routes =
         step.earlier().and(step.current()).arrows().stream().map(this::route).toList();
-    Map<SharedLabel, List<Line>> linesByLabel = new LinkedHashMap<>();
-    for (Route route : Route.apart(routes, sketch.px(Sizes.DISC), plan)) {
+    Map<SharedLabel, List<Polyline>> linesByLabel = new LinkedHashMap<>();
+    for (Route route : Route.apart(routes, sketch.px(DiagramSizes.DISC_RADIUS), plan)) {
       Arrow arrow = route.arrow();
       if (plan.isHidden(arrow.start())) {
         continue;
       }
       boolean current = step.current().arrows().contains(arrow);
-      Line line = labels.line(draw(route, current));
+      Polyline line = labels.line(draw(route, current));
       if (current || (routes.size() <= MAX_ARROWS_WITH_EARLIER_LABELS && !plan.isInBar(arrow))) {
-        int requestColumn = timeline.column(Math.max(0, timeline.matter().sentAt(arrow.start())));
+        int requestColumn =
+            timeline.column(Math.max(0, timeline.matter().requestIndex(arrow.start())));
         int ink = current ? theme.text() : theme.muted();
         linesByLabel
             .computeIfAbsent(
@@ -68,14 +69,14 @@ final class StepMarks extends Marks {
   private Route route(Arrow arrow) {
     Route route = Route.of(arrow, view);
     return plan.hasBars() && timeline.isClient(arrow.to())
-        ? route.endingAt(OperationMarks.height(sketch, view) / 2, false)
+        ? route.endingAt(OperationMarks.barHeight(sketch, view) / 2, false)
         : route;
   }
 
   /** Draws a message as far as it has come, and returns its line. */
   private List<Point> draw(Route route, boolean current) {
     Arrow arrow = route.arrow();
-    int ink = palette.arrow(arrow);
+    int ink = palette.arrowInk(arrow);
     if (!plan.isLit(arrow.start())) {
       ink = theme.faint(ink, DIMMED_OPACITY);
     } else if (!current) {

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.Protocol;
-import paxoslab.visualizer.playback.state.Disks;
+import paxoslab.visualizer.playback.state.ReconstructedDisks;
 import paxoslab.visualizer.playback.state.ServerStores;
 import paxoslab.visualizer.playback.state.StateTable;
 import paxoslab.wire.Value;
@@ -27,7 +27,7 @@ record StorageLine(@Nullable String tag, String text, boolean bold, boolean mute
    *
    * @param wide true if the fields of a record share one line
    */
-  static List<StorageLine> all(Plan plan, StateTable table, int index, int lane, boolean wide) {
+  static List<StorageLine> forPeer(Plan plan, StateTable table, int index, int lane, boolean wide) {
     Timeline timeline = plan.timeline();
     List<StorageLine> lines = new ArrayList<>();
     ServerStores stores = ServerStores.of(timeline);
@@ -35,7 +35,8 @@ record StorageLine(@Nullable String tag, String text, boolean bold, boolean mute
     if (table instanceof StateTable.Keys keyTable) {
       store.keySet().removeAll(keyTable.keys());
     }
-    store.replaceAll((key, value) -> key + " = " + stores.quoted(value, LaneHeaders.VALUE));
+    store.replaceAll(
+        (key, value) -> key + " = " + stores.quoted(value, LaneHeaders.MAX_VALUE_CHARS));
     // The trace shows what a server has learned, and not whether it has applied that.
     store
         .values()
@@ -43,18 +44,20 @@ record StorageLine(@Nullable String tag, String text, boolean bold, boolean mute
             text -> lines.add(new StorageLine("log", text, /* bold= */ false, /* muted= */ false)));
 
     Protocol protocol = Protocol.of(timeline);
-    for (Disks.Entry entry : Disks.of(timeline).at(index, lane)) {
-      boolean changed = entry.changed() >= plan.present();
+    for (ReconstructedDisks.Entry entry : ReconstructedDisks.of(timeline).at(index, lane)) {
+      boolean changed = entry.changedAt() >= plan.present();
       TraceEvent.Disk unsynced = entry.unsynced();
       if (isListed(plan, table, entry.durable())) {
         String tag = "disk";
-        for (String part : protocol.saved(entry, wide)) {
+        for (String part : protocol.describeDurable(entry, wide)) {
           lines.add(new StorageLine(tag, part, changed && unsynced == null, /* muted= */ false));
           tag = null;
         }
       }
       if (unsynced != null && isListed(plan, table, unsynced.value())) {
-        lines.add(new StorageLine("writing", protocol.unsynced(entry), changed, /* muted= */ true));
+        lines.add(
+            new StorageLine(
+                "writing", protocol.describeUnsynced(entry), changed, /* muted= */ true));
       }
     }
     lines.removeIf(line -> line.text().isEmpty());
@@ -65,7 +68,7 @@ record StorageLine(@Nullable String tag, String text, boolean bold, boolean mute
    * Truncates to {@code maxLines} lines and marks the cut, because the list would otherwise read as
    * the whole disk.
    */
-  static List<StorageLine> fit(List<StorageLine> all, int maxLines) {
+  static List<StorageLine> truncate(List<StorageLine> all, int maxLines) {
     if (maxLines <= 0) {
       return List.of();
     } else if (all.size() <= maxLines) {

@@ -103,7 +103,7 @@ record Viewport(
 
   /** The same run with so many pixels between two events, if there are fewer. */
   Viewport wider(int from, int to, double pixels) {
-    Axis wider = axis.wider(from, to, pixels / columnWidth);
+    Axis wider = axis.withMinDistance(from, to, pixels / columnWidth);
     double middle = firstColumn + area.width() / columnWidth / 2;
     return wider == axis ? this : along(wider, middle);
   }
@@ -115,11 +115,11 @@ record Viewport(
 
   /** The same run with so many more pixels before its first event. */
   Viewport leading(double pixels) {
-    return pixels <= 0 ? this : along(axis.leading(pixels / columnWidth), 0);
+    return pixels <= 0 ? this : along(axis.withLeadingRoom(pixels / columnWidth), 0);
   }
 
   Viewport inPlainOrder() {
-    return with(folded, LaneOrder.PLAIN, rows);
+    return with(folded, LaneOrder.HEADER_ORDER, rows);
   }
 
   /** The same with all clients, and groups in place of their servers. */
@@ -146,7 +146,7 @@ record Viewport(
   }
 
   boolean isFolded(int lane) {
-    return lane >= 0 && (folded.get(lane) || (rows != null && !rows.hasPlace(lane)));
+    return lane >= 0 && (folded.get(lane) || (rows != null && !rows.hasRow(lane)));
   }
 
   /** True if steps are too narrow for messages to be drawn one by one. */
@@ -155,7 +155,7 @@ record Viewport(
   }
 
   int firstAt(double x) {
-    return axis.firstFrom(firstColumn + (x - area.x()) / columnWidth);
+    return axis.firstEventFrom(firstColumn + (x - area.x()) / columnWidth);
   }
 
   /** The middle of an event's column; one past the last event is the diagram's end. */
@@ -207,7 +207,7 @@ record Viewport(
   /** All lanes but the folded ones are as high. */
   double laneHeight() {
     if (rows != null) {
-      return rows.row();
+      return rows.clientRowHeight();
     }
     int lanes = timeline().laneNames().size() - folded.cardinality();
     return area.height() / Math.max(1, lanes);
@@ -215,7 +215,9 @@ record Viewport(
 
   /** The height of the ribbon that tells a lane's view or term; 0 where servers count none. */
   double ribbon() {
-    return Roles.of(timeline()).time().isEmpty() ? 0 : Math.min(RIBBON * scale, 0.6 * laneHeight());
+    return Roles.of(timeline()).epochName().isEmpty()
+        ? 0
+        : Math.min(RIBBON * scale, 0.6 * laneHeight());
   }
 
   Point at(int index, int lane) {
@@ -224,12 +226,12 @@ record Viewport(
 
   /** The index of the first event in sight. */
   int first() {
-    return axis.firstFrom(firstColumn);
+    return axis.firstEventFrom(firstColumn);
   }
 
   /** One more than the index of the last event in sight. */
   int end() {
-    return axis.firstFrom(Math.nextUp(firstColumn + area.width() / columnWidth));
+    return axis.firstEventFrom(Math.nextUp(firstColumn + area.width() / columnWidth));
   }
 
   boolean shows(int index) {
@@ -239,7 +241,7 @@ record Viewport(
 
   List<Arrow> arrows() {
     // A message that never arrives is drawn as a stump, which may reach into sight.
-    int from = axis.firstFrom(firstColumn - STUMP);
+    int from = axis.firstEventFrom(firstColumn - STUMP);
     return timeline().arrows().crossing(from, end() - 1).stream()
         .filter(a -> a.end() < 0 || shows(a.start(), a.end()))
         .filter(a -> !(isFolded(a.from()) && isFolded(a.to())))

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import paxoslab.trace.TraceEvent.Call;
+import paxoslab.visualizer.drawing.canvas.LabelSide;
 import paxoslab.visualizer.drawing.canvas.Labels;
-import paxoslab.visualizer.drawing.canvas.Line;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Point;
-import paxoslab.visualizer.drawing.canvas.Side;
+import paxoslab.visualizer.drawing.canvas.Polyline;
 import paxoslab.visualizer.drawing.layout.WhatIfLayout;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Arrow.Kind;
@@ -25,16 +25,16 @@ import paxoslab.visualizer.playback.state.ServerTable;
  * drops, delays or duplicates one <i>chosen</i> message. Its <i>outcome</i> diagram shows the
  * consequences as numbered steps. In a <i>manual</i> run, the user decides about every message.
  *
- * <p>{@link WhatIfArrows} calls {@link #name} for the arrows that it draws, and {@link #place} at
- * the end, so that the messages of a broadcast can share one label. A label's <i>rank</i> is its
- * priority when labels compete for room.
+ * <p>{@link WhatIfArrows} calls {@link #labelArrow} for the arrows that it draws, and {@link
+ * #placeAll} at the end, so that the messages of a broadcast can share one label. A label's
+ * <i>rank</i> is its priority when labels compete for room.
  */
-final class WhatIfArrowLabels extends Marks {
+final class WhatIfArrowLabels extends DiagramPainter {
   /** The rank of an important label. At twice this rank, a label may also cover other arrows. */
   static final double IMPORTANT_RANK = 2 * Labels.PROOF - 2;
 
   final Font font;
-  final Font strong;
+  final Font boldFont;
   private final WhatIfLayout layout;
   private final boolean manual = plan.isManual();
 
@@ -44,7 +44,7 @@ final class WhatIfArrowLabels extends Marks {
   private final BitSet proposals = timeline.where(Call.class::isInstance);
 
   /** Messages of one ballot with the same text share one label. */
-  private final Map<ArrowLabel, List<Line>> linesByLabel = new LinkedHashMap<>();
+  private final Map<ArrowLabel, List<Polyline>> linesByLabel = new LinkedHashMap<>();
 
   /**
    * A collected label.
@@ -63,20 +63,21 @@ final class WhatIfArrowLabels extends Marks {
     super(plan);
     this.layout = layout;
     this.font = sketch.font(plan.isOutcome() ? 14 : 15, false);
-    this.symbolRadius = Math.max(sketch.px(WhatIfArrows.CROSS), view.ribbon() / 2);
-    this.strong = sketch.font(16, true);
+    this.symbolRadius = Math.max(sketch.px(WhatIfArrows.CROSS_RADIUS), view.ribbon() / 2);
+    this.boldFont = sketch.font(16, true);
   }
 
-  /** Places the labels that {@link #name} has collected. */
-  void place() {
+  /** Places the labels that {@link #labelArrow} has collected. */
+  void placeAll() {
     linesByLabel.forEach(this::placeLabel);
   }
 
   /**
    * Places a label at the sender, on the side facing away from the arrows, or else on the arrows.
    */
-  private void placeLabel(ArrowLabel label, List<Line> lines) {
-    Line lowest = lines.stream().max(Comparator.comparing(line -> line.end().y())).orElseThrow();
+  private void placeLabel(ArrowLabel label, List<Polyline> lines) {
+    Polyline lowest =
+        lines.stream().max(Comparator.comparing(line -> line.end().y())).orElseThrow();
     Point start = lowest.points().get(0);
     MessageLabel message = label.message();
     boolean promiseAtSender =
@@ -90,8 +91,8 @@ final class WhatIfArrowLabels extends Marks {
       // Shift a prepare's label to the right, clear of the label of the call that proposes.
       boolean followsCall =
           requestAtSender && message.kind() == MessageLabel.Kind.PREPARE && manual;
-      Point anchor = start.plus(followsCall ? sketch.px(2 * WhatIfArrows.TRACK) : 0, 0);
-      Side side = lowest.end().y() < start.y() ? Side.BELOW : Side.MIDDLE;
+      Point anchor = start.plus(followsCall ? sketch.px(2 * WhatIfArrows.TRACK_OFFSET) : 0, 0);
+      LabelSide side = lowest.end().y() < start.y() ? LabelSide.BELOW : LabelSide.ABOVE;
       labels.atOrBeside(
           anchor, symbolRadius, side, lines, label.text(), font, label.ink(), label.rank());
     } else {
@@ -100,23 +101,23 @@ final class WhatIfArrowLabels extends Marks {
   }
 
   /** Writes what happened to a message, such as "lost", beside a point of its arrow. */
-  void labelFate(Point at, Side side, String fate) {
+  void labelFate(Point at, LabelSide side, String fate) {
     // In a manual run, the label must not cover another arrow, which it would seem to describe.
     double rank = manual ? IMPORTANT_RANK + 1 : 2 * IMPORTANT_RANK + 1;
     labels.at(
         at,
-        sketch.px(1.5 * WhatIfArrows.CROSS),
+        sketch.px(1.5 * WhatIfArrows.CROSS_RADIUS),
         side,
         fate,
-        manual ? font : strong,
+        manual ? font : boldFont,
         theme.text(),
         rank);
   }
 
   /** Labels a message along a line, unless the label would be redundant. */
-  void name(Arrow arrow, Line line) {
+  void labelArrow(Arrow arrow, Polyline line) {
     if (WhatIfArrows.isHighlighted(arrow, plan)) {
-      nameChosen(arrow, line);
+      labelChosen(arrow, line);
       return;
     } else if (isLabelRedundant(arrow)) {
       return;
@@ -132,18 +133,19 @@ final class WhatIfArrowLabels extends Marks {
   }
 
   /** Labels a message that arrives after the user has delayed it. */
-  void labelDelayed(Arrow arrow, Line line) {
+  void labelDelayed(Arrow arrow, Polyline line) {
     if (WhatIfArrows.isHighlighted(arrow, plan)) {
-      nameChosen(arrow, line);
+      labelChosen(arrow, line);
     } else {
       collect(arrow, line, text(arrow) + ", late", /* canLabelAtSender= */ false, IMPORTANT_RANK);
     }
   }
 
-  private void collect(Arrow arrow, Line line, String text, boolean canLabelAtSender, double rank) {
+  private void collect(
+      Arrow arrow, Polyline line, String text, boolean canLabelAtSender, double rank) {
     int ballot = timeline.matter().ballot(arrow.start());
     // A label in its message's colour isn't mistaken for a neighbour's.
-    int ink = theme.words(palette.arrow(arrow));
+    int ink = theme.words(palette.arrowInk(arrow));
     ArrowLabel label =
         new ArrowLabel(text, MessageLabel.of(arrow, timeline), ballot, canLabelAtSender, ink, rank);
     linesByLabel.computeIfAbsent(label, any -> new ArrayList<>()).add(line);
@@ -175,7 +177,7 @@ final class WhatIfArrowLabels extends Marks {
   /** True for a nearby message with the same content as the one that the user decides about. */
   private boolean repeatsChosenMessage(Arrow arrow) {
     int send = arrow.start();
-    int chosenSend = manual ? layout.asked() : layout.message();
+    int chosenSend = manual ? layout.pendingSend() : layout.chosenSend();
     boolean isInFlight = arrow.end() < 0;
     boolean isEarlierRequest = send < chosenSend && arrow.kind() == Kind.REQUEST;
     boolean isNearby =
@@ -193,21 +195,21 @@ final class WhatIfArrowLabels extends Marks {
     // A vote has a dot. Only a manual run with a single proposal has room to label it as well.
     boolean isPlainPaxosReply =
         arrow.kind() == Kind.REPLY
-            && arrow.phase() != Phase.STORE
+            && arrow.phase() != Phase.OTHER
             && !timeline.bringsValue(arrow.start())
             && !reportsNothing(arrow);
     return isPlainPaxosReply && (!manual || proposals.cardinality() > 1);
   }
 
   /** Labels the chosen message at its send, unless a client's bar already names it. */
-  void nameChosen(Arrow arrow, Line line) {
+  void labelChosen(Arrow arrow, Polyline line) {
     boolean isAlreadyNamed = isNamedAtNumber(arrow);
     if (!arrow.copy() && !isAlreadyNamed && (!plan.isOfBar(arrow) || arrow.kind() == Kind.REPLY)) {
       Point start = view.at(arrow.start(), arrow.from());
-      Side side = view.y(arrow.to()) < start.y() ? Side.BELOW : Side.MIDDLE;
-      List<Line> lines = List.of(line);
+      LabelSide side = view.y(arrow.to()) < start.y() ? LabelSide.BELOW : LabelSide.ABOVE;
+      List<Polyline> lines = List.of(line);
       if (plan.isNumbered(arrow.start())) {
-        labels.on(lines, text(arrow), strong, theme.text(), IMPORTANT_RANK + 1);
+        labels.on(lines, text(arrow), boldFont, theme.text(), IMPORTANT_RANK + 1);
       } else {
         labels.atOrBeside(
             start,
@@ -215,7 +217,7 @@ final class WhatIfArrowLabels extends Marks {
             side,
             lines,
             text(arrow),
-            strong,
+            boldFont,
             theme.text(),
             2 * IMPORTANT_RANK);
       }
@@ -243,21 +245,21 @@ final class WhatIfArrowLabels extends Marks {
   }
 
   private boolean answersHeartbeat(Arrow reply) {
-    Record request = timeline.carries(timeline.matter().sentAt(reply.start()));
+    Record request = timeline.carries(timeline.matter().requestIndex(reply.start()));
     return request != null && ServerTable.of(timeline).isHeartbeat(request);
   }
 
   /** True for another message with the same sender, receiver and step as the chosen one. */
   private boolean accompaniesChosenMessage(Arrow arrow) {
-    return plan.isWith(layout.message(), arrow.start())
+    return plan.isWith(layout.chosenSend(), arrow.start())
         && timeline
             .arrows()
-            .leaving(layout.message())
+            .leaving(layout.chosenSend())
             .anyMatch(chosen -> chosen.to() == arrow.to());
   }
 
   String text(Arrow arrow) {
-    return arrow.copy() ? protocol.duplicate(originalText(arrow)) : originalText(arrow);
+    return arrow.copy() ? protocol.duplicateLabel(originalText(arrow)) : originalText(arrow);
   }
 
   private String originalText(Arrow arrow) {
@@ -275,7 +277,7 @@ final class WhatIfArrowLabels extends Marks {
           label.value().isEmpty()
               ? plan.label(arrow)
               : sender + " reports " + label.value() + " at " + label.ballot();
-      case REJECTION -> plan.instance(arrow) + protocol.rejection(label);
+      case REJECTION -> plan.instance(arrow) + protocol.rejectionLabel(label);
       case HEARTBEAT -> label.brief();
       default -> plan.label(arrow);
     };

@@ -8,19 +8,19 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import paxoslab.visualizer.drawing.canvas.Box;
-import paxoslab.visualizer.drawing.canvas.Line;
+import paxoslab.visualizer.drawing.canvas.LabelSide;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Point;
-import paxoslab.visualizer.drawing.canvas.Side;
+import paxoslab.visualizer.drawing.canvas.Polyline;
 import paxoslab.visualizer.drawing.canvas.Sketch;
-import paxoslab.visualizer.drawing.layout.Columns;
+import paxoslab.visualizer.drawing.layout.WhatIfColumns;
 import paxoslab.visualizer.drawing.layout.WhatIfLayout;
 import paxoslab.visualizer.drawing.layout.WhatIfLayout.Fate;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Arrow.Kind;
 import paxoslab.visualizer.playback.Phase;
-import paxoslab.visualizer.playback.Round;
+import paxoslab.visualizer.playback.ReplyCounts;
 import paxoslab.visualizer.playback.state.ServerTable;
 
 /**
@@ -35,14 +35,14 @@ import paxoslab.visualizer.playback.state.ServerTable;
  *
  * <p>Lengths are in pixels at scale 1, unless they are in columns of the time axis.
  */
-final class WhatIfArrows extends Marks {
+final class WhatIfArrows extends DiagramPainter {
   /** The distance of the first waiting message from its lane. Each further one adds half of it. */
-  static final double TRACK = 14;
+  static final double TRACK_OFFSET = 14;
 
   /** The fraction of the last gap between lanes that an undelivered arrow stops short by. */
   private static final double STOP_SHORT_FRACTION = 0.4;
 
-  static final double CROSS = 7;
+  static final double CROSS_RADIUS = 7;
 
   // The lengths in columns of arrows that stop short. A delivered one takes one column, so that a
   // flatter or steeper one stays clear of it.
@@ -65,7 +65,7 @@ final class WhatIfArrows extends Marks {
    * The dotted line of a waiting message, from its send to the point where it turns to its
    * receiver.
    */
-  private record Wait(Point start, Point end, Line line) {}
+  private record Wait(Point start, Point end, Polyline line) {}
 
   WhatIfArrows(Plan plan, WhatIfLayout layout) {
     super(plan);
@@ -79,7 +79,8 @@ final class WhatIfArrows extends Marks {
     Predicate<Arrow> drawn =
         arrow -> isDrawn(arrow.start()) && !arrow.loopback() && !view.isFolded(arrow.to());
     List<Arrow> arrows = timeline.arrows().stream().filter(drawn).toList();
-    for (Arrow arrow : arrows.stream().filter(arrow -> arrow.start() != layout.asked()).toList()) {
+    for (Arrow arrow :
+        arrows.stream().filter(arrow -> arrow.start() != layout.pendingSend()).toList()) {
       if (!isDrawn(arrow.end())) {
         drawInFlight(arrow);
       } else if (!view.shows(arrow.end())
@@ -92,8 +93,10 @@ final class WhatIfArrows extends Marks {
       }
     }
     // The question mark must avoid all other messages, so it is placed last.
-    arrows.stream().filter(arrow -> arrow.start() == layout.asked()).forEach(this::drawQuestion);
-    arrowLabels.place();
+    arrows.stream()
+        .filter(arrow -> arrow.start() == layout.pendingSend())
+        .forEach(this::drawQuestion);
+    arrowLabels.placeAll();
     if (scrolledOutCount > 0) {
       drawScrolledOutNote(scrolledOutCount);
     }
@@ -128,12 +131,12 @@ final class WhatIfArrows extends Marks {
   }
 
   private int ink(Arrow arrow) {
-    boolean highlighted = isChosen(arrow) || arrow.start() == layout.asked();
-    int ink = highlighted ? theme.text() : palette.arrow(arrow);
+    boolean highlighted = isChosen(arrow) || arrow.start() == layout.pendingSend();
+    int ink = highlighted ? theme.text() : palette.arrowInk(arrow);
     // Fade surplus votes, and any loss that could be mistaken for the one that the user chose.
     boolean isFinishedPaxosMessage =
-        arrow.phase() != Phase.STORE && !arrow.rejected() && isDrawn(arrow.end());
-    boolean isSurplus = isFinishedPaxosMessage && Round.isSurplusReply(timeline, arrow);
+        arrow.phase() != Phase.OTHER && !arrow.rejected() && isDrawn(arrow.end());
+    boolean isSurplus = isFinishedPaxosMessage && ReplyCounts.isSurplusReply(timeline, arrow);
     return !highlighted && (isSurplus || (arrow.isLost() && plan.isOutcome()))
         ? theme.faint(ink, 0.7)
         : ink;
@@ -144,25 +147,25 @@ final class WhatIfArrows extends Marks {
     double columnsAhead = layout.middle() - view.axis().at(plan.present());
     Point to = view.at(plan.present(), arrow.to()).plus(columnsAhead * view.columnWidth(), 0);
     Point from = departurePoint(arrow, to.x());
-    Line line = drawArrow(arrow, from, tip(arrow, from, to, 0), 3, 6);
+    Polyline line = drawArrow(arrow, from, tip(arrow, from, to, 0), 3, 6);
     // Put the question mark where a broadcast's arrows are far apart: away from the requester.
     double share = Math.min(0.5, view.laneHeight() / 2 / Math.abs(to.y() - from.y()));
     Point best = to.toward(from, arrow.kind() == Kind.REPLY ? 1 - share : share);
-    double discRadius = sketch.px(Sizes.DISC);
+    double discRadius = sketch.px(DiagramSizes.DISC_RADIUS);
     Stream<Point> places = Stream.of(best, to.toward(from, 0.7), to.toward(from, 0.3));
     Predicate<Point> clear = at -> labels.isClear(Box.around(at, 2 * discRadius, discRadius), line);
     Point questionMark = places.filter(clear).findFirst().orElse(best);
-    sketch.disc(questionMark, "?", Sizes.DISC, theme.text());
+    sketch.disc(questionMark, "?", DiagramSizes.DISC_RADIUS, theme.text());
     labels.reserve(Box.around(questionMark, 2 * discRadius, 2 * discRadius));
     Font large = sketch.font(18, true);
     // The higher rank lets a label cover arrows, which in a manual run would hide the arrowhead.
     double rank = manual ? IMPORTANT_RANK + 1 : 2 * IMPORTANT_RANK;
     double labelDistance = manual ? discRadius : 1.8 * discRadius;
-    List<Line> lines = List.of(line);
+    List<Polyline> lines = List.of(line);
     labels.atOrBeside(
         questionMark,
         labelDistance,
-        Side.AFTER,
+        LabelSide.AFTER,
         lines,
         arrowLabels.text(arrow),
         large,
@@ -175,7 +178,7 @@ final class WhatIfArrows extends Marks {
     int send = arrow.start();
     if (isChosen(arrow) && !arrow.copy()) {
       switch (plan.whatIfSteps().fate()) {
-        case LAST -> drawArrivalAfterLastStep(arrow);
+        case ARRIVES_LAST -> drawArrivalAfterLastStep(arrow);
         case LOST, LATE -> drawStopped(arrow);
         case ARRIVES, TWICE -> drawPending(arrow);
       }
@@ -196,11 +199,11 @@ final class WhatIfArrows extends Marks {
     }
     if (isLate(arrow) && arrow.end() < 0) {
       drawStopped(arrow);
-    } else if (Round.isSurplusReply(timeline, arrow)) {
+    } else if (ReplyCounts.isSurplusReply(timeline, arrow)) {
       // Whether it arrives makes no difference, so a short stub is enough.
       Point from = view.at(arrow.start(), arrow.from());
       Point to = shortOf(arrow, from, from.x() + view.columnWidth());
-      Point tip = from.toward(to, sketch.px(3 * TRACK) / from.distance(to));
+      Point tip = from.toward(to, sketch.px(3 * TRACK_OFFSET) / from.distance(to));
       sketch.line(from, tip, 1.5, theme.muted());
     } else {
       drawPending(arrow);
@@ -211,15 +214,15 @@ final class WhatIfArrows extends Marks {
   private void drawPending(Arrow arrow) {
     Point from = view.at(arrow.start(), arrow.from());
     Point to = shortOf(arrow, from, from.x() + view.columnWidth());
-    Line line = drawArrow(arrow, from, to, /* width= */ 2, /* dash= */ 4);
-    arrowLabels.name(arrow, lineToLabel(arrow, line));
+    Polyline line = drawArrow(arrow, from, to, /* width= */ 2, /* dash= */ 4);
+    arrowLabels.labelArrow(arrow, lineToLabel(arrow, line));
   }
 
   /** Draws the chosen message arriving in its own step, after all drawn events. */
   private void drawArrivalAfterLastStep(Arrow arrow) {
-    double discRadius = sketch.px(Sizes.DISC);
+    double discRadius = sketch.px(DiagramSizes.DISC_RADIUS);
     Point end = new Point(view.area().right() - discRadius, view.y(arrow.to()));
-    Wait wait = drawWait(arrow, end.x() - sketch.px(2 * TRACK));
+    Wait wait = drawWait(arrow, end.x() - sketch.px(2 * TRACK_OFFSET));
     drawArrow(
         arrow,
         wait.end(),
@@ -228,12 +231,12 @@ final class WhatIfArrows extends Marks {
         0);
     drawClock(wait.end());
     String number = "" + (plan.evidence().size() + 1);
-    sketch.disc(end, number, Sizes.DISC, theme.text());
+    sketch.disc(end, number, DiagramSizes.DISC_RADIUS, theme.text());
     labels.reserve(Box.around(end, 2 * discRadius, 2 * discRadius));
     String fate = arrow.refusal(timeline).isPresent() ? "1 s late, rejected" : "1 s late";
-    Side side = arrow.to() > arrow.from() ? Side.BELOW : Side.MIDDLE;
-    labels.at(end, discRadius, side, fate, arrowLabels.strong, theme.text(), 2 * IMPORTANT_RANK);
-    arrowLabels.nameChosen(arrow, wait.line());
+    LabelSide side = arrow.to() > arrow.from() ? LabelSide.BELOW : LabelSide.ABOVE;
+    labels.at(end, discRadius, side, fate, arrowLabels.boldFont, theme.text(), 2 * IMPORTANT_RANK);
+    arrowLabels.labelChosen(arrow, wait.line());
   }
 
   /** Draws a lost message ending at a cross, or a delayed one ending at a clock. */
@@ -250,18 +253,18 @@ final class WhatIfArrows extends Marks {
     sketch.dashed(from, to, lineWidth(arrow), late ? 4 : 0, ink(arrow));
     if (late) {
       drawClock(to);
-      arrowLabels.labelFate(to, Side.AFTER, "late, to " + timeline.laneName(arrow.to()));
+      arrowLabels.labelFate(to, LabelSide.AFTER, "late, to " + timeline.laneName(arrow.to()));
     } else if (!lost && Route.isTooLate(arrow, timeline)) {
       drawClock(to);
       if (isDecidedByUser(arrow)) {
-        arrowLabels.labelFate(to, Side.AFTER, "too late");
+        arrowLabels.labelFate(to, LabelSide.AFTER, "too late");
       }
     } else {
       drawCross(arrow, to, lost ? "lost" : "receiver down");
     }
-    Line line = registerLine(arrow, from, to);
+    Polyline line = registerLine(arrow, from, to);
     if (isDecidedByUser(arrow)) {
-      arrowLabels.name(arrow, lineToLabel(arrow, line));
+      arrowLabels.labelArrow(arrow, lineToLabel(arrow, line));
     }
   }
 
@@ -270,16 +273,18 @@ final class WhatIfArrows extends Marks {
   }
 
   private void drawCross(Arrow arrow, Point at, String fate) {
-    double size = sketch.px(isChosen(arrow) ? 1.3 * CROSS : CROSS);
+    double size = sketch.px(isChosen(arrow) ? 1.3 * CROSS_RADIUS : CROSS_RADIUS);
     sketch.add(
         new Mark.Cross(at, size, 0.4 * size, isDecidedByUser(arrow) ? theme.text() : ink(arrow)));
     labels.reserve(Box.around(at, 2 * size, 2 * size));
     if (isDecidedByUser(arrow)) {
-      arrowLabels.labelFate(at, Side.AFTER, fate);
-    } else if (plan.isOutcome() && arrow.isLost() && plan.isWith(layout.message(), arrow.start())) {
+      arrowLabels.labelFate(at, LabelSide.AFTER, fate);
+    } else if (plan.isOutcome()
+        && arrow.isLost()
+        && plan.isWith(layout.chosenSend(), arrow.start())) {
       // It was sent together with the chosen message, so name its receiver to tell the two apart.
       String text = "lost, to " + timeline.laneName(arrow.to());
-      labels.at(at, size, Side.AFTER, text, arrowLabels.font, theme.second(), IMPORTANT_RANK);
+      labels.at(at, size, LabelSide.AFTER, text, arrowLabels.font, theme.second(), IMPORTANT_RANK);
     }
   }
 
@@ -299,13 +304,13 @@ final class WhatIfArrows extends Marks {
       return crossesNoLane ? FLAT : STEEP;
     }
     boolean isFromOuterLane = arrow.from() == 0 || arrow.from() == timeline.peerLanes().size() - 1;
-    boolean isNonPaxosToServer = arrow.phase() == Phase.STORE && !timeline.isClient(arrow.to());
+    boolean isNonPaxosToServer = arrow.phase() == Phase.OTHER && !timeline.isClient(arrow.to());
     return crossesNoLane && (isFromOuterLane || isNonPaxosToServer) ? CHOSEN_FLAT : CHOSEN_STEEP;
   }
 
   private void drawClock(Point at) {
-    double size = sketch.px(1.5 * CROSS);
-    PauseMarks.clock(sketch, at, size, theme.text());
+    double size = sketch.px(1.5 * CROSS_RADIUS);
+    PauseMarks.drawClock(sketch, at, size, theme.text());
     labels.reserve(Box.around(at, 2 * size, 2 * size));
   }
 
@@ -313,22 +318,23 @@ final class WhatIfArrows extends Marks {
     boolean numbered = plan.isNumbered(arrow.end());
     Point lane = view.at(arrow.end(), arrow.to());
     Point from = departurePoint(arrow, lane.x());
-    Point tip = tip(arrow, from, lane, numbered ? Sizes.DISC : WhatIfMarks.VOTE);
-    Line line = lineToLabel(arrow, drawArrow(arrow, from, tip, lineWidth(arrow), 0));
+    Point tip =
+        tip(arrow, from, lane, numbered ? DiagramSizes.DISC_RADIUS : WhatIfMarks.VOTE_RADIUS);
+    Polyline line = lineToLabel(arrow, drawArrow(arrow, from, tip, lineWidth(arrow), 0));
     if (isLate(arrow)) {
       arrowLabels.labelDelayed(arrow, line);
     } else {
-      arrowLabels.name(arrow, line);
+      arrowLabels.labelArrow(arrow, line);
     }
     if (waits.containsKey(arrow) && isChosen(arrow) && arrow.isDelayed(timeline)) {
       drawClock(from);
       if (plan.labelsAtNumber(arrow.end()).noneMatch(step -> step.kind() == StepLabel.Kind.LATE)) {
-        arrowLabels.labelFate(from, Side.AFTER, "1 s late");
+        arrowLabels.labelFate(from, LabelSide.AFTER, "1 s late");
       }
     }
     boolean copy = arrow.copy() && isChosen(arrow);
     if ((copy || !arrow.isHeard()) && !numbered && !timeline.isClient(arrow.to())) {
-      arrowLabels.labelFate(lane, Side.MIDDLE, copy ? "duplicate" : "too late");
+      arrowLabels.labelFate(lane, LabelSide.ABOVE, copy ? "duplicate" : "too late");
     }
   }
 
@@ -340,7 +346,7 @@ final class WhatIfArrows extends Marks {
   }
 
   /** Draws a line with an arrowhead. A dash length of 0 gives a solid line. */
-  private Line drawArrow(Arrow arrow, Point from, Point tip, double width, double dash) {
+  private Polyline drawArrow(Arrow arrow, Point from, Point tip, double width, double dash) {
     double angle = from.angleTo(tip);
     sketch.dashed(from, Sketch.back(tip, angle, sketch.px(width)), width, dash, ink(arrow));
     sketch.head(tip, angle, sketch.px(width > REQUEST_WIDTH ? 17 : 13), arrow.kind(), ink(arrow));
@@ -348,7 +354,7 @@ final class WhatIfArrows extends Marks {
   }
 
   /** Records a drawn line, so that the mouse can find it and labels avoid it. */
-  private Line registerLine(Arrow arrow, Point from, Point to) {
+  private Polyline registerLine(Arrow arrow, Point from, Point to) {
     plan.routes().add(new Route(arrow, List.of(from, to)));
     return labels.line(List.of(from, to));
   }
@@ -382,7 +388,7 @@ final class WhatIfArrows extends Marks {
    * ribbon.
    */
   private double receiverHalfHeight(Arrow arrow) {
-    return (timeline.isClient(arrow.to()) ? OperationMarks.height(sketch, view) : view.ribbon())
+    return (timeline.isClient(arrow.to()) ? OperationMarks.barHeight(sketch, view) : view.ribbon())
         / 2;
   }
 
@@ -394,7 +400,7 @@ final class WhatIfArrows extends Marks {
     Point start = view.at(arrow.start(), arrow.from());
     // In the outcome of a what-if, a wait would be mistaken for the delay that the user chose.
     boolean straight = plan.isOutcome() && !plan.isManual() && !arrow.isDelayed(timeline);
-    straight |= arrivalX - start.x() <= Columns.PROMPT * view.columnWidth();
+    straight |= arrivalX - start.x() <= WhatIfColumns.MAX_DIRECT_FLIGHT * view.columnWidth();
     return straight ? start : drawWait(arrow, view.clamp(arrivalX - view.columnWidth() / 2)).end();
   }
 
@@ -404,14 +410,14 @@ final class WhatIfArrows extends Marks {
     Predicate<Wait> overlaps = other -> other.end().x() > start.x() && other.start().x() < endX;
     Stream<Wait> others = waits.values().stream().filter(other -> !other.start().equals(start));
     List<Double> occupiedTracks = others.filter(overlaps).map(other -> other.end().y()).toList();
-    double offset = Math.signum(view.y(arrow.to()) - start.y()) * sketch.px(TRACK);
+    double offset = Math.signum(view.y(arrow.to()) - start.y()) * sketch.px(TRACK_OFFSET);
     // Keep the track clear of the coloured ribbon that shows a lane's term.
     double tracks = isChosen(arrow) ? 1.5 : 1;
     double y = start.y() + offset * (view.ribbon() > 0 ? 2 : tracks);
     while (occupiedTracks.contains(y)) {
       y += offset / 2;
     }
-    Point bend = new Point(Math.min(endX, start.x() + sketch.px(TRACK)), y);
+    Point bend = new Point(Math.min(endX, start.x() + sketch.px(TRACK_OFFSET)), y);
     List<Point> path = List.of(view.shows(arrow.start()) ? start : bend, bend, new Point(endX, y));
     sketch.add(new Mark.Path(path, sketch.px(isChosen(arrow) ? 3 : 2), sketch.px(4), ink(arrow)));
     return waits.computeIfAbsent(arrow, any -> new Wait(start, path.get(2), labels.line(path)));
@@ -420,7 +426,7 @@ final class WhatIfArrows extends Marks {
   /**
    * A message that has waited is labelled on its track, near its sender, rather than on its arrow.
    */
-  private Line lineToLabel(Arrow arrow, Line arrowLine) {
+  private Polyline lineToLabel(Arrow arrow, Polyline arrowLine) {
     return waits.containsKey(arrow) ? waits.get(arrow).line() : arrowLine;
   }
 }

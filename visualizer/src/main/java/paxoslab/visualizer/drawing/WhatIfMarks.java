@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.stream.Stream;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.Box;
+import paxoslab.visualizer.drawing.canvas.LabelSide;
 import paxoslab.visualizer.drawing.canvas.Labels;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Point;
-import paxoslab.visualizer.drawing.canvas.Side;
 import paxoslab.visualizer.drawing.layout.WhatIfLayout;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Origins;
@@ -21,8 +21,8 @@ import paxoslab.wire.Messages;
  * messages. It draws a dot for each vote, a ring where a value becomes chosen, and a label at each
  * rejection and turning point, such as a proposer adopting a reported value.
  */
-final class WhatIfMarks extends Marks {
-  static final double VOTE = 6.5;
+final class WhatIfMarks extends DiagramPainter {
+  static final double VOTE_RADIUS = 6.5;
 
   private static final double RING_RADIUS = 12;
 
@@ -45,14 +45,14 @@ final class WhatIfMarks extends Marks {
 
   void draw() {
     timeline.arrows().stream().filter(this::isVote).forEach(this::drawVote);
-    List<Arrow> chosen = timeline.arrows().leaving(layout.message()).toList();
+    List<Arrow> chosen = timeline.arrows().leaving(layout.chosenSend()).toList();
     if (layout.steps().fate() == WhatIfLayout.Fate.TWICE && chosen.size() == 1) {
       // The run ended before the duplicate arrived.
-      Point from = view.at(layout.message(), chosen.get(0).from());
+      Point from = view.at(layout.chosenSend(), chosen.get(0).from());
       Point to = from.plus(view.columnWidth(), (view.y(chosen.get(0).to()) - from.y()) / 3);
       sketch.dashed(from, to, 3, 4, theme.text());
       labels.at(
-          to, 0, Side.AFTER, "duplicate", sketch.font(16, true), theme.text(), 2 * LABEL_RANK);
+          to, 0, LabelSide.AFTER, "duplicate", sketch.font(16, true), theme.text(), 2 * LABEL_RANK);
     }
     layout
         .steps()
@@ -83,7 +83,8 @@ final class WhatIfMarks extends Marks {
         sketch.add(new Mark.Disc(at, sketch.px(4), theme.second()));
         labels.reserve(Box.around(at, sketch.px(8), sketch.px(8)));
       }
-      Side side = at.y() > view.area().y() + view.area().height() / 2 ? Side.BELOW : Side.MIDDLE;
+      LabelSide side =
+          at.y() > view.area().y() + view.area().height() / 2 ? LabelSide.BELOW : LabelSide.ABOVE;
       Font font = sketch.font(emphasized ? 16 : 14, emphasized);
       boolean highlighted = emphasized && !rejects;
       int usualInk = emphasized ? theme.text() : theme.second();
@@ -112,7 +113,7 @@ final class WhatIfMarks extends Marks {
     boolean yes = Messages.isYes(timeline.carries(reply.start()));
     return isVotingPhase
         && yes
-        && !protocol.relevance().isFolded(reply)
+        && !protocol.relevance().isHidden(reply)
         && !plan.isHidden(reply.start());
   }
 
@@ -125,13 +126,14 @@ final class WhatIfMarks extends Marks {
         reply.loopback()
             && requestArrival >= 0
             && (plan.isManual() || !plan.isKept(requestArrival));
-    int index = isOwnVote ? timeline.matter().sentAt(reply.start()) : requestArrival;
+    int index = isOwnVote ? timeline.matter().requestIndex(reply.start()) : requestArrival;
     if (index >= 0 && plan.isInKeptStep(index) && view.shows(index)) {
       int first = timeline.firstOfStep(index);
       boolean hasStartSymbol =
           timeline.event(first) instanceof TraceEvent.Call && plan.isKept(first);
-      Point at = view.at(index, reply.from()).plus(hasStartSymbol ? sketch.px(2.4 * VOTE) : 0, 0);
-      sketch.add(new Mark.Disc(at, sketch.px(VOTE), theme.phase(reply.phase())));
+      Point at =
+          view.at(index, reply.from()).plus(hasStartSymbol ? sketch.px(2.4 * VOTE_RADIUS) : 0, 0);
+      sketch.add(new Mark.Disc(at, sketch.px(VOTE_RADIUS), theme.phase(reply.phase())));
     }
   }
 
@@ -157,7 +159,7 @@ final class WhatIfMarks extends Marks {
       if (isInner(lane)) {
         labels.ahead(at, chosen.value() + " chosen", sketch.font(15, true), ink, 2 * LABEL_RANK);
       } else {
-        Side side = lane == 0 ? Side.MIDDLE : Side.BELOW;
+        LabelSide side = lane == 0 ? LabelSide.ABOVE : LabelSide.BELOW;
         labels.at(
             at,
             sketch.px(RING_RADIUS),

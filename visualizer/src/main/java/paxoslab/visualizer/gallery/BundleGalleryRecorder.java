@@ -22,13 +22,13 @@ import paxoslab.visualizer.playback.file.TraceFile;
  */
 public final class BundleGalleryRecorder implements GalleryRecorder {
   @Override
-  public Map<String, byte[]> onBase(InstalledLab lab, Path root, Consumer<String> onError)
+  public Map<String, byte[]> recordOnBase(InstalledLab lab, Path root, Consumer<String> onError)
       throws IOException {
-    ConsensusProtocol base = ConsensusProtocol.below(lab);
+    ConsensusProtocol base = ConsensusProtocol.baseOf(lab);
     GalleryFolders gallery = GalleryFolders.of(lab, root);
     Map<String, byte[]> files = new TreeMap<>();
     for (Path script : gallery.scriptFiles()) {
-      Path run = gallery.run(GalleryFolders.name(script));
+      Path run = gallery.traceFile(GalleryFolders.baseName(script));
       // A run on Paxos names no base, and needs no other lab to be shown.
       if (Files.exists(run)
           && !TraceFile.header(run)
@@ -53,7 +53,7 @@ public final class BundleGalleryRecorder implements GalleryRecorder {
     Path folder = Files.createTempDirectory("lab-gallery-");
     try {
       new ScriptedRuns(root, progress -> {})
-          .record(Script.read(script), lab, folder.resolve(run.getFileName()));
+          .record(LectureScript.read(script), lab, folder.resolve(run.getFileName()));
       Map<String, byte[]> files = new TreeMap<>();
       try (Stream<Path> written = Files.list(folder)) {
         for (Path file : written.toList()) {

@@ -37,19 +37,19 @@ record CourseGallery(Path root, Consumer<String> warnings) {
       throw new UserError(trace + " holds no events; there is nothing to show");
     }
     Notes existingNotes = Notes.of(trace, recorded);
-    existingNotes.doubts(recorded).forEach(warnings);
+    existingNotes.warnings(recorded).forEach(warnings);
     Map<Integer, Note> byEvent = mergedNotes(existingNotes, recorded, caption, question);
     GalleryFolders folders = GalleryFolders.of(null, root);
     String name = folders.newName(title, root);
-    Path added = folders.run(name);
+    Path added = folders.traceFile(name);
     Notes notes = Notes.of(added);
     for (Map.Entry<Integer, Note> entry : byEvent.entrySet()) {
       notes.put(entry.getKey(), entry.getValue());
     }
     Exhibit exhibit = Exhibit.correct(name, title);
     // The image needs the lab's declarations about its servers.
-    Labs.use(recorded.header(), root);
-    GalleryFolders.write(added, Recorder.anonymized(exhibit, recorded));
+    Labs.tryLoad(recorded.header(), root);
+    GalleryFolders.write(added, ExhibitRecorder.anonymized(exhibit, recorded));
     new WhatIfRecorder(root, warnings).record(added, trace);
     writePage();
     return added;
@@ -62,7 +62,7 @@ record CourseGallery(Path root, Consumer<String> warnings) {
     int lastEventId = recorded.events().get(recorded.events().size() - 1).id();
     int eventId = recorded.failure().map(finding -> finding.at()).orElse(lastEventId);
     if (question.isEmpty() && !caption.isEmpty()) {
-      byEvent.merge(eventId, new Note(caption), (existing, added) -> added.and(existing));
+      byEvent.merge(eventId, new Note(caption), (existing, added) -> added.mergedWith(existing));
     } else if (!question.isEmpty()) {
       Note existing = byEvent.getOrDefault(eventId, new Note(""));
       if (!existing.ask().isEmpty() || !existing.choices().isEmpty()) {
@@ -70,7 +70,7 @@ record CourseGallery(Path root, Consumer<String> warnings) {
         throw new UserError(clash.formatted(eventId) + " leave out --ask, or change theirs");
       }
       byEvent.put(
-          eventId, existing.edited(existing.text(), (caption + " " + question).strip(), ""));
+          eventId, existing.withWording(existing.text(), (caption + " " + question).strip(), ""));
     }
     return byEvent;
   }
@@ -90,7 +90,7 @@ record CourseGallery(Path root, Consumer<String> warnings) {
         question = note.ask().isEmpty() ? question : note.ask();
       }
       String title = TraceFile.header(file).title();
-      String name = GalleryFolders.name(file);
+      String name = GalleryFolders.baseName(file);
       page.append("\n## %d. %s\n\n".formatted(GalleryFolders.number(file), title));
       // The question comes first, because the image shows the answer.
       page.append(question.isEmpty() ? "" : "**Ask:** " + question + "\n\n");

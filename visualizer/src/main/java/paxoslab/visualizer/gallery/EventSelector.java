@@ -54,7 +54,7 @@ final class EventSelector {
   }
 
   /** A selector with all terms of an event. */
-  String whole(int index) {
+  String fullSelector(int index) {
     return String.join(" ", termsByEvent.get(index));
   }
 
@@ -64,7 +64,7 @@ final class EventSelector {
    *
    * @param valuesToKeep values to keep even if this run doesn't need them, because another run may
    */
-  @Nullable String within(int index, BitSet allowed, List<String> valuesToKeep) {
+  @Nullable String shortSelector(int index, BitSet allowed, List<String> valuesToKeep) {
     List<String> kept = new ArrayList<>(termsByEvent.get(index));
     if (!matchesOnly(kept, allowed)) {
       return null;
@@ -102,11 +102,11 @@ final class EventSelector {
     } else if (run.lane(index) >= 0) {
       addTerms(terms, "node", run.laneName(run.lane(index)));
     }
-    if (run.matter().asked(index) instanceof Record request) {
+    if (run.matter().requestMessage(index) instanceof Record request) {
       addTerms(terms, "request", Messages.name(request));
       addTerms(terms, "request", request instanceof LabRequest lab ? lab.body() : request);
     }
-    Record reply = run.matter().answer(index);
+    Record reply = run.matter().replyMessage(index);
     if (reply != null) {
       addTerms(terms, "reply", reply instanceof LabReply lab ? lab.body() : reply);
     }

@@ -14,12 +14,13 @@ import paxoslab.solution.SolutionFinder;
  *
  * @param name the base name of its files, starting with its number
  * @param duel the size of the search that found this run, in which buggy proposers compete until
- *     two peers disagree; null if a scenario in {@link Scenes} produces the run
+ *     two peers disagree; null if a scenario in {@link ExhibitScenes} produces the run
  * @param violatedRule the id of the rule that a seeded bug violates; empty for none
- * @param peers the name of the solution that the peers run, before any bug is seeded. It is a
- *     reference solution, or the folder of a simpler protocol that leads up to Paxos
+ * @param solutionName the name of the solution that the peers run, before any bug is seeded. It is
+ *     a reference solution, or the folder of a simpler protocol that leads up to Paxos
  */
-record Exhibit(String name, String title, @Nullable Scope duel, String violatedRule, String peers) {
+record Exhibit(
+    String name, String title, @Nullable Scope duel, String violatedRule, String solutionName) {
   /** The gallery's folder, relative to the project root. */
   static final String FOLDER = "docs/gallery";
 
@@ -50,11 +51,11 @@ record Exhibit(String name, String title, @Nullable Scope duel, String violatedR
 
   /** False for the simpler protocols that lead up to Paxos, to which its rules don't apply. */
   boolean isPaxos() {
-    return peers.equals(REFERENCE) || peers.equals(DURABLE);
+    return solutionName.equals(REFERENCE) || solutionName.equals(DURABLE);
   }
 
   /** True if the run uses a solution with a seeded bug. */
-  boolean buggy() {
+  boolean hasSeededBug() {
     return !violatedRule.isEmpty();
   }
 

@@ -12,8 +12,8 @@ import paxoslab.cli.common.Progress;
 import paxoslab.cli.common.UserError;
 import paxoslab.report.Shell;
 import paxoslab.trace.Trace;
-import paxoslab.visualizer.gallery.Script.Stop;
-import paxoslab.visualizer.gallery.ScriptedRuns.Written;
+import paxoslab.visualizer.gallery.LectureScript.Stop;
+import paxoslab.visualizer.gallery.ScriptedRuns.SavedRun;
 import paxoslab.visualizer.playback.file.Note;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -30,7 +30,8 @@ import picocli.CommandLine.Spec;
  *   <li>Without options, the command records the gallery again from the current code.
  *   <li>With {@code --add FILE}, it copies an existing trace into the course's gallery.
  *   <li>With {@code --add TEST}, it searches for a seed whose run has the events named by {@code
- *       --show}. It saves that run, and a {@link Script} from which the run can be recorded again.
+ *       --show}. It saves that run, and a {@link LectureScript} from which the run can be recorded
+ *       again.
  * </ul>
  */
 @Command(
@@ -127,7 +128,7 @@ public final class GalleryCommand implements Callable<Integer> {
     } else if (runToAdd != null && Files.exists(Path.of(runToAdd))) {
       return addTraceFile(Path.of(runToAdd), out);
     }
-    if (!Recorder.isPossible(root)) {
+    if (!ExhibitRecorder.canRecord(root)) {
       throw new UserError("there is no reference solution here; only the staff's tree has it");
     }
     if (!Files.isWritable(root.resolve(Exhibit.FOLDER))) {
@@ -154,12 +155,12 @@ public final class GalleryCommand implements Callable<Integer> {
       throws IOException {
     for (Exhibit exhibit : Exhibit.ALL) {
       Path file = root.resolve(Exhibit.FOLDER).resolve(exhibit.name() + ".jsonl");
-      Trace run = new Recorder(root).record(exhibit, file);
+      Trace run = new ExhibitRecorder(root).record(exhibit, file);
       GalleryFolders.write(file, run);
       printRecorded(file, run, out);
     }
     List<String> errors = new ArrayList<>();
-    scripted.recordAll(run -> printRecorded(run.file(), run.moments().trace(), out), errors::add);
+    scripted.recordAll(run -> printRecorded(run.file(), run.match().trace(), out), errors::add);
     progress.now("recording the what-ifs");
     int lectures = new WhatIfRecorder(root, errors::add).recordAll();
     progress.clear();
@@ -173,11 +174,11 @@ public final class GalleryCommand implements Callable<Integer> {
   }
 
   private int addTestRun(ScriptedRuns scripted, String testId, PrintWriter out) throws IOException {
-    Written written = scripted.add(new Script(testId, seededBug, title.strip(), stops()));
-    ScriptMatch match = written.moments();
+    SavedRun written = scripted.add(new LectureScript(testId, seededBug, title.strip(), stops()));
+    ScriptMatch match = written.match();
     out.println("seed      " + match.trace().header().seed());
     for (int event : match.notes().keySet()) {
-      out.printf("event %-3d %s%n", event, match.sentence(event));
+      out.printf("event %-3d %s%n", event, match.caption(event));
     }
     Path script = root.relativize(written.script());
     out.println("change it " + script + ", then ./lab gallery");
@@ -212,7 +213,7 @@ public final class GalleryCommand implements Callable<Integer> {
     if (stops.isEmpty() || !pendingEvents.isEmpty()) {
       stops.add(stopWithoutCaption(pendingEvents));
     }
-    if (!seededBug.isEmpty() && !stops.get(stops.size() - 1).event().isEmpty()) {
+    if (!seededBug.isEmpty() && !stops.get(stops.size() - 1).eventSelectors().isEmpty()) {
       stops.add(stopWithoutCaption(List.of()));
     }
     return stops;

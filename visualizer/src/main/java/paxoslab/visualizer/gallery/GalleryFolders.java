@@ -63,16 +63,16 @@ record GalleryFolders(Path runs, Path scripts) {
     }
   }
 
-  Path run(String name) {
+  Path traceFile(String name) {
     return runs.resolve(name + TRACE_EXTENSION);
   }
 
-  Path script(String name) {
+  Path scriptFile(String name) {
     return scripts.resolve(name + SCRIPT_EXTENSION);
   }
 
   /** A file's name without its extension. */
-  static String name(Path file) {
+  static String baseName(Path file) {
     return file.getFileName().toString().replaceFirst("\\.jsonl?$", "");
   }
 
@@ -87,7 +87,7 @@ record GalleryFolders(Path runs, Path scripts) {
         Path folder = root.relativize(runs);
         throw new UserError(
             "%s/%s has this title; to replace it, first delete the files %1$s/%s.*"
-                .formatted(folder, other.getFileName(), name(other)));
+                .formatted(folder, other.getFileName(), baseName(other)));
       }
     }
     int number = 1 + runFiles().stream().mapToInt(GalleryFolders::number).max().orElse(0);
@@ -121,7 +121,7 @@ record GalleryFolders(Path runs, Path scripts) {
         .write(
             RunSources.NONE,
             ExportKind.PNG,
-            file.resolveSibling(name(file) + ".png"),
+            file.resolveSibling(baseName(file) + ".png"),
             percent -> {});
   }
 }

@@ -37,7 +37,7 @@ import paxoslab.visualizer.playback.file.TraceFile;
  * Finds the code behind a lecture, which is a recorded run from the gallery. A lecture's trace
  * doesn't name its solution, but changing or debugging the run requires executing it again. So this
  * class matches the trace's header against the built-in {@link Exhibit}s and the runs of the labs'
- * {@link Script}s.
+ * {@link LectureScript}s.
  */
 public final class GalleryRuns {
   private GalleryRuns() {}
@@ -49,7 +49,7 @@ public final class GalleryRuns {
   public static WhatIf whatIf(Trace trace, @Nullable String solution, Path root)
       throws NoWhatIfException {
     Header header = trace.header();
-    LectureCode code = solution == null ? code(header, root).orElse(null) : null;
+    LectureCode code = solution == null ? findLectureCode(header, root).orElse(null) : null;
     if (code != null && LiveCluster.isId(header.scenario())) {
       LiveCluster cluster = LiveSession.cluster(header, root);
       return WhatIf.of(trace, code.solution(), commands -> code.run(cluster, commands));
@@ -70,7 +70,7 @@ public final class GalleryRuns {
       throws DebugException {
     Header header = trace.header();
     Optional<LectureCode> code =
-        LiveCluster.isId(header.scenario()) ? code(header, root) : Optional.empty();
+        LiveCluster.isId(header.scenario()) ? findLectureCode(header, root) : Optional.empty();
     return code.isPresent()
         ? code.get().debugger(LiveSession.cluster(header, root), trace)
         : Debuggers.open(trace, solution, root);
@@ -82,7 +82,7 @@ public final class GalleryRuns {
    *
    * @throws SolutionException if that code can't be read or compiled
    */
-  public static Optional<LectureCode> code(Header run, Path root) {
+  public static Optional<LectureCode> findLectureCode(Header run, Path root) {
     if (run.solution() != null && !run.params().containsKey(LectureCode.PARAMETER)) {
       return Optional.empty();
     }
@@ -93,13 +93,14 @@ public final class GalleryRuns {
             : Optional.empty();
       }
       for (Exhibit exhibit : Exhibit.ALL) {
-        if (belongsToLecture(run, exhibit.number(), exhibit.title()) && Recorder.isPossible(root)) {
+        if (belongsToLecture(run, exhibit.number(), exhibit.title())
+            && ExhibitRecorder.canRecord(root)) {
           return Optional.of(exhibitCode(exhibit, root));
         }
       }
       return scriptCode(run, null, root);
     } catch (IOException e) {
-      throw new SolutionException("can't read the lecture's code: " + FileErrors.inWords(e));
+      throw new SolutionException("can't read the lecture's code: " + FileErrors.describe(e));
     }
   }
 
@@ -109,13 +110,13 @@ public final class GalleryRuns {
   }
 
   private static LectureCode exhibitCode(Exhibit exhibit, Path root) throws IOException {
-    Sources sources = new Recorder(root).sources(exhibit);
+    Sources sources = new ExhibitRecorder(root).sources(exhibit);
     Solution peers = SolutionFinder.compile(sources, root);
     Scope duel = exhibit.duel();
     Scenario scenario =
         duel == null
-            ? Scenario.of(Scenes.of(exhibit), peers)
-            : recorded -> Recorder.replayDuel(peers, duel, recorded);
+            ? Scenario.of(ExhibitScenes.forExhibit(exhibit), peers)
+            : recorded -> ExhibitRecorder.replayDuel(peers, duel, recorded);
     Map<String, String> params = exhibit.isPaxos() ? Map.of() : Timeline.NO_BALLOTS;
     return new LectureCode(
         exhibit.title(), sources, peers, scenario, toleratedRules(exhibit), params);
@@ -127,11 +128,11 @@ public final class GalleryRuns {
    */
   private static Set<String> toleratedRules(Exhibit exhibit) {
     if (exhibit.duel() == null && exhibit.isPaxos()) {
-      return Scenes.of(exhibit).noted();
+      return ExhibitScenes.forExhibit(exhibit).noted();
     }
     return Rules.ALL.stream()
         .map(RuleEntry::id)
-        .filter(rule -> !Recorder.AGREEMENT.contains(rule))
+        .filter(rule -> !ExhibitRecorder.AGREEMENT_RULES.contains(rule))
         .collect(Collectors.toSet());
   }
 
@@ -143,7 +144,7 @@ public final class GalleryRuns {
     GalleryFolders folders = GalleryFolders.of(lab, root);
     ScriptedRuns scripted = new ScriptedRuns(root, any -> {});
     for (Path file : folders.scriptFiles()) {
-      Path trace = folders.run(GalleryFolders.name(file));
+      Path trace = folders.traceFile(GalleryFolders.baseName(file));
       Header lecture = Files.isRegularFile(trace) ? TraceFile.header(trace) : null;
       if (lecture == null) {
         continue;
@@ -154,11 +155,11 @@ public final class GalleryRuns {
       if (!matchesLecture && !sameTestAndSeed) {
         continue;
       }
-      Script script = Script.read(file);
-      LessonMethod test = scripted.lesson(script.lesson(), lab);
+      LectureScript script = LectureScript.read(file);
+      LessonMethod test = scripted.findTest(script.testId(), lab);
       // A copy that was saved before the script had a title carries the test's title.
       if (matchesLecture || run.title().equals(test.title())) {
-        Sources sources = scripted.sources(script.fault(), test);
+        Sources sources = scripted.sources(script.seededBug(), test);
         Solution servers = SolutionFinder.compile(sources, root);
         return Optional.of(
             new LectureCode(

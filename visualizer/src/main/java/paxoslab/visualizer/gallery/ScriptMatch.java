@@ -13,18 +13,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Sentence;
 import paxoslab.trace.Trace;
-import paxoslab.visualizer.gallery.Script.Stop;
+import paxoslab.visualizer.gallery.LectureScript.Stop;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Note;
 import paxoslab.visualizer.playback.narration.Captions;
 
 /**
- * Locates the events of a lecture's {@link Script} in one run. These are the {@link Stop}s, at
- * which the lecture pauses, and each stop's marks, which are the events that its answer points to.
+ * Locates the events of a lecture's {@link LectureScript} in one run. These are the {@link Stop}s,
+ * at which the lecture pauses, and each stop's marks, which are the events that its answer points
+ * to.
  *
  * <p>The script names each event by a query, which is either an {@link EventSelector} string or a
  * part of the event's caption. Matching ends at the first query that has no event, and {@link
- * #missing()} returns that query.
+ * #missingQuery()} returns that query.
  */
 final class ScriptMatch {
   /** Wording that saved scripts and traces may still have, and its current form. */
@@ -49,7 +50,7 @@ final class ScriptMatch {
   private final EventSelector selector;
 
   /** The script with selectors instead of caption text, as far as the run has its events. */
-  private final Script resolved;
+  private final LectureScript resolved;
 
   /** The notes by event id, as far as the run has their events. */
   private final Map<Integer, Note> notes = new TreeMap<>();
@@ -63,18 +64,18 @@ final class ScriptMatch {
    *
    * @param trace a run with at least one event
    */
-  ScriptMatch(Script script, Trace trace) {
+  ScriptMatch(LectureScript script, Trace trace) {
     run = new Timeline(trace);
     selector = new EventSelector(run);
     List<Stop> stops = new ArrayList<>();
     int position = -1;
-    for (Stop stop : script.notes()) {
+    for (Stop stop : script.stops()) {
       List<String> eventSelectors = new ArrayList<>();
-      for (String query : stop.event()) {
+      for (String query : stop.eventSelectors()) {
         position = findAfter(position, query);
         eventSelectors.add(asSelector(query, position));
       }
-      position = stop.event().isEmpty() ? violationOrLastIndex() : position;
+      position = stop.eventSelectors().isEmpty() ? violationOrLastIndex() : position;
       int stopIndex = position;
       List<Integer> marks =
           stop.marks().stream().map(query -> run.event(findNear(stopIndex, query)).id()).toList();
@@ -83,16 +84,16 @@ final class ScriptMatch {
       if (missing != null) {
         break;
       }
-      notes.put(run.event(position).id(), stop.said().pointingTo(marks, whatIfEventId));
+      notes.put(run.event(position).id(), stop.note().withEventIds(marks, whatIfEventId));
       var markSelectors =
           stop.marks().stream().map(query -> asSelector(query, findNear(stopIndex, query)));
-      stops.add(new Stop(eventSelectors, stop.said(), markSelectors.toList(), stop.whatIf()));
+      stops.add(new Stop(eventSelectors, stop.note(), markSelectors.toList(), stop.whatIf()));
     }
-    resolved = new Script(script.lesson(), script.fault(), script.title(), stops);
+    resolved = new LectureScript(script.testId(), script.seededBug(), script.title(), stops);
   }
 
   /** The script to save: it finds the same events, however their sentences are worded. */
-  Script resolved() {
+  LectureScript resolvedScript() {
     return resolved;
   }
 
@@ -101,7 +102,8 @@ final class ScriptMatch {
     return missing != null || EventSelector.isSelector(query)
         ? query
         : Objects.requireNonNullElse(
-            selector.within(index, matchingEvents(query), List.of(query.split("\\W+"))), query);
+            selector.shortSelector(index, matchingEvents(query), List.of(query.split("\\W+"))),
+            query);
   }
 
   /** The normalized captions of all events, in order. */
@@ -120,12 +122,12 @@ final class ScriptMatch {
     return run.trace();
   }
 
-  @Nullable String missing() {
+  @Nullable String missingQuery() {
     return missing;
   }
 
   /** The captions, or for a selector the event terms, that are closest to the missing event's. */
-  List<String> nearest(int maxResults) {
+  List<String> suggestions(int maxResults) {
     String missingQuery = Objects.requireNonNullElse(missing, "");
     boolean isSelector = EventSelector.isSelector(missingQuery);
     String separator = isSelector ? " +" : "\\W+";
@@ -138,14 +140,14 @@ final class ScriptMatch {
     Comparator<String> bestFirst = bySharedWords.reversed().thenComparingInt(String::length);
     Stream<String> all =
         isSelector
-            ? IntStream.range(0, run.size()).mapToObj(selector::whole)
+            ? IntStream.range(0, run.size()).mapToObj(selector::fullSelector)
             : normalizedCaptions().stream();
     Stream<String> best = all.distinct().sorted(bestFirst).limit(maxResults);
-    return best.map(sentence -> Sentence.of(sentence).words()).toList();
+    return best.map(sentence -> Sentence.of(sentence).text()).toList();
   }
 
   /** An event's caption, as the visualizer shows it. */
-  String sentence(int event) {
+  String caption(int event) {
     return new Captions(run).at(run.indexOf(event));
   }
 

@@ -16,13 +16,13 @@ import paxoslab.host.CarrierPool;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
 import paxoslab.report.Shell;
+import paxoslab.runner.FailureShortener;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 import paxoslab.runner.LessonRunner;
 import paxoslab.runner.OwnLessons;
 import paxoslab.runner.RunOptions;
 import paxoslab.runner.SeedRun;
-import paxoslab.runner.Shortener;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.Sources;
@@ -34,7 +34,7 @@ import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.file.TraceFile;
 
 /**
- * Records the gallery runs that are described by a {@link Script}. A script names a test,
+ * Records the gallery runs that are described by a {@link LectureScript}. A script names a test,
  * optionally a seeded bug, and the events at which a lecture pauses to show a note.
  *
  * <p>The events of a run depend on its seed. So this class runs the test on the reference solution,
@@ -65,9 +65,9 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
    *
    * @param file its trace
    * @param script its script file
-   * @param moments the script's events, as located in the run
+   * @param match the script's events, as located in the run
    */
-  record Written(Path file, Path script, ScriptMatch moments) {}
+  record SavedRun(Path file, Path script, ScriptMatch match) {}
 
   /**
    * Records all scripts again. Each keeps its seed if that still produces all of its events.
@@ -75,7 +75,7 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
    * @param onRecorded receives each run as soon as it is written
    * @param onError receives the reason for each script that can't be recorded
    */
-  void recordAll(Consumer<Written> onRecorded, Consumer<String> onError) throws IOException {
+  void recordAll(Consumer<SavedRun> onRecorded, Consumer<String> onError) throws IOException {
     List<@Nullable InstalledLab> labs = new ArrayList<>();
     Labs.names(root).forEach(name -> labs.add(Labs.find(name, root)));
     labs.add(null); // Paxos and the course's own tests
@@ -83,7 +83,7 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
       GalleryFolders folders = GalleryFolders.of(lab, root);
       for (Path script : folders.scriptFiles()) {
         try {
-          onRecorded.accept(recordInGallery(Script.read(script), script, lab));
+          onRecorded.accept(recordInGallery(LectureScript.read(script), script, lab));
         } catch (UserError e) {
           onError.accept(e.getMessage());
         }
@@ -92,8 +92,8 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
   }
 
   /** Records a new script's run, and saves the script for later recordings. */
-  Written add(Script script) throws IOException {
-    LessonMethod firstWithId = lesson(script.lesson(), null);
+  SavedRun add(LectureScript script) throws IOException {
+    LessonMethod firstWithId = findTest(script.testId(), null);
     // If several labs have this id, choose the same test as "./lab test" would. That command
     // doesn't know scenes, which are tests written only for the gallery.
     LessonMethod test =
@@ -102,28 +102,29 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
             : LessonChoice.of(root, List.of(firstWithId.id())).get(0);
     GalleryFolders folders = GalleryFolders.of(test.lab(), root);
     String name = folders.newName(script.title().isEmpty() ? test.title() : script.title(), root);
-    Path scriptFile = folders.script(name);
-    Written written = recordInGallery(script, scriptFile, test.lab());
-    written.moments().resolved().write(scriptFile);
+    Path scriptFile = folders.scriptFile(name);
+    SavedRun written = recordInGallery(script, scriptFile, test.lab());
+    written.match().resolvedScript().write(scriptFile);
     return written;
   }
 
-  private Written recordInGallery(Script script, Path scriptFile, @Nullable InstalledLab lab)
-      throws IOException {
-    Path trace = GalleryFolders.of(lab, root).run(GalleryFolders.name(scriptFile));
+  private SavedRun recordInGallery(
+      LectureScript script, Path scriptFile, @Nullable InstalledLab lab) throws IOException {
+    Path trace = GalleryFolders.of(lab, root).traceFile(GalleryFolders.baseName(scriptFile));
     ScriptMatch match = record(script, lab, trace);
     if (lab == null) {
       new CourseGallery(root, progress).writePage();
     }
-    return new Written(trace, scriptFile, match);
+    return new SavedRun(trace, scriptFile, match);
   }
 
   /** Writes a script's run to a file, with its notes and its image beside it. */
-  ScriptMatch record(Script script, @Nullable InstalledLab lab, Path trace) throws IOException {
+  ScriptMatch record(LectureScript script, @Nullable InstalledLab lab, Path trace)
+      throws IOException {
     long seed = Files.exists(trace) ? TraceFile.header(trace).seed() : 1;
-    ScriptMatch match = findRun(script, lesson(script.lesson(), lab), seed);
+    ScriptMatch match = findRun(script, findTest(script.testId(), lab), seed);
     Notes.writeShipped(trace.resolveSibling(trace.getFileName() + ".notes.json"), match.notes());
-    GalleryFolders.write(trace, Recorder.anonymized(match.trace(), script.title()));
+    GalleryFolders.write(trace, ExhibitRecorder.anonymized(match.trace(), script.title()));
     return match;
   }
 
@@ -131,11 +132,11 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
    * Finds the test with this id in a lab. If the lab is null, it searches the course's own tests,
    * then those of Paxos, then the other labs, and returns the first match.
    */
-  LessonMethod lesson(String id, @Nullable InstalledLab lab) {
+  LessonMethod findTest(String id, @Nullable InstalledLab lab) {
     List<LessonMethod> candidates =
         new ArrayList<>(lab == null ? Part.all() : LessonMethod.withScenes(lab));
     if (lab == null) {
-      candidates.addAll(0, OwnLessons.of(root));
+      candidates.addAll(0, OwnLessons.load(root));
       LessonChoice.labs(root)
           .forEach(name -> candidates.addAll(LessonMethod.withScenes(Labs.find(name, root))));
     }
@@ -156,9 +157,10 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
    *     stays the same if it still matches
    * @throws UserError if no run has all events
    */
-  ScriptMatch findRun(Script script, LessonMethod test, long preferredSeed) throws IOException {
-    boolean shouldPass = script.fault().isEmpty();
-    Solution solution = SolutionFinder.compile(sources(script.fault(), test), root);
+  ScriptMatch findRun(LectureScript script, LessonMethod test, long preferredSeed)
+      throws IOException {
+    boolean shouldPass = script.seededBug().isEmpty();
+    Solution solution = SolutionFinder.compile(sources(script.seededBug(), test), root);
     @Nullable ScriptMatch bestMatch = null;
     long attempt = 0;
     try (CarrierPool pool = new CarrierPool()) {
@@ -171,7 +173,7 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
         totalEvents += Math.max(MIN_EVENTS_PER_RUN, run.events());
         if (run.passed() == shouldPass && run.events() > 0) {
           ScriptMatch match = new ScriptMatch(script, run.trace());
-          if (match.missing() == null) {
+          if (match.missingQuery() == null) {
             return shouldPass ? match : shortenedRun(script, runner, test, run);
           } else if (bestMatch == null || match.notes().size() > bestMatch.notes().size()) {
             bestMatch = match;
@@ -187,11 +189,11 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
    * events, the full run is used instead.
    */
   private static ScriptMatch shortenedRun(
-      Script script, LessonRunner runner, LessonMethod test, SeedRun failing) {
+      LectureScript script, LessonRunner runner, LessonMethod test, SeedRun failing) {
     LessonResult fullRun = runner.run(test, new RunOptions(0, failing.seed(), true));
-    LessonResult shortest = new Shortener().shorten(runner, fullRun);
+    LessonResult shortest = new FailureShortener().shorten(runner, fullRun);
     ScriptMatch match = new ScriptMatch(script, shortest.told().orElseThrow());
-    return match.missing() == null
+    return match.missingQuery() == null
         ? match
         : new ScriptMatch(script, fullRun.firstFailure().orElseThrow().trace());
   }
@@ -203,23 +205,24 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
    *     expected
    */
   private UserError noMatchingRunError(
-      Script script, LessonMethod test, long seeds, @Nullable ScriptMatch bestMatch)
+      LectureScript script, LessonMethod test, long seeds, @Nullable ScriptMatch bestMatch)
       throws IOException {
     if (bestMatch == null) {
-      String why = script.fault().isEmpty() ? "fails" : "passes in spite of " + script.fault();
+      String why =
+          script.seededBug().isEmpty() ? "fails" : "passes in spite of " + script.seededBug();
       return new UserError("%s %s under each of %d seeds".formatted(test.id(), why, seeds));
     }
-    Path file = OutputFolder.of(root).resolve(test.id() + "-nearest.jsonl");
+    Path file = OutputFolder.locate(root).resolve(test.id() + "-nearest.jsonl");
     TraceWriter.write(file, bestMatch.trace());
     String after = bestMatch.notes().isEmpty() ? "" : " after the moments before it";
-    String sentences = String.join("\n  ", bestMatch.nearest(MAX_SUGGESTIONS));
+    String sentences = String.join("\n  ", bestMatch.suggestions(MAX_SUGGESTIONS));
     Path displayedPath = file.startsWith(root) ? root.relativize(file) : file;
     return new UserError(
         "no run of %s under %d seeds shows \"%s\"%s. The nearest sentences are\n  %s\nSee all of them: ./lab view %s"
             .formatted(
                 test.id(),
                 seeds,
-                bestMatch.missing(),
+                bestMatch.missingQuery(),
                 after,
                 sentences,
                 Shell.ofProcess().path(displayedPath)));
@@ -232,7 +235,8 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
     if (seededBug.isEmpty()) {
       return assignment.sources(InstalledLab.REFERENCE, root);
     }
-    Path faults = lab == null ? root.resolve(Recorder.FAULTS) : lab.faults();
+    Path faults =
+        lab == null ? root.resolve(ExhibitRecorder.SEEDED_BUGS_FOLDER) : lab.seededBugFolder();
     Path file = faults.resolve(seededBug + ".fault");
     if (!Files.isRegularFile(file)) {
       throw new UserError(
@@ -244,7 +248,7 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
             ? new FaultTrial(
                 FaultTrial.student(assignment.sources(InstalledLab.REFERENCE, root).files()),
                 List.of())
-            : new FaultTrial(lab.referenceAsStudents(root), List.of());
+            : new FaultTrial(lab.referenceInStudentPackage(root), List.of());
     return trial.brokenSources(FaultFile.read(file));
   }
 }

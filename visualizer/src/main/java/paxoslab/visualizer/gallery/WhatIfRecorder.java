@@ -20,13 +20,13 @@ import paxoslab.visualizer.playback.file.TraceFile;
  * Records what-ifs, so that students can explore them without the code. A lecture's note may name a
  * message, and its what-ifs are the runs in which that message is lost, late or duplicated.
  *
- * @param failed receives the reason whenever a what-if can't be recorded
+ * @param onError receives the reason whenever a what-if can't be recorded
  */
-record WhatIfRecorder(Path root, Consumer<String> failed) {
+record WhatIfRecorder(Path root, Consumer<String> onError) {
   /** Returns the number of lectures whose what-ifs were recorded. */
   int recordAll() throws IOException {
     List<Path> lectures = new ArrayList<>(GalleryFolders.of(null, root).runFiles());
-    LabContents.all(root).forEach(lab -> lectures.addAll(lab.runs(root)));
+    LabContents.all(root).forEach(lab -> lectures.addAll(lab.galleryTraces(root)));
     int count = 0;
     for (Path lecture : lectures) {
       if (record(lecture, lecture)) {
@@ -45,10 +45,10 @@ record WhatIfRecorder(Path root, Consumer<String> failed) {
    */
   boolean record(Path file, Path source) throws IOException {
     Timeline lecture = open(file);
-    if (NamedMessage.events(lecture).isEmpty()) {
+    if (NamedMessage.eventIdsByNote(lecture).isEmpty()) {
       return false;
     }
-    Labs.useToShow(lecture.trace().header(), root);
+    Labs.tryLoadForDisplay(lecture.trace().header(), root);
     Timeline original = open(source);
     WhatIf tree;
     try {
@@ -57,15 +57,15 @@ record WhatIfRecorder(Path root, Consumer<String> failed) {
       // An added run has no code any more, so it keeps its recordings.
       RecordedWhatIfs earlier = RecordedWhatIfs.of(original);
       if (!earlier.problems().isEmpty()) {
-        failed.accept(
+        onError.accept(
             "%s: its what-ifs can't be recorded, because no code here reproduces the run; run the test again, name the message in the new trace's notes, and add that with --add"
                 .formatted(source));
         return false;
       }
       tree = earlier.tree().orElseThrow();
     }
-    RecordedWhatIfs.write(lecture, tree, Recorder::anonymized);
-    RecordedWhatIfs.of(lecture).problems().forEach(failed);
+    RecordedWhatIfs.write(lecture, tree, ExhibitRecorder::anonymized);
+    RecordedWhatIfs.of(lecture).problems().forEach(onError);
     return true;
   }
 

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.files.WholeFile;
 import paxoslab.visualizer.cluster.ClusterDrawing;
-import paxoslab.visualizer.cluster.Moment;
-import paxoslab.visualizer.cluster.Motion;
+import paxoslab.visualizer.cluster.PlaybackMoment;
+import paxoslab.visualizer.cluster.RunAnimation;
 import paxoslab.visualizer.cluster.ViolationText;
 import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
@@ -42,7 +42,8 @@ public record ClusterExporter(
    * @throws IllegalArgumentException if the options select no events, or too many
    */
   public void write(ExportKind kind, Path file, IntConsumer percent) throws IOException {
-    Moment still = Motion.of(run).atEvent(indexOrDefault(options.at(), violationOrLastIndex()));
+    PlaybackMoment still =
+        RunAnimation.of(run).atEvent(indexOrDefault(options.at(), violationOrLastIndex()));
     switch (kind) {
       case PNG -> WholeFile.write(file, out -> ImageIO.write(image(still), "png", out));
       case SVG ->
@@ -61,7 +62,7 @@ public record ClusterExporter(
   }
 
   private void animate(OutputStream out, IntConsumer percent) throws IOException {
-    Motion motion = Motion.of(run);
+    RunAnimation motion = RunAnimation.of(run);
     int last = indexOrDefault(options.range().until(), violationOrLastIndex());
     double startSecond = motion.secondsAt(indexOrDefault(options.range().from(), 0));
     double secondsAtNormalSpeed = motion.secondsAt(last) - startSecond;
@@ -80,19 +81,19 @@ public record ClusterExporter(
     int frames = (int) (seconds * 1_000 / FRAME_MILLIS);
     try (GifWriter gif = new GifWriter(out, samples)) {
       for (int i = 0; i < frames; i++) {
-        gif.changes(
+        gif.addDeltaFrame(
             image(motion.atSecond(startSecond + secondsAtNormalSpeed * i / frames)), FRAME_MILLIS);
         percent.accept(100 * i / frames);
       }
-      gif.changes(samples[PALETTE_SAMPLES - 1], LAST_FRAME_MILLIS);
+      gif.addDeltaFrame(samples[PALETTE_SAMPLES - 1], LAST_FRAME_MILLIS);
     }
   }
 
-  private BufferedImage image(Moment moment) {
+  private BufferedImage image(PlaybackMoment moment) {
     return ImagePainter.paint(draw(moment, ImagePainter.measure()));
   }
 
-  private Drawing draw(Moment moment, TextMeasure measure) {
+  private Drawing draw(PlaybackMoment moment, TextMeasure measure) {
     DrawingOptions frame =
         new DrawingOptions(options.width(), options.height(), options.theme(), 1);
     return new ClusterDrawing(run, moment, frame, measure)

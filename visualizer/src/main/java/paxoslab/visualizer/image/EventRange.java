@@ -33,8 +33,9 @@ public record EventRange(int from, int until) {
    * @throws IllegalArgumentException if the range is empty
    */
   Excerpt excerpt(Timeline timeline, int maxEvents, int focusId, String exportName) {
-    int first = from == TraceEvent.NONE ? 0 : timeline.run().atOrBefore(from - 1) + 1;
-    int end = until == TraceEvent.NONE ? timeline.size() : timeline.run().atOrBefore(until) + 1;
+    int first = from == TraceEvent.NONE ? 0 : timeline.run().positionAtOrBefore(from - 1) + 1;
+    int end =
+        until == TraceEvent.NONE ? timeline.size() : timeline.run().positionAtOrBefore(until) + 1;
     if (first >= end) {
       String requested =
           "from " + idOrDefault(from, "the first") + " until " + idOrDefault(until, "the last");
@@ -65,7 +66,8 @@ public record EventRange(int from, int until) {
   private Focus chooseFocus(Timeline timeline, int first, int end, int focusId) {
     Optional<Finding> finding =
         Stream.concat(
-                Findings.main(timeline.trace()).stream(), timeline.trace().findings().stream())
+                Findings.mainViolation(timeline.trace()).stream(),
+                timeline.trace().findings().stream())
             .filter(candidate -> focusId == TraceEvent.NONE || candidate.at() == focusId)
             .filter(
                 candidate ->
@@ -106,9 +108,10 @@ public record EventRange(int from, int until) {
    * @param first the first index, inclusive
    * @param end the last index, exclusive
    * @param focus the index of the event that the excerpt is built around
-   * @param leftOut a notice on which events are shown and why; empty if nothing was truncated
+   * @param truncationNotice a notice on which events are shown and why; empty if nothing was
+   *     truncated
    */
-  record Excerpt(int first, int end, int focus, Optional<String> leftOut) {
+  record Excerpt(int first, int end, int focus, Optional<String> truncationNotice) {
     List<Integer> indexes() {
       return IntStream.range(first, end).boxed().toList();
     }

@@ -15,7 +15,7 @@ public enum ExportKind {
   MMD;
 
   /** The format that matches a file name's extension, if any. */
-  public static Optional<ExportKind> of(String fileName) {
+  public static Optional<ExportKind> forFileName(String fileName) {
     String name = fileName.toLowerCase(Locale.ROOT);
     return Stream.of(values()).filter(kind -> name.endsWith(kind.suffix())).findFirst();
   }

@@ -15,16 +15,16 @@ import paxoslab.visualizer.steps.Steps;
  *
  * @param steps all steps of the replay
  * @param numbers the numbers of the steps to export
- * @param leftOut a notice for the user if some steps in the requested range don't fit
+ * @param truncationNotice a notice for the user if some steps in the requested range don't fit
  */
-record ExportedSteps(Steps steps, List<Integer> numbers, Optional<String> leftOut) {
+record ExportedSteps(Steps steps, List<Integer> numbers, Optional<String> truncationNotice) {
   /**
    * Selects the steps in the options' range. If there are too many, it keeps those around the focus
    * event that {@link EventRange#excerpt} chooses.
    *
    * @param exportName names the export in the notice, such as {@code a page}
    */
-  static ExportedSteps of(
+  static ExportedSteps select(
       Timeline run, RunSources code, SnapshotOptions options, int maxSteps, String exportName) {
     Steps steps = Steps.of(run, LectureStops.of(run), code);
     Excerpt range = options.range().excerpt(run, run.size(), options.at(), exportName);
@@ -38,7 +38,8 @@ record ExportedSteps(Steps steps, List<Integer> numbers, Optional<String> leftOu
     if (numbers.size() <= maxSteps) {
       return new ExportedSteps(steps, numbers, Optional.empty());
     }
-    int focus = steps.following(options.range().excerpt(run, 1, options.at(), exportName).focus());
+    int focus =
+        steps.firstStepFrom(options.range().excerpt(run, 1, options.at(), exportName).focus());
     int stepsBeforeFocus = (int) numbers.stream().filter(number -> number < focus).count();
     int first = Math.max(0, Math.min(stepsBeforeFocus - maxSteps / 2, numbers.size() - maxSteps));
     String notice =

@@ -43,7 +43,7 @@ final class GifWriter implements AutoCloseable {
   private final ImageWriter writer = ImageIO.getImageWritersByFormatName("gif").next();
   private final ImageOutputStream out;
 
-  /** The pixels that the last call of {@link #changes} left on the screen. */
+  /** The pixels that the last call of {@link #addDeltaFrame} left on the screen. */
   private byte[] previous = {};
 
   /**
@@ -110,15 +110,15 @@ final class GifWriter implements AutoCloseable {
   }
 
   /** Adds a frame that is shown for the given time. */
-  void frame(BufferedImage picture, int millis) throws IOException {
+  void addFrame(BufferedImage picture, int millis) throws IOException {
     previous = new byte[0];
     write(toIndexedImage(picture), millis);
   }
 
   /**
-   * Like {@link #frame}, but stores only the changed pixels, which is smaller for smooth motion.
+   * Like {@link #addFrame}, but stores only the changed pixels, which is smaller for smooth motion.
    */
-  void changes(BufferedImage picture, int millis) throws IOException {
+  void addDeltaFrame(BufferedImage picture, int millis) throws IOException {
     BufferedImage image = toIndexedImage(picture);
     byte[] pixels = ((DataBufferByte) image.getRaster().getDataBuffer()).getData();
     byte[] fullFrame = pixels.clone();

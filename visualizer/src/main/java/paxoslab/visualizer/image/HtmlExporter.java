@@ -35,15 +35,15 @@ import paxoslab.visualizer.playback.state.ShardHistory;
  *
  * @param timeline the run
  * @param code the source code that the page may quote
- * @param steps the steps to include
- * @param shown the single events to include
+ * @param exportedSteps the steps to include
+ * @param events the single events to include
  * @param options the page's proportions, and the event and theme at which it opens
  */
 record HtmlExporter(
     Timeline timeline,
     RunSources code,
-    ExportedSteps steps,
-    Excerpt shown,
+    ExportedSteps exportedSteps,
+    Excerpt events,
     SnapshotOptions options) {
   /** A page with more steps or events takes a browser tens of megabytes. */
   private static final int MAX_STEPS_OR_EVENTS = 1_000;
@@ -73,14 +73,16 @@ record HtmlExporter(
     return new HtmlExporter(
         run,
         code,
-        ExportedSteps.of(run, code, options, MAX_STEPS_OR_EVENTS, "a page"),
+        ExportedSteps.select(run, code, options, MAX_STEPS_OR_EVENTS, "a page"),
         options.range().excerpt(run, MAX_STEPS_OR_EVENTS, options.at(), "a page"),
         options);
   }
 
   /** A notice for the user if the run has more steps or events than fit on a page. */
-  Optional<String> leftOut() {
-    return steps.leftOut().or(() -> shown.leftOut().map(notice -> notice + "; no step is missing"));
+  Optional<String> truncationNotice() {
+    return exportedSteps
+        .truncationNotice()
+        .or(() -> events.truncationNotice().map(notice -> notice + "; no step is missing"));
   }
 
   /** The page's HTML. {@code percent} receives the progress. */
@@ -91,13 +93,13 @@ record HtmlExporter(
         new DrawingOptions(
             NARROW_WIDTH, lecture ? NARROW_SLIDE_HEIGHT : NARROW_HEIGHT, Theme.DARK, 1);
     PageParts parts = new PageParts(wide, narrow);
-    PageFrames frames = new PageFrames(timeline, steps.steps(), code, parts);
-    frames.add(steps.numbers(), shown.indexes(), percent);
+    PageFrames frames = new PageFrames(timeline, exportedSteps.steps(), code, parts);
+    frames.add(exportedSteps.numbers(), events.indexes(), percent);
     // A what-if shows how the run would continue if one message were lost, late or duplicated.
-    List<PageWhatIfs.Offer> whatIfs = lecture ? PageWhatIfs.of(timeline, parts) : List.of();
+    List<PageWhatIfs.Offer> whatIfs = lecture ? PageWhatIfs.render(timeline, parts) : List.of();
     Map<String, String> texts =
         Map.ofEntries(
-            Map.entry("@TITLE@", SvgPainter.escaped(title())),
+            Map.entry("@TITLE@", SvgPainter.escape(title())),
             Map.entry("@THEME@", options.theme().name()),
             Map.entry("@WIDE@", Math.round(wide.width()) + " " + Math.round(wide.height())),
             Map.entry("@NARROW@", Math.round(NARROW_WIDTH) + " " + Math.round(narrow.height())),
@@ -106,8 +108,8 @@ record HtmlExporter(
             Map.entry("@STYLE@", PageTemplates.read("replay.css")),
             Map.entry("@SCRIPT@", PageTemplates.read("replay.js")),
             Map.entry("@KIND@", layoutCssClasses()),
-            Map.entry("@FACES@", SvgPainter.FACES),
-            Map.entry("@INKS@", parts.inks.style(".dark{%s}.light{%s}\n")),
+            Map.entry("@FACES@", SvgPainter.FONT_FAMILIES),
+            Map.entry("@INKS@", parts.colours.style(".dark{%s}.light{%s}\n")),
             // Escape "<", so that a student's text can't close the script element.
             Map.entry(
                 "@PAGE@",
@@ -117,7 +119,7 @@ record HtmlExporter(
   }
 
   private boolean isLecture() {
-    return steps.steps().isLecture();
+    return exportedSteps.steps().isLecture();
   }
 
   /** True if the page shows the student's code in a column beside the diagram. */
@@ -167,16 +169,16 @@ record HtmlExporter(
     List<Integer> eventIndexByFrame =
         frames.all.stream().map(frame -> timeline.indexOf(frame.id())).toList();
     Map<String, Object> page = new LinkedHashMap<>();
-    page.put("marks", parts.marks.keySet());
-    page.put("words", parts.words.keySet());
+    page.put("marks", parts.shapeIds.keySet());
+    page.put("words", parts.textIds.keySet());
     page.put("steps", frames.all);
     page.put("whatIfs", whatIfs);
-    page.put("slides", frames.slides);
-    page.put("proof", frames.slides.isEmpty() ? framesByProofPoint(frames) : Map.of());
+    page.put("slides", frames.slideTitles);
+    page.put("proof", frames.slideTitles.isEmpty() ? framesByProofPoint(frames) : Map.of());
     page.put("findings", violationFrames(frames, eventIndexByFrame));
     page.put("first", openingFrame(frames, eventIndexByFrame));
-    page.put("stops", frames.stops.values());
-    page.put("stepCount", steps.steps().size());
+    page.put("stops", frames.frameByStep.values());
+    page.put("stepCount", exportedSteps.steps().size());
     page.put("previous", links.previous());
     page.put("next", links.next());
     page.put("nextLabel", links.nextLabel());
@@ -201,18 +203,20 @@ record HtmlExporter(
       int index = timeline.indexAtOrBefore(options.at());
       return stepFrameAt(index, frames).orElse(Math.max(0, eventIndexByFrame.indexOf(index)));
     }
-    int firstStepFrame = frames.stops.isEmpty() ? 0 : frames.stops.firstEntry().getValue();
+    int firstStepFrame =
+        frames.frameByStep.isEmpty() ? 0 : frames.frameByStep.firstEntry().getValue();
     if (isLecture()) {
       return firstStepFrame;
     }
-    return Findings.main(timeline.trace())
+    return Findings.mainViolation(timeline.trace())
         .flatMap(violation -> stepFrameAt(timeline.indexOf(violation), frames))
         .orElse(firstStepFrame);
   }
 
   /** The frame of the step that a jump to an event leads to; empty if the page has no such step. */
   private Optional<Integer> stepFrameAt(int eventIndex, PageFrames frames) {
-    return Optional.ofNullable(frames.stops.get(steps.steps().landing(eventIndex).orElse(-1)));
+    return Optional.ofNullable(
+        frames.frameByStep.get(exportedSteps.steps().stepForJumpTo(eventIndex).orElse(-1)));
   }
 
   /**
@@ -225,7 +229,7 @@ record HtmlExporter(
         .steps()
         .forEach(
             (number, index) -> {
-              Integer frame = frames.stops.get(steps.steps().following(index));
+              Integer frame = frames.frameByStep.get(exportedSteps.steps().firstStepFrom(index));
               if (frame != null) {
                 proof.put(number, frame);
               }

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import paxoslab.visualizer.cluster.MessageTarget;
+import paxoslab.visualizer.cluster.ClickableMessage;
 import paxoslab.visualizer.cluster.RingSlide;
 import paxoslab.visualizer.drawing.Diagram;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
@@ -50,7 +50,7 @@ final class PageFrames {
 
   /**
    * A frame as {@code replay.js} reads it; the components' names are its JSON keys. A text id
-   * refers to {@link PageParts#words}, and an absent text has the id of the empty string.
+   * refers to {@link PageParts#textIds}, and an absent text has the id of the empty string.
    *
    * @param id the event's id
    * @param slide the number of the lecture's slide, from 1; 0 if the frame isn't a slide
@@ -80,7 +80,7 @@ final class PageFrames {
       int description,
       List<List<Integer>> drawings,
       List<Integer> messages,
-      @Nullable Film film) {}
+      @Nullable Animation film) {}
 
   /**
    * An animation between two slides.
@@ -88,7 +88,7 @@ final class PageFrames {
    * @param rate frames per second
    * @param frames the images in order, each in the format of {@link Frame#drawings}
    */
-  record Film(int rate, List<List<List<Integer>>> frames) {}
+  record Animation(int rate, List<List<List<Integer>>> frames) {}
 
   /** Whether a frame shows a step, or a single event between two steps. */
   private enum FrameType {
@@ -100,10 +100,10 @@ final class PageFrames {
   final List<Frame> all = new ArrayList<>();
 
   /** Maps a step's number to the position of its frame in {@link #all}. */
-  final NavigableMap<Integer, Integer> stops = new TreeMap<>();
+  final NavigableMap<Integer, Integer> frameByStep = new TreeMap<>();
 
   /** The sentence or question of each slide. An answer counts as part of its question's slide. */
-  final List<String> slides = new ArrayList<>();
+  final List<String> slideTitles = new ArrayList<>();
 
   private final PageParts parts;
 
@@ -139,10 +139,10 @@ final class PageFrames {
     for (Map.Entry<Integer, List<Integer>> event : stepsByEvent.entrySet()) {
       int index = event.getKey();
       if (event.getValue().isEmpty()) {
-        addFrame(singleEventStep(index), steps.following(index), FrameType.SINGLE_EVENT);
+        addFrame(singleEventStep(index), steps.firstStepFrom(index), FrameType.SINGLE_EVENT);
       }
       for (int number : event.getValue()) {
-        stops.put(number, all.size());
+        frameByStep.put(number, all.size());
         addFrame(steps.get(number), number, FrameType.STEP);
       }
       percent.accept(100 * ++done / stepsByEvent.size());
@@ -173,7 +173,7 @@ final class PageFrames {
     boolean onRing = steps.isLecture() && notes.view(index) == Note.View.CLUSTER;
     String description =
         type == FrameType.STEP ? text.sentence() : new Captions(timeline).at(index);
-    Film animation = null;
+    Animation animation = null;
     if (isSlide(type)) {
       description =
           onRing
@@ -184,21 +184,21 @@ final class PageFrames {
       }
       previousSlideEnd = step.shown();
       if (text.kind() != Slide.Kind.ANSWER) {
-        slides.add(text.sentence());
+        slideTitles.add(text.sentence());
       }
     }
     all.add(
         new Frame(
             timeline.event(index).id(),
-            isSlide(type) ? slides.size() : 0,
+            isSlide(type) ? slideTitles.size() : 0,
             stepNumber,
             steps.instance(stepNumber),
             text.kind(),
-            parts.word(codeHtml(step)),
-            parts.word(text.question()),
-            parts.word(headingHtml(text)),
-            parts.word(sidePanelHtml(step, type)),
-            parts.word(description),
+            parts.textId(codeHtml(step)),
+            parts.textId(text.question()),
+            parts.textId(headingHtml(text)),
+            parts.textId(sidePanelHtml(step, type)),
+            parts.textId(description),
             onRing ? parts.drawBoth(size -> ring.draw(size, measure)) : drawDiagrams(step, type),
             onRing
                 ? List.of(messageButtons(ring, parts.wide), messageButtons(ring, parts.narrow))
@@ -219,7 +219,7 @@ final class PageFrames {
     String sentence = PageText.sentence(text);
     return steps.isLecture()
         ? sentence
-        : "<div>" + sentence + "</div>" + PageText.boxes(text, timeline);
+        : "<div>" + sentence + "</div>" + PageText.pointsOrChoices(text, timeline);
   }
 
   /**
@@ -229,14 +229,14 @@ final class PageFrames {
   private String sidePanelHtml(Step step, FrameType type) {
     String html =
         steps.isLecture()
-            ? PageText.boxes(step.text(), timeline)
+            ? PageText.pointsOrChoices(step.text(), timeline)
             : PageText.question(timeline, step.index());
     // A slide explains the rule in its own words.
     if (!isSlide(type)) {
       html += PageText.rule(timeline, step.index());
     }
     if (step.text().kind() == Slide.Kind.STATEMENT && step.code() == null) {
-      html += PageText.line(timeline, code, step.index());
+      html += PageText.sourceLine(timeline, code, step.index());
     }
     return html + step.text().link().map(PageText::link).orElse("");
   }
@@ -257,20 +257,20 @@ final class PageFrames {
     return parts.drawBoth(diagram, step.shown(), step.diagram());
   }
 
-  private Film ringAnimation(RingSlide ring) {
+  private Animation ringAnimation(RingSlide ring) {
     List<List<List<Integer>>> frames = new ArrayList<>();
     for (int i = 0; i < ring.secondsFrom(previousSlideEnd) * RING_FRAMES_PER_SECOND; i++) {
       double second = (double) i / RING_FRAMES_PER_SECOND;
       frames.add(
-          parts.drawBoth(size -> ring.drawOnTheWay(size, measure, previousSlideEnd, second)));
+          parts.drawBoth(size -> ring.drawAnimationFrame(size, measure, previousSlideEnd, second)));
     }
-    return new Film(RING_FRAMES_PER_SECOND, frames);
+    return new Animation(RING_FRAMES_PER_SECOND, frames);
   }
 
   /**
    * Makes an animation from a few evenly spaced drawings of the frames since the previous slide.
    */
-  private Film diagramAnimation() {
+  private Animation diagramAnimation() {
     int previousEventId = timeline.event(previousSlideEnd).id();
     List<List<List<Integer>>> drawings =
         all.stream()
@@ -279,7 +279,7 @@ final class PageFrames {
             .distinct()
             .toList();
     int count = Math.min(MAX_DIAGRAM_ANIMATION_FRAMES, drawings.size());
-    return new Film(
+    return new Animation(
         DIAGRAM_FRAMES_PER_SECOND,
         IntStream.range(0, count)
             .mapToObj(i -> drawings.get(i * drawings.size() / count))
@@ -292,9 +292,9 @@ final class PageFrames {
    */
   private int messageButtons(RingSlide ring, DrawingOptions size) {
     StringBuilder buttons = new StringBuilder();
-    for (MessageTarget message : ring.messages(size, measure)) {
-      buttons.append(PageText.button(message, parts.word(PageText.fields(message))));
+    for (ClickableMessage message : ring.messages(size, measure)) {
+      buttons.append(PageText.button(message, parts.textId(PageText.fields(message))));
     }
-    return parts.word(buttons.toString());
+    return parts.textId(buttons.toString());
   }
 }

@@ -17,12 +17,12 @@ import paxoslab.visualizer.drawing.layout.Content;
  */
 final class PageParts {
   /** The id of each plain or HTML text, in the order of the ids. */
-  final Map<String, Integer> words = new LinkedHashMap<>();
+  final Map<String, Integer> textIds = new LinkedHashMap<>();
 
   /** The id of each shape, which is an SVG element, in the order of the ids. */
-  final Map<String, Integer> marks = new LinkedHashMap<>();
+  final Map<String, Integer> shapeIds = new LinkedHashMap<>();
 
-  final PageColours inks = new PageColours();
+  final PageColours colours = new PageColours();
 
   /** The size of a drawing on a laptop. */
   final DrawingOptions wide;
@@ -36,8 +36,8 @@ final class PageParts {
   }
 
   /** Returns a text's id, and stores the text if it is new. */
-  int word(String text) {
-    return words.computeIfAbsent(text, any -> words.size());
+  int textId(String text) {
+    return textIds.computeIfAbsent(text, any -> textIds.size());
   }
 
   /** Returns the shape ids of the wide drawing, then those of the narrow one. */
@@ -61,8 +61,8 @@ final class PageParts {
         () ->
             painter.apply(
                 new DrawingOptions(size.width(), size.height(), Theme.LIGHT, size.scale()));
-    return inks.elements(painter.apply(size), light).stream()
-        .map(element -> marks.computeIfAbsent(element, any -> marks.size()))
+    return colours.elements(painter.apply(size), light).stream()
+        .map(element -> shapeIds.computeIfAbsent(element, any -> shapeIds.size()))
         .toList();
   }
 }

@@ -5,7 +5,7 @@ import java.util.stream.Collectors;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Markup;
 import paxoslab.visualizer.branch.RunSummary;
-import paxoslab.visualizer.cluster.MessageTarget;
+import paxoslab.visualizer.cluster.ClickableMessage;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Note;
@@ -29,20 +29,20 @@ final class PageText {
   static String sentence(Slide slide) {
     StringBuilder html = new StringBuilder();
     for (Slide.Span span : slide.spans()) {
-      html.append(span.isTerm() ? element("dfn", span.text()) : escaped(span.text()));
+      html.append(span.isTerm() ? element("dfn", span.text()) : escape(span.text()));
     }
     return html.toString();
   }
 
   static String link(Note.Link link) {
     return "<p>Read on: <a href=\"%s\">%s</a></p>"
-        .formatted(escaped(link.url()), escaped(link.title()));
+        .formatted(escape(link.url()), escape(link.title()));
   }
 
   /** A numbered list of the key events in a what-if, which is an alternative version of a run. */
   static String points(RunSummary summary) {
     return summary.steps().stream()
-        .map(step -> point(step, summary.wrong().contains(step.index())))
+        .map(step -> point(step, summary.buggyEvents().contains(step.index())))
         .collect(Collectors.joining("", "<ol class=\"points\">", "</ol>"));
   }
 
@@ -50,16 +50,19 @@ final class PageText {
    * The list under a slide's sentence. A statement has numbered points, a question has a button for
    * each choice, and an answer marks those choices as right or wrong.
    */
-  static String boxes(Slide slide, Timeline run) {
+  static String pointsOrChoices(Slide slide, Timeline run) {
     Finding violation = slide.violation();
     StringBuilder html = new StringBuilder();
     for (ProofPoint box : slide.boxes()) {
       html.append(
           switch (slide.kind()) {
             case STATEMENT ->
-                point(box, violation != null && ProofPoint.wrong(violation, run).test(box.index()));
+                point(
+                    box,
+                    violation != null
+                        && ProofPoint.wrongStepFilter(violation, run).test(box.index()));
             case QUESTION ->
-                "<button><kbd>%d</kbd> %s</button>".formatted(box.number(), escaped(box.caption()));
+                "<button><kbd>%d</kbd> %s</button>".formatted(box.number(), escape(box.caption()));
             case ANSWER -> revealedChoice(slide, box);
           });
     }
@@ -71,28 +74,25 @@ final class PageText {
 
   private static String point(ProofPoint point, boolean wrong) {
     String disc = point.number() > 0 ? "<i class=\"disc\">" + point.number() + "</i> " : "";
-    return (wrong ? "<li class=\"violation\">" : "<li>")
-        + disc
-        + escaped(point.caption())
-        + "</li>";
+    return (wrong ? "<li class=\"violation\">" : "<li>") + disc + escape(point.caption()) + "</li>";
   }
 
   private static String revealedChoice(Slide slide, ProofPoint choice) {
-    boolean right = slide.right() == choice.number();
+    boolean right = slide.correctChoice() == choice.number();
     String verdict = right ? "<b>Right:</b> " : "<b>Wrong:</b> ";
     return "<p class=\"choice%s\"><span>%s%s</span>%s</p>"
         .formatted(
             right ? " right" : "",
-            slide.right() == 0 ? "" : verdict,
-            escaped(choice.caption()),
-            element("small", slide.why(choice)));
+            slide.correctChoice() == 0 ? "" : verdict,
+            escape(choice.caption()),
+            element("small", slide.whyWrong(choice)));
   }
 
   /**
    * An invisible SVG button over a message. Pressing it shows the text that has the given id in
    * {@link PageParts}.
    */
-  static String button(MessageTarget message, int fieldsTextId) {
+  static String button(ClickableMessage message, int fieldsTextId) {
     Box box = message.box();
     String format =
         "<rect role=\"button\" tabindex=\"0\" aria-label=\"%s\" data-fields=\"%d\""
@@ -100,7 +100,7 @@ final class PageText {
     return String.format(
         Locale.ROOT,
         format,
-        escaped(message.title()),
+        escape(message.title()),
         fieldsTextId,
         box.x(),
         box.y(),
@@ -108,9 +108,9 @@ final class PageText {
         box.height());
   }
 
-  static String fields(MessageTarget message) {
+  static String fields(ClickableMessage message) {
     StringBuilder html = new StringBuilder(element("h2", message.title()) + "<dl>");
-    for (MessageTarget.Field field : message.fields()) {
+    for (ClickableMessage.Field field : message.fields()) {
       html.append(element("dt", field.name())).append(element("dd", field.value()));
     }
     return html + "</dl>";
@@ -118,24 +118,27 @@ final class PageText {
 
   /** A question that guides the student to the bug, if the event belongs to a violation. */
   static String question(Timeline timeline, int index) {
-    return Evidence.focus(timeline, index)
+    return Evidence.latestViolation(timeline, index)
         .map(violation -> element("h2", FindingCaptions.question(violation, timeline)))
         .orElse("");
   }
 
   /** The text of the violated rule, if the event belongs to a violation. */
   static String rule(Timeline timeline, int index) {
-    return Evidence.focus(timeline, index)
+    return Evidence.latestViolation(timeline, index)
         .map(violation -> element("p", FindingCaptions.rule(violation, timeline.trace())))
         .orElse("");
   }
 
   /** An event's source line, if it is known. */
-  static String line(Timeline timeline, RunSources code, int index) {
-    Finding violation = Evidence.focus(timeline, index).orElse(null);
+  static String sourceLine(Timeline timeline, RunSources code, int index) {
+    Finding violation = Evidence.latestViolation(timeline, index).orElse(null);
     String violationLine =
         violation != null && timeline.indexOf(violation) == index ? violation.line() : null;
-    Place line = Place.of(violationLine).or(() -> new EventLines(timeline).at(index)).orElse(null);
+    Place line =
+        Place.parse(violationLine)
+            .or(() -> new EventLines(timeline).nearestLine(index))
+            .orElse(null);
     if (line == null || code.text(line).isEmpty()) {
       return "";
     }
@@ -153,17 +156,17 @@ final class PageText {
       html.append(row.gap() ? "<li><b>…</b></li>" : "");
       String style = row.marked() ? markedClass : "";
       String format = "<li class=\"%s\"><b>%d</b><code style=\"--in:%dch\">%s</code></li>";
-      html.append(format.formatted(style, row.number(), row.indent(), escaped(row.text())));
+      html.append(format.formatted(style, row.number(), row.indent(), escape(row.text())));
     }
     return html + "</ol>";
   }
 
   static String element(String name, String text) {
-    return text.isEmpty() ? "" : "<%1$s>%2$s</%1$s>".formatted(name, escaped(text));
+    return text.isEmpty() ? "" : "<%1$s>%2$s</%1$s>".formatted(name, escape(text));
   }
 
   /** Escapes text so that it is also safe in an attribute. */
-  static String escaped(String text) {
-    return Markup.escape(SvgPainter.legal(text));
+  static String escape(String text) {
+    return Markup.escape(SvgPainter.replaceUnsafeCharacters(text));
   }
 }

@@ -3,11 +3,11 @@ package paxoslab.visualizer.image;
 import java.util.ArrayList;
 import java.util.List;
 import paxoslab.visualizer.branch.Branch;
-import paxoslab.visualizer.branch.Change;
-import paxoslab.visualizer.branch.InFlight;
+import paxoslab.visualizer.branch.InFlightMessage;
 import paxoslab.visualizer.branch.NamedMessage;
 import paxoslab.visualizer.branch.RecordedWhatIfs;
 import paxoslab.visualizer.branch.WhatIf;
+import paxoslab.visualizer.branch.WhatIfChange;
 import paxoslab.visualizer.branch.WhatIfDiagram;
 import paxoslab.visualizer.branch.WhatIfOutcome;
 import paxoslab.visualizer.drawing.Diagram;
@@ -43,7 +43,7 @@ record PageWhatIfs(Timeline lecture, WhatIf tree, PageParts parts) {
    */
   record Screen(int head, int side, int description, List<List<Integer>> drawings) {}
 
-  static List<Offer> of(Timeline lecture, PageParts parts) {
+  static List<Offer> render(Timeline lecture, PageParts parts) {
     return RecordedWhatIfs.of(lecture)
         .tree()
         .map(tree -> new PageWhatIfs(lecture, tree, parts).offers())
@@ -52,8 +52,8 @@ record PageWhatIfs(Timeline lecture, WhatIf tree, PageParts parts) {
 
   private List<Offer> offers() {
     List<Offer> offers = new ArrayList<>();
-    for (NamedMessage named : NamedMessage.in(lecture, tree.original())) {
-      InFlight message = named.message();
+    for (NamedMessage named : NamedMessage.allIn(lecture, tree.original())) {
+      InFlightMessage message = named.message();
       Screen question =
           screen(
               message.question(),
@@ -64,7 +64,10 @@ record PageWhatIfs(Timeline lecture, WhatIf tree, PageParts parts) {
           message.fates().stream()
               .map(
                   fate ->
-                      new Fate(fate.key(), tree.original().answer(fate), outcome(message, fate)))
+                      new Fate(
+                          fate.shortcutKey(),
+                          tree.original().fateLabel(fate),
+                          outcome(message, fate)))
               .toList();
       offers.add(new Offer(lecture.event(named.note()).id(), question, fates));
     }
@@ -75,16 +78,16 @@ record PageWhatIfs(Timeline lecture, WhatIf tree, PageParts parts) {
    * The screen for one fate. An outcome always compares two runs, so the original fate is compared
    * with a contrasting one, and only the original's side is shown.
    */
-  private Screen outcome(InFlight message, Change fate) {
+  private Screen outcome(InFlightMessage message, WhatIfChange fate) {
     boolean isOriginal = fate.isUnchanged();
-    Change change = isOriginal ? message.contrast() : fate;
+    WhatIfChange change = isOriginal ? message.contrastingFate() : fate;
     Branch branch = tree.branchFrom(tree.original(), change);
     WhatIfOutcome outcome = WhatIfOutcome.of(branch, lecture, RunSources.NONE);
     WhatIfDiagram diagram =
         WhatIfDiagram.outcome(lecture, branch.timeline(), change, outcome, isOriginal);
     String steps = PageText.points(outcome.summary(isOriginal));
     return isOriginal
-        ? screen(outcome.without(), steps, lecture, diagram)
+        ? screen(outcome.parentHeading(), steps, lecture, diagram)
         : screen(
             outcome.heading(),
             steps + PageText.element("p", outcome.detail()),
@@ -96,9 +99,9 @@ record PageWhatIfs(Timeline lecture, WhatIf tree, PageParts parts) {
     Diagram diagram = new Diagram(run, SvgPainter.measure());
     DrawingOptions wide = parts.wide.scaled(SCALE);
     return new Screen(
-        parts.word(PageText.escaped(heading)),
-        parts.word(side),
-        parts.word(diagram.layOut(wide, shown.last(), shown.content()).description()),
+        parts.textId(PageText.escape(heading)),
+        parts.textId(side),
+        parts.textId(diagram.layOut(wide, shown.last(), shown.content()).description()),
         List.of(
             parts.draw(wide, size -> diagram.drawLanes(size, shown.last(), shown.content())),
             parts.draw(

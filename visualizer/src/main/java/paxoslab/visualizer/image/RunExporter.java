@@ -72,19 +72,19 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
       case PNG -> WholeFile.write(file, out -> ImageIO.write(image(), "png", out));
       case SVG -> WholeFile.write(file, svg());
       case GIF -> {
-        ExportedSteps shown = ExportedSteps.of(timeline, code, options, MOST_FRAMES, "a GIF");
+        ExportedSteps shown = ExportedSteps.select(timeline, code, options, MOST_FRAMES, "a GIF");
         WholeFile.write(file, out -> frames(shown, out, percent));
-        return shown.leftOut();
+        return shown.truncationNotice();
       }
       case HTML -> {
         HtmlExporter page = HtmlExporter.of(timeline, code, options);
         WholeFile.write(file, page.page(LectureLinks.NONE, percent));
-        return page.leftOut();
+        return page.truncationNotice();
       }
       case MMD -> {
         Excerpt shown = forMermaid(timeline.size());
         WholeFile.write(file, new MermaidExporter(timeline).text(shown));
-        return shown.leftOut();
+        return shown.truncationNotice();
       }
       case SHIVIZ -> WholeFile.write(file, this::shiviz);
     }
@@ -136,7 +136,8 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
       for (int i = 0; i < steps.size(); i++) {
         boolean lingers =
             i == steps.size() - 1 || (i > 0 && steps.get(i).text().violation() != null);
-        gif.frame(image(steps.get(i), diagram, texts), options.frameMillis() * (lingers ? 3 : 1));
+        gif.addFrame(
+            image(steps.get(i), diagram, texts), options.frameMillis() * (lingers ? 3 : 1));
         percent.accept(100 * (i + 1) / steps.size());
       }
     }
@@ -175,7 +176,7 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
       return diagram.drawStop(crowded ? size : size.scaled(FOR_A_CLASS), stops, stop, asked);
     }
     int end = Math.max(0, timeline.size() - 1);
-    int usual = Findings.main(timeline.trace()).map(timeline::indexOf).orElse(end);
+    int usual = Findings.mainViolation(timeline.trace()).map(timeline::indexOf).orElse(end);
     return diagram.draw(size, asked ? timeline.indexAtOrBefore(options.at()) : usual);
   }
 

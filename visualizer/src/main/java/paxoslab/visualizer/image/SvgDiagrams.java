@@ -35,6 +35,6 @@ public final class SvgDiagrams implements DiagramMaker {
   public Optional<String> story(Trace trace, Map<String, String> sources) {
     Map<String, List<String>> lines = new TreeMap<>();
     sources.forEach((name, text) -> lines.put(name, text.lines().toList()));
-    return ViolationPage.part(trace, new RunSources(lines, false, false));
+    return ViolationPage.renderFragment(trace, new RunSources(lines, false, false));
   }
 }

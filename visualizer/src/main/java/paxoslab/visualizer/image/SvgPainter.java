@@ -22,7 +22,7 @@ public final class SvgPainter {
   private static final String FILL = "fill";
 
   /** The font families to request, widest first. */
-  static final String FACES = "Verdana, DejaVu Sans, sans-serif";
+  static final String FONT_FAMILIES = "Verdana, DejaVu Sans, sans-serif";
 
   private static final double BOLD_WIDTH_FACTOR = 1.14;
 
@@ -89,9 +89,9 @@ public final class SvgPainter {
     Mark background = new Mark.Box(0, 0, drawing.width(), drawing.height(), 0, drawing.ground());
     return "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"%s\" height=\"%s\""
             .formatted(width, height)
-        + " viewBox=\"0 0 %s %s\" font-family=\"%s\"".formatted(width, height, FACES)
+        + " viewBox=\"0 0 %s %s\" font-family=\"%s\"".formatted(width, height, FONT_FAMILIES)
         + " stroke-linecap=\"round\" stroke-linejoin=\"round\">\n"
-        + "<title>%s</title>\n".formatted(escaped(title))
+        + "<title>%s</title>\n".formatted(escape(title))
         + Stream.concat(Stream.of(background), drawing.marks().stream())
             .map(mark -> element(mark, SvgPainter::colour))
             .collect(Collectors.joining("\n", "", "\n</svg>\n"));
@@ -139,7 +139,7 @@ public final class SvgPainter {
           + weight
           + ink
           + ">"
-          + escaped(words.text())
+          + escape(words.text())
           + "</text>";
     } else if (mark instanceof Mark.Disc disc) {
       return circle(disc.centre(), disc.radius()) + colourAttribute.apply(FILL, disc.ink()) + "/>";
@@ -193,12 +193,12 @@ public final class SvgPainter {
   }
 
   /** Escapes text for XML. */
-  static String escaped(String text) {
-    return Markup.content(legal(text));
+  static String escape(String text) {
+    return Markup.content(replaceUnsafeCharacters(text));
   }
 
   /** Replaces each invisible or XML-illegal character with the replacement character. */
-  static String legal(String text) {
+  static String replaceUnsafeCharacters(String text) {
     return UNSAFE_CHARACTERS.matcher(text).replaceAll("\ufffd");
   }
 }

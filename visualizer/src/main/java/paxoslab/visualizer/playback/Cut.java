@@ -89,7 +89,7 @@ public record Cut(int start, int end, NetworkCut links) {
     List<String> names = named(timeline, drawn).stream().map(timeline::laneName).toList();
     return names.isEmpty()
         ? "network is cut: " + timeline.run().groups(withLonePeers(timeline))
-        : Names.listed(names)
+        : Names.joinWithAnd(names)
             + (names.size() == 1 ? " is" : " are")
             + " cut off"
             + timeline.cached(this, () -> except(timeline));
@@ -97,7 +97,9 @@ public record Cut(int start, int end, NetworkCut links) {
 
   /** The groups, and one more for each peer that they don't name. */
   private NetworkCut withLonePeers(Timeline timeline) {
-    return links instanceof NetworkCut.Sides sides ? sides.withLone(timeline.peerLanes()) : links;
+    return links instanceof NetworkCut.Sides sides
+        ? sides.withIsolatedServers(timeline.peerLanes())
+        : links;
   }
 
   /** A client that a partition doesn't name still reaches all servers. */

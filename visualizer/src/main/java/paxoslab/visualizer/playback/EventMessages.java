@@ -17,7 +17,7 @@ import paxoslab.wire.Messages;
 public record EventMessages(Timeline timeline) {
   /** The Paxos instance of an event's call, result or message, or -1. */
   public int instance(int index) {
-    Request<?> request = asked(index);
+    Request<?> request = requestMessage(index);
     TraceEvent event = timeline.event(index);
     if (request != null) {
       return Messages.seq(request);
@@ -38,7 +38,7 @@ public record EventMessages(Timeline timeline) {
 
   /** The ballot of the event's request, or -1. */
   public int ballot(int index) {
-    return request(index).map(Send::msg).map(Messages::ballot).orElse(-1);
+    return requestSend(index).map(Send::msg).map(Messages::ballot).orElse(-1);
   }
 
   /** The value that is proposed, accepted, reported or chosen; or null. */
@@ -48,31 +48,31 @@ public record EventMessages(Timeline timeline) {
       return call.value();
     } else if (event instanceof TraceEvent.Result result) {
       return result.value();
-    } else if (answer(index) instanceof PrepareReply promise) {
+    } else if (replyMessage(index) instanceof PrepareReply promise) {
       return promise.va();
-    } else if (asked(index) instanceof AcceptArgs accept) {
+    } else if (requestMessage(index) instanceof AcceptArgs accept) {
       return accept.v();
     }
-    return asked(index) instanceof ChooseArgs choose ? choose.v() : null;
+    return requestMessage(index) instanceof ChooseArgs choose ? choose.v() : null;
   }
 
   /** The request that an event sends, delivers, drops or replies to, or null. */
-  public @Nullable Request<?> asked(int index) {
-    return request(index).map(Send::msg).orElse(null);
+  public @Nullable Request<?> requestMessage(int index) {
+    return requestSend(index).map(Send::msg).orElse(null);
   }
 
   /** The send event of the request that an event concerns. */
-  Optional<Send> request(int index) {
+  Optional<Send> requestSend(int index) {
     return timeline.run().request(timeline.event(index));
   }
 
   /** The index of the send of the request that an event is about; or -1. */
-  public int sentAt(int index) {
-    return request(index).map(sent -> timeline.indexOf(sent.id())).orElse(-1);
+  public int requestIndex(int index) {
+    return requestSend(index).map(sent -> timeline.indexOf(sent.id())).orElse(-1);
   }
 
   /** The reply that an event concerns, as the peer sent it, or null. */
-  public @Nullable Record answer(int index) {
+  public @Nullable Record replyMessage(int index) {
     return timeline.run().reply(timeline.event(index)).map(TraceEvent.Reply::msg).orElse(null);
   }
 }

@@ -19,7 +19,7 @@ public final class Findings {
    * The main violation: the one that failed the run, or else the first; empty if there is none. A
    * wrong client result takes precedence, because its diagram also shows the cause.
    */
-  public static Optional<Finding> main(Trace trace) {
+  public static Optional<Finding> mainViolation(Trace trace) {
     Stream<Finding> wrongResults =
         trace.findings().stream().filter(finding -> WRONG_RESULT_RULES.contains(finding.rule()));
     return wrongResults
@@ -33,7 +33,7 @@ public final class Findings {
    * then does it help to draw the values that the clients read and wrote.
    */
   public static boolean concernsResults(Trace trace) {
-    return main(trace).filter(finding -> !isWrongResult(finding)).isEmpty();
+    return mainViolation(trace).filter(finding -> !isWrongResult(finding)).isEmpty();
   }
 
   /** False for a violation of a lab's own invariant, of progress, or of a test's expectation. */
@@ -57,7 +57,7 @@ public final class Findings {
 
   /** True if, according to the run's main violation, {@code result} is the only correct result. */
   public static boolean expectsOnly(String result, Trace trace) {
-    return main(trace)
+    return mainViolation(trace)
         .filter(finding -> finding.facts().expected().equals(List.of(result)))
         .isPresent();
   }
@@ -66,7 +66,7 @@ public final class Findings {
    * True if the violation explains itself: an invariant supplies steps, or a lab's violation names
    * the step with the bug.
    */
-  public static boolean isWorded(Finding finding, Timeline run) {
+  public static boolean suppliesProofSteps(Finding finding, Timeline run) {
     return finding.law() != null
         ? !finding.steps().isEmpty()
         : !run.isPaxos() && finding.blamed().isPresent();

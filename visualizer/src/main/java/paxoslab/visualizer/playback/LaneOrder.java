@@ -18,7 +18,7 @@ public record LaneOrder(List<Integer> ranks) {
   private static final int MAX_PARTITIONS = 3;
 
   /** The lanes in the order of the trace header. */
-  public static final LaneOrder PLAIN = new LaneOrder(List.of());
+  public static final LaneOrder HEADER_ORDER = new LaneOrder(List.of());
 
   /** The position of a lane, including one that the trace header doesn't list. */
   public int rank(int lane) {
@@ -31,7 +31,8 @@ public record LaneOrder(List<Integer> ranks) {
 
   private static LaneOrder compute(Timeline timeline) {
     int laneCount = timeline.laneNames().size();
-    int violation = Findings.main(timeline.trace()).map(timeline::indexOf).orElse(timeline.size());
+    int violation =
+        Findings.mainViolation(timeline.trace()).map(timeline::indexOf).orElse(timeline.size());
     // Each array gives the side of every lane in one partition.
     List<int[]> partitions =
         timeline.cuts().stream()
@@ -42,7 +43,7 @@ public record LaneOrder(List<Integer> ranks) {
             .limit(MAX_PARTITIONS)
             .toList();
     if (partitions.isEmpty()) {
-      return PLAIN;
+      return HEADER_ORDER;
     }
     int violationLane = violation < timeline.size() ? timeline.lane(violation) : -1;
     IntStream mirrorings = IntStream.range(0, 1 << partitions.size());

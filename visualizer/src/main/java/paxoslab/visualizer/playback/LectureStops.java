@@ -15,10 +15,11 @@ import paxoslab.visualizer.playback.file.Notes;
  * The events at which a lecture pauses. A lecture is a recorded run that is presented as slides,
  * with one stop for each {@link Note} that has a text or a question.
  *
- * @param noted all notes by event index, including plain bookmarks
+ * @param withBookmarks all notes by event index, including plain bookmarks
  * @param notes the notes that have a text or a question
  */
-public record LectureStops(NavigableMap<Integer, Note> noted, NavigableMap<Integer, Note> notes) {
+public record LectureStops(
+    NavigableMap<Integer, Note> withBookmarks, NavigableMap<Integer, Note> notes) {
   public static final LectureStops NONE = new LectureStops(new TreeMap<>(), new TreeMap<>());
 
   /** The stops from the notes that the run was opened with. */
@@ -38,7 +39,7 @@ public record LectureStops(NavigableMap<Integer, Note> noted, NavigableMap<Integ
   }
 
   /** The indexes of the events that a note points to. */
-  public static List<Integer> marks(Note note, Timeline run) {
+  public static List<Integer> markedIndexes(Note note, Timeline run) {
     return note.marks().stream().map(run::indexOf).filter(i -> i >= 0).toList();
   }
 
@@ -51,22 +52,23 @@ public record LectureStops(NavigableMap<Integer, Note> noted, NavigableMap<Integ
    * @param note the stop's note; null between two stops
    * @param awaitsAnswer true until the answer to the note's question is revealed
    */
-  public static int shown(@Nullable Note note, int index, boolean awaitsAnswer, Timeline run) {
+  public static int lastShownIndex(
+      @Nullable Note note, int index, boolean awaitsAnswer, Timeline run) {
     if (awaitsAnswer || note == null || note.ask().isEmpty()) {
       return index;
     }
     int replyIndex = run.answer(index).map(reply -> run.indexOf(reply.id())).orElse(-1);
     Stream<Integer> rejectionArrivals =
         run.arrows().leaving(replyIndex).filter(Arrow::rejected).map(Arrow::end);
-    return Stream.concat(marks(note, run).stream(), rejectionArrivals)
+    return Stream.concat(markedIndexes(note, run).stream(), rejectionArrivals)
         .reduce(run.lastOfStep(index), Math::max);
   }
 
   /** The view of the slide at an event. The first note's view also applies before that note. */
   public Note.View view(int index) {
     Note.View view = Note.View.DIAGRAM;
-    int until = noted.isEmpty() ? index : Math.max(index, noted.firstKey());
-    for (Note note : noted.headMap(until, true).values()) {
+    int until = withBookmarks.isEmpty() ? index : Math.max(index, withBookmarks.firstKey());
+    for (Note note : withBookmarks.headMap(until, true).values()) {
       view = Objects.requireNonNullElse(note.view(), view);
     }
     return view;
@@ -78,7 +80,7 @@ public record LectureStops(NavigableMap<Integer, Note> noted, NavigableMap<Integ
   }
 
   /** The note that explains a violation and points to its events, if there is one. */
-  public static Optional<Note> naming(Finding finding, Timeline timeline) {
+  public static Optional<Note> noteExplaining(Finding finding, Timeline timeline) {
     return Optional.ofNullable(of(timeline).notes().get(timeline.indexOf(finding)))
         .filter(note -> note.labelsMarks() && !note.marks().isEmpty());
   }

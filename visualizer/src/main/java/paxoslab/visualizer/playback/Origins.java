@@ -21,7 +21,7 @@ public final class Origins {
   private Origins() {}
 
   /** The indexes of the given events and all their causes. */
-  public static BitSet of(Timeline timeline, Collection<Integer> events) {
+  public static BitSet withCauses(Timeline timeline, Collection<Integer> events) {
     BitSet causes = new BitSet();
     events.forEach(causes::set);
     // The (proposer, request) pairs whose votes are being counted.
@@ -31,26 +31,26 @@ public final class Origins {
       Optional<List<Object>> vote =
           votedFor(timeline, i).map(request -> List.of(proposer, request));
       causes.set(i, causes.get(i) || vote.filter(counted::contains).isPresent());
-      if (!causes.get(i) || endsWait(timeline.event(i))) {
+      if (!causes.get(i) || isTimerOrTimeout(timeline.event(i))) {
         continue;
       }
       vote.ifPresent(counted::add);
       IntStream.of(timeline.cause(i), timeline.sent(i)).filter(at -> at >= 0).forEach(causes::set);
     }
     int first = causes.nextSetBit(0);
-    timeline.where(Origins::isCrash).get(0, causes.length()).stream()
+    timeline.where(Origins::isCrashOrRestart).get(0, causes.length()).stream()
         .filter(i -> i > first)
         .forEach(causes::set);
     return causes;
   }
 
   /** True for a timer or timeout, where a peer acts on its own initiative. */
-  public static boolean endsWait(TraceEvent event) {
+  public static boolean isTimerOrTimeout(TraceEvent event) {
     return event instanceof TraceEvent.Timer || event instanceof TraceEvent.Timeout;
   }
 
   /** True for a crash or a restart. */
-  public static boolean isCrash(TraceEvent event) {
+  public static boolean isCrashOrRestart(TraceEvent event) {
     return event instanceof TraceEvent.Kill || event instanceof TraceEvent.Restart;
   }
 
@@ -66,7 +66,7 @@ public final class Origins {
   /** The request that a delivered promise or acceptance replies to; empty for other events. */
   private static Optional<Request<?>> votedFor(Timeline timeline, int index) {
     boolean arrives = timeline.event(index) instanceof TraceEvent.DeliverReply;
-    boolean isVote = arrives && Messages.isYes(timeline.matter().answer(index));
-    return Optional.ofNullable(isVote ? timeline.matter().asked(index) : null);
+    boolean isVote = arrives && Messages.isYes(timeline.matter().replyMessage(index));
+    return Optional.ofNullable(isVote ? timeline.matter().requestMessage(index) : null);
   }
 }

@@ -20,7 +20,7 @@ public enum Phase {
   /** The highest done is told, so that instances can be forgotten. */
   FORGET,
   /** Any message that isn't Paxos's, such as a client's request or a message of Raft. */
-  STORE;
+  OTHER;
 
   /** The phase of a request or reply of the lab. */
   public static Phase of(Record message) {
@@ -31,6 +31,6 @@ public enum Phase {
     } else if (message instanceof ChooseArgs || message instanceof ChooseReply) {
       return DECIDE;
     }
-    return message instanceof SeqArgs || message instanceof SeqReply ? FORGET : STORE;
+    return message instanceof SeqArgs || message instanceof SeqReply ? FORGET : OTHER;
   }
 }

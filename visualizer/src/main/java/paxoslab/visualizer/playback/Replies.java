@@ -24,7 +24,7 @@ public final class Replies {
     } else if (message instanceof SeqReply doneReply) {
       return doneReply.ok();
     }
-    return !StoreText.isRefusal(message);
+    return !StoreText.isRejection(message);
   }
 
   /** True for a lab's reply that has a true boolean field, and no string that might qualify it. */
@@ -43,7 +43,7 @@ public final class Replies {
   }
 
   /** True for a reply to prepare or accept. */
-  public static boolean isOfAcceptor(Record reply) {
+  public static boolean isAcceptorReply(Record reply) {
     return reply instanceof PrepareReply || reply instanceof AcceptReply;
   }
 }

@@ -121,7 +121,7 @@ public final class Timeline {
 
   /** True where a peer's answer arrives on which its receiver does nothing. */
   public boolean isIdle(int index) {
-    boolean reply = event(index) instanceof TraceEvent.DeliverReply && phase(index) != Phase.STORE;
+    boolean reply = event(index) instanceof TraceEvent.DeliverReply && phase(index) != Phase.OTHER;
     return reply && lastOfStep(index) == index && firstOfStep(index) == index;
   }
 
@@ -160,7 +160,7 @@ public final class Timeline {
 
   /** The index of the last event whose id is not above {@code id}; 0 if there is none. */
   public int indexAtOrBefore(int id) {
-    return Math.max(0, lookUp.atOrBefore(id));
+    return Math.max(0, lookUp.positionAtOrBefore(id));
   }
 
   /** The index of the event that caused another one, or -1. */
@@ -311,7 +311,7 @@ public final class Timeline {
 
   /** True if a peer stops or restarts anywhere in the run. */
   public boolean hasCrashes() {
-    return cached("hasCrashes", () -> !where(Origins::isCrash).isEmpty());
+    return cached("hasCrashes", () -> !where(Origins::isCrashOrRestart).isEmpty());
   }
 
   /**
@@ -331,7 +331,7 @@ public final class Timeline {
 
   /** The answer to the request that arrives at the event with this index, if there is one. */
   public Optional<TraceEvent.Reply> answer(int arrival) {
-    return lookUp.answer(event(arrival).id());
+    return lookUp.replyToDelivery(event(arrival).id());
   }
 
   private int laneOf(TraceEvent e) {

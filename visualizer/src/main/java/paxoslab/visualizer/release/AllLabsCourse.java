@@ -33,7 +33,7 @@ final class AllLabsCourse {
       if (lab.kit().needsPeers()) {
         // Pin the consensus protocol that this lab runs on. Listing all labs would change it, but
         // the staff's package grades with the default one.
-        settings.addProperty("on", ConsensusProtocol.below(lab).name());
+        settings.addProperty("on", ConsensusProtocol.baseOf(lab).name());
       }
     }
     return settings;

@@ -64,18 +64,18 @@ record DownloadPage(
     }
     String body =
         BODY.formatted(
-            Html.escaped(title),
+            SiteHtml.escape(title),
             startButton(),
             paxosSection,
-            Html.url(students.name()),
+            SiteHtml.url(students.name()),
             Math.round(zip.length / 1e6),
-            Html.link(MarkdownPages.pageOf(Site.README), "The README"),
-            Html.link(MarkdownPages.pageOf(Site.HANDOUT), "the main handout"),
+            SiteHtml.link(MarkdownPages.pageOf(Site.README), "The README"),
+            SiteHtml.link(MarkdownPages.pageOf(Site.HANDOUT), "the main handout"),
             otherSections,
-            Html.escaped(solutionsNotice()),
-            Html.escaped(students.name()),
+            SiteHtml.escape(solutionsNotice()),
+            SiteHtml.escape(students.name()),
             ZipFile.sha256(zip));
-    return Html.page(title, "", body);
+    return SiteHtml.page(title, "", body);
   }
 
   private String solutionsNotice() {
@@ -96,13 +96,13 @@ record DownloadPage(
         withLectures.stream().filter(Chapter::isPaxos).findFirst().orElse(withLectures.get(0));
     return "<a class=\"button\" href=\"%s\">%s</a>"
         .formatted(
-            Html.url(first.lectures().get(0).page()),
+            SiteHtml.url(first.lectures().get(0).page()),
             first.isPaxos() ? "Learn Paxos" : "Start the lectures");
   }
 
   private String section(Chapter chapter) {
     StringBuilder html =
-        new StringBuilder("<section>\n<div>\n<h2>" + Html.escaped(chapter.lab().title()));
+        new StringBuilder("<section>\n<div>\n<h2>" + SiteHtml.escape(chapter.lab().title()));
     if (chapter.handout() != null && chapters.size() > 1) {
       html.append(" <span class=\"quiet\">lab ")
           .append(chapters.indexOf(chapter) + 1)
@@ -110,7 +110,7 @@ record DownloadPage(
     }
     html.append("</h2>\n");
     for (String sentence : chapter.deadlines()) {
-      html.append("<p>").append(Html.escaped(sentence)).append("</p>\n");
+      html.append("<p>").append(SiteHtml.escape(sentence)).append("</p>\n");
     }
     return html
         + SiteContents.entries(chapter, "", null)
@@ -124,10 +124,10 @@ record DownloadPage(
       return "";
     }
     return PREVIEW.formatted(
-        Html.url(chapter.lectures().get(0).page()),
-        Html.url(chapter.preview(Theme.DARK)),
-        Html.url(chapter.preview(Theme.LIGHT)),
-        Html.escaped("Start the lectures: " + chapter.lab().title()),
+        SiteHtml.url(chapter.lectures().get(0).page()),
+        SiteHtml.url(chapter.preview(Theme.DARK)),
+        SiteHtml.url(chapter.preview(Theme.LIGHT)),
+        SiteHtml.escape("Start the lectures: " + chapter.lab().title()),
         Site.PREVIEW_WIDTH,
         Site.PREVIEW_HEIGHT);
   }

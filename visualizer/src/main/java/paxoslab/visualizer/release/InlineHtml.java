@@ -32,7 +32,7 @@ record InlineHtml(Links links) {
     @Nullable String follow(String destination) throws IOException;
   }
 
-  String safe(String html) throws IOException {
+  String filter(String html) throws IOException {
     StringBuilder safe = new StringBuilder();
     Matcher markup = MARKUP.matcher(html);
     while (markup.find()) {
@@ -40,7 +40,7 @@ record InlineHtml(Links links) {
       if (markup.group(1) != null) {
         safe.append('<').append(markup.group(1)).append(attributes(markup.group(2))).append('>');
       } else if (markup.group().length() == 1) {
-        safe.append(Html.escaped(markup.group()));
+        safe.append(SiteHtml.escape(markup.group()));
       }
     }
     return markup.appendTail(safe).toString();
@@ -60,7 +60,8 @@ record InlineHtml(Links links) {
         if (link != null) {
           kept.append(
               " %s=\"%s\""
-                  .formatted(name, Html.escaped(new DefaultUrlSanitizer().sanitizeLinkUrl(link))));
+                  .formatted(
+                      name, SiteHtml.escape(new DefaultUrlSanitizer().sanitizeLinkUrl(link))));
         }
       }
     }

@@ -61,7 +61,7 @@ final class MarkdownPages {
   }
 
   /** The fragment that leads to a page's second title, or "" if it has only one. */
-  static String secondTitle(Path file) throws IOException {
+  static String secondTitleFragment(Path file) throws IOException {
     return descendants(parse(file)).stream()
         .filter(node -> node instanceof Heading heading && heading.getLevel() == 1)
         .skip(1)
@@ -99,9 +99,9 @@ final class MarkdownPages {
         image.setDestination(destination);
         unwrapIfDead(image, destination);
       } else if (node instanceof HtmlInline inline) {
-        inline.setLiteral(html.safe(inline.getLiteral()));
+        inline.setLiteral(html.filter(inline.getLiteral()));
       } else if (node instanceof HtmlBlock block) {
-        String safe = html.safe(block.getLiteral()).strip();
+        String safe = html.filter(block.getLiteral()).strip();
         block.setLiteral(safe.isEmpty() || safe.startsWith("<") ? safe : "<p>" + safe + "</p>");
       }
     }
@@ -109,8 +109,8 @@ final class MarkdownPages {
     String body =
         "<nav>%s</nav>\n<main>\n%s</main>\n"
             .formatted(
-                Html.link(pathToRoot + Site.INDEX, siteTitle), GitHubMarkdown.render(document));
-    return Html.page(title, pathToRoot, body);
+                SiteHtml.link(pathToRoot + Site.INDEX, siteTitle), GitHubMarkdown.render(document));
+    return SiteHtml.page(title, pathToRoot, body);
   }
 
   /** The relative path from a page to the site's folder. */
@@ -142,9 +142,9 @@ final class MarkdownPages {
     Path sectionTrace = traceOfGallerySection(target, uri.getFragment());
     for (Site.Lecture lecture : lectures) {
       if (lecture.file().equals(sectionTrace)) {
-        return pathToRoot(page) + Html.url(lecture.page());
+        return pathToRoot(page) + SiteHtml.url(lecture.page());
       } else if (lecture.file().equals(target)) {
-        return pathToRoot(page) + Html.url(lecture.page()) + fragment;
+        return pathToRoot(page) + SiteHtml.url(lecture.page()) + fragment;
       }
     }
     publish(studentsFolder.relativize(target).toString().replace('\\', '/'));

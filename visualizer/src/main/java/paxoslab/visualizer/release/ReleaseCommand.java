@@ -72,14 +72,17 @@ public final class ReleaseCommand extends LabCommand {
     try {
       return release(folder, tempFolder);
     } finally {
-      folder.userFiles().warnings(surroundings()::named).forEach(line -> tell("warning: " + line));
+      folder
+          .userFiles()
+          .warnings(surroundings()::named)
+          .forEach(line -> printNotice("warning: " + line));
       Folders.delete(tempFolder);
     }
   }
 
   private int release(ReleaseFolder folder, Path tempFolder)
       throws IOException, InterruptedException {
-    Path toolkit = toolkit();
+    Path toolkit = fetchJavaFx();
     Path project = root();
     if (!Files.exists(root().resolve(CourseFile.NAME))) {
       project = tempFolder.resolve("project");
@@ -94,16 +97,16 @@ public final class ReleaseCommand extends LabCommand {
     StudentsZip students = StudentsZip.unpack(zip, tempFolder.resolve("students"));
     Path site = tempFolder.resolve(ReleaseFolder.SITE);
     String staffZip = null;
-    BundledCourse course = BundledCourse.in(project);
+    BundledCourse course = BundledCourse.ofProject(project);
     List<String> warnings = new ArrayList<>();
     try (Progress progress = progress()) {
       List<Site.Chapter> chapters =
           new Site(students, course, site, warnings::add).write(progress::now);
       progress.now("comparing the site with the staff's files");
-      List<Problem> problems = StaffMaterial.in(site, project);
+      List<Problem> problems = StaffMaterial.findLeaks(site, project);
       if (!problems.isEmpty()) {
         progress.clear();
-        tell("not written, because the site would contain staff material:");
+        printNotice("not written, because the site would contain staff material:");
         problems.forEach(problem -> err().println("  " + problem));
         return ExitStatus.FAILED;
       }
@@ -117,7 +120,7 @@ public final class ReleaseCommand extends LabCommand {
       }
       folder.replaceSite(site);
       progress.clear();
-      warnings.forEach(warning -> tell("warning: " + warning));
+      warnings.forEach(warning -> printNotice("warning: " + warning));
       printSummary(course, chapters, students.name(), staffZip);
     }
     return ExitStatus.PASSED;

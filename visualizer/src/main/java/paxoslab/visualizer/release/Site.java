@@ -102,13 +102,14 @@ record Site(StudentsZip students, BundledCourse course, Path folder, Consumer<St
 
   private List<Chapter> chapters() throws IOException {
     List<Chapter> chapters = new ArrayList<>();
-    for (LabContents lab : TaughtLabs.in(students.folder())) {
+    for (LabContents lab : TaughtLabs.listedOrAll(students.folder())) {
       Path file = students.folder().resolve(lab.handout());
       // If course.json names no labs, the list also has those that the zip omits.
       if (Files.exists(file)) {
         // The course's list of labs may come before the Paxos handout.
-        String fragment = lab.handout().equals(HANDOUT) ? MarkdownPages.secondTitle(file) : "";
-        String handout = Html.url(MarkdownPages.pageOf(lab.handout())) + fragment;
+        String fragment =
+            lab.handout().equals(HANDOUT) ? MarkdownPages.secondTitleFragment(file) : "";
+        String handout = SiteHtml.url(MarkdownPages.pageOf(lab.handout())) + fragment;
         chapters.add(new Chapter(lab, handout, course.deadlines(lab.name()), lectures(lab)));
       }
     }
@@ -121,7 +122,7 @@ record Site(StudentsZip students, BundledCourse course, Path folder, Consumer<St
 
   private List<Lecture> lectures(LabContents lab) throws IOException {
     List<Lecture> lectures = new ArrayList<>();
-    for (Path file : lab.runs(students.folder())) {
+    for (Path file : lab.galleryTraces(students.folder())) {
       String name = file.getFileName().toString().replaceFirst("\\.jsonl$", "");
       String title = TraceFile.open(file).trace().header().title();
       String page = "lectures/" + lab.name() + "/" + name + ".html";
@@ -160,11 +161,11 @@ record Site(StudentsZip students, BundledCourse course, Path folder, Consumer<St
 
   private Timeline open(Path file) throws IOException {
     Trace trace = TraceFile.open(file).trace();
-    Labs.useToShow(trace.header(), course.root());
+    Labs.tryLoadForDisplay(trace.header(), course.root());
     Notes notes = Notes.of(file, trace);
     Timeline run = new Timeline(trace, notes);
     // Make the paths relative, because the instructor edits these files in the project.
-    Stream.concat(notes.doubts(trace).stream(), RecordedWhatIfs.of(run).problems().stream())
+    Stream.concat(notes.warnings(trace).stream(), RecordedWhatIfs.of(run).problems().stream())
         .forEach(
             warning -> warnings.accept(warning.replace(students.folder() + File.separator, "")));
     return run;

@@ -21,7 +21,8 @@ record SiteContents(List<Chapter> chapters) {
   LectureLinks links(Lecture lecture) {
     List<Lecture> all = lectures();
     int position = all.indexOf(lecture);
-    String previous = position == 0 ? "" : PATH_TO_ROOT + Html.url(all.get(position - 1).page());
+    String previous =
+        position == 0 ? "" : PATH_TO_ROOT + SiteHtml.url(all.get(position - 1).page());
     if (position == all.size() - 1) {
       return new LectureLinks(
           tableOfContents(lecture), previous, PATH_TO_ROOT + Site.INDEX, "Finish");
@@ -32,20 +33,21 @@ record SiteContents(List<Chapter> chapters) {
     return new LectureLinks(
         tableOfContents(lecture),
         previous,
-        PATH_TO_ROOT + Html.url(next.page()),
+        PATH_TO_ROOT + SiteHtml.url(next.page()),
         beginsLab ? "Next lab" : "Next lecture");
   }
 
   private String tableOfContents(Lecture current) {
     StringBuilder html =
-        new StringBuilder("<p>" + Html.link(PATH_TO_ROOT + Site.INDEX, "Front page") + "</p>\n");
+        new StringBuilder(
+            "<p>" + SiteHtml.link(PATH_TO_ROOT + Site.INDEX, "Front page") + "</p>\n");
     for (Chapter chapter : chapters) {
       String open = chapter.lectures().contains(current) ? " open" : "";
       html.append(
           "<details%s><summary>%s</summary>\n%s</details>\n"
               .formatted(
                   open,
-                  Html.escaped(chapter.lab().title()),
+                  SiteHtml.escape(chapter.lab().title()),
                   entries(chapter, PATH_TO_ROOT, current)));
     }
     return html.toString();
@@ -60,13 +62,13 @@ record SiteContents(List<Chapter> chapters) {
     StringBuilder html = new StringBuilder();
     if (chapter.handout() != null) {
       html.append("<p>")
-          .append(Html.link(pathToRoot + chapter.handout(), "Read the handout"))
+          .append(SiteHtml.link(pathToRoot + chapter.handout(), "Read the handout"))
           .append("</p>\n");
     }
     html.append("<ol aria-label=\"Lectures\">\n");
     for (Lecture lecture : chapter.lectures()) {
       html.append(lecture.equals(current) ? "<li aria-current=\"page\">" : "<li>");
-      html.append(Html.link(pathToRoot + Html.url(lecture.page()), lecture.title()))
+      html.append(SiteHtml.link(pathToRoot + SiteHtml.url(lecture.page()), lecture.title()))
           .append("</li>\n");
     }
     return html + "</ol>\n";

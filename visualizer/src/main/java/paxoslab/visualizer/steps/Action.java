@@ -46,15 +46,15 @@ record Action(Kind kind, int index, int lane, Layer layer, int repetitions, List
     this(kind, index, lane, layer, 0, List.of());
   }
 
-  Action repeated(int times) {
+  Action withRepetitions(int times) {
     return new Action(kind, index, lane, layer, repetitions + times, folded);
   }
 
   /** The index of the first event that it describes. */
   int firstEvent() {
     return switch (kind) {
-      case REPLIES, ARRIVAL -> arrow().end();
-      case REQUESTS, REPLY_SENT -> arrow().start();
+      case REPLIES, ARRIVAL -> firstArrow().end();
+      case REQUESTS, REPLY_SENT -> firstArrow().start();
       case CHANGE, FAULT, FOLD, EVENT -> layer.points().stream().reduce(index, Math::min);
     };
   }
@@ -62,12 +62,12 @@ record Action(Kind kind, int index, int lane, Layer layer, int repetitions, List
   /** True if it begins a ballot or an election. */
   boolean isAttempt(Timeline run) {
     return kind == Kind.REQUESTS
-        && (arrow().phase() == Phase.PREPARE
-            || ServerTable.ofReplication(run).asksForVote(arrow().start()));
+        && (firstArrow().phase() == Phase.PREPARE
+            || ServerTable.ofReplication(run).asksForVote(firstArrow().start()));
   }
 
   /** The first of its messages. */
-  Arrow arrow() {
+  Arrow firstArrow() {
     return layer.arrows().get(0);
   }
 

@@ -29,8 +29,8 @@ record ActionGroup(List<Action> actions, int instance, List<ProofPoint> evidence
   /** The actions of a whole run, in order. */
   static List<Action> actionsOf(Timeline run) {
     PaxosVisibility paxos = PaxosVisibility.forRun(run);
-    List<Action> changes = NodeActions.of(run, paxos);
-    List<Action> actions = MessageActions.of(run, changes, paxos);
+    List<Action> changes = NodeActions.find(run, paxos);
+    List<Action> actions = MessageActions.find(run, changes, paxos);
     actions.addAll(changes);
     actions.sort(
         Comparator.comparingInt(Action::index)
@@ -56,7 +56,8 @@ record ActionGroup(List<Action> actions, int instance, List<ProofPoint> evidence
   /** Returns this group with one more action, or null if that action needs its own step. */
   private @Nullable ActionGroup tryAppend(Action next, Timeline run) {
     boolean otherInstance =
-        Math.min(subject(run), next.instance(run)) >= 0 && subject(run) != next.instance(run);
+        Math.min(subjectInstance(run), next.instance(run)) >= 0
+            && subjectInstance(run) != next.instance(run);
     if (last().kind() == Action.Kind.FOLD || otherInstance) {
       return null;
     }
@@ -99,7 +100,8 @@ record ActionGroup(List<Action> actions, int instance, List<ProofPoint> evidence
    * prepare".
    */
   private boolean continues(Action next, Timeline run) {
-    if (next.lane() != last().lane() || run.time(next.index()) - run.time(index()) >= Pause.LEAST) {
+    if (next.lane() != last().lane()
+        || run.time(next.index()) - run.time(index()) >= Pause.MIN_MICROS) {
       return false;
     }
     return switch (next.kind()) {
@@ -108,7 +110,7 @@ record ActionGroup(List<Action> actions, int instance, List<ProofPoint> evidence
               .allMatch(
                   action ->
                       action.kind() == Action.Kind.CHANGE
-                          || Origins.isCrash(run.event(action.index())));
+                          || Origins.isCrashOrRestart(run.event(action.index())));
       case CHANGE ->
           last().kind() != Action.Kind.FAULT
               && (last().kind() != Action.Kind.REQUESTS
@@ -126,7 +128,7 @@ record ActionGroup(List<Action> actions, int instance, List<ProofPoint> evidence
   }
 
   /** The Paxos instance that its actions are about, or -1. */
-  int subject(Timeline run) {
+  int subjectInstance(Timeline run) {
     return actions.stream().mapToInt(action -> action.instance(run)).max().orElse(-1);
   }
 
@@ -148,7 +150,7 @@ record ActionGroup(List<Action> actions, int instance, List<ProofPoint> evidence
     return actions.stream().map(Action::layer).reduce(numbered, Layer::and);
   }
 
-  ActionGroup proving(ProofPoint point) {
+  ActionGroup withEvidence(ProofPoint point) {
     return new ActionGroup(
         actions, instance, Stream.concat(evidence.stream(), Stream.of(point)).toList());
   }

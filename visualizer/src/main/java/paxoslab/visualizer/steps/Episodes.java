@@ -67,12 +67,12 @@ final class Episodes {
         for (Arrow request : action.layer().arrows()) {
           broadcasts.put(request.start(), position);
         }
-        if (action.arrow().phase() == Phase.ACCEPT) {
-          firstAccepts.putIfAbsent(proposal(action.arrow()), position);
+        if (action.firstArrow().phase() == Phase.ACCEPT) {
+          firstAccepts.putIfAbsent(proposal(action.firstArrow()), position);
         }
       } else if (action.kind() == Action.Kind.REPLIES) {
         replies
-            .computeIfAbsent(broadcastOf(action.arrow().start()), any -> new ArrayList<>())
+            .computeIfAbsent(broadcastOf(action.firstArrow().start()), any -> new ArrayList<>())
             .add(position);
       } else if (action.kind() == Action.Kind.CHANGE) {
         changes.put(action.index(), position);
@@ -122,7 +122,7 @@ final class Episodes {
       dependencies.addAll(causes(action));
     }
     TraceEvent event = run.event(action.index());
-    if (event instanceof TraceEvent.Result result && ForgettingTracker.isRise(result)) {
+    if (event instanceof TraceEvent.Result result && ForgettingTracker.isMinAboveZero(result)) {
       // A rise of min() is explained by the calls of done() that allowed it.
       dependencies.addAll(lastDoneCalls(action.index()));
     } else if (event instanceof TraceEvent.Call && action.instance(run) < 0) {
@@ -139,7 +139,7 @@ final class Episodes {
    * reports, and the server's work behind a reply to a client.
    */
   private List<Integer> originsOfMessages(Action arrivals, int position) {
-    Arrow first = arrivals.arrow();
+    Arrow first = arrivals.firstArrow();
     List<Integer> origins = new ArrayList<>();
     origins.add(broadcastOf(first.start()));
     for (Arrow message : arrivals.layer().arrows()) {
@@ -187,7 +187,7 @@ final class Episodes {
     List<Integer> causes = new ArrayList<>();
     int first = action.firstEvent();
     for (int index = run.firstOfStep(first); index <= first; index++) {
-      CountedVotes.of(run).before(index).forEach(vote -> causes.add(broadcastOf(vote.start())));
+      CountedVotes.of(run).votesFor(index).forEach(vote -> causes.add(broadcastOf(vote.start())));
     }
     int trigger = run.sent(first) >= 0 ? first : Origins.trigger(run, first);
     // Don't follow a request back to a reply or timeout, which would pull in every earlier retry.
@@ -212,7 +212,7 @@ final class Episodes {
   /** The last replies and the last change at a server while it worked on a client's request. */
   private Collection<Integer> workBehindReply(Arrow reply, int position) {
     Map<Action.Kind, Integer> last = new EnumMap<>(Action.Kind.class);
-    int requestSend = run.matter().sentAt(reply.start());
+    int requestSend = run.matter().requestIndex(reply.start());
     for (int earlier = position;
         earlier >= 0 && actions.get(earlier).index() > requestSend;
         earlier--) {
@@ -230,7 +230,7 @@ final class Episodes {
    * #NO_ACTION}.
    */
   private int broadcastOf(int index) {
-    int request = run.matter().sentAt(index);
+    int request = run.matter().requestIndex(index);
     if (request >= 0
         && run.event(request) instanceof TraceEvent.Send send
         && send.from() == send.to()) {

@@ -14,7 +14,7 @@ import paxoslab.visualizer.drawing.layout.Layer;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.ProofPoint;
-import paxoslab.visualizer.playback.selection.Selection;
+import paxoslab.visualizer.playback.selection.EventSelection;
 import paxoslab.visualizer.playback.state.ForgettingTracker;
 import paxoslab.visualizer.playback.state.ShardHistory;
 
@@ -50,14 +50,16 @@ final class FailureStory {
     this.run = run;
     this.violationIndex = run.indexOf(violation);
     this.drawnEvents =
-        Selection.of(run).proof(violation).get(0, run.lastOfStep(violationIndex) + 1);
-    for (ProofPoint point : ProofPoint.of(violation, run)) {
+        EventSelection.of(run).forViolation(violation).get(0, run.lastOfStep(violationIndex) + 1);
+    for (ProofPoint point : ProofPoint.listFor(violation, run)) {
       if (point.number() > 0) {
         proofPoints.put(run.column(point.index()), point);
         drawnEvents.set(point.index());
       }
     }
-    this.arrows = drawnArrows(Selection.of(run).idle(Selection.of(run).proof(violation)));
+    this.arrows =
+        drawnArrows(
+            EventSelection.of(run).idleServers(EventSelection.of(run).forViolation(violation)));
     for (int index : drawnEvents.stream().toArray()) {
       arrows.stream().filter(arrow -> arrow.end() == index).forEach(this::addArrivalOrLoss);
       addNodeEvent(index);
@@ -109,7 +111,7 @@ final class FailureStory {
    * arrival then need separate steps.
    */
   private boolean isDelayed(Arrow arrow) {
-    return run.time(arrow.end()) - run.time(arrow.start()) >= MessageActions.LATE
+    return run.time(arrow.end()) - run.time(arrow.start()) >= MessageActions.LATE_MICROS
         || IntStream.range(arrow.start(), arrow.end())
             .anyMatch(index -> drawnEvents.get(index) && NodeActions.isFault(run.event(index)));
   }
@@ -160,8 +162,9 @@ final class FailureStory {
     if (last != null
         && last.kind() == kind
         && last.lane() == lane
-        && run.time(index) - run.time(last.index()) < MessageActions.LATE
-        && Objects.equals(run.matter().asked(last.index()), run.matter().asked(index))) {
+        && run.time(index) - run.time(last.index()) < MessageActions.LATE_MICROS
+        && Objects.equals(
+            run.matter().requestMessage(last.index()), run.matter().requestMessage(index))) {
       layer = pendingActions.remove(pendingActions.size() - 1).layer().and(layer);
     }
     pendingActions.add(new Action(kind, index, lane, layer));
@@ -173,7 +176,9 @@ final class FailureStory {
       pendingActions.add(Action.at(Action.Kind.FAULT, index, run));
     } else if (event instanceof TraceEvent.Call
         || (event instanceof TraceEvent.Result result
-            && (result.isStores() || result.isChosen() || ForgettingTracker.isRise(result)))) {
+            && (result.isStores()
+                || result.isChosen()
+                || ForgettingTracker.isMinAboveZero(result)))) {
       pendingActions.add(Action.at(Action.Kind.CHANGE, index, run));
     } else if (isTimeoutOfDrawnCall(index) || ShardHistory.of(run).isPresent()) {
       pendingActions.add(Action.at(Action.Kind.EVENT, index, run));
@@ -203,7 +208,7 @@ final class FailureStory {
     boolean attached = false;
     for (ActionGroup step : groupPendingActions()) {
       boolean reached = step.index() >= index;
-      steps.add(reached && !attached ? step.proving(point) : step);
+      steps.add(reached && !attached ? step.withEvidence(point) : step);
       attached |= reached;
     }
     pendingActions.clear();
@@ -245,8 +250,8 @@ final class FailureStory {
       if (happened) {
         earlier = earlier.and(step.layer());
       }
-      if (step.subject(run) >= 0 && (happened || instance < 0)) {
-        instance = step.subject(run);
+      if (step.subjectInstance(run) >= 0 && (happened || instance < 0)) {
+        instance = step.subjectInstance(run);
       }
     }
     return new Content.Reveal(violationIndex, last, earlier, current, instance, /* asks= */ false);

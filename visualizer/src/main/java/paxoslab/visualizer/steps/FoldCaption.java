@@ -37,7 +37,8 @@ record FoldCaption(Action fold, Timeline run) {
         counts,
         "network change",
         "network changes",
-        index -> NodeActions.isFault(run.event(index)) && !Origins.isCrash(run.event(index)));
+        index ->
+            NodeActions.isFault(run.event(index)) && !Origins.isCrashOrRestart(run.event(index)));
 
     List<String> sentences = new ArrayList<>();
     NavigableSet<Integer> decided = decidedInstances();
@@ -45,7 +46,7 @@ record FoldCaption(Action fold, Timeline run) {
       sentences.add(describe(decided));
     }
     if (!counts.isEmpty()) {
-      sentences.add("Skipped, like those before: " + Names.listed(counts));
+      sentences.add("Skipped, like those before: " + Names.joinWithAnd(counts));
     } else if (decided.isEmpty()) {
       long attempts = fold.folded().stream().filter(action -> action.isAttempt(run)).count();
       sentences.add(
@@ -55,7 +56,7 @@ record FoldCaption(Action fold, Timeline run) {
                   : pluralize(fold.folded().size(), "step", "steps")));
     }
     if (events().anyMatch(index -> NodeActions.isFault(run.event(index)) || isNewLeader(index))) {
-      sentences.add("Now " + new StepCaptions(run).state(fold.index(), /* instance= */ -1));
+      sentences.add("Now " + new StepCaptions(run).describeState(fold.index(), /* instance= */ -1));
     }
     return String.join(". ", sentences);
   }

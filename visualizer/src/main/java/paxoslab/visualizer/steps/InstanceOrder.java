@@ -18,7 +18,7 @@ final class InstanceOrder {
    * Nothing moves across an action without an instance, such as a crash or a call of done, because
    * that may affect or depend on all of them. A run with clients keeps its original order.
    */
-  static List<ActionGroup> of(List<Action> actions, Timeline run) {
+  static List<ActionGroup> groupIntoSteps(List<Action> actions, Timeline run) {
     if (run.hasClients() || !Acceptors.of(run).manyInstances()) {
       return ActionGroup.join(actions, NO_INSTANCE, run);
     }

@@ -48,10 +48,10 @@ final class LectureSteps implements Steps {
   @Override
   public Step get(int number) {
     Stop stop = steps.get(number);
-    List<Integer> marks = stop.asks ? List.of() : LectureStops.marks(stop.note, run);
+    List<Integer> marks = stop.asks ? List.of() : LectureStops.markedIndexes(stop.note, run);
     return new Step(
         stop.index,
-        LectureStops.shown(stop.note, stop.index, stop.asks, run),
+        LectureStops.lastShownIndex(stop.note, stop.index, stop.asks, run),
         marks.isEmpty() ? List.of(stop.index) : marks,
         Slide.at(run, stop.index, stop.note, stop.asks),
         Content.Lecture.at(stop.note, stop.asks, stops, run),
@@ -69,14 +69,14 @@ final class LectureSteps implements Steps {
   }
 
   @Override
-  public int following(int index) {
+  public int firstStepFrom(int index) {
     return (int) steps.stream().filter(stop -> stop.index < index).count();
   }
 
   @Override
-  public OptionalInt landing(int index) {
+  public OptionalInt stepForJumpTo(int index) {
     return stops.notes().containsKey(index)
-        ? OptionalInt.of(following(index))
+        ? OptionalInt.of(firstStepFrom(index))
         : OptionalInt.empty();
   }
 

@@ -20,8 +20,8 @@ import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.selection.CountedVotes;
 import paxoslab.visualizer.playback.state.Acceptors;
+import paxoslab.visualizer.playback.state.LogHistory;
 import paxoslab.visualizer.playback.state.Roles;
-import paxoslab.visualizer.playback.state.ServerLog;
 import paxoslab.visualizer.playback.state.ServerTable;
 
 /**
@@ -40,7 +40,7 @@ import paxoslab.visualizer.playback.state.ServerTable;
  */
 final class MessageActions {
   /** A message is late after this much virtual time, and then gets a separate step. */
-  static final long LATE = 50_000;
+  static final long LATE_MICROS = 50_000;
 
   /** The receiver in an exchange for which it doesn't matter which server was asked. */
   private static final int ANY_SERVER = -1;
@@ -89,7 +89,7 @@ final class MessageActions {
    * @param changes the run's {@link NodeActions}, each of which ends its node's current batch of
    *     replies
    */
-  static List<Action> of(Timeline run, List<Action> changes, PaxosVisibility paxos) {
+  static List<Action> find(Timeline run, List<Action> changes, PaxosVisibility paxos) {
     MessageActions messages = new MessageActions(run, paxos);
     changes.forEach(change -> messages.changes.set(change.index()));
     for (List<Arrow> broadcast : messages.withoutRepetitions(messages.groupBroadcasts())) {
@@ -124,8 +124,8 @@ final class MessageActions {
         lastReply.put(run.lane(i), i);
         boolean commits =
             !run.isPaxos()
-                && ServerTable.of(run).log().update(i, run.lane(i)).action()
-                    == ServerLog.Action.COMMITS;
+                && ServerTable.of(run).log().updateAt(i, run.lane(i)).action()
+                    == LogHistory.Action.COMMITS;
         triggers.set(i, commits);
       } else if (run.carries(i) != null) {
         int trigger = Math.max(0, Origins.trigger(run, i));
@@ -147,13 +147,13 @@ final class MessageActions {
 
       if (arrow.kind() == Arrow.Kind.REPLY) {
         replies.merge(
-            run.matter().sentAt(start),
+            run.matter().requestIndex(start),
             arrow,
             (first, later) -> first.isHeard() || !later.isHeard() ? first : later);
-      } else if (!arrow.copy() && !(hidesPaxos && arrow.phase() != Phase.STORE)) {
+      } else if (!arrow.copy() && !(hidesPaxos && arrow.phase() != Phase.OTHER)) {
 
         Object content =
-            arrow.phase() == Phase.STORE ? MessageLabel.of(arrow, run).text() : message(arrow);
+            arrow.phase() == Phase.OTHER ? MessageLabel.of(arrow, run).text() : message(arrow);
         List<Arrow> broadcast =
             broadcasts.computeIfAbsent(
                 new BroadcastKey(arrow.from(), run.time(start), content), any -> new ArrayList<>());
@@ -235,7 +235,7 @@ final class MessageActions {
   }
 
   private boolean isHeartbeat(Arrow request) {
-    return request.phase() == Phase.STORE
+    return request.phase() == Phase.OTHER
         && ServerTable.ofReplication(run).isHeartbeat(message(request));
   }
 
@@ -257,8 +257,8 @@ final class MessageActions {
       requestKey = run.matter().instance(start);
     } else if (isHeartbeat(request)) {
       // So are the heartbeats of one term.
-      requestKey = List.of(MessageLabel.Kind.HEARTBEAT, Roles.of(run).numberOf(start, run));
-    } else if (request.phase() == Phase.STORE) {
+      requestKey = List.of(MessageLabel.Kind.HEARTBEAT, Roles.of(run).epochOfMessage(start, run));
+    } else if (request.phase() == Phase.OTHER) {
       requestKey = nonPaxosRequestKey(request);
       replyKey = delivered == null ? null : MessageLabel.of(delivered, run).text();
     }
@@ -285,7 +285,7 @@ final class MessageActions {
     }
     // A poll may carry a counter, so compare its brief label, which omits that.
     int trigger = Origins.trigger(run, request.start());
-    boolean isPoll = trigger >= 0 && Origins.endsWait(run.event(trigger));
+    boolean isPoll = trigger >= 0 && Origins.isTimerOrTimeout(run.event(trigger));
     return isPoll ? MessageLabel.of(request, run).brief() : message(request);
   }
 
@@ -318,7 +318,7 @@ final class MessageActions {
     Arrow first = requests.get(0);
     actions.add(
         new Action(Action.Kind.REQUESTS, last, first.from(), new Layer(requests, List.of()))
-            .repeated(repetitions.getOrDefault(first.start(), 0)));
+            .withRepetitions(repetitions.getOrDefault(first.start(), 0)));
   }
 
   /** False for an announcement, whose reply only acknowledges it. */
@@ -361,7 +361,7 @@ final class MessageActions {
     boolean surplus = false;
     long previousTime = run.time(requests.get(0).start());
     for (Arrow outcome : outcomes(requests)) {
-      if (run.time(outcome.end()) - previousTime >= LATE) {
+      if (run.time(outcome.end()) - previousTime >= LATE_MICROS) {
         flush(batch, requester);
         surplus = false;
       }

@@ -30,7 +30,7 @@ final class NodeActions {
     this.hidesPaxos = paxos == PaxosVisibility.HIDDEN;
   }
 
-  static List<Action> of(Timeline run, PaxosVisibility paxos) {
+  static List<Action> find(Timeline run, PaxosVisibility paxos) {
     NodeActions nodes = new NodeActions(run, paxos);
     List<Action> actions = new ArrayList<>();
     for (int i = 0; i < run.size(); i++) {
@@ -46,7 +46,7 @@ final class NodeActions {
   }
 
   static boolean isFault(TraceEvent event) {
-    return Origins.isCrash(event)
+    return Origins.isCrashOrRestart(event)
         || event instanceof TraceEvent.Partition
         || event instanceof TraceEvent.Heal
         || event instanceof TraceEvent.Deaf;
@@ -54,7 +54,7 @@ final class NodeActions {
 
   private boolean isChange(int index) {
     TraceEvent event = run.event(index);
-    if (Operations.isAskedOrDone(event)) {
+    if (Operations.isCallOrResult(event)) {
       return true;
     } else if (event instanceof TraceEvent.Call call) {
       // A proposal changes nothing at a peer that knows the decision.
@@ -63,14 +63,14 @@ final class NodeActions {
     } else if (event instanceof TraceEvent.Result result && result.isChosen()) {
       // While Paxos is hidden, only the first server of a group to learn a value is mentioned.
       // A value that is chosen again matters only if it is a client's operation.
-      int seq = Operations.of(run).ofValue(result.value()).isEmpty() ? -1 : result.seq();
+      int seq = Operations.of(run).encodedIn(result.value()).isEmpty() ? -1 : result.seq();
       return reported.add(
           hidesPaxos
               ? Arrays.asList(run.group(result.peer()), seq, result.value())
               : Arrays.asList(result.peer(), result.seq(), result.value()));
     } else if (event instanceof TraceEvent.Result result) {
       return !hidesPaxos
-          && ForgettingTracker.isRise(result)
+          && ForgettingTracker.isMinAboveZero(result)
           && reported.add(List.of(result.peer(), result.number()));
     }
     return !run.isPaxos()
@@ -94,7 +94,7 @@ final class NodeActions {
    */
   private boolean changesLog(int index) {
     int lane = run.lane(index);
-    return switch (ServerTable.of(run).log().update(index, lane).action()) {
+    return switch (ServerTable.of(run).log().updateAt(index, lane).action()) {
       case COMMITS -> Roles.of(run).at(index, lane).leads();
       case REPLACES, SNAPSHOTS, LOSES -> true;
       case NONE, ADDS -> false;

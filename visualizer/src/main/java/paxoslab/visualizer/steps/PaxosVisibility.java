@@ -21,7 +21,7 @@ enum PaxosVisibility {
     boolean hasPaxosEvidence =
         Evidence.of(run).numbers().keySet().stream()
             .map(run::phase)
-            .anyMatch(phase -> phase != null && phase != Phase.STORE);
+            .anyMatch(phase -> phase != null && phase != Phase.OTHER);
     return hasPaxosEvidence ? SHOWN : HIDDEN;
   }
 }

@@ -60,7 +60,7 @@ final class ReplaySteps implements Steps {
   private final NavigableMap<Integer, Integer> instances = new TreeMap<>();
 
   ReplaySteps(Timeline run, List<Action> actions, RunSources code) {
-    this(run, InstanceOrder.of(actions, run), /* story= */ null, code);
+    this(run, InstanceOrder.groupIntoSteps(actions, run), /* story= */ null, code);
   }
 
   ReplaySteps(Timeline run, FailureStory story, RunSources code) {
@@ -79,7 +79,7 @@ final class ReplaySteps implements Steps {
       }
     }
     if (run.size() > 0) {
-      Findings.main(run.trace()).ifPresent(violation -> addClosingSteps(violation, code));
+      Findings.mainViolation(run.trace()).ifPresent(violation -> addClosingSteps(violation, code));
     }
     this.startIndex =
         groups.isEmpty() || story == null ? 0 : groups.get(0).actions().get(0).firstEvent() - 1;
@@ -107,8 +107,8 @@ final class ReplaySteps implements Steps {
     if (blame != null
         && code.isStudents()
         && !blame.changed()
-        && code.text(blame.first()).isPresent()) {
-      String caption = verdict.text().sentence() + ". " + blame.tag() + " " + blame.place();
+        && code.text(blame.firstLine()).isPresent()) {
+      String caption = verdict.text().sentence() + ". " + blame.tag() + " " + blame.location();
       closingSteps.add(codeStep(verdict, violation, caption, Snippet.around(code, blame)));
     }
   }
@@ -144,7 +144,7 @@ final class ReplaySteps implements Steps {
       return closingSteps.get(number - 1 - groups.size());
     }
     ActionGroup group = groups.get(number - 1);
-    String caption = new StepCaptions(run).of(group, index(number - 1));
+    String caption = new StepCaptions(run).caption(group, index(number - 1));
     if (number == size() - 1) {
       caption += ". The trace ends without a violation.";
     }
@@ -152,7 +152,7 @@ final class ReplaySteps implements Steps {
       return step(
           group.index(),
           Slide.of(caption),
-          pages.diagram(number - 1, group.index(), group.layer(), group.subject(run)));
+          pages.diagram(number - 1, group.index(), group.layer(), group.subjectInstance(run)));
     }
     List<ProofPoint> evidence =
         groups.subList(0, number).stream().flatMap(earlier -> earlier.evidence().stream()).toList();
@@ -170,7 +170,7 @@ final class ReplaySteps implements Steps {
             .filter(seq -> seq >= 0)
             .findFirst()
             .orElse(-1);
-    Slide text = Slide.of(new StepCaptions(run).start(index(0), instance));
+    Slide text = Slide.of(new StepCaptions(run).openingCaption(index(0), instance));
     return step(
         index(0),
         text,
@@ -187,7 +187,7 @@ final class ReplaySteps implements Steps {
 
   @Override
   public Step atEvent(int index) {
-    return Evidence.about(run, index)
+    return Evidence.violationToShow(run, index)
         .filter(violation -> run.indexOf(violation) == index)
         .map(this::violationStep)
         .orElseGet(() -> singleEventStep(index, UnaryOperator.identity()));
@@ -207,7 +207,7 @@ final class ReplaySteps implements Steps {
       return openingStep();
     }
     Action event = Action.ofEvent(index, run);
-    int group = Math.min(groups.size(), Math.max(0, following(index) - 1));
+    int group = Math.min(groups.size(), Math.max(0, firstStepFrom(index) - 1));
     Content.Stepwise diagram =
         story != null && story.shows(event)
             ? story.diagram(index, event.layer())
@@ -216,7 +216,7 @@ final class ReplaySteps implements Steps {
   }
 
   @Override
-  public int following(int index) {
+  public int firstStepFrom(int index) {
     // Steps that are ordered by instance aren't in time order. Prefer the next step of the event's
     // own instance, and fall back on the step that comes soonest after the event.
     int instance = instances.isEmpty() ? -1 : Acceptors.of(run).instance(index);
@@ -236,7 +236,7 @@ final class ReplaySteps implements Steps {
   }
 
   @Override
-  public OptionalInt landing(int index) {
+  public OptionalInt stepForJumpTo(int index) {
     if (!closingSteps.isEmpty() && index == closingSteps.get(0).index()) {
       return OptionalInt.of(groups.size() + 1);
     }

@@ -9,7 +9,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.VirtualTime;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Phase;
-import paxoslab.visualizer.playback.Round;
+import paxoslab.visualizer.playback.ReplyCounts;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.wire.Messages;
@@ -26,7 +26,7 @@ record ReplyCaptions(Timeline run) {
    * Describes an action's replies as they arrive or are lost, because their senders may have
    * crashed since.
    */
-  String of(Action action) {
+  String describeArrivals(Action action) {
     Map<Clause, List<Integer>> clauses = new LinkedHashMap<>();
     List<String> parts = new ArrayList<>();
     for (Arrow arrow : action.layer().arrows()) {
@@ -42,12 +42,12 @@ record ReplyCaptions(Timeline run) {
     }
     clauses.forEach(
         (clause, lanes) ->
-            parts.add(clause.before + StepCaptions.names(lanes, run) + clause.after));
+            parts.add(clause.before + StepCaptions.listNames(lanes, run) + clause.after));
     return String.join("; ", parts);
   }
 
   private Clause clause(Arrow arrow) {
-    String message = quoted(arrow, run);
+    String message = quotedLabel(arrow, run);
     if (arrow.kind() == Arrow.Kind.REQUEST) {
       String request = run.laneName(arrow.from()) + "'s " + message;
       return arrow.isLost()
@@ -64,35 +64,35 @@ record ReplyCaptions(Timeline run) {
           };
       return new Clause("the reply ‘" + MessageLabel.of(arrow, run).text() + "’ from ", fate);
     }
-    if (arrow.rejected() && arrow.phase() != Phase.STORE) {
+    if (arrow.rejected() && arrow.phase() != Phase.OTHER) {
       return new Clause(
           requester + " hears that ",
-          " rejected its " + quoted(request(arrow), run) + delay(arrow));
+          " rejected its " + quotedLabel(request(arrow), run) + delaySuffix(arrow));
     }
-    return new Clause(requester + " gets " + message + " from ", delay(arrow));
+    return new Clause(requester + " gets " + message + " from ", delaySuffix(arrow));
   }
 
   /** Returns a suffix that says how long a late message took. It is empty for other messages. */
-  String delay(Arrow arrow) {
+  String delaySuffix(Arrow arrow) {
     long micros = run.time(arrow.end()) - run.time(arrow.start());
     String message = arrow.kind() == Arrow.Kind.REPLY ? "reply" : "request";
-    return micros < MessageActions.LATE
+    return micros < MessageActions.LATE_MICROS
         ? ""
-        : " (the %s took %s)".formatted(message, VirtualTime.precise(micros / 1_000 * 1_000));
+        : " (the %s took %s)".formatted(message, VirtualTime.formatPrecise(micros / 1_000 * 1_000));
   }
 
   /** Describes the sending of a reply, as a predicate that follows the sender's name. */
-  String departure(Action action) {
-    Arrow reply = action.arrow();
+  String describeSend(Action action) {
+    Arrow reply = action.firstArrow();
     String requester = reply.loopback() ? "its own" : run.laneName(reply.to()) + "'s";
     String loss = reply.isLost() && reply.end() <= action.index() ? ", but the reply is lost" : "";
     return "replies ‘%s’ to %s %s%s"
         .formatted(
-            MessageLabel.of(reply, run).text(), requester, quoted(request(reply), run), loss);
+            MessageLabel.of(reply, run).text(), requester, quotedLabel(request(reply), run), loss);
   }
 
   private Arrow request(Arrow reply) {
-    return run.arrows().leaving(run.matter().sentAt(reply.start())).findFirst().orElseThrow();
+    return run.arrows().leaving(run.matter().requestIndex(reply.start())).findFirst().orElseThrow();
   }
 
   /** Describes the promises or acceptances that a proposer has at an event, including its own. */
@@ -100,7 +100,7 @@ record ReplyCaptions(Timeline run) {
     Arrow request = request(reply);
     MessageLabel requestLabel = MessageLabel.of(request, run);
     List<Arrow> votes =
-        Round.positiveReplies((TraceEvent.Send) run.event(request.start()), index, run);
+        ReplyCounts.positiveReplies((TraceEvent.Send) run.event(request.start()), index, run);
     int peerCount = run.group(reply.to()).map(Header.Group::nodes).orElse(run.peerLanes()).size();
     // If the proposer already had a majority, list only the additional votes.
     boolean hadMajority =
@@ -117,7 +117,7 @@ record ReplyCaptions(Timeline run) {
     boolean promise = reply.phase() == Phase.PREPARE;
     StringBuilder text =
         new StringBuilder(
-            run.laneName(reply.to()) + " hears that " + StepCaptions.names(voters, run));
+            run.laneName(reply.to()) + " hears that " + StepCaptions.listNames(voters, run));
     text.append(promise ? " promised" : " accepted " + requestLabel.value() + " at")
         .append(" ballot ")
         .append(requestLabel.ballot());
@@ -133,7 +133,8 @@ record ReplyCaptions(Timeline run) {
     }
     reports.forEach(
         (report, lanes) ->
-            text.append("; %s had accepted %s".formatted(StepCaptions.names(lanes, run), report)));
+            text.append(
+                "; %s had accepted %s".formatted(StepCaptions.listNames(lanes, run), report)));
     return text.toString();
   }
 
@@ -141,13 +142,13 @@ record ReplyCaptions(Timeline run) {
    * Returns a message's label for use in a sentence. A non-Paxos label may be any phrase, so it is
    * quoted.
    */
-  static String quoted(Arrow arrow, Timeline run) {
+  static String quotedLabel(Arrow arrow, Timeline run) {
     MessageLabel label = MessageLabel.of(arrow, run);
     String text =
         label.kind() == MessageLabel.Kind.ACCEPT
             ? label.name() + " with " + label.value()
             : label.text();
-    return arrow.phase() == Phase.STORE && label.kind() != MessageLabel.Kind.VALUE
+    return arrow.phase() == Phase.OTHER && label.kind() != MessageLabel.Kind.VALUE
         ? "‘" + text + "’"
         : text;
   }

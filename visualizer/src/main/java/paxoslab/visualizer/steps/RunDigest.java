@@ -10,9 +10,9 @@ import paxoslab.visualizer.drawing.layout.Layer;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
- * Shortens the replay of a passing run. It keeps each action that has a new {@link Trait}, together
- * with the {@linkplain Episodes actions that explain it}. The skipped actions are replaced by
- * <i>folds</i>, steps that only count them.
+ * Shortens the replay of a passing run. It keeps each action that has a new {@link ActionTrait},
+ * together with the {@linkplain Episodes actions that explain it}. The skipped actions are replaced
+ * by <i>folds</i>, steps that only count them.
  *
  * <p>The digest <i>follows</i> the first few faults: it shows the fault and the next progress after
  * it, to demonstrate how the system recovers. A later fault is kept only if it is the first of its
@@ -33,17 +33,17 @@ final class RunDigest {
 
   private final Timeline run;
   private final List<Action> actions;
-  private final List<List<Trait>> traits;
+  private final List<List<ActionTrait>> traits;
   private final Episodes episodes;
 
   private RunDigest(List<Action> actions, Timeline run) {
     this.run = run;
     this.actions = actions;
-    this.traits = actions.stream().map(action -> Trait.allOf(action, run)).toList();
+    this.traits = actions.stream().map(action -> ActionTrait.allOf(action, run)).toList();
     this.episodes = new Episodes(actions, run);
   }
 
-  static List<Action> of(List<Action> actions, Timeline run) {
+  static List<Action> shorten(List<Action> actions, Timeline run) {
     return actions.size() <= MAX_UNFOLDED_ACTIONS
         ? actions
         : new RunDigest(actions, run).fullestThatFits();
@@ -53,9 +53,10 @@ final class RunDigest {
     long faults = actions.stream().filter(this::isFault).count();
     List<Action> digest = actions;
     for (long followed = Math.min(faults, MAX_FOLLOWED_FAULTS); followed >= 0; followed--) {
-      for (Set<Trait.Kind> ignored : List.of(Set.<Trait.Kind>of(), Set.of(Trait.Kind.MISHAP))) {
+      for (Set<ActionTrait.Kind> ignored :
+          List.of(Set.<ActionTrait.Kind>of(), Set.of(ActionTrait.Kind.MISHAP))) {
         digest = fold(select(followed, ignored));
-        if (InstanceOrder.of(digest, run).size() < MAX_STEPS) {
+        if (InstanceOrder.groupIntoSteps(digest, run).size() < MAX_STEPS) {
           return digest;
         }
       }
@@ -68,9 +69,9 @@ final class RunDigest {
   }
 
   /** The positions of the actions to show. Faults at the same time count as one. */
-  private BitSet select(long followedFaults, Set<Trait.Kind> ignored) {
+  private BitSet select(long followedFaults, Set<ActionTrait.Kind> ignored) {
     BitSet shown = new BitSet();
-    Set<Trait> seen = new HashSet<>();
+    Set<ActionTrait> seen = new HashSet<>();
     Set<Long> faultTimes = new HashSet<>();
     for (int position = 0; position < actions.size(); position++) {
       Action action = actions.get(position);
@@ -78,7 +79,7 @@ final class RunDigest {
         faultTimes.add(run.time(action.index()));
         if (faultTimes.size() <= followedFaults) {
           shown.set(position);
-          seen.removeIf(trait -> trait.kind() == Trait.Kind.PROGRESS);
+          seen.removeIf(trait -> trait.kind() == ActionTrait.Kind.PROGRESS);
         }
       }
       // If several nodes do the same in a row, they share a step, so show them all.
@@ -87,7 +88,7 @@ final class RunDigest {
               && shown.get(position - 1)
               && ActionGroup.isAlike(
                   run.event(actions.get(position - 1).index()), run.event(action.index()));
-      for (Trait trait : traits.get(position)) {
+      for (ActionTrait trait : traits.get(position)) {
         isWorthShowing |= !ignored.contains(trait.kind()) && !seen.contains(trait);
       }
       if (isWorthShowing) {
@@ -113,7 +114,8 @@ final class RunDigest {
                 || (action.kind() == Action.Kind.CHANGE
                     && NodeActions.beginsToLead(action.index(), run));
         skipsProgress |=
-            traits.get(position).stream().anyMatch(trait -> trait.kind() == Trait.Kind.PROGRESS);
+            traits.get(position).stream()
+                .anyMatch(trait -> trait.kind() == ActionTrait.Kind.PROGRESS);
         continue;
       }
       // A skipped fault or new leader may explain this action, so its fold must come first.
@@ -144,7 +146,7 @@ final class RunDigest {
    */
   private boolean followsSkippedAttempts(Action action, List<Action> skipped, int lastShown) {
     return action.isAttempt(run)
-        && run.time(action.index()) - run.time(lastShown) >= StepCaptions.LONG_WAIT
+        && run.time(action.index()) - run.time(lastShown) >= StepCaptions.LONG_WAIT_MICROS
         && skipped.stream()
             .anyMatch(
                 earlier ->

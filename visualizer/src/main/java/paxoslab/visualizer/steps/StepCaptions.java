@@ -29,10 +29,10 @@ import paxoslab.visualizer.playback.state.AcceptorState;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.ClientOperation;
 import paxoslab.visualizer.playback.state.ForgettingTracker;
+import paxoslab.visualizer.playback.state.LogHistory;
 import paxoslab.visualizer.playback.state.ObjectHistory;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.Roles;
-import paxoslab.visualizer.playback.state.ServerLog;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.ShardHistory;
 import paxoslab.visualizer.playback.state.ValueLabel;
@@ -51,7 +51,7 @@ record StepCaptions(Timeline run) {
   private static final int MAX_RESULT_LENGTH = 64;
 
   /** A caption mentions the virtual time since the previous step if it is at least this long. */
-  static final long LONG_WAIT = 200_000;
+  static final long LONG_WAIT_MICROS = 200_000;
 
   /** A subject and its predicate. If the subject is null, {@code rest} is the whole clause. */
   private record Clause(@Nullable String subject, String rest) {
@@ -65,7 +65,7 @@ record StepCaptions(Timeline run) {
   }
 
   /** Returns the caption of a step, given the event at which the previous step ended. */
-  String of(ActionGroup step, int previousIndex) {
+  String caption(ActionGroup step, int previousIndex) {
     StringBuilder text = new StringBuilder(joinClauses(step));
     for (Action action : step.actions()) {
       if (action.kind() == Action.Kind.REQUESTS) {
@@ -77,11 +77,11 @@ record StepCaptions(Timeline run) {
     }
     long waitedMicros = run.time(step.index()) - run.time(previousIndex);
     List<String> prefixes = new ArrayList<>();
-    if (step.subject(run) >= 0 && Acceptors.of(run).manyInstances()) {
-      prefixes.add("Instance " + step.subject(run));
+    if (step.subjectInstance(run) >= 0 && Acceptors.of(run).manyInstances()) {
+      prefixes.add("Instance " + step.subjectInstance(run));
     }
-    if (waitedMicros >= LONG_WAIT && step.last().kind() != Action.Kind.FOLD) {
-      prefixes.add(VirtualTime.precise(waitedMicros / 1_000 * 1_000) + " later");
+    if (waitedMicros >= LONG_WAIT_MICROS && step.last().kind() != Action.Kind.FOLD) {
+      prefixes.add(VirtualTime.formatPrecise(waitedMicros / 1_000 * 1_000) + " later");
     }
     String sentence = Wording.asHeadline(text.toString());
     return prefixes.isEmpty() ? sentence : String.join(", ", prefixes) + ": " + sentence;
@@ -106,9 +106,9 @@ record StepCaptions(Timeline run) {
     String name = run.laneName(action.lane());
     return switch (action.kind()) {
       case REQUESTS -> new Clause(name, describeRequests(action.layer().arrows(), step));
-      case REPLIES -> Clause.whole(new ReplyCaptions(run).of(action));
-      case REPLY_SENT -> new Clause(name, new ReplyCaptions(run).departure(action));
-      case ARRIVAL -> new Clause(name, describeArrival(action.arrow()));
+      case REPLIES -> Clause.whole(new ReplyCaptions(run).describeArrivals(action));
+      case REPLY_SENT -> new Clause(name, new ReplyCaptions(run).describeSend(action));
+      case ARRIVAL -> new Clause(name, describeArrival(action.firstArrow()));
       case FOLD -> Clause.whole(new FoldCaption(action, run).text());
       case CHANGE, FAULT -> changeClause(action, step);
       case EVENT -> Clause.whole(describeEvent(action.index()));
@@ -116,9 +116,11 @@ record StepCaptions(Timeline run) {
   }
 
   private String describeArrival(Arrow request) {
-    String message = (request.copy() ? "a duplicate of " : "") + ReplyCaptions.quoted(request, run);
+    String message =
+        (request.copy() ? "a duplicate of " : "") + ReplyCaptions.quotedLabel(request, run);
     return "gets %s from %s%s"
-        .formatted(message, run.laneName(request.from()), new ReplyCaptions(run).delay(request));
+        .formatted(
+            message, run.laneName(request.from()), new ReplyCaptions(run).delaySuffix(request));
   }
 
   /** Describes a single event. An event of a message is worded like the steps about messages. */
@@ -132,13 +134,15 @@ record StepCaptions(Timeline run) {
     String name = run.laneName(action.lane());
     boolean hasMessage = !action.layer().arrows().isEmpty();
     if (hasMessage && run.event(index) instanceof TraceEvent.Reply) {
-      return name + " " + new ReplyCaptions(run).departure(action);
+      return name + " " + new ReplyCaptions(run).describeSend(action);
     } else if (hasMessage && run.event(index) instanceof TraceEvent.Deliver) {
-      return name + " " + describeArrival(action.arrow());
+      return name + " " + describeArrival(action.firstArrow());
     } else if (hasMessage && run.event(index) instanceof TraceEvent.Timeout) {
       return "%s's %s to %s times out"
           .formatted(
-              name, ReplyCaptions.quoted(action.arrow(), run), run.laneName(action.arrow().to()));
+              name,
+              ReplyCaptions.quotedLabel(action.firstArrow(), run),
+              run.laneName(action.firstArrow().to()));
     }
     return new Captions(run).clause(index);
   }
@@ -160,7 +164,9 @@ record StepCaptions(Timeline run) {
     boolean beginsElection = trigger >= 0 && ServerTable.ofReplication(run).beginsElection(trigger);
     return "%ssends %s to %s"
         .formatted(
-            beginsElection ? "times out and " : "", ReplyCaptions.quoted(first, run), receivers);
+            beginsElection ? "times out and " : "",
+            ReplyCaptions.quotedLabel(first, run),
+            receivers);
   }
 
   private long countRequestsBefore(Arrow request, ClientOperation operation) {
@@ -178,7 +184,8 @@ record StepCaptions(Timeline run) {
             .allMatch(lane -> lane == first.from() || receivers.contains(lane))) {
       return "all";
     }
-    return names(receivers, run) + (hasOtherReceivers(first, receivers) ? ", among others" : "");
+    return listNames(receivers, run)
+        + (hasOtherReceivers(first, receivers) ? ", among others" : "");
   }
 
   /** True if the request was also sent to nodes whose arrows this step doesn't show. */
@@ -205,7 +212,7 @@ record StepCaptions(Timeline run) {
     return (lostReceivers.size() == 1
             ? "; the message to %s is lost"
             : "; the messages to %s are lost")
-        .formatted(names(lostReceivers, run));
+        .formatted(listNames(lostReceivers, run));
   }
 
   /** Describes a call, a result, a fault or a change of state, at one node or several. */
@@ -216,11 +223,11 @@ record StepCaptions(Timeline run) {
     if (lanes.isEmpty()) {
       return Clause.whole(describeNetworkEvent(index));
     }
-    String who = names(lanes, run);
+    String who = listNames(lanes, run);
     boolean singular = lanes.size() == 1;
     String verbEnding = singular ? "s" : "";
     ClientOperation operation =
-        Operations.isAskedOrDone(event) ? Operations.of(run).at(index).orElse(null) : null;
+        Operations.isCallOrResult(event) ? Operations.of(run).at(index).orElse(null) : null;
     if (operation != null) {
       return operationClause(who, operation, event);
     } else if (event instanceof TraceEvent.Call call && call.op().equals("start")) {
@@ -259,20 +266,21 @@ record StepCaptions(Timeline run) {
             .distinct()
             .toList();
     return "are asked to propose "
-        + (values.size() <= MAX_NAMES ? Names.listed(values) : values.size() + " values");
+        + (values.size() <= MAX_NAMES ? Names.joinWithAnd(values) : values.size() + " values");
   }
 
   private Clause roleOrLogClause(String who, Action action) {
     int index = action.index();
     if (NodeActions.beginsToLead(index, run)) {
       String leads = Roles.of(run).at(index, action.lane()).predicate();
-      List<Integer> voters = CountedVotes.of(run).before(index).stream().map(Arrow::from).toList();
+      List<Integer> voters =
+          CountedVotes.of(run).votesFor(index).stream().map(Arrow::from).toList();
       return new Clause(
-          who, voters.isEmpty() ? leads : leads + " (votes: " + names(voters, run) + ")");
+          who, voters.isEmpty() ? leads : leads + " (votes: " + listNames(voters, run) + ")");
     } else if (NodeActions.stepsDown(index, run)) {
       return new Clause(who, "steps down");
     }
-    ServerLog.Update update = ServerTable.of(run).log().update(index, action.lane());
+    LogHistory.Update update = ServerTable.of(run).log().updateAt(index, action.lane());
     String entry =
         update.entry().isEmpty() ? "a no-op" : Wording.quoted(update.entry(), Wording.LABEL_VALUE);
     return switch (update.action()) {
@@ -300,7 +308,8 @@ record StepCaptions(Timeline run) {
           client + "'s " + text,
           result.value() == null
               ? "completes"
-              : "returns " + Brief.fit(ObjectHistory.answer(run, operation), MAX_RESULT_LENGTH));
+              : "returns "
+                  + Brief.fit(ObjectHistory.resultText(run, operation), MAX_RESULT_LENGTH));
     }
     return new Clause(client, "calls " + text);
   }
@@ -317,9 +326,11 @@ record StepCaptions(Timeline run) {
   }
 
   /** Returns the caption of the opening step, which gives the state right after an event. */
-  String start(int index, int instance) {
+  String openingCaption(int index, int instance) {
     String when =
-        run.time(index) == 0 ? "At the start" : "After " + VirtualTime.precise(run.time(index));
+        run.time(index) == 0
+            ? "At the start"
+            : "After " + VirtualTime.formatPrecise(run.time(index));
     String scripted =
         run.trace().events().subList(0, index).stream()
             .flatMap(
@@ -331,7 +342,7 @@ record StepCaptions(Timeline run) {
             .collect(Collectors.joining(", "));
     return when
         + ", "
-        + state(index, instance)
+        + describeState(index, instance)
         + (scripted.isEmpty() ? "" : "; the test acts as " + scripted);
   }
 
@@ -339,7 +350,7 @@ record StepCaptions(Timeline run) {
    * Says which servers lead, are down, are cut off or have accepted a value in the instance, right
    * after an event.
    */
-  String state(int index, int instance) {
+  String describeState(int index, int instance) {
     List<String> facts = new ArrayList<>();
     Map<String, List<Integer>> voters = new LinkedHashMap<>();
     for (int lane : run.peerLanes()) {
@@ -348,7 +359,7 @@ record StepCaptions(Timeline run) {
       if (Protocol.of(run).isDown(index, lane)) {
         facts.add(run.laneName(lane) + " is down");
       } else if (role.leads()) {
-        facts.add(role.of(run.laneName(lane)));
+        facts.add(role.describe(run.laneName(lane)));
       } else if (acceptor.va() != null && run.isPaxosAlone()) {
         voters
             .computeIfAbsent(
@@ -357,7 +368,7 @@ record StepCaptions(Timeline run) {
             .add(lane);
       }
     }
-    voters.forEach((vote, lanes) -> facts.add(names(lanes, run) + " accepted " + vote));
+    voters.forEach((vote, lanes) -> facts.add(listNames(lanes, run) + " accepted " + vote));
     Cut.after(index, run).forEach(cut -> facts.add(cut.words(run, any -> true)));
     return facts.isEmpty()
         ? "every %s is up and connected".formatted(run.hasClients() ? "server" : "peer")
@@ -365,15 +376,15 @@ record StepCaptions(Timeline run) {
   }
 
   private String formatValue(@Nullable Object value) {
-    return ValueLabel.of(
+    return ValueLabel.format(
         value, run.hasClients() ? 2 * Wording.LABEL_VALUE : Wording.LABEL_VALUE, run);
   }
 
   /** Lists the nodes by name, or only counts them if there are too many. */
-  static String names(Collection<Integer> lanes, Timeline run) {
+  static String listNames(Collection<Integer> lanes, Timeline run) {
     List<String> names = lanes.stream().distinct().sorted().map(run::laneName).toList();
     return names.size() <= MAX_NAMES
-        ? Names.listed(names)
+        ? Names.joinWithAnd(names)
         : names.size() + (run.hasClients() ? " servers" : " peers");
   }
 }

@@ -25,9 +25,9 @@ public final class StepCursor {
 
   private Step locatePlayhead() {
     int index = playhead.index();
-    OptionalInt landing = steps.landing(index);
+    OptionalInt landing = steps.stepForJumpTo(index);
     onStep = landing.isPresent();
-    number = landing.orElseGet(() -> steps.following(index));
+    number = landing.orElseGet(() -> steps.firstStepFrom(index));
     return onStep ? steps.get(number) : steps.atEvent(index);
   }
 

@@ -109,7 +109,7 @@ final class StepPages {
     BitSet placed = page.events();
     Set<Integer> lanes = lanes(page);
     return new Content.Replay(
-        axes.get(placed, () -> PageAxis.of(placed, run)),
+        axes.get(placed, () -> PageAxis.layOut(placed, run)),
         lanes.isEmpty() ? Set.copyOf(run.peerLanes()) : lanes,
         earlier,
         current,
@@ -134,7 +134,7 @@ final class StepPages {
             .flatMap(
                 reply ->
                     run.arrows()
-                        .leaving(run.matter().sentAt(reply.start()))
+                        .leaving(run.matter().requestIndex(reply.start()))
                         .filter(Arrow::isHeard)
                         .limit(1))
             .toList(),

@@ -26,12 +26,12 @@ public sealed interface Steps permits LectureSteps, ReplaySteps {
     if (!stops.notes().isEmpty()) {
       return new LectureSteps(run, stops);
     }
-    Finding violation = run.size() == 0 ? null : Findings.main(run.trace()).orElse(null);
+    Finding violation = run.size() == 0 ? null : Findings.mainViolation(run.trace()).orElse(null);
     return run.cached(
         List.of(ReplaySteps.class, code),
         () ->
             violation == null
-                ? new ReplaySteps(run, RunDigest.of(ActionGroup.actionsOf(run), run), code)
+                ? new ReplaySteps(run, RunDigest.shorten(ActionGroup.actionsOf(run), run), code)
                 : new ReplaySteps(run, new FailureStory(violation, run), code));
   }
 
@@ -61,10 +61,10 @@ public sealed interface Steps permits LectureSteps, ReplaySteps {
    * The number of the first step at or after an event, preferably in the event's Paxos instance;
    * {@link #size} if there is none.
    */
-  int following(int index);
+  int firstStepFrom(int index);
 
   /** The number of the step that a jump to an event shows; empty to show just the event. */
-  OptionalInt landing(int index);
+  OptionalInt stepForJumpTo(int index);
 
   /** Maps each step that turns to another Paxos instance to that instance, or to -1 for none. */
   default NavigableMap<Integer, Integer> instances() {
@@ -87,7 +87,7 @@ public sealed interface Steps permits LectureSteps, ReplaySteps {
   }
 
   /** A step's place in the list, such as {@code instance 3 · step 20 of 95}. */
-  default String place(int number) {
+  default String describePosition(int number) {
     String step = "step %d of %d".formatted(number + 1, size());
     return instance(number) < 0 ? step : "instance " + instance(number) + " · " + step;
   }

@@ -27,8 +27,8 @@ import paxoslab.visualizer.steps.StepCursor;
 import paxoslab.visualizer.steps.Steps;
 import paxoslab.visualizer.view.cluster.ClusterView;
 import paxoslab.visualizer.view.cluster.ClusterWindow;
-import paxoslab.visualizer.view.run.RunScreen;
-import paxoslab.visualizer.view.widgets.Background;
+import paxoslab.visualizer.view.run.OpenRun;
+import paxoslab.visualizer.view.widgets.BackgroundExecutor;
 import paxoslab.visualizer.view.widgets.BackgroundRunner;
 
 /**
@@ -45,24 +45,24 @@ import paxoslab.visualizer.view.widgets.BackgroundRunner;
  */
 final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
   private final LabPane window;
-  final LiveRuns runs;
-  final SlideClusters slides;
+  final LiveRuns liveRuns;
+  final SlideClusters slideClusters;
   private final Path root = ProjectRoot.ofProcess();
 
   /** Simulates and prepares runs off the UI thread. */
-  final BackgroundRunner work;
+  final BackgroundRunner runner;
 
   /**
    * The solution named on the command line, which saved runs are replayed with; null if none was
    * named.
    */
-  @Nullable String solution;
+  @Nullable String solutionName;
 
   /** The cluster view that was shown last; null before the first one. */
   private @Nullable ClusterView view;
 
   /** The snapshot of the live run that was last opened as a diagram; null if there is none. */
-  private @Nullable RunScreen liveDiagram;
+  private @Nullable OpenRun liveDiagram;
 
   /**
    * The event index at which {@link #liveDiagram} was opened, used to detect that the user has
@@ -72,9 +72,9 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
 
   ClusterScreen(LabPane window, Settings settings) {
     this.window = window;
-    this.runs = new LiveRuns(this, settings);
-    this.slides = new SlideClusters(window, this);
-    this.work = new BackgroundRunner("cluster", window::progress, window::say);
+    this.liveRuns = new LiveRuns(this, settings);
+    this.slideClusters = new SlideClusters(window, this);
+    this.runner = new BackgroundRunner("cluster", window::showProgress, window::showNotice);
   }
 
   boolean isShown() {
@@ -97,19 +97,19 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
    * Handles a key of the cluster view, or S (save) in a live run's diagram. Returns false for other
    * keys.
    */
-  boolean press(KeyEvent key) {
+  boolean handleKey(KeyEvent key) {
     if (key.getCode() == KeyCode.S
-        && window.watches()
+        && window.showsRun()
         && showsLiveDiagram()
-        && !window.branches.isOn()) {
-      runs.save();
+        && !window.branches.isShown()) {
+      liveRuns.save();
       return true;
     }
-    return view != null && isShown() && view.press(key);
+    return view != null && isShown() && view.handleKey(key);
   }
 
   /** Shows the last view again. */
-  void show() {
+  void showLastView() {
     if (view != null) {
       show(view);
     }
@@ -119,13 +119,13 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
     view = newView;
     window.player.pause();
     window.notice.clear();
-    window.put(newView);
+    window.switchTo(newView);
     newView.update();
   }
 
   @Override
   public Runs runs() {
-    return runs;
+    return liveRuns;
   }
 
   void forgetLiveDiagram() {
@@ -138,12 +138,12 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
    */
   boolean continueOpenRun() {
     Trace openTrace = window.run().timeline().trace();
-    if (!window.watches() || !LiveCluster.isId(openTrace.header().scenario())) {
+    if (!window.showsRun() || !LiveCluster.isId(openTrace.header().scenario())) {
       return false;
     } else if (showsLiveDiagram()) {
       showOpenRun();
     } else {
-      runs.resumeAtEnd(openTrace);
+      liveRuns.resumeAtEnd(openTrace);
     }
     return true;
   }
@@ -156,7 +156,7 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
     String lab = player.session().orElseThrow().cluster().assignment().name();
     return LabContents.all(root).stream()
         .filter(contents -> contents.name().equals(lab))
-        .flatMap(contents -> contents.runs(root).stream())
+        .flatMap(contents -> contents.galleryTraces(root).stream())
         .findFirst();
   }
 
@@ -192,14 +192,14 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
 
   @Override
   public boolean returnsToSlide() {
-    return slides.isOriginOpen();
+    return slideClusters.isOriginOpen();
   }
 
   /** Switches from the diagram to the cluster view of the same run, at the same event. */
   void showOpenRun() {
-    slides.forget();
-    ClusterView liveView = runs.live;
-    RunScreen openRun = window.run();
+    slideClusters.forgetOrigin();
+    ClusterView liveView = liveRuns.lastView;
+    OpenRun openRun = window.run();
     int index = openRun.index();
     if (liveView != null && showsLiveDiagram()) {
       if (index != diagramOpenedAt) {
@@ -208,7 +208,7 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
       show(liveView);
       return;
     }
-    work.submit(
+    runner.submit(
         "Preparing the cluster view …",
         () -> PreparedRun.of(openRun.timeline().trace(), root),
         run -> {
@@ -222,7 +222,7 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
   public Debugger debugger(Trace run, ClusterPlayer player) throws DebugException {
     LiveSession session = player.session().orElse(null);
     if (session == null) {
-      return GalleryRuns.debugger(run, solution, root);
+      return GalleryRuns.debugger(run, solutionName, root);
     }
     LectureCode lectureCode = session.lecture();
     // The code of a live run is trusted, because it is already running in this process.
@@ -235,7 +235,7 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
   public void showDiagram(int eventIndex) {
     if (returnsToSlide()) {
       window.notice.clear();
-      window.back();
+      window.showMainScreen();
     } else {
       leaveClusterView(eventIndex, index -> window.showDiagram(index, /* debugger= */ false));
     }
@@ -260,10 +260,10 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
     }
     // A live run is simulated a few seconds ahead of the playhead. Simulate it again only as far
     // as the user has watched, so that the diagram doesn't reveal the future.
-    long watchedMicros = (long) player.seen();
-    work.submit(
+    long watchedMicros = (long) player.watchedUntil();
+    runner.submit(
         "Preparing the diagram …",
-        () -> RunScreen.of(new Timeline(session.run(watchedMicros))),
+        () -> OpenRun.of(new Timeline(session.run(watchedMicros))),
         run -> {
           window.show(run);
           liveDiagram = window.run();
@@ -277,7 +277,7 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
 
   @Override
   public Executor background() {
-    return new Background("cluster");
+    return new BackgroundExecutor("cluster");
   }
 
   @Override
@@ -297,7 +297,7 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
 
   @Override
   public void say(String text) {
-    window.say(text);
+    window.showNotice(text);
   }
 
   @Override
@@ -311,7 +311,7 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
   }
 
   @Override
-  public boolean showsKeys() {
+  public boolean isHelpShown() {
     return window.screens.help.isVisible();
   }
 

@@ -12,8 +12,8 @@ import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Memo;
-import paxoslab.visualizer.drawing.canvas.Palette;
 import paxoslab.visualizer.drawing.canvas.Point;
+import paxoslab.visualizer.drawing.canvas.RunPalette;
 import paxoslab.visualizer.drawing.canvas.Sketch;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
@@ -130,7 +130,7 @@ final class DiagramTransition implements Transition {
     int currentBeat = Math.min((int) elapsedBeats, beats.size() - 1);
     Sketch sketch = new Sketch(frame, CanvasPainter.measure());
     sketch.marks().addAll(layout(frame, beats.get(currentBeat).index).drawing().marks());
-    Palette palette = new Palette(run, frame.theme());
+    RunPalette palette = new RunPalette(run, frame.theme());
     List<Route> moving = new ArrayList<>();
     for (Route route : layout(frame, toIndex).routes()) {
       Arrow arrow = route.arrow();
@@ -138,12 +138,12 @@ final class DiagramTransition implements Transition {
         moving.add(route);
       } else if (endIndex(arrow) > beats.get(currentBeat).index && hasMoved(arrow, currentBeat)) {
         // The underlying diagram doesn't include its arrival yet.
-        sketch.add(new Mark.Path(route.points(), sketch.px(2), 0, palette.arrow(arrow)));
+        sketch.add(new Mark.Path(route.points(), sketch.px(2), 0, palette.arrowInk(arrow)));
       }
     }
     double progress = Math.min(1, (elapsedBeats - currentBeat) / MOVING_FRACTION);
     for (Route route : moving) {
-      int colour = palette.arrow(route.arrow());
+      int colour = palette.arrowInk(route.arrow());
       sketch.add(new Mark.Path(route.until(progress), sketch.px(3), 0, colour));
       boolean lost = progress == 1 && route.arrow().isLost() && route.arrow().end() <= toIndex;
       sketch.add(
@@ -153,7 +153,7 @@ final class DiagramTransition implements Transition {
     }
     List<Box> placedLabels = new ArrayList<>();
     moving.forEach(
-        route -> drawLabel(sketch, route, progress, palette.arrow(route.arrow()), placedLabels));
+        route -> drawLabel(sketch, route, progress, palette.arrowInk(route.arrow()), placedLabels));
     return sketch.finish();
   }
 

@@ -33,7 +33,7 @@ import paxoslab.visualizer.playback.narration.Captions;
 import paxoslab.visualizer.playback.selection.EventQuery;
 import paxoslab.visualizer.steps.StepCursor;
 import paxoslab.visualizer.steps.Steps;
-import paxoslab.visualizer.view.run.RunScreen;
+import paxoslab.visualizer.view.run.OpenRun;
 import paxoslab.visualizer.view.widgets.BackgroundRunner;
 import paxoslab.visualizer.view.widgets.MoveDirection;
 import paxoslab.visualizer.view.widgets.Styles;
@@ -64,13 +64,13 @@ final class EventList extends BorderPane {
   private final TextField searchField = new TextField();
 
   /** Shows the number of matches, or why the query is invalid. */
-  final Label outcome = new Label();
+  final Label searchStatus = new Label();
 
   private final MenuButton filterMenu = new MenuButton("Filters");
-  private final HBox searchBar = new HBox(Styles.growing(searchField), outcome, filterMenu);
+  private final HBox searchBar = new HBox(Styles.growing(searchField), searchStatus, filterMenu);
   private final ListView<Entry> list = new ListView<>();
   private final IntConsumer goToEvent;
-  private RunScreen run = RunScreen.NONE;
+  private OpenRun run = OpenRun.NONE;
 
   /** The steps in the list; null while it lists events. */
   private @Nullable Steps listedSteps;
@@ -91,7 +91,7 @@ final class EventList extends BorderPane {
   private @Nullable EventQuery searchResult;
 
   private final BackgroundRunner searchRunner =
-      new BackgroundRunner("search", outcome::setText, outcome::setText);
+      new BackgroundRunner("search", searchStatus::setText, searchStatus::setText);
 
   /**
    * The direction of a jump to a match, if the user pressed Enter before the result was known; else
@@ -111,7 +111,7 @@ final class EventList extends BorderPane {
     searchField.setId("search");
     searchField.setPromptText("peer:p2 kind:promise n>=20 dropped, or words");
     searchField.setAccessibleText("Search events");
-    outcome.setMinWidth(USE_PREF_SIZE);
+    searchStatus.setMinWidth(USE_PREF_SIZE);
     filterMenu.setAccessibleText("Saved filters");
     filterMenu.setMinWidth(USE_PREF_SIZE);
     filterMenu.setOnShowing(e -> fillFilterMenu(settings));
@@ -131,13 +131,14 @@ final class EventList extends BorderPane {
 
   /** Chooses the number and the height of the rows for a screen's height. */
   void fitTo(double screenHeight) {
-    int rows = (screenHeight < TALL_SCREEN_HEIGHT ? 4 : 5) + (searches() ? EXTRA_SEARCH_ROWS : 0);
+    int rows =
+        (screenHeight < TALL_SCREEN_HEIGHT ? 4 : 5) + (isSearchOpen() ? EXTRA_SEARCH_ROWS : 0);
     // Without a fixed size, scrolling measures all rows above.
     list.setFixedCellSize(screenHeight < TALL_SCREEN_HEIGHT ? 24 : 30);
     setPrefHeight(rows * list.getFixedCellSize() + VERTICAL_PADDING);
   }
 
-  void show(RunScreen newRun) {
+  void show(OpenRun newRun) {
     run = newRun;
     listAllEvents();
     runQuery();
@@ -145,7 +146,7 @@ final class EventList extends BorderPane {
 
   // ---- the search ----
 
-  void search() {
+  void openSearch() {
     setTop(searchBar);
     listEvents(searchResult == null ? null : searchResult.matches());
     // Defer, so that the key that opened the search isn't typed into the field.
@@ -153,7 +154,7 @@ final class EventList extends BorderPane {
   }
 
   /** True while the search is open. */
-  boolean searches() {
+  boolean isSearchOpen() {
     return getTop() != null;
   }
 
@@ -162,11 +163,15 @@ final class EventList extends BorderPane {
     queries.addAll(settings.filters());
     filterMenu.getItems().clear();
     queries.forEach(
-        text -> filterMenu.getItems().add(Styles.plainItem(text, () -> searchField.setText(text))));
+        text ->
+            filterMenu
+                .getItems()
+                .add(Styles.verbatimMenuItem(text, () -> searchField.setText(text))));
     MenuItem save =
-        Styles.item("Save this filter", () -> settings.addFilter(searchField.getText().strip()));
+        Styles.menuItem(
+            "Save this filter", () -> settings.addFilter(searchField.getText().strip()));
     save.setDisable(searchField.getText().isBlank());
-    MenuItem clear = Styles.item("Show all events", searchField::clear);
+    MenuItem clear = Styles.menuItem("Show all events", searchField::clear);
     filterMenu.getItems().addAll(new SeparatorMenuItem(), clear, save);
   }
 
@@ -201,11 +206,11 @@ final class EventList extends BorderPane {
 
   /** Runs the query, in the background for a long run. */
   private void runQuery() {
-    searchRunner.forget();
+    searchRunner.discardAll();
     searchResult = null;
     pendingJump = null;
     if (searchField.getText().isBlank()) {
-      outcome.setText("");
+      searchStatus.setText("");
       listAllEvents();
       return;
     }
@@ -227,14 +232,14 @@ final class EventList extends BorderPane {
       EventQuery query = EventQuery.parse(text, timeline);
       return () -> showResult(query);
     } catch (IllegalArgumentException e) {
-      return () -> outcome.setText(e.getMessage());
+      return () -> searchStatus.setText(e.getMessage());
     }
   }
 
   private void showResult(EventQuery query) {
     searchResult = query;
     int events = query.matches().size();
-    outcome.setText(String.format(Locale.ROOT, "%,d event%s", events, events == 1 ? "" : "s"));
+    searchStatus.setText(String.format(Locale.ROOT, "%,d event%s", events, events == 1 ? "" : "s"));
     listEvents(query.matches());
     performPendingJump();
   }
@@ -297,7 +302,7 @@ final class EventList extends BorderPane {
    * event instead.
    */
   void follow(StepCursor cursor, IntConsumer goToStep) {
-    if (searches()) {
+    if (isSearchOpen()) {
       followEvent();
       return;
     }

@@ -124,7 +124,7 @@ final class HelpPane extends StackPane {
    * Chooses which shortcuts to list the next time the pane opens: the cluster view's or the
    * diagram's.
    */
-  void forCluster(boolean cluster) {
+  void setClusterShortcuts(boolean cluster) {
     String wanted = cluster ? CLUSTER_KEYS : DIAGRAM_KEYS;
     if (!wanted.equals(keys)) {
       keys = wanted;

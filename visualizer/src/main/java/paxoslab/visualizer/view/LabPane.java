@@ -24,40 +24,40 @@ import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.steps.Steps;
 import paxoslab.visualizer.view.debugger.DebuggerPane;
+import paxoslab.visualizer.view.run.OpenRun;
 import paxoslab.visualizer.view.run.Playback;
-import paxoslab.visualizer.view.run.RunScreen;
-import paxoslab.visualizer.view.start.Chapters;
+import paxoslab.visualizer.view.start.CourseLectures;
 import paxoslab.visualizer.view.start.StartView;
-import paxoslab.visualizer.view.whatif.Branches;
+import paxoslab.visualizer.view.whatif.WhatIfController;
 import paxoslab.visualizer.view.whatif.WhatIfHost;
 import paxoslab.visualizer.view.widgets.Appearance;
-import paxoslab.visualizer.view.widgets.Background;
+import paxoslab.visualizer.view.widgets.BackgroundExecutor;
 import paxoslab.visualizer.view.widgets.CanvasPainter;
 import paxoslab.visualizer.view.widgets.CanvasView;
 import paxoslab.visualizer.view.widgets.CopySupport;
 import paxoslab.visualizer.view.widgets.FocusRing;
-import paxoslab.visualizer.view.widgets.Notice;
 import paxoslab.visualizer.view.widgets.Styles;
+import paxoslab.visualizer.view.widgets.Toast;
 
 /**
  * The window's content: one of its screens (desk, class, what-if), the controls below, and a line
  * for what went wrong.
  */
-final class LabPane extends BorderPane implements Appearance, Opener.Target, WhatIfHost {
+final class LabPane extends BorderPane implements Appearance, TraceOpener.Target, WhatIfHost {
   private static final double SMALL_WIDTH = 1000;
   private static final double SMALL_HEIGHT = 660;
 
   private final Settings settings;
   private final Path gallery;
   final PlaybackController player = new PlaybackController(this::moved, this::movesByEvents);
-  final Notice notice = new Notice();
-  final Lecture lecture;
+  final Toast notice = new Toast();
+  final LectureController lecture;
   final NoteBar notes;
-  final Controls controls;
+  final WindowCommands controls;
   private final TopBar top;
-  final Opener opener;
-  final Branches branches;
-  final Screens screens;
+  final TraceOpener opener;
+  final WhatIfController branches;
+  final ScreenSwitcher screens;
   final ClusterScreen cluster;
   final PlayerBar bar;
   final FocusRing focusRing;
@@ -76,7 +76,7 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
   private boolean leftCluster;
 
   /** The run that was opened, of which others may be branches. */
-  private RunScreen recorded = RunScreen.NONE;
+  private OpenRun recorded = OpenRun.NONE;
 
   /** The step from which the user began a what-if; -1 for a single event. */
   private int stepBeforeWhatIf = -1;
@@ -85,7 +85,7 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
   private Playback whatIfPlayback = player;
 
   /** True for a run whose code is at hand, so that a what-if can run it again. */
-  Predicate<RunScreen> canBranch = run -> true;
+  Predicate<OpenRun> canBranch = run -> true;
 
   boolean offersWhatIf;
 
@@ -96,47 +96,52 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
       String course,
       Path gallery,
       Settings settings,
-      Branches.Opener solutions,
+      WhatIfController.WhatIfFactory solutions,
       DebuggerPane.Opener debuggers) {
     this.gallery = gallery;
     this.settings = settings;
-    lecture = new Lecture(player, notice, gallery, this::open);
-    player.noted = () -> lecture.stops.noted().keySet();
+    lecture = new LectureController(player, notice, gallery, this::open);
+    player.notedEvents = () -> lecture.stops.withBookmarks().keySet();
     notes = new NoteBar(player, lecture, this::switched);
-    controls = new Controls(this, new RunFiles(this, settings, gallery));
-    opener = new Opener(this, new Background("trace reader"), Platform::runLater);
-    branches = new Branches(solutions, this);
+    controls = new WindowCommands(this, new RunFiles(this, settings, gallery));
+    opener = new TraceOpener(this, new BackgroundExecutor("trace reader"), Platform::runLater);
+    branches = new WhatIfController(solutions, this);
     SlideControls remote =
         new SlideControls(
-            player, controls::step, controls::toggleWhatIf, this::toggleStart, this::togglePresent);
+            player,
+            controls::handleArrowKey,
+            controls::toggleWhatIf,
+            this::toggleStart,
+            this::togglePresent);
     screens =
-        new Screens(player, lecture, notice, settings, debuggers, branches, remote, this::switched);
+        new ScreenSwitcher(
+            player, lecture, notice, settings, debuggers, branches, remote, this::switched);
     cluster = new ClusterScreen(this, settings);
-    screens.slide.pointer.onNode = cluster.slides::showCard;
-    screens.slide.whatIf.setOnMouseClicked(e -> controls.toggleWhatIf());
+    screens.slide.pointer.onNode = cluster.slideClusters::showCard;
+    screens.slide.whatIfHint.setOnMouseClicked(e -> controls.toggleWhatIf());
     top = new TopBar(this, course);
     bar = new PlayerBar(player, this::focus);
 
     getStyleClass().add("lab");
     setTop(new VBox(top, news));
-    CopySupport.offerIn(this);
+    CopySupport.installContextMenu(this);
     setCenter(new StackPane(screens, notice));
     StackPane.setMargin(notice, new Insets(16, 24, 60, 24));
     setBottom(new VBox(notes, bar));
-    focusRing = FocusRing.over(this);
+    focusRing = FocusRing.addTo(this);
     addEventFilter(KeyEvent.KEY_PRESSED, controls::onKey);
-    screens.desk.lanes.setOnMouseClicked(
+    screens.desk.diagram.setOnMouseClicked(
         e -> {
           if (e.isStillSincePress() && e.getButton() != MouseButton.SECONDARY) {
-            controls.click(e.getX(), e.getY());
+            controls.clickDiagram(e.getX(), e.getY());
           }
         });
 
-    controls.files().openWhatIsDropped();
+    controls.files().enableFileDrop();
     layoutBoundsProperty().addListener((o, was, is) -> small());
     // Letters for a class follow the screen's size.
     screens.layoutBoundsProperty().addListener((o, was, is) -> Platform.runLater(this::moved));
-    setStyle(Styles.of(theme()));
+    setStyle(Styles.themeColours(theme()));
   }
 
   /** A scene for it. JavaFX would look up a style sheet of the pane again for each of its nodes. */
@@ -148,8 +153,8 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
 
   /** In a small window texts are smaller, in a large one larger. */
   private void small() {
-    Styles.toggle(this, "small", getWidth() < SMALL_WIDTH || getHeight() < SMALL_HEIGHT);
-    Styles.toggle(
+    Styles.setStyleClass(this, "small", getWidth() < SMALL_WIDTH || getHeight() < SMALL_HEIGHT);
+    Styles.setStyleClass(
         this, "large", getWidth() > 1.6 * SMALL_WIDTH && getHeight() > 1.4 * SMALL_HEIGHT);
   }
 
@@ -175,40 +180,41 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
   }
 
   @Override
-  public void opened(Path path, boolean anywhere) {
-    cluster.runs.keepUnsaved();
+  public void onFileOpened(Path path, boolean anywhere) {
+    cluster.liveRuns.saveIfModified();
     file = path;
 
     lecture.open(path);
     // A lecture begins at its beginning, a search for a mistake where it shows.
-    boolean turned = anywhere && lecture.begin(screens.presents());
+    boolean turned = anywhere && lecture.goToInitialStep(screens.isPresentationMode());
     news.watch(path, run());
     switched();
-    if ((turned && presented) || (!lecture.isEmpty() && Chapters.holds(path, gallery))) {
-      screens.lecture();
+    if ((turned && presented)
+        || (!lecture.hasNoStops() && CourseLectures.contains(path, gallery))) {
+      screens.presentLecture();
     }
     try {
       settings.addRecent(path);
     } catch (IOException e) {
-      say("the list of runs opened last can't be kept: " + FileErrors.inWords(e));
+      showNotice("the list of runs opened last can't be kept: " + FileErrors.describe(e));
     }
     whenOpened.run();
     whenOpened = () -> {};
   }
 
   @Override
-  public void show(RunScreen opened) {
+  public void show(OpenRun opened) {
     file = null;
-    presented = screens.wantsAll();
+    presented = screens.isPresenting();
     news.stop();
-    branches.opened();
-    screens.opened();
+    branches.onRunOpened();
+    screens.onRunOpened();
     recorded = revealed(opened);
     stepBeforeWhatIf = -1;
     offersWhatIf = canBranch.test(recorded);
     screens.offerWhatIf(offersWhatIf);
     display(recorded);
-    screens.back();
+    screens.showMainScreen();
   }
 
   @Override
@@ -218,10 +224,10 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
       whatIfPlayback = branches.playback(player.cursor().steps(), player);
     }
     if (byHand) {
-      opener.stop();
+      opener.cancel();
       news.stop();
       file = null;
-      screens.opened();
+      screens.onRunOpened();
     }
     if (branch.number() == 0 && file != null) {
       // As it was recorded, a run has its notes.
@@ -233,19 +239,19 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
     player.goTo(index);
   }
 
-  private RunScreen revealed(RunScreen run) {
-    return run.under(hints.apply(run.timeline().trace()));
+  private OpenRun revealed(OpenRun run) {
+    return run.withHints(hints.apply(run.timeline().trace()));
   }
 
   /** Shows a run, or a branch of the one that is open. */
-  private void display(RunScreen opened) {
+  private void display(OpenRun opened) {
     player.open(opened);
     // A note that is being written is about an event of the run before.
-    Styles.shown(notes, false);
+    Styles.setShown(notes, false);
 
     lecture.close();
     screens.show(opened);
-    say("");
+    showNotice("");
   }
 
   int index() {
@@ -253,12 +259,12 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
   }
 
   @Override
-  public RunScreen run() {
+  public OpenRun run() {
     return player.run();
   }
 
   @Override
-  public RunScreen recorded() {
+  public OpenRun recorded() {
     return recorded;
   }
 
@@ -268,28 +274,28 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
   }
 
   @Override
-  public boolean isAtStop() {
+  public boolean isAtLectureStop() {
     return lecture.stops.notes().containsKey(index());
   }
 
   private boolean movesByEvents() {
-    return screens.showsWhatIf() || screens.slide.question() != null;
+    return screens.showsWhatIf() || screens.slide.quizQuestion() != null;
   }
 
   // ---- the screens ----
 
   @Override
   public Node screen() {
-    return screens.shown();
+    return screens.current();
   }
 
   @Override
-  public void put(Node screen) {
-    screens.put(screen);
+  public void switchTo(Node screen) {
+    screens.switchTo(screen);
   }
 
   @Override
-  public void back() {
+  public void showMainScreen() {
     // A question and its answer share an event, so the playhead doesn't say which was shown.
     Steps steps = player.cursor().steps();
     if (screens.showsWhatIf()
@@ -298,23 +304,23 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
         && steps.index(stepBeforeWhatIf) == index()) {
       player.cursor().goTo(stepBeforeWhatIf);
     }
-    screens.back();
+    screens.showMainScreen();
   }
 
   @Override
-  public boolean presents() {
-    return screens.wantsAll();
+  public boolean isPresenting() {
+    return screens.isPresenting();
   }
 
   /** Leaves the cluster view for the diagram of the open run, at an event. */
   void showDiagram(int index, boolean debugger) {
-    if (debugger && screens.presents()) {
+    if (debugger && screens.isPresentationMode()) {
       screens.togglePresent();
     }
-    screens.back();
+    screens.showMainScreen();
     player.goTo(index);
     if (debugger) {
-      screens.desk.showCode();
+      screens.desk.showDebugger();
     }
   }
 
@@ -324,33 +330,33 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
 
   /** To be done after another screen is shown. */
   void switched() {
-    boolean toClass = screens.wantsAll();
+    boolean toClass = screens.isPresenting();
     if (toClass) {
       // At a desk, a lecturer keeps the steps among which they are writing notes.
-      player.follow(lecture.stops);
+      player.useLectureStops(lecture.stops);
     }
-    Styles.shown(top, !toClass);
-    news.allow(!toClass && watches());
+    Styles.setShown(top, !toClass);
+    news.setAllowed(!toClass && showsRun());
     top.update();
-    boolean byHand = branches.isOn() && branches.isByHand();
-    Styles.shown(bar, !toClass && !byHand && (watches() || cluster.isShown()));
-    Styles.toggle(this, "present", toClass);
+    boolean byHand = branches.isShown() && branches.isManual();
+    Styles.setShown(bar, !toClass && !byHand && (showsRun() || cluster.isShown()));
+    Styles.setStyleClass(this, "present", toClass);
     moved();
     focus();
   }
 
   @Override
   public void focus() {
-    focusRing.off();
+    focusRing.turnOff();
     screens.requestFocus();
   }
 
   void moved() {
 
-    screens.moved();
-    branches.moved();
+    screens.update();
+    branches.update();
     // A what-if has no position while it switches branches.
-    if (bar.isVisible() && screens.showsWhatIf() == branches.isOn()) {
+    if (bar.isVisible() && screens.showsWhatIf() == branches.isShown()) {
       bar.show(playback());
     }
   }
@@ -360,27 +366,27 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
     if (cluster.isShown()) {
       return cluster.view().playback();
     }
-    return screens.showsWhatIf() && !branches.isByHand() ? whatIfPlayback : player;
+    return screens.showsWhatIf() && !branches.isManual() ? whatIfPlayback : player;
   }
 
   /** Leaves what is over the run, or before it: the last of it first. */
   void escape() {
     if (screens.help.isVisible()) {
       screens.toggleHelp();
-    } else if (opener.stop()) {
+    } else if (opener.cancel()) {
       return; // It says so itself.
     } else if (screen() == screens.slide && screens.slide.pointer.closeCard()) {
       return;
-    } else if (notice.explains()) {
-      say("");
+    } else if (notice.isShowingExplanation()) {
+      showNotice("");
     } else if (starts()) {
       toggleStart();
-    } else if (screens.wantsAll() && (!branches.isOn() || branches.isByHand())) {
+    } else if (screens.isPresenting() && (!branches.isShown() || branches.isManual())) {
       screens.togglePresent();
-    } else if (branches.isOn()) {
+    } else if (branches.isShown()) {
       branches.toggle();
-    } else if (screens.spotlight.lit() != null && !cluster.isShown()) {
-      screens.spotlight.off();
+    } else if (screens.spotlight.highlightedEvents() != null && !cluster.isShown()) {
+      screens.spotlight.clear();
     } else if (stage().filter(Stage::isFullScreen).isPresent()) {
       toggleFullScreen();
     }
@@ -399,7 +405,7 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
     if (!starts()) {
       player.pause();
       leftCluster = cluster.isShown();
-      Background background = new Background("gallery");
+      BackgroundExecutor background = new BackgroundExecutor("gallery");
       StartView start =
           new StartView(
               gallery,
@@ -407,31 +413,31 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
               settings.recent(),
               this::openOrContinue,
               branches,
-              cluster.runs::start,
+              cluster.liveRuns::start,
               background);
-      cluster.runs.offerOn(start);
-      screens.put(start);
+      cluster.liveRuns.offerOn(start);
+      screens.switchTo(start);
     } else if (leftCluster) {
-      cluster.show();
+      cluster.showLastView();
     } else if (branches.hasChosen()) {
-      screens.put(branches.screen()); // Elsewhere a branch would pass for the recorded run.
-    } else if (run() != RunScreen.NONE) {
-      screens.back();
+      screens.switchTo(branches.screen()); // Elsewhere a branch would pass for the recorded run.
+    } else if (run() != OpenRun.NONE) {
+      screens.showMainScreen();
     }
   }
 
   /** True if the start screen covers a run to which the user can return. */
   boolean canLeaveStart() {
-    return leftCluster || run() != RunScreen.NONE;
+    return leftCluster || run() != OpenRun.NONE;
   }
 
   boolean starts() {
-    return screens.shown() instanceof StartView;
+    return screens.current() instanceof StartView;
   }
 
   @Override
-  public boolean watches() {
-    return run() != RunScreen.NONE && !starts() && !cluster.isShown();
+  public boolean showsRun() {
+    return run() != OpenRun.NONE && !starts() && !cluster.isShown();
   }
 
   @Override
@@ -441,31 +447,31 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
 
   void otherTheme() {
     settings.set("light", theme().equals(Theme.DARK));
-    setStyle(Styles.of(theme()));
+    setStyle(Styles.themeColours(theme()));
     lookupAll(".picture").forEach(picture -> ((CanvasView) picture).repaint());
   }
 
   @Override
-  public void say(String text) {
-    notice.say(text);
+  public void showNotice(String text) {
+    notice.show(text);
   }
 
   @Override
-  public void progress(String text) {
-    notice.progress(text);
+  public void showProgress(String text) {
+    notice.showProgress(text);
   }
 
   /** Writes down how the window is left, and a run by hand that is in no file. */
   void leave() {
-    cluster.runs.keepUnsaved();
+    cluster.liveRuns.saveIfModified();
     try {
       Path unsaved = settings.file("LIVE-unsaved.jsonl");
-      if (branches.keep(unsaved)) {
+      if (branches.saveUnsavedManualRun(unsaved)) {
         settings.addRecent(unsaved);
       }
       settings.save();
     } catch (IOException e) {
-      say("how the window was left can't be kept: " + FileErrors.inWords(e));
+      showNotice("how the window was left can't be kept: " + FileErrors.describe(e));
     }
   }
 }

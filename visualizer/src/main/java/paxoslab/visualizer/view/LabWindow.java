@@ -29,7 +29,7 @@ import paxoslab.visualizer.gallery.GalleryRuns;
 import paxoslab.visualizer.playback.source.CourseHints;
 import paxoslab.visualizer.view.debugger.DebuggerPane;
 import paxoslab.visualizer.view.start.StartView;
-import paxoslab.visualizer.view.whatif.Branches;
+import paxoslab.visualizer.view.whatif.WhatIfController;
 
 /**
  * The visualizer's window. Named parameters: {@code trace}, {@code at}, {@code present}, {@code
@@ -100,7 +100,7 @@ public final class LabWindow extends Application {
   /** A course file that can't be read is reported when the window opens. */
   private static Hints hints(Trace run, Path root) {
     try {
-      return CourseHints.of(run, root);
+      return CourseHints.settingFor(run, root);
     } catch (IOException | CourseException | UserError reported) {
       return Hints.FULL;
     }
@@ -113,23 +113,24 @@ public final class LabWindow extends Application {
     String solution = parameters.get("solution");
     Integer peers =
         parameters.containsKey("peers") ? Integer.valueOf(parameters.get("peers")) : null;
-    pane.cluster.solution = solution;
+    pane.cluster.solutionName = solution;
     if (parameters.containsKey("trace")) {
       int at = Integer.parseInt(parameters.getOrDefault("at", "-1"));
       if (live) {
-        pane.whenOpened = pane.controls::playByHand;
+        pane.whenOpened = pane.controls::resumeInteractiveRun;
       } else if (cluster) {
         pane.whenOpened = pane.cluster::showOpenRun;
       }
       pane.opener.open(Path.of(parameters.get("trace")), at);
     } else if (parameters.containsKey("without")) {
-      pane.branches.without(parameters.get("without"));
+      pane.branches.startWithoutRule(parameters.get("without"));
     } else if (cluster && parameters.containsKey("lab")) {
       String lab = parameters.get("lab");
-      pane.cluster.runs.start(new LiveSession.Setup(lab, peers, solution, parameters.get("base")));
+      pane.cluster.liveRuns.start(
+          new LiveSession.Setup(lab, peers, solution, parameters.get("base")));
     } else if (live) {
-      pane.branches.begin(
-          Objects.requireNonNullElse(solution, Branches.USUAL),
+      pane.branches.startManualRun(
+          Objects.requireNonNullElse(solution, WhatIfController.DEFAULT_SOLUTION),
           Objects.requireNonNullElse(peers, PEERS_BY_HAND));
     } else {
       pane.toggleStart();
@@ -148,12 +149,13 @@ public final class LabWindow extends Application {
     String problem = "";
     try {
       course = course(root);
-      CourseFile.in(root);
+      CourseFile.ofProject(root);
     } catch (IOException | CourseException | UserError e) {
       problem = String.valueOf(e.getMessage());
     }
-    Settings settings = new Settings(OutputFolder.of(root));
-    Branches.Opener whatIf = trace -> GalleryRuns.whatIf(trace, parameters.get("solution"), root);
+    Settings settings = new Settings(OutputFolder.locate(root));
+    WhatIfController.WhatIfFactory whatIf =
+        trace -> GalleryRuns.whatIf(trace, parameters.get("solution"), root);
     DebuggerPane.Opener debuggers =
         trace -> GalleryRuns.debugger(trace, parameters.get("solution"), root);
     LabPane pane = new LabPane(course, root.resolve("docs/gallery"), settings, whatIf, debuggers);
@@ -177,10 +179,10 @@ public final class LabWindow extends Application {
     stage.setFullScreenExitKeyCombination(KeyCombination.NO_MATCH);
     stage.show();
     keepSizeWhileOpening(stage);
-    pane.news.poll();
+    pane.news.startPolling();
     pane.focus();
     if (!problem.isEmpty()) {
-      pane.say(problem);
+      pane.showNotice(problem);
     }
   }
 }

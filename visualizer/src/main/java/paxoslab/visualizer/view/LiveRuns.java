@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.FileErrors;
 import paxoslab.cli.run.ReplayText;
 import paxoslab.config.ProjectRoot;
-import paxoslab.debug.OtherVersion;
+import paxoslab.debug.VersionMismatch;
 import paxoslab.explore.LiveScript;
 import paxoslab.report.Shell;
 import paxoslab.store.LiveCluster;
@@ -34,13 +34,13 @@ final class LiveRuns implements ClusterWindow.Runs {
   private final Path root = ProjectRoot.ofProcess();
 
   /** The last live run. It is kept while the user looks at other runs. */
-  @Nullable ClusterView live;
+  @Nullable ClusterView lastView;
 
   /** The commands of the live run when it was last saved or resumed. */
   private Map<String, Long> savedCommands = Map.of();
 
   /** A live session, with the part of its run that has been simulated so far. */
-  record Started(LiveSession session, PreparedRun run) {}
+  record StartedRun(LiveSession session, PreparedRun run) {}
 
   LiveRuns(ClusterScreen screen, Settings settings) {
     this.screen = screen;
@@ -49,8 +49,8 @@ final class LiveRuns implements ClusterWindow.Runs {
 
   /** Starts new servers, and begins playing. */
   void start(LiveSession.Setup setup) {
-    screen.slides.forget();
-    screen.work.submit(
+    screen.slideClusters.forgetOrigin();
+    screen.runner.submit(
         "Starting the servers of lab " + setup.lab() + " …",
         () -> simulate(LiveSession.start(setup, root), 0),
         started -> showLive(started).play());
@@ -58,24 +58,24 @@ final class LiveRuns implements ClusterWindow.Runs {
 
   /** Lets the start screen return to the last live run. */
   void offerOn(StartView start) {
-    ClusterView openView = live;
+    ClusterView openView = lastView;
     if (openView != null) {
       String title = openView.player().run().timeline().trace().header().title();
       start.offerOpenCluster(title, () -> screen.show(openView));
     }
   }
 
-  private Started simulate(LiveSession session, long untilMicros) {
-    return new Started(session, PreparedRun.of(session.run(untilMicros), root));
+  private StartedRun simulate(LiveSession session, long untilMicros) {
+    return new StartedRun(session, PreparedRun.of(session.run(untilMicros), root));
   }
 
-  ClusterPlayer showLive(Started started) {
-    keepUnsaved();
+  ClusterPlayer showLive(StartedRun started) {
+    saveIfModified();
     ClusterPlayer player = new ClusterPlayer(started.run(), started.session(), root, screen);
     savedCommands = started.session().choices();
     screen.forgetLiveDiagram();
-    live = new ClusterView(player, screen);
-    screen.show(live);
+    lastView = new ClusterView(player, screen);
+    screen.show(lastView);
     return player;
   }
 
@@ -101,17 +101,17 @@ final class LiveRuns implements ClusterWindow.Runs {
    * is earlier.
    */
   void resume(Trace trace, double micros) {
-    long endMicros = Math.max(LiveScript.end(trace.choiceValues()), lastTime(trace));
-    screen.work.submit(
+    long endMicros = Math.max(LiveScript.endMicros(trace.choiceValues()), lastTime(trace));
+    screen.runner.submit(
         "Running the saved commands again …",
-        () -> simulate(restoreSession(trace, screen.solution), endMicros),
+        () -> simulate(restoreSession(trace, screen.solutionName), endMicros),
         started -> {
           showLive(started).goTo(Math.min(micros, endMicros));
           warnIfReplayDiffers(trace, started);
         });
   }
 
-  private void warnIfReplayDiffers(Trace original, Started resumed) {
+  private void warnIfReplayDiffers(Trace original, StartedRun resumed) {
     if (!resumed.session().solution().sha256().equals(original.header().solutionSha256())) {
       screen.say("The code has changed since this run was saved. It gets the same commands.");
       return;
@@ -121,8 +121,8 @@ final class LiveRuns implements ClusterWindow.Runs {
         ReplayText.difference(original, replayed)
             .filter(difference -> difference.rightId() != TraceEvent.NONE)
             .isPresent();
-    if (diverges && OtherVersion.explains(original, replayed)) {
-      screen.say("The same commands now give another run. " + OtherVersion.CAUSE);
+    if (diverges && VersionMismatch.explains(original, replayed)) {
+      screen.say("The same commands now give another run. " + VersionMismatch.CAUSE);
     }
   }
 
@@ -132,7 +132,7 @@ final class LiveRuns implements ClusterWindow.Runs {
     Trace trace = screen.player().run().timeline().trace();
     long micros = screen.player().micros();
     String caveat = screen.view().caveat();
-    screen.work.submit(
+    screen.runner.submit(
         "Compiling the code again …",
         () ->
             simulate(
@@ -144,12 +144,12 @@ final class LiveRuns implements ClusterWindow.Runs {
           savedCommands = oldSession.choices();
           showLive(started).goTo(micros);
           savedCommands = previouslySaved;
-          screen.view().caveat(caveat);
+          screen.view().setCaveat(caveat);
         });
   }
 
   private LiveSession restoreSession(Trace run, @Nullable String solution) {
-    return GalleryRuns.code(run.header(), root)
+    return GalleryRuns.findLectureCode(run.header(), root)
         .map(code -> LiveSession.resumeLecture(run, code, root))
         .orElseGet(() -> LiveSession.resume(run, solution, root));
   }
@@ -162,8 +162,8 @@ final class LiveRuns implements ClusterWindow.Runs {
   public void save() {
     ClusterPlayer player = screen.player();
     LiveSession session = player.session().orElseThrow();
-    long watchedMicros = (long) player.seen();
-    screen.work.submit("Saving …", () -> write(session, watchedMicros), screen::say);
+    long watchedMicros = (long) player.watchedUntil();
+    screen.runner.submit("Saving …", () -> write(session, watchedMicros), screen::say);
     savedCommands = session.choices();
   }
 
@@ -183,15 +183,15 @@ final class LiveRuns implements ClusterWindow.Runs {
       return "Saved. To continue later: %s view --live %s"
           .formatted(shell.launcher(), shell.path(displayPath));
     } catch (IOException e) {
-      return "can't save " + file + ": " + FileErrors.inWords(e);
+      return "can't save " + file + ": " + FileErrors.describe(e);
     }
   }
 
   /** Saves the last live run if it has unsaved commands; the start screen then offers it. */
-  void keepUnsaved() {
-    LiveSession session = live == null ? null : live.player().session().orElse(null);
-    if (live != null && session != null && !session.choices().equals(savedCommands)) {
-      long watchedMicros = (long) live.player().seen();
+  void saveIfModified() {
+    LiveSession session = lastView == null ? null : lastView.player().session().orElse(null);
+    if (lastView != null && session != null && !session.choices().equals(savedCommands)) {
+      long watchedMicros = (long) lastView.player().watchedUntil();
       savedCommands = session.choices();
       // Not a daemon, so that it outlives a window that is closing.
       Thread writer = new Thread(() -> write(session, watchedMicros), "cluster writer");

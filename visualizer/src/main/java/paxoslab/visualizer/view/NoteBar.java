@@ -9,14 +9,14 @@ import javafx.scene.layout.HBox;
 import org.jspecify.annotations.Nullable;
 import paxoslab.visualizer.playback.file.Note;
 import paxoslab.visualizer.playback.file.Notes;
-import paxoslab.visualizer.view.run.RunScreen;
-import paxoslab.visualizer.view.widgets.KeyEvents;
+import paxoslab.visualizer.view.run.OpenRun;
+import paxoslab.visualizer.view.widgets.KeyPresses;
 import paxoslab.visualizer.view.widgets.Styles;
 
 /** The editor for a lecturer's note on an event. It opens on request. */
 final class NoteBar extends HBox {
   private final PlaybackController player;
-  private final Lecture lecture;
+  private final LectureController lecture;
   private final Runnable onClosed;
   private final Label eventLabel = new Label();
   private final TextField textField =
@@ -26,12 +26,12 @@ final class NoteBar extends HBox {
   private int eventId;
   private Note originalNote = new Note("");
 
-  NoteBar(PlaybackController player, Lecture lecture, Runnable onClosed) {
+  NoteBar(PlaybackController player, LectureController lecture, Runnable onClosed) {
     this.player = player;
     this.lecture = lecture;
     this.onClosed = onClosed;
     getStyleClass().addAll("bar", "note-bar");
-    KeyEvents.on(this, KeyCode.ESCAPE, this::close);
+    KeyPresses.bind(this, KeyCode.ESCAPE, this::close);
     eventLabel.setMinWidth(USE_PREF_SIZE);
     Button keep =
         Styles.textButton("Keep", "Keep the note (Enter)", () -> saveAndClose(editedNote()));
@@ -39,7 +39,7 @@ final class NoteBar extends HBox {
         Styles.textButton(
             "Remove", "Remove the note and the bookmark", () -> saveAndClose(/* note= */ null));
     getChildren().addAll(eventLabel, textField, questionField, answerField, keep, remove);
-    Styles.shown(this, false);
+    Styles.setShown(this, false);
   }
 
   private TextField createField(String id, String prompt) {
@@ -47,26 +47,26 @@ final class NoteBar extends HBox {
     field.setId(id);
     field.setPromptText(prompt);
     field.setAccessibleText("Note on the present event: " + prompt);
-    KeyEvents.on(field, KeyCode.ENTER, () -> saveAndClose(editedNote()));
+    KeyPresses.bind(field, KeyCode.ENTER, () -> saveAndClose(editedNote()));
     return Styles.growing(field);
   }
 
   /** Opens the editor for the current event. */
-  void write() {
-    RunScreen run = player.run();
-    Notes notes = run.timeline().size() == 0 ? null : lecture.forWriting();
+  void openEditor() {
+    OpenRun run = player.run();
+    Notes notes = run.timeline().size() == 0 ? null : lecture.editableNotes();
     if (notes == null) {
       return;
     }
     player.pause();
     eventId = run.timeline().event(run.index()).id();
-    Note note = notes.own(eventId);
+    Note note = notes.ownNote(eventId);
     originalNote = note == null ? new Note("") : note;
     eventLabel.setText("Note on event " + eventId);
     textField.setText(originalNote.text());
     questionField.setText(originalNote.ask());
     answerField.setText(originalNote.answer());
-    Styles.shown(this, true);
+    Styles.setShown(this, true);
     // Defer, so that the key that opened the editor isn't typed into the field.
     Platform.runLater(textField::requestFocus);
   }
@@ -76,20 +76,20 @@ final class NoteBar extends HBox {
    * the file.
    */
   private Note editedNote() {
-    return originalNote.edited(
+    return originalNote.withWording(
         textField.getText().strip(),
         questionField.getText().strip(),
         answerField.getText().strip());
   }
 
   private void close() {
-    Styles.shown(this, false);
+    Styles.setShown(this, false);
     onClosed.run();
   }
 
   /** Saves a note and closes the editor. Null removes the note. */
   private void saveAndClose(@Nullable Note note) {
-    lecture.put(eventId, note);
+    lecture.saveNote(eventId, note);
     close();
   }
 }

@@ -15,9 +15,9 @@ import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Playhead;
 import paxoslab.visualizer.steps.StepCursor;
 import paxoslab.visualizer.steps.Steps;
+import paxoslab.visualizer.view.run.OpenRun;
 import paxoslab.visualizer.view.run.Playback;
-import paxoslab.visualizer.view.run.RunScreen;
-import paxoslab.visualizer.view.run.Track;
+import paxoslab.visualizer.view.run.SliderTrack;
 import paxoslab.visualizer.view.widgets.MoveDirection;
 
 /**
@@ -37,7 +37,7 @@ final class PlaybackController implements Playback {
   private final Timeline timer;
   private final Runnable onMoved;
   private final BooleanSupplier movesByEvents;
-  private RunScreen run = RunScreen.NONE;
+  private OpenRun run = OpenRun.NONE;
 
   /** The lecturer's notes that the steps are built from, if the run has any. */
   private LectureStops stops = LectureStops.NONE;
@@ -45,7 +45,7 @@ final class PlaybackController implements Playback {
   private boolean showsAll;
 
   /** The indexes of the events that have notes, including those written just now. */
-  Supplier<Set<Integer>> noted = Set::of;
+  Supplier<Set<Integer>> notedEvents = Set::of;
 
   /**
    * Created on first use, because a what-if opens a new run for each choice and never needs its
@@ -67,7 +67,7 @@ final class PlaybackController implements Playback {
     timer.setCycleCount(Animation.INDEFINITE);
   }
 
-  RunScreen run() {
+  OpenRun run() {
     return run;
   }
 
@@ -84,12 +84,12 @@ final class PlaybackController implements Playback {
 
   private Steps steps() {
     return showsAll
-        ? Steps.all(run.timeline(), run.quotable())
-        : Steps.of(run.timeline(), stops, run.quotable());
+        ? Steps.all(run.timeline(), run.quotableSources())
+        : Steps.of(run.timeline(), stops, run.quotableSources());
   }
 
   /** Pauses, and controls another run from now on. */
-  void open(RunScreen newRun) {
+  void open(OpenRun newRun) {
     pause();
     run = newRun;
     stops = LectureStops.of(run.timeline());
@@ -98,7 +98,7 @@ final class PlaybackController implements Playback {
   }
 
   /** Builds the steps from these notes from now on. */
-  void follow(LectureStops notes) {
+  void useLectureStops(LectureStops notes) {
     if (!notes.equals(stops)) {
       stops = notes;
       cursor = null;
@@ -106,12 +106,12 @@ final class PlaybackController implements Playback {
   }
 
   /** True while the steps cover the whole run instead of only its main parts. */
-  boolean showsAll() {
+  boolean showsAllSteps() {
     return showsAll;
   }
 
   /** Switches between all steps and the main ones. */
-  void toggleAll() {
+  void toggleAllSteps() {
     Steps previous = cursor().steps();
     showsAll = !showsAll;
     if (steps() != previous) {
@@ -125,7 +125,7 @@ final class PlaybackController implements Playback {
   }
 
   @Override
-  public boolean playing() {
+  public boolean isPlaying() {
     return timer.getStatus() == Animation.Status.RUNNING;
   }
 
@@ -137,7 +137,7 @@ final class PlaybackController implements Playback {
    * True on a step that reports a violation, outside a lecture. A failed run opens there, so
    * playing or presenting it must first rewind.
    */
-  boolean isAtStorysEnd() {
+  boolean isAtViolationStep() {
     return !movesByEvents.getAsBoolean()
         && !cursor().steps().isLecture()
         && cursor().current().text().violation() != null;
@@ -154,10 +154,10 @@ final class PlaybackController implements Playback {
 
   @Override
   public void playOrPause() {
-    if (playing()) {
+    if (isPlaying()) {
       timer.pause();
     } else {
-      if (isAtEnd() || isAtStorysEnd()) {
+      if (isAtEnd() || isAtViolationStep()) {
         goToStart();
       }
       timer.play();
@@ -180,12 +180,12 @@ final class PlaybackController implements Playback {
 
   @Override
   public void seek(double fraction) {
-    goToStep(Track.stepAt(fraction, cursor().steps()));
+    goToStep(SliderTrack.stepAt(fraction, cursor().steps()));
   }
 
   @Override
-  public Track track() {
-    return Track.of(cursor(), run.timeline(), noted.get());
+  public SliderTrack track() {
+    return SliderTrack.of(cursor(), run.timeline(), notedEvents.get());
   }
 
   private boolean advance(MoveDirection direction) {
@@ -234,7 +234,7 @@ final class PlaybackController implements Playback {
     onMoved.run();
   }
 
-  void speed(double factor) {
+  void setSpeed(double factor) {
     timer.setRate(factor);
   }
 }

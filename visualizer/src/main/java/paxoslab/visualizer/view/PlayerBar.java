@@ -10,7 +10,7 @@ import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.layout.HBox;
 import paxoslab.visualizer.view.run.Playback;
-import paxoslab.visualizer.view.run.Track;
+import paxoslab.visualizer.view.run.SliderTrack;
 import paxoslab.visualizer.view.widgets.CanvasPainter;
 import paxoslab.visualizer.view.widgets.CanvasView;
 import paxoslab.visualizer.view.widgets.Icon;
@@ -42,7 +42,7 @@ final class PlayerBar extends HBox {
     getStyleClass().addAll("above", "bar", "player-bar");
     play = button(Icon.PLAY, "Play", "Play or pause (Space)", () -> playback.playOrPause());
     play.getStyleClass().add("now");
-    track.setOnMousePressed(e -> playback.seek(Track.shareAt(e.getX(), track.getWidth())));
+    track.setOnMousePressed(e -> playback.seek(SliderTrack.positionAt(e.getX(), track.getWidth())));
     track.setOnMouseDragged(track.getOnMousePressed());
     // The track must keep its length while it is dragged.
     place.setStyle("-fx-min-width: 13em; -fx-alignment: center-right;");
@@ -51,16 +51,16 @@ final class PlayerBar extends HBox {
     speed.setAccessibleText("Speed");
 
     speed.setMinWidth(USE_PREF_SIZE);
-    speed.valueProperty().addListener((o, was, is) -> player.speed(speed()));
+    speed.valueProperty().addListener((o, was, is) -> player.setSpeed(speed()));
     instance.setStyle("-fx-min-width: 10em;");
     instance.setOnShowing(e -> listInstances());
-    Styles.tooltip(instance, "Follow another instance (Up, Down)");
+    Styles.setTooltip(instance, "Follow another instance (Up, Down)");
     Button first = button(Icon.FIRST, "", "First step (Home)", () -> playback.seek(0));
     Button back = button(Icon.BACK, "", "Previous step (Left)", () -> playback.stepOnce(false));
     Button next = button(Icon.NEXT, "", "Next step (Right)", () -> playback.stepOnce(true));
     Button last = button(Icon.LAST, "", "Last step (End)", () -> playback.seek(1));
     getChildren().addAll(first, back, play, next, last, track, instance, place, speed);
-    widthProperty().addListener((o, was, is) -> Styles.shown(speed, is.doubleValue() >= NARROW));
+    widthProperty().addListener((o, was, is) -> Styles.setShown(speed, is.doubleValue() >= NARROW));
   }
 
   /** The factor by which playing is faster than usual. */
@@ -83,12 +83,12 @@ final class PlayerBar extends HBox {
   /** Shows where a screen is, and controls it from now on. */
   void show(Playback shown) {
     playback = shown;
-    Track slider = shown.track();
-    track.paint(frame -> slider.draw(frame, CanvasPainter.measure()));
+    SliderTrack slider = shown.track();
+    track.setPainter(frame -> slider.draw(frame, CanvasPainter.measure()));
     place.setText(slider.label());
-    play.setText(shown.playing() ? "Pause" : "Play");
-    play.setGraphic(shown.playing() ? pauseIcon : playIcon);
-    Styles.shown(instance, shown == player && !player.cursor().steps().instances().isEmpty());
+    play.setText(shown.isPlaying() ? "Pause" : "Play");
+    play.setGraphic(shown.isPlaying() ? pauseIcon : playIcon);
+    Styles.setShown(instance, shown == player && !player.cursor().steps().instances().isEmpty());
     if (instance.isVisible()) {
       int followed = player.cursor().steps().instance(player.cursor().number());
       instance.setText(followed < 0 ? "↑↓ instances" : "↑↓ instance " + followed);
@@ -108,7 +108,7 @@ final class PlayerBar extends HBox {
                 instance
                     .getItems()
                     .add(
-                        Styles.item(
+                        Styles.menuItem(
                             "instance " + seq,
                             () -> {
                               player.goToStep(step);

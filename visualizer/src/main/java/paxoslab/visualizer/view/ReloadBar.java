@@ -12,8 +12,8 @@ import javafx.util.Duration;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Header;
 import paxoslab.visualizer.playback.source.RunSources;
-import paxoslab.visualizer.view.run.RunScreen;
-import paxoslab.visualizer.view.widgets.Background;
+import paxoslab.visualizer.view.run.OpenRun;
+import paxoslab.visualizer.view.widgets.BackgroundExecutor;
 import paxoslab.visualizer.view.widgets.Icon;
 import paxoslab.visualizer.view.widgets.Styles;
 
@@ -73,7 +73,7 @@ final class ReloadBar extends HBox {
     resultsButton =
         Styles.textButton("Show results", "The latest test results (G)", onResults, "framed");
     Button close = Styles.button(Icon.CLOSE, "", "Close this notice", this::dismiss);
-    getChildren().addAll(label, reloadButton, resultsButton, Styles.space(), close);
+    getChildren().addAll(label, reloadButton, resultsButton, Styles.spacer(), close);
     getStyleClass().addAll("bar", "below", "news");
     show(FileChange.NONE);
   }
@@ -86,7 +86,7 @@ final class ReloadBar extends HBox {
     return new FileStamp(file.toFile().lastModified(), file.toFile().length());
   }
 
-  void watch(Path trace, RunScreen run) {
+  void watch(Path trace, OpenRun run) {
     stop();
     watched =
         new WatchedFiles(
@@ -104,7 +104,7 @@ final class ReloadBar extends HBox {
   }
 
   /** Sets whether the bar may appear. It may not while presenting, or while no run is shown. */
-  void allow(boolean isAllowed) {
+  void setAllowed(boolean isAllowed) {
     allowed = isAllowed;
     show(latestChange);
   }
@@ -113,14 +113,14 @@ final class ReloadBar extends HBox {
     return watched != null && !stamp(watched.trace).equals(watched.traceStamp);
   }
 
-  FileChange news() {
+  FileChange latestChange() {
     return latestChange;
   }
 
   /**
    * Starts checking periodically. Polling also works where file events don't, as on network drives.
    */
-  void poll() {
+  void startPolling() {
     PauseTransition pause = new PauseTransition(POLL_INTERVAL);
     pause.setOnFinished(
         e -> check().whenCompleteAsync((done, failure) -> pause.play(), Platform::runLater));
@@ -136,7 +136,8 @@ final class ReloadBar extends HBox {
     if (checked == null || !allowed) {
       return CompletableFuture.completedFuture(null);
     }
-    return CompletableFuture.supplyAsync(checked::detectChange, new Background("file check"))
+    return CompletableFuture.supplyAsync(
+            checked::detectChange, new BackgroundExecutor("file check"))
         .thenAcceptAsync(
             change -> show(checked.equals(watched) ? change : latestChange), Platform::runLater);
   }
@@ -149,8 +150,8 @@ final class ReloadBar extends HBox {
   private void show(FileChange change) {
     latestChange = change;
     label.setText(change.text);
-    Styles.shown(reloadButton, change == FileChange.REWRITTEN || change == FileChange.EDITED);
-    Styles.shown(resultsButton, change != FileChange.EDITED);
-    Styles.shown(this, allowed && change != FileChange.NONE && change != dismissedChange);
+    Styles.setShown(reloadButton, change == FileChange.REWRITTEN || change == FileChange.EDITED);
+    Styles.setShown(resultsButton, change != FileChange.EDITED);
+    Styles.setShown(this, allowed && change != FileChange.NONE && change != dismissedChange);
   }
 }

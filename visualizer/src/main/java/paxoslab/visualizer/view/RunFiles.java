@@ -20,8 +20,8 @@ import paxoslab.visualizer.image.RunExporter;
 import paxoslab.visualizer.image.SnapshotOptions;
 import paxoslab.visualizer.image.ViolationPage;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.view.run.RunScreen;
-import paxoslab.visualizer.view.widgets.Background;
+import paxoslab.visualizer.view.run.OpenRun;
+import paxoslab.visualizer.view.widgets.BackgroundExecutor;
 import paxoslab.visualizer.view.widgets.SaveDialog;
 
 /** Handles the file dialogs for opening runs, and exports runs as images, pages and traces. */
@@ -32,7 +32,7 @@ record RunFiles(LabPane window, Settings settings, Path gallery) {
   /**
    * The dialog's initial folder: the open or last trace's folder, or else the tests' output folder.
    */
-  Path folder() {
+  Path initialFolder() {
     Path lastTrace = window.file;
     if (lastTrace == null) {
       lastTrace = settings.recent().stream().findFirst().orElse(settings.file("run.jsonl"));
@@ -42,12 +42,12 @@ record RunFiles(LabPane window, Settings settings, Path gallery) {
   }
 
   /** Shows the dialog for opening a trace. */
-  Optional<Path> ask() {
+  Optional<Path> chooseTrace() {
     FileChooser chooser = new FileChooser();
     chooser.setTitle("Open a trace");
     var traces = new FileChooser.ExtensionFilter("Traces", "*.jsonl", "*.jsonl.gz", "*.html");
     chooser.getExtensionFilters().add(traces);
-    Path folder = folder();
+    Path folder = initialFolder();
     if (Files.isDirectory(folder)) {
       chooser.setInitialDirectory(folder.toFile());
     }
@@ -56,7 +56,7 @@ record RunFiles(LabPane window, Settings settings, Path gallery) {
   }
 
   /** Opens a file that is dropped on the window. */
-  void openWhatIsDropped() {
+  void enableFileDrop() {
     window.setOnDragOver(
         drag -> {
           if (drag.getDragboard().hasFiles()) {
@@ -72,7 +72,7 @@ record RunFiles(LabPane window, Settings settings, Path gallery) {
   }
 
   void export() {
-    if (window.watches()) {
+    if (window.showsRun()) {
       String title = "Write the run as " + ExportKind.suffixes();
       SaveDialog.ask(window, title, "run.png")
           .ifPresent(file -> export(file, /* violationPage= */ false));
@@ -90,11 +90,11 @@ record RunFiles(LabPane window, Settings settings, Path gallery) {
    * @param violationPage true for the page that explains the violation step by step
    */
   void export(Path file, boolean violationPage) {
-    RunScreen run = window.run();
-    ExportKind kind = ExportKind.of(file.toString()).orElse(null);
+    OpenRun run = window.run();
+    ExportKind kind = ExportKind.forFileName(file.toString()).orElse(null);
     if (kind == null || (violationPage && kind != ExportKind.HTML)) {
       String allowedSuffixes = violationPage ? ".html" : ExportKind.suffixes();
-      window.say("can't write " + file + ": use a name that ends in " + allowedSuffixes);
+      window.showNotice("can't write " + file + ": use a name that ends in " + allowedSuffixes);
       return;
     }
     int eventId = run.playhead().event().map(TraceEvent::id).orElse(TraceEvent.NONE);
@@ -104,35 +104,35 @@ record RunFiles(LabPane window, Settings settings, Path gallery) {
     IntConsumer showProgress =
         percent ->
             Platform.runLater(
-                () -> window.progress("Writing %s: %d %% …".formatted(file, percent)));
+                () -> window.showProgress("Writing %s: %d %% …".formatted(file, percent)));
     Supplier<String> writeAndDescribe =
         () -> {
           try {
             // A timeline isn't thread-safe.
             Timeline timelineCopy = new Timeline(run.timeline().trace(), run.timeline().notes());
             if (violationPage) {
-              WholeFile.write(file, ViolationPage.text(timelineCopy, run.quotable()));
+              WholeFile.write(file, ViolationPage.render(timelineCopy, run.quotableSources()));
               return "wrote " + file;
             }
             Optional<String> leftOut =
                 new RunExporter(timelineCopy, options)
-                    .write(run.quotable(), kind, file, showProgress);
+                    .write(run.quotableSources(), kind, file, showProgress);
             return "wrote " + file + leftOut.map(omission -> "; " + omission).orElse("");
           } catch (IOException e) {
-            return "can't write " + file + ": " + FileErrors.inWords(e);
+            return "can't write " + file + ": " + FileErrors.describe(e);
           } catch (IllegalArgumentException e) {
             return "can't write " + file + ": " + e.getMessage();
           }
         };
     if (SLOW_FORMATS.contains(kind)) {
-      window.progress("Writing " + file + " …");
-      new Background("export").execute(() -> reportOnUiThread(writeAndDescribe.get()));
+      window.showProgress("Writing " + file + " …");
+      new BackgroundExecutor("export").execute(() -> reportOnUiThread(writeAndDescribe.get()));
     } else {
-      window.say(writeAndDescribe.get());
+      window.showNotice(writeAndDescribe.get());
     }
   }
 
   private void reportOnUiThread(String line) {
-    Platform.runLater(() -> window.say(line));
+    Platform.runLater(() -> window.showNotice(line));
   }
 }

@@ -9,7 +9,7 @@ import paxoslab.visualizer.cluster.live.LectureCode;
 import paxoslab.visualizer.cluster.live.PreparedRun;
 import paxoslab.visualizer.cluster.live.Reenactment;
 import paxoslab.visualizer.gallery.GalleryRuns;
-import paxoslab.visualizer.view.run.RunScreen;
+import paxoslab.visualizer.view.run.OpenRun;
 
 /**
  * Turns a lecture's slide into a live cluster: it simulates the lecture's run up to that slide, so
@@ -25,7 +25,7 @@ final class SlideClusters {
    * The lecture that the last cluster was started from, and that the K key returns to; null if
    * there is none.
    */
-  private @Nullable RunScreen origin;
+  private @Nullable OpenRun origin;
 
   SlideClusters(LabPane window, ClusterScreen screen) {
     this.window = window;
@@ -36,13 +36,13 @@ final class SlideClusters {
     return origin == window.run();
   }
 
-  void forget() {
+  void forgetOrigin() {
     origin = null;
   }
 
   /** Turns a lecture's slide into a live cluster, and shows any other run as a cluster. */
   void showCluster() {
-    if (window.screen() != window.screens.slide || window.lecture.isEmpty()) {
+    if (window.screen() != window.screens.slide || window.lecture.hasNoStops()) {
       screen.showOpenRun();
     } else {
       continueSlide(() -> {});
@@ -55,10 +55,10 @@ final class SlideClusters {
   }
 
   private void continueSlide(Runnable afterShown) {
-    RunScreen lecture = window.run();
-    window.screens.slide.finish();
-    int index = window.screens.slide.shown();
-    screen.work.submit(
+    OpenRun lecture = window.run();
+    window.screens.slide.finishAnimation();
+    int index = window.screens.slide.lastVisibleIndex();
+    screen.runner.submit(
         "Starting the servers …",
         () -> reenact(lecture, index),
         showCluster -> {
@@ -77,24 +77,24 @@ final class SlideClusters {
    * Simulates the lecture off the UI thread. Returns an action that shows the live cluster, or the
    * recording if the code can't be run.
    */
-  private Runnable reenact(RunScreen lecture, int index) {
+  private Runnable reenact(OpenRun lecture, int index) {
     Trace trace = lecture.timeline().trace();
     try {
-      LectureCode code = GalleryRuns.code(trace.header(), root).orElse(null);
+      LectureCode code = GalleryRuns.findLectureCode(trace.header(), root).orElse(null);
       Reenactment reenactment =
-          Reenactment.of(lecture.timeline(), index, code, screen.solution, root);
+          Reenactment.of(lecture.timeline(), index, code, screen.solutionName, root);
       return () -> {
         screen
-            .runs
-            .showLive(new LiveRuns.Started(reenactment.session(), reenactment.run()))
+            .liveRuns
+            .showLive(new LiveRuns.StartedRun(reenactment.session(), reenactment.run()))
             .goToEvent(reenactment.index());
-        screen.view().caveat(reenactment.caveat());
+        screen.view().setCaveat(reenactment.caveat());
       };
     } catch (SolutionException e) {
       PreparedRun recorded = PreparedRun.of(trace, root);
       return () -> {
         screen.showRecorded(recorded, index);
-        screen.view().caveat("This is only the recording: " + e.getMessage());
+        screen.view().setCaveat("This is only the recording: " + e.getMessage());
       };
     }
   }

@@ -49,7 +49,7 @@ final class SlideControls extends HBox {
   }
 
   void offerWhatIf(boolean available) {
-    Styles.shown(whatIf, available);
+    Styles.setShown(whatIf, available);
   }
 
   void reveal() {

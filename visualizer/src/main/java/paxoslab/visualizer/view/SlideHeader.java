@@ -31,7 +31,7 @@ final class SlideHeader extends HBox {
       Map.of(Phase.PREPARE, "prepare", Phase.ACCEPT, "accept", Phase.DECIDE, "decided");
 
   private final PlaybackController player;
-  private final Lecture lecture;
+  private final LectureController lecture;
   private final Label title = Styles.label("", "quiet");
   private final HBox phaseLegend = Styles.styled(new HBox(), "phases");
   private final Hyperlink nextLectureLink = new Hyperlink();
@@ -44,11 +44,11 @@ final class SlideHeader extends HBox {
   /** Shows the progress in a lecture, with a dot for each event at which the lecture stops. */
   private final HBox stopDots = Styles.styled(new HBox(), "stops");
 
-  SlideHeader(PlaybackController player, Lecture lecture, Label whatIfHint) {
+  SlideHeader(PlaybackController player, LectureController lecture, Label whatIfHint) {
     this.player = player;
     this.lecture = lecture;
     this.whatIfHint = whatIfHint;
-    nextLectureLink.setOnAction(e -> lecture.turn(FORWARDS));
+    nextLectureLink.setOnAction(e -> lecture.openAdjacent(FORWARDS));
     nextLectureLink.setFocusTraversable(false);
     whatIfHint.setMinWidth(USE_PREF_SIZE);
     clusterHint.setMinWidth(USE_PREF_SIZE);
@@ -57,7 +57,7 @@ final class SlideHeader extends HBox {
         .addAll(
             title,
             phaseLegend,
-            Styles.space(),
+            Styles.spacer(),
             nextLectureLink,
             clusterHint,
             whatIfHint,
@@ -76,14 +76,15 @@ final class SlideHeader extends HBox {
   void showTitle(Timeline run) {
     boolean startsNewRun =
         isLecture() && player.cursor().number() == 0 && lecture.previous().isPresent();
-    title.setText((startsNewRun ? "A new run: " : "") + RunTitles.plain(run.trace().header()));
-    Styles.toggle(title, "announced", startsNewRun);
+    title.setText((startsNewRun ? "A new run: " : "") + RunTitles.withoutId(run.trace().header()));
+    Styles.setStyleClass(title, "announced", startsNewRun);
   }
 
   /** Highlights the hint for W if the current note suggests a what-if and no question is open. */
   void updateWhatIfHint(Step step) {
-    Note note = lecture.note();
-    Styles.toggle(whatIfHint, "announced", note != null && note.whatIf() != null && !step.asks());
+    Note note = lecture.currentNote();
+    Styles.setStyleClass(
+        whatIfHint, "announced", note != null && note.whatIf() != null && !step.asks());
   }
 
   /**
@@ -109,9 +110,9 @@ final class SlideHeader extends HBox {
         phaseLegend.getChildren().add(label);
       }
     }
-    boolean linkNeedsRoom = lecture.ends() && lecture.next().isPresent();
-    Styles.shown(phaseLegend, !linkNeedsRoom);
-    Styles.shown(clusterHint, !linkNeedsRoom);
+    boolean linkNeedsRoom = lecture.isAtLastStep() && lecture.next().isPresent();
+    Styles.setShown(phaseLegend, !linkNeedsRoom);
+    Styles.setShown(clusterHint, !linkNeedsRoom);
   }
 
   /**
@@ -123,9 +124,9 @@ final class SlideHeader extends HBox {
     String instanceKeys = cursor.steps().instance(cursor.number()) < 0 ? "" : "↑↓ ";
     positionLabel.setText(
         cursor.isOnStep()
-            ? instanceKeys + cursor.steps().place(cursor.number())
+            ? instanceKeys + cursor.steps().describePosition(cursor.number())
             : "event " + run.event(eventIndex).id());
-    Styles.shown(positionLabel, !isLecture());
+    Styles.setShown(positionLabel, !isLecture());
 
     stopDots.getChildren().clear();
     for (int stopIndex : lecture.stops.notes().keySet()) {
@@ -134,9 +135,9 @@ final class SlideHeader extends HBox {
           .add(Styles.styled(new Region(), "stop", dotStyle(stopIndex, eventIndex)));
     }
 
-    String nextTitle = lecture.ends() ? lecture.next().map(RunTitles::of).orElse("") : "";
+    String nextTitle = lecture.isAtLastStep() ? lecture.next().map(RunTitles::read).orElse("") : "";
     nextLectureLink.setText("Next: " + nextTitle + " ▸");
-    Styles.shown(nextLectureLink, !nextTitle.isEmpty());
+    Styles.setShown(nextLectureLink, !nextTitle.isEmpty());
   }
 
   private static String dotStyle(int stopIndex, int currentIndex) {

@@ -7,8 +7,8 @@ import javafx.scene.Cursor;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import org.jspecify.annotations.Nullable;
+import paxoslab.visualizer.cluster.ClickableMessage;
 import paxoslab.visualizer.cluster.MessageCard;
-import paxoslab.visualizer.cluster.MessageTarget;
 import paxoslab.visualizer.cluster.RingSlide;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Drawing;
@@ -28,7 +28,7 @@ final class SlidePointer {
   private final CanvasView canvas;
   private final Supplier<Optional<RingSlide>> ring;
   private final TextMeasure measure = CanvasPainter.measure();
-  private @Nullable MessageTarget selected;
+  private @Nullable ClickableMessage selected;
 
   /** Receives the index of a node that was clicked. */
   IntConsumer onNode = lane -> {};
@@ -59,7 +59,7 @@ final class SlidePointer {
     }
   }
 
-  private Optional<MessageTarget> messageAt(MouseEvent mouse) {
+  private Optional<ClickableMessage> messageAt(MouseEvent mouse) {
     Box spot = Box.around(new Point(mouse.getX(), mouse.getY()), CLICK_TOLERANCE, CLICK_TOLERANCE);
     return ring.get().stream()
         .flatMap(slide -> slide.messages(canvas.frame(), measure).stream())
@@ -76,7 +76,7 @@ final class SlidePointer {
   Drawing withCard(Drawing drawing) {
     return selected == null
         ? drawing
-        : MessageCard.over(drawing, selected, 0, canvas.frame().theme(), measure);
+        : MessageCard.drawOver(drawing, selected, 0, canvas.frame().theme(), measure);
   }
 
   /** Closes the selected message's card. Returns false if none was open. */

@@ -12,7 +12,7 @@ import paxoslab.explore.LiveRun;
 import paxoslab.trace.Header;
 import paxoslab.visualizer.cluster.live.ClusterPlayer;
 import paxoslab.visualizer.view.run.RunTitles;
-import paxoslab.visualizer.view.start.Chapters;
+import paxoslab.visualizer.view.start.CourseLectures;
 import paxoslab.visualizer.view.widgets.Icon;
 import paxoslab.visualizer.view.widgets.Styles;
 
@@ -35,8 +35,8 @@ final class TopBar extends HBox {
   TopBar(LabPane window, String course) {
     this.window = window;
     this.course = course;
-    Controls controls = window.controls;
-    Screens screens = window.screens;
+    WindowCommands controls = window.controls;
+    ScreenSwitcher screens = window.screens;
     Button openButton =
         Styles.button(Icon.OPEN, "Open", "Open a trace (Ctrl+O)", controls::chooseFile);
     String presentTooltip = "Present to a class (F5)";
@@ -56,10 +56,10 @@ final class TopBar extends HBox {
             Icon.CODE,
             "Code",
             "Show or hide the lines that ran, and the variables (D)",
-            controls::toggleCode);
+            controls::toggleDebugger);
     resumeButton =
         Styles.textButton(
-            "Take control", "Continue this run (O)", window.cluster.runs::resume, "framed");
+            "Take control", "Continue this run (O)", window.cluster.liveRuns::resume, "framed");
     screens.desk.debugging.addListener((property, oldValue, newValue) -> update());
     String galleryTooltip = "The gallery, and the runs opened last (G)";
     Button home = Styles.button(Icon.HOME, "", galleryTooltip, window::toggleStart);
@@ -70,7 +70,7 @@ final class TopBar extends HBox {
             home,
             title,
             subtitle,
-            Styles.space(),
+            Styles.spacer(),
             resumeButton,
             diagramButton,
             clusterButton,
@@ -99,45 +99,46 @@ final class TopBar extends HBox {
     ContentDisplay display = wide ? ContentDisplay.LEFT : ContentDisplay.GRAPHIC_ONLY;
     List.of(openButton, diagramButton, clusterButton, whatIfButton, codeButton, presentButton)
         .forEach(button -> button.setContentDisplay(display));
-    Styles.shown(subtitle, wide);
+    Styles.setShown(subtitle, wide);
   }
 
   /** A menu with the commands of the keyboard shortcuts. */
-  private MenuButton createMoreMenu(LabPane window, Controls controls, Screens screens) {
+  private MenuButton createMoreMenu(
+      LabPane window, WindowCommands controls, ScreenSwitcher screens) {
     MenuButton menu = new MenuButton("", Icon.MORE.node());
     menu.setAccessibleText("More");
-    Styles.tooltip(menu, "More");
+    Styles.setTooltip(menu, "More");
     MenuItem exportViolation =
-        Styles.item("Export the violation as a page", controls.files()::exportViolationPage);
-    MenuItem quiz = Styles.item("Quiz (Q)", screens::toggleQuiz);
+        Styles.menuItem("Export the violation as a page", controls.files()::exportViolationPage);
+    MenuItem quiz = Styles.menuItem("Quiz (Q)", screens::toggleQuiz);
     List<MenuItem> itemsNeedingRun =
         List.of(
-            Styles.item("Note on this event (M)", window.notes::write),
+            Styles.menuItem("Note on this event (M)", window.notes::openEditor),
             new SeparatorMenuItem(),
-            Styles.item(
+            Styles.menuItem(
                 "Next violation (V)",
                 () -> window.player.move(playhead -> playhead.toFinding(true))),
-            Styles.item("The violated rule (R)", screens.desk::showRule),
-            Styles.item("More or fewer events (E)", window.player::toggleAll),
-            Styles.item("Search the events (/)", screens::search),
+            Styles.menuItem("The violated rule (R)", screens.desk::showRule),
+            Styles.menuItem("More or fewer events (E)", window.player::toggleAllSteps),
+            Styles.menuItem("Search the events (/)", screens::openSearch),
             new SeparatorMenuItem(),
             quiz,
-            Styles.item("Export as an image or page (Ctrl+E)", controls.files()::export),
+            Styles.menuItem("Export as an image or page (Ctrl+E)", controls.files()::export),
             exportViolation);
     menu.setOnShowing(
         e -> {
-          itemsNeedingRun.forEach(item -> item.setDisable(!window.watches()));
+          itemsNeedingRun.forEach(item -> item.setDisable(!window.showsRun()));
           exportViolation.setDisable(
               exportViolation.isDisable() || window.run().timeline().findingIndexes().isEmpty());
-          quiz.setDisable(quiz.isDisable() || screens.question().isEmpty());
+          quiz.setDisable(quiz.isDisable() || screens.nextQuizEvent().isEmpty());
         });
-    menu.getItems().add(Styles.item("Gallery and latest runs (G)", window::toggleStart));
-    if (Chapters.teachPaxos()) {
-      menu.getItems().add(Styles.item("Play by hand (L)", controls::playByHand));
+    menu.getItems().add(Styles.menuItem("Gallery and latest runs (G)", window::toggleStart));
+    if (CourseLectures.teachesPaxos()) {
+      menu.getItems().add(Styles.menuItem("Play by hand (L)", controls::resumeInteractiveRun));
     }
     menu.getItems().addAll(itemsNeedingRun);
-    menu.getItems().add(Styles.item("Full screen (F11)", window::toggleFullScreen));
-    menu.getItems().add(Styles.item("Keys (?)", screens::toggleHelp));
+    menu.getItems().add(Styles.menuItem("Full screen (F11)", window::toggleFullScreen));
+    menu.getItems().add(Styles.menuItem("Keys (?)", screens::toggleHelp));
     return menu;
   }
 
@@ -147,7 +148,7 @@ final class TopBar extends HBox {
    */
   void update() {
     ClusterPlayer clusterPlayer = window.cluster.isShown() ? window.cluster.player() : null;
-    boolean hasRun = clusterPlayer != null || window.watches();
+    boolean hasRun = clusterPlayer != null || window.showsRun();
     boolean isLive = clusterPlayer != null && clusterPlayer.session().isPresent();
     Header header =
         (clusterPlayer == null ? window.run().timeline() : clusterPlayer.run().timeline())
@@ -161,21 +162,21 @@ final class TopBar extends HBox {
     subtitle.setText(hasRun ? origin + ", " + describeNodes(header) : "");
 
     List.of(diagramButton, clusterButton, presentButton)
-        .forEach(button -> Styles.shown(button, hasRun));
-    Styles.shown(
-        resumeButton, clusterPlayer != null && window.cluster.runs.canResume(clusterPlayer));
-    Styles.shown(codeButton, isLive || (hasRun && window.screens.desk.hasCode()));
+        .forEach(button -> Styles.setShown(button, hasRun));
+    Styles.setShown(
+        resumeButton, clusterPlayer != null && window.cluster.liveRuns.canResume(clusterPlayer));
+    Styles.setShown(codeButton, isLive || (hasRun && window.screens.desk.canDebug()));
     boolean isManualRun = header.scenario().equals(LiveRun.SCENARIO);
-    Styles.shown(whatIfButton, hasRun && !isLive && (isManualRun || window.offersWhatIf));
+    Styles.setShown(whatIfButton, hasRun && !isLive && (isManualRun || window.offersWhatIf));
     whatIfButton.setText(isManualRun ? "By hand" : "What if…");
     diagramButton.setText(
         clusterPlayer != null && window.cluster.returnsToSlide() ? "Slide" : "Diagram");
 
     boolean atDesk = window.screen() == window.screens.desk;
-    Styles.toggle(diagramButton, "now", atDesk);
-    Styles.toggle(clusterButton, "now", clusterPlayer != null);
-    Styles.toggle(whatIfButton, "now", window.screens.showsWhatIf());
-    Styles.toggle(codeButton, "now", atDesk && window.screens.desk.debugging.get());
+    Styles.setStyleClass(diagramButton, "now", atDesk);
+    Styles.setStyleClass(clusterButton, "now", clusterPlayer != null);
+    Styles.setStyleClass(whatIfButton, "now", window.screens.showsWhatIf());
+    Styles.setStyleClass(codeButton, "now", atDesk && window.screens.desk.debugging.get());
   }
 
   private static String describeNodes(Header header) {

@@ -21,7 +21,7 @@ sealed interface Transition permits DiagramTransition, Transition.OfCluster {
 
     @Override
     public Drawing draw(DrawingOptions frame, double second) {
-      return slide.drawOnTheWay(frame, measure, from, second);
+      return slide.drawAnimationFrame(frame, measure, from, second);
     }
   }
 }

@@ -15,7 +15,7 @@ import paxoslab.trace.TraceDiff;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceReader;
 import paxoslab.trace.TraceWriter;
-import paxoslab.visualizer.branch.Change.Kind;
+import paxoslab.visualizer.branch.WhatIfChange.Kind;
 
 class ByHandTest {
   private static final Solution REFERENCE = Runs.reference();
@@ -23,19 +23,19 @@ class ByHandTest {
   @TempDir Path directory;
 
   private static WhatIf begin() throws NoWhatIfException {
-    return WhatIf.begin(REFERENCE, 3);
+    return WhatIf.startManualRun(REFERENCE, 3);
   }
 
   private static List<String> waiting(Branch run) {
-    return run.at(run.lastStep()).waiting().stream().map(InFlight::text).toList();
+    return run.optionsAt(run.lastStep()).waiting().stream().map(InFlightMessage::text).toList();
   }
 
-  private static Change end(InFlight message, Kind kind) {
+  private static WhatIfChange end(InFlightMessage message, Kind kind) {
     return message.fates().stream().filter(end -> end.kind() == kind).findFirst().orElseThrow();
   }
 
-  private static InFlight find(Branch run, String text) {
-    return run.at(run.lastStep()).waiting().stream()
+  private static InFlightMessage find(Branch run, String text) {
+    return run.optionsAt(run.lastStep()).waiting().stream()
         .filter(message -> message.text().equals(text))
         .findFirst()
         .orElseThrow(() -> new AssertionError(text + " is not among " + waiting(run)));
@@ -112,7 +112,7 @@ class ByHandTest {
     assertThat(waiting(run)).as("it is still under way").hasSize(2);
     assertThat(run.trace().events()).isEqualTo(started.trace().events());
     for (int timeouts = 0; timeouts < 20 && LiveRun.now(run.trace()) < 1_000_000; timeouts++) {
-      run = live.passToNext(run).orElseThrow();
+      run = live.waitForNextEvent(run).orElseThrow();
     }
     assertThat(run.trace().events())
         .anyMatch(e -> e instanceof TraceEvent.Deliver d && d.to() == 1 && d.t() == 1_000_000);
@@ -140,7 +140,7 @@ class ByHandTest {
     run = live.branchFrom(run, LiveStep.cutOff(2));
     assertThat(run.title()).isEqualTo("cut off p2");
     assertThat(waiting(run)).containsExactly("prepare 3 from p0 to p1");
-    assertThat(run.at(run.lastStep()).fixed())
+    assertThat(run.optionsAt(run.lastStep()).obstacles())
         .contains("prepare 3 from p0 to p2 can't arrive now: the link is cut.");
     run = live.branchFrom(run, LiveStep.heal());
     assertThat(waiting(run)).hasSize(2);
@@ -154,7 +154,7 @@ class ByHandTest {
   void waitingAdvancesTimeToTheNextTimeout() throws Exception {
     WhatIf live = begin();
     Branch started = live.branchFrom(live.original(), LiveStep.start(0, 0, "x"));
-    Branch run = live.passToNext(started).orElseThrow();
+    Branch run = live.waitForNextEvent(started).orElseThrow();
     assertThat(LiveRun.now(run.trace())).isEqualTo(500_000);
     assertThat(run.title()).isEqualTo("500 ms pass");
     assertExtendsParent(run, started);
@@ -165,7 +165,7 @@ class ByHandTest {
   @Test
   void waitingCreatesNoBranchIfNothingIsDue() throws Exception {
     WhatIf live = begin();
-    assertThat(live.passToNext(live.original())).isEmpty();
+    assertThat(live.waitForNextEvent(live.original())).isEmpty();
     assertThat(live.tree()).as("looking is no branch").hasSize(1);
   }
 
@@ -173,12 +173,15 @@ class ByHandTest {
   void deliveringAllMessagesKeepsTheirOrder() throws Exception {
     WhatIf live = begin();
     Branch run = live.branchFrom(live.original(), LiveStep.start(0, 0, "x"));
-    run = live.branchFrom(run, Change.together(run, run.at(run.lastStep()).waiting()));
+    run =
+        live.branchFrom(run, WhatIfChange.deliverAll(run, run.optionsAt(run.lastStep()).waiting()));
     assertThat(run.title()).isEqualTo("deliver all 2 messages");
     assertThat(waiting(run)).containsExactly("promise 3 from p1 to p0", "promise 3 from p2 to p0");
     while (!(isDecided(run, 0) && isDecided(run, 1) && isDecided(run, 2))) {
       assertThat(waiting(run)).isNotEmpty();
-      run = live.branchFrom(run, Change.together(run, run.at(run.lastStep()).waiting()));
+      run =
+          live.branchFrom(
+              run, WhatIfChange.deliverAll(run, run.optionsAt(run.lastStep()).waiting()));
     }
   }
 
@@ -188,7 +191,7 @@ class ByHandTest {
     Branch run = live.branchFrom(live.original(), LiveStep.start(0, 0, "x"));
     run = live.branchFrom(run, LiveStep.kill(1));
     assertThat(waiting(run)).containsExactly("prepare 3 from p0 to p2");
-    assertThat(run.at(run.lastStep()).fixed()).contains("p1 has stopped.");
+    assertThat(run.optionsAt(run.lastStep()).obstacles()).contains("p1 has stopped.");
     run = live.branchFrom(run, LiveStep.done(2, 0));
     assertThat(run.trace().events())
         .anyMatch(e -> e instanceof TraceEvent.Call c && c.peer() == 2 && c.op().equals("done"));
@@ -207,9 +210,9 @@ class ByHandTest {
 
   @Test
   void violationEndsTheRun() throws Exception {
-    WhatIf live = WhatIf.begin(Runs.faulty("proposer-counts-lost-promises"), 3);
+    WhatIf live = WhatIf.startManualRun(Runs.faulty("proposer-counts-lost-promises"), 3);
     Branch run = live.branchFrom(live.original(), LiveStep.start(0, 0, "x"));
-    run = live.passToNext(run).orElseThrow();
+    run = live.waitForNextEvent(run).orElseThrow();
     assertThat(run.trace().failure().orElseThrow().rule()).isEqualTo("quorum-before-accept");
     assertThat(waiting(run)).isEmpty();
   }
@@ -220,7 +223,7 @@ class ByHandTest {
     Branch run = live.branchFrom(live.original(), LiveStep.start(1, 4, "a/b \"c\""));
     run = deliver(live, run, waiting(run).get(0));
     run = live.branchFrom(run, end(find(run, waiting(run).get(0)), Kind.DROP));
-    run = live.passToNext(run).orElseThrow();
+    run = live.waitForNextEvent(run).orElseThrow();
     run = live.branchFrom(run, LiveStep.start(0, 4, ""));
     Path file = directory.resolve("live.jsonl.gz");
     TraceWriter.write(file, run.trace());
@@ -237,7 +240,7 @@ class ByHandTest {
 
   @Test
   void rejectedSolutionCannotStartAManualRun() {
-    assertThatThrownBy(() -> WhatIf.begin(REFERENCE, 10))
+    assertThatThrownBy(() -> WhatIf.startManualRun(REFERENCE, 10))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage("peers must be 1 to 9, not 10");
   }

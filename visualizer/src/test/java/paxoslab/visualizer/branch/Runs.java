@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import paxoslab.config.ProjectRoot;
-import paxoslab.explore.Schedules;
+import paxoslab.explore.ScheduleRunner;
 import paxoslab.explore.Scope;
 import paxoslab.faults.FaultFile;
 import paxoslab.faults.FaultTrial;
@@ -44,8 +44,8 @@ public final class Runs {
   }
 
   /** The changes that are possible after the step that contains an event. */
-  public static List<Change> changes(Branch run, int index) {
-    return run.at(index).waiting().stream()
+  public static List<WhatIfChange> changes(Branch run, int index) {
+    return run.optionsAt(index).waiting().stream()
         .flatMap(message -> message.fates().stream())
         .filter(change -> !change.isUnchanged())
         .toList();
@@ -54,7 +54,7 @@ public final class Runs {
   /** A run of a search. */
   static Trace searched(Solution solution) {
     try (CarrierPool pool = new CarrierPool()) {
-      return new Schedules(solution, pool, new Scope(3, 2, 0)).play(1).trace();
+      return new ScheduleRunner(solution, pool, new Scope(3, 2, 0)).run(1).trace();
     }
   }
 }

@@ -43,47 +43,53 @@ class TwoClustersTest {
   @MethodSource("rules")
   void thePreparedScheduleLeadsToTwoValuesWithoutTheRuleOnly(DisabledRule rule) throws Exception {
     TwoClusters two = new TwoClusters(rule, ROOT);
-    Branch run = two.live().original();
+    Branch run = two.buggyCluster().original();
 
     Set<String> told = new LinkedHashSet<>();
-    for (Optional<Branch> next = two.next(run); next.isPresent(); next = two.next(run)) {
+    for (Optional<Branch> next = two.takeScheduledStep(run);
+        next.isPresent();
+        next = two.takeScheduledStep(run)) {
       assertThat(run.trace().failure()).as("only the last step breaks it").isEmpty();
       run = next.get();
       told.add(
           two.haveDiverged(run) && run.trace().failure().isEmpty()
-              ? two.without(run).verdict()
+              ? two.summaryWithoutRule(run).verdict()
               : "");
     }
     assertThat(run.depth()).isEqualTo(rule.steps().size()).isLessThan(10);
     assertThat(run.trace().failure().map(Finding::rule))
         .as(told.toString())
         .hasValueSatisfying(broken -> assertThat(broken).isIn("one-choice", "agreement"));
-    assertThat(two.right(run).trace().findings()).isEmpty();
+    assertThat(two.referenceRun(run).trace().findings()).isEmpty();
     // The summaries first show the shared steps, and then why the clusters diverge.
     assertThat(told).hasSize(2);
-    assertThat(two.with(run).verdict()).matches("Only \"[ab]\" is chosen|Nothing is chosen");
+    assertThat(two.summaryWithRule(run).verdict())
+        .matches("Only \"[ab]\" is chosen|Nothing is chosen");
     // Without that rule no majority accepts either value.
     String fate = rule.rule().equals("choose-earned") ? "learned" : "chosen";
-    assertThat(two.without(run).verdict()).isEqualTo("Two values were " + fate);
+    assertThat(two.summaryWithoutRule(run).verdict()).isEqualTo("Two values were " + fate);
   }
 
   @Test
   void aRunThatLeftTheScheduleGoesBackToIt() throws Exception {
     TwoClusters two = new TwoClusters(DisabledRule.find("promise-kept", ROOT), ROOT);
-    Branch first = two.next(two.live().original()).orElseThrow();
-    Branch elsewhere = two.live().branchFrom(first, Runs.changes(first, first.lastStep()).get(1));
-    Branch second = two.next(elsewhere).orElseThrow();
+    Branch first = two.takeScheduledStep(two.buggyCluster().original()).orElseThrow();
+    Branch elsewhere =
+        two.buggyCluster().branchFrom(first, Runs.changes(first, first.lastStep()).get(1));
+    Branch second = two.takeScheduledStep(elsewhere).orElseThrow();
     assertThat(second.parent()).contains(first);
-    assertThat(two.next(first)).as("what was played is not run again").contains(second);
+    assertThat(two.takeScheduledStep(first))
+        .as("what was played is not run again")
+        .contains(second);
   }
 
   @Test
   void savedRunWithADisabledRuleCanBeReplayed() throws Exception {
     DisabledRule rule = DisabledRule.find("promise-honest", ROOT);
     TwoClusters two = new TwoClusters(rule, ROOT);
-    Branch run = two.live().original();
+    Branch run = two.buggyCluster().original();
     for (int step = 0; step < 7; step++) {
-      run = two.next(run).orElseThrow();
+      run = two.takeScheduledStep(run).orElseThrow();
     }
     Path file = directory.resolve("run.jsonl");
     TraceWriter.write(file, run.trace());

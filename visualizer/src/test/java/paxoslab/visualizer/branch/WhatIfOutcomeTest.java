@@ -54,10 +54,10 @@ class WhatIfOutcomeTest {
     assertThat(came.heading())
         .isEqualTo("If prepare 5 from p2 to p1 is lost, p2 learns \"first\" anyway, 530 ms later");
     assertThat(came.detail()).isEqualTo("In both runs, \"first\" is chosen.");
-    assertThat(came.without()).isEqualTo("As it ran, p2 learns \"first\"");
-    assertThat(steps(came.before())).endsWith("After 4 ms, p2 learns \"first\"");
+    assertThat(came.parentHeading()).isEqualTo("As it ran, p2 learns \"first\"");
+    assertThat(steps(came.parentSummary())).endsWith("After 4 ms, p2 learns \"first\"");
     assertThat(came.shortVerdict(false)).isEqualTo("Same, 530 ms later");
-    assertThat(steps(came.after()))
+    assertThat(steps(came.branchSummary()))
         .containsExactly(
             "After 530 ms, p2 sends prepare 8",
             "p1's promise has reported \"first\", so p2 gives up its own \"second\"",
@@ -68,14 +68,18 @@ class WhatIfOutcomeTest {
   void aLostDoneDelaysForgetting() throws Exception {
     WhatIfOutcome came = of("docs/gallery/09-forgetting", "drop done 0 from p2 to p1");
     assertThat(came.heading()).endsWith("p1 forgets instance 0 anyway, 508 ms later");
-    assertThat(steps(came.after())).hasSize(2).first().asString().contains("p2 sends done 0 again");
+    assertThat(steps(came.branchSummary()))
+        .hasSize(2)
+        .first()
+        .asString()
+        .contains("p2 sends done 0 again");
   }
 
   @Test
   void headingNamesTheValueThatIsChosenInstead() throws Exception {
     WhatIfOutcome came = of("docs/gallery/02-adoption", "drop accept 3 \"first\" from p0 to p1");
     assertThat(came.heading()).endsWith("is lost, \"second\" is chosen instead");
-    assertThat(steps(came.after()))
+    assertThat(steps(came.branchSummary()))
         .last()
         .asString()
         .endsWith("\"second\" is chosen: p1 and p2 accepted it at ballot 5");
@@ -84,9 +88,9 @@ class WhatIfOutcomeTest {
   @Test
   void bothSummariesExplainTheNextProposersValue() throws Exception {
     WhatIfOutcome came = of("docs/gallery/02-adoption", "drop accept 3 \"first\" from p0 to p1");
-    assertThat(steps(came.before()))
+    assertThat(steps(came.parentSummary()))
         .contains("p1's promise has reported \"first\", so p2 gives up its own \"second\"");
-    assertThat(steps(came.after()))
+    assertThat(steps(came.branchSummary()))
         .contains("No promise has reported a value, so p2 proposes \"second\"");
   }
 
@@ -94,13 +98,13 @@ class WhatIfOutcomeTest {
   void delayedMessageArrivesEvenAfterTheScenarioEnds() throws Exception {
     WhatIfOutcome paxos =
         of("docs/gallery/02-adoption", "delay accept 3 \"first\" from p0 to p1 by 1 s");
-    assertThat(steps(paxos.after()))
+    assertThat(steps(paxos.branchSummary()))
         .endsWith("The late message comes: p1 rejects it, having promised 5");
     WhatIfOutcome raft =
         of("labs/raft/gallery/06-repair", "delay entry \"b\" from s0 to s2 by 1 s");
     assertThat(raft.heading())
         .endsWith("is 1 s late, s2 adds \"b\" to its log another way, 93 ms later");
-    assertThat(steps(raft.after()))
+    assertThat(steps(raft.branchSummary()))
         .endsWith("The late message comes: s2 rejects it, having reached term 2");
   }
 
@@ -108,14 +112,15 @@ class WhatIfOutcomeTest {
   void duplicateGetsItsOwnStep() throws Exception {
     WhatIfOutcome came =
         of("docs/gallery/02-adoption", "deliver accept 3 \"first\" from p0 to p1 twice");
-    assertThat(steps(came.after())).anyMatch(step -> step.startsWith("The duplicate reaches p1"));
+    assertThat(steps(came.branchSummary()))
+        .anyMatch(step -> step.startsWith("The duplicate reaches p1"));
   }
 
   @Test
   void rejectionOfADuplicateIsNotAttributedToTheOriginal() throws Exception {
     WhatIfOutcome came =
         of("docs/gallery/01-one-proposer", "deliver prepare 3 from p0 to p2 twice");
-    assertThat(steps(came.after()))
+    assertThat(steps(came.branchSummary()))
         .filteredOn(step -> step.contains("rejects"))
         .containsExactly("The duplicate comes: p2 rejects it, having promised 3");
   }
@@ -125,7 +130,8 @@ class WhatIfOutcomeTest {
     String run = "labs/raft/gallery/03-next-leader";
     WhatIfOutcome came = of(run, "drop entry \"a\" from s0 to s2");
     Timeline original = new Timeline(TraceReader.read(ROOT.resolve(run + ".jsonl")).trace());
-    assertThat(came.before().events()).contains(Roles.of(original).begins(original).toArray()[1]);
+    assertThat(came.parentSummary().events())
+        .contains(Roles.of(original).leadershipStarts(original).toArray()[1]);
   }
 
   @Test
@@ -142,7 +148,9 @@ class WhatIfOutcomeTest {
     String late = "delay entry \"a\" from s0 to s2 by 1 s";
     WhatIfOutcome came = of("labs/raft/gallery/03-next-leader", late);
     assertThat(came.heading()).endsWith("s2 adds \"a\" to its log another way, 370 ms later");
-    assertThat(steps(came.after())).isNotEmpty().noneMatch(step -> step.contains("s0 sends"));
+    assertThat(steps(came.branchSummary()))
+        .isNotEmpty()
+        .noneMatch(step -> step.contains("s0 sends"));
   }
 
   @Test
@@ -150,15 +158,15 @@ class WhatIfOutcomeTest {
     WhatIfOutcome came =
         of("labs/raft/gallery/figure-8b-early-commit", "deliver entry \"old\" from s1 to s2 twice");
     assertThat(came.detail()).startsWith("The duplicate reaches s2, and changes nothing.");
-    assertThat(came.after().wrong()).hasSize(2);
+    assertThat(came.branchSummary().buggyEvents()).hasSize(2);
   }
 
   @Test
   void aRejectedVoteIsAStepWithoutAGuessedReason() throws Exception {
     String request = "drop \"vote in term 2?\" from s1 to s2";
-    assertThat(steps(of("labs/raft/gallery/05-who-may-lead", request).before()))
+    assertThat(steps(of("labs/raft/gallery/05-who-may-lead", request).parentSummary()))
         .startsWith("s2 rejects it");
-    assertThat(steps(of("labs/raft/gallery/04-split-vote", request).before()))
+    assertThat(steps(of("labs/raft/gallery/04-split-vote", request).parentSummary()))
         .startsWith("s2 rejects it");
   }
 
@@ -166,7 +174,7 @@ class WhatIfOutcomeTest {
   void anElectionThatTakesAsLongAsBeforeStillBeginsWithItsTimeout() throws Exception {
     WhatIfOutcome came =
         of("labs/raft/gallery/04-split-vote", "drop \"vote in term 2?\" from s1 to s2");
-    assertThat(steps(came.after()))
+    assertThat(steps(came.branchSummary()))
         .containsExactly("After 447 ms, s2 times out, and asks for votes", "s2 leads term 3");
   }
 
@@ -187,20 +195,25 @@ class WhatIfOutcomeTest {
 
   @Test
   void summaryShowsAFollowersRejectionBeforeItsLogIsRepaired() throws Exception {
-    assertThat(steps(of("labs/raft/gallery/06-repair", "drop the heartbeat from s2 to s1").after()))
+    assertThat(
+            steps(
+                of("labs/raft/gallery/06-repair", "drop the heartbeat from s2 to s1")
+                    .branchSummary()))
         .contains("s1 rejects the heartbeat");
   }
 
   @Test
   void anAdoptionThatKeepsTheValueIsAStep() throws Exception {
-    assertThat(steps(of("docs/gallery/05-duel", "drop accept 3 \"left\" from p0 to p1").after()))
+    assertThat(
+            steps(
+                of("docs/gallery/05-duel", "drop accept 3 \"left\" from p0 to p1").branchSummary()))
         .startsWith("p0's promise has reported \"left\", so p1 gives up its own \"right\"");
   }
 
   @Test
   void lateRequestThatChangesStateAfterTheOutcomeGetsNoStep() throws Exception {
     String late = "delay \"vote in term 1?\" from s1 to s0 by 1 s";
-    assertThat(steps(of("labs/raft/gallery/01-election", late).after()))
+    assertThat(steps(of("labs/raft/gallery/01-election", late).branchSummary()))
         .endsWith("s1 leads term 1");
   }
 
@@ -209,14 +222,15 @@ class WhatIfOutcomeTest {
     WhatIfOutcome came =
         of("labs/raft/gallery/01-election", "drop the reply \"yes in term 1\" from s0 to s1");
     assertThat(came.heading()).endsWith("is lost, s1 leads term 1 all the same");
-    assertThat(steps(came.after())).anyMatch(step -> step.endsWith("s2"));
+    assertThat(steps(came.branchSummary())).anyMatch(step -> step.endsWith("s2"));
   }
 
   @Test
   void aFollowerGetsALostEntryLater() throws Exception {
     WhatIfOutcome came = of("labs/raft/gallery/02-one-word", "drop entry \"a\" from s0 to s2");
     assertThat(came.heading()).matches(".*s2 adds \"a\" to its log anyway, \\d+ ms later");
-    assertThat(steps(came.after())).anyMatch(step -> step.endsWith("s0 sends entry \"a\" again"));
+    assertThat(steps(came.branchSummary()))
+        .anyMatch(step -> step.endsWith("s0 sends entry \"a\" again"));
   }
 
   /** The duplicate moves later timeouts, so that the next election takes one term more. */
@@ -232,8 +246,8 @@ class WhatIfOutcomeTest {
     WhatIfOutcome came =
         of("docs/gallery/03-why-promises", "deliver prepare 3 from p0 to p2 twice");
     assertThat(came.heading()).endsWith("comes twice, two values are still chosen");
-    assertThat(steps(came.after())).containsSequence(steps(came.before()));
-    assertThat(steps(came.before()))
+    assertThat(steps(came.branchSummary())).containsSequence(steps(came.parentSummary()));
+    assertThat(steps(came.parentSummary()))
         .containsExactly(
             "p0 promised 4, but accepts 3",
             "\"v0\" is chosen by p0 and p2",
@@ -245,9 +259,9 @@ class WhatIfOutcomeTest {
     WhatIfOutcome came = of("docs/gallery/03-why-promises", "drop prepare 4 from p1 to p0");
     assertThat(came.heading()).endsWith("is lost, the bug stays hidden");
     assertThat(came.detail()).as("no line is to blame").endsWith("The code is still wrong.");
-    assertThat(came.before().verdict()).isEqualTo("Two values were chosen");
-    assertThat(came.before().steps()).hasSize(3);
-    assertThat(came.after().verdict()).isEqualTo("No violation this time");
+    assertThat(came.parentSummary().verdict()).isEqualTo("Two values were chosen");
+    assertThat(came.parentSummary().steps()).hasSize(3);
+    assertThat(came.branchSummary().verdict()).isEqualTo("No violation this time");
   }
 
   @Test
@@ -256,33 +270,36 @@ class WhatIfOutcomeTest {
     Timeline noted = new Timeline(TraceReader.read(file).trace(), Notes.of(file));
     WhatIfOutcome came = of(file, "drop accept 6 \"v0\" from p0 to p2", branch -> noted);
     assertThat(came.detail()).startsWith("The bug: p2 reports").contains("but p0 asks for");
-    assertThat(steps(came.before()).get(2)).startsWith("But p0 asks for \"v0\"");
-    assertThat(came.before().wrong()).hasSameElementsAs(came.before().events().subList(2, 4));
+    assertThat(steps(came.parentSummary()).get(2)).startsWith("But p0 asks for \"v0\"");
+    assertThat(came.parentSummary().buggyEvents())
+        .hasSameElementsAs(came.parentSummary().events().subList(2, 4));
   }
 
   @Test
   void followersSuccessReplyIsCalledTheAckOfItsEntry() throws Exception {
     WhatIfOutcome came =
         of("labs/raft/gallery/02-one-word", "drop the ack of entry \"a\" from s1 to s0");
-    assertThat(steps(came.after())).anyMatch(step -> step.endsWith("s2"));
+    assertThat(steps(came.branchSummary())).anyMatch(step -> step.endsWith("s2"));
   }
 
   @Test
   void onlyTheCauseAndItsEffectAreRed() throws Exception {
     RunSummary after =
-        of("labs/raft/gallery/figure-8b-early-commit", "drop entry \"old\" from s1 to s2").after();
+        of("labs/raft/gallery/figure-8b-early-commit", "drop entry \"old\" from s1 to s2")
+            .branchSummary();
     assertThat(after.events()).hasSize(4);
-    assertThat(after.wrong()).hasSameElementsAs(after.events().subList(2, 4));
+    assertThat(after.buggyEvents()).hasSameElementsAs(after.events().subList(2, 4));
   }
 
   @Test
   void sharedStepsOfABugHaveTheSameNumbersInBothRuns() throws Exception {
     WhatIfOutcome came =
         of("labs/raft/gallery/forgotten-vote", "drop \"vote in term 1?\" from s0 to s1");
-    assertThat(came.after().hasViolation()).isFalse();
-    assertThat(came.before().steps()).hasSize(4);
-    assertThat(came.after().steps()).isEqualTo(came.before().steps().subList(0, 3));
-    assertThat(came.after().wrong()).containsExactly(came.before().events().get(1));
+    assertThat(came.branchSummary().hasViolation()).isFalse();
+    assertThat(came.parentSummary().steps()).hasSize(4);
+    assertThat(came.branchSummary().steps()).isEqualTo(came.parentSummary().steps().subList(0, 3));
+    assertThat(came.branchSummary().buggyEvents())
+        .containsExactly(came.parentSummary().events().get(1));
   }
 
   @Test
@@ -298,7 +315,7 @@ class WhatIfOutcomeTest {
         of(
             "labs/raft/gallery/01-election",
             "delay the reply \"yes in term 1\" from s0 to s1 by 1 s");
-    assertThat(steps(came.after()))
+    assertThat(steps(came.branchSummary()))
         .containsExactly(
             "s1 leads term 1, with the reply of s2",
             "The late message comes when s1 no longer waits for it");
@@ -308,14 +325,18 @@ class WhatIfOutcomeTest {
   void aPeerThatHasForgottenAnInstanceIsNotSaidToHaveAPromise() throws Exception {
     WhatIfOutcome came =
         of("docs/gallery/09-forgetting", "delay accept 3 \"x\" from p0 to p1 by 1 s");
-    assertThat(steps(came.after())).endsWith("The late message comes: p1 rejects it");
+    assertThat(steps(came.branchSummary())).endsWith("The late message comes: p1 rejects it");
   }
 
   @Test
   void correctOutcomeIsMarkedEvenIfItIsNotTheLastStep() throws Exception {
     WhatIfOutcome came = of("labs/raft/gallery/03-next-leader", "drop entry \"a\" from s0 to s2");
-    assertThat(came.before().events()).hasSize(2).startsWith(came.before().outcome());
-    assertThat(came.after().events()).hasSize(3).endsWith(came.after().outcome());
+    assertThat(came.parentSummary().events())
+        .hasSize(2)
+        .startsWith(came.parentSummary().outcomeIndex());
+    assertThat(came.branchSummary().events())
+        .hasSize(3)
+        .endsWith(came.branchSummary().outcomeIndex());
   }
 
   @Test
@@ -324,14 +345,14 @@ class WhatIfOutcomeTest {
         of(
             "labs/raft/gallery/figure-8b-early-commit",
             "drop the ack of entry \"old\" from s4 to s1");
-    assertThat(steps(came.after()))
+    assertThat(steps(came.branchSummary()))
         .anyMatch(step -> step.contains("from s2, s3") && step.contains("3 of 5"));
   }
 
   @Test
   void aServerThatMissesAnEntryIsRejectedAsACandidate() throws Exception {
     WhatIfOutcome came = of("labs/raft/gallery/03-next-leader", "drop entry \"a\" from s0 to s1");
-    assertThat(steps(came.after())).contains("s2 rejects \"vote in term 2?\"");
+    assertThat(steps(came.branchSummary())).contains("s2 rejects \"vote in term 2?\"");
   }
 
   @Test
@@ -339,7 +360,7 @@ class WhatIfOutcomeTest {
     String vote = "the reply \"yes in term 1\" from s2 to s1";
     WhatIfOutcome came = of("labs/raft/gallery/01-election", "delay " + vote + " by 1 s");
     assertThat(came.heading()).endsWith("s1 leads term 1 all the same");
-    assertThat(steps(came.after()).get(0)).startsWith("s1 leads term 1");
+    assertThat(steps(came.branchSummary()).get(0)).startsWith("s1 leads term 1");
   }
 
   @Test
@@ -352,7 +373,7 @@ class WhatIfOutcomeTest {
   @Test
   void equalVerdictsDoNotMakeTwoBugsTheSame() {
     RunSummary broken =
-        RunSummary.of("", "A rule", RunSummary.Ending.BROKEN, Map.of(), Set.of(), -1);
+        RunSummary.of("", "A rule", RunSummary.Ending.VIOLATION, Map.of(), Set.of(), -1);
 
     assertThat(new WhatIfOutcome("", "", broken, broken, "", false).shortVerdict(false))
         .doesNotContain("Same");

@@ -29,7 +29,7 @@ import paxoslab.trace.TraceDiff;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceReader;
 import paxoslab.trace.TraceWriter;
-import paxoslab.visualizer.branch.Change.Kind;
+import paxoslab.visualizer.branch.WhatIfChange.Kind;
 import paxoslab.visualizer.cluster.live.LiveSession;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
@@ -48,13 +48,13 @@ class WhatIfTest {
   }
 
   /** The first change with this text, at the first event that offers it. */
-  private static Change find(Branch branch, String text) {
+  private static WhatIfChange find(Branch branch, String text) {
     return findAfter(branch, 0, text);
   }
 
-  private static Change findAfter(Branch branch, int from, String text) {
+  private static WhatIfChange findAfter(Branch branch, int from, String text) {
     for (int index = from; index < branch.timeline().size(); index++) {
-      for (Change change : Runs.changes(branch, index)) {
+      for (WhatIfChange change : Runs.changes(branch, index)) {
         if (change.text().equals(text)) {
           return change;
         }
@@ -96,7 +96,7 @@ class WhatIfTest {
       run = new LessonRunner(servers, pool).run(lab.lesson(id, ROOT).orElseThrow(), 1).trace();
     }
     WhatIf whatIf = WhatIf.of(run, null, ROOT);
-    Change drop =
+    WhatIfChange drop =
         IntStream.range(0, whatIf.original().timeline().size())
             .mapToObj(index -> Runs.changes(whatIf.original(), index))
             .flatMap(List::stream)
@@ -113,12 +113,12 @@ class WhatIfTest {
   @Test
   void droppedMessageIsLostAndTheRunContinues() throws Exception {
     WhatIf whatIf = reference("A01");
-    Change drop = find(whatIf.original(), "drop accept 3 \"hello\" from p0 to p1");
+    WhatIfChange drop = find(whatIf.original(), "drop accept 3 \"hello\" from p0 to p1");
     Branch branch = whatIf.branchFrom(whatIf.original(), drop);
-    assertSameUpTo(branch, whatIf.original(), drop.after());
+    assertSameUpTo(branch, whatIf.original(), drop.lastSharedEvent());
     assertThat(parting(branch))
         .isInstanceOfSatisfying(
-            TraceEvent.Drop.class, lost -> assertThat(lost.send()).isEqualTo(drop.message()));
+            TraceEvent.Drop.class, lost -> assertThat(lost.send()).isEqualTo(drop.messageId()));
     assertThat(branch.trace().failure()).isEmpty();
     assertThat(branch.trace().events())
         .as("the reference learns at p1 all the same")
@@ -129,9 +129,9 @@ class WhatIfTest {
   void storeRunContinuesAfterAChange() throws Exception {
     WhatIf whatIf = reference("M09");
     String message = "append(k, \"(0.0)\") from c0 to s0";
-    Change drop = find(whatIf.original(), "drop " + message);
+    WhatIfChange drop = find(whatIf.original(), "drop " + message);
     Branch branch = whatIf.branchFrom(whatIf.original(), drop);
-    assertSameUpTo(branch, whatIf.original(), drop.after());
+    assertSameUpTo(branch, whatIf.original(), drop.lastSharedEvent());
     assertThat(branch.trace().failure()).isEmpty();
     assertThat(Operations.of(branch.timeline()).all())
         .as("the client asks again")
@@ -143,20 +143,20 @@ class WhatIfTest {
   void aDelayedMessageArrivesASecondLater() throws Exception {
     WhatIf whatIf = reference("B05");
     Branch original = whatIf.original();
-    Change delay =
+    WhatIfChange delay =
         Runs.changes(original, 5).stream()
             .filter(c -> c.kind() == Kind.DELAY)
             .findFirst()
             .orElseThrow();
     Branch branch = whatIf.branchFrom(original, delay);
-    assertSameUpTo(branch, original, delay.after());
+    assertSameUpTo(branch, original, delay.lastSharedEvent());
     assertThat(delay.text()).startsWith("delay ").endsWith(" by 1 s");
     assertThat(arrival(branch, delay)).isEqualTo(arrival(original, delay) + 1_000_000);
   }
 
-  private static long arrival(Branch branch, Change change) {
+  private static long arrival(Branch branch, WhatIfChange change) {
     return branch.trace().events().stream()
-        .filter(e -> e instanceof TraceEvent.Deliver d && d.send() == change.message())
+        .filter(e -> e instanceof TraceEvent.Deliver d && d.send() == change.messageId())
         .findFirst()
         .orElseThrow()
         .t();
@@ -169,12 +169,13 @@ class WhatIfTest {
     int exact = 0;
     int last = Boolean.getBoolean("lab.ci") ? 400 : 300;
     for (int index = 250; index < last; index += 11) {
-      for (Change change : Runs.changes(original, index).subList(0, 12)) {
+      for (WhatIfChange change : Runs.changes(original, index).subList(0, 12)) {
         if (change.kind() != Kind.DROP && change.kind() != Kind.DELAY) {
           Branch branch = whatIf.branchFrom(original, change);
-          assertSameUpTo(branch, original, change.after());
-          boolean next = isArrival(branch.timeline().event(change.after() + 1), change.message());
-          assertThat(parting(branch)).matches(e -> isArrival(e, change.message()));
+          assertSameUpTo(branch, original, change.lastSharedEvent());
+          boolean next =
+              isArrival(branch.timeline().event(change.lastSharedEvent() + 1), change.messageId());
+          assertThat(parting(branch)).matches(e -> isArrival(e, change.messageId()));
           exact += next ? 1 : 0;
         }
       }
@@ -185,16 +186,16 @@ class WhatIfTest {
   @Test
   void queryResultsOfTheLastStepDoNotCountAsEventsBeforeAnArrival() throws Exception {
     WhatIf whatIf = reference("A01");
-    Change twice = find(whatIf.original(), "deliver prepare 3 from p0 to p1 twice");
+    WhatIfChange twice = find(whatIf.original(), "deliver prepare 3 from p0 to p1 twice");
     assertThat(parting(whatIf.branchFrom(whatIf.original(), twice)).t()).isEqualTo(1);
   }
 
   @Test
   void soonerIsNotOfferedIfOnlyMessagesToSelfArriveFirst() throws Exception {
-    List<InFlight> prepares = reference("A01").original().at(0).waiting();
+    List<InFlightMessage> prepares = reference("A01").original().optionsAt(0).waiting();
     assertThat(prepares)
         .allMatch(one -> one.fates().get(0).isUnchanged())
-        .extracting(InFlight::comesNext)
+        .extracting(InFlightMessage::comesNext)
         .containsExactly(true, false);
   }
 
@@ -202,13 +203,13 @@ class WhatIfTest {
   void messageCanOvertakeOthersThatArriveSimultaneously() throws Exception {
     WhatIf whatIf = reference("A01");
     Branch original = whatIf.original();
-    Change change = find(original, "deliver promise 3 from p1 to p0 sooner");
-    assertThat(original.timeline().event(change.after() + 1).t())
+    WhatIfChange change = find(original, "deliver promise 3 from p1 to p0 sooner");
+    assertThat(original.timeline().event(change.lastSharedEvent() + 1).t())
         .as("another message arrives at the same moment")
-        .isEqualTo(original.timeline().event(change.after()).t());
+        .isEqualTo(original.timeline().event(change.lastSharedEvent()).t());
     Branch branch = whatIf.branchFrom(original, change);
-    assertThat(isArrival(parting(branch), change.message())).isTrue();
-    assertThat(partsAt(branch)).isEqualTo(change.after() + 1);
+    assertThat(isArrival(parting(branch), change.messageId())).isTrue();
+    assertThat(partsAt(branch)).isEqualTo(change.lastSharedEvent() + 1);
   }
 
   private static boolean isArrival(TraceEvent event, int message) {
@@ -226,8 +227,11 @@ class WhatIfTest {
       lost++;
     }
     int message = ((TraceEvent.Drop) original.timeline().event(lost)).send();
-    Change change =
-        Runs.changes(original, lost).stream().filter(c -> c.message() == message).findFirst().get();
+    WhatIfChange change =
+        Runs.changes(original, lost).stream()
+            .filter(c -> c.messageId() == message)
+            .findFirst()
+            .get();
     assertThat(change.text()).startsWith("deliver ");
     Branch branch = whatIf.branchFrom(original, change);
     assertThat(branch.trace().events()).anyMatch(e -> isArrival(e, message));
@@ -263,7 +267,7 @@ class WhatIfTest {
         .isEqualTo("If prepare 3 from p0 to p1 is lost, \"hello\" is chosen all the same");
     assertThat(WhatIfOutcome.of(both, one.timeline(), RunSources.NONE).heading())
         .startsWith("If prepare 3 from p0 to p2 is lost, a rule is violated: p0 ");
-    assertThat(WhatIfOutcome.of(both, one.timeline(), RunSources.NONE).before().title())
+    assertThat(WhatIfOutcome.of(both, one.timeline(), RunSources.NONE).parentSummary().title())
         .isEqualTo("Before this choice");
     Branch back = whatIf.branchFrom(both, findAfter(both, 0, "deliver prepare 3 from p0 to p2"));
     assertThat(WhatIfOutcome.of(back, both.timeline(), RunSources.NONE).detail())
@@ -271,7 +275,7 @@ class WhatIfTest {
         .endsWith("The code is still wrong.");
   }
 
-  private static Change drop(Branch branch, String to) {
+  private static WhatIfChange drop(Branch branch, String to) {
     return find(branch, "drop prepare 3 from p0 to " + to);
   }
 
@@ -307,9 +311,9 @@ class WhatIfTest {
   void runFoundByASearchCanBeBranched() throws Exception {
     Trace found = Runs.searched(REFERENCE);
     WhatIf whatIf = WhatIf.of(found, REFERENCE);
-    Change change = Runs.changes(whatIf.original(), 10).get(0);
+    WhatIfChange change = Runs.changes(whatIf.original(), 10).get(0);
     Branch branch = whatIf.branchFrom(whatIf.original(), change);
-    assertSameUpTo(branch, whatIf.original(), change.after());
+    assertSameUpTo(branch, whatIf.original(), change.lastSharedEvent());
     assertThat(branch.trace().failure()).isEmpty();
   }
 
@@ -318,12 +322,12 @@ class WhatIfTest {
   @Test
   void unavailableChangeIsExplained() throws Exception {
     Branch alone = reference("A01").original();
-    assertThat(alone.at(alone.timeline().size() - 1)).isEqualTo(Moment.NOTHING);
+    assertThat(alone.optionsAt(alone.timeline().size() - 1)).isEqualTo(WhatIfOptions.NOTHING);
     Branch cut = reference("A03").original();
     assertThat(
             IntStream.range(0, cut.timeline().size())
                 .boxed()
-                .flatMap(index -> cut.at(index).fixed().stream()))
+                .flatMap(index -> cut.optionsAt(index).obstacles().stream()))
         .anyMatch(why -> why.endsWith(" can't arrive now: the link is cut."));
   }
 

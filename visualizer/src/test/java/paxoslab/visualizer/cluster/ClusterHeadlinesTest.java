@@ -17,7 +17,7 @@ class ClusterHeadlinesTest {
   }
 
   private static List<String> headlines(Timeline run) {
-    return ClusterHeadlines.of(run).stream().map(ClusterHeadlines.Item::text).toList();
+    return ClusterHeadlines.findAll(run).stream().map(ClusterHeadlines.Item::text).toList();
   }
 
   @Test
@@ -54,10 +54,10 @@ class ClusterHeadlinesTest {
   void aValueIsChosenWhenAMajorityHasAcceptedItInOneBallot() throws IOException {
     Timeline run = run("04-why-the-highest");
 
-    assertThat(Majority.of(run))
-        .filteredOn(Majority::chooses)
+    assertThat(Majority.findAll(run))
+        .filteredOn(Majority::choosesValue)
         .map(it -> it.value() + it.members() + it.ballot())
         .containsExactly("v2[1, 2]5", "v0[0, 2]6");
-    assertThat(Majority.of(run("10-why-a-majority"))).noneMatch(Majority::chooses);
+    assertThat(Majority.findAll(run("10-why-a-majority"))).noneMatch(Majority::choosesValue);
   }
 }

@@ -28,7 +28,7 @@ class PartitionMarksTest {
   private record Picture(Ring ring, Drawing drawing, BufferedImage image) {
     int tint(int lane) {
       // Just inside the node's rim, on the side that no link reaches.
-      Point centre = ring.place(lane);
+      Point centre = ring.centreOf(lane);
       Point at = Pen.ahead(centre, Pen.centre(ring.area).angleTo(centre), ring.radius(lane) - 4);
       return image.getRGB((int) (at.x() * SCALE), (int) (at.y() * SCALE));
     }

@@ -33,12 +33,12 @@ class RecordedRunsTest {
   private static final DrawingOptions FRAME = new DrawingOptions(1280, 584, Theme.LIGHT, 1);
   private static final TextMeasure MEASURE = ImagePainter.measure().remembering();
 
-  private static final Card CARD =
-      new Card(0, List.of(), List.of(), 0, Set.of(), row -> {}, path -> {});
+  private static final NodeCard CARD =
+      new NodeCard(0, List.of(), List.of(), 0, Set.of(), row -> {}, path -> {});
 
   static Stream<Path> galleries() {
     Path root = ProjectRoot.ofProcess();
-    return LabContents.all(root).stream().flatMap(lab -> lab.runs(root).stream());
+    return LabContents.all(root).stream().flatMap(lab -> lab.galleryTraces(root).stream());
   }
 
   @ParameterizedTest
@@ -47,7 +47,7 @@ class RecordedRunsTest {
     Trace trace = TraceFile.open(file).trace();
     RunSources code = RunSources.find(trace.header());
     Timeline run = new Timeline(trace);
-    Motion motion = Motion.of(run);
+    RunAnimation motion = RunAnimation.of(run);
     double length = motion.secondsAt(run.size() - 1);
     assertThat(motion.atSecond(length).micros()).isCloseTo(run.time(run.size() - 1), within(0.01));
 
@@ -55,15 +55,16 @@ class RecordedRunsTest {
     for (double second = 0; second < length; second += 0.1) {
       motion.flights(motion.atSecond(second)).forEach(flight -> seen.add(flight.arrow()));
     }
-    Moment end = motion.atEvent(run.size() - 1);
+    PlaybackMoment end = motion.atEvent(run.size() - 1);
     motion.flights(end).forEach(flight -> seen.add(flight.arrow()));
     assertThat(run.arrows()).filteredOn(arrow -> !arrow.loopback()).isSubsetOf(seen);
 
     ViolationText violation = ViolationText.of(run, code, Hints.FULL).orElse(null);
-    for (Moment moment : new Moment[] {motion.atEvent(-1), motion.atSecond(length / 2), end}) {
+    for (PlaybackMoment moment :
+        new PlaybackMoment[] {motion.atEvent(-1), motion.atSecond(length / 2), end}) {
       Drawing drawing =
           new ClusterDrawing(run, moment, FRAME, MEASURE)
-              .inspect(
+              .withInspection(
                   RunFields.missing("No code."), moment == end ? List.of(CARD) : List.of(), null)
               .draw(ClusterDrawing.Overlay.of(violation));
       assertThat(drawing.marks().stream().anyMatch(mark -> mark.ink() == Theme.LIGHT.violation()))

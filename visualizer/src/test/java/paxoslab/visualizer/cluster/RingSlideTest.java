@@ -42,11 +42,11 @@ class RingSlideTest {
   private static final TextMeasure MEASURE = ImagePainter.measure().remembering();
 
   static Stream<Path> lectures() {
-    return LabContents.all(ROOT).stream().flatMap(lab -> lab.runs(ROOT).stream());
+    return LabContents.all(ROOT).stream().flatMap(lab -> lab.galleryTraces(ROOT).stream());
   }
 
   private static Timeline open(Path file) throws IOException {
-    Labs.use(TraceFile.header(file).lab(), ROOT);
+    Labs.tryLoad(TraceFile.header(file).lab(), ROOT);
     return new Timeline(TraceFile.open(file).trace(), Notes.of(file));
   }
 
@@ -93,14 +93,14 @@ class RingSlideTest {
       }
       for (boolean waits : note.ask().isEmpty() ? List.of(false) : List.of(true, false)) {
         String name = "%s, event %d".formatted(file, run.event(stop.getKey()).id());
-        int shown = LectureStops.shown(note, stop.getKey(), waits, run);
+        int shown = LectureStops.lastShownIndex(note, stop.getKey(), waits, run);
         RingSlide slide = new RingSlide(run, stops, stop.getKey(), waits);
         List<String> drawn = words(slide.draw(FRAME, MEASURE));
 
         assertThat(shown).as("%s: the run goes back", name).isGreaterThanOrEqualTo(before);
         assertShowsState(drawn, run, shown, name);
         assertThat(drawn).as(name).noneMatch(text -> text.endsWith("…"));
-        for (int mark : waits ? List.<Integer>of() : LectureStops.marks(note, run)) {
+        for (int mark : waits ? List.<Integer>of() : LectureStops.markedIndexes(note, run)) {
           assertLabels(drawn, run, mark, name);
         }
         assertFitsAPhone(slide, name);
@@ -134,12 +134,14 @@ class RingSlideTest {
   private static void assertShowsState(List<String> drawn, Timeline run, int index, String name) {
     List<String> expected = state(run, index);
     List<Majority> chosen =
-        Majority.of(run).stream().filter(it -> it.chooses() && it.index() <= index).toList();
-    if (chosen.size() == 2 && chosen.get(0).place() == chosen.get(1).place()) {
+        Majority.findAll(run).stream()
+            .filter(it -> it.choosesValue() && it.index() <= index)
+            .toList();
+    if (chosen.size() == 2 && chosen.get(0).position() == chosen.get(1).position()) {
       // The table adds the overwritten votes of two conflicting majorities.
       for (Majority majority : chosen) {
         majority.members().stream()
-            .map(lane -> Protocol.of(run).node(index, lane).log().get(majority.place()).text())
+            .map(lane -> Protocol.of(run).node(index, lane).log().get(majority.position()).text())
             .filter(text -> !text.equals(majority.value()))
             .forEach(text -> expected.add(majority.value()));
       }
@@ -214,8 +216,8 @@ class RingSlideTest {
   void drawnMessageListsItsFields() throws IOException {
     assertThat(slide("docs/gallery/01-one-proposer", 29, false).messages(FRAME, MEASURE))
         .filteredOn(it -> it.title().equals("accept 3 \"x\" from p0 to p1"))
-        .flatMap(MessageTarget::fields)
-        .contains(new MessageTarget.Field("n", "3"), new MessageTarget.Field("v", "\"x\""));
+        .flatMap(ClickableMessage::fields)
+        .contains(new ClickableMessage.Field("n", "3"), new ClickableMessage.Field("v", "\"x\""));
   }
 
   @Test
@@ -243,7 +245,7 @@ class RingSlideTest {
   @Test
   void openQuestionHidesTheMajorityInTheClusterView() throws IOException {
     Timeline run = open(ROOT.resolve("docs/gallery/01-one-proposer.jsonl"));
-    Moment now = Motion.of(run).atEvent(run.indexOf(32));
+    PlaybackMoment now = RunAnimation.of(run).atEvent(run.indexOf(32));
     ClusterDrawing cluster = new ClusterDrawing(run, now, FRAME, MEASURE);
     ClusterDrawing.Overlay plain = ClusterDrawing.Overlay.of(null);
 

@@ -205,7 +205,7 @@ class CommandsTest {
   @ParameterizedTest
   @EnumSource(ExportKind.class)
   void noFormOfARunWithoutEventsIsWritten(ExportKind kind) throws IOException {
-    Labs.use("raft", ProjectRoot.ofProcess());
+    Labs.tryLoad("raft", ProjectRoot.ofProcess());
     Header raft =
         TraceFile.header(
             ProjectRoot.ofProcess().resolve("labs/raft/gallery/figure-8b-early-commit.jsonl"));
@@ -260,7 +260,7 @@ class CommandsTest {
     Path noFonts = Files.writeString(directory.resolve("fonts.conf"), "<fontconfig/>");
     ProcessBuilder builder =
         new ProcessBuilder(
-            ClassArchive.java(),
+            ClassArchive.javaExecutable(),
             "-XX:TieredStopAtLevel=1",
             "-Duser.home=" + directory,
             "-Dlab.root=" + directory,

@@ -54,7 +54,7 @@ class StaleDisplayTest {
     List<String> command =
         new ArrayList<>(
             List.of(
-                ClassArchive.java(),
+                ClassArchive.javaExecutable(),
                 "-XX:TieredStopAtLevel=1",
                 "-Dlab.root=" + ProjectRoot.ofProcess(),
                 "-Dlab.output=" + folder,

@@ -179,7 +179,7 @@ class ChecksPageTest {
                   // The sign of a peer that learns a value stands for the message that tells it.
                   || remove(label.replaceFirst("^chosen ", "learns "), rest)
                   || remove(label.replaceFirst("^chosen ", "knows "), rest)
-                  || remove(EventLabels.inShort(event, timeline), rest))
+                  || remove(EventLabels.shortLabel(event, timeline), rest))
           .as("%s in %s", label, texts)
           .isTrue();
     }

@@ -17,7 +17,7 @@ import paxoslab.visualizer.drawing.layout.Axis;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.WhatIfLayout;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.selection.Selection;
+import paxoslab.visualizer.playback.selection.EventSelection;
 import paxoslab.visualizer.playback.state.Acceptors;
 
 /** Tests diagrams whose content exceeds the available room. */
@@ -52,12 +52,14 @@ class CrowdedDrawingTest {
               .filter(i -> Acceptors.of(timeline).instance(i) == instance)
               .findFirst()
               .orElseThrow();
-      Axis axis = Axis.of(timeline, Selection.of(timeline).all(), Set.of());
+      Axis axis = Axis.of(timeline, EventSelection.of(timeline).forWholeRun(), Set.of());
       WhatIfLayout strip = new WhatIfLayout(axis, axis.at(600), asked, null);
       assertThat(
               texts(
                   run.drawLanes(
-                      frame, 600, new Content.WhatIf(Selection.of(timeline).all(), null, strip))))
+                      frame,
+                      600,
+                      new Content.WhatIf(EventSelection.of(timeline).forWholeRun(), null, strip))))
           .contains("#" + instance)
           .doesNotContain("#" + (1 - instance));
     }

@@ -24,8 +24,8 @@ import paxoslab.trace.TraceEvent.Why;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Labels;
 import paxoslab.visualizer.drawing.canvas.Mark;
-import paxoslab.visualizer.drawing.canvas.Palette;
 import paxoslab.visualizer.drawing.canvas.Point;
+import paxoslab.visualizer.drawing.canvas.RunPalette;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.Pause;
 import paxoslab.visualizer.playback.Arrow;
@@ -93,7 +93,7 @@ final class DiagramAudit {
     this.endsNow = endsNow;
     Header header = run.trace().header();
     InstalledLab lab = run.isPaxos() ? null : Labs.find(header, ProjectRoot.ofProcess());
-    for (; lab != null; lab = lab.below()) {
+    for (; lab != null; lab = lab.baseLab()) {
       leaders.putAll(lab.declaration().leaders());
     }
     this.last = endsNow ? run.lastOfStep(present) : run.size() - 1;
@@ -291,7 +291,8 @@ final class DiagramAudit {
         marks(Mark.Disc.class)
             .anyMatch(
                 disc ->
-                    disc.radius() == Sizes.DISC && disc.centre().distance(label.meant()) < SAME);
+                    disc.radius() == DiagramSizes.DISC_RADIUS
+                        && disc.centre().distance(label.meant()) < SAME);
     for (int lane : view.lanes()) {
       Box ribbon =
           new Box(
@@ -327,7 +328,7 @@ final class DiagramAudit {
     boolean leads =
         IntStream.rangeClosed(0, Math.min(run.size() - 1, begins + 1))
             .flatMap(i -> termsLed(node, i).stream().mapToInt(term -> term))
-            .anyMatch(term -> new Palette(run, theme).number(term) == frame.ink());
+            .anyMatch(term -> new RunPalette(run, theme).termInk(term) == frame.ink());
     require(
         leads,
         "leader: %s is framed from %s on, and doesn't lead then",
@@ -495,7 +496,7 @@ final class DiagramAudit {
         .anyMatch(
             i ->
                 !view.isFolded(run.lane(i))
-                    && view.at(i, run.lane(i)).distance(centre) < Sizes.DISC);
+                    && view.at(i, run.lane(i)).distance(centre) < DiagramSizes.DISC_RADIUS);
   }
 
   private boolean isCall(int index, String op, String arguments) {
@@ -522,7 +523,7 @@ final class DiagramAudit {
 
   private void checkBar(int client, int index) {
     IntStream.rangeClosed(0, index)
-        .filter(i -> run.lane(i) == client && Operations.isAskedOrDone(run.event(i)))
+        .filter(i -> run.lane(i) == client && Operations.isCallOrResult(run.event(i)))
         .max()
         .stream()
         .filter(i -> run.event(i) instanceof TraceEvent.Call)
@@ -538,7 +539,7 @@ final class DiagramAudit {
         && marks(Mark.Box.class)
             .anyMatch(
                 box ->
-                    box.height() <= Sizes.BAR
+                    box.height() <= DiagramSizes.BAR_HEIGHT
                         && box.arc() > 0
                         && new Box(box.x(), box.y(), box.width(), box.height()).overlaps(at));
   }

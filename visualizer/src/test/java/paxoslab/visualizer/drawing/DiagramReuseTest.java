@@ -67,7 +67,7 @@ class DiagramReuseTest {
       strings = {"docs/gallery/17-all-crash.jsonl", "labs/raft/gallery/03-next-leader.jsonl"})
   void aLectureSkipsOnlyDiagramsThatShowNothingNew(String name) throws IOException {
     Path file = ProjectRoot.ofProcess().resolve(name);
-    Labs.use(TraceFile.header(file).lab(), ProjectRoot.ofProcess());
+    Labs.tryLoad(TraceFile.header(file).lab(), ProjectRoot.ofProcess());
     Timeline run = new Timeline(TraceFile.open(file).trace(), Notes.of(file));
     Content content = Content.Lecture.withoutNote(LectureStops.of(run), run);
     Diagram diagram = new Diagram(run, measure);

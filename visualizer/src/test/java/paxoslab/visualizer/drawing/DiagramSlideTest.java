@@ -43,13 +43,13 @@ class DiagramSlideTest {
   private static final double BESIDE = 20;
 
   static Stream<Path> lectures() {
-    return LabContents.all(ROOT).stream().flatMap(lab -> lab.runs(ROOT).stream());
+    return LabContents.all(ROOT).stream().flatMap(lab -> lab.galleryTraces(ROOT).stream());
   }
 
   @ParameterizedTest
   @MethodSource("lectures")
   void eachStopLabelsTheMessagesThatItIsAbout(Path file) throws IOException {
-    Labs.use(TraceFile.header(file).lab(), ROOT);
+    Labs.tryLoad(TraceFile.header(file).lab(), ROOT);
     Timeline run = new Timeline(TraceFile.open(file).trace(), Notes.of(file));
     LectureStops stops = LectureStops.of(run);
     Diagram diagram = new Diagram(run, ImagePainter.measure());
@@ -57,7 +57,7 @@ class DiagramSlideTest {
     int before = -1;
     for (Map.Entry<Integer, Note> stop : stops.notes().entrySet()) {
       Note note = stop.getValue();
-      int shown = LectureStops.shown(note, stop.getKey(), false, run);
+      int shown = LectureStops.lastShownIndex(note, stop.getKey(), false, run);
       assertThat(stop.getKey()).as("%s: the run goes back", file).isGreaterThanOrEqualTo(before);
       before = shown;
       if (stops.view(stop.getKey()) != Note.View.DIAGRAM) {
@@ -68,7 +68,7 @@ class DiagramSlideTest {
       assertThat(numbers(diagram.drawColumns(PHONE, shown, content)))
           .as("%s: the steps of slide %d on a phone", file, run.event(stop.getKey()).id())
           .isEqualTo(numbers(slide.drawing()));
-      List<Integer> cited = new ArrayList<>(LectureStops.marks(note, run));
+      List<Integer> cited = new ArrayList<>(LectureStops.markedIndexes(note, run));
       cited.add(stop.getKey());
       for (int index : cited) {
         for (Arrow arrow : messagesAt(index, run)) {
@@ -103,7 +103,7 @@ class DiagramSlideTest {
   /** Groups show no messages but a shard's move, whose label is beside its arrival. */
   private static boolean isLabelledMove(Arrow arrow, DiagramLayout slide) {
     GroupRows rows = slide.view().rows();
-    for (var move : rows.parts().moves()) {
+    for (var move : rows.shardHistory().moves()) {
       if (arrow.start() == move.leaves() || arrow.start() == move.arrives()) {
         Box group = rows.box(move.to());
         double arrival = slide.x(move.arrives());

@@ -28,15 +28,15 @@ import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.canvas.Theme;
-import paxoslab.visualizer.drawing.layout.Columns;
 import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.drawing.layout.WhatIfColumns;
 import paxoslab.visualizer.drawing.layout.WhatIfLayout;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.playback.narration.Slide;
-import paxoslab.visualizer.playback.selection.Selection;
+import paxoslab.visualizer.playback.selection.EventSelection;
 import paxoslab.visualizer.sample.LongSample;
 import paxoslab.visualizer.sample.Samples;
 import paxoslab.visualizer.sample.TraceBuilder;
@@ -100,7 +100,8 @@ class DiagramTest {
   @Test
   void aStepsWordStandsAtTheRequestWhoseReplyIsEvidence() throws IOException {
     Timeline run = new Timeline(gallery("03-why-promises"));
-    Content answer = new Content.Excerpt(Origins.of(run, List.of(30, 42, 55, 62)), List.of(30, 42));
+    Content answer =
+        new Content.Excerpt(Origins.withCauses(run, List.of(30, 42, 55, 62)), List.of(30, 42));
     Drawing slide =
         new Diagram(run, MEASURE)
             .layOutSlide(new DrawingOptions(1920, 800, Theme.DARK, 1), 62, answer, false, null)
@@ -185,7 +186,8 @@ class DiagramTest {
     DrawingOptions frame = new DrawingOptions(800, 400, Theme.DARK, 1);
     WhatIfLayout.Choice choice = new WhatIfLayout.Choice(false, true, List.of());
     WhatIfLayout strip =
-        new WhatIfLayout(new Columns(run, new BitSet(), Set.of(), choice).axis(), 0, -1, choice);
+        new WhatIfLayout(
+            new WhatIfColumns(run, new BitSet(), Set.of(), choice).axis(), 0, -1, choice);
     Drawing drawing =
         new Diagram(run, MEASURE)
             .drawLanes(frame, 0, new Content.WhatIf(new BitSet(), null, strip));
@@ -241,7 +243,8 @@ class DiagramTest {
   void aQuizShowsNeitherWhatComesNorWhatBreaks() {
     Diagram diagram = new Diagram(new Timeline(Samples.brokenPromise()), MEASURE);
     DrawingOptions frame = DrawingOptions.of(1920, 1080, Theme.DARK);
-    Content content = asking(Selection.of(new Timeline(Samples.brokenPromise())).all());
+    Content content =
+        asking(EventSelection.of(new Timeline(Samples.brokenPromise())).forWholeRun());
     Slide question = Slide.of("What comes next?");
     Drawing asked = diagram.draw(frame, FINDING - 1, content, question, List.of(question));
     Drawing open = diagram.draw(frame, FINDING - 1);
@@ -425,7 +428,7 @@ class DiagramTest {
         .contains("p0", "p2", "promised", "5", "accepted", "\"a\" at 3", "1", "2");
     List<Mark.Disc> marks =
         drawing.marks(Mark.Disc.class).stream()
-            .filter(disc -> disc.radius() == Sizes.DISC)
+            .filter(disc -> disc.radius() == DiagramSizes.DISC_RADIUS)
             .toList();
     assertThat(marks).hasSize(2);
     assertThat(marks.get(0).centre().x()).isEqualTo(marks.get(1).centre().x());
@@ -447,8 +450,8 @@ class DiagramTest {
     Timeline run = new Timeline(Samples.brokenPromise());
     Diagram diagram = new Diagram(run, MEASURE);
     DrawingOptions frame = new DrawingOptions(1920, 680, Theme.DARK, 2.25);
-    Content all = asking(Selection.of(run).all());
-    Content few = asking(Origins.of(run, List.of(FINDING - 1)));
+    Content all = asking(EventSelection.of(run).forWholeRun());
+    Content few = asking(Origins.withCauses(run, List.of(FINDING - 1)));
     Drawing drawing = diagram.layOutSlide(frame, FINDING - 1, few, false, null).drawing();
     assertThat(texts(drawing)).contains("?");
     assertThat(drawing.marks(Mark.Path.class))

@@ -92,7 +92,7 @@ class DiagramsMatchTracesTest {
   @ParameterizedTest
   @MethodSource("saved")
   void theDiagramsOfASavedRunMatchItsTrace(Path file) throws IOException {
-    Labs.use(TraceFile.header(file).lab(), ROOT);
+    Labs.tryLoad(TraceFile.header(file).lab(), ROOT);
     Timeline run = new Timeline(TraceFile.open(file).trace(), Notes.of(file));
 
     assertThat(problems(run)).as("%s", file).isEmpty();
@@ -122,7 +122,7 @@ class DiagramsMatchTracesTest {
         List.of(start));
     Timeline run = new Timeline(b.build());
 
-    assertThat(ProofPoint.of(run.trace().findings().get(0), run))
+    assertThat(ProofPoint.listFor(run.trace().findings().get(0), run))
         .extracting(ProofPoint::number)
         .containsExactly(1, 0);
   }
@@ -140,7 +140,7 @@ class DiagramsMatchTracesTest {
         new Timeline(
             new Trace(trace.header(), List.of(), trace.events(), List.of(warning, failure)));
 
-    assertThat(Evidence.about(run, start)).hasValue(failure);
+    assertThat(Evidence.violationToShow(run, start)).hasValue(failure);
   }
 
   /** What is wrong in the proof, in the whole run at some events, and at each stop of a lecture. */
@@ -150,18 +150,21 @@ class DiagramsMatchTracesTest {
       return problems;
     }
     Views views = new Views(run, new TraceFacts(run.trace()), new Diagram(run, MEASURE), problems);
-    Findings.main(run.trace())
+    Findings.mainViolation(run.trace())
         .ifPresent(
             finding ->
                 views.check(
-                    "proof", run.indexOf(finding), Content.Run.PROOF, ProofPoint.of(finding, run)));
-    int end = Findings.main(run.trace()).map(run::indexOf).orElse(run.size() - 1);
+                    "proof",
+                    run.indexOf(finding),
+                    Content.Run.PROOF,
+                    ProofPoint.listFor(finding, run)));
+    int end = Findings.mainViolation(run.trace()).map(run::indexOf).orElse(run.size() - 1);
     for (int present : new int[] {end / 2, end}) {
       views.check("whole run", present, Content.Run.WHOLE, List.of());
     }
     views.check("export", end, Content.Run.PROOF, List.of());
     // A report's command opens the violating event, which may lie long before a missed deadline.
-    Findings.main(run.trace())
+    Findings.mainViolation(run.trace())
         .filter(finding -> run.indexOf(finding.at()) >= 0)
         .ifPresent(
             finding ->
@@ -169,7 +172,7 @@ class DiagramsMatchTracesTest {
                     "large export",
                     run.indexOf(finding.at()),
                     Content.Run.PROOF,
-                    ProofPoint.of(finding, run),
+                    ProofPoint.listFor(finding, run),
                     LARGE));
     views.checkState(end);
     views.checkObject();
@@ -181,7 +184,7 @@ class DiagramsMatchTracesTest {
             (index, note) ->
                 views.check(
                     "lecture",
-                    LectureStops.shown(note, index, false, run),
+                    LectureStops.lastShownIndex(note, index, false, run),
                     Content.Lecture.at(note, false, stops, run),
                     List.of()));
     return problems;
@@ -194,13 +197,13 @@ class DiagramsMatchTracesTest {
       for (int lane : run.peerLanes()) {
         List<String> drawn =
             table.log().at(present, lane).stream()
-                .skip(table.log().inSnapshot(present, lane))
+                .skip(table.log().snapshotLength(present, lane))
                 .map(entry -> entry.value().toString())
                 .toList();
         if (table.isLogFromDisk(lane) && !drawn.equals(facts.savedLog(lane, present))) {
           problems.add("log: %s has not written %s".formatted(run.laneName(lane), drawn));
         }
-        int term = Roles.of(run).at(present, lane).number();
+        int term = Roles.of(run).at(present, lane).epoch();
         if (term >= 0 && !facts.confirms(lane, term)) {
           problems.add("term: %s never sends or writes %d".formatted(run.laneName(lane), term));
         }
@@ -210,12 +213,12 @@ class DiagramsMatchTracesTest {
     /** Unless it shows a repetition, an object's row doesn't take a wrong result for its value. */
     void checkObject() {
       ObjectHistory object = ObjectHistory.of(run);
-      for (ObjectHistory.Held held : object.values()) {
-        ClientOperation by = held.by();
-        if (object.repeated().isEmpty()
+      for (ObjectHistory.Version held : object.values()) {
+        ClientOperation by = held.writer();
+        if (object.repeatedWrite().isEmpty()
             && by != null
             && by.isWrong(run)
-            && held.value().equals(ObjectHistory.answer(run, by))) {
+            && held.value().equals(ObjectHistory.resultText(run, by))) {
           problems.add("object: the wrong result %s is drawn as right".formatted(held.value()));
         }
       }
@@ -225,7 +228,8 @@ class DiagramsMatchTracesTest {
     void checkMoves() {
       Set<Object> requests = new HashSet<>();
       for (var move : ShardHistory.of(run).map(ShardHistory::moves).orElse(List.of())) {
-        if (move.arrives() < run.size() && !requests.add(run.matter().asked(move.arrives()))) {
+        if (move.arrives() < run.size()
+            && !requests.add(run.matter().requestMessage(move.arrives()))) {
           problems.add("move: '%s' is drawn again for a duplicate".formatted(move.caption()));
         }
       }

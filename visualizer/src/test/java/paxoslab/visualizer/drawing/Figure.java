@@ -55,7 +55,7 @@ public final class Figure {
     Axis axis = new Axis(run, middles, steps, List.of());
     for (Arrow lost : run.arrows().stream().filter(Arrow::isLost).toList()) {
       int next = run.lastOfStep(lost.end()) + 1;
-      axis = next < run.size() - 1 ? axis.wider(lost.start(), next, 2) : axis;
+      axis = next < run.size() - 1 ? axis.withMinDistance(lost.start(), next, 2) : axis;
     }
     return axis;
   }

@@ -31,7 +31,7 @@ class GroupCrashMarksTest {
   void crashedServersAreNamedInTheirGroupsBoxOrElseInTheLegend(@TempDir Path folder)
       throws IOException {
     Path root = ProjectRoot.ofProcess();
-    Labs.use("shards", root);
+    Labs.tryLoad("shards", root);
     Path recorded = root.resolve("labs/shards/gallery/append-twice.jsonl");
     List<String> lines = new ArrayList<>(Files.readAllLines(recorded));
     replaceTimer(lines, 100, "\"kind\":\"kill\",\"peer\":0");

@@ -30,14 +30,14 @@ import paxoslab.visualizer.playback.LaneOrder;
 import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
+import paxoslab.visualizer.playback.state.LogHistory;
 import paxoslab.visualizer.playback.state.ObjectHistory;
-import paxoslab.visualizer.playback.state.ServerLog;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.sample.ShardRuns;
 import paxoslab.visualizer.sample.TraceBuilder;
 import paxoslab.wire.LabReply;
+import paxoslab.wire.RecordLabels;
 import paxoslab.wire.Value;
-import paxoslab.wire.Words;
 
 /** Pictures of a lab's runs show what its instructor declares, and what went wrong. */
 class LabPictureTest {
@@ -45,13 +45,13 @@ class LabPictureTest {
 
   static Timeline run(String lab, String name) throws IOException {
     Path root = ProjectRoot.ofProcess();
-    Labs.use(lab, root);
+    Labs.tryLoad(lab, root);
     Path file = root.resolve("labs").resolve(lab).resolve("gallery").resolve(name + ".jsonl");
     return new Timeline(TraceFile.open(file).trace());
   }
 
   private static Drawing draw(Timeline run) {
-    return draw(run, Findings.main(run.trace()).map(run::indexOf).orElseThrow());
+    return draw(run, Findings.mainViolation(run.trace()).map(run::indexOf).orElseThrow());
   }
 
   private static Drawing draw(Timeline run, int present) {
@@ -109,10 +109,10 @@ class LabPictureTest {
   @Test
   void eachServerHasItsLog() throws IOException {
     Timeline run = run("raft", "figure-8b-early-commit");
-    ServerLog log = ServerTable.of(run).log();
-    int broken = Findings.main(run.trace()).map(run::indexOf).orElseThrow();
+    LogHistory log = ServerTable.of(run).log();
+    int broken = Findings.mainViolation(run.trace()).map(run::indexOf).orElseThrow();
     assertThat(run.peerLanes())
-        .extracting(lane -> log.at(broken, lane).stream().map(e -> e.number() + e.text()).toList())
+        .extracting(lane -> log.at(broken, lane).stream().map(e -> e.epoch() + e.text()).toList())
         .containsExactly(
             List.of("2new"), List.of("1old"), List.of("1old"), List.of("1old"), List.of("1old"));
     assertThat(log.at(broken - 100, 3)).isEmpty();
@@ -127,7 +127,7 @@ class LabPictureTest {
   @Test
   void theDiagramOfAProofDoesNotMoveBetweenEvents() throws IOException {
     Timeline run = run("raft", "forgotten-vote");
-    int broken = Findings.main(run.trace()).map(run::indexOf).orElseThrow();
+    int broken = Findings.mainViolation(run.trace()).map(run::indexOf).orElseThrow();
     List<Point> atTheMistake = numbers(run, broken, Content.Run.PROOF);
     assertThat(atTheMistake).hasSize(4);
     for (int present = 0; present < broken; present++) {
@@ -141,7 +141,7 @@ class LabPictureTest {
     Diagram diagram = new Diagram(run, (text, font) -> text.length() * font.size() * 0.5);
     Drawing lanes = diagram.drawLanes(DrawingOptions.of(1280, 480, THEME), present, content);
     return lanes.marks(Mark.Disc.class).stream()
-        .filter(disc -> disc.radius() == Sizes.DISC)
+        .filter(disc -> disc.radius() == DiagramSizes.DISC_RADIUS)
         .map(Mark.Disc::centre)
         .toList();
   }
@@ -150,9 +150,9 @@ class LabPictureTest {
   void theObjectShowsTheSecondEffectOfARepeatedOperation() throws IOException {
     Timeline run = run("counter", "late-copy");
     assertThat(ObjectHistory.of(run).values())
-        .extracting(ObjectHistory.Held::value)
+        .extracting(ObjectHistory.Version::value)
         .containsExactly("", "5", "8", "13", "14");
-    ObjectHistory.Held again = ObjectHistory.of(run).repeated().orElseThrow();
+    ObjectHistory.Version again = ObjectHistory.of(run).repeatedWrite().orElseThrow();
     assertThat(run.lastOfStep(again.from()))
         .as("where the duplicate arrives")
         .isEqualTo(run.lastOfStep(13));
@@ -191,7 +191,7 @@ class LabPictureTest {
         "{\"kind\":\"finding\",\"rule\":\"once\",\"severity\":\"hard\",\"at\":10,\"peer\":1,"
             + "\"text\":\"c0's add(5) took effect more than once: it returned 10.\","
             + "\"evidence\":[0,1,3,6,8,10],\"marks\":[0,6,8,10]}");
-    Labs.use("counter", ProjectRoot.ofProcess());
+    Labs.tryLoad("counter", ProjectRoot.ofProcess());
     Path file = Files.write(folder.resolve("renumbered.jsonl"), run);
     assertThat(texts(draw(new Timeline(TraceFile.open(file).trace()))))
         .contains("opId 1", "sum 5", "reply lost", "opId 2", "sum 10");
@@ -244,7 +244,7 @@ class LabPictureTest {
         "{\"kind\":\"finding\",\"rule\":\"progress\",\"severity\":\"bound\",\"at\":154,\"peer\":4,"
             + "\"text\":\"c1's operation 1, deposit(ada, 1), is still not complete after 3 s of"
             + " virtual time.\",\"evidence\":[68,144]}");
-    Labs.use("backup", ProjectRoot.ofProcess());
+    Labs.tryLoad("backup", ProjectRoot.ofProcess());
     Path file = Files.write(folder.resolve("waits.jsonl"), events);
     Drawing drawing = draw(new Timeline(TraceFile.open(file).trace()));
     assertThat(texts(drawing)).contains("primary of view 3", "ping");
@@ -420,7 +420,7 @@ class LabPictureTest {
 
   @Test
   void anElectionBugIsDrawnWithoutClientsAndWithTheIsolatedServerFenced() throws IOException {
-    Labs.use("raft", ProjectRoot.ofProcess());
+    Labs.tryLoad("raft", ProjectRoot.ofProcess());
     Drawing drawing =
         draw(
             new Timeline(
@@ -494,12 +494,12 @@ class LabPictureTest {
   void aPromiseNamesItsSnapshot() throws IOException {
     Timeline run = run("multipaxos", "02-hole");
     List<Value.Struct> promises =
-        RunIndex.all(run.trace().events(), TraceEvent.Reply.class)
+        RunIndex.eventsOfType(run.trace().events(), TraceEvent.Reply.class)
             .map(reply -> ((LabReply) reply.msg()).body())
             .filter(body -> body.type().endsWith("PrepareReply"))
             .toList();
 
-    assertThat(Words.of(promises.get(0)).orElseThrow()).contains("no snapshot");
-    assertThat(Words.inReports(promises.get(0)).orElseThrow()).contains("no snapshot");
+    assertThat(RecordLabels.label(promises.get(0)).orElseThrow()).contains("no snapshot");
+    assertThat(RecordLabels.reportLabel(promises.get(0)).orElseThrow()).contains("no snapshot");
   }
 }

@@ -18,7 +18,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Mark;
-import paxoslab.visualizer.drawing.canvas.Palette;
+import paxoslab.visualizer.drawing.canvas.RunPalette;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.playback.Timeline;
@@ -61,7 +61,7 @@ class LeaderFramesTest {
   }
 
   private Timeline run(Finding... findings) {
-    Labs.use("multipaxos", ProjectRoot.ofProcess());
+    Labs.tryLoad("multipaxos", ProjectRoot.ofProcess());
     var nodes = Stream.of("s0", "s1", "s2").map(name -> new Header.Node(name, Header.Node.SERVER));
     var params = Map.of("lab", "multipaxos");
     Header header = new Header("T", "test", 1, params, nodes.toList(), null, null, 500_000);
@@ -81,7 +81,7 @@ class LeaderFramesTest {
     send(2, 0, "AcceptArgs", 2);
     Timeline run = run();
 
-    assertThat(Roles.of(run).begins(run)).containsExactly(leads);
+    assertThat(Roles.of(run).leadershipStarts(run)).containsExactly(leads);
   }
 
   @Test
@@ -91,8 +91,8 @@ class LeaderFramesTest {
     int stale = send(0, 1, "AcceptArgs", 3);
     Timeline run = run(new Finding("any", Severity.HARD, stale, 0, "", List.of(), null));
 
-    assertThat(Roles.of(run).begins(run)).containsExactly(leads);
-    assertThat(Roles.of(run).at(stale, 0).number()).isEqualTo(4);
+    assertThat(Roles.of(run).leadershipStarts(run)).containsExactly(leads);
+    assertThat(Roles.of(run).at(stale, 0).epoch()).isEqualTo(4);
   }
 
   @Test
@@ -104,15 +104,15 @@ class LeaderFramesTest {
     int again = send(0, 1, "AcceptArgs", 3);
     ServerTable table = ServerTable.of(run());
 
-    assertThat(table.votes(leads, 0)).contains("s1");
-    assertThat(table.votes(again, 0)).isEmpty();
+    assertThat(table.votesLabel(leads, 0)).contains("s1");
+    assertThat(table.votesLabel(again, 0)).isEmpty();
   }
 
   @Test
   void ballotZeroBeginsWhereAServerFirstStatesIt() {
     deliver(send(0, 2, "PrepareArgs", 0));
     promise(1, 0, 0);
-    int fill = Theme.DARK.faint(new Palette(run(), Theme.DARK).number(0), LaneMarks.SHADE);
+    int fill = Theme.DARK.faint(new RunPalette(run(), Theme.DARK).termInk(0), LaneMarks.SHADE);
 
     var boxes = drawn(run()).marks(Mark.Box.class);
 
@@ -128,7 +128,7 @@ class LeaderFramesTest {
       promise(2, 0, ballot);
     }
     promise(1, 0, 6);
-    int fill = Theme.DARK.faint(new Palette(run(), Theme.DARK).number(6), LaneMarks.SHADE);
+    int fill = Theme.DARK.faint(new RunPalette(run(), Theme.DARK).termInk(6), LaneMarks.SHADE);
 
     List<Mark.Box> boxes = drawn(run()).marks(Mark.Box.class);
     Mark.Box last =
@@ -164,6 +164,6 @@ class LeaderFramesTest {
     assertThat(layout.drawing().marks(Mark.Box.class))
         .filteredOn(box -> Math.abs(box.y() + box.height() / 2 - layout.view().y(0)) < 1)
         .extracting(Mark.Box::ink)
-        .contains(Theme.DARK.faint(new Palette(run(), Theme.DARK).number(1), LaneMarks.SHADE));
+        .contains(Theme.DARK.faint(new RunPalette(run(), Theme.DARK).termInk(1), LaneMarks.SHADE));
   }
 }

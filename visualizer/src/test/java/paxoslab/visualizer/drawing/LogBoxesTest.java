@@ -25,7 +25,7 @@ class LogBoxesTest {
 
   /** Figure 8, if its finding says this of a server, so much earlier. */
   private static Drawing drawn(String verdict, int accused, int earlier) throws IOException {
-    Labs.use("raft", ProjectRoot.ofProcess());
+    Labs.tryLoad("raft", ProjectRoot.ofProcess());
     Path file = ProjectRoot.ofProcess().resolve("labs/raft/gallery/figure-8b-early-commit.jsonl");
     Trace run = TraceFile.open(file).trace();
     Finding its = run.findings().get(0);
@@ -57,7 +57,7 @@ class LogBoxesTest {
 
   @Test
   void theLegendExplainsFilledBoxesOnlyIfOneIsDrawn() throws IOException {
-    Labs.use("raft", ProjectRoot.ofProcess());
+    Labs.tryLoad("raft", ProjectRoot.ofProcess());
     Path file = ProjectRoot.ofProcess().resolve("labs/raft/gallery/02-one-word.jsonl");
     Timeline run = new Timeline(TraceFile.open(file).trace());
     Diagram diagram = new Diagram(run, (text, font) -> text.length() * font.size() * 0.5);
@@ -71,13 +71,15 @@ class LogBoxesTest {
 
   @Test
   void aDiskWithoutEntriesIsNotNamedAsTheSourceOfTheLogs() throws IOException {
-    Labs.use("raft", ProjectRoot.ofProcess());
+    Labs.tryLoad("raft", ProjectRoot.ofProcess());
     Path file = ProjectRoot.ofProcess().resolve("labs/raft/gallery/figure-8b-early-commit.jsonl");
     Trace run = TraceFile.open(file).trace();
     List<TraceEvent> events = run.events().stream().map(LogBoxesTest::withEmptyFiles).toList();
 
-    assertThat(LogBoxes.source(new Timeline(run))).contains("disk");
-    assertThat(LogBoxes.source(new Timeline(new Trace(run.header(), List.of(), events, List.of()))))
+    assertThat(LogBoxes.describeSource(new Timeline(run))).contains("disk");
+    assertThat(
+            LogBoxes.describeSource(
+                new Timeline(new Trace(run.header(), List.of(), events, List.of()))))
         .doesNotContain("disk");
   }
 

@@ -146,7 +146,7 @@ class LongRunDrawingTest {
 
   private static List<Double> discs(Drawing drawing) {
     return drawing.marks(Mark.Disc.class).stream()
-        .filter(disc -> disc.radius() == Sizes.DISC)
+        .filter(disc -> disc.radius() == DiagramSizes.DISC_RADIUS)
         .filter(disc -> disc.centre().y() > LANES)
         .map(disc -> disc.centre().x())
         .toList();

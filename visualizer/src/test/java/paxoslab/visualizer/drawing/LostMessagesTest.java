@@ -21,7 +21,7 @@ import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
-import paxoslab.visualizer.playback.selection.Selection;
+import paxoslab.visualizer.playback.selection.EventSelection;
 
 class LostMessagesTest {
 
@@ -61,7 +61,8 @@ class LostMessagesTest {
             .layOutSlide(
                 frame,
                 30,
-                new Content.Lecture(Selection.of(run).all(), Set.of(), null, true, false),
+                new Content.Lecture(
+                    EventSelection.of(run).forWholeRun(), Set.of(), null, true, false),
                 false,
                 null)
             .drawing();
@@ -90,7 +91,8 @@ class LostMessagesTest {
               .layOutSlide(
                   frame,
                   present,
-                  new Content.Lecture(Selection.of(run).all(), Set.of(), null, true, false),
+                  new Content.Lecture(
+                      EventSelection.of(run).forWholeRun(), Set.of(), null, true, false),
                   false,
                   null)
               .drawing();

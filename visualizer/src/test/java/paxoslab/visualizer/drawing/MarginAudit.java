@@ -16,13 +16,13 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.VirtualTime;
 import paxoslab.visualizer.drawing.canvas.Labels;
 import paxoslab.visualizer.drawing.canvas.Mark;
-import paxoslab.visualizer.drawing.canvas.Palette;
+import paxoslab.visualizer.drawing.canvas.RunPalette;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.Protocol;
-import paxoslab.visualizer.playback.state.ServerLog;
+import paxoslab.visualizer.playback.state.LogHistory;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.StateTable;
 import paxoslab.wire.Messages;
@@ -40,8 +40,8 @@ final class MarginAudit {
       Pattern.compile("table (?:after event (\\d+)|at the end.*)");
   private static final Map<String, Phase> LINES =
       Map.of(
-          "message", Phase.STORE,
-          "client message", Phase.STORE,
+          "message", Phase.OTHER,
+          "client message", Phase.OTHER,
           "phase 1, prepare", Phase.PREPARE,
           "phase 2, accept", Phase.ACCEPT,
           "done", Phase.FORGET);
@@ -153,13 +153,13 @@ final class MarginAudit {
       require(
           sent < view.first()
               || view.x(sent) >= x - 1
-              || !VirtualTime.precise(run.time(sent)).equals(tick.text()),
+              || !VirtualTime.formatPrecise(run.time(sent)).equals(tick.text()),
           "tick: event %d stands before the tick of its time",
           run.event(sent).id());
       int end = route.arrow().end();
       if (route.dropped() && end >= 0 && route.end().x() >= x) {
         require(
-            micros(VirtualTime.precise(run.time(end))) >= micros(tick.text()),
+            micros(VirtualTime.formatPrecise(run.time(end))) >= micros(tick.text()),
             "loss: the cross of event %d stands under the later tick %s",
             run.event(end).id(),
             tick.text());
@@ -203,7 +203,7 @@ final class MarginAudit {
 
   /** An ellipsis in a log stands for entries that are known. */
   private void checkEllipsis(Mark.Words sign, int lane) {
-    ServerLog log = ServerTable.of(run).log();
+    LogHistory log = ServerTable.of(run).log();
     long known = log.at(ofTable(), lane).stream().filter(entry -> !entry.isHole()).count();
     long drawn =
         words.stream()
@@ -211,7 +211,7 @@ final class MarginAudit {
             .filter(w -> w.left().x() > sign.left().x() && w.left().x() < layout.left())
             .count();
     require(
-        known > drawn || log.inSnapshot(ofTable(), lane) > 0,
+        known > drawn || log.snapshotLength(ofTable(), lane) > 0,
         "log: the ellipsis of %s stands for nothing",
         run.laneName(lane));
   }
@@ -255,19 +255,22 @@ final class MarginAudit {
     Matcher leads = LEADS.matcher(label.text());
     boolean numbered =
         layout.drawing().marks(Mark.Disc.class).stream()
-            .anyMatch(d -> d.radius() >= Sizes.DISC && d.centre().distance(label.meant()) < 1);
+            .anyMatch(
+                d ->
+                    d.radius() >= DiagramSizes.DISC_RADIUS
+                        && d.centre().distance(label.meant()) < 1);
     if (numbered || !leads.find()) {
       return;
     }
-    int term = new Palette(run, theme).number(Integer.parseInt(leads.group(1)));
+    int term = new RunPalette(run, theme).termInk(Integer.parseInt(leads.group(1)));
     for (Mark.Box band : layout.drawing().marks(Mark.Box.class)) {
       boolean beside =
           band.height() == view.ribbon()
               && Math.abs(band.y() + band.height() / 2 - label.meant().y()) < 1
               && band.width() > 0
               && band.ink() != theme.ground() // The gap before a band is no band.
-              && band.x() < label.box().right() - Sizes.DISC
-              && band.x() + band.width() > label.box().x() + Sizes.DISC;
+              && band.x() < label.box().right() - DiagramSizes.DISC_RADIUS
+              && band.x() + band.width() > label.box().x() + DiagramSizes.DISC_RADIUS;
       require(
           !beside
               || band.ink() == theme.faint(term, LaneMarks.SHADE)

@@ -92,7 +92,7 @@ class MarginsTest {
 
   @Test
   void aShardDiagramBracketsTwoSimultaneousCalls() throws IOException {
-    Labs.use("shards", ROOT);
+    Labs.tryLoad("shards", ROOT);
     Path file = ROOT.resolve("labs/shards/gallery/half-a-swap.jsonl");
     Timeline run = new Timeline(TraceFile.open(file).trace());
 
@@ -117,7 +117,7 @@ class MarginsTest {
     int log = b.log(0, "x".repeat(letters), b.start(0, 0, "x"));
     b.finding(HostRules.RUN_LIMITS.id(), log, 0, "The run is too large.", List.of());
     Timeline run = new Timeline(b.build());
-    return ProofPoint.of(run.trace().findings().get(0), run).stream()
+    return ProofPoint.listFor(run.trace().findings().get(0), run).stream()
         .map(ProofPoint::caption)
         .toList();
   }
@@ -210,13 +210,14 @@ class MarginsTest {
     assertThat(layout.drawing().marks(Mark.Line.class))
         .filteredOn(line -> line.ink() == Theme.LIGHT.faint(Theme.LIGHT.text(), 0.3))
         .singleElement()
-        .matches(wall -> Math.abs(wall.from().x() - layout.x(start)) <= 2 * Sizes.DISC);
+        .matches(
+            wall -> Math.abs(wall.from().x() - layout.x(start)) <= 2 * DiagramSizes.DISC_RADIUS);
   }
 
   /** The prepare reaches s0 and s2 at one time, and the proof has only the one to s0. */
   @Test
   void ribbonsThatBeginAtOneTimeBeginAtOneTick() throws IOException {
-    Labs.use("multipaxos", ROOT);
+    Labs.tryLoad("multipaxos", ROOT);
     Path file = ROOT.resolve("visualizer/src/test/resources/first-ballot.jsonl");
     Timeline run = new Timeline(TraceFile.open(file).trace());
 
@@ -236,7 +237,7 @@ class MarginsTest {
 
   @Test
   void theObjectsNameOverlapsNoLaneHeader() throws IOException {
-    Labs.use("backup", ROOT);
+    Labs.tryLoad("backup", ROOT);
     Path file = ROOT.resolve("labs/backup/gallery/split-brain.jsonl");
     Timeline run = new Timeline(TraceFile.open(file).trace(), Notes.of(file));
     LectureStops stops = LectureStops.of(run);

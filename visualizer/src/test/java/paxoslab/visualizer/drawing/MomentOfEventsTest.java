@@ -32,7 +32,7 @@ class MomentOfEventsTest {
 
   private static Path recorded(String lab, String name) {
     Path root = ProjectRoot.ofProcess();
-    Labs.use(lab, root);
+    Labs.tryLoad(lab, root);
     return root.resolve("labs").resolve(lab).resolve("gallery").resolve(name + ".jsonl");
   }
 
@@ -90,7 +90,7 @@ class MomentOfEventsTest {
       Path file = Files.writeString(folder.resolve("run.jsonl"), text.formatted(ok));
       Timeline run = new Timeline(TraceFile.open(file).trace());
 
-      assertThat(Roles.of(run).at(2, 1).number()).isEqualTo(ok ? 4 : -1);
+      assertThat(Roles.of(run).at(2, 1).epoch()).isEqualTo(ok ? 4 : -1);
     }
   }
 

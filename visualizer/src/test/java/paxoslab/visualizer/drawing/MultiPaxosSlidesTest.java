@@ -38,7 +38,7 @@ class MultiPaxosSlidesTest {
   }
 
   private static Stop stop(String name, boolean first) throws IOException {
-    Labs.use("multipaxos", ProjectRoot.ofProcess());
+    Labs.tryLoad("multipaxos", ProjectRoot.ofProcess());
     Path file = ProjectRoot.ofProcess().resolve("labs/multipaxos/gallery/" + name + ".jsonl");
     Timeline run = new Timeline(TraceFile.open(file).trace(), Notes.of(file));
     LectureStops stops = LectureStops.of(run);

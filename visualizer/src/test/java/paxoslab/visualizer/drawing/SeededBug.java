@@ -59,12 +59,12 @@ record SeededBug(String lab, FaultFile fault) {
       trial =
           TRIALS.computeIfAbsent(part, any -> new FaultTrial(FaultTrial.student(correct), tests));
     } else {
-      Labs.use(lab, ROOT);
+      Labs.tryLoad(lab, ROOT);
       InstalledLab installed = Labs.find(lab, ROOT);
       tests = LessonMethod.of(installed);
       trial =
           TRIALS.computeIfAbsent(
-              lab, any -> new FaultTrial(installed.referenceAsStudents(ROOT), tests));
+              lab, any -> new FaultTrial(installed.referenceInStudentPackage(ROOT), tests));
     }
     // The test that the bug's file names is much cheaper than a search of all.
     try (CarrierPool pool = new CarrierPool()) {

@@ -51,7 +51,7 @@ class ShardValuesTest {
 
     assertThat(history.effects()).allMatch(effect -> layout.x(effect.index()) < 0);
     assertThat(LabPictureTest.texts(layout.drawing()))
-        .contains("a = \"" + history.value("a", run.size()) + "\"?");
+        .contains("a = \"" + history.correctValue("a", run.size()) + "\"?");
   }
 
   @Test
@@ -85,9 +85,9 @@ class ShardValuesTest {
     Timeline run = new Timeline(ShardRuns.readAndHandedOver("1", "1", folder));
     ShardCaptions words = new ShardCaptions(run, ShardHistory.of(run).orElseThrow());
 
-    assertThat(words.held("a", 5, 3, 8)).contains("\"1\"?");
-    assertThat(words.held("a", 9, 3, 8)).contains("\"1\"");
-    assertThat(words.held("a", 9, 4, 8)).contains("\"1\"?");
+    assertThat(words.valueLabel("a", 5, 3, 8)).contains("\"1\"?");
+    assertThat(words.valueLabel("a", 9, 3, 8)).contains("\"1\"");
+    assertThat(words.valueLabel("a", 9, 4, 8)).contains("\"1\"?");
   }
 
   @Test

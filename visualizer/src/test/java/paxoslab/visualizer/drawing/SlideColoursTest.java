@@ -48,7 +48,7 @@ class SlideColoursTest {
   @ParameterizedTest
   @MethodSource("paxoslab.visualizer.drawing.DiagramSlideTest#lectures")
   void allTextIsLegibleAndOnlyViolationsAreRed(Path file) throws IOException {
-    Labs.use(TraceFile.header(file).lab(), ProjectRoot.ofProcess());
+    Labs.tryLoad(TraceFile.header(file).lab(), ProjectRoot.ofProcess());
     Timeline run = new Timeline(TraceFile.open(file).trace(), Notes.of(file));
     Diagram diagram = new Diagram(run, MEASURE);
     Set<String> problems = new TreeSet<>();
@@ -87,7 +87,7 @@ class SlideColoursTest {
         drawings.add(ring.draw(phone, MEASURE));
       } else {
         Content content = Content.Lecture.at(note, asks, stops, run);
-        int shown = LectureStops.shown(note, stop, asks, run);
+        int shown = LectureStops.lastShownIndex(note, stop, asks, run);
         drawings.add(diagram.drawLanes(desktop, shown, content));
         drawings.add(diagram.drawColumns(phone, shown, content));
       }

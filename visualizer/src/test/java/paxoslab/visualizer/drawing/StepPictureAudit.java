@@ -122,13 +122,13 @@ final class StepPictureAudit {
 
   private static List<Point> discs(DiagramLayout layout) {
     return layout.drawing().marks(Mark.Disc.class).stream()
-        .filter(disc -> disc.radius() == Sizes.DISC * SLIDE.scale())
+        .filter(disc -> disc.radius() == DiagramSizes.DISC_RADIUS * SLIDE.scale())
         .map(Mark.Disc::centre)
         .toList();
   }
 
   private void checkBars(Step step, DiagramLayout layout) {
-    double height = Math.min(Sizes.BAR * SLIDE.scale(), layout.laneHeight() * 0.8);
+    double height = Math.min(DiagramSizes.BAR_HEIGHT * SLIDE.scale(), layout.laneHeight() * 0.8);
     List<Mark.Box> bars =
         layout.drawing().marks(Mark.Box.class).stream()
             .filter(
@@ -175,7 +175,7 @@ final class StepPictureAudit {
         for (int index : step.events()) {
           require(
               Math.abs(layout.x(index) - tick) > 1
-                  || label.text().equals(VirtualTime.precise(run.time(index))),
+                  || label.text().equals(VirtualTime.formatPrecise(run.time(index))),
               "wrong time",
               step);
         }

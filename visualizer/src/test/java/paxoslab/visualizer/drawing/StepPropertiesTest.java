@@ -119,7 +119,7 @@ class StepPropertiesTest {
   }
 
   private static void check(Trace trace) {
-    Labs.use(trace.header().lab(), ROOT);
+    Labs.tryLoad(trace.header().lab(), ROOT);
     Timeline run = new Timeline(trace);
     Steps steps = Steps.of(run, LectureStops.NONE, RunSources.NONE);
     List<Step> list = IntStream.range(0, steps.size()).mapToObj(steps::get).toList();
@@ -133,7 +133,7 @@ class StepPropertiesTest {
       assertThat(list.subList(0, list.size() - 1))
           .allMatch(step -> step.diagram() instanceof Content.Reveal);
       assertThat(steps.get(steps.size() - 1).text().violation())
-          .isEqualTo(Findings.main(trace).orElseThrow());
+          .isEqualTo(Findings.mainViolation(trace).orElseThrow());
     }
   }
 }

@@ -27,7 +27,7 @@ import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.file.TraceFile;
-import paxoslab.visualizer.playback.selection.Selection;
+import paxoslab.visualizer.playback.selection.EventSelection;
 import paxoslab.visualizer.playback.state.ObjectHistory;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.sample.StoreSample;
@@ -101,7 +101,7 @@ class StorePictureTest {
     Timeline run = new Timeline(b.build());
     Diagram diagram = new Diagram(run, MEASURE);
     int last = run.size() - 1;
-    Content near = new Content.Excerpt(Selection.of(run).only(List.of(last)));
+    Content near = new Content.Excerpt(EventSelection.of(run).focusedOn(List.of(last)));
     DrawingOptions frame = new DrawingOptions(1400, 700, THEME, 1);
     assertThat(texts(diagram.drawLanes(frame, last, near)))
         .contains("3 requests lost")

@@ -10,11 +10,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import paxoslab.explore.LiveStep;
 import paxoslab.visualizer.branch.Branch;
-import paxoslab.visualizer.branch.Change.Kind;
 import paxoslab.visualizer.branch.ManualRunCaptions;
 import paxoslab.visualizer.branch.NoWhatIfException;
 import paxoslab.visualizer.branch.Runs;
 import paxoslab.visualizer.branch.WhatIf;
+import paxoslab.visualizer.branch.WhatIfChange.Kind;
 import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Mark;
@@ -22,11 +22,11 @@ import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.Axis;
-import paxoslab.visualizer.drawing.layout.Columns;
 import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.drawing.layout.WhatIfColumns;
 import paxoslab.visualizer.drawing.layout.WhatIfLayout;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.selection.Selection;
+import paxoslab.visualizer.playback.selection.EventSelection;
 
 /** Tests the diagram of a manual run in which p2 proposes while an accept of p0 is delayed. */
 class WhatIfArrowsTest {
@@ -37,7 +37,7 @@ class WhatIfArrowsTest {
 
   @BeforeEach
   void play() throws NoWhatIfException {
-    live = WhatIf.begin(Runs.reference(), 3);
+    live = WhatIf.startManualRun(Runs.reference(), 3);
     run = live.branchFrom(live.original(), LiveStep.start(0, 0, "x"));
     choose(Kind.DELIVER, "prepare 3 from p0 to p1");
     choose(Kind.DROP, "prepare 3 from p0 to p2");
@@ -49,7 +49,7 @@ class WhatIfArrowsTest {
   }
 
   private void choose(Kind end, String message) {
-    var waiting = run.at(run.lastStep()).waiting().stream();
+    var waiting = run.optionsAt(run.lastStep()).waiting().stream();
     var found = waiting.filter(one -> one.text().equals(message)).findFirst().orElseThrow();
     run =
         live.branchFrom(
@@ -62,10 +62,10 @@ class WhatIfArrowsTest {
 
   private Drawing drawing(int columns) {
     Timeline timeline = run.timeline();
-    BitSet kept = Selection.of(timeline).all();
+    BitSet kept = EventSelection.of(timeline).forWholeRun();
     kept.or(timeline.arrows().events(arrow -> !arrow.loopback()));
-    WhatIfLayout.Choice choice = new WhatIfLayout.Choice(false, true, run.delayed());
-    Axis axis = new Columns(timeline, kept, Set.of(), choice).last(columns);
+    WhatIfLayout.Choice choice = new WhatIfLayout.Choice(false, true, run.delayedSends());
+    Axis axis = new WhatIfColumns(timeline, kept, Set.of(), choice).axisOfLastColumns(columns);
     Content content =
         new Content.WhatIf(
             kept,
@@ -77,7 +77,7 @@ class WhatIfArrowsTest {
                 choice,
                 -1,
                 new WhatIfLayout.Steps(
-                    Set.of(), Map.of(), ManualRunCaptions.turningPoints(timeline))));
+                    Set.of(), Map.of(), ManualRunCaptions.adoptionLabels(timeline))));
     DrawingOptions frame = new DrawingOptions(1024, 340, Theme.DARK, 1);
     return new Diagram(timeline, MEASURE).drawLanes(frame, run.lastStep(), content);
   }

@@ -30,7 +30,7 @@ class BundleGalleryRecorderTest {
   private Map<String, byte[]> recordedOn(String base) throws IOException {
     Path course = Files.writeString(folder.resolve("course.json"), "{\"on\": \"" + base + "\"}");
     GalleryRecorder recorder = ServiceLoader.load(GalleryRecorder.class).findFirst().orElseThrow();
-    return recorder.onBase(Labs.find("kv", ROOT, course), ROOT, why -> fail(why));
+    return recorder.recordOnBase(Labs.find("kv", ROOT, course), ROOT, why -> fail(why));
   }
 
   @Test
@@ -52,7 +52,7 @@ class BundleGalleryRecorderTest {
         .contains("PrepareArgs")
         .doesNotContainIgnoringCase("raft");
     Path run = Files.write(folder.resolve("run.jsonl"), files.get("old-value.jsonl"));
-    assertThat(Roles.of(new Timeline(TraceFile.open(run).trace())).time())
+    assertThat(Roles.of(new Timeline(TraceFile.open(run).trace())).epochName())
         .as("the diagram shows the base's leaders")
         .isEqualTo(leaders);
   }

@@ -15,9 +15,9 @@ import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceReader;
 import paxoslab.visualizer.branch.Branch;
-import paxoslab.visualizer.branch.Change;
 import paxoslab.visualizer.branch.Runs;
 import paxoslab.visualizer.branch.WhatIf;
+import paxoslab.visualizer.branch.WhatIfChange;
 import paxoslab.visualizer.branch.WhatIfOutcome;
 import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.playback.source.RunSources;
@@ -34,7 +34,7 @@ class GalleryRunsTest {
     WhatIf whatIf = GalleryRuns.whatIf(run("02-adoption"), null, ROOT);
     Branch original = whatIf.original();
     int asked = original.timeline().indexOf(24);
-    Change lost =
+    WhatIfChange lost =
         Runs.changes(original, asked).stream()
             .filter(change -> change.text().startsWith("drop accept 3 \"first\" from p0 to p1"))
             .findFirst()
@@ -68,7 +68,7 @@ class GalleryRunsTest {
     Header now = TraceFile.header(ROOT.resolve("labs/raft/gallery/figure-8b-early-commit.jsonl"));
     Header old = now.with("Figure 8: a replicated entry can be overwritten", now.params());
 
-    assertThat(GalleryRuns.code(old, ROOT).orElseThrow().title()).isEqualTo(now.title());
+    assertThat(GalleryRuns.findLectureCode(old, ROOT).orElseThrow().title()).isEqualTo(now.title());
   }
 
   @Test
@@ -85,7 +85,7 @@ class GalleryRunsTest {
   void twoChosenValuesBreakARuleInABranchToo() throws Exception {
     WhatIf whatIf = GalleryRuns.whatIf(run("04-why-the-highest"), null, ROOT);
     Branch original = whatIf.original();
-    Change lost =
+    WhatIfChange lost =
         Runs.changes(original, original.timeline().indexOf(78)).stream()
             .filter(change -> change.text().startsWith("drop the reply"))
             .findFirst()
@@ -102,13 +102,14 @@ class GalleryRunsTest {
         TraceReader.read(ROOT.resolve("labs/counter/gallery/01-one-client.jsonl")).trace();
     WhatIf whatIf = GalleryRuns.whatIf(shown, null, ROOT);
     Branch original = whatIf.original();
-    Change twice =
+    WhatIfChange twice =
         Runs.changes(original, 7).stream()
-            .filter(change -> change.kind() == Change.Kind.TWICE)
+            .filter(change -> change.kind() == WhatIfChange.Kind.TWICE)
             .findFirst()
             .orElseThrow();
     WhatIfOutcome outcome =
         WhatIfOutcome.of(whatIf.branchFrom(original, twice), original.timeline(), RunSources.NONE);
-    assertThat(outcome.after().steps()).anyMatch(step -> step.caption().matches(".*duplicate.* 7"));
+    assertThat(outcome.branchSummary().steps())
+        .anyMatch(step -> step.caption().matches(".*duplicate.* 7"));
   }
 }

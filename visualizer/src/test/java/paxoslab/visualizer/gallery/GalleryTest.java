@@ -39,7 +39,7 @@ class GalleryTest {
   void record() throws IOException {
     for (Exhibit exhibit : Exhibit.ALL) {
       Path file = FOLDER.resolve(exhibit.name() + ".jsonl");
-      recorded.put(exhibit, new Recorder(ROOT).record(exhibit, file));
+      recorded.put(exhibit, new ExhibitRecorder(ROOT).record(exhibit, file));
     }
   }
 
@@ -92,7 +92,7 @@ class GalleryTest {
     recorded.forEach(
         (exhibit, trace) -> {
           List<String> rules = trace.findings().stream().map(Finding::rule).toList();
-          if (exhibit.buggy()) {
+          if (exhibit.hasSeededBug()) {
             assertThat(rules).as(exhibit.name()).containsExactly(exhibit.violatedRule());
           } else {
             assertThat(rules).as(exhibit.name()).isEmpty();
@@ -110,7 +110,7 @@ class GalleryTest {
 
   @Test
   void everySceneIsAnExhibit() {
-    assertThat(LessonMethod.in(List.of(Scenes.class)))
+    assertThat(LessonMethod.in(List.of(ExhibitScenes.class)))
         .extracting(LessonMethod::id)
         .isSubsetOf(Exhibit.ALL.stream().map(Exhibit::name).toList())
         .hasSize((int) Exhibit.ALL.stream().filter(e -> e.duel() == null).count());

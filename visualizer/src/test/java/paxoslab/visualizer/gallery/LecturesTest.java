@@ -47,7 +47,7 @@ class LecturesTest {
   private static final Path PAXOS = ROOT.resolve(Exhibit.FOLDER);
 
   static List<Path> lectures() {
-    return LabContents.all(ROOT).stream().flatMap(lab -> lab.runs(ROOT).stream()).toList();
+    return LabContents.all(ROOT).stream().flatMap(lab -> lab.galleryTraces(ROOT).stream()).toList();
   }
 
   private static List<Note> questions(Path lecture) throws IOException {
@@ -71,7 +71,7 @@ class LecturesTest {
   @ParameterizedTest
   @MethodSource("lectures")
   void eachStopAndMarkIsInItsRun(Path lecture) throws IOException {
-    assertThat(Notes.of(lecture).doubts(TraceReader.read(lecture).trace())).isEmpty();
+    assertThat(Notes.of(lecture).warnings(TraceReader.read(lecture).trace())).isEmpty();
   }
 
   @Test
@@ -95,14 +95,18 @@ class LecturesTest {
   @Test
   void theGalleryPageHasTheLecturesInOrder() throws IOException {
     List<String> names =
-        lectures().stream().filter(run -> run.startsWith(PAXOS)).map(GalleryFolders::name).toList();
+        lectures().stream()
+            .filter(run -> run.startsWith(PAXOS))
+            .map(GalleryFolders::baseName)
+            .toList();
     assertThat(Files.readString(PAXOS.resolve("README.md"))).containsSubsequence(names);
   }
 
   @Test
   void eachPaxosLectureIsLinkedFromItsHandout() throws IOException {
     for (LabContents lab : LabContents.all(ROOT)) {
-      for (Path run : lab.runs(ROOT).stream().filter(one -> one.startsWith(PAXOS)).toList()) {
+      for (Path run :
+          lab.galleryTraces(ROOT).stream().filter(one -> one.startsWith(PAXOS)).toList()) {
         String page = Files.readString(PAXOS.resolve("README.md"));
         int heading = page.lastIndexOf("### ", page.indexOf(run.getFileName().toString())) + 4;
         String title =
@@ -181,7 +185,7 @@ class LecturesTest {
       String lab, String name, int event, String fact) throws IOException {
     Path file = ROOT.resolve("labs/%s/gallery/%s.jsonl".formatted(lab, name));
     Trace trace = TraceReader.read(file).trace();
-    Labs.useToShow(trace.header(), ROOT);
+    Labs.tryLoadForDisplay(trace.header(), ROOT);
     Timeline run = new Timeline(trace, Notes.of(file, trace));
     LectureStops stops = LectureStops.of(run);
     int index = run.indexOf(event);

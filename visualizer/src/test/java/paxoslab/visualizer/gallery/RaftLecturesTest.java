@@ -45,13 +45,13 @@ class RaftLecturesTest {
     Timeline run = lecture("07-old-leader");
 
     assertThat(slides(run).map(index -> Protocol.of(run).node(index, 2)))
-        .filteredOn(s2 -> s2.number() == 2)
+        .filteredOn(s2 -> s2.epoch() == 2)
         .map(s2 -> s2.log().get(1).text())
         .containsSubsequence("x", "b");
   }
 
   private static Timeline lecture(String name) throws IOException {
-    Labs.use("raft", ProjectRoot.ofProcess());
+    Labs.tryLoad("raft", ProjectRoot.ofProcess());
     Path file = ProjectRoot.ofProcess().resolve("labs/raft/gallery/" + name + ".jsonl");
     Trace trace = TraceFile.open(file).trace();
     return new Timeline(trace, Notes.of(file, trace));
@@ -60,7 +60,7 @@ class RaftLecturesTest {
   /** The last event that each stop shows. */
   private static Stream<Integer> slides(Timeline run) {
     return LectureStops.of(run).notes().entrySet().stream()
-        .map(stop -> LectureStops.shown(stop.getValue(), stop.getKey(), false, run));
+        .map(stop -> LectureStops.lastShownIndex(stop.getValue(), stop.getKey(), false, run));
   }
 
   private static List<List<Cell>> logs(Timeline run, int index) {

@@ -23,7 +23,7 @@ import paxoslab.trace.Trace;
 import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.branch.Runs;
 import paxoslab.visualizer.branch.WhatIf;
-import paxoslab.visualizer.gallery.Script.Stop;
+import paxoslab.visualizer.gallery.LectureScript.Stop;
 import paxoslab.visualizer.playback.file.Note;
 import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.file.TraceFile;
@@ -57,11 +57,13 @@ class ScriptedRunsTest {
   void eachRunHasTheEventsOfItsScript(Path file) throws IOException {
     Path run = run(file);
     Trace trace = TraceFile.open(run).trace();
-    Labs.use(trace.header().lab(), ROOT);
-    Script script = Script.read(file);
+    Labs.tryLoad(trace.header().lab(), ROOT);
+    LectureScript script = LectureScript.read(file);
     ScriptMatch moments = new ScriptMatch(script, trace);
-    assertThat(moments.missing()).as(AGAIN, run).isNull();
-    assertThat(moments.resolved()).as("%s finds an event by its wording", file).isEqualTo(script);
+    assertThat(moments.missingQuery()).as(AGAIN, run).isNull();
+    assertThat(moments.resolvedScript())
+        .as("%s finds an event by its wording", file)
+        .isEqualTo(script);
     Notes notes = Notes.of(run);
     assertThat(notes.all().keySet())
         .as(AGAIN, run)
@@ -69,8 +71,8 @@ class ScriptedRunsTest {
     moments
         .notes()
         .forEach((at, note) -> assertThat(notes.all().get(at)).as(AGAIN, run).isEqualTo(note));
-    assertThat(trace.failure().isPresent()).isEqualTo(!script.fault().isEmpty());
-    assertThat(run.resolveSibling(GalleryFolders.name(file) + ".png")).isNotEmptyFile();
+    assertThat(trace.failure().isPresent()).isEqualTo(!script.seededBug().isEmpty());
+    assertThat(run.resolveSibling(GalleryFolders.baseName(file) + ".png")).isNotEmptyFile();
     assertThat(Files.readString(run)).doesNotContain(".java", "\"at\":\"");
   }
 
@@ -111,15 +113,15 @@ class ScriptedRunsTest {
 
   private static Path run(Path script) {
     Path lab = script.getParent().getParent().getParent();
-    return lab.resolve("gallery").resolve(GalleryFolders.name(script) + ".jsonl");
+    return lab.resolve("gallery").resolve(GalleryFolders.baseName(script) + ".jsonl");
   }
 
-  private static Script split(String moment) {
+  private static LectureScript split(String moment) {
     Note asked = new Note("", "Who leads term 2?", List.of(), 0, "");
     // A script of an earlier version says "answer" and "refused".
     Stop first = new Stop(List.of("answer to vote in term 2?: refused (term 2)"), asked, List.of());
     Stop second = new Stop(List.of(moment), new Note("s1 leads."), List.of("rejected (term 2)"));
-    return new Script("split-vote", "", "", List.of(first, second));
+    return new LectureScript("split-vote", "", "", List.of(first, second));
   }
 
   @Test
@@ -127,26 +129,27 @@ class ScriptedRunsTest {
     LessonMethod lesson = scene("split-vote");
     ScriptMatch moments =
         new ScriptedRuns(ROOT, progress -> {}).findRun(split("yes in term 3"), lesson, 1);
-    List<String> sentences = moments.notes().keySet().stream().map(moments::sentence).toList();
+    List<String> sentences = moments.notes().keySet().stream().map(moments::caption).toList();
     assertThat(sentences.get(0)).contains("rejected (term 2)");
     assertThat(sentences.get(1)).contains("yes in term 3");
     assertThat(moments.notes().values()).last().extracting(n -> n.marks().size()).isEqualTo(1);
-    assertThat(moments.resolved().notes().get(1).event())
+    assertThat(moments.resolvedScript().stops().get(1).eventSelectors())
         .singleElement()
         .asString()
         .contains("kind=reply", "request=VoteArgs", "request.term=3", "reply.ok=true");
-    assertThat(new ScriptMatch(moments.resolved(), moments.trace()).notes())
+    assertThat(new ScriptMatch(moments.resolvedScript(), moments.trace()).notes())
         .isEqualTo(moments.notes());
   }
 
   @Test
   void unmatchedTextGetsTheClosestCaptionsAsSuggestions() throws IOException {
-    Labs.use("raft", ROOT);
+    Labs.tryLoad("raft", ROOT);
     Trace election = TraceFile.open(ROOT.resolve("labs/raft/gallery/01-election.jsonl")).trace();
     Stop wanted = new Stop(List.of("s1 asks s2 for a vote"), new Note(""), List.of());
 
     assertThat(
-            new ScriptMatch(new Script("election", "", "", List.of(wanted)), election).nearest(1))
+            new ScriptMatch(new LectureScript("election", "", "", List.of(wanted)), election)
+                .suggestions(1))
         .containsExactly("s1 asks s2: vote in term 1?");
   }
 
@@ -170,7 +173,7 @@ class ScriptedRunsTest {
           ]
         }
         """);
-    assertThatThrownBy(() -> Script.read(file))
+    assertThatThrownBy(() -> LectureScript.read(file))
         .hasMessageContaining("script.json:3:")
         .hasMessageContaining("script.json:4:")
         .hasMessageContaining("lesson");
@@ -179,8 +182,8 @@ class ScriptedRunsTest {
   @Test
   void aScriptFromTheCommandLineSurvivesWritingAndReading() throws IOException {
     Path file = directory.resolve("script.json");
-    Script written =
-        new Script(
+    LectureScript written =
+        new LectureScript(
             "T03",
             "any-log-wins",
             "A \"title\"",
@@ -188,6 +191,6 @@ class ScriptedRunsTest {
                 new Stop(List.of("a"), new Note("Text", "Ask", List.of(), 0, ""), List.of()),
                 new Stop(List.of(), new Note("End"), List.of())));
     written.write(file);
-    assertThat(Script.read(file)).isEqualTo(written);
+    assertThat(LectureScript.read(file)).isEqualTo(written);
   }
 }

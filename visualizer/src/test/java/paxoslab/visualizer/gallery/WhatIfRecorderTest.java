@@ -21,10 +21,10 @@ import paxoslab.cli.common.LabContents;
 import paxoslab.config.ProjectRoot;
 import paxoslab.trace.Trace;
 import paxoslab.visualizer.branch.Branch;
-import paxoslab.visualizer.branch.Change;
 import paxoslab.visualizer.branch.NamedMessage;
 import paxoslab.visualizer.branch.RecordedWhatIfs;
 import paxoslab.visualizer.branch.WhatIf;
+import paxoslab.visualizer.branch.WhatIfChange;
 import paxoslab.visualizer.branch.WhatIfDiagram;
 import paxoslab.visualizer.branch.WhatIfOutcome;
 import paxoslab.visualizer.playback.Timeline;
@@ -58,7 +58,7 @@ class WhatIfRecorderTest {
   static List<String> lectures() {
     return LabContents.all(ROOT).stream()
         .filter(lab -> lab.name().equals("A"))
-        .flatMap(lab -> lab.runs(ROOT).stream())
+        .flatMap(lab -> lab.galleryTraces(ROOT).stream())
         .map(run -> run.getFileName().toString())
         .filter(name -> !name.equals("00c-split-vote.jsonl"))
         .toList();
@@ -89,16 +89,17 @@ class WhatIfRecorderTest {
     Timeline lecture = open(GALLERY.resolve(name));
     WhatIf tree = RecordedWhatIfs.of(lecture).tree().orElseThrow();
     List<WhatIfOutcome> outcomes = new ArrayList<>();
-    for (NamedMessage named : NamedMessage.in(lecture, tree.original())) {
-      for (Change fate : named.message().otherFates()) {
+    for (NamedMessage named : NamedMessage.allIn(lecture, tree.original())) {
+      for (WhatIfChange fate : named.message().otherFates()) {
         outcomes.add(
             WhatIfOutcome.of(tree.branchFrom(tree.original(), fate), lecture, RunSources.NONE));
       }
     }
     assertThat(outcomes)
-        .anyMatch(outcome -> !outcome.same() || !outcome.when().isEmpty())
+        .anyMatch(outcome -> !outcome.isSameOutcome() || !outcome.remark().isEmpty())
         .allMatch(
-            outcome -> outcome.after().hasViolation() == lecture.trace().failure().isPresent());
+            outcome ->
+                outcome.branchSummary().hasViolation() == lecture.trace().failure().isPresent());
     if (!lecture.hasBallots()) {
       assertThat(outcomes.toString()).doesNotContain("ballot", "promise");
     }
@@ -109,12 +110,12 @@ class WhatIfRecorderTest {
     Path file = copy("02-adoption.jsonl");
     Set<Integer> counts = new HashSet<>();
     for (int event : new Random(1).ints(12, 0, 75).toArray()) {
-      Notes.of(file).put(29, new Note("Mine").pointingTo(List.of(), event));
+      Notes.of(file).put(29, new Note("Mine").withEventIds(List.of(), event));
       failed.clear();
       record(file);
       Timeline lecture = open(file);
       int offered =
-          NamedMessage.in(lecture, RecordedWhatIfs.of(lecture).tree().orElseThrow().original())
+          NamedMessage.allIn(lecture, RecordedWhatIfs.of(lecture).tree().orElseThrow().original())
               .size();
       assertThat(offered + failed.size()).as("event %d", event).isEqualTo(2);
       counts.add(offered);
@@ -149,15 +150,15 @@ class WhatIfRecorderTest {
   void aCrashThatAnOutcomeMentionsIsDrawn(String name) throws IOException {
     Timeline lecture = open(GALLERY.resolve(name));
     WhatIf tree = RecordedWhatIfs.of(lecture).tree().orElseThrow();
-    for (NamedMessage named : NamedMessage.in(lecture, tree.original())) {
-      for (Change fate : named.message().otherFates()) {
+    for (NamedMessage named : NamedMessage.allIn(lecture, tree.original())) {
+      for (WhatIfChange fate : named.message().otherFates()) {
         Branch branch = tree.branchFrom(tree.original(), fate);
         Timeline run = branch.timeline();
         WhatIfOutcome outcome = WhatIfOutcome.of(branch, lecture, RunSources.NONE);
         BitSet drawn = WhatIfDiagram.outcome(lecture, run, fate, outcome, false).content().events();
         for (int lane : run.peerLanes()) {
           if (!drawn.get(run.killedAt(lane))) {
-            assertThat(outcome.detail() + outcome.after().steps())
+            assertThat(outcome.detail() + outcome.branchSummary().steps())
                 .doesNotContain(run.laneName(lane) + " has crashed");
           }
         }

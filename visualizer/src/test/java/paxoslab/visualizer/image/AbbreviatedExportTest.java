@@ -41,7 +41,7 @@ class AbbreviatedExportTest {
   void runIsDrawnWithoutTheEventsOfItsViolation(Path file) throws IOException {
     Trace whole = TraceFile.open(file).trace();
     if (!whole.header().lab().isEmpty()) {
-      Labs.use(whole.header().lab(), ProjectRoot.ofProcess());
+      Labs.tryLoad(whole.header().lab(), ProjectRoot.ofProcess());
     }
     Path small = directory.resolve("small.jsonl");
     TraceWriter.write(small, whole);
@@ -50,7 +50,7 @@ class AbbreviatedExportTest {
 
     assertThat(run.header().omitted().notice()).isPresent();
     assertThat(export(run, ExportKind.SVG, "run.svg")).content().contains("</svg>");
-    assertThat(ViolationPage.text(new Timeline(run), RunSources.NONE)).contains("</html>");
+    assertThat(ViolationPage.render(new Timeline(run), RunSources.NONE)).contains("</html>");
   }
 
   @Test

@@ -21,7 +21,7 @@ class LessonStoryTest {
   /** A run with an election, in which another condition failed at the last event. */
   private static Trace failed(String text) throws IOException {
     Path root = ProjectRoot.ofProcess();
-    Labs.use("raft", root);
+    Labs.tryLoad("raft", root);
     Trace run = TraceFile.open(root.resolve("labs/raft/gallery/forgotten-vote.jsonl")).trace();
     int last = run.events().get(run.events().size() - 1).id();
     Finding finding = new Finding("lesson", Severity.HARD, last, -1, text, List.of(), null);

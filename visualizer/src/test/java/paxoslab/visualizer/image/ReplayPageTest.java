@@ -332,7 +332,7 @@ class ReplayPageTest {
 """;
     Files.writeString(notes, json.formatted("https://example.org/a"));
     lecture = Notes.of(directory.resolve("run.jsonl"));
-    Slide slide = Slide.at(timeline, 2, lecture.own(2), false);
+    Slide slide = Slide.at(timeline, 2, lecture.ownNote(2), false);
     assertThat(PageText.sentence(slide)).isEqualTo("A <dfn>&lt;i&gt;(x</dfn>");
     assertThat(PageText.link(slide.link().orElseThrow()))
         .contains("\"https://example.org/a\">&lt;u&gt;<");

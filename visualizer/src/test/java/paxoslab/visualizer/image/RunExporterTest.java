@@ -159,7 +159,7 @@ class RunExporterTest {
 
   @Test
   void manyLanesOfALectureHaveRoomForTheirWords() throws IOException {
-    Labs.use("raft", ProjectRoot.ofProcess());
+    Labs.tryLoad("raft", ProjectRoot.ofProcess());
     Path run = ProjectRoot.ofProcess().resolve("labs/raft/gallery/figure-8b-early-commit.jsonl");
     SnapshotOptions options = new SnapshotOptions(TraceEvent.NONE, 1280, 720, Theme.LIGHT);
     Path file = directory.resolve("run.svg");
@@ -213,7 +213,7 @@ class RunExporterTest {
     assertThat(part.first()).isEqualTo(5_401);
     assertThat(part.end()).isEqualTo(6_401);
     assertThat(part.focus()).isEqualTo(6_000);
-    assertThat(part.leftOut())
+    assertThat(part.truncationNotice())
         .hasValue(
             "events 5401 to 6400 of 10,000 are shown, around the violation at event 6000: a"
                 + " page takes 1,000; --from and --until choose others");
@@ -236,7 +236,7 @@ class RunExporterTest {
   void whoAsksForAnEventSeesWhatIsAroundIt() {
     Excerpt part = part(provenBy(6_000), EventRange.ALL, 2_000);
     assertThat(part.indexes()).hasSize(1_000).contains(1_501, 2_499);
-    assertThat(part.leftOut().orElseThrow()).contains("around event 2000:");
+    assertThat(part.truncationNotice().orElseThrow()).contains("around event 2000:");
     assertThat(part(provenBy(6_000), EventRange.ALL, 9_999).end()).isEqualTo(10_000);
     assertThat(part(provenBy(6_000), EventRange.ALL, 0).first()).isZero();
   }
@@ -248,7 +248,7 @@ class RunExporterTest {
         .isEqualTo(4_001);
     Excerpt first = part(run, new EventRange(7_000, TraceEvent.NONE), TraceEvent.NONE);
     assertThat(first.first()).isEqualTo(7_000);
-    assertThat(first.leftOut().orElseThrow()).contains("are shown, the first:");
+    assertThat(first.truncationNotice().orElseThrow()).contains("are shown, the first:");
   }
 
   @Tag("ci")

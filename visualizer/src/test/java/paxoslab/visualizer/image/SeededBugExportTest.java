@@ -94,7 +94,7 @@ class SeededBugExportTest {
     RunSources code = RunSources.find(run.trace().header());
     String replay =
         HtmlExporter.of(run, code, SnapshotOptions.DEFAULT).page(LectureLinks.NONE, percent -> {});
-    String story = ViolationPage.text(run, code);
+    String story = ViolationPage.render(run, code);
     String ring = ViolationText.of(run, code, Hints.FULL).orElseThrow().toString();
     List<String> secrets =
         reference
@@ -102,11 +102,11 @@ class SeededBugExportTest {
             .lines()
             .map(String::strip)
             .filter(line -> line.length() > DISTINCT_LENGTH)
-            .map(PageText::escaped)
+            .map(PageText::escape)
             .toList();
 
     assertThat(replay + story + ring).doesNotContain(secrets).doesNotContain("id=\"trace\"");
-    assertThat(List.of(replay, story)).allMatch(page -> page.contains(PageText.escaped(bugLine)));
+    assertThat(List.of(replay, story)).allMatch(page -> page.contains(PageText.escape(bugLine)));
   }
 
   @Test

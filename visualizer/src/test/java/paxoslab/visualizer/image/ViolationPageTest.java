@@ -46,7 +46,7 @@ class ViolationPageTest {
 
   private static Trace run(String file) throws IOException {
     if (file.startsWith("labs/")) {
-      Labs.use(file.split("/")[1], ProjectRoot.ofProcess());
+      Labs.tryLoad(file.split("/")[1], ProjectRoot.ofProcess());
     }
     return TraceFile.open(ProjectRoot.ofProcess().resolve(file)).trace();
   }
@@ -74,7 +74,7 @@ class ViolationPageTest {
   /** The text of a page without its elements. */
   private static String lead(String file) throws IOException {
     Notes notes = Notes.of(ProjectRoot.ofProcess().resolve(file));
-    return ViolationPage.text(new Timeline(run(file), notes), RunSources.NONE)
+    return ViolationPage.render(new Timeline(run(file), notes), RunSources.NONE)
         .replaceAll("<[^>]*>", "")
         .replaceAll(" +", " ");
   }
@@ -101,7 +101,7 @@ class ViolationPageTest {
   @Test
   void theExecutedLineIsShownWithContextAndAQuestion() throws Exception {
     RunSources code = new RunSources(Map.of("PaxosPeer.java", PEER), false, false);
-    String page = ViolationPage.text(new Timeline(atLineEight()), code);
+    String page = ViolationPage.render(new Timeline(atLineEight()), code);
     assertThat(page)
         .contains(
             "What is the highest ballot that p1 had already promised or accepted?",
@@ -117,16 +117,17 @@ class ViolationPageTest {
     Timeline timeline = new Timeline(new Trace(run.header(), run.choices(), run.events(), proved));
     Map<String, List<String>> files = Map.of("PaxosPeer.java", PEER);
 
-    assertThat(ViolationPage.text(timeline, new RunSources(files, false, false)))
+    assertThat(ViolationPage.render(timeline, new RunSources(files, false, false)))
         .contains("class=\"bad\"");
-    assertThat(ViolationPage.text(timeline, new RunSources(files, true, false)))
+    assertThat(ViolationPage.render(timeline, new RunSources(files, true, false)))
         .doesNotContain("class=\"bad\"");
   }
 
   @Test
   void noPageContainsTheReferenceCode() throws Exception {
     RunSources code = new RunSources(Map.of("PaxosPeer.java", PEER), false, true);
-    assertThat(ViolationPage.text(new Timeline(atLineEight()), code)).doesNotContain("AcceptReply");
+    assertThat(ViolationPage.render(new Timeline(atLineEight()), code))
+        .doesNotContain("AcceptReply");
     Path replay = directory.resolve("replay.html");
     new RunExporter(new Timeline(atLineEight()), SnapshotOptions.DEFAULT)
         .write(code, ExportKind.HTML, replay, p -> {});
@@ -145,7 +146,7 @@ class ViolationPageTest {
         .write(own, ExportKind.HTML, replay, p -> {});
     assertThat(TraceFile.open(replay).trace()).isEqualTo(atLineEight());
     Path story = directory.resolve("story.html");
-    Files.writeString(story, ViolationPage.text(new Timeline(atLineEight()), own));
+    Files.writeString(story, ViolationPage.render(new Timeline(atLineEight()), own));
     assertThat(TraceFile.header(story)).isEqualTo(atLineEight().header());
     Path saved = directory.resolve("SAVED.HTM");
     String wrapped = Files.readString(story).replace("id=\"trace\">", "id=\"trace\">\n") + "\u00e9";
@@ -165,7 +166,8 @@ class ViolationPageTest {
         new Header(h.scenario(), h.title(), 1, h.params(), h.nodes(), "reference", null, 500_000);
     Trace staffs = new Trace(named, run.choices(), run.events(), run.findings());
     RunSources reference = new RunSources(Map.of("PaxosPeer.java", PEER), false, true);
-    assertThat(ViolationPage.text(new Timeline(staffs), reference)).doesNotContain("id=\"trace\"");
+    assertThat(ViolationPage.render(new Timeline(staffs), reference))
+        .doesNotContain("id=\"trace\"");
   }
 
   @Test
@@ -176,14 +178,14 @@ class ViolationPageTest {
         new Header(
             h.scenario(), "<img src=x> @FRAMES@", 1, h.params(), h.nodes(), null, null, 500_000);
     Trace odd = new Trace(named, trace.choices(), trace.events(), trace.findings());
-    assertThat(ViolationPage.text(new Timeline(odd), RunSources.NONE))
+    assertThat(ViolationPage.render(new Timeline(odd), RunSources.NONE))
         .contains("&lt;img src=x&gt; @FRAMES@")
         .doesNotContain("<img", "<script");
   }
 
   @Test
   void aRunWithoutAViolationHasNoStory() {
-    assertThatThrownBy(() -> ViolationPage.text(new Timeline(Samples.healthy()), RunSources.NONE))
+    assertThatThrownBy(() -> ViolationPage.render(new Timeline(Samples.healthy()), RunSources.NONE))
         .hasMessageContaining("no rule is violated");
   }
 
@@ -192,7 +194,7 @@ class ViolationPageTest {
     TraceBuilder b = new TraceBuilder("A", "test", 2);
     String text = "p0 has \"a\"," + "b".repeat(99);
     b.finding("x", b.start(0, 0, "a"), 0, text, List.of());
-    assertThat(ViolationPage.text(new Timeline(b.build()), RunSources.NONE))
+    assertThat(ViolationPage.render(new Timeline(b.build()), RunSources.NONE))
         .contains("<span class=\"one\">&quot;a&quot;,</span>b");
   }
 }

@@ -18,7 +18,7 @@ class OriginsTest {
   @Test
   void causesOfAPromiseIncludeItsRequestAndTheCall() {
     int promise = run.indexOf(run.trace().findings().get(0).evidence().get(0));
-    BitSet led = Origins.of(run, List.of(promise));
+    BitSet led = Origins.withCauses(run, List.of(promise));
     assertThat(led.get(promise)).isTrue();
     assertThat(led.length()).as("nothing later").isEqualTo(promise + 1);
     assertThat(led.cardinality()).isLessThan(promise);
@@ -28,7 +28,7 @@ class OriginsTest {
 
   private static BitSet ledTo(String exhibit, Integer... events) throws IOException {
     Path file = ProjectRoot.ofProcess().resolve("docs/gallery").resolve(exhibit);
-    return Origins.of(new Timeline(TraceFile.open(file).trace()), List.of(events));
+    return Origins.withCauses(new Timeline(TraceFile.open(file).trace()), List.of(events));
   }
 
   @Test

@@ -16,7 +16,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow.Kind;
 import paxoslab.visualizer.playback.Arrow.Outcome;
 import paxoslab.visualizer.playback.file.TraceFile;
-import paxoslab.visualizer.playback.selection.Selection;
+import paxoslab.visualizer.playback.selection.EventSelection;
 import paxoslab.visualizer.playback.state.AcceptorState;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.ForgettingTracker;
@@ -180,10 +180,10 @@ class TimelineTest {
       List<TraceEvent> rest = all.subList(from, all.size());
       Timeline run = new Timeline(new Trace(whole.header(), List.of(), rest, whole.findings()));
       int end = run.size() - 1;
-      Selection.of(run).all();
+      EventSelection.of(run).forWholeRun();
       for (int lane : run.peerLanes()) {
-        ServerTable.of(run).votes(end, lane);
-        ForgettingTracker.of(run).at(end, lane);
+        ServerTable.of(run).votesLabel(end, lane);
+        ForgettingTracker.of(run).describeStatus(end, lane);
       }
     }
   }

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import paxoslab.bundle.Leftovers;
 import paxoslab.bundle.TreeUpdate;
+import paxoslab.bundle.UpdateLeftovers;
 import paxoslab.bundle.ZipFile;
 import paxoslab.cli.Main;
 import paxoslab.cli.common.Surroundings;
@@ -181,8 +181,8 @@ class ForeignFilesTest {
     plant("1/lib/lab-1", "mine.jar");
     plant("1/lib/javafx-sdk-21", "javafx.base.jar");
 
-    TreeUpdate.to(Optional.of(root.resolve("2")), root.resolve("1")).apply();
-    Leftovers.delete(root.resolve("1"));
+    TreeUpdate.planUpdate(Optional.of(root.resolve("2")), root.resolve("1")).apply();
+    UpdateLeftovers.delete(root.resolve("1"));
 
     assertThat(root.resolve("1/docs/1/a.md")).doesNotExist();
     assertThat(root.resolve("1/lib/lab-1/a.jar")).doesNotExist();

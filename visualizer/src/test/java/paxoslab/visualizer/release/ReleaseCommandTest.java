@@ -87,7 +87,7 @@ class ReleaseCommandTest {
     for (LabContents lab : LabContents.all(project)) {
       assertThat(site.resolve(MarkdownPages.pageOf(lab.handout()))).exists();
       assertThat(files(site.resolve("lectures/" + lab.name()), ".html"))
-          .hasSameSizeAs(lab.runs(project));
+          .hasSameSizeAs(lab.galleryTraces(project));
     }
     assertThat(site.getParent()).isDirectoryContaining("glob:**/paxos-lab-staff-*.zip");
     assertIsCompleteWithoutSolutions(site);
@@ -120,7 +120,7 @@ class ReleaseCommandTest {
         new RunExporter(new Timeline(trace, Notes.of(file)), SnapshotOptions.DEFAULT);
     exporter.write(asStudents, ExportKind.HTML, site.resolve("with-code.html"), percent -> {});
 
-    assertThat(StaffMaterial.in(site, ROOT))
+    assertThat(StaffMaterial.findLeaks(site, ROOT))
         .anyMatch(problem -> problem.what().contains("is from reference-solution/src"));
   }
 
@@ -158,7 +158,7 @@ class ReleaseCommandTest {
     }
     // The check rejects archives.
     Files.delete(zips.get(0));
-    assertThat(StaffMaterial.in(site, ROOT)).isEmpty();
+    assertThat(StaffMaterial.findLeaks(site, ROOT)).isEmpty();
   }
 
   /** A page may link to the web, but loads nothing from there. */
@@ -182,7 +182,7 @@ class ReleaseCommandTest {
   private static List<Path> runs(String lab) {
     return LabContents.all(ROOT).stream()
         .filter(one -> one.name().equals(lab))
-        .flatMap(one -> one.runs(ROOT).stream())
+        .flatMap(one -> one.galleryTraces(ROOT).stream())
         .toList();
   }
 
@@ -192,7 +192,7 @@ class ReleaseCommandTest {
 
   private Path project() throws IOException, InterruptedException {
     Path project = folder.resolve("project");
-    ProjectCopy.write(ROOT, new Build(ROOT, System.getenv(), System.err).toolkit(), project);
+    ProjectCopy.write(ROOT, new Build(ROOT, System.getenv(), System.err).fetchJavaFx(), project);
     Files.deleteIfExists(project.resolve("course.json"));
     // Without git, the files that a test adds are handed out too.
     Folders.delete(project.resolve(".git"));
@@ -208,7 +208,7 @@ class ReleaseCommandTest {
       }
     }
     for (LabContents lab : LabContents.all(project)) {
-      for (Path run : lab.runs(project).stream().skip(1).toList()) {
+      for (Path run : lab.galleryTraces(project).stream().skip(1).toList()) {
         Files.delete(run);
       }
     }

@@ -129,7 +129,7 @@ public final class Samples {
     TraceIndex index = new TraceIndex(run);
     List<Finding> findings =
         run.findings().stream()
-            .map(one -> TextOnlyFindings.adapt(one, run.header(), index))
+            .map(one -> TextOnlyFindings.inferFactsAndSummary(one, run.header(), index))
             .toList();
     return new Trace(run.header(), run.choices(), run.events(), findings);
   }

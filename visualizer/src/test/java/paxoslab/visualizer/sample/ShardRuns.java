@@ -218,7 +218,7 @@ public final class ShardRuns {
   }
 
   private static List<String> recorded() throws IOException {
-    Labs.use("shards", ProjectRoot.ofProcess());
+    Labs.tryLoad("shards", ProjectRoot.ofProcess());
     return Files.readAllLines(
         ProjectRoot.ofProcess().resolve("labs/shards/gallery/append-twice.jsonl"));
   }

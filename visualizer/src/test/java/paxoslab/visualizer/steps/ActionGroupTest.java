@@ -19,7 +19,7 @@ class ActionGroupTest {
   /** The events of each step. */
   private List<List<Integer>> steps() {
     Timeline timeline = new Timeline(run.build());
-    return InstanceOrder.of(ActionGroup.actionsOf(timeline), timeline).stream()
+    return InstanceOrder.groupIntoSteps(ActionGroup.actionsOf(timeline), timeline).stream()
         .map(step -> step.layer().events().stream().boxed().toList())
         .toList();
   }

@@ -20,14 +20,14 @@ class LabActionsTest {
 
   private static Timeline recorded(String name) throws IOException {
     Trace trace = TraceReader.read(ROOT.resolve("engine/src/test/released/" + name)).trace();
-    Labs.use(trace.header().lab(), ROOT);
+    Labs.tryLoad(trace.header().lab(), ROOT);
     return new Timeline(trace);
   }
 
   /** The events at which a server changes its role or its log. */
   private static List<Integer> changes(String name) throws IOException {
     Timeline run = recorded(name);
-    return NodeActions.of(run, PaxosVisibility.HIDDEN).stream()
+    return NodeActions.find(run, PaxosVisibility.HIDDEN).stream()
         .filter(action -> action.kind() == Action.Kind.CHANGE && !run.isClient(action.lane()))
         .map(Action::index)
         .toList();
@@ -49,7 +49,7 @@ class LabActionsTest {
   void pollsOfAGroupAreOneStepWhicheverServerSendsThem() throws IOException {
     Timeline run = recorded("30db568f2/runs/cluster-shards-9-1.jsonl.gz");
 
-    assertThat(MessageActions.of(run, List.of(), PaxosVisibility.HIDDEN))
+    assertThat(MessageActions.find(run, List.of(), PaxosVisibility.HIDDEN))
         .filteredOn(action -> action.kind() == Action.Kind.REQUESTS && !run.isClient(action.lane()))
         .map(action -> run.laneName(action.lane()))
         .containsExactly("g1a", "g2a");

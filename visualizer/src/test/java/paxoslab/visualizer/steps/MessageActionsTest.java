@@ -33,7 +33,7 @@ class MessageActionsTest {
 
   private List<Action> actions(Kind kind) {
 
-    return MessageActions.of(new Timeline(run.build()), List.of(), PaxosVisibility.SHOWN).stream()
+    return MessageActions.find(new Timeline(run.build()), List.of(), PaxosVisibility.SHOWN).stream()
         .filter(action -> action.kind() == kind)
         .toList();
   }
@@ -120,7 +120,7 @@ class MessageActionsTest {
     int[] requests =
         IntStream.rangeClosed(1, 4).map(to -> run.send(0, to, PREPARE, NONE)).toArray();
     answer(requests[0], PROMISE);
-    run.after(MessageActions.LATE);
+    run.after(MessageActions.LATE_MICROS);
     answer(requests[1], PROMISE);
     run.send(0, 1, new AcceptArgs(0, 3, X), answer(requests[2], PROMISE));
     answer(requests[3], PROMISE);

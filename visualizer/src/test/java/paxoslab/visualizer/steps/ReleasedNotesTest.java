@@ -27,13 +27,13 @@ class ReleasedNotesTest {
   void eachNoteFindsItsEventAndIsAStep(String name, int count, int questions) throws IOException {
     Path file = ROOT.resolve("engine/src/test/released/b73435f96/notes/" + name + ".jsonl");
     Trace trace = TraceReader.read(file).trace();
-    Labs.use(trace.header().lab(), ROOT);
+    Labs.tryLoad(trace.header().lab(), ROOT);
     Timeline run = new Timeline(trace);
 
     Notes notes = Notes.of(file, trace);
     Steps steps = Steps.of(run, LectureStops.of(notes, run), RunSources.NONE);
 
-    assertThat(notes.doubts(trace)).isEmpty();
+    assertThat(notes.warnings(trace)).isEmpty();
     assertThat(notes.all().values())
         .hasSize(count)
         .filteredOn(note -> !note.ask().isEmpty())

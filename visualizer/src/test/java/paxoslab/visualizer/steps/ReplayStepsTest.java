@@ -22,7 +22,7 @@ class ReplayStepsTest {
   private static Steps steps(String name) throws IOException {
     Path root = ProjectRoot.ofProcess();
     Trace trace = TraceFile.open(root.resolve(name.replace(":", "/gallery/") + ".jsonl")).trace();
-    Labs.useToShow(trace.header(), root);
+    Labs.tryLoadForDisplay(trace.header(), root);
     return Steps.of(new Timeline(trace), LectureStops.NONE, RunSources.NONE);
   }
 
@@ -57,7 +57,7 @@ class ReplayStepsTest {
   void aCaptionStatesItsStepsFacts(String run, int event, String facts, String untrue)
       throws IOException {
     Steps steps = steps(run);
-    Step step = steps.get(steps.following(event));
+    Step step = steps.get(steps.firstStepFrom(event));
     assertThat(step.index()).isEqualTo(event);
     assertThat(step.text().sentence())
         .containsSubsequence(facts.split(",", -1))
@@ -70,7 +70,7 @@ class ReplayStepsTest {
     assertThat(steps.instances()).isEqualTo(Map.of(1, 2, 7, 0));
     for (int number = 1; number < steps.size(); number++) {
       Step step = steps.get(number);
-      assertThat(steps.following(step.index())).isEqualTo(number);
+      assertThat(steps.firstStepFrom(step.index())).isEqualTo(number);
       assertThat(((Content.Replay) step.diagram()).instance()).isEqualTo(steps.instance(number));
       assertThat(step.events()).isNotEmpty().allMatch(event -> event <= step.index());
     }

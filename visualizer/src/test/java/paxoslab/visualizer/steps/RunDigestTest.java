@@ -46,7 +46,7 @@ class RunDigestTest {
   void theFirstInstanceAndTheFirstAfterACrashAreShown() {
     Timeline run = decide(30, 10);
 
-    assertThat(instances(RunDigest.of(ActionGroup.actionsOf(run), run), run))
+    assertThat(instances(RunDigest.shorten(ActionGroup.actionsOf(run), run), run))
         .containsExactly(0, 10);
   }
 
@@ -55,7 +55,7 @@ class RunDigestTest {
     Timeline run = decide(30, 10);
     List<Action> all = ActionGroup.actionsOf(run);
 
-    assertThat(RunDigest.of(all, run))
+    assertThat(RunDigest.shorten(all, run))
         .flatMap(action -> action.kind() == Action.Kind.FOLD ? action.folded() : List.of(action))
         .isEqualTo(all);
   }
@@ -73,7 +73,7 @@ class RunDigestTest {
   void aShortRunKeepsItsRepetitions() {
     Timeline run = decide(3, 3);
 
-    assertThat(instances(RunDigest.of(ActionGroup.actionsOf(run), run), run))
+    assertThat(instances(RunDigest.shorten(ActionGroup.actionsOf(run), run), run))
         .containsExactly(0, 1, 2);
   }
 }

@@ -34,7 +34,7 @@ class StepsTest {
 
   private static Timeline recorded(String file) throws IOException {
     Trace trace = TraceFile.open(ROOT.resolve(file)).trace();
-    Labs.use(trace.header().lab(), ROOT);
+    Labs.tryLoad(trace.header().lab(), ROOT);
     return new Timeline(trace);
   }
 
@@ -103,14 +103,15 @@ class StepsTest {
   void aFailureShowsEvidenceThenTheViolationThenCodeIfItIsAStudents() throws IOException {
     Timeline run = recorded("visualizer/src/test/resources/last-promise-wins.jsonl");
     Finding violation = run.trace().failure().orElseThrow();
-    Place line = Place.of(violation.line()).orElseThrow();
+    Place line = Place.parse(violation.line()).orElseThrow();
     Map<String, List<String>> files =
         Map.of(line.file(), Collections.nCopies(line.line(), violation.origin().source()));
 
     List<Step> story = list(Steps.of(run, LectureStops.NONE, new RunSources(files, false, false)));
 
     assertThat(story).map(step -> run.column(step.index())).isSorted();
-    assertThat(story.get(story.size() - 3).text().boxes()).isEqualTo(ProofPoint.of(violation, run));
+    assertThat(story.get(story.size() - 3).text().boxes())
+        .isEqualTo(ProofPoint.listFor(violation, run));
     assertThat(story.get(story.size() - 2).text().violation()).isEqualTo(violation);
     assertThat(story.get(story.size() - 1).code().rows())
         .anyMatch(row -> row.marked() && row.number() == line.line());
@@ -140,7 +141,7 @@ class StepsTest {
       cause = b.after(500_000).timer(0, cause);
     }
 
-    assertThat(MessageActions.of(new Timeline(b.build()), List.of(), PaxosVisibility.SHOWN))
+    assertThat(MessageActions.find(new Timeline(b.build()), List.of(), PaxosVisibility.SHOWN))
         .map(Action::repetitions)
         .containsExactly(4);
   }

@@ -46,7 +46,7 @@ class ClusterScreenTest {
 
   @AfterEach
   void stopTheAnimation() throws Exception {
-    Toolkit.onScreen(pane::back);
+    Toolkit.onScreen(pane::showMainScreen);
   }
 
   @Test
@@ -65,7 +65,7 @@ class ClusterScreenTest {
     press(KeyCode.END);
     assertThat(pane.cluster.player().isAtViolation()).isTrue();
     press(KeyCode.K);
-    assertThat(pane.watches()).isTrue();
+    assertThat(pane.showsRun()).isTrue();
     assertThat(pane.index()).isEqualTo(pane.cluster.player().now().index());
   }
 
@@ -73,7 +73,7 @@ class ClusterScreenTest {
   void oneKeyTurnsASlideIntoALiveClusterAndBack() throws Exception {
     String lecture = Toolkit.GALLERY.resolve("02-adoption.jsonl").toString();
     open(Map.of("trace", lecture, "solution", "reference"));
-    Toolkit.onScreen(() -> LectureTest.toQuestion(pane));
+    Toolkit.onScreen(() -> LectureControllerTest.toQuestion(pane));
     int question = pane.index();
     press(KeyCode.K);
     Toolkit.await(pane, pane.cluster::isShown);
@@ -81,7 +81,7 @@ class ClusterScreenTest {
     assertThat(pane.cluster.player().micros()).isEqualTo(pane.run().timeline().time(question));
 
     press(KeyCode.RIGHT, KeyCode.K);
-    Toolkit.await(pane, pane.screens::wantsAll);
+    Toolkit.await(pane, pane.screens::isPresenting);
     assertThat(pane.index()).isEqualTo(question);
     assertThat(pane.player.cursor().current().asks()).isTrue();
   }
@@ -107,7 +107,7 @@ class ClusterScreenTest {
     open(Map.of("cluster", "true", "lab", "A", "peers", "3", "solution", "reference"));
     Toolkit.await(pane, pane.cluster::isShown);
     press(KeyCode.SPACE, KeyCode.R, KeyCode.RIGHT, KeyCode.DIGIT2, KeyCode.C, KeyCode.K);
-    Toolkit.await(pane, pane::watches);
+    Toolkit.await(pane, pane::showsRun);
     assertThat(pane.run().playhead().event()).containsInstanceOf(TraceEvent.Kill.class);
     double micros = pane.cluster.player().now().micros();
 
@@ -119,7 +119,7 @@ class ClusterScreenTest {
                 .isNotEmpty()
                 .allMatch(button -> ((Button) button).getAccessibleText().endsWith(")")));
     Path file = directory.resolve("cluster-A-3-1.jsonl");
-    Toolkit.await(pane, () -> Files.exists(file) && pane.cluster.work.work.isDone());
+    Toolkit.await(pane, () -> Files.exists(file) && pane.cluster.runner.currentJob.isDone());
 
     open(Map.of("trace", file.toString(), "live", "true"));
     Toolkit.await(pane, pane.cluster::isShown);
@@ -160,7 +160,7 @@ class ClusterScreenTest {
               new ClusterDrawing(
                   player.run().timeline(), player.now(), ring.frame(), CanvasPainter.measure());
           drawing.drawWithoutCaption(ClusterDrawing.Overlay.of(null));
-          Point link = drawing.targets().place(1).toward(drawing.targets().place(2), 0.5);
+          Point link = drawing.targets().centreOf(1).toward(drawing.targets().centreOf(2), 0.5);
           Toolkit.mouse(ring, MouseEvent.MOUSE_PRESSED, link.x(), link.y());
           Toolkit.mouse(ring, MouseEvent.MOUSE_RELEASED, link.x(), link.y());
         });
@@ -186,7 +186,7 @@ class ClusterScreenTest {
     open(Map.of("cluster", "true", "lab", "A", "solution", "skeleton"));
     Toolkit.await(pane, pane.cluster::isShown);
     press(KeyCode.ENTER);
-    Toolkit.await(pane, pane::watches);
+    Toolkit.await(pane, pane::showsRun);
     assertThat(pane.file).hasParent(Toolkit.GALLERY);
   }
 
@@ -196,7 +196,7 @@ class ClusterScreenTest {
     Toolkit.onScreen(() -> Toolkit.select(pane, "Paxos"));
     press(KeyCode.PAGE_DOWN, KeyCode.PAGE_DOWN, KeyCode.PAGE_UP, KeyCode.F5);
     assertThat(pane.file).hasFileName("00b-majority.jsonl");
-    assertThat(pane.screens.wantsAll()).isTrue();
+    assertThat(pane.screens.isPresenting()).isTrue();
   }
 
   @Test

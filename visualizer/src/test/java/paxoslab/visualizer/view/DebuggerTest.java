@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.api.PrepareReply;
 import paxoslab.debug.DebugException;
-import paxoslab.debug.Notice;
+import paxoslab.debug.DebugNotice;
 import paxoslab.diagnose.Hints;
 import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
@@ -293,7 +293,7 @@ class DebuggerTest {
         run -> {
           asked.complete(null);
           release.join();
-          throw new DebugException(Notice.Kind.NO_CODE, "No code here.");
+          throw new DebugException(DebugNotice.Kind.NO_CODE, "No code here.");
         };
     Toolkit.onScreen(
         () -> {

@@ -31,7 +31,7 @@ class DeskTest {
   @TempDir Path directory;
 
   private static DiagramLayout layout(LabPane pane) {
-    LanesView lanes = pane.screens.desk.lanes;
+    LanesView lanes = pane.screens.desk.diagram;
     return lanes.diagram().layOut(lanes.frame(), pane.index(), lanes.content());
   }
 
@@ -48,11 +48,11 @@ class DeskTest {
         pane -> {
           Toolkit.show(pane, LongSample.of(2_000));
           Toolkit.layout(pane);
-          pane.player.toggleAll();
+          pane.player.toggleAllSteps();
           pane.player.goTo(1_000);
           double before = layout(pane).x(1_000);
-          Toolkit.mouse(pane.screens.desk.lanes, MouseEvent.MOUSE_PRESSED, 700, 100);
-          Toolkit.mouse(pane.screens.desk.lanes, MouseEvent.MOUSE_DRAGGED, 500, 100);
+          Toolkit.mouse(pane.screens.desk.diagram, MouseEvent.MOUSE_PRESSED, 700, 100);
+          Toolkit.mouse(pane.screens.desk.diagram, MouseEvent.MOUSE_DRAGGED, 500, 100);
           assertThat(layout(pane).x(1_000)).isCloseTo(before - 200, within(1.0));
           assertThat(pane.index()).isEqualTo(1_000);
           pane.player.goTo(1_001);
@@ -76,9 +76,9 @@ class DeskTest {
                       at -> layout.arrowAt(at, y).isPresent() && layout.eventAt(at, y).isEmpty())
                   .findFirst()
                   .orElseThrow();
-          Toolkit.mouse(pane.screens.desk.lanes, MouseEvent.MOUSE_MOVED, x, y);
-          assertThat(pane.screens.desk.lanes.getCursor()).isEqualTo(Cursor.HAND);
-          Toolkit.mouse(pane.screens.desk.lanes, MouseEvent.MOUSE_CLICKED, x, y);
+          Toolkit.mouse(pane.screens.desk.diagram, MouseEvent.MOUSE_MOVED, x, y);
+          assertThat(pane.screens.desk.diagram.getCursor()).isEqualTo(Cursor.HAND);
+          Toolkit.mouse(pane.screens.desk.diagram, MouseEvent.MOUSE_CLICKED, x, y);
           assertThat(pane.index())
               .isPositive()
               .isEqualTo(layout.arrowAt(x, y).orElseThrow().index());
@@ -103,7 +103,9 @@ class DeskTest {
   void wordsJoinedByNonBreakingSpacesFitANarrowCard() throws Exception {
     Toolkit.onScreen(
         () ->
-            assertThat(Styles.unbroken("p3 acknowledged \"latest\" at ballot 12").split(" "))
+            assertThat(
+                    Styles.withNonBreakingSpaces("p3 acknowledged \"latest\" at ballot 12")
+                        .split(" "))
                 .containsExactly("p3", "acknowledged", "\"latest\"", "at", "ballot\u00a012"));
   }
 
@@ -148,7 +150,8 @@ class DeskTest {
 
   private static FileChange news(LabPane pane) throws Exception {
     CompletableFuture<CompletableFuture<FileChange>> check = new CompletableFuture<>();
-    Toolkit.onScreen(() -> check.complete(pane.news.check().thenApply(done -> pane.news.news())));
+    Toolkit.onScreen(
+        () -> check.complete(pane.news.check().thenApply(done -> pane.news.latestChange())));
     return check.join().get(60, TimeUnit.SECONDS);
   }
 }

@@ -15,7 +15,7 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Captions;
 import paxoslab.visualizer.sample.LongSample;
 import paxoslab.visualizer.sample.Samples;
-import paxoslab.visualizer.view.run.RunScreen;
+import paxoslab.visualizer.view.run.OpenRun;
 
 /** A search in a run so long that it takes a while. */
 class EventListTest {
@@ -26,8 +26,8 @@ class EventListTest {
 
   private EventList list() {
     EventList list = new EventList(gone::add, () -> {}, new Settings(directory));
-    list.show(RunScreen.of(LONG));
-    list.search();
+    list.show(OpenRun.of(LONG));
+    list.openSearch();
     return list;
   }
 
@@ -47,13 +47,13 @@ class EventListTest {
           list[0] = list();
           type(list[0], "accepts");
           pressEnter(list[0]);
-          assertThat(list[0].outcome.getText()).isEqualTo("…");
+          assertThat(list[0].searchStatus.getText()).isEqualTo("…");
           assertThat(gone).isEmpty();
         });
     Integer index = gone.poll(60, TimeUnit.SECONDS);
     assertThat(index).isNotNull();
     assertThat(new Captions(LONG).at(index)).contains("accepts");
-    Toolkit.onScreen(() -> assertThat(list[0].outcome.getText()).matches("[0-9,]+ events"));
+    Toolkit.onScreen(() -> assertThat(list[0].searchStatus.getText()).matches("[0-9,]+ events"));
   }
 
   @Test
@@ -61,11 +61,11 @@ class EventListTest {
     Toolkit.onScreen(
         () -> {
           EventList list = new EventList(gone::add, () -> {}, new Settings(directory));
-          list.show(RunScreen.of(new Timeline(Samples.healthy())));
-          list.search();
+          list.show(OpenRun.of(new Timeline(Samples.healthy())));
+          list.openSearch();
           type(list, "finding");
-          list.show(RunScreen.of(new Timeline(Samples.brokenPromise())));
-          assertThat(list.outcome.getText()).isEqualTo("1 event");
+          list.show(OpenRun.of(new Timeline(Samples.brokenPromise())));
+          assertThat(list.searchStatus.getText()).isEqualTo("1 event");
           assertThat(((ListView<?>) list.getCenter()).getItems()).hasSize(1);
         });
   }
@@ -77,12 +77,12 @@ class EventListTest {
         directory,
         pane -> {
           Toolkit.show(pane, Samples.healthy());
-          pane.screens.search();
+          pane.screens.openSearch();
           Toolkit.layout(pane);
           field[0] = (TextField) pane.lookup("#search");
           field[0].setText("finding");
           pane.focus();
-          pane.screens.search();
+          pane.screens.openSearch();
         });
     Toolkit.onScreen(() -> assertThat(field[0].getSelectedText()).isEqualTo("finding"));
   }
@@ -100,7 +100,7 @@ class EventListTest {
         });
     assertThat(gone.poll(60, TimeUnit.SECONDS))
         .isEqualTo(LONG.indexOf(LONG.trace().findings().get(0)));
-    Toolkit.onScreen(() -> assertThat(list[0].outcome.getText()).isEqualTo("1 event"));
+    Toolkit.onScreen(() -> assertThat(list[0].searchStatus.getText()).isEqualTo("1 event"));
     assertThat(gone).isEmpty();
   }
 
@@ -114,7 +114,7 @@ class EventListTest {
           type(list[0], "n>many");
           pressEnter(list[0]);
           list[0]
-              .outcome
+              .searchStatus
               .textProperty()
               .addListener((property, oldValue, newValue) -> said.add(newValue));
         });

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import paxoslab.trace.TraceWriter;
 import paxoslab.visualizer.sample.Samples;
 import paxoslab.visualizer.view.start.StartView;
-import paxoslab.visualizer.view.whatif.Branches;
+import paxoslab.visualizer.view.whatif.WhatIfController;
 
 /** Tests what a new user meets first: the start page, keyboard focus and the layout. */
 @Tag("slow")
@@ -62,7 +62,7 @@ class FirstMinuteTest {
           Toolkit.select(pane, "Play by hand");
           ChoiceBox<?> solution = (ChoiceBox<?>) pane.lookup("#live-solution");
           assertThat(solution.getValue())
-              .isEqualTo(Branches.solutions().keySet().iterator().next());
+              .isEqualTo(WhatIfController.solutions().keySet().iterator().next());
         });
   }
 
@@ -195,7 +195,7 @@ class FirstMinuteTest {
                   .findAny()
                   .orElseThrow();
           Toolkit.press(last, KeyCode.SPACE);
-          assertThat(pane.player.playing()).isTrue();
+          assertThat(pane.player.isPlaying()).isTrue();
           Toolkit.press(last, KeyCode.SPACE);
           assertThat(pane.index()).isZero();
           Toolkit.press(last, KeyCode.ENTER);
@@ -213,7 +213,7 @@ class FirstMinuteTest {
           Toolkit.layout(pane);
           assertThat(focused(pane)).isSameAs(pane.screens.slide);
           Toolkit.press(focused(pane), KeyCode.SPACE);
-          assertThat(pane.player.playing()).isTrue();
+          assertThat(pane.player.isPlaying()).isTrue();
           assertThat(pane.index()).isEqualTo(pane.lecture.stops.notes().firstKey());
         });
   }
@@ -236,10 +236,10 @@ class FirstMinuteTest {
           Event.fireEvent(pane.screens, moved());
           assertThat(leave.getParent().isVisible()).isTrue();
           leave.fire();
-          assertThat(pane.screens.wantsAll()).isFalse();
+          assertThat(pane.screens.isPresenting()).isFalse();
           Toolkit.press(pane.getCenter(), KeyCode.P);
           Toolkit.press(pane.getCenter(), KeyCode.ESCAPE);
-          assertThat(pane.screens.wantsAll()).isFalse();
+          assertThat(pane.screens.isPresenting()).isFalse();
         });
   }
 
@@ -272,11 +272,11 @@ class FirstMinuteTest {
         pane -> {
           Toolkit.show(pane, Samples.brokenPromise());
           Toolkit.layout(pane);
-          Bounds before = place(pane.screens.desk.lanes);
+          Bounds before = place(pane.screens.desk.diagram);
           pane.open(directory.resolve("none.jsonl"));
           Toolkit.layout(pane);
           assertThat(pane.notice.label.getText()).contains("none.jsonl");
-          assertThat(place(pane.screens.desk.lanes)).isEqualTo(before);
+          assertThat(place(pane.screens.desk.diagram)).isEqualTo(before);
         });
   }
 
@@ -289,9 +289,10 @@ class FirstMinuteTest {
     Toolkit.inWindow(
         directory,
         pane -> {
-          assertThat(pane.controls.files().folder()).isEqualTo(directory);
+          assertThat(pane.controls.files().initialFolder()).isEqualTo(directory);
           pane.open(Toolkit.GALLERY.resolve("01-one-proposer.jsonl"));
-          assertThat(pane.controls.files().folder()).isEqualTo(Toolkit.GALLERY.toAbsolutePath());
+          assertThat(pane.controls.files().initialFolder())
+              .isEqualTo(Toolkit.GALLERY.toAbsolutePath());
         });
   }
 

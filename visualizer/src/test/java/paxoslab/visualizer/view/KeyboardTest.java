@@ -52,9 +52,9 @@ class KeyboardTest {
           Toolkit.show(pane, Samples.brokenPromise());
 
           Toolkit.press(pane.screen(), KeyCode.E);
-          assertThat(pane.screens.desk.lanes.content()).isEqualTo(Content.Run.WHOLE);
+          assertThat(pane.screens.desk.diagram.content()).isEqualTo(Content.Run.WHOLE);
           Toolkit.press(pane.screen(), KeyCode.R);
-          assertThat(pane.notice.explains()).isTrue();
+          assertThat(pane.notice.isShowingExplanation()).isTrue();
         });
   }
 }

@@ -35,12 +35,12 @@ class RemoteTest {
   void blankingRevealsNoAnswerAndTheNextKeyOnlyEndsIt(KeyCode key) throws Exception {
     inLecture(
         pane -> {
-          LectureTest.toQuestion(pane);
+          LectureControllerTest.toQuestion(pane);
           press(pane, key);
           assertThat(pane.screens.isBlank()).isTrue();
           press(pane, KeyCode.PAGE_DOWN);
           assertThat(pane.screens.isBlank()).isFalse();
-          assertThat(pane.screens.wantsAll()).isTrue();
+          assertThat(pane.screens.isPresenting()).isTrue();
           assertThat(pane.player.cursor().current().asks()).isTrue();
         });
   }
@@ -50,9 +50,9 @@ class RemoteTest {
     inLecture(
         pane -> {
           press(pane, KeyCode.ESCAPE);
-          assertThat(pane.screens.wantsAll()).isFalse();
+          assertThat(pane.screens.isPresenting()).isFalse();
           press(pane, KeyCode.F5, KeyCode.F5);
-          assertThat(pane.screens.wantsAll()).isTrue();
+          assertThat(pane.screens.isPresenting()).isTrue();
         });
   }
 
@@ -75,8 +75,8 @@ class RemoteTest {
         pane -> {
           press(pane, KeyCode.PAGE_UP);
           assertThat(pane.lecture.next()).hasValue(DUEL);
-          assertThat(pane.lecture.ends()).isTrue();
-          assertThat(pane.screens.wantsAll()).isTrue();
+          assertThat(pane.lecture.isAtLastStep()).isTrue();
+          assertThat(pane.screens.isPresenting()).isTrue();
           press(pane, KeyCode.PAGE_DOWN);
           assertThat(pane.file).hasFileName("05-duel.jsonl");
           assertThat(pane.index()).isEqualTo(pane.lecture.stops.notes().firstKey());

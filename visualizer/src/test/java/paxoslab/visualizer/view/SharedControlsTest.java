@@ -66,7 +66,7 @@ class SharedControlsTest {
   void selectingARowGoesToItsStepEvenAfterASearch() throws Exception {
     Toolkit.onScreen(
         () -> {
-          pane.screens.search();
+          pane.screens.openSearch();
           Toolkit.press(pane.lookup("#search"), KeyCode.ESCAPE);
           ListView<?> list = (ListView<?>) pane.lookup(".events > .list-view");
           assertThat(list.getItems()).hasSize(steps.size());
@@ -85,7 +85,7 @@ class SharedControlsTest {
           for (int step = 0; step < steps.size(); step++) {
             pane.player.goToStep(step);
             Toolkit.layout(pane);
-            Node diagram = pane.screens.desk.lanes;
+            Node diagram = pane.screens.desk.diagram;
             places.add(diagram.localToScene(diagram.getLayoutBounds()));
           }
           assertThat(places).hasSize(1);

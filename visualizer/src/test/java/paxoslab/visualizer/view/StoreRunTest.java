@@ -24,7 +24,7 @@ class StoreRunTest {
         pane -> {
           Toolkit.show(pane, StoreSample.staleRead());
           Toolkit.layout(pane);
-          LanesView lanes = pane.screens.desk.lanes;
+          LanesView lanes = pane.screens.desk.diagram;
           ToggleButton paxos = (ToggleButton) lanes.lookup("#messages");
           assertThat(paxos.isVisible()).isTrue();
           paxos.fire();
@@ -43,7 +43,7 @@ class StoreRunTest {
         shared,
         pane -> {
           Toolkit.show(pane, trace);
-          LanesView lanes = pane.screens.desk.lanes;
+          LanesView lanes = pane.screens.desk.diagram;
           ToggleButton servers = (ToggleButton) lanes.lookup("#messages");
           assertThat(servers.isVisible()).isTrue();
           servers.fire();

@@ -26,8 +26,8 @@ import paxoslab.trace.Trace;
 import paxoslab.visualizer.branch.WhatIf;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.view.debugger.DebuggerPane;
-import paxoslab.visualizer.view.run.RunScreen;
-import paxoslab.visualizer.view.whatif.Branches;
+import paxoslab.visualizer.view.run.OpenRun;
+import paxoslab.visualizer.view.whatif.WhatIfController;
 import paxoslab.visualizer.view.whatif.WhatIfProbe;
 import paxoslab.visualizer.view.widgets.Styles;
 
@@ -79,13 +79,16 @@ public final class Toolkit {
   }
 
   /** Creates a 1280 × 720 pane that keeps its files in a directory. Call it on the UI thread. */
-  static LabPane window(Path directory, Path gallery, Branches.Opener opener) {
+  static LabPane window(Path directory, Path gallery, WhatIfController.WhatIfFactory opener) {
     return window(
         directory, gallery, opener, run -> Debuggers.open(run, null, ProjectRoot.ofProcess()));
   }
 
   static LabPane window(
-      Path directory, Path gallery, Branches.Opener opener, DebuggerPane.Opener debuggers) {
+      Path directory,
+      Path gallery,
+      WhatIfController.WhatIfFactory opener,
+      DebuggerPane.Opener debuggers) {
     LabPane pane = new LabPane("Paxos Lab", gallery, new Settings(directory), opener, debuggers);
     if (root == null) {
       root = new Pane();
@@ -114,13 +117,13 @@ public final class Toolkit {
   static void inWindow(Path directory, WindowSteps steps) throws Exception {
     onScreen(
         () -> {
-          Branches.Opener opener = run -> WhatIf.of(run, null, directory);
+          WhatIfController.WhatIfFactory opener = run -> WhatIf.of(run, null, directory);
           steps.with(window(directory, GALLERY, opener));
         });
   }
 
   static void show(LabPane pane, Trace run) {
-    pane.show(RunScreen.of(new Timeline(run)));
+    pane.show(OpenRun.of(new Timeline(run)));
     layout(pane);
   }
 

@@ -32,7 +32,7 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.view.run.HeadlinePane;
 import paxoslab.visualizer.view.run.LanesView;
-import paxoslab.visualizer.view.whatif.Branches;
+import paxoslab.visualizer.view.whatif.WhatIfController;
 import paxoslab.visualizer.view.widgets.Styles;
 
 /** Tests the diagrams of a what-if's question and outcome, at the end of a lecture. */
@@ -55,7 +55,8 @@ class WhatIfPictureTest {
   }
 
   private LabPane after(String lecture, List<KeyCode> way, KeyCode... keys) throws Exception {
-    Branches.Opener opener = trace -> GalleryRuns.whatIf(trace, null, ProjectRoot.ofProcess());
+    WhatIfController.WhatIfFactory opener =
+        trace -> GalleryRuns.whatIf(trace, null, ProjectRoot.ofProcess());
     LabPane pane = onScreen(() -> Toolkit.window(directory, directory, opener));
     Toolkit.onScreen(
         () -> pane.opener.open(ProjectRoot.ofProcess().resolve(lecture + ".jsonl"), 0));
@@ -152,7 +153,7 @@ class WhatIfPictureTest {
     LabPane pane = after("docs/gallery/02-adoption", SECOND_STOP, KeyCode.DIGIT1);
     Timeline run = whatIf(pane).compared().timeline();
     BitSet kept = Objects.requireNonNull(whatIf(pane).lower().content().events());
-    int last = new WhatIfEvents(run, -1, 0, RunSummary.NONE).last(kept);
+    int last = new WhatIfEvents(run, -1, 0, RunSummary.NONE).lastDrawnEvent(kept);
     assertThat(Acceptors.of(run).at(last, 0, 2).na()).isEqualTo(5);
   }
 
@@ -162,7 +163,7 @@ class WhatIfPictureTest {
     LabPane pane = after(lecture, KeyCode.DIGIT2, KeyCode.DIGIT1);
     assertThat(whatIf(pane).heading()).isEqualTo("As it ran, s1 leads term 1");
     assertThat(onScreen(() -> pane.lookup(".shown").getAccessibleText()))
-        .isEqualTo("It arrives, as it ran: " + Styles.unbroken("s1 leads term 1"));
+        .isEqualTo("It arrives, as it ran: " + Styles.withNonBreakingSpaces("s1 leads term 1"));
     assertThat(drawn(lecture, false, KeyCode.DIGIT2, KeyCode.DIGIT1)).doesNotContain("lost");
     assertThat(drawn(lecture, false, KeyCode.DIGIT2, KeyCode.DIGIT1, KeyCode.DIGIT2))
         .contains("lost");
@@ -200,11 +201,11 @@ class WhatIfPictureTest {
   @Test
   void answeredLectureQuestionStaysAnsweredAfterAWhatIf() throws Exception {
     LabPane pane = after("docs/gallery/02-adoption", KeyCode.ESCAPE);
-    Toolkit.onScreen(() -> LectureTest.toQuestion(pane));
+    Toolkit.onScreen(() -> LectureControllerTest.toQuestion(pane));
     for (KeyCode key : List.of(KeyCode.PAGE_DOWN, KeyCode.W, KeyCode.DIGIT2, KeyCode.PAGE_DOWN)) {
       press(pane, key);
     }
-    assertThat(pane.lecture.note()).isNotNull().matches(stop -> !stop.ask().isEmpty());
+    assertThat(pane.lecture.currentNote()).isNotNull().matches(stop -> !stop.ask().isEmpty());
     assertThat(pane.player.cursor().current().asks()).isFalse();
   }
 

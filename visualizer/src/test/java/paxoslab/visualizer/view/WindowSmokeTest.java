@@ -25,7 +25,7 @@ import org.testfx.util.WaitForAsyncUtils;
 import paxoslab.trace.TraceWriter;
 import paxoslab.visualizer.branch.WhatIf;
 import paxoslab.visualizer.sample.Samples;
-import paxoslab.visualizer.view.whatif.Branches;
+import paxoslab.visualizer.view.whatif.WhatIfController;
 import paxoslab.visualizer.view.widgets.CanvasView;
 
 /** The window under real key presses and mouse drags, on a screen in memory. */
@@ -47,7 +47,7 @@ class WindowSmokeTest {
     stage = FxToolkit.registerStage(Stage::new);
     FxToolkit.setupFixture(
         () -> {
-          Branches.Opener opener = run -> WhatIf.of(run, null, directory);
+          WhatIfController.WhatIfFactory opener = run -> WhatIf.of(run, null, directory);
           pane = Toolkit.window(directory, Toolkit.GALLERY, opener);
           stage.setScene(Toolkit.ownScene(pane));
           stage.show();
@@ -112,13 +112,13 @@ class WindowSmokeTest {
   @Test
   void inPresentationModePageDownStepsAndQStartsAQuiz() {
     robot.type(KeyCode.P);
-    assertThat(onScreen(() -> pane.screens.wantsAll())).isTrue();
+    assertThat(onScreen(() -> pane.screens.isPresenting())).isTrue();
     robot.type(KeyCode.PAGE_DOWN, KeyCode.PAGE_DOWN);
     assertThat(onScreen(() -> pane.player.cursor().number())).isEqualTo(2);
     robot.type(KeyCode.Q);
-    assertThat(onScreen(() -> pane.screens.slide.question() != null)).isTrue();
+    assertThat(onScreen(() -> pane.screens.slide.quizQuestion() != null)).isTrue();
     robot.type(KeyCode.P);
-    assertThat(onScreen(() -> pane.screens.wantsAll())).isFalse();
+    assertThat(onScreen(() -> pane.screens.isPresenting())).isFalse();
   }
 
   @Test

@@ -39,7 +39,7 @@ import paxoslab.visualizer.playback.narration.Captions;
 import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.narration.Milestone;
 import paxoslab.visualizer.playback.protocol.Protocol;
-import paxoslab.visualizer.playback.selection.Selection;
+import paxoslab.visualizer.playback.selection.EventSelection;
 import paxoslab.visualizer.playback.source.EventLines;
 
 /**
@@ -68,14 +68,16 @@ public final class Decisions {
   public static Map<String, String> ofBug(String lab, String fault, String tests) {
     Assignment assignment = Assignment.of(lab, ROOT);
     InstalledLab installed = assignment.lab();
-    Labs.use(installed == null ? "" : lab, ROOT);
+    Labs.tryLoad(installed == null ? "" : lab, ROOT);
     FaultTrial trial =
         installed == null
             ? new FaultTrial(
                 FaultTrial.student(assignment.sources("reference", ROOT).files()), List.of())
-            : new FaultTrial(installed.referenceAsStudents(ROOT), List.of());
+            : new FaultTrial(installed.referenceInStudentPackage(ROOT), List.of());
     Path faults =
-        installed == null ? ROOT.resolve("reference-solution/src/faults") : installed.faults();
+        installed == null
+            ? ROOT.resolve("reference-solution/src/faults")
+            : installed.seededBugFolder();
     Solution broken = trial.broken(FaultFile.read(faults.resolve(fault + ".fault")));
     List<String> ids = List.of(tests.split(" "));
     Grading grading =
@@ -101,7 +103,7 @@ public final class Decisions {
 
   /** The diagrams of a saved run; the sentences in its violations may be scrambled too. */
   public static Map<String, String> ofFile(Path file, Boolean scrambled) throws IOException {
-    Labs.use(TraceFile.header(file).lab(), ROOT);
+    Labs.tryLoad(TraceFile.header(file).lab(), ROOT);
     Trace run = TraceFile.open(file).trace();
     List<Finding> findings =
         run.findings().stream().map(one -> scrambled ? scramble(one) : one).toList();
@@ -140,19 +142,20 @@ public final class Decisions {
   }
 
   private void addDiagrams(String name, Timeline run) {
-    Selection selection = Selection.of(run);
-    all.put(name + " all events", selection.all().toString());
+    EventSelection selection = EventSelection.of(run);
+    all.put(name + " all events", selection.forWholeRun().toString());
     all.put(
         name + " milestones",
         Protocol.of(run).milestones(0).stream().map(Milestone::index).toList().toString());
     int end = run.size() - 1;
     all.put(HEADLINE, new Captions(run).at(end / 2) + new Captions(run).at(end));
-    for (Finding finding : Findings.main(run.trace()).stream().toList()) {
+    for (Finding finding : Findings.mainViolation(run.trace()).stream().toList()) {
       end = run.indexOf(finding);
       all.merge(HEADLINE, Evidence.of(finding, run).verdict(), String::concat);
-      all.put(name + " proof", end + " " + selection.proof(finding));
+      all.put(name + " proof", end + " " + selection.forViolation(finding));
       all.put(name + " cards", new TreeMap<>(Evidence.of(finding, run).numbers()).toString());
-      all.put(name + " line", finding.line() + " at " + new EventLines(run).of(finding));
+      all.put(
+          name + " line", finding.line() + " at " + new EventLines(run).blamedEventIndex(finding));
     }
     // With a constant width, words of another length can't move anything.
     Diagram diagram = new Diagram(run, (text, font) -> 2 * font.size());

@@ -36,7 +36,7 @@ public final class ClusterCommands {
 
   private final ClusterPlayer player;
 
-  /** The server that the user last picked or gave a command to; see {@link #server()}. */
+  /** The server that the user last picked or gave a command to; see {@link #selectedServer()}. */
   private int pinnedServer = NONE;
 
   /** True if the user has crashed the leader, so that the selection moves to the next leader. */
@@ -80,7 +80,7 @@ public final class ClusterCommands {
    * selection follows the newest leader. If there is none, it is the user's last pick, or else the
    * first running server that may crash.
    */
-  public int server() {
+  public int selectedServer() {
     if (pinnedServer != NONE && !awaitsSuccessor) {
       return pinnedServer;
     }
@@ -112,9 +112,9 @@ public final class ClusterCommands {
     for (int lane : run().peerLanes()) {
       NodeState node = node(lane);
       boolean leads = node.leads() && !node.down() && session().cluster().mayCrash(lane);
-      if (leads && node.number() > highestTerm) {
+      if (leads && node.epoch() > highestTerm) {
         leader = lane;
-        highestTerm = node.number();
+        highestTerm = node.epoch();
       }
     }
     return leader;
@@ -134,24 +134,24 @@ public final class ClusterCommands {
 
   /** Stops the selection from following the leader. */
   private void pinSelection() {
-    selectServer(server());
+    selectServer(selectedServer());
   }
 
   /** Selects the neighbour on the ring: clockwise for 1, the other way for -1. */
   public void selectNextServer(int direction) {
-    selectServer(Math.floorMod(server() + direction, run().peerLanes().size()));
+    selectServer(Math.floorMod(selectedServer() + direction, run().peerLanes().size()));
   }
 
   /** The messages that can be dropped or delayed now. */
-  public List<Flight> messages() {
+  public List<Flight> messagesInFlight() {
     return player.run().motion().flights(player.now()).stream()
         .filter(flight -> flight.isInFlight(player.now()))
         .toList();
   }
 
   /** The selected message, while it is in flight. */
-  public Optional<Flight> message() {
-    return messages().stream()
+  public Optional<Flight> selectedMessage() {
+    return messagesInFlight().stream()
         .filter(flight -> flight.arrow().start() == selectedMessageSend)
         .findFirst();
   }
@@ -167,11 +167,11 @@ public final class ClusterCommands {
   }
 
   public String selectNextMessage() {
-    List<Flight> all = messages();
+    List<Flight> all = messagesInFlight();
     if (all.isEmpty()) {
       return "No message is under way. Press → to step to the next one.";
     }
-    int current = message().map(all::indexOf).orElse(NONE);
+    int current = selectedMessage().map(all::indexOf).orElse(NONE);
     selectMessage(all.get((current + 1) % all.size()));
     return ACCEPTED;
   }
@@ -185,14 +185,14 @@ public final class ClusterCommands {
   }
 
   /** True if the lab has no clients, so that the user proposes values directly at a Paxos peer. */
-  public boolean proposes() {
-    return session().cluster().calls().isEmpty();
+  public boolean proposesAtPeers() {
+    return session().cluster().clientCalls().isEmpty();
   }
 
   // ---- the commands ----
 
   /** Executes a command once the previous one has been simulated, and shows its result. */
-  public void give(Supplier<String> command) {
+  public void execute(Supplier<String> command) {
     player.whenComputed(
         () -> player.host().say(player.takesCommands() ? command.get() : whyRunIsOver()));
   }
@@ -205,11 +205,11 @@ public final class ClusterCommands {
 
   /** Sends a client's call such as {@code put k a}, or proposes a value at the selected peer. */
   public String request(String text) {
-    if (proposes() && isDown(server())) {
-      return name() + " has crashed. Select another peer.";
+    if (proposesAtPeers() && isDown(selectedServer())) {
+      return selectedServerName() + " has crashed. Select another peer.";
     }
     try {
-      int node = proposes() ? server() : leastBusy(clients());
+      int node = proposesAtPeers() ? selectedServer() : leastBusy(clients());
       return addSteps(List.of(requestStep(text, node)));
     } catch (IllegalArgumentException e) {
       return String.valueOf(e.getMessage());
@@ -217,7 +217,7 @@ public final class ClusterCommands {
   }
 
   private LiveStep requestStep(String text, int node) {
-    return session().request(text, node, run(), player.now().index(), player.micros());
+    return session().requestStep(text, node, run(), player.now().index(), player.micros());
   }
 
   private List<Integer> clients() {
@@ -231,7 +231,9 @@ public final class ClusterCommands {
 
   private long pendingRequests(int client) {
     long pending =
-        script().all(LiveStep.Kind.REQUEST).stream().filter(step -> step.peer() == client).count();
+        script().stepsOfKind(LiveStep.Kind.REQUEST).stream()
+            .filter(step -> step.peer() == client)
+            .count();
     for (int i = 0; i <= player.now().index(); i++) {
       if (run().event(i) instanceof TraceEvent.Result && run().lane(i) == client) {
         pending--;
@@ -259,8 +261,8 @@ public final class ClusterCommands {
     if (obstacle.isPresent()) {
       return obstacle.get();
     }
-    String text = session().usualRequest(player.micros());
-    if (proposes() || run().isClient(lane)) {
+    String text = session().defaultRequest(player.micros());
+    if (proposesAtPeers() || run().isClient(lane)) {
       return addSteps(List.of(requestStep(text, lane)));
     }
     for (int client : clients()) {
@@ -285,7 +287,7 @@ public final class ClusterCommands {
   }
 
   public String crashOrRestart() {
-    Optional<String> obstacle = crashObstacle(server());
+    Optional<String> obstacle = crashObstacle(selectedServer());
     if (obstacle.isPresent()) {
       return obstacle.get();
     }
@@ -309,7 +311,7 @@ public final class ClusterCommands {
 
   /** Fires the selected server's timer, and pauses so that others can fire at the same moment. */
   public String timeOut() {
-    Optional<String> obstacle = timeOutObstacle(server());
+    Optional<String> obstacle = timeOutObstacle(selectedServer());
     if (obstacle.isPresent()) {
       return obstacle.get();
     }
@@ -324,8 +326,8 @@ public final class ClusterCommands {
     LiveNetwork current = network();
     return changeNetworkTo(
         current.isolates(pinnedServer)
-            ? current.switching(pinnedServer)
-            : current.isolating(pinnedServer));
+            ? current.withSideSwitched(pinnedServer)
+            : current.withIsolated(pinnedServer));
   }
 
   /**
@@ -333,7 +335,7 @@ public final class ClusterCommands {
    * server and its clockwise neighbours. One client joins them.
    */
   public String partition() {
-    int first = server();
+    int first = selectedServer();
     List<Integer> group =
         run().peerLanes().stream()
             .filter(lane -> run().group(lane).equals(run().group(first)))
@@ -342,7 +344,7 @@ public final class ClusterCommands {
     for (int i = 0; i < Math.max(1, (group.size() - 1) / 2); i++) {
       side.add(group.get((group.indexOf(first) + i) % group.size()));
     }
-    if (!proposes()) {
+    if (!proposesAtPeers()) {
       // Take the nearer client. The first half of the servers is drawn on the right, like client 1.
       side.add(clients().get(first < run().peerLanes().size() / 2 ? 1 : 0));
     }
@@ -357,18 +359,18 @@ public final class ClusterCommands {
 
   /** Moves a server or client to the other side of the partition. */
   public String switchSide(int lane) {
-    return changeNetworkTo(network().switching(lane));
+    return changeNetworkTo(network().withSideSwitched(lane));
   }
 
   /** Cuts the link between two servers, or restores it. */
   public String toggleLink(int server, int other) {
     return network().separates(server, other)
         ? "The partition cuts this link. Heal it (H), or click a server to switch its side."
-        : changeNetworkTo(network().toggling(server, other));
+        : changeNetworkTo(network().withLinkToggled(server, other));
   }
 
   public String heal() {
-    return changeNetworkTo(LiveNetwork.whole(session().cluster().servers()));
+    return changeNetworkTo(LiveNetwork.connected(session().cluster().servers()));
   }
 
   private String changeNetworkTo(LiveNetwork next) {
@@ -386,16 +388,18 @@ public final class ClusterCommands {
   }
 
   public String dropSelectedMessage() {
-    return changeSelectedMessage(send -> session().dropping(send, player.micros(), run().trace()));
+    return changeSelectedMessage(
+        send -> session().withDropped(send, player.micros(), run().trace()));
   }
 
   /** Lets the selected message arrive a second from now. */
   public String delaySelectedMessage() {
-    return changeSelectedMessage(send -> session().delaying(send, player.micros(), run().trace()));
+    return changeSelectedMessage(
+        send -> session().withDelayed(send, player.micros(), run().trace()));
   }
 
   private String changeSelectedMessage(Function<TraceEvent, LiveSession> change) {
-    Flight flight = message().orElse(null);
+    Flight flight = selectedMessage().orElse(null);
     if (flight == null) {
       return "Select a message first: click it, or press M.";
     }
@@ -404,7 +408,7 @@ public final class ClusterCommands {
     return ACCEPTED;
   }
 
-  public String name() {
-    return run().laneName(server());
+  public String selectedServerName() {
+    return run().laneName(selectedServer());
   }
 }

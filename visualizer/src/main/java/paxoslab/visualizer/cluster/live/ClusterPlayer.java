@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.sim.Latency;
 import paxoslab.visualizer.cluster.ClusterDrawing;
 import paxoslab.visualizer.cluster.ClusterHeadlines;
-import paxoslab.visualizer.cluster.Moment;
-import paxoslab.visualizer.cluster.Motion;
+import paxoslab.visualizer.cluster.PlaybackMoment;
+import paxoslab.visualizer.cluster.RunAnimation;
 import paxoslab.visualizer.cluster.ViolationText;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.steps.Step;
@@ -47,7 +47,7 @@ public final class ClusterPlayer {
   private final Deque<UndoPoint> undoStack = new ArrayDeque<>();
 
   private PreparedRun run;
-  private Moment now;
+  private PlaybackMoment now;
   private double watchedUntil;
   private boolean playing;
 
@@ -94,7 +94,7 @@ public final class ClusterPlayer {
     return run;
   }
 
-  public Moment now() {
+  public PlaybackMoment now() {
     return now;
   }
 
@@ -104,7 +104,7 @@ public final class ClusterPlayer {
   }
 
   /** The virtual time up to which the user has watched; the end of a recorded run. */
-  public double seen() {
+  public double watchedUntil() {
     return watchedUntil;
   }
 
@@ -144,7 +144,7 @@ public final class ClusterPlayer {
   public boolean isAtStub() {
     return isLive()
         && ClusterDrawing.violationAt(run.timeline(), now)
-            .filter(ViolationText::isUnwritten)
+            .filter(ViolationText::isNotImplemented)
             .isPresent();
   }
 
@@ -162,7 +162,7 @@ public final class ClusterPlayer {
   /** Makes a recorded run follow a cursor's steps from now on. */
   public void follow(StepCursor cursor) {
     stepPlayback = new StepPlayback(cursor, run.motion());
-    show(stepPlayback.rest());
+    show(stepPlayback.skipToStillFrame());
   }
 
   /** The step or single event that the ring shows; empty in a live run, and between events. */
@@ -180,7 +180,7 @@ public final class ClusterPlayer {
   /** Moves a recorded run to a step. */
   public void goToStep(int number) {
     Objects.requireNonNull(stepPlayback).cursor().goTo(number);
-    show(stepPlayback.rest());
+    show(stepPlayback.skipToStillFrame());
   }
 
   private void rewind() {
@@ -215,7 +215,7 @@ public final class ClusterPlayer {
       show(stepPlayback.play(seconds));
       return;
     }
-    Motion motion = run.motion();
+    RunAnimation motion = run.motion();
     double next = motion.atSecond(motion.secondsAt(now) + seconds).micros();
     if (isBehind()) {
       // Approach the limit smoothly, so that the messages don't visibly freeze.
@@ -238,7 +238,7 @@ public final class ClusterPlayer {
     }
   }
 
-  private void jump(Moment moment) {
+  private void jump(PlaybackMoment moment) {
     if (stepPlayback != null) {
       stepPlayback.cursor().goToEvent(moment.index());
     }
@@ -246,7 +246,7 @@ public final class ClusterPlayer {
   }
 
   /** Sets the playhead, and extends a live run if half of its lookahead is used up. */
-  private void show(Moment moment) {
+  private void show(PlaybackMoment moment) {
     now = moment;
     watchedUntil = Math.max(watchedUntil, now.micros());
     playing &= !isAtEnd();
@@ -322,7 +322,8 @@ public final class ClusterPlayer {
   private NavigableSet<Double> headlineTimes() {
     Timeline timeline = run.timeline();
     NavigableSet<Double> times = new TreeSet<>();
-    ClusterHeadlines.of(timeline).forEach(item -> times.add((double) timeline.time(item.index())));
+    ClusterHeadlines.findAll(timeline)
+        .forEach(item -> times.add((double) timeline.time(item.index())));
     return times;
   }
 

@@ -11,7 +11,7 @@ import paxoslab.bundle.StubCheck;
 import paxoslab.explore.LiveScript;
 import paxoslab.explore.LiveStep;
 import paxoslab.runner.LessonMethod;
-import paxoslab.sim.Losses;
+import paxoslab.sim.DroppableMessages;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionException;
 import paxoslab.solution.SolutionFinder;
@@ -147,7 +147,7 @@ public record LiveSession(
 
   /** The steps up to a time. */
   public LiveScript script(long now) {
-    return LiveScript.of(choices, cluster.nodes()).upTo(now);
+    return LiveScript.fromChoices(choices, cluster.nodes()).upTo(now);
   }
 
   /**
@@ -155,23 +155,23 @@ public record LiveSession(
    * trace.
    */
   LiveSession with(LiveStep step, long now, Trace run) {
-    return truncateAndAdd(now, run, script(now).next(step, now));
+    return truncateAndAdd(now, run, script(now).stepChoice(step, now));
   }
 
   /** Drops a message at its current position. */
-  LiveSession dropping(TraceEvent send, long now, Trace run) {
+  LiveSession withDropped(TraceEvent send, long now, Trace run) {
     return truncateAndAdd(now, run, new Choice(choiceKeys(send, run).key(), now - send.t() + 1));
   }
 
   /** Lets a message arrive a second from now. */
-  LiveSession delaying(TraceEvent send, long now, Trace run) {
+  LiveSession withDelayed(TraceEvent send, long now, Trace run) {
     return truncateAndAdd(
-        now, run, new Choice(choiceKeys(send, run).timeKey(), now - send.t() + Arrow.DELAY));
+        now, run, new Choice(choiceKeys(send, run).latencyKey(), now - send.t() + Arrow.DELAY));
   }
 
   /** The keys of the choices that drop, delay and duplicate the message of a send event. */
-  private static Losses.Loss choiceKeys(TraceEvent send, Trace run) {
-    return Losses.of(run.events()).stream()
+  private static DroppableMessages.Loss choiceKeys(TraceEvent send, Trace run) {
+    return DroppableMessages.list(run.events()).stream()
         .filter(keys -> keys.event() == send.id())
         .findFirst()
         .orElseThrow();
@@ -182,10 +182,10 @@ public record LiveSession(
     Map<String, Long> kept = stepChoicesUpTo(now);
     Map<Integer, Long> timesByEventId = new HashMap<>();
     run.events().forEach(event -> timesByEventId.put(event.id(), event.t()));
-    for (Losses.Loss message : Losses.of(run.events())) {
+    for (DroppableMessages.Loss message : DroppableMessages.list(run.events())) {
       long age = now - timesByEventId.getOrDefault(message.event(), 0L);
       boolean isSentByNow = age >= 0;
-      for (String key : List.of(message.timeKey(), message.twiceKey())) {
+      for (String key : List.of(message.latencyKey(), message.duplicateKey())) {
         Long value = choices.get(key);
         if (value != null && isSentByNow) {
           kept.put(key, value);
@@ -208,14 +208,15 @@ public record LiveSession(
   }
 
   /** The request that the user gets without typing one: a client's call, or a value to propose. */
-  public String usualRequest(long now) {
+  public String defaultRequest(long now) {
     LiveScript script = script(now);
     int requestCount =
-        script.all(LiveStep.Kind.REQUEST).size() + script.all(LiveStep.Kind.START).size();
+        script.stepsOfKind(LiveStep.Kind.REQUEST).size()
+            + script.stepsOfKind(LiveStep.Kind.START).size();
     return cluster
-        .calls()
-        .map(calls -> calls.usual(requestCount))
-        .orElse(ClientCalls.value(requestCount));
+        .clientCalls()
+        .map(calls -> calls.sampleCall(requestCount))
+        .orElse(ClientCalls.sampleValue(requestCount));
   }
 
   /**
@@ -225,9 +226,9 @@ public record LiveSession(
    * @param eventIndex the last event of {@code run} that has happened by {@code now}
    * @throws IllegalArgumentException if the lab's client has no such call
    */
-  LiveStep request(String text, int node, Timeline run, int eventIndex, long now) {
+  LiveStep requestStep(String text, int node, Timeline run, int eventIndex, long now) {
     LiveScript script = script(now);
-    ClientCalls calls = cluster.calls().orElse(null);
+    ClientCalls calls = cluster.clientCalls().orElse(null);
     if (calls == null) {
       List<NodeState.Cell> log = Protocol.of(run).node(eventIndex, node).log();
       return LiveStep.start(node, nextInstance(node, script, log), text);
@@ -239,7 +240,7 @@ public record LiveSession(
   /** The first instance after a peer's last proposal that the peer doesn't know to be decided. */
   private static int nextInstance(int peer, LiveScript script, List<NodeState.Cell> log) {
     int instance = 0;
-    for (LiveStep start : script.all(LiveStep.Kind.START)) {
+    for (LiveStep start : script.stepsOfKind(LiveStep.Kind.START)) {
       if (start.peer() == peer) {
         instance = start.number() + 1;
       }
@@ -270,10 +271,10 @@ public record LiveSession(
 
   private Trace simulate(long until) {
     Map<String, Long> values = new HashMap<>(choices);
-    LiveScript.of(choices, cluster.nodes()).steps().stream()
+    LiveScript.fromChoices(choices, cluster.nodes()).steps().stream()
         .filter(step -> step.at() > until)
         .forEach(step -> values.remove(step.key()));
-    Choice end = LiveScript.until(until);
+    Choice end = LiveScript.endChoice(until);
     values.put(end.key(), end.value());
     List<Choice> all =
         values.entrySet().stream()

@@ -5,10 +5,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
-import paxoslab.visualizer.cluster.Card;
+import paxoslab.visualizer.cluster.NodeCard;
 
 /**
- * Tracks which nodes' {@link Card}s are open. A click on a node reuses the card of the previous
+ * Tracks which nodes' {@link NodeCard}s are open. A click on a node reuses the card of the previous
  * click, unless the user has pinned that card with "Keep open". Only the card of the latest click
  * has command buttons. A lane is a node's index.
  */
@@ -57,7 +57,7 @@ public final class OpenCards {
   }
 
   /** Opens a node's card, or pins it if it is already open. */
-  public void openOrKeep(int lane) {
+  public void openOrPin(int lane) {
     openCards.forEach(card -> card.isPinned |= card.lane == lane);
     open(lane);
   }
@@ -66,19 +66,19 @@ public final class OpenCards {
     openCards.clear();
   }
 
-  public List<Card> cards() {
+  public List<NodeCard> cards() {
     return openCards.stream().map(this::toCard).toList();
   }
 
-  private Card toCard(CardState card) {
-    List<Card.Button> controls = new ArrayList<>();
+  private NodeCard toCard(CardState card) {
+    List<NodeCard.Button> controls = new ArrayList<>();
     if (!card.isPinned) {
-      controls.add(new Card.Button("Keep open", () -> card.isPinned = true));
+      controls.add(new NodeCard.Button("Keep open", () -> card.isPinned = true));
     }
-    controls.add(new Card.Button("×", () -> openCards.remove(card)));
+    controls.add(new NodeCard.Button("×", () -> openCards.remove(card)));
     boolean showsActions =
         player.takesCommands() && (card.lane == lastClickedLane || openCards.size() == 1);
-    return new Card(
+    return new NodeCard(
         card.lane,
         controls,
         showsActions ? actions(card.lane) : List.of(),
@@ -93,11 +93,11 @@ public final class OpenCards {
   }
 
   /** The commands that the lab allows for a node now. */
-  private List<Card.Button> actions(int lane) {
-    List<Card.Button> actions = new ArrayList<>();
+  private List<NodeCard.Button> actions(int lane) {
+    List<NodeCard.Button> actions = new ArrayList<>();
     boolean isServer = !player.run().timeline().isClient(lane);
     if (commands.requestObstacle(lane).isEmpty()) {
-      String label = commands.proposes() ? "Propose" : "Request";
+      String label = commands.proposesAtPeers() ? "Propose" : "Request";
       actions.add(action(label, lane, () -> commands.requestAt(lane)));
     }
     if (isServer && commands.timeOutObstacle(lane).isEmpty()) {
@@ -117,12 +117,12 @@ public final class OpenCards {
     return actions;
   }
 
-  private Card.Button action(String label, int lane, Supplier<String> command) {
+  private NodeCard.Button action(String label, int lane, Supplier<String> command) {
     Supplier<String> selectAndRun =
         () -> {
           commands.selectServer(lane);
           return command.get();
         };
-    return new Card.Button(label, () -> commands.give(selectAndRun));
+    return new NodeCard.Button(label, () -> commands.execute(selectAndRun));
   }
 }

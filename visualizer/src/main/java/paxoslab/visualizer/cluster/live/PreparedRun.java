@@ -15,7 +15,7 @@ import paxoslab.store.Assignment;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 import paxoslab.visualizer.cluster.ClusterHeadlines;
-import paxoslab.visualizer.cluster.Motion;
+import paxoslab.visualizer.cluster.RunAnimation;
 import paxoslab.visualizer.cluster.ViolationText;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.Protocol;
@@ -32,15 +32,15 @@ public record PreparedRun(Timeline timeline, long end, @Nullable ViolationText v
   public static PreparedRun of(Trace trace, Path root) {
     Timeline run = new Timeline(trace);
     // These calls fill the timeline's caches.
-    Motion.of(run);
-    ClusterHeadlines.of(run);
+    RunAnimation.of(run);
+    ClusterHeadlines.findAll(run);
     for (int lane = 0; lane < run.laneNames().size(); lane++) {
       Protocol.of(run).node(run.size() - 1, lane);
     }
     long lastEventTime = run.size() == 0 ? 0 : run.time(run.size() - 1);
     if (trace.failure().isEmpty()) {
       return new PreparedRun(
-          run, Math.max(lastEventTime, LiveScript.end(trace.choiceValues())), null);
+          run, Math.max(lastEventTime, LiveScript.endMicros(trace.choiceValues())), null);
     }
     Header header = trace.header();
     ViolationText text =
@@ -53,7 +53,7 @@ public record PreparedRun(Timeline timeline, long end, @Nullable ViolationText v
    */
   public static Hints hints(Header header, Path root) {
     try {
-      return CourseFile.in(root).hints(findTest(header, root));
+      return CourseFile.ofProject(root).hints(findTest(header, root));
     } catch (IOException | CourseException | UserError reported) {
       return Hints.FULL;
     }
@@ -67,7 +67,7 @@ public record PreparedRun(Timeline timeline, long end, @Nullable ViolationText v
     }
   }
 
-  public Motion motion() {
-    return Motion.of(timeline);
+  public RunAnimation motion() {
+    return RunAnimation.of(timeline);
   }
 }

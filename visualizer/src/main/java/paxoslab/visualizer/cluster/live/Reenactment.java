@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.explore.LiveScript;
 import paxoslab.explore.LiveStep;
-import paxoslab.sim.Losses;
+import paxoslab.sim.DroppableMessages;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionException;
 import paxoslab.store.Assignment;
@@ -24,7 +24,7 @@ import paxoslab.store.Part;
 import paxoslab.trace.Choice;
 import paxoslab.trace.NetworkCut;
 import paxoslab.trace.TraceEvent;
-import paxoslab.visualizer.cluster.Motion;
+import paxoslab.visualizer.cluster.RunAnimation;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.NodeState;
@@ -128,7 +128,7 @@ public record Reenactment(
         return candidates.get(occurrence);
       }
     }
-    return Motion.of(live).atTime(micros - 1.0).index();
+    return RunAnimation.of(live).atTime(micros - 1.0).index();
   }
 
   /**
@@ -167,7 +167,7 @@ public record Reenactment(
     for (int index = 0; index <= lastEvent; index++) {
       LiveStep step = stepFor(run, index).orElse(null);
       if (step != null) {
-        Choice next = LiveScript.of(choices, nodeCount).next(step, run.time(index));
+        Choice next = LiveScript.fromChoices(choices, nodeCount).stepChoice(step, run.time(index));
         choices.put(next.key(), next.value());
       }
     }
@@ -223,7 +223,7 @@ public record Reenactment(
    */
   private static Map<String, Long> messageChoices(Timeline run, long micros) {
     Map<String, Long> choices = new HashMap<>();
-    for (Losses.Loss message : Losses.of(run.trace().events())) {
+    for (DroppableMessages.Loss message : DroppableMessages.list(run.trace().events())) {
       int sendIndex = run.indexOf(message.event());
       Arrow arrow = run.arrows().leaving(sendIndex).findFirst().orElse(null);
       if (arrow == null || run.time(sendIndex) > micros) {
@@ -234,14 +234,15 @@ public record Reenactment(
         choices.put(message.key(), drop.t() - run.time(sendIndex) + 1);
       } else if (end == null) {
         // The message never arrives in the recording, so deliver it a second after the slide.
-        choices.put(message.timeKey(), micros - run.time(sendIndex) + Arrow.DELAY);
+        choices.put(message.latencyKey(), micros - run.time(sendIndex) + Arrow.DELAY);
       } else if (end.t() > run.time(sendIndex)) {
-        choices.put(message.timeKey(), end.t() - run.time(sendIndex));
+        choices.put(message.latencyKey(), end.t() - run.time(sendIndex));
         run.arrows()
             .leaving(sendIndex)
             .skip(1)
             .filter(copy -> copy.end() >= 0)
-            .forEach(copy -> choices.put(message.twiceKey(), run.time(copy.end()) - end.t() + 1));
+            .forEach(
+                copy -> choices.put(message.duplicateKey(), run.time(copy.end()) - end.t() + 1));
       }
     }
     return choices;

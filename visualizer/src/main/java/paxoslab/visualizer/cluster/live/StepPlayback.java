@@ -1,7 +1,7 @@
 package paxoslab.visualizer.cluster.live;
 
-import paxoslab.visualizer.cluster.Moment;
-import paxoslab.visualizer.cluster.Motion;
+import paxoslab.visualizer.cluster.PlaybackMoment;
+import paxoslab.visualizer.cluster.RunAnimation;
 import paxoslab.visualizer.steps.StepCursor;
 
 /**
@@ -13,10 +13,10 @@ final class StepPlayback {
   private static final double REST_SECONDS = 1;
 
   private final StepCursor cursor;
-  private final Motion motion;
+  private final RunAnimation motion;
   private double secondsIntoStep = MOVE_SECONDS;
 
-  StepPlayback(StepCursor cursor, Motion motion) {
+  StepPlayback(StepCursor cursor, RunAnimation motion) {
     this.cursor = cursor;
     this.motion = motion;
   }
@@ -25,15 +25,15 @@ final class StepPlayback {
     return cursor;
   }
 
-  Moment move(boolean forwards) {
+  PlaybackMoment move(boolean forwards) {
     cursor.move(forwards);
-    return rest();
+    return skipToStillFrame();
   }
 
   /** Ends any motion, and returns the moment of the current step. */
-  Moment rest() {
+  PlaybackMoment skipToStillFrame() {
     secondsIntoStep = MOVE_SECONDS;
-    return motion.restAt(cursor.current().index());
+    return motion.stillFrameAt(cursor.current().index());
   }
 
   boolean isMoving() {
@@ -41,18 +41,18 @@ final class StepPlayback {
   }
 
   /** Plays for some seconds, and returns the moment to show. */
-  Moment play(double elapsed) {
+  PlaybackMoment play(double elapsed) {
     secondsIntoStep += elapsed;
     if (secondsIntoStep >= MOVE_SECONDS + REST_SECONDS && !cursor.isAtEnd()) {
       cursor.move(true);
       secondsIntoStep = 0;
     }
-    Moment target = motion.restAt(cursor.current().index());
+    PlaybackMoment target = motion.stillFrameAt(cursor.current().index());
     if (!isMoving()) {
       return target;
     }
-    Moment moving =
+    PlaybackMoment moving =
         motion.atSecond(Math.max(0, motion.secondsAt(target) - (MOVE_SECONDS - secondsIntoStep)));
-    return new Moment(moving.micros(), Math.min(moving.index(), target.index()));
+    return new PlaybackMoment(moving.micros(), Math.min(moving.index(), target.index()));
   }
 }

@@ -10,13 +10,13 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import paxoslab.visualizer.drawing.canvas.Anchor.Spot;
+import paxoslab.visualizer.drawing.canvas.LabelAnchor.Spot;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 
 /**
  * Finds a position for each label of a diagram. The search is greedy: in order of descending rank,
- * each label takes the first of its {@link Anchor}'s candidates where it touches no other line,
- * symbol or label.
+ * each label takes the first of its {@link LabelAnchor}'s candidates where it touches no other
+ * line, symbol or label.
  *
  * <p>An ordinary label that finds no room is left out. Depending on its rank, an important label
  * has further options: it may move away and point to its target with a thin <i>leader line</i>, use
@@ -28,24 +28,24 @@ import paxoslab.visualizer.drawing.canvas.Mark.Font;
  */
 final class LabelSearch {
   /** From this rank on, a label explains a violation and may get a leader line. */
-  static final double PROOF = 100;
+  static final double PROOF_RANK = 100;
 
   /** The rank of a label that names a server's role, such as leader. */
-  static final double ROLE = PROOF - 1.5;
+  static final double ROLE_RANK = PROOF_RANK - 1.5;
 
   /** The rank of a message that a lecture is about. Without room, its label hides other lines. */
-  static final double CITED = PROOF + 1.5;
+  static final double CITED_RANK = PROOF_RANK + 1.5;
 
   /** The rank of a label of the current step, which is shown even if it overlaps other labels. */
-  static final double CURRENT = 5 * PROOF;
+  static final double CURRENT_RANK = 5 * PROOF_RANK;
 
   /** From this rank on, a label is important. */
-  private static final double MIN_IMPORTANT_RANK = PROOF - 2;
+  private static final double MIN_IMPORTANT_RANK = PROOF_RANK - 2;
 
   /**
    * From this rank on, a label may cover arrows in a vertical diagram or one without leader lines.
    */
-  private static final double MIN_COVERING_RANK = 2 * PROOF;
+  private static final double MIN_COVERING_RANK = 2 * PROOF_RANK;
 
   /** A label with more characters than this would hide its message, so it takes two rows. */
   private static final int MAX_ROW_CHARS = 36;
@@ -71,9 +71,9 @@ final class LabelSearch {
    *
    * @param fallback the label to write instead if this one has no room
    */
-  record Label(String text, Font font, double rank, Anchor anchor, @Nullable Label fallback) {
+  record Label(String text, Font font, double rank, LabelAnchor anchor, @Nullable Label fallback) {
     /** A copy with one more fallback, which is tried last. */
-    Label orElse(String shorter, Anchor at) {
+    Label orElse(String shorter, LabelAnchor at) {
       Label next =
           fallback == null
               ? new Label(shorter, font, rank, at, null)
@@ -89,31 +89,31 @@ final class LabelSearch {
    * @param occupied areas to keep free
    */
   record Input(
-      Anchor.Area area,
+      LabelAnchor.Area area,
       List<Label> labels,
-      List<Line> lines,
-      List<Line> edges,
+      List<Polyline> lines,
+      List<Polyline> edges,
       List<Box> occupied) {}
 
   /**
    * The place of a label.
    *
    * @param label its index in the input
-   * @param meant the point that it describes
+   * @param target the point that it describes
    * @param covers true if it hides what is drawn there
    * @param leader the ends of its leader line; empty without one
    */
   record Placement(
-      int label, List<String> rows, Box box, Point meant, boolean covers, List<Point> leader) {}
+      int label, List<String> rows, Box box, Point target, boolean covers, List<Point> leader) {}
 
   /** A label's text, wrapped into one or two rows and measured. The index refers to the input. */
   private record TextBlock(int index, Label label, List<String> rows, Box size) {}
 
   private final TextMeasure measure;
-  private final Anchor.Area area;
+  private final LabelAnchor.Area area;
   private final List<Label> labels;
-  private final List<Line> lines;
-  private final List<Line> edges;
+  private final List<Polyline> lines;
+  private final List<Polyline> edges;
   private final List<Box> occupied;
   private final List<Placement> placements = new ArrayList<>();
 
@@ -156,17 +156,17 @@ final class LabelSearch {
 
   private boolean tryFirstPass(int index) {
     double rank = labels.get(index).rank();
-    if (rank == CURRENT) {
+    if (rank == CURRENT_RANK) {
       return tryPlace(index) || tryCoverArrows(index) || tryLeaderLine(index) || forcePlace(index);
     }
-    boolean mayCoverArrows = !area.leads() && rank >= MIN_COVERING_RANK;
+    boolean mayCoverArrows = !area.allowsLeaderLines() && rank >= MIN_COVERING_RANK;
     return tryPlace(index) || (mayCoverArrows && tryCoverArrows(index));
   }
 
   /** Tries the remaining options for an important label that has no room at its anchor. */
   private void placeDisplaced(int index) {
     Label label = labels.get(index);
-    if (label.rank() >= PROOF && area.leads() && tryLeaderLine(index)) {
+    if (label.rank() >= PROOF_RANK && area.allowsLeaderLines() && tryLeaderLine(index)) {
       return;
     }
     for (Label fallback = label.fallback(); fallback != null; fallback = fallback.fallback()) {
@@ -174,7 +174,7 @@ final class LabelSearch {
         return;
       }
     }
-    if (label.rank() == CITED || (area.isDown() && label.rank() >= MIN_COVERING_RANK)) {
+    if (label.rank() == CITED_RANK || (area.isDown() && label.rank() >= MIN_COVERING_RANK)) {
       tryCoverArrows(index);
     }
   }
@@ -196,12 +196,12 @@ final class LabelSearch {
                 Comparator.comparing(
                     inside.andThen(box -> occupied.stream().filter(box::overlaps).count())));
     best.ifPresent(
-        spot -> occupy(block, inside.apply(spot), spot.meant(), /* covers= */ true, List.of()));
+        spot -> occupy(block, inside.apply(spot), spot.target(), /* covers= */ true, List.of()));
     return best.isPresent();
   }
 
   /** Splits a text into two rows at its first possible line break, if it has one. */
-  static List<String> halves(String text) {
+  static List<String> splitIntoRows(String text) {
     return List.of(LINE_BREAK.split(text, 2));
   }
 
@@ -209,7 +209,8 @@ final class LabelSearch {
   private List<TextBlock> wrappings(int index) {
     Label label = labels.get(index);
     // A role is written in the coloured ribbon on a lane, which is too low for two rows.
-    List<String> rows = label.rank() == ROLE ? List.of(label.text()) : halves(label.text());
+    List<String> rows =
+        label.rank() == ROLE_RANK ? List.of(label.text()) : splitIntoRows(label.text());
     boolean mustWrap = label.text().length() > MAX_ROW_CHARS && !label.anchor().lines().isEmpty();
     return Stream.of(mustWrap ? rows : List.of(label.text()), rows)
         .distinct()
@@ -222,7 +223,7 @@ final class LabelSearch {
         rows.stream().mapToDouble(row -> measure.width(row, label.font())).max().orElse(0);
     double height = rows.size() * label.font().size() * LINE_SPACING;
     return new TextBlock(
-        index, label, rows, new Box(0, 0, width + 2 * area.px(Anchor.APART), height));
+        index, label, rows, new Box(0, 0, width + 2 * area.px(LabelAnchor.SYMBOL_GAP), height));
   }
 
   private Stream<Spot> spots(TextBlock block) {
@@ -241,7 +242,7 @@ final class LabelSearch {
           occupy(
               block,
               box,
-              spot.meant(),
+              spot.target(),
               spot.covers(),
               disambiguatingLine(block.label(), spot, box));
         });
@@ -253,8 +254,8 @@ final class LabelSearch {
    * another symbol on the same lane. Otherwise, returns no points.
    */
   private List<Point> disambiguatingLine(Label label, Spot spot, Box box) {
-    if (!area.leads()
-        || !(label.anchor() instanceof Anchor.AtPoint anchor)
+    if (!area.allowsLeaderLines()
+        || !(label.anchor() instanceof LabelAnchor.AtPoint anchor)
         || spot.line() != null) {
       return List.of();
     }
@@ -264,7 +265,7 @@ final class LabelSearch {
         labels.stream()
             .anyMatch(
                 candidate ->
-                    candidate.anchor() instanceof Anchor.AtPoint other
+                    candidate.anchor() instanceof LabelAnchor.AtPoint other
                         && other.at().y() == at.y()
                         && Math.abs(other.at().x() - spot.centre().x()) < ownDistance);
     double side = Math.signum(spot.centre().x() - at.x());
@@ -279,7 +280,8 @@ final class LabelSearch {
     Label label = labels.get(index);
     boolean labelsPoint = label.anchor().lines().isEmpty();
     TextBlock block =
-        measureBlock(index, label, labelsPoint ? List.of(label.text()) : halves(label.text()));
+        measureBlock(
+            index, label, labelsPoint ? List.of(label.text()) : splitIntoRows(label.text()));
     Function<Spot, Box> box = spot -> block.size().at(spot.centre());
     Optional<Spot> best =
         spots(block)
@@ -288,7 +290,7 @@ final class LabelSearch {
                 Comparator.comparing(
                     box.andThen(at -> lines.stream().filter(line -> line.touches(at)).count())));
     best.ifPresent(
-        spot -> occupy(block, box.apply(spot), spot.meant(), /* covers= */ true, List.of()));
+        spot -> occupy(block, box.apply(spot), spot.target(), /* covers= */ true, List.of()));
     return best.isPresent();
   }
 
@@ -299,7 +301,7 @@ final class LabelSearch {
   private boolean mayCover(Box box) {
     return area.bounds().holds(box)
         && occupied.stream().noneMatch(box::overlaps)
-        && lines.stream().noneMatch(line -> line.isLevel() && line.touches(box));
+        && lines.stream().noneMatch(line -> line.isAxisAligned() && line.touches(box));
   }
 
   /**
@@ -308,18 +310,18 @@ final class LabelSearch {
    */
   private boolean fits(TextBlock block, Spot spot) {
     Box box = block.size().at(spot.centre());
-    if (block.label().anchor() instanceof Anchor.BesideRibbon) {
+    if (block.label().anchor() instanceof LabelAnchor.BesideRibbon) {
       // On another server's ribbon, the label would seem to give that server's role.
       return isFree(box, /* ignoredLine= */ null) && !touchesEdge(box);
     }
-    Line ownLine = spot.line();
+    Polyline ownLine = spot.line();
     if (!isFree(box, spot.covers() ? ownLine : null)) {
       return false;
     } else if (ownLine == null) {
       return true;
     }
     boolean hidesArrowhead =
-        box.grown(area.px(Anchor.MARGIN)).isCutBy(ownLine.end(), ownLine.end());
+        box.grown(area.px(LabelAnchor.MARGIN)).isCutBy(ownLine.end(), ownLine.end());
     if (hidesArrowhead || touchesEdge(box)) {
       return false;
     }
@@ -335,13 +337,13 @@ final class LabelSearch {
    * True if a line makes it unclear what a label describes: it is a lane between the label and its
    * target, or a nearby arrow that doesn't have the same label.
    */
-  private boolean misleads(Line line, Label label, Spot spot, Box box) {
-    if (line.isLevel()) {
-      return line != spot.line() && line.isCrossedBy(spot.centre(), spot.meant());
+  private boolean misleads(Polyline line, Label label, Spot spot, Box box) {
+    if (line.isAxisAligned()) {
+      return line != spot.line() && line.isCrossedBy(spot.centre(), spot.target());
     }
     Predicate<Label> givesLineSameText =
         other -> other.text().equals(label.text()) && other.anchor().lines().contains(line);
-    return line.touches(box.grown(area.px(Anchor.OTHERS)))
+    return line.touches(box.grown(area.px(LabelAnchor.OTHER_ARROW_GAP)))
         && labels.stream().noneMatch(givesLineSameText);
   }
 
@@ -349,8 +351,8 @@ final class LabelSearch {
    * True if a label can be placed in this box. It uses loops, because it runs for thousands of
    * candidates.
    */
-  private boolean isFree(Box box, @Nullable Line ignoredLine) {
-    Box room = box.grown(area.px(Anchor.MARGIN));
+  private boolean isFree(Box box, @Nullable Polyline ignoredLine) {
+    Box room = box.grown(area.px(LabelAnchor.MARGIN));
     if (!area.bounds().holds(room)) {
       return false;
     }
@@ -359,7 +361,7 @@ final class LabelSearch {
         return false;
       }
     }
-    for (Line line : lines) {
+    for (Polyline line : lines) {
       if (line != ignoredLine && line.touches(room)) {
         return false;
       }
@@ -371,10 +373,11 @@ final class LabelSearch {
   private boolean tryLeaderLine(int index) {
     Label label = labels.get(index);
     // At a crossing, it would be unclear which message the line leads to.
-    Box crossing = new Box(0, 0, area.px(Anchor.MARGIN), area.px(Anchor.MARGIN));
-    Stream<Spot> spots = label.anchor().spots(crossing, area).limit(Anchor.ALONG.size());
-    Predicate<Spot> clear = at -> at.line() == null || isFree(crossing.at(at.meant()), at.line());
-    List<Point> targets = spots.filter(clear).map(Spot::meant).distinct().toList();
+    Box crossing = new Box(0, 0, area.px(LabelAnchor.MARGIN), area.px(LabelAnchor.MARGIN));
+    Stream<Spot> spots =
+        label.anchor().spots(crossing, area).limit(LabelAnchor.LINE_FRACTIONS.size());
+    Predicate<Spot> clear = at -> at.line() == null || isFree(crossing.at(at.target()), at.line());
+    List<Point> targets = spots.filter(clear).map(Spot::target).distinct().toList();
     List<TextBlock> blocks = wrappings(index);
     // Search in circles around the targets. Each circle is half a row wider than the last.
     for (int step = DIRECTIONS; step <= 2 * MAX_LEADER_ROWS * DIRECTIONS; step++) {
@@ -399,20 +402,21 @@ final class LabelSearch {
     if (!isFree(box, /* ignoredLine= */ null)) {
       return false;
     }
-    List<Line> ownLines = block.label().anchor().lines();
+    List<Polyline> ownLines = block.label().anchor().lines();
     Point edge = box.nearest(target);
-    if (area.isDown() && Math.abs(edge.x() - target.x()) < area.px(Anchor.MARGIN)) {
+    if (area.isDown() && Math.abs(edge.x() - target.x()) < area.px(LabelAnchor.MARGIN)) {
       return false; // The leader line would run along a vertical lane and be invisible.
     }
     // The line leaves room for a symbol, and crosses no lane and no other label.
     Point from = target.toward(edge, ownLines.isEmpty() ? area.px(6) / target.distance(edge) : 0);
-    Stream<Line> lanes = lines.stream().filter(line -> line.isLevel() && !ownLines.contains(line));
+    Stream<Polyline> lanes =
+        lines.stream().filter(line -> line.isAxisAligned() && !ownLines.contains(line));
     boolean free =
         lanes.noneMatch(lane -> lane.isCrossedBy(from, edge))
             && occupied.stream()
                 .noneMatch(other -> !other.isCutBy(target, target) && other.isCutBy(from, edge));
     if (free) {
-      lines.add(Line.of(List.of(target, edge)));
+      lines.add(Polyline.of(List.of(target, edge)));
       occupy(block, box, target, /* covers= */ false, List.of(from, edge));
     }
     return free;

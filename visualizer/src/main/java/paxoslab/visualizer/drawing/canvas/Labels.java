@@ -12,13 +12,13 @@ import paxoslab.visualizer.drawing.canvas.Mark.Font;
  */
 public final class Labels {
   /** From this rank on a label is part of a proof, and has to be seen. */
-  public static final double PROOF = LabelSearch.PROOF;
+  public static final double PROOF = LabelSearch.PROOF_RANK;
 
   /** The rank of a message that a lecture is about. */
-  public static final double CITED = LabelSearch.CITED;
+  public static final double CITED = LabelSearch.CITED_RANK;
 
   /** The rank of what the current step is about. Such a label is always written. */
-  public static final double CURRENT = LabelSearch.CURRENT;
+  public static final double CURRENT = LabelSearch.CURRENT_RANK;
 
   /** The ink of a label that has its place, but isn't written yet. */
   public static final int LATER = 0x00ffffff;
@@ -55,9 +55,9 @@ public final class Labels {
   private record Inks(int letters, int fill) {}
 
   private final Sketch sketch;
-  private final Anchor.Area area;
-  private final List<Line> lines = new ArrayList<>();
-  private final List<Line> edges = new ArrayList<>();
+  private final LabelAnchor.Area area;
+  private final List<Polyline> lines = new ArrayList<>();
+  private final List<Polyline> edges = new ArrayList<>();
   private final List<Box> taken = new ArrayList<>();
   private final List<LabelSearch.Label> labels = new ArrayList<>();
   private final List<Inks> inks = new ArrayList<>();
@@ -71,11 +71,11 @@ public final class Labels {
   public Labels(Sketch sketch, Box bounds, boolean leads) {
     this.sketch = sketch;
     this.area =
-        new Anchor.Area(sketch.place(bounds), sketch.frame().scale(), leads, sketch.isDown());
+        new LabelAnchor.Area(sketch.place(bounds), sketch.frame().scale(), leads, sketch.isDown());
   }
 
   public boolean leads() {
-    return area.leads();
+    return area.allowsLeaderLines();
   }
 
   // ---- what labels must not cover ----
@@ -87,24 +87,26 @@ public final class Labels {
 
   /** Keeps the labels of messages from lying half on a box. */
   public void edge(Box box) {
-    edges.add(Line.of(sketch.place(box).outline()));
+    edges.add(Polyline.of(sketch.place(box).outline()));
   }
 
-  public Line line(List<Point> drawn) {
-    Line line = Line.of(place(drawn));
+  public Polyline line(List<Point> drawn) {
+    Polyline line = Polyline.of(place(drawn));
     lines.add(line);
     return line;
   }
 
   /** True if a symbol on a line would hide no other line. */
-  public boolean isClear(Box symbol, Line own) {
-    return lines.stream().noneMatch(line -> line != own && !line.isLevel() && line.touches(symbol));
+  public boolean isClear(Box symbol, Polyline own) {
+    return lines.stream()
+        .noneMatch(line -> line != own && !line.isAxisAligned() && line.touches(symbol));
   }
 
   // ---- labels ----
 
   /** A label beside a symbol with a radius. */
-  public void at(Point at, double radius, Side best, String text, Font font, int ink, double rank) {
+  public void at(
+      Point at, double radius, LabelSide best, String text, Font font, int ink, double rank) {
     atOrBeside(at, radius, best, List.of(), text, font, ink, rank);
   }
 
@@ -112,18 +114,18 @@ public final class Labels {
   public void atOrBeside(
       Point at,
       double radius,
-      Side best,
-      List<Line> own,
+      LabelSide best,
+      List<Polyline> own,
       String text,
       Font font,
       int ink,
       double rank) {
-    add(new Anchor.AtPoint(sketch.place(at), radius, best, own), text, font, ink, rank);
+    add(new LabelAnchor.AtPoint(sketch.place(at), radius, best, own), text, font, ink, rank);
   }
 
   /** A label right of a point from which messages leave to both sides, close to its lane. */
   public void ahead(Point at, String text, Font font, int ink, double rank) {
-    add(new Anchor.Ahead(sketch.place(at)), text, font, ink, rank);
+    add(new LabelAnchor.Ahead(sketch.place(at)), text, font, ink, rank);
   }
 
   /** A label centred on the first of some points that has room. */
@@ -134,23 +136,23 @@ public final class Labels {
 
   /** The same for a label that may hide thin lines, which aren't registered here. */
   public void over(List<Point> centres, String text, Font font, int ink, double rank) {
-    add(new Anchor.AtPlaces(List.of(), place(centres), true), text, font, ink, rank);
+    add(new LabelAnchor.AtPlaces(List.of(), place(centres), true), text, font, ink, rank);
   }
 
   /** A label on a wall, or else at the first free one of some points. */
   public void onWall(
-      List<Line> walls, List<Point> beside, String text, Font font, int ink, double rank) {
-    add(new Anchor.AtPlaces(walls, place(beside), false), text, font, ink, rank);
+      List<Polyline> walls, List<Point> beside, String text, Font font, int ink, double rank) {
+    add(new LabelAnchor.AtPlaces(walls, place(beside), false), text, font, ink, rank);
   }
 
   /** One label for messages that say the same. */
-  public Added on(List<Line> same, String text, Font font, int ink, double rank) {
-    add(new Anchor.OnLines(List.copyOf(same)), text, font, ink, rank);
+  public Added on(List<Polyline> same, String text, Font font, int ink, double rank) {
+    add(new LabelAnchor.OnLines(List.copyOf(same)), text, font, ink, rank);
     return new Added();
   }
 
   /** A label in a stretch of a lane's ribbon. */
-  public void within(Line lane, Box ribbon, int fill, String text, Font font, int ink) {
+  public void within(Polyline lane, Box ribbon, int fill, String text, Font font, int ink) {
     labels.add(new LabelSearch.Label(text, font, 0, inside(lane, ribbon), null));
     inks.add(new Inks(ink, fill));
   }
@@ -173,16 +175,24 @@ public final class Labels {
    * @param others its lane's ribbons of other terms, beside which it must not stand
    */
   public void role(
-      Line lane, Box ribbon, List<Box> others, int fill, List<RoleText> texts, Font font, int ink) {
+      Polyline lane,
+      Box ribbon,
+      List<Box> others,
+      int fill,
+      List<RoleText> texts,
+      Font font,
+      int ink) {
     // Far from where the role begins, a label beside it or with votes would mark an election there.
     double reach = Math.min(ribbon.width(), area.px(ROLE_REACH));
-    Anchor.InRibbon near = inside(lane, new Box(ribbon.x(), ribbon.y(), reach, ribbon.height()));
-    Anchor beside = new Anchor.BesideRibbon(near, ribbon.height() / 2 + font.size(), others);
-    Anchor in = inside(lane, ribbon);
+    LabelAnchor.InRibbon near =
+        inside(lane, new Box(ribbon.x(), ribbon.y(), reach, ribbon.height()));
+    LabelAnchor beside =
+        new LabelAnchor.BesideRibbon(near, ribbon.height() / 2 + font.size(), others);
+    LabelAnchor in = inside(lane, ribbon);
     RoleText first = texts.get(0);
     var label =
         new LabelSearch.Label(
-                first.inside(), font, LabelSearch.ROLE, first.hasVotes() ? near : in, null)
+                first.inside(), font, LabelSearch.ROLE_RANK, first.hasVotes() ? near : in, null)
             .orElse(first.named(), beside);
     for (RoleText shorter : texts.subList(1, texts.size())) {
       label = label.orElse(shorter.inside(), in).orElse(shorter.named(), beside);
@@ -191,12 +201,12 @@ public final class Labels {
     inks.add(new Inks(ink, fill));
   }
 
-  private Anchor.InRibbon inside(Line lane, Box ribbon) {
+  private LabelAnchor.InRibbon inside(Polyline lane, Box ribbon) {
     Point start = new Point(ribbon.x(), ribbon.y() + ribbon.height() / 2);
-    return new Anchor.InRibbon(lane, start, ribbon.right(), sketch.isDown());
+    return new LabelAnchor.InRibbon(lane, start, ribbon.right(), sketch.isDown());
   }
 
-  private void add(Anchor anchor, String text, Font font, int ink, double rank) {
+  private void add(LabelAnchor anchor, String text, Font font, int ink, double rank) {
     // A phone has no room to keep free for later labels.
     double priority = ink == LATER && area.isDown() ? Double.NEGATIVE_INFINITY : rank;
     labels.add(new LabelSearch.Label(text, font, priority, anchor, null));
@@ -219,7 +229,7 @@ public final class Labels {
 
   /** The rows of a text that has no room in one. */
   public static List<String> halves(String text) {
-    return LabelSearch.halves(text);
+    return LabelSearch.splitIntoRows(text);
   }
 
   /** Writes all labels that find a place. Nothing may be added afterwards. */
@@ -247,12 +257,12 @@ public final class Labels {
       page.box(box, 0, placed.covers() ? ink.fill() : page.theme().ground());
     }
     List<String> rows = placed.rows();
-    written.add(new Written(String.join(" ", rows), box, placed.meant()));
+    written.add(new Written(String.join(" ", rows), box, placed.target()));
     Font font = labels.get(placed.label()).font();
     double[] widths = rows.stream().mapToDouble(row -> page.measure().width(row, font)).toArray();
     double widest = Arrays.stream(widths).max().orElse(0);
     // A short row in the middle of the box could be nearer to another message than to its own.
-    double off = placed.meant().x() - box.x() - box.width() / 2;
+    double off = placed.target().x() - box.x() - box.width() / 2;
     double side = Math.abs(off) > box.width() / 4 ? Math.signum(off) : 0;
     for (int i = 0; i < rows.size(); i++) {
       double x = box.x() + (box.width() + side * (widest - widths[i])) / 2;

@@ -18,7 +18,7 @@ public final class TermColours {
   private final Map<Integer, Integer> colourIndexes = new HashMap<>();
 
   public static TermColours of(Timeline run) {
-    return run.cached(TermColours.class, () -> new TermColours(Roles.of(run).numbers()));
+    return run.cached(TermColours.class, () -> new TermColours(Roles.of(run).epochs()));
   }
 
   public TermColours(SortedSet<Integer> numbers) {

@@ -78,7 +78,7 @@ public record Theme(
       case ACCEPT -> accept;
       case DECIDE -> decided;
       case FORGET -> muted;
-      case STORE -> text;
+      case OTHER -> text;
     };
   }
 

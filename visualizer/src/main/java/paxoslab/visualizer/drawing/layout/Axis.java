@@ -30,7 +30,7 @@ public record Axis(Timeline timeline, double[] middles, double length, List<Paus
   private static final double LEADING_WIDTH = 1;
 
   /** A copy with free columns after the last one. */
-  public Axis until(double newEnd) {
+  public Axis withLength(double newEnd) {
     return new Axis(timeline, middles, newEnd, pauses);
   }
 
@@ -70,7 +70,8 @@ public record Axis(Timeline timeline, double[] middles, double length, List<Paus
     boolean numbered = last >= 0 && marked.contains(last);
     boolean hasLongLabel =
         numbered
-            && EventLabels.inShort(timeline.event(last), timeline).length() > MAX_SHORT_LABEL_CHARS;
+            && EventLabels.shortLabel(timeline.event(last), timeline).length()
+                > MAX_SHORT_LABEL_CHARS;
     if (hasLongLabel) {
       trailingWidth += NUMBERED_WIDTH;
     }
@@ -79,7 +80,7 @@ public record Axis(Timeline timeline, double[] middles, double length, List<Paus
   }
 
   /** A copy with free columns before the first one. */
-  public Axis leading(double columns) {
+  public Axis withLeadingRoom(double columns) {
     return withExtraRoom(0, 1, columns);
   }
 
@@ -93,7 +94,7 @@ public record Axis(Timeline timeline, double[] middles, double length, List<Paus
   }
 
   /** A copy in which two events are at least the given number of columns apart. */
-  public Axis wider(int from, int to, double columns) {
+  public Axis withMinDistance(int from, int to, double columns) {
     double missing = columns - (at(to) - at(from));
     if (missing <= 0) {
       return this;
@@ -109,7 +110,7 @@ public record Axis(Timeline timeline, double[] middles, double length, List<Paus
   }
 
   /** The index of the first event that lies at or after a place. */
-  public int firstFrom(double position) {
+  public int firstEventFrom(double position) {
     int low = 0;
     int high = timeline.size();
     while (low < high) {

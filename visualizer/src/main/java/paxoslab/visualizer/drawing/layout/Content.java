@@ -11,7 +11,7 @@ import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Note;
 import paxoslab.visualizer.playback.narration.Evidence;
-import paxoslab.visualizer.playback.selection.Selection;
+import paxoslab.visualizer.playback.selection.EventSelection;
 import paxoslab.visualizer.playback.state.ShardHistory;
 
 /**
@@ -22,7 +22,7 @@ public sealed interface Content {
 
   /** The proof of a violation if the event is one of its steps, and otherwise the whole run. */
   static Content around(int index, Timeline run) {
-    Finding violation = Evidence.about(run, index).orElse(null);
+    Finding violation = Evidence.violationToShow(run, index).orElse(null);
     // For a missed deadline, the event that the report names may be long before the end.
     boolean isPartOfProof =
         violation != null
@@ -89,9 +89,9 @@ public sealed interface Content {
      * @param asks true while the note's question is unanswered
      */
     public static Lecture at(@Nullable Note note, boolean asks, LectureStops stops, Timeline run) {
-      Set<Integer> cited = Evidence.topic(stops, run);
+      Set<Integer> cited = Evidence.discussedEvents(stops, run);
       int last = run.lastOfStep(Collections.max(cited));
-      BitSet events = Selection.of(run).lecture(cited, last, MAX_COLUMNS);
+      BitSet events = EventSelection.of(run).forLecture(cited, last, MAX_COLUMNS);
       if (ShardHistory.of(run).isEmpty()) {
         // Without its arrival, a slide's message would seem to be in flight on all later slides.
         events.or(
@@ -103,7 +103,8 @@ public sealed interface Content {
       if (note == null || (note.marks().isEmpty() && stops.hasViolation(note, run))) {
         return new Lecture(events, cited, /* marks= */ null, /* numbered= */ true, asks);
       }
-      return new Lecture(events, cited, LectureStops.marks(note, run), note.labelsMarks(), asks);
+      return new Lecture(
+          events, cited, LectureStops.markedIndexes(note, run), note.labelsMarks(), asks);
     }
 
     /** A copy without numbers and without a question mark. */

@@ -48,17 +48,17 @@ public record Curtain(Sketch sketch, Labels labels, Content.@Nullable Reveal ste
   }
 
   /** Runs a painter whose marks and labels are visible from an event on. */
-  public void from(int index, Runnable painter) {
-    when(reveals(index), painter);
+  public void drawFrom(int index, Runnable painter) {
+    drawIf(reveals(index), painter);
   }
 
   /** Runs a painter whose marks and labels are visible only once the violation is revealed. */
-  public void atVerdict(Runnable painter) {
-    when(isOpen(), painter);
+  public void drawAtViolation(Runnable painter) {
+    drawIf(isOpen(), painter);
   }
 
   /** Runs a painter. Labels that aren't visible still keep their places free. */
-  public void when(boolean visible, Runnable painter) {
+  public void drawIf(boolean visible, Runnable painter) {
     List<Mark> marks = sketch.marks();
     int earlierMarks = marks.size();
     int earlierLabels = labels.size();

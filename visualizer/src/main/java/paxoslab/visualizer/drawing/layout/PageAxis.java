@@ -31,7 +31,7 @@ public final class PageAxis {
 
   private PageAxis() {}
 
-  public static Axis of(BitSet events, Timeline run) {
+  public static Axis layOut(BitSet events, Timeline run) {
     double[] positions = new double[run.columnCount()];
     Map<Integer, Double> nextFreeByLane = new HashMap<>();
     Map<Integer, Double> callPositionByLane = new HashMap<>();
@@ -66,13 +66,13 @@ public final class PageAxis {
       if (event instanceof TraceEvent.Call call && call.isStores()) {
         position = Math.max(position, minCallPosition);
         callPositionByLane.put(lane, position);
-      } else if (Operations.isAskedOrDone(event)) {
+      } else if (Operations.isCallOrResult(event)) {
         position =
             Math.max(position, callPositionByLane.getOrDefault(lane, 0.0) + MIN_OPERATION_WIDTH);
         minCallPosition = position + WIDE_GAP;
       }
       boolean hasWideSymbol =
-          Origins.isCrash(event)
+          Origins.isCrashOrRestart(event)
               || event instanceof TraceEvent.Drop
               || event instanceof TraceEvent.Call;
       nextFreeByLane.merge(lane, position + (hasWideSymbol ? MESSAGE_WIDTH : STEP_GAP), Math::max);

@@ -8,7 +8,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.VirtualTime;
 import paxoslab.visualizer.playback.MissedDeadline;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.selection.Selection;
+import paxoslab.visualizer.playback.selection.EventSelection;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ShardHistory;
 
@@ -21,10 +21,10 @@ import paxoslab.visualizer.playback.state.ShardHistory;
  */
 public record Pause(int before, int after) {
   /** A pause lasts at least this many times as long as a typical step. */
-  public static final int LONG = 8;
+  public static final int MIN_RATIO_TO_TYPICAL = 8;
 
   /** The minimum length of a pause, in microseconds. */
-  public static final long LEAST = 10_000;
+  public static final long MIN_MICROS = 10_000;
 
   /** The usual number of pauses to show; more would take the room from the events. */
   private static final int MAX_PAUSES = 3;
@@ -50,7 +50,7 @@ public record Pause(int before, int after) {
       return List.of();
     }
     int[] nodeEvents = events.stream().filter(i -> timeline.lane(i) >= 0).toArray();
-    boolean hasLeader = Roles.of(timeline).begins(timeline).findAny().isPresent();
+    boolean hasLeader = Roles.of(timeline).leadershipStarts(timeline).findAny().isPresent();
     boolean showsClient =
         IntStream.of(nodeEvents).anyMatch(i -> timeline.isClient(timeline.lane(i)));
     int maxCount = MAX_PAUSES;
@@ -60,7 +60,7 @@ public record Pause(int before, int after) {
       // A leader is never silent, so a gap matters only if it helps to explain a violation.
       boolean explainsViolation =
           MissedDeadline.endsAt(timeline.size() - 1, timeline)
-              || Selection.of(timeline).areSteps(events);
+              || EventSelection.of(timeline).areProofSteps(events);
       if (!explainsViolation) {
         return List.of();
       }
@@ -88,7 +88,7 @@ public record Pause(int before, int after) {
     if (durations.length > 0) {
       long lowerQuartile = durations.length > 1 ? durations[durations.length / 4] : 0;
       long cutoff = durations[Math.max(0, durations.length - maxCount)];
-      long minMicros = Math.max(LEAST, Math.max(LONG * lowerQuartile, cutoff));
+      long minMicros = Math.max(MIN_MICROS, Math.max(MIN_RATIO_TO_TYPICAL * lowerQuartile, cutoff));
       gaps.removeIf(gap -> gap.micros(timeline) < minMicros);
       if (gaps.size() >= MIN_ROUTINE_COUNT) {
         gaps.clear();
@@ -115,7 +115,7 @@ public record Pause(int before, int after) {
     return (next instanceof TraceEvent.Timer || next instanceof TraceEvent.Timeout)
         && !Roles.of(timeline).at(before, next.peer()).leads()
         && timerMicros(timeline) >= micros(timeline)
-        && timerMicros(timeline) < micros(timeline) + Math.max(LEAST, micros(timeline) / 10)
+        && timerMicros(timeline) < micros(timeline) + Math.max(MIN_MICROS, micros(timeline) / 10)
         && IntStream.range(before, after)
             .filter(i -> timeline.time(i) > timeline.time(before) && timeline.time(i) < next.t())
             .mapToObj(timeline::event)
@@ -123,7 +123,7 @@ public record Pause(int before, int after) {
   }
 
   /** Returns the pause's label, such as {@code p0 waits 660 ms}. */
-  public String words(Timeline timeline) {
+  public String label(Timeline timeline) {
     if (after == timeline.size()) {
       return "the test still waits after " + MissedDeadline.durationText(timeline).orElse("");
     }
@@ -135,6 +135,6 @@ public record Pause(int before, int after) {
 
   /** Formats to the millisecond, even for seconds, because a reader compares it with the ruler. */
   private static String formatDuration(long micros) {
-    return VirtualTime.precise(Math.round(micros / 1_000.0) * 1_000);
+    return VirtualTime.formatPrecise(Math.round(micros / 1_000.0) * 1_000);
   }
 }

@@ -81,10 +81,10 @@ public record ShardStrands(
    */
   public List<ValuePeriod> valuePeriods(String key, @Nullable WrongValue wrongValue) {
     List<ValuePeriod> periods = new ArrayList<>();
-    List<Bend> bends = bends(history.part(key));
+    List<Bend> bends = bends(history.shardOf(key));
 
     // These variables describe the period that is still open.
-    int group = history.first();
+    int group = history.initialOwner();
     double left = area.x();
     String value = "";
     int from = -1;
@@ -99,14 +99,14 @@ public record ShardStrands(
         int index = write.index();
         boolean isDuringStay = write.group() == group && index > from && index < endIndex;
         boolean changesKey =
-            write.object().equals(key) && (write.again() || !write.value().equals(value));
+            write.object().equals(key) && (write.isRepeat() || !write.value().equals(value));
         if (isDuringStay && changesKey && !hiddenEvents.test(index)) {
           double x = clampedX(index, left, endX);
           periods.add(new ValuePeriod(value, from, index, group, left, x, wrong));
           left = x;
           value = write.value();
           from = index;
-          wrong = write.again() && index <= present;
+          wrong = write.isRepeat() && index <= present;
         }
       }
       periods.add(new ValuePeriod(value, from, endIndex + 1, group, left, endX, wrong));

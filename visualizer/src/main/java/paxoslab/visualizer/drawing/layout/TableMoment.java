@@ -6,7 +6,7 @@ import paxoslab.trace.Finding;
 import paxoslab.visualizer.playback.MissedDeadline;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.state.Acceptors;
-import paxoslab.visualizer.playback.state.Disks;
+import paxoslab.visualizer.playback.state.ReconstructedDisks;
 import paxoslab.visualizer.playback.state.StateTable;
 
 /**
@@ -47,7 +47,7 @@ public record TableMoment(int index, @Nullable String legendNote) {
     }
     return table instanceof StateTable.DoneAndMin && violation.facts().waited() > 0
         ? new TableMoment(run.size() - 1, "table at the end of the trace")
-        : after(Disks.of(run).afterWrites(present), "table", run, present);
+        : after(ReconstructedDisks.of(run).afterWrites(present), "table", run, present);
   }
 
   private static TableMoment after(int index, String subject, Timeline run, int present) {

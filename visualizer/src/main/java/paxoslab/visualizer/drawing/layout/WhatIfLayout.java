@@ -12,14 +12,19 @@ import org.jspecify.annotations.Nullable;
  *
  * @param middle the axis position to keep visible; during a question, where the message would
  *     arrive
- * @param message the index of the event that sends the chosen message; -1 for none
+ * @param chosenSend the index of the event that sends the chosen message; -1 for none
  * @param choice the state of the user's choices; null if there is none left to make
  * @param divergence in a comparison, the index of the first event that differs, or 0 if none does;
  *     -1 outside a comparison
  * @param steps the labels and highlights of individual steps
  */
 public record WhatIfLayout(
-    Axis axis, double middle, int message, @Nullable Choice choice, int divergence, Steps steps) {
+    Axis axis,
+    double middle,
+    int chosenSend,
+    @Nullable Choice choice,
+    int divergence,
+    Steps steps) {
   /**
    * The labels and highlights of individual steps, by event index.
    *
@@ -50,7 +55,7 @@ public record WhatIfLayout(
     LATE,
     TWICE,
     /** It is delayed, and its arrival is drawn as an extra step after all other events. */
-    LAST
+    ARRIVES_LAST
   }
 
   /**
@@ -78,15 +83,15 @@ public record WhatIfLayout(
   }
 
   /** The send index of the message that the user is asked about; -1 for none. */
-  public int asked() {
-    return choice != null && choice.asks() ? message : -1;
+  public int pendingSend() {
+    return choice != null && choice.asks() ? chosenSend : -1;
   }
 
   /**
    * True in a comparison of two manual runs with the same choices, where only one obeys a protocol
    * rule.
    */
-  public boolean isOneOfTwoClusters() {
+  public boolean isManualComparison() {
     return isManual() && isOutcome();
   }
 }

@@ -17,7 +17,7 @@ public final class CodeDrawing {
 
   private CodeDrawing() {}
 
-  public static Drawing of(Snippet code, DrawingOptions frame, TextMeasure measure) {
+  public static Drawing render(Snippet code, DrawingOptions frame, TextMeasure measure) {
     Sketch sketch = new Sketch(frame, measure);
     draw(code, sketch, 0);
     return sketch.finish();

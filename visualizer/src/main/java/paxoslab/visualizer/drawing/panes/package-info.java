@@ -4,7 +4,7 @@
  * <p>Imports {@code visualizer.drawing.canvas}, {@code visualizer.playback.source}.
  *
  * <pre>{@code
- * Drawing lines = CodeDrawing.of(snippet, frame, measure);
+ * Drawing lines = CodeDrawing.render(snippet, frame, measure);
  * }</pre>
  */
 package paxoslab.visualizer.drawing.panes;

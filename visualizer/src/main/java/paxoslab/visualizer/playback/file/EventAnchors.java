@@ -69,7 +69,7 @@ final class EventAnchors {
   }
 
   /** The anchor of an event; empty if the run has none with this id. */
-  Optional<Anchor> of(int id) {
+  Optional<Anchor> anchorOf(int id) {
     return index.event(id).map(this::anchor);
   }
 

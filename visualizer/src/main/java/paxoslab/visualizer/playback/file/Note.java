@@ -79,7 +79,7 @@ public record Note(
   /** A paper or another page on the web. */
   public record Link(String title, String url) {
     private static Link parse(Fields link) {
-      link.with("title", "url").only(Set.of("title", "url"));
+      link.require("title", "url").allowOnly(Set.of("title", "url"));
       String url =
           link.value(
               "url",
@@ -135,7 +135,7 @@ public record Note(
    * its choices, answer and marks, comes from {@code other} if that has a question or if this note
    * is only a text. The view, {@code whatIf} and link come from {@code other} if it has them.
    */
-  public Note and(Note other) {
+  public Note mergedWith(Note other) {
     boolean isOnlyText = equals(new Note(text));
     Note withQuestion = !other.ask.isEmpty() || isOnlyText ? other : this;
     String mergedText = (text + " " + other.text).strip();
@@ -157,7 +157,7 @@ public record Note(
    * A copy with a new text, question and answer. If the edit adds or removes the question, the
    * choices are dropped, because labels would otherwise turn into answers, or answers into labels.
    */
-  public Note edited(String newText, String newAsk, String newAnswer) {
+  public Note withWording(String newText, String newAsk, String newAnswer) {
     return newAsk.isEmpty() == ask.isEmpty()
         ? new Note(
             newText, newAsk, choices, right, why, newAnswer, marks, view, whatIf, terms, link)
@@ -166,7 +166,7 @@ public record Note(
   }
 
   /** A copy that refers to other event ids. */
-  public Note pointingTo(List<Integer> newMarks, @Nullable Integer newWhatIf) {
+  public Note withEventIds(List<Integer> newMarks, @Nullable Integer newWhatIf) {
     return new Note(text, ask, choices, right, why, answer, newMarks, view, newWhatIf, terms, link);
   }
 
@@ -178,19 +178,19 @@ public record Note(
   /**
    * Parses a note, except {@code event}, {@code marks} and {@code whatIf}, which the caller reads.
    */
-  public static Note of(Fields json) {
-    json.only(FIELDS);
+  public static Note parse(Fields json) {
+    json.allowOnly(FIELDS);
     List<String> choices = json.values("choices", STRING_ADVICE, Optional::of);
-    int right = Objects.requireNonNullElse(json.whole("right", 0), 0);
+    int right = Objects.requireNonNullElse(json.integer("right", 0), 0);
     if (right > choices.size()) {
       String error = "right is %d, and there is no such choice; count them from 1";
-      json.wrong("right", error.formatted(right));
+      json.reportError("right", error.formatted(right));
     }
     List<String> reasons = json.values("why", STRING_ADVICE, Optional::of);
     if (!reasons.isEmpty() && reasons.size() != choices.size()) {
       String error =
           "why has %d entries for %d choices; give one for each, and \"\" for the right one";
-      json.wrong("why", error.formatted(reasons.size(), choices.size()));
+      json.reportError("why", error.formatted(reasons.size(), choices.size()));
     }
     return new Note(
         stringField(json, "text"),
@@ -208,7 +208,7 @@ public record Note(
   }
 
   /** The note as JSON, with the given value for the key {@code event} and without empty fields. */
-  public JsonObject json(Object event) {
+  public JsonObject toJson(Object event) {
     JsonObject json = new JsonObject();
     json.add("event", ResultsFile.GSON.toJsonTree(event));
     ResultsFile.GSON.toJsonTree(this).getAsJsonObject().asMap().forEach(json::add);

@@ -36,8 +36,8 @@ import paxoslab.visualizer.playback.file.EventAnchors.Anchor;
  * <p>A note refers to events by id, but ids change when a run is recorded again. So the file also
  * stores an {@link Anchor}, a fingerprint of the event's contents, for each id. When the notes are
  * read, each id is replaced by that of the matching event. An id without a match is
- * <i>uncertain</i>: it stays unchanged, and {@link #doubts} warns about it until the lecturer saves
- * that note again.
+ * <i>uncertain</i>: it stays unchanged, and {@link #warnings} warns about it until the lecturer
+ * saves that note again.
  */
 public final class Notes {
   private static final String FORMAT = "paxoslab-notes";
@@ -121,7 +121,7 @@ public final class Notes {
     anchors.putAll(matchByOldId);
     notes.replaceAll(
         (id, note) ->
-            note.pointingTo(
+            note.withEventIds(
                 note.marks().stream().map(newId).toList(),
                 Optional.ofNullable(note.whatIf()).map(newId).orElse(null)));
     renumber(notes, newId);
@@ -141,8 +141,9 @@ public final class Notes {
     if (!Files.exists(file)) {
       return notes;
     }
-    DecodedText text = DecodedText.of(Files.readAllBytes(file));
-    notes.encodingWarning = text.doubt().isEmpty() ? null : file + ": " + text.doubt();
+    DecodedText text = DecodedText.decode(Files.readAllBytes(file));
+    notes.encodingWarning =
+        text.encodingWarning().isEmpty() ? null : file + ": " + text.encodingWarning();
     try {
       return JsonFile.read(file.toString(), text.text(), notes::parse);
     } catch (IllegalArgumentException e) {
@@ -155,13 +156,13 @@ public final class Notes {
    * Fills this object from the file's JSON. {@link Fields} collects the errors, each with advice.
    */
   private Notes parse(Fields json) {
-    Integer version = json.whole("version", 1);
+    Integer version = json.integer("version", 1);
     if (version != null && version > VERSION) {
       String error = "version is %d, and this Paxos Lab reads %d; update it";
-      json.wrong("version", error.formatted(version, VERSION));
+      json.reportError("version", error.formatted(version, VERSION));
       return this;
     }
-    json.with("notes").only(Set.of("format", "version", "lecture", "notes", "anchors"));
+    json.require("notes").allowOnly(Set.of("format", "version", "lecture", "notes", "anchors"));
     json.value("format", "write " + FORMAT, text -> Optional.of(text).filter(FORMAT::equals));
     isShipped = Boolean.TRUE.equals(json.flag("lecture"));
     json.items("notes", "a note").forEach(this::parseNote);
@@ -173,8 +174,8 @@ public final class Notes {
   private void parseNote(Fields json) {
     Integer whatIf = json.value("whatIf", EVENT_ID_ADVICE, Notes::parseEventId);
     Note note =
-        Note.of(json.with("event"))
-            .pointingTo(json.values("marks", EVENT_ID_ADVICE, Notes::parseEventId), whatIf);
+        Note.parse(json.require("event"))
+            .withEventIds(json.values("marks", EVENT_ID_ADVICE, Notes::parseEventId), whatIf);
     if (whatIf != null) {
       lineByEventId.put(whatIf, json.line("whatIf"));
     }
@@ -183,7 +184,7 @@ public final class Notes {
     if (event != null) {
       lineByEventId.put(event, json.line("event"));
       if (notes.put(event, note) != null) {
-        json.wrong("event", "event %d has two notes; make them one".formatted(event));
+        json.reportError("event", "event %d has two notes; make them one".formatted(event));
       }
     }
   }
@@ -196,8 +197,8 @@ public final class Notes {
    * Warnings, one per line, about notes that can't be shown as intended. A note on a missing event
    * isn't an error, because the run may have been recorded again.
    */
-  public List<String> doubts(Trace run) {
-    List<String> warnings = new ArrayList<>(shipped == null ? List.of() : shipped.doubts(run));
+  public List<String> warnings(Trace run) {
+    List<String> warnings = new ArrayList<>(shipped == null ? List.of() : shipped.warnings(run));
     if (encodingWarning != null) {
       warnings.add(encodingWarning);
     }
@@ -260,12 +261,12 @@ public final class Notes {
   /** The shipped notes merged with the lecturer's own, by event id. */
   public TreeMap<Integer, Note> all() {
     TreeMap<Integer, Note> all = shipped == null ? new TreeMap<>() : shipped.all();
-    notes.forEach((event, own) -> all.merge(event, own, Note::and));
+    notes.forEach((event, own) -> all.merge(event, own, Note::mergedWith));
     return all;
   }
 
   /** The lecturer's own note on an event, which {@link #put} replaces; null if there is none. */
-  public @Nullable Note own(int event) {
+  public @Nullable Note ownNote(int event) {
     return notes.get(event);
   }
 
@@ -301,7 +302,7 @@ public final class Notes {
     for (Map.Entry<Integer, Note> entry : notes.entrySet()) {
       for (int id : referencedIds(entry.getKey(), entry.getValue()).toList()) {
         if (!uncertainIds.contains(id) && !anchors.containsKey(id)) {
-          run.of(id).ifPresent(anchor -> anchors.put(id, anchor));
+          run.anchorOf(id).ifPresent(anchor -> anchors.put(id, anchor));
         }
       }
     }
@@ -314,7 +315,7 @@ public final class Notes {
   }
 
   private static List<JsonObject> toJson(Map<Integer, Note> notes) {
-    return notes.entrySet().stream().map(entry -> entry.getValue().json(entry.getKey())).toList();
+    return notes.entrySet().stream().map(entry -> entry.getValue().toJson(entry.getKey())).toList();
   }
 
   /** The JSON structure of a notes file. Null fields are omitted. */

@@ -27,7 +27,7 @@ public record Captions(Timeline timeline) {
   /** The sentence of an event without its full stop. */
   public String clause(int index) {
     String text =
-        new EventText(timeline.run(), value -> ValueLabel.of(value, VALUE, timeline))
+        new EventText(timeline.run(), value -> ValueLabel.format(value, VALUE, timeline))
             .sentence(timeline.event(index));
     // A peer's name has no capital letter.
     boolean named = timeline.laneNames().stream().anyMatch(text::startsWith);

@@ -9,8 +9,8 @@ import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.state.Acceptors;
-import paxoslab.visualizer.playback.state.Disks;
-import paxoslab.visualizer.playback.state.ServerLog;
+import paxoslab.visualizer.playback.state.LogHistory;
+import paxoslab.visualizer.playback.state.ReconstructedDisks;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.ValueLabel;
 
@@ -22,13 +22,13 @@ public final class EventLabels {
   private EventLabels() {}
 
   /** A label of about two words, such as {@code promises 4}; empty if the event needs more. */
-  public static String inShort(TraceEvent event, Timeline timeline) {
-    if (event instanceof TraceEvent.Reply reply && Replies.isOfAcceptor(reply.msg())) {
+  public static String shortLabel(TraceEvent event, Timeline timeline) {
+    if (event instanceof TraceEvent.Reply reply && Replies.isAcceptorReply(reply.msg())) {
       return acceptorReplyLabel(reply, timeline);
     } else if (event instanceof TraceEvent.Result result
         && result.isChosen()
         && !timeline.hasClients()) {
-      return "reports " + ValueLabel.of(result.value(), MAX_VALUE_LENGTH, timeline);
+      return "reports " + ValueLabel.format(result.value(), MAX_VALUE_LENGTH, timeline);
     } else if (event instanceof TraceEvent.Call call && call.op().equals("done")) {
       return "done " + call.seq();
     }
@@ -47,11 +47,11 @@ public final class EventLabels {
     } else if (event instanceof TraceEvent.Disk disk) {
       String writeLabel =
           label.isEmpty() && disk.op() == TraceEvent.DiskOp.WRITE ? "writes to disk" : label;
-      return Disks.of(timeline).isUndone(event) ? "not on disk yet" : writeLabel;
+      return ReconstructedDisks.of(timeline).isUndone(event) ? "not on disk yet" : writeLabel;
     }
     if (event instanceof TraceEvent.Kill) {
-      ServerLog.Update update = ServerTable.of(timeline).log().update(index, event.peer());
-      return update.action() == ServerLog.Action.LOSES ? "crashes, " + update.label() : "";
+      LogHistory.Update update = ServerTable.of(timeline).log().updateAt(index, event.peer());
+      return update.action() == LogHistory.Action.LOSES ? "crashes, " + update.label() : "";
     }
     return label;
   }
@@ -64,7 +64,7 @@ public final class EventLabels {
     if (!LectureStops.of(run).notes().isEmpty()) {
       return Optional.empty();
     }
-    return Findings.main(run.trace()).stream()
+    return Findings.mainViolation(run.trace()).stream()
         .flatMap(finding -> finding.steps().stream())
         .filter(step -> !step.label().isEmpty() && run.indexOf(step.event()) >= 0)
         .filter(step -> run.column(run.indexOf(step.event())) == run.column(index))
@@ -74,12 +74,12 @@ public final class EventLabels {
 
   /** Labels an acceptor's reply. The value that a promise reports is shown only if it is wrong. */
   private static String acceptorReplyLabel(TraceEvent.Reply reply, Timeline timeline) {
-    int ballot = MessageLabel.ballot(reply, timeline);
+    int ballot = MessageLabel.requestBallot(reply, timeline);
     if (!(reply.msg() instanceof PrepareReply promise) || !promise.ok()) {
       return (Replies.isOk(reply.msg()) ? "accepts " : "rejects ") + ballot;
     }
     String value =
-        promise.va() == null ? "" : ValueLabel.of(promise.va(), MAX_VALUE_LENGTH, timeline);
+        promise.va() == null ? "" : ValueLabel.format(promise.va(), MAX_VALUE_LENGTH, timeline);
     if (Acceptors.isLoss(reply, timeline)) {
       return "promises " + ballot + ", forgets " + value;
     } else if (!Acceptors.isDishonest(reply, timeline)) {

@@ -1,7 +1,7 @@
 package paxoslab.visualizer.playback.narration;
 
 import paxoslab.check.store.StoreChecks;
-import paxoslab.diagnose.Question;
+import paxoslab.diagnose.GuidingQuestion;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
@@ -14,11 +14,12 @@ public final class FindingCaptions {
 
   /** The report's question about a violation; empty for an unknown rule. */
   public static String question(Finding finding, Timeline timeline) {
-    return Place.of(finding.line())
+    return Place.parse(finding.line())
         .map(
             line ->
-                Question.of(finding, timeline.run(), "line " + line.line() + " of " + line.file()))
-        .orElseGet(() -> Question.of(finding, timeline.run()));
+                GuidingQuestion.compose(
+                    finding, timeline.run(), "line " + line.line() + " of " + line.file()))
+        .orElseGet(() -> GuidingQuestion.compose(finding, timeline.run()));
   }
 
   /**
@@ -27,7 +28,7 @@ public final class FindingCaptions {
    */
   public static String rule(Finding finding, Trace trace) {
     String title = finding.rule().equals(Rules.LESSON.id()) ? trace.header().title() : "";
-    var rule = finding.ruleInWords(StoreChecks.isFor(trace.header())).orElse(null);
+    var rule = finding.ruleInWords(StoreChecks.hasClients(trace.header())).orElse(null);
     if (rule == null) {
       return "";
     }

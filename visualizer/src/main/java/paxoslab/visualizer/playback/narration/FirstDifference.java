@@ -39,7 +39,7 @@ public record FirstDifference(int index, String left, String right) {
   }
 
   /** True if the runs don't differ at all. */
-  public boolean same() {
+  public boolean runsAreEqual() {
     return left.equals(END) && right.equals(END);
   }
 }

@@ -11,15 +11,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import paxoslab.check.ballots.Majorities;
+import paxoslab.check.ballots.MajorityTracker;
 import paxoslab.diagnose.Names;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Result;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.ForgettingTracker;
+import paxoslab.visualizer.playback.state.LogHistory;
 import paxoslab.visualizer.playback.state.Roles;
-import paxoslab.visualizer.playback.state.ServerLog;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.ValueLabel;
 import paxoslab.wire.Value;
@@ -32,22 +32,23 @@ import paxoslab.wire.Value;
  * a message is dropped. It pairs the milestones that have the same key ("the value chosen in
  * instance 0"), and reports those whose outcomes differ ("a" or "b") or that only one run reaches.
  *
- * @param question identifies the milestone across runs
- * @param answer the result, such as the chosen value, which is compared with {@code equals}
+ * @param key identifies the milestone across runs
+ * @param outcome the result, such as the chosen value, which is compared with {@code equals}
  * @param value the result as a short text, such as {@code "a"} or {@code term 2}
  * @param sentence the result as a sentence, such as {@code "a" is chosen}
- * @param step the same sentence; for a chosen value, it adds who accepted or reported the value
- * @param never the sentence for a run that doesn't reach the milestone, such as {@code nothing is
- *     chosen}
+ * @param detailedSentence the same sentence; for a chosen value, it adds who accepted or reported
+ *     the value
+ * @param unreachedSentence the sentence for a run that doesn't reach the milestone, such as {@code
+ *     nothing is chosen}
  * @param index the timeline index of the event at which the milestone is reached
  */
 public record Milestone(
-    Question question,
-    Object answer,
+    Key key,
+    Object outcome,
     String value,
     String sentence,
-    String step,
-    String never,
+    String detailedSentence,
+    String unreachedSentence,
     int index) {
   private static final int MAX_VALUE_LENGTH = 20;
 
@@ -67,7 +68,7 @@ public record Milestone(
     /** A server becomes leader. */
     LEADER,
     /** A client's operation completes. */
-    ANSWER,
+    CLIENT_RESULT,
     /** An entry appears in a server's log. */
     ENTRY
   }
@@ -79,23 +80,18 @@ public record Milestone(
    * @param subject depending on the kind, an instance number, the number of earlier leaders, an
    *     operation's number, or an entry's text
    */
-  public record Question(Kind kind, int lane, Object subject) {
+  public record Key(Kind kind, int lane, Object subject) {
     /** A key that no milestone has. */
-    public static final Question NONE = new Question(Kind.ANSWER, ALL_NODES, -1);
+    public static final Key NONE = new Key(Kind.CLIENT_RESULT, ALL_NODES, -1);
   }
 
   private Milestone(
-      Question key,
-      Object outcome,
-      String value,
-      String sentence,
-      String unreachedSentence,
-      int index) {
+      Key key, Object outcome, String value, String sentence, String unreachedSentence, int index) {
     this(key, outcome, value, sentence, sentence, unreachedSentence, index);
   }
 
   public Kind kind() {
-    return question.kind();
+    return key.kind();
   }
 
   /**
@@ -113,7 +109,7 @@ public record Milestone(
 
   /** The milestones of servers and their clients, in time order. */
   public static List<Milestone> ofService(Timeline run, int defaultInstance) {
-    List<Integer> leaderChanges = Roles.of(run).begins(run).boxed().toList();
+    List<Integer> leaderChanges = Roles.of(run).leadershipStarts(run).boxed().toList();
     List<Milestone> all = new ArrayList<>();
     for (int i = 0; i < run.size(); i++) {
       if (leaderChanges.contains(i)) {
@@ -129,8 +125,8 @@ public record Milestone(
   }
 
   private static List<Milestone> firstOfEachKey(Stream<Milestone> all) {
-    Map<Question, Milestone> first = new LinkedHashMap<>();
-    all.forEach(milestone -> first.putIfAbsent(milestone.question, milestone));
+    Map<Key, Milestone> first = new LinkedHashMap<>();
+    all.forEach(milestone -> first.putIfAbsent(milestone.key, milestone));
     return first.values().stream().sorted(Comparator.comparing(Milestone::index)).toList();
   }
 
@@ -139,29 +135,29 @@ public record Milestone(
     int lane = run.lane(index);
     Roles.Role role = Roles.of(run).at(index, lane);
     return new Milestone(
-        new Question(Kind.LEADER, ALL_NODES, earlierLeaders),
-        List.of(lane, role.number()),
-        role.time() + " " + role.number(),
-        role.of(run.laneName(lane)),
+        new Key(Kind.LEADER, ALL_NODES, earlierLeaders),
+        List.of(lane, role.epoch()),
+        role.epochName() + " " + role.epoch(),
+        role.describe(run.laneName(lane)),
         "no new leader takes over",
         index);
   }
 
   /** A milestone for each log entry that an event adds or changes. */
   private static List<Milestone> newEntries(int index, Timeline run) {
-    ServerLog log = ServerTable.of(run).log();
+    LogHistory log = ServerTable.of(run).log();
     int lane = run.lane(index);
-    List<ServerLog.Entry> before = log.at(index - 1, lane);
-    List<ServerLog.Entry> after = log.at(index, lane);
+    List<LogHistory.Entry> before = log.at(index - 1, lane);
+    List<LogHistory.Entry> after = log.at(index, lane);
     if (after.equals(before)) {
       return List.of();
     }
     List<Milestone> milestones = new ArrayList<>();
-    for (int position = log.inSnapshot(index, lane); position < after.size(); position++) {
-      ServerLog.Entry entry = after.get(position);
+    for (int position = log.snapshotLength(index, lane); position < after.size(); position++) {
+      LogHistory.Entry entry = after.get(position);
       boolean changed = position >= before.size() || !entry.equals(before.get(position));
       // In Multi-Paxos, an entry without a ballot was learned but never accepted.
-      boolean onlyLearned = log.hasSlots() && entry.number() < 0;
+      boolean onlyLearned = log.hasSlots() && entry.epoch() < 0;
       if (changed && !entry.isHole() && !onlyLearned) {
         milestones.add(newEntry(entry.text(), index, run));
       }
@@ -179,7 +175,7 @@ public record Milestone(
         ServerTable.of(run).isLogFromDisk(lane) || event instanceof TraceEvent.Disk;
     String verb = event instanceof TraceEvent.Deliver ? " acknowledges " : " sends ";
     return new Milestone(
-        new Question(Kind.ENTRY, lane, text),
+        new Key(Kind.ENTRY, lane, text),
         text,
         entry,
         isKnownFromDisk ? server + " adds " + entry + " to its log" : server + verb + entry,
@@ -192,9 +188,10 @@ public record Milestone(
       Result result, int index, Timeline run, int defaultInstance) {
     String node = run.laneName(result.peer());
     Optional<Value> returned = Optional.ofNullable(result.value());
-    String label = returned.map(value -> ValueLabel.of(value, MAX_VALUE_LENGTH, run)).orElse("");
+    String label =
+        returned.map(value -> ValueLabel.format(value, MAX_VALUE_LENGTH, run)).orElse("");
     if (result.isStores()) {
-      var operationKey = new Question(Kind.ANSWER, result.peer(), result.seq());
+      var operationKey = new Key(Kind.CLIENT_RESULT, result.peer(), result.seq());
       String sentence =
           node + " gets " + (returned.isEmpty() ? "its reply" : "the result " + label);
       return Optional.of(
@@ -203,18 +200,18 @@ public record Milestone(
       String suffix = instanceSuffix(result.seq(), defaultInstance);
       return Optional.of(
           new Milestone(
-              new Question(Kind.LEARNED, result.peer(), result.seq()),
+              new Key(Kind.LEARNED, result.peer(), result.seq()),
               returned,
               label,
               node + " learns " + label + suffix,
               node + " has learned nothing" + suffix,
               index));
-    } else if (ForgettingTracker.isRise(result)) {
+    } else if (ForgettingTracker.isMinAboveZero(result)) {
       int lastForgotten = result.number() - 1;
       String instances = (lastForgotten == 0 ? "instance " : "instances up to ") + lastForgotten;
       return Optional.of(
           new Milestone(
-              new Question(Kind.FORGOTTEN, result.peer(), lastForgotten),
+              new Key(Kind.FORGOTTEN, result.peer(), lastForgotten),
               lastForgotten,
               instances,
               node + " forgets " + instances,
@@ -226,11 +223,11 @@ public record Milestone(
 
   /** True if the other milestone has the same key and the same outcome, at whatever time. */
   public boolean isSameAs(@Nullable Milestone other) {
-    return other != null && question.equals(other.question) && answer.equals(other.answer);
+    return other != null && key.equals(other.key) && outcome.equals(other.outcome);
   }
 
   /** The last decision of a run, such as {@code "a" is chosen}. */
-  public static Optional<String> chosen(Timeline run) {
+  public static Optional<String> describeLastDecision(Timeline run) {
     return decisions(run, 0).stream().reduce((earlier, later) -> later).map(Milestone::sentence);
   }
 
@@ -239,7 +236,7 @@ public record Milestone(
    */
   public static boolean choosesTwice(Timeline run) {
     List<Milestone> chosen = decisions(run, 0);
-    return chosen.size() == 2 && chosen.get(0).question.equals(chosen.get(1).question);
+    return chosen.size() == 2 && chosen.get(0).key.equals(chosen.get(1).key);
   }
 
   /**
@@ -253,9 +250,9 @@ public record Milestone(
 
   private static List<Milestone> findDecisions(Timeline run, int defaultInstance) {
     List<Milestone> all = new ArrayList<>();
-    for (Majorities.Reached majority : Acceptors.choices(run)) {
+    for (MajorityTracker.Reached majority : Acceptors.choices(run)) {
       int i = run.indexOf(majority.event());
-      String voters = Names.listed(majority.members().stream().map(run::laneName).toList());
+      String voters = Names.joinWithAnd(majority.members().stream().map(run::laneName).toList());
       String explanation =
           ": "
               + voters
@@ -279,7 +276,7 @@ public record Milestone(
     all.sort(Comparator.comparingInt(Milestone::index));
     Set<List<Object>> seen = new HashSet<>();
     return all.stream()
-        .filter(milestone -> seen.add(List.of(milestone.question, milestone.answer)))
+        .filter(milestone -> seen.add(List.of(milestone.key, milestone.outcome)))
         .toList();
   }
 
@@ -290,10 +287,10 @@ public record Milestone(
       int index,
       Timeline run,
       int defaultInstance) {
-    String value = ValueLabel.of(chosenValue, MAX_VALUE_LENGTH, run);
+    String value = ValueLabel.format(chosenValue, MAX_VALUE_LENGTH, run);
     String chosen = " is chosen" + instanceSuffix(seq, defaultInstance);
     return new Milestone(
-        new Question(Kind.CHOSEN, ALL_NODES, seq),
+        new Key(Kind.CHOSEN, ALL_NODES, seq),
         chosenValue,
         value,
         value + chosen,

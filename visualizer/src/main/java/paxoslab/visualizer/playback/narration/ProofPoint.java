@@ -28,7 +28,7 @@ public record ProofPoint(int number, int index, String caption) {
   private static final int MAX_VALUE_LENGTH = 24;
 
   /** The steps of a violation, in time order and therefore in number order. */
-  public static List<ProofPoint> of(Finding finding, Timeline timeline) {
+  public static List<ProofPoint> listFor(Finding finding, Timeline timeline) {
     Evidence proof = Evidence.of(finding, timeline);
     Map<Integer, String> captions = proof.captions();
     List<ProofPoint> points = new ArrayList<>();
@@ -54,7 +54,7 @@ public record ProofPoint(int number, int index, String caption) {
    * source line ran, or else the last one. Null if there are no steps.
    */
   public static @Nullable ProofPoint cause(List<ProofPoint> points, Finding finding, Timeline run) {
-    int lineEvent = new EventLines(run).of(finding);
+    int lineEvent = new EventLines(run).blamedEventIndex(finding);
     return points.stream()
         .filter(
             point ->
@@ -70,8 +70,8 @@ public record ProofPoint(int number, int index, String caption) {
    * step is. If the violation blames a particular step, only the cause and the last step are.
    * Otherwise all steps from the cause on are, except crashes and restarts.
    */
-  public static Predicate<Integer> wrong(Finding finding, Timeline run) {
-    List<ProofPoint> points = of(finding, run);
+  public static Predicate<Integer> wrongStepFilter(Finding finding, Timeline run) {
+    List<ProofPoint> points = listFor(finding, run);
     ProofPoint cause = cause(points, finding, run);
     boolean isLecture = !LectureStops.of(run).notes().isEmpty();
     if (cause != null && !isLecture && finding.blamed().isPresent()) {
@@ -81,20 +81,21 @@ public record ProofPoint(int number, int index, String caption) {
     }
     int from = cause == null || isLecture ? 0 : run.firstOfStep(cause.index);
     return index ->
-        index >= from && (isLecture || index >= run.size() || !Origins.isCrash(run.event(index)));
+        index >= from
+            && (isLecture || index >= run.size() || !Origins.isCrashOrRestart(run.event(index)));
   }
 
   /** The caption of a step. A step that chooses a value names the members of the majority. */
   private static String caption(
       int index, @Nullable String suppliedCaption, Finding finding, Timeline run) {
     if (finding.rule().equals(Rules.ONE_CHOICE.id())
-        && LectureStops.naming(finding, run).isEmpty()
+        && LectureStops.noteExplaining(finding, run).isEmpty()
         && Acceptors.choosers(index, run).isPresent()
-        && run.matter().asked(index) instanceof AcceptArgs accept) {
+        && run.matter().requestMessage(index) instanceof AcceptArgs accept) {
       return "%s accepted %s at ballot %d"
           .formatted(
               Acceptors.choosers(index, run).orElseThrow(),
-              ValueLabel.of(accept.v(), MAX_VALUE_LENGTH, run),
+              ValueLabel.format(accept.v(), MAX_VALUE_LENGTH, run),
               accept.n());
     }
     return suppliedCaption != null ? suppliedCaption : new Captions(run).at(index);

@@ -45,8 +45,8 @@ record ProofSteps(Finding finding, Timeline timeline) {
   List<List<Integer>> all() {
     TreeSet<Integer> events = new TreeSet<>();
     shownEventIds().stream().map(timeline::indexOf).filter(i -> i >= 0).forEach(events::add);
-    LectureStops.naming(finding, timeline)
-        .ifPresent(note -> events.addAll(LectureStops.marks(note, timeline)));
+    LectureStops.noteExplaining(finding, timeline)
+        .ifPresent(note -> events.addAll(LectureStops.markedIndexes(note, timeline)));
     return List.copyOf(
         events.stream()
             .collect(Collectors.groupingBy(timeline::column, TreeMap::new, Collectors.toList()))
@@ -61,7 +61,7 @@ record ProofSteps(Finding finding, Timeline timeline) {
       captions.merge(
           timeline.indexOf(step.event()), text.forDiagram(step.text()), "%s. %s"::formatted);
     }
-    text.clauses().forEach(captions::putIfAbsent);
+    text.captions().forEach(captions::putIfAbsent);
     return captions.isEmpty() ? defaultCaptions(text.reason()) : captions;
   }
 
@@ -132,7 +132,7 @@ record ProofSteps(Finding finding, Timeline timeline) {
    * event.
    */
   private boolean failsAfterResult(int index) {
-    return LineLabel.isOfTask(finding)
+    return LineLabel.isTaskViolation(finding)
         && timeline.event(index) instanceof TraceEvent.Result result
         && !result.isStores();
   }
@@ -155,7 +155,7 @@ record ProofSteps(Finding finding, Timeline timeline) {
     boolean answered =
         finding.evidence().stream()
             .map(timeline::indexOf)
-            .anyMatch(i -> i > last && timeline.matter().sentAt(i) == last);
+            .anyMatch(i -> i > last && timeline.matter().requestIndex(i) == last);
     return finding.marks().isEmpty() && !answered;
   }
 
@@ -203,7 +203,7 @@ record ProofSteps(Finding finding, Timeline timeline) {
     if (finding.rule().equals(LabRules.ONCE.id())
         && finding.evidence().size() <= 2 * MAX_FULL_EVIDENCE) {
       // For an operation that was executed twice, the replies show each execution.
-      RunIndex.all(proof, TraceEvent.Reply.class).forEach(reply -> ids.add(reply.id()));
+      RunIndex.eventsOfType(proof, TraceEvent.Reply.class).forEach(reply -> ids.add(reply.id()));
     }
     for (int id : List.copyOf(ids)) {
       if (timeline.run().event(id).orElse(null) instanceof TraceEvent.Reply reply) {

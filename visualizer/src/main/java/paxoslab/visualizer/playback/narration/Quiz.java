@@ -13,11 +13,11 @@ public record Quiz(Timeline timeline) {
   /** The index of the next event with a question, starting at {@code from} and wrapping around. */
   public OptionalInt next(int from) {
     IntStream onward = IntStream.range(0, timeline.size()).map(i -> (from + i) % timeline.size());
-    return onward.filter(index -> !at(index).isEmpty()).findFirst();
+    return onward.filter(index -> !questionAt(index).isEmpty()).findFirst();
   }
 
   /** The question at an event; empty if the next event is obvious. */
-  public String at(int index) {
+  public String questionAt(int index) {
     int next = index + 1;
     if (next >= timeline.size()) {
       return "";

@@ -21,7 +21,7 @@ import paxoslab.visualizer.playback.file.Note;
  * @param sentence without a full stop, unless there are several sentences
  * @param violation the violation that the sentence describes; null for none
  * @param boxes the numbered boxes below the sentence: proof steps, or answers to choose from
- * @param right the number of the correct choice once it is revealed; else 0
+ * @param correctChoice the number of the correct choice once it is revealed; else 0
  * @param note the note that it shows; null outside a lecture
  */
 public record Slide(
@@ -29,7 +29,7 @@ public record Slide(
     Kind kind,
     @Nullable Finding violation,
     List<ProofPoint> boxes,
-    int right,
+    int correctChoice,
     @Nullable Note note) {
   /** A slide makes a statement, asks a question, or answers it. */
   public enum Kind {
@@ -53,7 +53,7 @@ public record Slide(
   }
 
   /** Why a choice is wrong; empty if it is right, or if the slide doesn't say. */
-  public String why(ProofPoint choice) {
+  public String whyWrong(ProofPoint choice) {
     if (kind != Kind.ANSWER || note == null || note.why().isEmpty()) {
       return "";
     }
@@ -112,7 +112,7 @@ public record Slide(
                     Evidence.of(finding, run).verdict(),
                     Kind.STATEMENT,
                     finding,
-                    ProofPoint.of(finding, run),
+                    ProofPoint.listFor(finding, run),
                     0))
         .orElseGet(() -> of(new Captions(run).at(index)));
   }
@@ -124,11 +124,11 @@ public record Slide(
    * @param awaitsAnswer true until the note's question is answered
    */
   public static Slide at(Timeline run, int index, @Nullable Note note, boolean awaitsAnswer) {
-    Slide withoutNote = of(run, index, Evidence.focus(run, index));
+    Slide withoutNote = of(run, index, Evidence.latestViolation(run, index));
     if (note == null) {
       return withoutNote;
     }
-    List<Integer> marks = LectureStops.marks(note, run);
+    List<Integer> marks = LectureStops.markedIndexes(note, run);
     List<ProofPoint> choices = new ArrayList<>();
     for (String choice : note.choices()) {
       int marked = choices.size() < marks.size() ? marks.get(choices.size()) : index;

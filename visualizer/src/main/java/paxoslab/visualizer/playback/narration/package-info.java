@@ -8,7 +8,7 @@
  *
  * <pre>{@code
  * String sentence = new Captions(run).at(index);
- * List<ProofPoint> steps = ProofPoint.of(finding, run);
+ * List<ProofPoint> steps = ProofPoint.listFor(finding, run);
  * }</pre>
  */
 package paxoslab.visualizer.playback.narration;

@@ -23,7 +23,7 @@ record ClientRequests(Timeline timeline) {
    * explained by the request that brought the chosen operation, and a client's timeout by the
    * unanswered request.
    */
-  BitSet behind(BitSet events) {
+  BitSet requestsExplaining(BitSet events) {
     // By server and operation, the send index of the latest request that the server has received.
     Map<List<Object>, Integer> lastReceived = new HashMap<>();
     BitSet requestSends = new BitSet();
@@ -54,7 +54,7 @@ record ClientRequests(Timeline timeline) {
    * The lost requests that delay an operation, keeping only the first of consecutive losses. An
    * operation that never completes has too many retries, so only its first attempt counts.
    */
-  BitSet lost(BitSet events) {
+  BitSet lostRequests(BitSet events) {
     BitSet lost = new BitSet();
     Set<ClientOperation> waiting = new HashSet<>();
     for (Arrow arrow : timeline.arrows().crossing(0, events.length() - 1)) {

@@ -15,15 +15,15 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Phase;
-import paxoslab.visualizer.playback.Round;
+import paxoslab.visualizer.playback.ReplyCounts;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.EventLabels;
 import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.narration.ShardCaptions;
-import paxoslab.visualizer.playback.state.Disks;
+import paxoslab.visualizer.playback.state.LogHistory;
 import paxoslab.visualizer.playback.state.Operations;
+import paxoslab.visualizer.playback.state.ReconstructedDisks;
 import paxoslab.visualizer.playback.state.Roles;
-import paxoslab.visualizer.playback.state.ServerLog;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.ShardHistory;
 import paxoslab.visualizer.playback.state.StateTable;
@@ -66,23 +66,23 @@ final class LabProtocol extends Protocol {
   }
 
   @Override
-  NodeState server(int index, int lane, boolean down) {
+  NodeState serverState(int index, int lane, boolean down) {
     if (paxos != null) {
-      return paxos.server(index, lane, down);
+      return paxos.serverState(index, lane, down);
     }
     Roles.Role role = Roles.of(run).at(index, lane);
     ServerTable table = ServerTable.ofReplication(run);
-    String state = role.number() < 0 ? "" : role.time() + " " + role.number();
+    String state = role.epoch() < 0 ? "" : role.epochName() + " " + role.epoch();
     String title = Roles.of(run).title(index, lane);
     // Without a title, show the first known column after the epoch, such as "voted for s1".
-    for (int column = 1; column < table.heads().size() && title.isEmpty(); column++) {
+    for (int column = 1; column < table.headings().size() && title.isEmpty(); column++) {
       String cell = table.at(index, lane, column);
       if (!cell.equals(StateTable.NOTHING) && !cell.equals(StateTable.UNKNOWN)) {
-        title = table.heads().get(column) + " " + cell;
+        title = table.headings().get(column) + " " + cell;
       }
     }
     return new NodeState(
-        state, title, role.number(), role.leads(), down, logCells(table.log(), index, lane));
+        state, title, role.epoch(), role.leads(), down, logCells(table.log(), index, lane));
   }
 
   @Override
@@ -99,7 +99,7 @@ final class LabProtocol extends Protocol {
   public Optional<Set<Integer>> votes(int index, int lane) {
     Roles roles = Roles.of(run);
     Roles.Role role = roles.at(index, lane);
-    if (role.leads() || role.number() < 0) {
+    if (role.leads() || role.epoch() < 0) {
       return Optional.empty();
     }
     ServerTable table = ServerTable.ofReplication(run);
@@ -110,16 +110,16 @@ final class LabProtocol extends Protocol {
       if (run.lane(i) != lane) {
         continue;
       }
-      if (comesFromLeader(i, role.number())) {
+      if (comesFromLeader(i, role.epoch())) {
         return Optional.empty();
       } else if (run.event(i) instanceof TraceEvent.Send send
           && table.asksForVote(i)
-          && roles.numberOf(i, run) == role.number()) {
+          && roles.epochOfMessage(i, run) == role.epoch()) {
         request = send;
       }
     }
     if (request != null) {
-      Round.positiveReplies(request, index, run).forEach(vote -> voters.add(vote.from()));
+      ReplyCounts.positiveReplies(request, index, run).forEach(vote -> voters.add(vote.from()));
     }
     boolean isCandidate = request != null || table.beginsElection(roleStart);
     return isCandidate ? Optional.of(voters) : Optional.empty();
@@ -131,20 +131,20 @@ final class LabProtocol extends Protocol {
       return false;
     }
     Roles.Role sender = Roles.of(run).at(run.sent(index), request.from());
-    return sender.leads() && sender.number() >= term;
+    return sender.leads() && sender.epoch() >= term;
   }
 
-  private List<NodeState.Cell> logCells(ServerLog log, int index, int lane) {
-    int inSnapshot = log.inSnapshot(index, lane);
-    int committed = Math.max(inSnapshot, log.committed(index, lane));
+  private List<NodeState.Cell> logCells(LogHistory log, int index, int lane) {
+    int inSnapshot = log.snapshotLength(index, lane);
+    int committed = Math.max(inSnapshot, log.commitIndex(index, lane));
     List<NodeState.Cell> cells = new ArrayList<>();
-    for (ServerLog.Entry entry : log.at(index, lane)) {
+    for (LogHistory.Entry entry : log.at(index, lane)) {
       String text = entry.text().isEmpty() ? "\"\"" : readableEntry(entry.text());
       if (entry.isHole()) {
         text = cells.size() < inSnapshot ? "…" : "";
       }
       cells.add(
-          new NodeState.Cell(text, entry.number(), entry.chosen() || cells.size() < committed));
+          new NodeState.Cell(text, entry.epoch(), entry.chosen() || cells.size() < committed));
     }
     return cells;
   }
@@ -172,7 +172,7 @@ final class LabProtocol extends Protocol {
             .ifPresent(
                 operation ->
                     labels.put(
-                        ValueText.of(request.body().unqualified(), ""),
+                        ValueText.encode(request.body().unqualified(), ""),
                         operation.text(MAX_VALUE_LENGTH)));
       }
     }
@@ -180,7 +180,7 @@ final class LabProtocol extends Protocol {
   }
 
   /** The label of a change to a log, with its entry made readable. */
-  private String describe(ServerLog.Update update) {
+  private String describe(LogHistory.Update update) {
     String command = readableEntry(update.entry());
     return command.equals(update.entry())
         ? update.label()
@@ -188,13 +188,13 @@ final class LabProtocol extends Protocol {
   }
 
   @Override
-  public Optional<LogTerms> log() {
+  public Optional<LogTerms> logTerms() {
     if (paxos != null) {
-      return paxos.log();
+      return paxos.logTerms();
     }
-    ServerLog log = ServerTable.ofReplication(run).log();
-    String epochName = Roles.of(run).time();
-    if (log.head().isEmpty()) {
+    LogHistory log = ServerTable.ofReplication(run).log();
+    String epochName = Roles.of(run).epochName();
+    if (log.name().isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(
@@ -204,7 +204,7 @@ final class LabProtocol extends Protocol {
   }
 
   @Override
-  public StateTable holdings(int instance, int present) {
+  public StateTable stateTable(int instance, int present) {
     return new StateTable.Declared(run, instance);
   }
 
@@ -212,22 +212,23 @@ final class LabProtocol extends Protocol {
   public Map<String, String> summary(int index, int lane, int instance) {
     Map<String, String> summary = new LinkedHashMap<>();
     Roles.Role role = Roles.of(run).at(index, lane);
-    if (role.number() >= 0) {
-      summary.put(role.leads() ? "leads" : "in", role.time() + " " + role.number());
+    if (role.epoch() >= 0) {
+      summary.put(role.leads() ? "leads" : "in", role.epochName() + " " + role.epoch());
     }
     ShardHistory shards = ShardHistory.of(run).orElse(null);
     if (shards != null) {
       ShardCaptions captions = new ShardCaptions(run, shards);
       for (String object : shards.objects()) {
         captions
-            .held(object, index, lane, MAX_VALUE_LENGTH)
+            .valueLabel(object, index, lane, MAX_VALUE_LENGTH)
             .ifPresent(value -> summary.put(object + " =", value));
       }
     }
-    putCells(summary, index, lane, instance, /* skippedHeadings= */ Set.of(Roles.of(run).time()));
-    ServerLog log = ServerTable.of(run).log();
+    putCells(
+        summary, index, lane, instance, /* skippedHeadings= */ Set.of(Roles.of(run).epochName()));
+    LogHistory log = ServerTable.of(run).log();
     if (!log.at(index, lane).isEmpty()) {
-      summary.put(log.head(), log.describe(index, lane));
+      summary.put(log.name(), log.describe(index, lane));
     }
     return summary;
   }
@@ -245,7 +246,7 @@ final class LabProtocol extends Protocol {
   }
 
   @Override
-  public List<String> saved(Disks.Entry file, boolean onOneLine) {
+  public List<String> describeDurable(ReconstructedDisks.Entry file, boolean onOneLine) {
     if (file.durable() == null) {
       return List.of();
     }
@@ -262,42 +263,42 @@ final class LabProtocol extends Protocol {
   @Override
   public Phase phase(Arrow arrow) {
     ServerTable table = ServerTable.ofReplication(run);
-    if (!table.log().hasSlots() || arrow.phase() != Phase.STORE || arrow.isOfClient(run)) {
+    if (!table.log().hasSlots() || arrow.phase() != Phase.OTHER || arrow.isOfClient(run)) {
       return arrow.phase();
-    } else if (table.isOfElection(arrow.start())) {
+    } else if (table.belongsToElection(arrow.start())) {
       return Phase.PREPARE;
     }
-    if (table.isOfPhase2(arrow.start())) {
+    if (table.belongsToPhase2(arrow.start())) {
       return Phase.ACCEPT;
     }
-    return table.isOfDecision(arrow.start()) ? Phase.DECIDE : Phase.STORE;
+    return table.belongsToDecision(arrow.start()) ? Phase.DECIDE : Phase.OTHER;
   }
 
   @Override
-  public String duplicate(String original) {
+  public String duplicateLabel(String original) {
     return "duplicate of " + original;
   }
 
   @Override
-  public String rejection(MessageLabel label) {
+  public String rejectionLabel(MessageLabel label) {
     return label.text();
   }
 
   @Override
-  public String received() {
+  public String resultVerb() {
     return "got";
   }
 
   @Override
-  public Optional<String> hiddenMessages() {
+  public Optional<String> hiddenMessagesName() {
     // A diagram of shards draws each group as one lane, and so hides the messages within groups.
     boolean canHide = run.isUnfolded() || ShardHistory.of(run).isPresent();
     return canHide ? Optional.of("Servers") : Optional.empty();
   }
 
   @Override
-  public boolean crowdsPartition(int index) {
-    return !EventLabels.inShort(run.event(index), run).isEmpty();
+  public boolean overlapsPartitionLabel(int index) {
+    return !EventLabels.shortLabel(run.event(index), run).isEmpty();
   }
 
   /** Reports a new leader, an election timeout, a leader's commit, or an overwritten entry. */
@@ -310,14 +311,14 @@ final class LabProtocol extends Protocol {
     Roles.Role role = Roles.of(run).at(index, lane);
     ServerTable table = ServerTable.ofReplication(run);
     if (role.leads() && !role.equals(Roles.of(run).at(index - 1, lane))) {
-      return Optional.of(role.of(name));
+      return Optional.of(role.describe(name));
     } else if (table.beginsElection(index)) {
       return Optional.of(
-          "%s times out and asks to lead %s %d".formatted(name, role.time(), role.number()));
+          "%s times out and asks to lead %s %d".formatted(name, role.epochName(), role.epoch()));
     }
-    ServerLog.Update update = table.log().update(index, lane);
-    boolean commits = role.leads() && update.action() == ServerLog.Action.COMMITS;
-    return commits || update.action() == ServerLog.Action.REPLACES
+    LogHistory.Update update = table.log().updateAt(index, lane);
+    boolean commits = role.leads() && update.action() == LogHistory.Action.COMMITS;
+    return commits || update.action() == LogHistory.Action.REPLACES
         ? Optional.of(name + ": " + describe(update))
         : Optional.empty();
   }

@@ -34,7 +34,7 @@ record LabRelevance(Timeline timeline) implements Relevance {
   private static final int MAX_MESSAGES_PER_OPERATION = 8;
 
   @Override
-  public Optional<BitSet> fixed() {
+  public Optional<BitSet> fixedEvents() {
     return ShardHistory.of(timeline).map(this::shardEvents);
   }
 
@@ -47,7 +47,7 @@ record LabRelevance(Timeline timeline) implements Relevance {
 
   @Override
   public BitSet background() {
-    return timeline.where(Origins::isCrash);
+    return timeline.where(Origins::isCrashOrRestart);
   }
 
   /**
@@ -56,11 +56,11 @@ record LabRelevance(Timeline timeline) implements Relevance {
    * duplicates, which nobody awaits.
    */
   @Override
-  public BitSet proving(BitSet proof) {
+  public BitSet proofMessages(BitSet proof) {
     BitSet shown = new BitSet();
     BitSet duplicateEnds = new BitSet();
     for (Arrow arrow : timeline.arrows()) {
-      int requestSend = timeline.matter().sentAt(arrow.start());
+      int requestSend = timeline.matter().requestIndex(arrow.start());
       duplicateEnds.set(Math.max(0, arrow.end()), arrow.copy());
       boolean repliesToDuplicate =
           arrow.kind() == Arrow.Kind.REPLY && arrow.follows(duplicateEnds, timeline);
@@ -121,7 +121,8 @@ record LabRelevance(Timeline timeline) implements Relevance {
   @Override
   public List<Integer> awaitedReplies(Collection<Integer> events, BitSet drawnEvents) {
     List<Integer> arrivals = new ArrayList<>();
-    for (int i : Origins.of(timeline, events).stream().filter(timeline::answersClient).toArray()) {
+    for (int i :
+        Origins.withCauses(timeline, events).stream().filter(timeline::answersClient).toArray()) {
       int callIndex = Operations.of(timeline).at(i).map(ClientOperation::call).orElse(i);
       timeline.arrows().crossing(callIndex, i).stream()
           .filter(reply -> reply.kind() == Arrow.Kind.REPLY && reply.to() == timeline.lane(i))

@@ -24,8 +24,8 @@ import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.state.AcceptorState;
 import paxoslab.visualizer.playback.state.Acceptors;
-import paxoslab.visualizer.playback.state.Disks;
 import paxoslab.visualizer.playback.state.ForgettingTracker;
+import paxoslab.visualizer.playback.state.ReconstructedDisks;
 import paxoslab.visualizer.playback.state.StateTable;
 import paxoslab.visualizer.playback.state.ValueLabel;
 import paxoslab.wire.Value;
@@ -73,7 +73,7 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
             && IntStream.range(0, run.size())
                 .filter(i -> isStart(run.event(i)) || run.carries(i) != null)
                 .allMatch(i -> Acceptors.of(run).instance(i) <= 0);
-    crashes = run.where(Origins::isCrash);
+    crashes = run.where(Origins::isCrashOrRestart);
     Set<Integer> decidedInstances = new HashSet<>();
     for (int i = 0; i < run.size(); i++) {
       TraceEvent event = run.event(i);
@@ -82,7 +82,7 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
       } else if (event instanceof TraceEvent.Result result && result.isChosen()) {
         firstDecisionReports.set(i, decidedInstances.add(result.seq()));
       } else if (event instanceof TraceEvent.Reply
-          && run.matter().asked(i) instanceof ChooseArgs choose) {
+          && run.matter().requestMessage(i) instanceof ChooseArgs choose) {
         decisionAcks
             .computeIfAbsent(List.of(run.lane(i), choose.seq()), any -> new ArrayList<>())
             .add(i);
@@ -95,7 +95,7 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
   }
 
   @Override
-  final NodeState server(int index, int lane, boolean down) {
+  final NodeState serverState(int index, int lane, boolean down) {
     List<NodeState.Cell> log = new ArrayList<>();
     int instances = instanceCounts.floorEntry(Math.max(-1, index)).getValue();
     for (int instance = 0; instance < instances; instance++) {
@@ -203,11 +203,11 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
   }
 
   private String valueLabel(@Nullable Object value) {
-    return ValueLabel.of(value, Wording.LABEL_VALUE, run);
+    return ValueLabel.format(value, Wording.LABEL_VALUE, run);
   }
 
   @Override
-  public final Optional<LogTerms> log() {
+  public final Optional<LogTerms> logTerms() {
     String number = run.hasBallots() ? "ballot" : "";
     return Optional.of(
         new LogTerms(hasSingleInstance ? "" : "instance", 0, "accepted", "learned", number));
@@ -219,14 +219,14 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
   }
 
   @Override
-  public final List<String> saved(Disks.Entry file, boolean onOneLine) {
+  public final List<String> describeDurable(ReconstructedDisks.Entry file, boolean onOneLine) {
     return file.durable() == null ? List.of() : List.of(describeFile(file.name(), file.durable()));
   }
 
   @Override
-  public final String unsynced(Disks.Entry file) {
+  public final String describeUnsynced(ReconstructedDisks.Entry file) {
     Value written = file.unsynced() == null ? null : file.unsynced().value();
-    return written == null ? super.unsynced(file) : describeFile(file.name(), written);
+    return written == null ? super.describeUnsynced(file) : describeFile(file.name(), written);
   }
 
   /**
@@ -244,17 +244,17 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
   }
 
   @Override
-  public final String duplicate(String original) {
+  public final String duplicateLabel(String original) {
     return "duplicate";
   }
 
   @Override
-  public final String rejection(MessageLabel label) {
+  public final String rejectionLabel(MessageLabel label) {
     return label.brief();
   }
 
   @Override
-  public final String received() {
+  public final String resultVerb() {
     return "read";
   }
 

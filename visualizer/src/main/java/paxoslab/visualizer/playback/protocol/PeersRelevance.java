@@ -42,7 +42,7 @@ record PeersRelevance(Timeline timeline) implements Relevance {
       if (departure instanceof TraceEvent.Reply reply) {
         drawn =
             (!arrow.loopback() || arrow.rejected())
-                && Replies.isOfAcceptor(reply.msg())
+                && Replies.isAcceptorReply(reply.msg())
                 && shown.get(Math.max(0, timeline.indexOf(reply.cause())));
       } else {
         drawn =

@@ -16,12 +16,12 @@ import paxoslab.visualizer.playback.state.ClientOperation;
  */
 public sealed interface Relevance permits PeersRelevance, StoreRelevance, LabRelevance {
   /** If present, every diagram of the run shows these events, instead of selecting its own. */
-  default Optional<BitSet> fixed() {
+  default Optional<BitSet> fixedEvents() {
     return Optional.empty();
   }
 
   /** True for a message that diagrams hide by default. */
-  default boolean isFolded(Arrow arrow) {
+  default boolean isHidden(Arrow arrow) {
     return false;
   }
 
@@ -41,7 +41,7 @@ public sealed interface Relevance permits PeersRelevance, StoreRelevance, LabRel
   }
 
   /** The messages that belong to a proof although they changed nothing. */
-  default BitSet proving(BitSet proof) {
+  default BitSet proofMessages(BitSet proof) {
     return new BitSet();
   }
 

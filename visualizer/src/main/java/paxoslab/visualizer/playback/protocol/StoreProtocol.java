@@ -30,7 +30,7 @@ final class StoreProtocol extends PaxosProtocol {
     super(run);
     this.canHidePaxos =
         !run.where(event -> event instanceof TraceEvent.Call call && call.isStores()).isEmpty()
-            && Findings.main(run.trace()).filter(this::isProvedByPeers).isEmpty();
+            && Findings.mainViolation(run.trace()).filter(this::isProvedByPeers).isEmpty();
     this.hidesPaxos = canHidePaxos && !run.isUnfolded();
   }
 
@@ -39,7 +39,7 @@ final class StoreProtocol extends PaxosProtocol {
     List<Integer> proof = finding.marks().isEmpty() ? finding.evidence() : finding.marks();
     Stream<Integer> ids = Stream.concat(proof.stream(), Stream.of(finding.at()));
     Stream<Integer> indexes = ids.map(run::indexOf).filter(index -> index >= 0);
-    return indexes.map(run::phase).anyMatch(phase -> phase != null && phase != Phase.STORE);
+    return indexes.map(run::phase).anyMatch(phase -> phase != null && phase != Phase.OTHER);
   }
 
   @Override
@@ -48,7 +48,7 @@ final class StoreProtocol extends PaxosProtocol {
   }
 
   @Override
-  public StateTable holdings(int instance, int index) {
+  public StateTable stateTable(int instance, int index) {
     if (!hidesPaxos) {
       return new StateTable.Votes(run, instance);
     }
@@ -67,12 +67,12 @@ final class StoreProtocol extends PaxosProtocol {
   }
 
   @Override
-  public Optional<String> hiddenMessages() {
+  public Optional<String> hiddenMessagesName() {
     return canHidePaxos ? Optional.of("Paxos") : Optional.empty();
   }
 
   @Override
-  public boolean crowdsPartition(int index) {
+  public boolean overlapsPartitionLabel(int index) {
     return run.event(index) instanceof TraceEvent.Drop;
   }
 }

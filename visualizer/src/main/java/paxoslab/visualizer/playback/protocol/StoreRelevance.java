@@ -17,7 +17,7 @@ import paxoslab.wire.Messages;
  */
 record StoreRelevance(Timeline timeline, boolean hidesPaxos) implements Relevance {
   @Override
-  public boolean isFolded(Arrow arrow) {
+  public boolean isHidden(Arrow arrow) {
     return hidesPaxos && !arrow.isOfClient(timeline);
   }
 
@@ -35,9 +35,9 @@ record StoreRelevance(Timeline timeline, boolean hidesPaxos) implements Relevanc
   @Override
   public void adjustCauses(BitSet causes, BitSet captioned) {
     ClientRequests requests = new ClientRequests(timeline);
-    causes.or(requests.lost(causes));
+    causes.or(requests.lostRequests(causes));
     if (hidesPaxos) {
-      causes.or(requests.behind(causes));
+      causes.or(requests.requestsExplaining(causes));
       causes.stream().filter(i -> isInPaxosLayer(i) && !captioned.get(i)).forEach(causes::clear);
     }
   }
@@ -50,7 +50,7 @@ record StoreRelevance(Timeline timeline, boolean hidesPaxos) implements Relevanc
   /** True for an event of the Paxos layer below the store. */
   private boolean isInPaxosLayer(int index) {
     TraceEvent event = timeline.event(index);
-    Request<?> request = timeline.matter().asked(index);
+    Request<?> request = timeline.matter().requestMessage(index);
     return (request != null && !Messages.isOfStore(request))
         || event instanceof TraceEvent.Timer
         || (event instanceof Call call && !call.isStores())

@@ -7,7 +7,7 @@
  *
  * <pre>{@code
  * NodeState server = Protocol.of(run).node(index, lane);
- * StateTable table = Protocol.of(run).holdings(instance, index);
+ * StateTable table = Protocol.of(run).stateTable(instance, index);
  * }</pre>
  */
 package paxoslab.visualizer.playback.protocol;

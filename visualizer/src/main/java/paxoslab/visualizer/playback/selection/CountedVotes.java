@@ -53,7 +53,7 @@ public final class CountedVotes {
     Map<List<Integer>, Poll> lastAccepted = new HashMap<>();
     Set<List<Integer>> decided = new HashSet<>();
     BitSet leaderChanges = new BitSet();
-    Roles.of(run).begins(run).forEach(leaderChanges::set);
+    Roles.of(run).leadershipStarts(run).forEach(leaderChanges::set);
     for (int index = 0; index < run.size(); index++) {
       int lane = run.lane(index);
       Poll answered = answeredPoll(index);
@@ -68,7 +68,7 @@ public final class CountedVotes {
       }
       Poll won = null;
       if (leaderChanges.get(index)) {
-        won = new Poll(lane, Phase.PREPARE, -1, Roles.of(run).at(index, lane).number());
+        won = new Poll(lane, Phase.PREPARE, -1, Roles.of(run).at(index, lane).epoch());
       } else if (run.carries(index) instanceof AcceptArgs accept) {
         won = new Poll(lane, Phase.PREPARE, accept.seq(), accept.n());
       } else if (decides(index)) {
@@ -93,8 +93,8 @@ public final class CountedVotes {
     if (Messages.isYes(run.carries(reply))) {
       Phase phase = Objects.requireNonNull(run.phase(reply));
       return new Poll(run.lane(index), phase, messages.instance(index), messages.ballot(index));
-    } else if (run.phase(reply) == Phase.STORE && ServerTable.ofReplication(run).isVote(reply)) {
-      int term = Roles.of(run).numberOf(messages.sentAt(reply), run);
+    } else if (run.phase(reply) == Phase.OTHER && ServerTable.ofReplication(run).isVote(reply)) {
+      int term = Roles.of(run).epochOfMessage(messages.requestIndex(reply), run);
       return new Poll(run.lane(index), Phase.PREPARE, -1, term);
     }
     return null;
@@ -112,7 +112,7 @@ public final class CountedVotes {
   }
 
   /** The votes that allowed the action at an event, in order of arrival; empty for other events. */
-  public List<Arrow> before(int action) {
+  public List<Arrow> votesFor(int action) {
     return votesByAction.getOrDefault(action, List.of());
   }
 

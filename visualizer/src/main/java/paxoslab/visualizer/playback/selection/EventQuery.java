@@ -166,11 +166,12 @@ public record EventQuery(Timeline timeline, BitSet found) {
   }
 
   private IntPredicate requestFilter(Phase phase) {
-    return i -> timeline.matter().asked(i) instanceof Record request && Phase.of(request) == phase;
+    return i ->
+        timeline.matter().requestMessage(i) instanceof Record request && Phase.of(request) == phase;
   }
 
   private IntPredicate replyFilter(Predicate<Record> wanted) {
-    return i -> Optional.ofNullable(timeline.matter().answer(i)).filter(wanted).isPresent();
+    return i -> Optional.ofNullable(timeline.matter().replyMessage(i)).filter(wanted).isPresent();
   }
 
   private IntPredicate comparisonFilter(Matcher term) {

@@ -11,7 +11,7 @@ import paxoslab.visualizer.playback.Timeline;
  */
 public record HappenedBefore(Timeline timeline) {
   /** The indexes of an event, its causal past and its causal future. */
-  public BitSet around(int index) {
+  public BitSet pastAndFuture(int index) {
     BitSet past = new BitSet();
     past.set(index);
     for (int i = index; i >= 0; i = past.previousSetBit(i - 1)) {

@@ -30,7 +30,7 @@ final class LastMessages {
    * violation has key events ({@link Finding#marks}), or if the set already has a message of the
    * named nodes. If the violation names no running node, the messages of all nodes count.
    */
-  static BitSet orElse(BitSet events, Finding finding, Timeline run) {
+  static BitSet addIfNeeded(BitSet events, Finding finding, Timeline run) {
     int end = run.indexOf(finding);
     Relevance relevance = Protocol.of(run).relevance();
     List<Integer> namedNodes =
@@ -64,7 +64,7 @@ final class LastMessages {
                     arrow ->
                         arrow.kind() == Arrow.Kind.REQUEST
                             && Math.max(arrow.start(), arrow.end()) <= end))
-            .filter(arrow -> !relevance.isFolded(arrow))
+            .filter(arrow -> !relevance.isHidden(arrow))
             .filter(
                 arrow ->
                     clients.isEmpty()
@@ -79,7 +79,7 @@ final class LastMessages {
     run.arrows().stream()
         .filter(
             isRelevant.and(
-                arrow -> arrow.loopback() && arrow.rejected() && !relevance.isFolded(arrow)))
+                arrow -> arrow.loopback() && arrow.rejected() && !relevance.isHidden(arrow)))
         .filter(arrow -> run.time(arrow.start()) >= since && arrow.end() <= end)
         .forEach(arrow -> arrow.addTo(events));
     // An operation is drawn as a bar that begins at its call, and its requests start from that bar.

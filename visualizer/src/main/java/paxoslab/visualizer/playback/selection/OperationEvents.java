@@ -33,9 +33,11 @@ record OperationEvents(Timeline timeline, Relevance relevance) {
     focusEvents.forEach(events::set);
     Operations operations = Operations.of(timeline);
     for (ClientOperation operation : operations.all()) {
-      ServerStores.of(timeline).repeated(operation).forEach(events::set);
+      ServerStores.of(timeline).repeatedDecisions(operation).forEach(events::set);
     }
-    ObjectHistory.of(timeline).repeated().ifPresent(repetition -> events.set(repetition.from()));
+    ObjectHistory.of(timeline)
+        .repeatedWrite()
+        .ifPresent(repetition -> events.set(repetition.from()));
     operations.at(focusEvents).stream().flatMapToInt(relevance::requests).forEach(events::set);
     for (ClientOperation operation : relatedOperations(focusEvents)) {
       // The result and the decision are -1 if they never happen.
@@ -52,7 +54,7 @@ record OperationEvents(Timeline timeline, Relevance relevance) {
     for (ClientOperation operation : Operations.of(timeline).at(focusEvents)) {
       related.add(operation);
       sourceOfCachedResult(operation).ifPresent(related::add);
-      related.addAll(ObjectHistory.of(timeline).around(timeline, operation));
+      related.addAll(ObjectHistory.of(timeline).writesAround(timeline, operation));
     }
     for (Finding finding : timeline.trace().findings()) {
       boolean concernsResults =
@@ -76,7 +78,7 @@ record OperationEvents(Timeline timeline, Relevance relevance) {
     if (operation.isPending() || !Operations.of(timeline).messages(operation).isEmpty()) {
       return Optional.empty();
     }
-    return Operations.of(timeline).on(operation.key()).stream()
+    return Operations.of(timeline).onKey(operation.key()).stream()
         .filter(other -> other.client() == operation.client() && other.call() < operation.call())
         .reduce((earlier, later) -> later);
   }

@@ -41,16 +41,18 @@ final class ProofEvents {
    * The events of a proof that the violation supplies step by step. Empty if it has fewer than two
    * captioned steps or the run has shards; the caller then finds the causes itself.
    */
-  static Optional<BitSet> of(Finding finding, Timeline run) {
+  static Optional<BitSet> select(Finding finding, Timeline run) {
     Evidence proof = Evidence.of(finding, run);
     TreeSet<Integer> steps = new TreeSet<>(proof.steps().values());
-    if (!Findings.isWorded(finding, run) || steps.size() < 2 || ShardHistory.of(run).isPresent()) {
+    if (!Findings.suppliesProofSteps(finding, run)
+        || steps.size() < 2
+        || ShardHistory.of(run).isPresent()) {
       return Optional.empty();
     }
     int first = run.firstOfStep(steps.first());
     int last = run.lastOfStep(Math.max(steps.last(), run.indexOf(finding)));
     var captioned = proof.numbers().entrySet().stream().filter(event -> event.getValue() > 0);
-    BitSet kept = around(captioned.map(Map.Entry::getKey).toList(), last, run);
+    BitSet kept = withMessages(captioned.map(Map.Entry::getKey).toList(), last, run);
     // Uncaptioned evidence, such as a reply that a leader counts, needs only its own message.
     proof.numbers().keySet().stream().filter(i -> i >= first).forEach(kept::set);
     kept.or(
@@ -62,10 +64,10 @@ final class ProofEvents {
       // An earlier reply to a client needs the reply that its server was waiting for.
       var woken =
           steps.headSet(steps.last()).stream().filter(run::answersClient).map(run::firstOfStep);
-      kept.or(around(woken.toList(), last, run));
+      kept.or(withMessages(woken.toList(), last, run));
     }
     // Without these events, a server would become leader for no visible reason.
-    Roles.of(run).begins(run).filter(i -> i > first && i < last).forEach(kept::set);
+    Roles.of(run).leadershipStarts(run).filter(i -> i > first && i < last).forEach(kept::set);
     addVotesFor(finding.peer(), kept, last, run);
     kept.andNot(run.arrows().events(Arrow::loopback));
     List<Integer> omittedLanes = bystanders(kept, proof, finding.facts(), run);
@@ -94,7 +96,7 @@ final class ProofEvents {
     Predicate<Arrow> goesElsewhere = arrow -> !arrow.isOfClient(run) && arrow.to() != server;
     kept.andNot(run.arrows().events(isStep.negate().and(goesElsewhere)));
     var arrivals = steps.stream().map(i -> Origins.trigger(run, i)).filter(i -> i >= 0);
-    kept.or(around(arrivals.toList(), last, run));
+    kept.or(withMessages(arrivals.toList(), last, run));
   }
 
   /** Adds the votes whose requests are drawn, so that the reader sees whether they arrived. */
@@ -128,7 +130,7 @@ final class ProofEvents {
    */
   static BitSet withCrashes(BitSet kept, List<Integer> omittedLanes, Timeline run) {
     BitSet crashes =
-        run.where(event -> Origins.isCrash(event) && !omittedLanes.contains(event.peer()));
+        run.where(event -> Origins.isCrashOrRestart(event) && !omittedLanes.contains(event.peer()));
     int first = kept.nextSetBit(0);
     crashes.get(0, kept.length()).stream().filter(i -> i > first).forEach(kept::set);
     return kept;
@@ -140,7 +142,7 @@ final class ProofEvents {
    */
   static List<Integer> bystanders(BitSet kept, Timeline run) {
     Evidence proof = Evidence.of(run);
-    Facts facts = Findings.main(run.trace()).map(Finding::facts).orElse(Facts.NONE);
+    Facts facts = Findings.mainViolation(run.trace()).map(Finding::facts).orElse(Facts.NONE);
     return bystanders(kept, proof, facts, run);
   }
 
@@ -151,7 +153,7 @@ final class ProofEvents {
     }
     Set<Integer> involved = new HashSet<>(facts.nodes());
     for (int index : proof.numbers().keySet().stream().filter(kept::get).toList()) {
-      IntStream ends = IntStream.of(index, run.sent(index), run.matter().sentAt(index));
+      IntStream ends = IntStream.of(index, run.sent(index), run.matter().requestIndex(index));
       ends.filter(i -> i >= 0).map(run::lane).forEach(involved::add);
       boolean receiverMatters = run.isClient(run.lane(index)) || index == kept.length() - 1;
       if (receiverMatters) {
@@ -164,7 +166,7 @@ final class ProofEvents {
   /**
    * The given events, with the messages that they receive and send, and their client operations.
    */
-  static BitSet around(List<Integer> events, int last, Timeline run) {
+  static BitSet withMessages(List<Integer> events, int last, Timeline run) {
     BitSet kept = new BitSet();
     for (int index : events) {
       kept.set(index);
@@ -219,7 +221,7 @@ final class ProofEvents {
       if (!drawn || reply.kind() != Arrow.Kind.REPLY) {
         continue;
       }
-      int requestSend = run.matter().sentAt(reply.start());
+      int requestSend = run.matter().requestIndex(reply.start());
       List<Arrow> copies =
           run.arrows()
               .leaving(requestSend)

@@ -15,9 +15,9 @@ import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.Protocol;
+import paxoslab.visualizer.playback.state.LogHistory;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.Roles;
-import paxoslab.visualizer.playback.state.ServerLog;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.wire.Value;
 
@@ -32,10 +32,10 @@ record ReplicationEvents(Timeline timeline) {
    * True if the diagram is about log replication. That requires logs, and unless they have slots,
    * no focus event may belong to an election.
    */
-  boolean isAbout(Collection<Integer> focusEvents) {
+  boolean concernsReplication(Collection<Integer> focusEvents) {
     ServerTable table = ServerTable.of(timeline);
     return !table.log().isEmpty()
-        && (table.log().hasSlots() || focusEvents.stream().noneMatch(table::isOfElection));
+        && (table.log().hasSlots() || focusEvents.stream().noneMatch(table::belongsToElection));
   }
 
   /**
@@ -43,12 +43,12 @@ record ReplicationEvents(Timeline timeline) {
    * the given events.
    */
   BitSet majorities(Collection<Integer> focusEvents) {
-    ServerLog log = ServerTable.of(timeline).log();
+    LogHistory log = ServerTable.of(timeline).log();
     BitSet votes = new BitSet();
     if (log.hasSlots() && !focusEvents.isEmpty()) {
       IntStream.rangeClosed(Collections.min(focusEvents), Collections.max(focusEvents))
           .filter(i -> timeline.event(i) instanceof TraceEvent.DeliverReply)
-          .filter(i -> log.update(i, timeline.lane(i)).action() == ServerLog.Action.COMMITS)
+          .filter(i -> log.updateAt(i, timeline.lane(i)).action() == LogHistory.Action.COMMITS)
           .forEach(votes::set);
     }
     return votes;
@@ -74,9 +74,9 @@ record ReplicationEvents(Timeline timeline) {
     BitSet writes = new BitSet();
     Set<List<Object>> written = new HashSet<>();
     for (int i = 0; i < last && !namedEntries.isEmpty(); i++) {
-      ServerLog.Update update = ServerTable.of(timeline).log().update(i, timeline.lane(i));
+      LogHistory.Update update = ServerTable.of(timeline).log().updateAt(i, timeline.lane(i));
       boolean adds =
-          update.action() == ServerLog.Action.ADDS && namedEntries.contains(update.entry());
+          update.action() == LogHistory.Action.ADDS && namedEntries.contains(update.entry());
       writes.set(i, adds && written.add(List.of(timeline.lane(i), update.entry())));
     }
     return writes;
@@ -96,16 +96,16 @@ record ReplicationEvents(Timeline timeline) {
    * The messages of phases 1 and 2, and other requests that change a slot, up to the event {@code
    * last}. A lecture shows them all, so that students can count the votes.
    */
-  BitSet phases(int last) {
+  BitSet phaseMessages(int last) {
     Protocol protocol = Protocol.of(timeline);
     Set<Phase> votingPhases = Set.of(Phase.PREPARE, Phase.ACCEPT);
-    ServerLog log = ServerTable.of(timeline).log();
+    LogHistory log = ServerTable.of(timeline).log();
     Predicate<Arrow> changesSlot =
         arrow ->
             log.hasSlots()
                 && arrow.isHeard()
                 && arrow.kind() == Arrow.Kind.REQUEST
-                && log.update(arrow.end(), arrow.to()).action() != ServerLog.Action.NONE;
+                && log.updateAt(arrow.end(), arrow.to()).action() != LogHistory.Action.NONE;
     Predicate<Arrow> ended = arrow -> !arrow.loopback() && arrow.end() >= 0 && arrow.end() <= last;
     return timeline
         .arrows()
@@ -121,7 +121,7 @@ record ReplicationEvents(Timeline timeline) {
    * The requests between servers that changed no log, with their replies, except at the focus
    * events. This includes elections, because the diagram lists the votes beside the new leader.
    */
-  BitSet idle(Collection<Integer> focusEvents) {
+  BitSet messagesWithoutEffect(Collection<Integer> focusEvents) {
     BitSet idle = timeline.arrows().withReplies(arrow -> hasNoEffect(arrow, focusEvents));
     for (int index : focusEvents) {
       idle.clear(index);
@@ -135,8 +135,8 @@ record ReplicationEvents(Timeline timeline) {
         arrow.kind() == Arrow.Kind.REQUEST && arrow.end() >= 0 && !arrow.isOfClient(timeline);
     boolean changesNothing =
         !arrow.isHeard()
-            || ServerTable.of(timeline).log().update(arrow.end(), arrow.to()).action()
-                == ServerLog.Action.NONE;
+            || ServerTable.of(timeline).log().updateAt(arrow.end(), arrow.to()).action()
+                == LogHistory.Action.NONE;
     return isServerRequest
         && changesNothing
         && !(arrow.isLost() && focusEvents.contains(arrow.start()));
@@ -152,7 +152,7 @@ record ReplicationEvents(Timeline timeline) {
     }
     return roundTrips(
         arrow ->
-            arrow.phase() == Phase.STORE
+            arrow.phase() == Phase.OTHER
                 && !timeline.isClient(arrow.to())
                 && !arrow.loopback()
                 && answersClient(arrow.end(), shown));
@@ -177,7 +177,7 @@ record ReplicationEvents(Timeline timeline) {
    * its receiver's term, and a reply that completes a shown operation. Empty if the servers have no
    * logs.
    */
-  BitSet effects(BitSet shown) {
+  BitSet messagesWithShownEffect(BitSet shown) {
     Predicate<Arrow> matters =
         arrow -> raisesTerm(arrow, shown) || completesOperation(arrow, shown);
     return ServerTable.of(timeline).log().isEmpty()
@@ -191,7 +191,7 @@ record ReplicationEvents(Timeline timeline) {
   private boolean raisesTerm(Arrow arrow, BitSet shown) {
     int step = shown.nextSetBit(timeline.firstOfStep(arrow.start()));
     return step <= timeline.lastOfStep(arrow.start())
-        && Roles.of(timeline).rises(arrow.end(), arrow.to());
+        && Roles.of(timeline).epochRises(arrow.end(), arrow.to());
   }
 
   private boolean completesOperation(Arrow arrow, BitSet shown) {

@@ -1,13 +1,13 @@
 /**
  * Decides which events a diagram draws, and which a search highlights. Diagrams get their events
- * from {@link paxoslab.visualizer.playback.selection.Selection}.
+ * from {@link paxoslab.visualizer.playback.selection.EventSelection}.
  *
  * <p>Imports {@code rules}, {@code trace}, {@code visualizer.playback}, {@code
  * visualizer.playback.narration}, {@code visualizer.playback.protocol}, {@code
  * visualizer.playback.state}, {@code wire}.
  *
  * <pre>{@code
- * BitSet drawn = Selection.of(run).all();
+ * BitSet drawn = EventSelection.of(run).forWholeRun();
  * List<Integer> found = EventQuery.parse("peer:p2 kind:promise", run).matches();
  * }</pre>
  */

@@ -16,24 +16,24 @@ import paxoslab.wire.Place;
  * @param isCause true if a replay has proved the line to be the cause, and it hasn't changed since
  * @param isRelated true if the line is neither the proved cause nor the violating event's line
  * @param changed true if the code is no longer what ran
- * @param place the location for display, such as {@code Peer.java:88} or {@code Peer.accept, lines
- *     80 to 88}, with a remark if the code was edited
+ * @param location the location for display, such as {@code Peer.java:88} or {@code Peer.accept,
+ *     lines 80 to 88}, with a remark if the code was edited
  * @param text the source line as it was during the run; "" if it is unknown, if it belongs to the
  *     reference solution, or if the location has several lines
- * @param first the file and the first line
- * @param last the number of the last line
+ * @param firstLine the file and the first line
+ * @param lastLineNumber the number of the last line
  */
 public record Blame(
     boolean isCause,
     boolean isRelated,
     boolean changed,
-    String place,
+    String location,
     String text,
-    Place first,
-    int last) {
+    Place firstLine,
+    int lastLineNumber) {
   /** The place that a violation points to; empty if it names no line. */
   public static Optional<Blame> of(Finding finding, Timeline run, RunSources code) {
-    return Place.of(finding.line()).map(line -> forLine(line, finding, run, code));
+    return Place.parse(finding.line()).map(line -> forLine(line, finding, run, code));
   }
 
   /** The label that precedes the location. */
@@ -60,7 +60,7 @@ public record Blame(
     Blame singleLine =
         new Blame(
             isProvedCause,
-            !isProvedCause && LineLabel.of(finding, run.run()) != LineLabel.DETECTED,
+            !isProvedCause && LineLabel.choose(finding, run.run()) != LineLabel.DETECTED,
             changed,
             place + (changed ? " (edited since this run)" : ""),
             code.isReference() ? "" : textAsRun,
@@ -76,13 +76,16 @@ public record Blame(
   private Blame widen(Finding finding, Timeline run, RunSources code) {
     var blamed = finding.blamed().flatMap(step -> run.run().event(step.event()));
     if (blamed.orElse(null) instanceof TraceEvent.DeliverReply) {
-      return withLineRange(first.file(), first.line(), Snippet.end(code, first));
+      return withLineRange(
+          firstLine.file(), firstLine.line(), Snippet.callbackEnd(code, firstLine));
     }
-    return Snippet.method(code, first)
+    return Snippet.enclosingMethod(code, firstLine)
         .map(
             method ->
                 withLineRange(
-                    first.file().replaceFirst("java$", "") + method.name(), method.first(), last))
+                    firstLine.file().replaceFirst("java$", "") + method.name(),
+                    method.first(),
+                    lastLineNumber))
         .orElse(this);
   }
 
@@ -90,6 +93,6 @@ public record Blame(
     String lines = "%s, lines %d to %d".formatted(name, from, to);
     return from == to
         ? this
-        : new Blame(false, isRelated, false, lines, "", new Place(first.file(), from), to);
+        : new Blame(false, isRelated, false, lines, "", new Place(firstLine.file(), from), to);
   }
 }

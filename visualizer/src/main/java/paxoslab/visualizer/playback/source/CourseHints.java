@@ -26,7 +26,7 @@ public final class CourseHints {
    *
    * @throws IOException if the course's file can't be read
    */
-  public static Hints of(Trace run, Path root) throws IOException {
+  public static Hints settingFor(Trace run, Path root) throws IOException {
     if (run.findings().stream().allMatch(finding -> finding.line() == null)) {
       return Hints.FULL;
     }
@@ -36,7 +36,7 @@ public final class CourseHints {
         installed && Files.isRegularFile(Labs.courseFile(root))
             ? Assignment.of(header, root).lesson(header.scenario(), root).stream().toList()
             : List.of();
-    return CourseFile.in(root).hints(test);
+    return CourseFile.ofProject(root).hints(test);
   }
 
   /**

@@ -42,10 +42,10 @@ public record RunSources(
     Path root = ProjectRoot.ofProcess();
     String solution = header.solution();
     if (solution == null) {
-      Labs.useToShow(header, root);
+      Labs.tryLoadForDisplay(header, root);
       return NONE;
     }
-    Labs.use(header, root);
+    Labs.tryLoad(header, root);
     Sources sources;
     Optional<String> bug = Optional.empty();
     try {
@@ -71,7 +71,7 @@ public record RunSources(
           files,
           changed,
           true,
-          changed ? Map.of() : SeededBugLines.of(bug.get(), sources, lab, root));
+          changed ? Map.of() : SeededBugLines.find(bug.get(), sources, lab, root));
     }
     return new RunSources(files, changed, !sources.packageName().startsWith("paxoslab.student"));
   }

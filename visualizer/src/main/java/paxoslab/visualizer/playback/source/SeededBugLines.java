@@ -41,9 +41,9 @@ final class SeededBugLines {
    *
    * @param lab null for Paxos
    */
-  static Map<String, Snippet> of(
+  static Map<String, Snippet> find(
       String name, Sources runSources, @Nullable InstalledLab lab, Path root) {
-    Path catalogue = lab == null ? FaultsCommand.catalogue(root) : lab.faults();
+    Path catalogue = lab == null ? FaultsCommand.catalogue(root) : lab.seededBugFolder();
     Map<String, String> reference;
     Map<String, String> buggy;
     try {
@@ -52,7 +52,7 @@ final class SeededBugLines {
           lab == null
               ? FaultTrial.student(
                   Assignment.of(Part.valueOf(bug.part())).sources("reference", root).files())
-              : lab.referenceAsStudents(root).files();
+              : lab.referenceInStudentPackage(root).files();
       buggy = bug.apply(reference);
     } catch (FaultFileException | SolutionException e) {
       // A run can be viewed after its bug was removed, and in a tree without the reference.

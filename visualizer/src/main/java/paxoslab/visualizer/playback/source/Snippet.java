@@ -109,7 +109,7 @@ public record Snippet(List<Row> rows) {
   }
 
   /** The last line of a callback chained to a line's call; else the line's own number. */
-  static int end(RunSources code, Place line) {
+  static int callbackEnd(RunSources code, Place line) {
     List<String> lines = code.files().getOrDefault(line.file(), List.of());
     int ownIndent = indent(code.text(line).orElse(""));
     var rest =
@@ -120,7 +120,7 @@ public record Snippet(List<Row> rows) {
   /**
    * The declaration of the enclosing method, if the line only returns a variable; otherwise empty.
    */
-  static Optional<Statement> method(RunSources code, Place line) {
+  static Optional<Statement> enclosingMethod(RunSources code, Place line) {
     return statements(code, line.file()).stream()
         .filter(statement -> statement.opensDeclaration() && statement.first() < line.line())
         .reduce((earlier, later) -> later)
@@ -189,13 +189,13 @@ public record Snippet(List<Row> rows) {
 
   /** The blamed lines, marked, with as many surrounding lines as fit on a screen. */
   public static Snippet around(RunSources code, Blame blame) {
-    List<String> file = code.files().getOrDefault(blame.first().file(), List.of());
-    int last = Math.min(file.size(), blame.last() + MAX_SCREEN_LINES / 4);
+    List<String> file = code.files().getOrDefault(blame.firstLine().file(), List.of());
+    int last = Math.min(file.size(), blame.lastLineNumber() + MAX_SCREEN_LINES / 4);
     int first = Math.max(1, last - MAX_SCREEN_LINES + 1);
     List<Row> rows = new ArrayList<>();
     for (int number = first; number <= last; number++) {
       String line = file.get(number - 1).replace("\t", "  ");
-      boolean marked = blame.first().line() <= number && number <= blame.last();
+      boolean marked = blame.firstLine().line() <= number && number <= blame.lastLineNumber();
       rows.add(
           new Row(
               number, line.length() - line.stripLeading().length(), line.strip(), marked, false));

@@ -14,7 +14,7 @@ import paxoslab.api.Request;
 import paxoslab.api.SeqArgs;
 import paxoslab.check.ballots.BallotBook;
 import paxoslab.check.ballots.Handling;
-import paxoslab.check.ballots.Majorities;
+import paxoslab.check.ballots.MajorityTracker;
 import paxoslab.diagnose.Names;
 import paxoslab.rules.Cause;
 import paxoslab.rules.Rules;
@@ -49,7 +49,7 @@ public final class Acceptors {
 
   private Acceptors(Timeline timeline) {
     this.timeline = timeline;
-    Disks disks = Disks.of(timeline);
+    ReconstructedDisks disks = ReconstructedDisks.of(timeline);
     BallotBook book = new BallotBook(timeline.trace().header());
     for (int i = 0; i < timeline.size(); i++) {
       TraceEvent event = timeline.event(i);
@@ -58,8 +58,8 @@ public final class Acceptors {
       active.set(i, ofInstances.get(i) && !isPending(event));
       Acceptor told = new Acceptor(told(i, book.handling()), timeline.lane(i));
       if (told.instance() >= 0) {
-        states.set(i, told, after(states.at(i, told), event, timeline.matter().asked(i)));
-      } else if (disks.forgets(i)) {
+        states.set(i, told, after(states.at(i, told), event, timeline.matter().requestMessage(i)));
+      } else if (disks.erasesMemory(i)) {
         forget(i);
       }
     }
@@ -68,7 +68,7 @@ public final class Acceptors {
 
   /** What a peer has told in a life that has ended says nothing of what it knows in the next. */
   private void forget(int crash) {
-    boolean saved = !Disks.of(timeline).at(crash, timeline.lane(crash)).isEmpty();
+    boolean saved = !ReconstructedDisks.of(timeline).at(crash, timeline.lane(crash)).isEmpty();
     AcceptorState next = saved ? AcceptorState.ON_DISK : AcceptorState.UNKNOWN;
     states.keys().stream()
         .filter(acceptor -> acceptor.peer() == timeline.lane(crash))
@@ -109,12 +109,12 @@ public final class Acceptors {
   }
 
   /** The majorities that choose a value, as the engine counts them. */
-  public static List<Majorities.Reached> choices(Timeline run) {
+  public static List<MajorityTracker.Reached> choices(Timeline run) {
     return run.cached(
-        Majorities.class,
+        MajorityTracker.class,
         () -> {
-          Majorities count = new Majorities(run.trace().header(), run.peerLanes());
-          run.trace().events().forEach(count::see);
+          MajorityTracker count = new MajorityTracker(run.trace().header(), run.peerLanes());
+          run.trace().events().forEach(count::observe);
           return count.all().stream().filter(majority -> majority.value() != null).toList();
         });
   }
@@ -124,7 +124,8 @@ public final class Acceptors {
     return choices(run).stream()
         .filter(majority -> run.indexOf(majority.event()) == index)
         .findFirst()
-        .map(majority -> Names.listed(majority.members().stream().map(run::laneName).toList()));
+        .map(
+            majority -> Names.joinWithAnd(majority.members().stream().map(run::laneName).toList()));
   }
 
   /** The instance that an event is about, or -1. */
@@ -132,7 +133,7 @@ public final class Acceptors {
     TraceEvent event = timeline.event(index);
     boolean aside = event instanceof TraceEvent.Timeout || event instanceof TraceEvent.Duplicate;
     boolean query = event instanceof TraceEvent.Call call && !call.op().equals("start");
-    boolean ofNone = aside || query || timeline.matter().asked(index) instanceof SeqArgs;
+    boolean ofNone = aside || query || timeline.matter().requestMessage(index) instanceof SeqArgs;
     return ofNone ? TraceEvent.NONE : timeline.matter().instance(index);
   }
 

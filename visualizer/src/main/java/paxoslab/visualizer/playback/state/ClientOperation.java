@@ -45,12 +45,12 @@ public record ClientOperation(
   }
 
   /** A copy with a different kind of write or a different written value. */
-  ClientOperation writing(String kind, String text) {
+  ClientOperation withWrite(String kind, String text) {
     return new ClientOperation(client, kind, key, objects, text, read, call, result, label);
   }
 
   /** The value that a put or an append leaves at its key. */
-  String after(String before) {
+  String applyTo(String before) {
     return (op.equals("put") ? "" : before) + written;
   }
 

@@ -21,7 +21,7 @@ final class ColumnCells {
   private static final Cell UNKNOWN = new Cell(StateTable.UNKNOWN, Integer.MAX_VALUE);
 
   private final Roles roles;
-  private final Disks disks;
+  private final ReconstructedDisks disks;
   private final boolean isVote;
 
   /** True if the column holds votes, and their location on the servers' disks wasn't found. */
@@ -54,7 +54,7 @@ final class ColumnCells {
    */
   ColumnCells(Timeline run, SortedMap<Integer, Cell> sent, boolean isVote) {
     roles = Roles.of(run);
-    disks = Disks.of(run);
+    disks = ReconstructedDisks.of(run);
     this.isVote = isVote;
     SortedMap<Integer, Value> votes = new TreeMap<>();
     sent.forEach((index, cell) -> votes.put(index, new Value.Text(cell.text())));
@@ -82,7 +82,7 @@ final class ColumnCells {
       newValues.put(index, cell.text());
     }
     // A message may have waited for the disk while its term ended, or its vote was replaced.
-    boolean termHasEnded = cell.until() < roles.at(index, lane).number();
+    boolean termHasEnded = cell.until() < roles.at(index, lane).epoch();
     boolean replaced = Origins.trigger(run, index) < lastVoteChange.getOrDefault(lane, -1);
     // A request for votes doesn't show that its sender took back a vote of the same term.
     boolean alreadyVoted =
@@ -102,7 +102,7 @@ final class ColumnCells {
       lastVoteChange.put(lane, Origins.trigger(run, index));
     }
     if (vote instanceof Value.Text candidate && run.laneNames().contains(candidate.text())) {
-      cells.set(index, lane, new Cell(candidate.text(), roles.at(index, lane).number()));
+      cells.set(index, lane, new Cell(candidate.text(), roles.at(index, lane).epoch()));
     } else if (changed || cells.at(index, lane).equals(UNKNOWN)) {
       cells.set(index, lane, EMPTY);
     }
@@ -111,7 +111,7 @@ final class ColumnCells {
   /** A server's cell right after an event. */
   String at(int index, int lane) {
     Cell cell = cells.at(index, lane);
-    if (!cell.equals(EMPTY) && roles.at(index, lane).number() <= cell.until()) {
+    if (!cell.equals(EMPTY) && roles.at(index, lane).epoch() <= cell.until()) {
       return cell.text();
     }
     return mayBeOnDiskUnseen && !disks.at(index, lane).isEmpty()
@@ -120,7 +120,7 @@ final class ColumnCells {
   }
 
   /** The value in an event's message, unless the sender's previous message had the same value. */
-  Optional<String> newValues(int index) {
+  Optional<String> newValueAt(int index) {
     return Optional.ofNullable(newValues.get(index));
   }
 }

@@ -3,7 +3,7 @@ package paxoslab.visualizer.playback.state;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import paxoslab.diagnose.Verdict;
+import paxoslab.diagnose.ViolationHeadline;
 import paxoslab.history.OperationText;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Sentence;
@@ -16,17 +16,17 @@ import paxoslab.visualizer.playback.Wording;
 public record FindingText(Finding finding, Timeline timeline) {
   /** The headline. */
   public String verdict() {
-    return forDiagram(Verdict.inFull(finding, timeline.trace()));
+    return forDiagram(ViolationHeadline.wideText(finding, timeline.trace()));
   }
 
   /** The headline in a few words. */
   public String brief() {
-    return forDiagram(Verdict.of(finding, timeline.trace()));
+    return forDiagram(ViolationHeadline.shortText(finding, timeline.trace()));
   }
 
   /** The detail that the violation's text adds to the headline; "" if none. */
   public String reason() {
-    return forDiagram(Verdict.detail(finding, timeline.trace()));
+    return forDiagram(ViolationHeadline.detail(finding, timeline.trace()));
   }
 
   /**
@@ -37,15 +37,16 @@ public record FindingText(Finding finding, Timeline timeline) {
     String text = finding.summary().withoutAsides(original);
     for (ClientOperation operation : Operations.of(timeline).all()) {
       if (!operation.label().isEmpty()) {
-        String call = Pattern.quote(OperationText.call(SerialReplay.call(timeline, operation)));
+        String call =
+            Pattern.quote(OperationText.call(SerialReplay.toModelOperation(timeline, operation)));
         text = text.replaceAll("\\b" + call, Matcher.quoteReplacement(operation.label()));
       }
     }
-    return Wording.asHeadline(Sentence.of(text).words());
+    return Wording.asHeadline(Sentence.of(text).text());
   }
 
   /** The captions of the violation's key events ({@link Finding#marks}), by event index. */
-  public TreeMap<Integer, String> clauses() {
+  public TreeMap<Integer, String> captions() {
     return timeline.cached(
         this,
         () -> {
@@ -59,11 +60,11 @@ public record FindingText(Finding finding, Timeline timeline) {
   }
 
   /** The captions of all violations detected up to {@code present}, by event index. */
-  public static TreeMap<Integer, String> told(Timeline timeline, int present) {
+  public static TreeMap<Integer, String> captionsUpTo(Timeline timeline, int present) {
     TreeMap<Integer, String> captions = new TreeMap<>();
     for (Finding finding : timeline.trace().findings()) {
       if (timeline.indexOf(finding) <= present) {
-        captions.putAll(new FindingText(finding, timeline).clauses());
+        captions.putAll(new FindingText(finding, timeline).captions());
       }
     }
     return captions;

@@ -103,9 +103,9 @@ public final class ForgettingTracker {
    * True if a diagram should show done and min instead of votes. That is so after the first call of
    * done(), unless the run violates a rule that is unrelated to forgetting.
    */
-  public boolean isTopic(int index) {
+  public boolean isAboutForgetting(int index) {
     return index >= firstDoneIndex
-        && Findings.main(timeline.trace())
+        && Findings.mainViolation(timeline.trace())
             .map(Finding::rule)
             .filter(rule -> !FORGETTING_RULES.contains(rule))
             .isEmpty();
@@ -125,7 +125,7 @@ public final class ForgettingTracker {
    * A peer's status after an event, such as {@code min 0, no done from p2}. Empty before the first
    * done(), and in runs with clients, whose operations matter more.
    */
-  public String at(int index, int lane) {
+  public String describeStatus(int index, int lane) {
     if (index < firstDoneIndex || timeline.hasClients() || timeline.killedAt(lane) <= index) {
       return "";
     }
@@ -145,8 +145,8 @@ public final class ForgettingTracker {
         done(index, lane) >= lowestKept || awaitedPeers.size() < timeline.peerLanes().size() - 1;
     boolean isWaiting = !awaitedPeers.isEmpty() && knowsAny;
     String waitText =
-        isWaiting ? "no %s from %s".formatted(missing, Names.listed(awaitedPeers)) : "";
-    if (isTopic(index) || min(index, lane) == MIN_UNKNOWN) {
+        isWaiting ? "no %s from %s".formatted(missing, Names.joinWithAnd(awaitedPeers)) : "";
+    if (isAboutForgetting(index) || min(index, lane) == MIN_UNKNOWN) {
       return waitText; // The columns show min, or it is unknown.
     }
     return "min " + min(index, lane) + (waitText.isEmpty() ? "" : ", " + waitText);
@@ -164,7 +164,7 @@ public final class ForgettingTracker {
   }
 
   /** True for a result of min() above 0, which means that the peer has forgotten instances. */
-  public static boolean isRise(TraceEvent.Result result) {
+  public static boolean isMinAboveZero(TraceEvent.Result result) {
     return result.op().equals("min") && result.number() > 0;
   }
 }

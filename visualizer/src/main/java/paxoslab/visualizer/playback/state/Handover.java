@@ -7,18 +7,18 @@ import java.util.function.ToIntFunction;
 import paxoslab.lab.Parts;
 import paxoslab.wire.LabRequest;
 import paxoslab.wire.Messages;
+import paxoslab.wire.RecordLabels;
 import paxoslab.wire.Value;
-import paxoslab.wire.Words;
 
 /**
  * A shard move, as parsed from a request.
  *
- * @param parts the numbers of the shards
+ * @param shards the numbers of the shards
  * @param to the number of the receiving group
  * @param numbers all numeric fields of the request, such as the configuration number; they
  *     distinguish a late duplicate from a later move of the same shards
  */
-record Handover(List<Integer> parts, int to, List<Value> numbers) {
+record Handover(List<Integer> shards, int to, List<Value> numbers) {
   /** Separates the shards from their next owner in a template of {@link Parts#moves}. */
   private static final String TO = " to ";
 
@@ -37,7 +37,7 @@ record Handover(List<Integer> parts, int to, List<Value> numbers) {
       String template, Value.Struct request, ToIntFunction<String> groupByName) {
     int separator = template.lastIndexOf(TO);
     List<Integer> moved =
-        Words.values(template.substring(0, separator), request).stream()
+        RecordLabels.values(template.substring(0, separator), request).stream()
             .map(value -> value instanceof Value.Scalar scalar ? scalar.boxed() : value)
             .filter(Number.class::isInstance)
             .map(number -> ((Number) number).intValue())
@@ -47,7 +47,7 @@ record Handover(List<Integer> parts, int to, List<Value> numbers) {
             .map(Value.Field::value)
             .filter(Value.Scalar.class::isInstance)
             .toList();
-    String nextOwner = Words.fill(template.substring(separator + TO.length()), request);
+    String nextOwner = RecordLabels.fill(template.substring(separator + TO.length()), request);
     return new Handover(moved, groupByName.applyAsInt(nextOwner), numbers);
   }
 }

@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import paxoslab.lab.Lab;
-import paxoslab.lab.Sentences;
+import paxoslab.lab.LabelTemplates;
 import paxoslab.visualizer.playback.state.Roles.Role;
 import paxoslab.wire.Value;
 
@@ -47,7 +47,7 @@ final class LeaderFields {
   private record LeaderTemplate(
       String leaderField, String title, String verb, String epochName, String epochField) {
     @Nullable Value leader(Value.Struct record, String sender) {
-      return leaderField.isEmpty() ? new Value.Text(sender) : Records.part(record, leaderField);
+      return leaderField.isEmpty() ? new Value.Text(sender) : Records.field(record, leaderField);
     }
 
     Role leaderRole(int epoch) {
@@ -63,7 +63,7 @@ final class LeaderFields {
   }
 
   private void declare(String type, String declaration) {
-    Matcher candidacy = Sentences.CANDIDATE.matcher(declaration);
+    Matcher candidacy = LabelTemplates.CANDIDATE.matcher(declaration);
     if (candidacy.matches()) {
       candidacies.put(type, candidacy.toMatchResult());
     } else {
@@ -82,7 +82,7 @@ final class LeaderFields {
 
   /** True for a message that names the leader, and not only a view or term. */
   boolean namesLeader(@Nullable Record message) {
-    return Records.within(Records.body(message), Value.Struct.class)
+    return Records.findNested(Records.body(message), Value.Struct.class)
         .anyMatch(
             record ->
                 templates.getOrDefault(Records.simpleName(record), Optional.empty()).isPresent());
@@ -91,8 +91,9 @@ final class LeaderFields {
   /**
    * The field, such as {@code backup}, that names this server in a record that names the leader.
    */
-  Optional<String> post(String server, @Nullable Record message) {
-    for (Value.Struct record : Records.within(Records.body(message), Value.Struct.class).toList()) {
+  Optional<String> secondaryTitle(String server, @Nullable Record message) {
+    for (Value.Struct record :
+        Records.findNested(Records.body(message), Value.Struct.class).toList()) {
       LeaderTemplate template =
           templates.getOrDefault(Records.simpleName(record), Optional.empty()).orElse(null);
       for (Value.Field field : record.fields()) {
@@ -107,7 +108,7 @@ final class LeaderFields {
   }
 
   private static Optional<LeaderTemplate> parseTemplate(String declaration) {
-    Matcher parts = Sentences.LEADER.matcher(declaration);
+    Matcher parts = LabelTemplates.LEADER.matcher(declaration);
     if (!parts.matches()) {
       return Optional.empty();
     }
@@ -120,9 +121,10 @@ final class LeaderFields {
   }
 
   /** A server's role after it sends or receives a message. The highest view or term wins. */
-  Role after(Role before, String server, String sender, @Nullable Record message) {
+  Role roleAfter(Role before, String server, String sender, @Nullable Record message) {
     Role role = before;
-    for (Value.Struct record : Records.within(Records.body(message), Value.Struct.class).toList()) {
+    for (Value.Struct record :
+        Records.findNested(Records.body(message), Value.Struct.class).toList()) {
       role = roleUpdate(role, server, sender, record).orElse(role);
     }
     return role;
@@ -132,8 +134,8 @@ final class LeaderFields {
     String type = Records.simpleName(record);
     MatchResult candidacy = candidacies.get(type);
     if (candidacy != null) {
-      return Records.number(record, candidacy.group(2))
-          .filter(epoch -> epoch > known.number())
+      return Records.intField(record, candidacy.group(2))
+          .filter(epoch -> epoch > known.epoch())
           .map(epoch -> Role.follower(candidacy.group(1), epoch));
     }
     if (!hasDeclarations) {
@@ -142,11 +144,10 @@ final class LeaderFields {
     LeaderTemplate template = templates.getOrDefault(type, Optional.empty()).orElse(null);
     if (template != null && template.leader(record, sender) instanceof Value.Text leaderName) {
       boolean isLeader = leaderName.text().equals(server);
-      return Records.number(record, template.epochField())
+      return Records.intField(record, template.epochField())
           .filter(
               epoch ->
-                  epoch > known.number()
-                      || (epoch == known.number() && !leaderName.text().isEmpty()))
+                  epoch > known.epoch() || (epoch == known.epoch() && !leaderName.text().isEmpty()))
           .map(
               epoch ->
                   isLeader
@@ -159,11 +160,11 @@ final class LeaderFields {
         .map(LeaderTemplate::epochName)
         .flatMap(
             epochName ->
-                Records.number(record, epochName)
+                Records.intField(record, epochName)
                     .map(epoch -> Role.follower(epochName, epoch))
                     .stream())
         .findFirst()
-        .filter(role -> role.number() > known.number());
+        .filter(role -> role.epoch() > known.epoch());
   }
 
   private static Optional<LeaderTemplate> guess(String type, Value.Struct record) {
@@ -176,7 +177,7 @@ final class LeaderFields {
         leaderField = field.name();
         leaderTitle = leader.group(1);
       } else if (epochField.isEmpty() && EPOCH_FIELD.matcher(field.name()).matches()) {
-        epochField = Records.number(record, field.name()).isPresent() ? field.name() : "";
+        epochField = Records.intField(record, field.name()).isPresent() ? field.name() : "";
       }
     }
     // A field called "number" takes its meaning from the record's name, as in View.number.

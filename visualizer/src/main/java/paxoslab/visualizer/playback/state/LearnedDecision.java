@@ -21,7 +21,7 @@ record LearnedDecision(int lane, int instance, Object value) {
       return Optional.of(new LearnedDecision(result.peer(), result.seq(), result.value()));
     }
     boolean isMessage = event instanceof TraceEvent.Send || event instanceof TraceEvent.Deliver;
-    return isMessage && timeline.matter().asked(index) instanceof ChooseArgs choose
+    return isMessage && timeline.matter().requestMessage(index) instanceof ChooseArgs choose
         ? Optional.of(new LearnedDecision(event.peer(), choose.seq(), choose.v()))
         : Optional.empty();
   }
@@ -30,7 +30,7 @@ record LearnedDecision(int lane, int instance, Object value) {
    * The index at which the peer first reports the decision, because its server can't know it
    * earlier; {@code index} if it never does.
    */
-  int since(Timeline timeline, int index) {
+  int firstReportIndex(Timeline timeline, int index) {
     IntStream later = IntStream.range(index, timeline.size());
     IntStream results = later.filter(i -> timeline.event(i) instanceof TraceEvent.Result);
     return results.filter(i -> at(timeline, i).equals(Optional.of(this))).findFirst().orElse(index);

@@ -29,18 +29,19 @@ import paxoslab.wire.Value;
  * @param name the object's name; "" if the service has only one
  * @param values the values in order; empty if the results don't reveal them
  */
-public record ObjectHistory(String name, List<Held> values) {
+public record ObjectHistory(String name, List<Version> values) {
 
   /**
    * One value of the object.
    *
    * @param from the index of the event at which it begins; -1 for the initial value
-   * @param by the operation that wrote it; null for the initial value
-   * @param again true if that operation had already taken effect once
+   * @param writer the operation that wrote it; null for the initial value
+   * @param isRepeat true if that operation had already taken effect once
    */
-  public record Held(String value, int from, @Nullable ClientOperation by, boolean again) {
-    private static Held initial(String value) {
-      return new Held(value, -1, null, false);
+  public record Version(
+      String value, int from, @Nullable ClientOperation writer, boolean isRepeat) {
+    private static Version initial(String value) {
+      return new Version(value, -1, null, false);
     }
   }
 
@@ -52,15 +53,15 @@ public record ObjectHistory(String name, List<Held> values) {
   private static ObjectHistory compute(Timeline timeline) {
     SerialReplay replay = new SerialReplay(timeline);
     String key = ViolationObjects.of(timeline).main();
-    Optional<Held> repetition = findRepetition(timeline);
+    Optional<Version> repetition = findRepetition(timeline);
     // If a repeated operation explains all results, the object really held those values.
     Predicate<ClientOperation> hasWrongResult =
         operation -> repetition.isEmpty() && operation.isWrong(timeline);
-    List<Held> effects = new ArrayList<>(repetition.stream().toList());
+    List<Version> effects = new ArrayList<>(repetition.stream().toList());
     // Only the store on Paxos has a single log that orders all writes.
     boolean fromLog = timeline.isPaxos();
     Map<ClientOperation, ClientOperation> logged =
-        fromLog ? ServerStores.of(timeline).logged() : Map.of();
+        fromLog ? ServerStores.of(timeline).operationsInLogOrder() : Map.of();
     List<ClientOperation> writes = writesInOrder(key, logged.keySet(), timeline);
     String written = "";
     int from = -1;
@@ -68,15 +69,15 @@ public record ObjectHistory(String name, List<Held> values) {
       String result =
           hasWrongResult.test(operation)
               ? replay.expectedResult(operation)
-              : answer(timeline, operation);
+              : resultText(timeline, operation);
       if (!result.isEmpty()) {
-        written = logged.getOrDefault(operation, operation).after(written);
-        from = Math.max(from, replay.effect(operation));
+        written = logged.getOrDefault(operation, operation).applyTo(written);
+        from = Math.max(from, replay.effectIndex(operation));
         String value = fromLog ? Wording.quoted(written, Integer.MAX_VALUE) : result;
-        effects.add(new Held(value, from, operation, false));
+        effects.add(new Version(value, from, operation, false));
       }
     }
-    List<Held> values = distinctInOrder(fromLog ? "\"\"" : "", effects);
+    List<Version> values = distinctInOrder(fromLog ? "\"\"" : "", effects);
 
     // Return the values only if they are reliable, and consistent with the run's violations.
     boolean resultsShowState =
@@ -102,17 +103,17 @@ public record ObjectHistory(String name, List<Held> values) {
     log.forEach(operation -> logPositions.put(operation, logPositions.size()));
     Comparator<ClientOperation> byLog =
         Comparator.comparing(operation -> logPositions.getOrDefault(operation, -1));
-    return Operations.of(timeline).on(key).stream()
-        .filter(operation -> !operation.isRead() && replay.effect(operation) >= 0)
+    return Operations.of(timeline).onKey(key).stream()
+        .filter(operation -> !operation.isRead() && replay.effectIndex(operation) >= 0)
         .sorted(byLog.thenComparing(replay.order()))
         .toList();
   }
 
   /** The initial value, followed in time order by the effects that change the value. */
-  private static List<Held> distinctInOrder(String initialValue, List<Held> effects) {
-    effects.sort(Comparator.comparingInt(Held::from));
-    List<Held> values = new ArrayList<>(List.of(Held.initial(initialValue)));
-    for (Held effect : effects) {
+  private static List<Version> distinctInOrder(String initialValue, List<Version> effects) {
+    effects.sort(Comparator.comparingInt(Version::from));
+    List<Version> values = new ArrayList<>(List.of(Version.initial(initialValue)));
+    for (Version effect : effects) {
       if (!effect.value().equals(values.get(values.size() - 1).value())) {
         values.add(effect);
       }
@@ -133,8 +134,8 @@ public record ObjectHistory(String name, List<Held> values) {
   /**
    * If the violation is that an operation was executed twice, the value after the second execution.
    */
-  private static Optional<Held> findRepetition(Timeline timeline) {
-    Finding finding = Findings.main(timeline.trace()).orElse(null);
+  private static Optional<Version> findRepetition(Timeline timeline) {
+    Finding finding = Findings.mainViolation(timeline.trace()).orElse(null);
     if (finding == null || finding.kind() != Finding.Kind.REPEATED || timeline.isPaxos()) {
       return Optional.empty();
     }
@@ -145,12 +146,13 @@ public record ObjectHistory(String name, List<Held> values) {
             wrong ->
                 ViolationObjects.blamedOperation(finding, timeline)
                     .filter(repeated -> !repeated.equals(wrong))
-                    .flatMap(repeated -> new SerialReplay(timeline).repetition(repeated, wrong)));
+                    .flatMap(
+                        repeated -> new SerialReplay(timeline).findRepetition(repeated, wrong)));
   }
 
   /** The value with which an operation took effect a second time; empty if there is none. */
-  public Optional<Held> repeated() {
-    return values.stream().filter(Held::again).findFirst();
+  public Optional<Version> repeatedWrite() {
+    return values.stream().filter(Version::isRepeat).findFirst();
   }
 
   /** False if the violation expects a different result than the serial replay gives. */
@@ -163,44 +165,47 @@ public record ObjectHistory(String name, List<Held> values) {
   }
 
   /** A client's result as text; "–" for none. */
-  public static String answer(Timeline timeline, ClientOperation operation) {
-    return SerialReplay.result(timeline, operation);
+  public static String resultText(Timeline timeline, ClientOperation operation) {
+    return SerialReplay.resultText(timeline, operation);
   }
 
   /** The operations that wrote and overwrote the value which the given operation returned. */
-  public List<ClientOperation> around(Timeline timeline, ClientOperation operation) {
-    int position = source(timeline, operation);
-    List<Held> both =
+  public List<ClientOperation> writesAround(Timeline timeline, ClientOperation operation) {
+    int position = positionOfResult(timeline, operation);
+    List<Version> both =
         position < 0 ? List.of() : values.subList(position, Math.min(position + 2, values.size()));
-    return both.stream().map(Held::by).filter(Objects::nonNull).toList();
+    return both.stream().map(Version::writer).filter(Objects::nonNull).toList();
   }
 
   /** False if a write completes at its client before it is in the log. */
   public boolean hasAllWrites(Timeline timeline) {
     SerialReplay replay = new SerialReplay(timeline);
-    return Operations.of(timeline).on(name).stream()
+    return Operations.of(timeline).onKey(name).stream()
         .filter(operation -> !operation.isRead() && !operation.isPending())
         .allMatch(
             operation ->
-                replay.effect(operation) >= 0 && replay.effect(operation) <= operation.result());
+                replay.effectIndex(operation) >= 0
+                    && replay.effectIndex(operation) <= operation.result());
   }
 
   /** True if no two operations on the object overlap, so that it can have no other values. */
-  public boolean isOnlyOrder(Timeline timeline) {
-    List<ClientOperation> all = Operations.of(timeline).on(name);
+  public boolean isSequential(Timeline timeline) {
+    List<ClientOperation> all = Operations.of(timeline).onKey(name);
     return IntStream.range(1, all.size())
         .allMatch(i -> !all.get(i - 1).isPending() && all.get(i - 1).result() < all.get(i).call());
   }
 
   /** The value when an operation begins. */
-  public String before(ClientOperation operation) {
-    Stream<Held> earlier = values.stream().takeWhile(version -> version.from() < operation.call());
-    return earlier.map(Held::value).reduce("", (first, later) -> later);
+  public String valueBefore(ClientOperation operation) {
+    Stream<Version> earlier =
+        values.stream().takeWhile(version -> version.from() < operation.call());
+    return earlier.map(Version::value).reduce("", (first, later) -> later);
   }
 
   /** The position of the last value, before an operation began, that equals its result; or -1. */
-  public int source(Timeline timeline, ClientOperation operation) {
-    Stream<Held> before = values.stream().takeWhile(version -> version.from() < operation.call());
-    return before.map(Held::value).toList().lastIndexOf(answer(timeline, operation));
+  public int positionOfResult(Timeline timeline, ClientOperation operation) {
+    Stream<Version> before =
+        values.stream().takeWhile(version -> version.from() < operation.call());
+    return before.map(Version::value).toList().lastIndexOf(resultText(timeline, operation));
   }
 }

@@ -24,8 +24,8 @@ import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.wire.LabRequest;
 import paxoslab.wire.Messages;
+import paxoslab.wire.RecordLabels;
 import paxoslab.wire.Value;
-import paxoslab.wire.Words;
 
 /**
  * Indexes the client operations of a run, such as {@code put(k, "a")}, and finds the operation that
@@ -67,7 +67,7 @@ public final class Operations {
 
   private Operations(Timeline timeline) {
     this.timeline = timeline;
-    for (var logged : ClientLog.of(timeline.trace().events())) {
+    for (var logged : ClientLog.operationsIn(timeline.trace().events())) {
       addOperation(logged.call(), logged.isComplete() ? logged.result() : null, logged.sends());
     }
     if (!all.isEmpty()) {
@@ -82,15 +82,15 @@ public final class Operations {
       TraceEvent event = timeline.event(i);
       Value proposed =
           event instanceof Call call && call.op().equals("start") ? call.value() : null;
-      if (proposed != null && ofValue(proposed).isEmpty()) {
+      if (proposed != null && encodedIn(proposed).isEmpty()) {
         byValue.put(proposed, matcher.match(proposed, i));
       }
       int index = i;
       LearnedDecision decision = LearnedDecision.at(timeline, i).orElse(null);
       if (decision != null) {
-        for (RequestedOperation requested : ofValue(decision.value())) {
+        for (RequestedOperation requested : encodedIn(decision.value())) {
           chosenIndexes.computeIfAbsent(
-              requested.operation(), any -> decision.since(timeline, index));
+              requested.operation(), any -> decision.firstReportIndex(timeline, index));
           chosenOrder.putIfAbsent(requested.operation(), chosenOrder.size());
         }
       }
@@ -145,7 +145,7 @@ public final class Operations {
   private static String operationLabel(Call call, List<Send> requests, List<String> objects) {
     Object first = requests.isEmpty() ? null : requests.get(0).msg();
     Optional<String> declaredLabel =
-        first instanceof LabRequest request ? Words.of(request.body()) : Optional.empty();
+        first instanceof LabRequest request ? RecordLabels.label(request.body()) : Optional.empty();
     String label = declaredLabel.orElseGet(() -> StoreText.call(call));
     for (String object : objects) {
       // If the first argument is already the unquoted name, a quoted match is the written value.
@@ -173,7 +173,7 @@ public final class Operations {
   }
 
   /** The operations whose first object is this key. */
-  public List<ClientOperation> on(String key) {
+  public List<ClientOperation> onKey(String key) {
     return all.stream().filter(operation -> operation.key().equals(key)).toList();
   }
 
@@ -185,7 +185,7 @@ public final class Operations {
    */
   public String retrySummary(ClientOperation operation, int last) {
     boolean runStalls =
-        Findings.main(timeline.trace())
+        Findings.mainViolation(timeline.trace())
             .filter(finding -> finding.kind() == Finding.Kind.PROGRESS)
             .isPresent();
     boolean neverCompletes = operation.isPending() && runStalls;
@@ -226,7 +226,7 @@ public final class Operations {
 
   /** The label for a request that reaches the store on Paxos after its operation is chosen. */
   public Optional<String> alreadyChosenLabel(int index) {
-    RequestedOperation requested = bySend.get(timeline.matter().sentAt(index));
+    RequestedOperation requested = bySend.get(timeline.matter().requestIndex(index));
     if (requested == null || !timeline.isPaxos() || !(timeline.event(index) instanceof Deliver)) {
       return Optional.empty();
     }
@@ -253,7 +253,7 @@ public final class Operations {
   }
 
   /** The operation with this client id and operation number. */
-  Optional<ClientOperation> named(RequestedOperation.Id id) {
+  Optional<ClientOperation> withId(RequestedOperation.Id id) {
     return byId.getOrDefault(id, Set.of()).stream().map(RequestedOperation::operation).findFirst();
   }
 
@@ -266,7 +266,7 @@ public final class Operations {
   }
 
   /** The operations that a proposed value encodes; empty if unknown. */
-  public List<RequestedOperation> ofValue(@Nullable Object value) {
+  public List<RequestedOperation> encodedIn(@Nullable Object value) {
     return value == null ? List.of() : byValue.getOrDefault(value, List.of());
   }
 
@@ -277,19 +277,19 @@ public final class Operations {
     if (all.isEmpty() || index < 0 || index >= timeline.size()) {
       return Optional.empty();
     }
-    if (isAskedOrDone(timeline.event(index))) {
+    if (isCallOrResult(timeline.event(index))) {
       return all.stream()
           .filter(operation -> operation.call() == index || operation.result() == index)
           .findFirst();
     }
-    RequestedOperation sent = bySend.get(timeline.matter().sentAt(index));
+    RequestedOperation sent = bySend.get(timeline.matter().requestIndex(index));
     return Optional.ofNullable(sent)
-        .or(() -> ofValue(timeline.matter().value(index)).stream().findFirst())
+        .or(() -> encodedIn(timeline.matter().value(index)).stream().findFirst())
         .map(RequestedOperation::operation);
   }
 
   /** True for the call or the result of a client's operation. */
-  public static boolean isAskedOrDone(TraceEvent event) {
+  public static boolean isCallOrResult(TraceEvent event) {
     return event instanceof Call call
         ? call.isStores()
         : event instanceof Result result && result.isStores();

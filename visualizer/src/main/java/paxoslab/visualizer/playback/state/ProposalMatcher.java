@@ -53,7 +53,7 @@ record ProposalMatcher(
     Optional<RequestedOperation.Id> explicitId =
         value instanceof Value.Struct record ? RequestedOperation.id(record) : Optional.empty();
     List<String> strings =
-        Records.within(value, Value.Text.class).map(Value.Text::text).distinct().toList();
+        Records.findNested(value, Value.Text.class).map(Value.Text::text).distinct().toList();
     Set<RequestedOperation> candidates = new LinkedHashSet<>();
     explicitId
         .map(Stream::of)
@@ -79,7 +79,7 @@ record ProposalMatcher(
 
   /** Pairs each string in a value, as a client id, with each number in it. */
   private static Stream<RequestedOperation.Id> possibleIds(Value value, List<String> strings) {
-    return Records.within(value, Value.Scalar.class)
+    return Records.findNested(value, Value.Scalar.class)
         .map(Value.Scalar::boxed)
         .filter(Number.class::isInstance)
         .map(number -> ((Number) number).longValue())
@@ -93,7 +93,7 @@ record ProposalMatcher(
       TraceEvent event = timeline.event(i);
       // After a reply or timeout, continue from the send of the request.
       boolean waited = event instanceof DeliverReply || event instanceof TraceEvent.Timeout;
-      int next = waited ? timeline.matter().sentAt(i) : timeline.indexOf(event.cause());
+      int next = waited ? timeline.matter().requestIndex(i) : timeline.indexOf(event.cause());
       i = next < i ? next : -1;
     }
     return i < 0 ? Optional.empty() : Optional.ofNullable(bySend.get(timeline.sent(i)));

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.wire.Brief;
 import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
+import paxoslab.wire.RecordLabels;
 import paxoslab.wire.Value;
-import paxoslab.wire.Words;
 
 /**
  * Reads labs' and students' records from a trace, which has their type names and fields but not
@@ -30,7 +30,7 @@ final class Records {
   }
 
   /** All values of one type nested in a value at any depth, including the value itself. */
-  static <T extends Value> Stream<T> within(@Nullable Value value, Class<T> type) {
+  static <T extends Value> Stream<T> findNested(@Nullable Value value, Class<T> type) {
     Stream.Builder<T> found = Stream.builder();
     collect(value, type, found);
     return found.build();
@@ -61,7 +61,7 @@ final class Records {
   }
 
   /** The value of a record's field; null if it has no such field. */
-  static @Nullable Value part(Value.Struct record, String name) {
+  static @Nullable Value field(Value.Struct record, String name) {
     for (Value.Field field : record.fields()) {
       if (field.name().equals(name)) {
         return field.value();
@@ -71,8 +71,8 @@ final class Records {
   }
 
   /** The value of a numeric field; empty if the field is missing or isn't a number. */
-  static Optional<Integer> number(Value.Struct record, String name) {
-    return part(record, name) instanceof Value.Scalar scalar
+  static Optional<Integer> intField(Value.Struct record, String name) {
+    return field(record, name) instanceof Value.Scalar scalar
             && scalar.boxed() instanceof Number number
         ? Optional.of(number.intValue())
         : Optional.empty();
@@ -83,9 +83,13 @@ final class Records {
     if (value instanceof Value.Sequence batch) {
       return batch.items().stream().map(Records::label).collect(Collectors.joining("+"));
     } else if (value instanceof Value.Struct record) {
-      return Words.of(record)
+      return RecordLabels.label(record)
           .map(label -> Brief.escaped(label).replaceFirst("^\"([^\"]+)\"$", "$1"))
-          .or(() -> texts(record).stream().findFirst().map(text -> text.isEmpty() ? "\"\"" : text))
+          .or(
+              () ->
+                  stringFields(record).stream()
+                      .findFirst()
+                      .map(text -> text.isEmpty() ? "\"\"" : text))
           .orElseGet(() -> Brief.of(record));
     }
     return value instanceof Value.Text string && !string.text().isEmpty()
@@ -94,7 +98,7 @@ final class Records {
   }
 
   /** The string fields of a record, such as a key and a value. */
-  static List<String> texts(Value.Struct record) {
+  static List<String> stringFields(Value.Struct record) {
     return record.fields().stream()
         .filter(field -> field.value() instanceof Value.Text)
         .map(field -> ((Value.Text) field.value()).text())

@@ -33,13 +33,13 @@ public final class ReportedValues {
               ? Replies.isOk(reply.msg())
               : event instanceof TraceEvent.Send;
       Value.Struct body = reportsValues ? Records.body(run.carries(i)) : null;
-      if (body != null && run.matter().asked(i) instanceof LabRequest request) {
+      if (body != null && run.matter().requestMessage(i) instanceof LabRequest request) {
         // A read names an object and nothing else, and its reply has one value.
-        List<String> requestStrings = Records.texts(request.body());
-        List<String> replyStrings = Records.texts(body);
+        List<String> requestStrings = Records.stringFields(request.body());
+        List<String> replyStrings = Records.stringFields(body);
         Map<String, String> values = Map.of();
-        if (Handover.of(request, history.declared(), any -> 0).isPresent()) {
-          values = topic.valuesIn(body, history::part);
+        if (Handover.of(request, history.declaration(), any -> 0).isPresent()) {
+          values = topic.valuesIn(body, history::shardOf);
         } else if (event instanceof TraceEvent.Reply
             && requestStrings.size() == 1
             && replyStrings.size() == 1) {

@@ -17,10 +17,10 @@ public record RequestedOperation(Id id, ClientOperation operation) {
 
   /** The id in a record's fields {@code clientId} and {@code opId}; empty if it lacks them. */
   static Optional<Id> id(Value.Struct record) {
-    Value client = Records.part(record, "clientId");
+    Value client = Records.field(record, "clientId");
     String name = client instanceof Value.Text text ? text.text() : String.valueOf(client);
     return client != null
-            && Records.part(record, "opId") instanceof Value.Scalar scalar
+            && Records.field(record, "opId") instanceof Value.Scalar scalar
             && scalar.boxed() instanceof Number number
         ? Optional.of(new Id(name, number.longValue()))
         : Optional.empty();
@@ -37,16 +37,16 @@ public record RequestedOperation(Id id, ClientOperation operation) {
         || !operation.label().isEmpty()) {
       return operation;
     }
-    List<String> texts = new ArrayList<>(Records.texts(record));
+    List<String> texts = new ArrayList<>(Records.stringFields(record));
     boolean writesOtherValue =
         texts.remove(operation.key()) && !texts.contains(operation.written());
     texts.remove(id.clientId());
     List<String> kinds =
-        Records.within(record, Value.Constant.class)
+        Records.findNested(record, Value.Constant.class)
             .map(kind -> kind.constant().toLowerCase(Locale.ROOT))
             .filter(List.of("put", "append")::contains)
             .toList();
-    return operation.writing(
+    return operation.withWrite(
         kinds.size() == 1 ? kinds.get(0) : operation.op(),
         writesOtherValue && texts.size() == 1 ? texts.get(0) : operation.written());
   }

@@ -60,12 +60,12 @@ public final class Roles {
   /**
    * The role that a server believes it has.
    *
-   * @param words the title, such as {@code primary of view 3}; "" unless the server leads
+   * @param leaderTitle the title, such as {@code primary of view 3}; "" unless the server leads
    * @param predicate the text that follows the server's name, such as {@code is primary of view 3}
-   * @param time the lab's word for an epoch, such as {@code view} or {@code term}
-   * @param number the server's current epoch, or -1 if it is unknown
+   * @param epochName the lab's word for an epoch, such as {@code view} or {@code term}
+   * @param epoch the server's current epoch, or -1 if it is unknown
    */
-  public record Role(String words, String predicate, String time, int number) {
+  public record Role(String leaderTitle, String predicate, String epochName, int epoch) {
     static final Role NONE = follower("", -1);
 
     static Role follower(String epochName, int epoch) {
@@ -73,13 +73,13 @@ public final class Roles {
     }
 
     /** The role as a sentence about the server. */
-    public String of(String server) {
+    public String describe(String server) {
       return server + " " + predicate;
     }
 
     /** True if the server is the leader or primary. */
     public boolean leads() {
-      return !words.isEmpty();
+      return !leaderTitle.isEmpty();
     }
   }
 
@@ -107,12 +107,12 @@ public final class Roles {
         continue;
       }
       String name = timeline.laneName(timeline.lane(i));
-      Role role = leaderFields.after(Role.NONE, name, name, message);
-      if (role.number() >= 0) {
+      Role role = leaderFields.roleAfter(Role.NONE, name, name, message);
+      if (role.epoch() >= 0) {
         lastMessageInRole.putIfAbsent(List.of(name, role), i);
-        sentEpochs.put(i, new Value.Scalar(role.number()));
-        recordEpoch(Origins.trigger(timeline, i), role.number());
-        firstEpochName = role.time();
+        sentEpochs.put(i, new Value.Scalar(role.epoch()));
+        recordEpoch(Origins.trigger(timeline, i), role.epoch());
+        firstEpochName = role.epochName();
       }
     }
     epochName = firstEpochName;
@@ -149,7 +149,7 @@ public final class Roles {
         // A write may lag behind the server's messages, so it lowers the epoch only if it
         // overwrites a higher one on the disk.
         boolean overwritesHigher = epoch < onDisk.getOrDefault(lane, -1);
-        if (overwritesHigher || epoch > at(i, lane).number()) {
+        if (overwritesHigher || epoch > at(i, lane).epoch()) {
           roles.set(i, lane, Role.follower(epochName, epoch));
         }
         onDisk.put(lane, epoch);
@@ -172,12 +172,12 @@ public final class Roles {
     String sender = timeline.laneName(timeline.lane(sent));
     String name = timeline.laneName(lane);
     Record message = timeline.carries(sent);
-    Role updated = leaderFields.after(at(index, lane), name, sender, message);
-    Role inMessage = leaderFields.after(Role.NONE, name, sender, message);
+    Role updated = leaderFields.roleAfter(at(index, lane), name, sender, message);
+    Role inMessage = leaderFields.roleAfter(Role.NONE, name, sender, message);
     leaderFields
-        .post(name, message)
+        .secondaryTitle(name, message)
         .ifPresent(
-            title -> secondaryRoles.set(index, lane, new SecondaryRole(title, inMessage.number())));
+            title -> secondaryRoles.set(index, lane, new SecondaryRole(title, inMessage.epoch())));
     boolean isOutgoing = sent == sendIndex;
     if (isOutgoing) {
       roles.set(index, lane, revertsToOlderEpoch(timeline, index, inMessage) ? inMessage : updated);
@@ -196,15 +196,15 @@ public final class Roles {
     // Interrupting a leadership that continues later would look like a second election.
     boolean keepsLeading =
         current.leads() && lastMessageInRole.getOrDefault(List.of(name, current), -1) > index;
-    if (adopts(timeline, index, expected.number())) {
+    if (adopts(timeline, index, expected.epoch())) {
       roles.set(
-          index, lane, keepsLeading && expected.number() == current.number() ? current : expected);
+          index, lane, keepsLeading && expected.epoch() == current.epoch() ? current : expected);
     } else if (scriptedServers.contains(name)
         && current.leads()
         && !keepsLeading
-        && expected.number() > current.number()) {
+        && expected.epoch() > current.epoch()) {
       // A scripted server has no disk and might not reply, so nothing else would depose it.
-      roles.set(index, lane, Role.follower(current.time(), current.number()));
+      roles.set(index, lane, Role.follower(current.epochName(), current.epoch()));
     }
   }
 
@@ -250,11 +250,11 @@ public final class Roles {
    */
   private boolean revertsToOlderEpoch(Timeline timeline, int index, Role claimed) {
     int lane = timeline.lane(index);
-    int epoch = claimed.number();
+    int epoch = claimed.epoch();
     return epoch >= 0
         && !claimed.leads()
-        && epoch < at(index, lane).number()
-        && epoch < at(Origins.trigger(timeline, index), lane).number()
+        && epoch < at(index, lane).epoch()
+        && epoch < at(Origins.trigger(timeline, index), lane).epoch()
         && (timeline.event(index) instanceof TraceEvent.Reply
             || timeline.findingIndexes().contains(index));
   }
@@ -275,12 +275,12 @@ public final class Roles {
   }
 
   /** The lab's word for an epoch, such as {@code view} or {@code term}; "" if the run has none. */
-  public String time() {
+  public String epochName() {
     return epochName;
   }
 
   /** All epochs that servers send or write. */
-  public SortedSet<Integer> numbers() {
+  public SortedSet<Integer> epochs() {
     SortedSet<Integer> all = new TreeSet<>();
     epochsByStep.values().forEach(all::addAll);
     return all;
@@ -309,11 +309,11 @@ public final class Roles {
   public String title(int index, int lane) {
     Role role = at(index, lane);
     if (role.leads()) {
-      return role.words()
-          .replaceFirst("( of)? " + Pattern.quote(role.time() + " " + role.number()) + "$", "");
+      return role.leaderTitle()
+          .replaceFirst("( of)? " + Pattern.quote(role.epochName() + " " + role.epoch()) + "$", "");
     }
     SecondaryRole secondary = secondaryRoles.at(index, lane);
-    return secondary.number() == role.number() ? secondary.title() : "";
+    return secondary.number() == role.epoch() ? secondary.title() : "";
   }
 
   /**
@@ -321,14 +321,14 @@ public final class Roles {
    * two can differ, because the sender may have reached a later epoch while the message waited for
    * the disk.
    */
-  public int numberOf(int sent, Timeline timeline) {
-    int inMessage = leaderFields.after(Role.NONE, "", "", timeline.carries(sent)).number();
-    return inMessage >= 0 ? inMessage : at(sent, timeline.lane(sent)).number();
+  public int epochOfMessage(int sent, Timeline timeline) {
+    int inMessage = leaderFields.roleAfter(Role.NONE, "", "", timeline.carries(sent)).epoch();
+    return inMessage >= 0 ? inMessage : at(sent, timeline.lane(sent)).epoch();
   }
 
   /** True if an event brings a server to a later epoch. */
-  public boolean rises(int index, int lane) {
-    return at(index, lane).number() > at(index - 1, lane).number();
+  public boolean epochRises(int index, int lane) {
+    return at(index, lane).epoch() > at(index - 1, lane).epoch();
   }
 
   /**
@@ -349,7 +349,7 @@ public final class Roles {
   }
 
   /** The indexes of the events at which a server becomes leader. */
-  public IntStream begins(Timeline timeline) {
+  public IntStream leadershipStarts(Timeline timeline) {
     return roles.changes().stream().filter(i -> at(i, timeline.lane(i)).leads());
   }
 

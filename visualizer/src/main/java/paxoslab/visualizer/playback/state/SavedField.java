@@ -33,14 +33,14 @@ record SavedField(List<String> path) {
     Map<List<String>, Integer> matches = new HashMap<>();
     Map<List<String>, Integer> blanks = new HashMap<>();
     Set<List<Object>> compared = new HashSet<>();
-    Disks disks = Disks.of(run);
+    ReconstructedDisks disks = ReconstructedDisks.of(run);
     for (var message : stated.entrySet()) {
       int lane = run.lane(message.getKey());
       Value value = message.getValue();
       if (compared.size() < MAX_COMPARED_VALUES
           && disks.isUsed(lane)
           && compared.add(List.of(lane, value))) {
-        for (Disks.Entry entry : disks.at(message.getKey(), lane)) {
+        for (ReconstructedDisks.Entry entry : disks.at(message.getKey(), lane)) {
           forEachLeaf(
               List.of(entry.name()),
               entry.latest(),
@@ -92,7 +92,7 @@ record SavedField(List<String> path) {
     }
     Value value = write.value();
     for (String field : path.subList(1, path.size())) {
-      value = value instanceof Value.Struct record ? Records.part(record, field) : null;
+      value = value instanceof Value.Struct record ? Records.field(record, field) : null;
     }
     return Optional.ofNullable(value);
   }

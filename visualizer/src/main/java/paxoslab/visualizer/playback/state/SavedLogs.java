@@ -49,7 +49,7 @@ record SavedLogs(String name, Set<String> entryTypes, int padding) {
       Timeline run, Set<String> entryTypes, Predicate<Value> hasSnapshot, Predicate<Value> isSent) {
     SavedLogs probe = new SavedLogs("", entryTypes, 0);
     List<TraceEvent.Disk> writes =
-        RunIndex.all(run.trace().events(), TraceEvent.Disk.class)
+        RunIndex.eventsOfType(run.trace().events(), TraceEvent.Disk.class)
             .filter(disk -> disk.op() == TraceEvent.DiskOp.WRITE && !entryTypes.isEmpty())
             .toList();
     Set<String> names =
@@ -73,7 +73,7 @@ record SavedLogs(String name, Set<String> entryTypes, int padding) {
 
   /** The entries in a value that is written under {@link #name}. */
   List<Value> entries(@Nullable Value written) {
-    return Records.within(written, Value.Sequence.class)
+    return Records.findNested(written, Value.Sequence.class)
         .map(Value.Sequence::items)
         .filter(items -> !items.isEmpty() && isEntry(items.get(0)))
         .findFirst()
@@ -82,7 +82,7 @@ record SavedLogs(String name, Set<String> entryTypes, int padding) {
   }
 
   private boolean hasEntry(@Nullable Value written) {
-    return Records.within(written, Value.Struct.class).anyMatch(this::isEntry);
+    return Records.findNested(written, Value.Struct.class).anyMatch(this::isEntry);
   }
 
   private boolean isEntry(Value value) {

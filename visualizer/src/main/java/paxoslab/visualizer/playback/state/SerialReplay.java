@@ -16,7 +16,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
-import paxoslab.visualizer.playback.state.ObjectHistory.Held;
+import paxoslab.visualizer.playback.state.ObjectHistory.Version;
 
 /**
  * Computes the results that a correct service would have returned. It replays the clients'
@@ -28,7 +28,7 @@ record SerialReplay(Timeline timeline) {
    * The index at which an operation took effect: where a server first knew that it was chosen, or
    * else replied to it; -1 if it never did.
    */
-  int effect(ClientOperation operation) {
+  int effectIndex(ClientOperation operation) {
     return timeline.cached(List.of(SerialReplay.class, operation), () -> findEffect(operation));
   }
 
@@ -37,7 +37,8 @@ record SerialReplay(Timeline timeline) {
    * batch.
    */
   Comparator<ClientOperation> order() {
-    return Comparator.comparingInt(this::effect).thenComparingInt(Operations.of(timeline)::rank);
+    return Comparator.comparingInt(this::effectIndex)
+        .thenComparingInt(Operations.of(timeline)::rank);
   }
 
   private int findEffect(ClientOperation operation) {
@@ -46,20 +47,20 @@ record SerialReplay(Timeline timeline) {
     // A write that no instance has chosen has no effect, whatever reply its client got.
     boolean mustBeChosen =
         !operation.isRead()
-            && operations.on(operation.key()).stream()
+            && operations.onKey(operation.key()).stream()
                 .anyMatch(other -> operations.chosenAt(other) >= 0);
     return mustBeChosen || chosen >= 0 ? chosen : replyIndex(operation);
   }
 
   /** The result that the sequential model gives an operation; "" if the model has none. */
   String expectedResult(ClientOperation operation) {
-    return resultAfter(operationsBetween(0, effect(operation)), operation);
+    return resultAfter(operationsBetween(0, effectIndex(operation)), operation);
   }
 
   /** False if the sequential model's result differs from the one that the client got. */
   boolean confirms(ClientOperation operation) {
     String expected = expectedResult(operation);
-    return expected.isEmpty() || expected.equals(result(timeline, operation));
+    return expected.isEmpty() || expected.equals(resultText(timeline, operation));
   }
 
   /**
@@ -67,15 +68,15 @@ record SerialReplay(Timeline timeline) {
    * tries each further reply to {@code repeated} as the moment of that execution, until the model
    * gives that result.
    */
-  Optional<Held> repetition(ClientOperation repeated, ClientOperation wrong) {
-    int end = effect(wrong);
+  Optional<Version> findRepetition(ClientOperation repeated, ClientOperation wrong) {
+    int end = effectIndex(wrong);
     for (int laterReply : successfulReplies(repeated, end).skip(1).toArray()) {
       List<ClientOperation> order = new ArrayList<>(operationsBetween(0, laterReply));
       String value = resultAfter(order, repeated);
       order.add(repeated);
       order.addAll(operationsBetween(laterReply, end));
-      if (resultAfter(order, wrong).equals(result(timeline, wrong))) {
-        return Optional.of(new Held(value, laterReply, repeated, true));
+      if (resultAfter(order, wrong).equals(resultText(timeline, wrong))) {
+        return Optional.of(new Version(value, laterReply, repeated, true));
       }
     }
     return Optional.empty();
@@ -89,13 +90,13 @@ record SerialReplay(Timeline timeline) {
 
   private List<ClientOperation> operationsBetween(int first, int end) {
     return Operations.of(timeline).all().stream()
-        .filter(operation -> effect(operation) >= first && effect(operation) < end)
+        .filter(operation -> effectIndex(operation) >= first && effectIndex(operation) < end)
         .sorted(order())
         .toList();
   }
 
   private String resultAfter(List<ClientOperation> before, ClientOperation operation) {
-    return queryStateAfter(before, state -> state.answer(call(timeline, operation)))
+    return queryStateAfter(before, state -> state.answer(toModelOperation(timeline, operation)))
         .map(value -> Wording.value(value, Integer.MAX_VALUE))
         .orElse("");
   }
@@ -105,7 +106,7 @@ record SerialReplay(Timeline timeline) {
     Optional<State> state = Labs.model(timeline.trace().header().lab()).map(Model::initial);
     try {
       for (ClientOperation operation : operations) {
-        state = state.map(before -> before.after(call(timeline, operation)));
+        state = state.map(before -> before.after(toModelOperation(timeline, operation)));
       }
       return state.map(query);
     } catch (SolutionException | IllegalArgumentException e) {
@@ -145,14 +146,14 @@ record SerialReplay(Timeline timeline) {
   }
 
   /** A client's result as text; "–" for none. */
-  static String result(Timeline timeline, ClientOperation operation) {
+  static String resultText(Timeline timeline, ClientOperation operation) {
     TraceEvent end = operation.isPending() ? null : timeline.event(operation.result());
     return Wording.value(
         end instanceof TraceEvent.Result result ? result.value() : null, Integer.MAX_VALUE);
   }
 
   /** An operation as the lab's model knows it. */
-  static Operation call(Timeline timeline, ClientOperation operation) {
+  static Operation toModelOperation(Timeline timeline, ClientOperation operation) {
     TraceEvent.Call call = (TraceEvent.Call) timeline.event(operation.call());
     return new Operation(
         operation.client(), call.op(), "", call.arguments(), null, call.t(), Operation.PENDING);

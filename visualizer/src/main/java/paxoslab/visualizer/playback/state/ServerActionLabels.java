@@ -7,7 +7,7 @@ import java.util.stream.IntStream;
 import paxoslab.diagnose.StoreText;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
-import paxoslab.visualizer.playback.Round;
+import paxoslab.visualizer.playback.ReplyCounts;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.wire.LabReply;
 
@@ -28,10 +28,10 @@ record ServerActionLabels(Timeline timeline, ServerTable table) {
 
   /** Describes the first column for which the event's message has a new value. */
   private Optional<String> columnLabel(int index) {
-    for (int column = 0; column < table.heads().size(); column++) {
+    for (int column = 0; column < table.headings().size(); column++) {
       Optional<String> value = table.newValue(index, column);
       if (value.isPresent()) {
-        return Optional.of(describeNewValue(index, table.heads().get(column), value.get()));
+        return Optional.of(describeNewValue(index, table.headings().get(column), value.get()));
       }
     }
     return Optional.empty();
@@ -48,23 +48,23 @@ record ServerActionLabels(Timeline timeline, ServerTable table) {
   /** Describes a change to the server's log, without claiming more than the trace shows. */
   private Optional<String> logLabel(int index) {
     int lane = timeline.lane(index);
-    ServerLog log = table.log();
-    ServerLog.Update update = log.update(index, lane);
+    LogHistory log = table.log();
+    LogHistory.Update update = log.updateAt(index, lane);
     boolean sends = timeline.event(index) instanceof TraceEvent.Send;
-    boolean adds = update.action() == ServerLog.Action.ADDS;
+    boolean adds = update.action() == LogHistory.Action.ADDS;
     String quotedEntry = '"' + update.entry() + '"';
-    if ((adds || update.action() == ServerLog.Action.REPLACES) && table.isLogInferred(lane)) {
+    if ((adds || update.action() == LogHistory.Action.REPLACES) && table.isLogInferred(lane)) {
       // A message doesn't show whether or when the server stored the entry.
       return Optional.of((sends ? "sends " : "acknowledges ") + quotedEntry);
     }
     if (adds && sends && !log.hasSlots()) {
-      ServerLog.Entry firstNew = log.at(index, lane).get(log.at(index - 1, lane).size());
-      if (firstNew.number() < Roles.of(timeline).at(index, lane).number()) {
+      LogHistory.Entry firstNew = log.at(index, lane).get(log.at(index - 1, lane).size());
+      if (firstNew.epoch() < Roles.of(timeline).at(index, lane).epoch()) {
         // The entry is from an earlier term, so its sender must have added it before.
         return Optional.of("sends " + quotedEntry);
       }
     }
-    return update.action() == ServerLog.Action.NONE
+    return update.action() == LogHistory.Action.NONE
         ? Optional.empty()
         : Optional.of(update.label());
   }
@@ -76,7 +76,7 @@ record ServerActionLabels(Timeline timeline, ServerTable table) {
     }
     // A diagram of shards draws a whole group as one lane, and already shows the stored values.
     boolean showsShards = ShardHistory.of(timeline).isPresent();
-    if (StoreText.isRefusal(reply)) {
+    if (StoreText.isRejection(reply)) {
       return Optional.of(
           showsShards ? timeline.laneName(timeline.lane(index)) + " rejects" : "rejects");
     }
@@ -86,7 +86,7 @@ record ServerActionLabels(Timeline timeline, ServerTable table) {
   /** Lists the votes that a new leader has received; empty if it held no election for this term. */
   Optional<String> votes(int index, int lane) {
     return currentVoteRequest(index, lane)
-        .map(request -> describeVotes(Round.positiveReplies(request, index, timeline)));
+        .map(request -> describeVotes(ReplyCounts.positiveReplies(request, index, timeline)));
   }
 
   /** The server's last request for votes, unless that is of another term or it has led since. */
@@ -101,7 +101,7 @@ record ServerActionLabels(Timeline timeline, ServerTable table) {
     Roles roles = Roles.of(timeline);
     int sent = timeline.indexOf(request.id());
     boolean isCurrent =
-        roles.numberOf(sent, timeline) == roles.at(index, lane).number()
+        roles.epochOfMessage(sent, timeline) == roles.at(index, lane).epoch()
             && IntStream.range(sent, index).noneMatch(i -> roles.at(i, lane).leads());
     return isCurrent ? Optional.of(request) : Optional.empty();
   }

@@ -57,14 +57,14 @@ public final class ServerStores {
     for (int i = 0; i < end; i++) {
       LearnedDecision decision = LearnedDecision.at(timeline, i).orElse(null);
       if (decision != null && seen.add(List.of(decision.lane(), decision.instance()))) {
-        List<RequestedOperation> operations = Operations.of(timeline).ofValue(decision.value());
+        List<RequestedOperation> operations = Operations.of(timeline).encodedIn(decision.value());
         learned.add(
             new LearnedInstance(
                 decision.lane(),
                 decision.instance(),
                 decision.value(),
                 operations,
-                decision.since(timeline, i)));
+                decision.firstReportIndex(timeline, i)));
       }
     }
     learned.sort(Comparator.comparingInt(LearnedInstance::instance));
@@ -90,7 +90,7 @@ public final class ServerStores {
    * For an operation executed more than once, the index at which a server first learns each
    * instance that holds it; otherwise empty.
    */
-  public List<Integer> repeated(ClientOperation operation) {
+  public List<Integer> repeatedDecisions(ClientOperation operation) {
     if (!repeatedWrites.contains(operation)) {
       return List.of();
     }
@@ -123,7 +123,7 @@ public final class ServerStores {
   }
 
   /** Maps each chosen operation, in log order, to the form in which its server proposed it. */
-  Map<ClientOperation, ClientOperation> logged() {
+  Map<ClientOperation, ClientOperation> operationsInLogOrder() {
     Map<ClientOperation, ClientOperation> logged = new LinkedHashMap<>();
     for (LearnedInstance entry : learned) {
       for (RequestedOperation requested : entry.operations()) {
@@ -151,7 +151,8 @@ public final class ServerStores {
             .forEach(
                 operation ->
                     store.put(
-                        operation.key(), operation.after(store.getOrDefault(operation.key(), ""))));
+                        operation.key(),
+                        operation.applyTo(store.getOrDefault(operation.key(), ""))));
       }
     }
     return store;

@@ -14,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.lab.Lab;
-import paxoslab.lab.Sentences;
+import paxoslab.lab.LabelTemplates;
 import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Origins;
@@ -34,8 +34,8 @@ import paxoslab.wire.Value;
  * <ul>
  *   <li>{@code voted for {candidateId} in {term}}: a column, which {@link ColumnCells} tracks;
  *   <li>{@code log {entries} after {prevLogIndex}} and {@code snapshot up to {lastIncludedIndex}}:
- *       a Raft log, which {@link LogColumns} fills;
- *   <li>{@code log {command} at {slot} in {ballot}}: a Multi-Paxos log, which {@link SlotColumns}
+ *       a Raft log, which {@link LogInference} fills;
+ *   <li>{@code log {command} at {slot} in {ballot}}: a Multi-Paxos log, which {@link SlotInference}
  *       fills.
  * </ul>
  *
@@ -59,9 +59,9 @@ public final class ServerTable {
   /** The cells of the declared columns, by the columns' positions. */
   private final Map<Integer, ColumnCells> cells = new TreeMap<>();
 
-  private final SlotColumns slotReader;
-  private final LogColumns logReader;
-  private final ServerLog log;
+  private final SlotInference slotReader;
+  private final LogInference logReader;
+  private final LogHistory log;
 
   /**
    * A column that a lab declares.
@@ -76,15 +76,15 @@ public final class ServerTable {
     }
 
     Cell read(Value.Struct record) {
-      Value value = Records.part(record, field);
+      Value value = Records.field(record, field);
       String text = value instanceof Value.Text name ? name.text() : String.valueOf(value);
       Optional<Integer> term =
-          termField == null ? Optional.empty() : Records.number(record, termField);
+          termField == null ? Optional.empty() : Records.intField(record, termField);
       return new Cell(text, term.orElse(Integer.MAX_VALUE));
     }
   }
 
-  /** Collects the templates that describe a Raft log, for {@link LogColumns}. */
+  /** Collects the templates that describe a Raft log, for {@link LogInference}. */
   private static final class LogTemplates {
     final Map<String, MatchResult> byRequestType = new TreeMap<>();
     final Map<String, String> snapshotFieldByType = new HashMap<>();
@@ -110,7 +110,7 @@ public final class ServerTable {
     Optional<Lab> base = timeline.baseLab();
     if (base.isEmpty()
         || !of(timeline).columnsByType.isEmpty()
-        || !of(timeline).log.head().isEmpty()) {
+        || !of(timeline).log.name().isEmpty()) {
       return of(timeline);
     }
     return timeline.cached(
@@ -119,27 +119,27 @@ public final class ServerTable {
 
   private ServerTable(Timeline timeline, Optional<Lab> lab) {
     this.timeline = timeline;
-    this.slotReader = new SlotColumns(timeline);
+    this.slotReader = new SlotInference(timeline);
 
     Map<Class<? extends Record>, String> declared = lab.map(Lab::columns).orElse(Map.of());
-    String epochName = Roles.of(timeline).time();
+    String epochName = Roles.of(timeline).epochName();
     if (!declared.isEmpty() && !epochName.isEmpty()) {
       headings.add(epochName);
     }
     LogTemplates logs = new LogTemplates();
     // Sort, because a map's iteration order may vary between runs.
     for (var entry : declared.entrySet().stream().sorted(Map.Entry.comparingByValue()).toList()) {
-      Sentences.BETWEEN
+      LabelTemplates.COLUMN_SEPARATOR
           .splitAsStream(entry.getValue())
           .forEach(template -> register(entry.getKey(), template, logs));
     }
-    Optional<String> slotLogName = slotReader.heads().findFirst();
+    Optional<String> slotLogName = slotReader.logNames().findFirst();
     this.log =
         slotLogName.isPresent()
             ? new SlotLog(slotLogName.get(), epochName)
-            : new ServerLog(logs.logName(), epochName);
+            : new LogHistory(logs.logName(), epochName);
     this.logReader =
-        new LogColumns(
+        new LogInference(
             timeline, log, logs.byRequestType, logs.snapshotFieldByType, logs.entryTypes);
     if (!declared.isEmpty()) {
       readEvents();
@@ -151,7 +151,7 @@ public final class ServerTable {
    */
   private void register(Class<? extends Record> recordType, String template, LogTemplates logs) {
     String type = recordType.getSimpleName();
-    Matcher parts = Sentences.COLUMN.matcher(template);
+    Matcher parts = LabelTemplates.COLUMN.matcher(template);
     boolean isAboutSlots = slotReader.declare(type, template);
     if (isAboutSlots || !parts.matches()) {
       return;
@@ -175,9 +175,9 @@ public final class ServerTable {
   /** Fills the logs and the cells for the whole run. */
   private void readEvents() {
     for (int i = 0; i < timeline.size(); i++) {
-      logReader.see(i);
+      logReader.process(i);
       if (log instanceof SlotLog slotLog) {
-        slotReader.see(i, slotLog);
+        slotReader.process(i, slotLog);
       }
     }
     for (int position : allColumns().map(Column::position).distinct().toList()) {
@@ -199,7 +199,9 @@ public final class ServerTable {
       boolean replies = timeline.event(i) instanceof TraceEvent.Reply;
       if (!replies || Replies.isOk(message)) {
         Optional<Cell> accepted =
-            replies ? cellIn((Record) timeline.matter().asked(i), position) : Optional.empty();
+            replies
+                ? cellIn((Record) timeline.matter().requestMessage(i), position)
+                : Optional.empty();
         Cell cell = accepted.or(() -> cellIn(message, position)).orElse(null);
         if (cell != null) {
           sent.put(i, cell);
@@ -241,22 +243,22 @@ public final class ServerTable {
 
   /** A column's value in the event's message, if it differs from the one that was last sent. */
   Optional<String> newValue(int index, int position) {
-    return Optional.ofNullable(cells.get(position)).flatMap(column -> column.newValues(index));
+    return Optional.ofNullable(cells.get(position)).flatMap(column -> column.newValueAt(index));
   }
 
   /** True for a request that would extend a log, but has no entries. */
   public boolean isHeartbeat(Record message) {
-    return logReader.isEmpty(message) || slotReader.isEmpty(message);
+    return logReader.isHeartbeat(message) || slotReader.isHeartbeat(message);
   }
 
   /** True for any event of a request that proposes values for slots, or of its reply. */
-  public boolean isOfPhase2(int index) {
-    return log.hasSlots() && slotReader.proposes((Record) timeline.matter().asked(index));
+  public boolean belongsToPhase2(int index) {
+    return log.hasSlots() && slotReader.proposes((Record) timeline.matter().requestMessage(index));
   }
 
   /** True for any event of a request that announces chosen slots, or of its reply. */
-  public boolean isOfDecision(int index) {
-    return slotReader.announces((Record) timeline.matter().asked(index));
+  public boolean belongsToDecision(int index) {
+    return slotReader.announces((Record) timeline.matter().requestMessage(index));
   }
 
   /** True for a column that holds a server's vote, which lasts for one term. */
@@ -269,7 +271,7 @@ public final class ServerTable {
    * no election of this term leads up to it. Its own vote is listed only if it sent itself a
    * request.
    */
-  public String votes(int index, int lane) {
+  public String votesLabel(int index, int lane) {
     return timeline.cached(
         List.of(this, index, lane),
         () -> new ServerActionLabels(timeline, this).votes(index, lane).orElse(""));
@@ -284,26 +286,26 @@ public final class ServerTable {
     return timeline.event(index) instanceof TraceEvent.Timer
         && hasElections()
         && !Roles.of(timeline).at(index, timeline.lane(index)).leads()
-        && Roles.of(timeline).rises(index, timeline.lane(index));
+        && Roles.of(timeline).epochRises(index, timeline.lane(index));
   }
 
   /** True for a reply that grants a vote. */
   public boolean isVote(int index) {
     return timeline.event(index) instanceof TraceEvent.Reply reply
         && Replies.isOk(reply.msg())
-        && isOfElection(index);
+        && belongsToElection(index);
   }
 
   /** True for a reply that only confirms that the server's log matches the sender's. */
   public boolean isAck(int index) {
     return timeline.event(index) instanceof TraceEvent.Reply reply
         && Replies.isOk(reply.msg())
-        && !(log.head().isEmpty() || isOfElection(index) || timeline.isClient(reply.to()));
+        && !(log.name().isEmpty() || belongsToElection(index) || timeline.isClient(reply.to()));
   }
 
   /** True for any event of a vote request or of its reply. */
-  public boolean isOfElection(int index) {
-    return asksForVote(timeline.matter().sentAt(index));
+  public boolean belongsToElection(int index) {
+    return asksForVote(timeline.matter().requestIndex(index));
   }
 
   /** True for a message with which a server asks for a vote. */
@@ -313,12 +315,12 @@ public final class ServerTable {
         || Roles.of(timeline).asksToLead(request);
   }
 
-  public List<String> heads() {
+  public List<String> headings() {
     return headings;
   }
 
   /** The servers' logs; empty if the lab declares none. */
-  public ServerLog log() {
+  public LogHistory log() {
     return log;
   }
 
@@ -327,7 +329,7 @@ public final class ServerTable {
     return logReader.isFromDisk(lane);
   }
 
-  /** See {@link LogColumns#isInferred}. */
+  /** See {@link LogInference#isInferred}. */
   boolean isLogInferred(int lane) {
     return logReader.isInferred(lane);
   }
@@ -341,11 +343,11 @@ public final class ServerTable {
       return declared.at(lastAlive, lane);
     }
     // The only undeclared column is the term or view.
-    int epoch = Roles.of(timeline).at(lastAlive, lane).number();
+    int epoch = Roles.of(timeline).at(lastAlive, lane).epoch();
     if (epoch >= 0) {
       return String.valueOf(epoch);
     }
-    boolean crashed = timeline.last(lastAlive, lane, Origins::isCrash).isPresent();
+    boolean crashed = timeline.last(lastAlive, lane, Origins::isCrashOrRestart).isPresent();
     return crashed ? StateTable.UNKNOWN : StateTable.NOTHING;
   }
 }

@@ -43,23 +43,23 @@ public final class ShardHistory {
   /**
    * A transfer of shards to another group, or from a group to itself.
    *
-   * @param parts the numbers of the shards
+   * @param shards the numbers of the shards
    * @param from the sending group, which need not be the last owner
    * @param to the receiving group
    * @param leaves the event at which the shards are sent
    * @param arrives the event at which the receiver has them; the number of events if it never does
    * @param caption a caption such as {@code g1 hands shard 8 to g2}
-   * @param finished the operation ids in the duplicate table that is sent with the shards
+   * @param executedIds the operation ids in the duplicate table that is sent with the shards
    * @param values the values of the followed objects, as far as the message shows them
    */
   public record Move(
-      List<Integer> parts,
+      List<Integer> shards,
       int from,
       int to,
       int leaves,
       int arrives,
       String caption,
-      Set<RequestedOperation.Id> finished,
+      Set<RequestedOperation.Id> executedIds,
       Map<String, String> values) {}
 
   /**
@@ -68,7 +68,7 @@ public final class ShardHistory {
    * @param group the group that executed it
    * @param index the event at which its server acknowledges it
    * @param value the object's value from then on, in a correct store
-   * @param again true if the operation had already taken effect once
+   * @param isRepeat true if the operation had already taken effect once
    */
   public record Effect(
       ClientOperation operation,
@@ -77,7 +77,7 @@ public final class ShardHistory {
       int group,
       int index,
       String value,
-      boolean again) {}
+      boolean isRepeat) {}
 
   /**
    * A stalled operation for which one group needs another group's object.
@@ -123,7 +123,7 @@ public final class ShardHistory {
   }
 
   /** The object, such as a key, that the run's violation concerns. */
-  public String object() {
+  public String mainObject() {
     return topic.main();
   }
 
@@ -133,33 +133,36 @@ public final class ShardHistory {
   }
 
   /** The followed object that an event's request concerns; the main object if there is none. */
-  public String object(int index) {
-    return timeline.matter().asked(index) instanceof LabRequest request
-        ? objects().stream().filter(object -> isAbout(request, object)).findFirst().orElse(object())
-        : object();
+  public String objectAt(int index) {
+    return timeline.matter().requestMessage(index) instanceof LabRequest request
+        ? objects().stream()
+            .filter(object -> isAbout(request, object))
+            .findFirst()
+            .orElse(mainObject())
+        : mainObject();
   }
 
   /** True if a request names the object in its first string, or moves the object's shard. */
   private boolean isAbout(LabRequest request, String object) {
-    return Records.texts(request.body()).indexOf(object) == 0
+    return Records.stringFields(request.body()).indexOf(object) == 0
         || scanner
             .handoverIn(request)
-            .filter(handover -> handover.parts().contains(part(object)))
+            .filter(handover -> handover.shards().contains(shardOf(object)))
             .isPresent();
   }
 
   /** The number of the shard that holds an object. */
-  public int part(String object) {
+  public int shardOf(String object) {
     return declaration.of().applyAsInt(object);
   }
 
   /** True for a shard that holds a followed object. */
-  public boolean isTopic(int shard) {
-    return objects().stream().anyMatch(object -> part(object) == shard);
+  public boolean holdsFollowedObject(int shard) {
+    return objects().stream().anyMatch(object -> shardOf(object) == shard);
   }
 
   /** How many shards there are, and what the lab calls them. */
-  public Parts declared() {
+  public Parts declaration() {
     return declaration;
   }
 
@@ -174,12 +177,12 @@ public final class ShardHistory {
 
   /** The moves of one shard. */
   public List<Move> moves(int shard) {
-    return moves().stream().filter(move -> move.parts().contains(shard)).toList();
+    return moves().stream().filter(move -> move.shards().contains(shard)).toList();
   }
 
   /** The last move of an object's shard that has arrived by an event. */
-  public Optional<Move> arrived(String object, int index) {
-    return moves(part(object)).stream()
+  public Optional<Move> lastMove(String object, int index) {
+    return moves(shardOf(object)).stream()
         .filter(move -> move.arrives() <= index)
         .reduce((earlier, later) -> later);
   }
@@ -195,15 +198,15 @@ public final class ShardHistory {
   }
 
   /** The last change of an object up to an event. */
-  public Optional<Effect> latest(String object, int index) {
+  public Optional<Effect> lastEffect(String object, int index) {
     return effects().stream()
         .filter(effect -> effect.object().equals(object) && effect.index() <= index)
         .reduce((earlier, later) -> later);
   }
 
   /** The value that the operations up to an event give an object in a correct store. */
-  public String value(String object, int index) {
-    return latest(object, index).map(Effect::value).orElse("");
+  public String correctValue(String object, int index) {
+    return lastEffect(object, index).map(Effect::value).orElse("");
   }
 
   public List<Wait> waits() {
@@ -217,7 +220,7 @@ public final class ShardHistory {
   public List<ClientOperation> operations() {
     Set<ClientOperation> relevant = new HashSet<>(topic.operations());
     effects().forEach(effect -> relevant.add(effect.operation()));
-    Set<Integer> captioned = FindingText.told(timeline, timeline.size()).keySet();
+    Set<Integer> captioned = FindingText.captionsUpTo(timeline, timeline.size()).keySet();
     captioned.forEach(index -> Operations.of(timeline).at(index).ifPresent(relevant::add));
     return Operations.of(timeline).all().stream()
         .filter(operation -> !Collections.disjoint(operation.objects(), objects()))
@@ -226,7 +229,7 @@ public final class ShardHistory {
   }
 
   /** The group that initially owns all shards. */
-  public int first() {
+  public int initialOwner() {
     return scanner.groupNamed(declaration.owner());
   }
 
@@ -237,7 +240,7 @@ public final class ShardHistory {
 
   /** The indexes at which a group's server receives a reply that is evidence for the violation. */
   public IntStream evidenceReplies() {
-    return Findings.main(timeline.trace()).stream()
+    return Findings.mainViolation(timeline.trace()).stream()
         .flatMap(finding -> finding.evidence().stream())
         .mapToInt(timeline::indexOf)
         .filter(i -> i >= 0 && timeline.event(i) instanceof TraceEvent.DeliverReply)

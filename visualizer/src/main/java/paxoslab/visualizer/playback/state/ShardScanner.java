@@ -22,8 +22,8 @@ import paxoslab.visualizer.playback.state.ShardHistory.Effect;
 import paxoslab.visualizer.playback.state.ShardHistory.Move;
 import paxoslab.visualizer.playback.state.ShardHistory.Wait;
 import paxoslab.wire.LabRequest;
+import paxoslab.wire.RecordLabels;
 import paxoslab.wire.Value;
-import paxoslab.wire.Words;
 
 /**
  * Reads the messages of a sharded store's run in order, and collects the data of a {@link
@@ -93,7 +93,7 @@ final class ShardScanner {
 
   private void scan() {
     boolean stalls =
-        Findings.main(timeline.trace())
+        Findings.mainViolation(timeline.trace())
             .filter(finding -> finding.severity() == Severity.BOUND)
             .isPresent();
     for (int i = 0; i < timeline.size(); i++) {
@@ -104,7 +104,7 @@ final class ShardScanner {
             .filter(handover -> groupOf(send.to()) == handover.to())
             .ifPresent(handover -> pendingOffers.putIfAbsent(handover, offer));
       } else if (event instanceof TraceEvent.Reply reply
-          && timeline.matter().asked(i) instanceof LabRequest request) {
+          && timeline.matter().requestMessage(i) instanceof LabRequest request) {
         if (Replies.isOk(reply.msg())) {
           recordIfHandover(i, reply, request);
           recordIfWrite(i, reply, request);
@@ -129,7 +129,7 @@ final class ShardScanner {
       return;
     }
     if (groupOf(reply.from()) == handover.to()) {
-      Offer pushed = new Offer(timeline.matter().sentAt(index), request.body(), request);
+      Offer pushed = new Offer(timeline.matter().requestIndex(index), request.body(), request);
       recordMove(handover, pendingOffers.getOrDefault(handover, pushed), index);
     } else if (groupOf(reply.to()) == handover.to()) {
       Offer pulled = new Offer(index, Records.body(reply.msg()), request);
@@ -142,28 +142,28 @@ final class ShardScanner {
     int from = Math.max(0, groupOf(timeline.lane(offer.index())));
     int to = handover.to();
     List<Integer> moved = new ArrayList<>();
-    for (int shard : handover.parts()) {
+    for (int shard : handover.shards()) {
       boolean canMove = shard < ownerByShard.length && (ownerByShard[shard] != to || from == to);
       if (canMove && completedMoves.add(List.of(shard, handover.numbers()))) {
         moved.add(shard);
       }
     }
     Set<RequestedOperation.Id> executedIds = new HashSet<>();
-    Records.within(offer.payload(), Value.Struct.class)
+    Records.findNested(offer.payload(), Value.Struct.class)
         .forEach(record -> RequestedOperation.id(record).ifPresent(executedIds::add));
-    String caption = Words.of(offer.request().body()).orElse("");
+    String caption = RecordLabels.label(offer.request().body()).orElse("");
     Map<String, String> values = topic.valuesIn(offer.payload(), declaration.of());
     if (moved.isEmpty()) {
       // The next owner has or had the shards already, so this is a duplicate.
       duplicateMoves.add(
           new Move(
-              handover.parts(), from, to, offer.index(), arrival, caption, executedIds, values));
+              handover.shards(), from, to, offer.index(), arrival, caption, executedIds, values));
       return;
     }
     // A shard can't leave a group before it has arrived there.
     int previousArrival =
         moves.stream()
-            .filter(move -> !Collections.disjoint(move.parts(), moved))
+            .filter(move -> !Collections.disjoint(move.shards(), moved))
             .mapToInt(Move::arrives)
             .max()
             .orElse(0);
@@ -181,7 +181,7 @@ final class ShardScanner {
    */
   private void recordIfWrite(int index, TraceEvent.Reply reply, LabRequest request) {
     RequestedOperation.Id id = RequestedOperation.id(request.body()).orElse(null);
-    List<String> strings = Records.texts(request.body());
+    List<String> strings = Records.stringFields(request.body());
     if (id == null || strings.size() < 2 || !trackedObjects.contains(strings.get(0))) {
       return;
     }
@@ -195,7 +195,8 @@ final class ShardScanner {
         && isReadLater(object, argument, index)) {
       // A swap between two groups never completed, but the read proves that this group wrote its
       // half.
-      operation = Operations.of(timeline).named(id).filter(ClientOperation::isPending).orElse(null);
+      operation =
+          Operations.of(timeline).withId(id).filter(ClientOperation::isPending).orElse(null);
     }
     int group = groupOf(reply.from());
     boolean isRepeat = effects.stream().anyMatch(effect -> effect.id().equals(id));
@@ -226,7 +227,7 @@ final class ShardScanner {
 
   /** True if a client reads this value from the object after the given event. */
   private boolean isReadLater(String object, String value, int index) {
-    return Operations.of(timeline).on(object).stream()
+    return Operations.of(timeline).onKey(object).stream()
         .anyMatch(
             operation ->
                 operation.isRead() && operation.result() > index && operation.read().equals(value));
@@ -234,14 +235,14 @@ final class ShardScanner {
 
   /** Records the first time that one group rejects another's request for a pending operation. */
   private void recordIfWait(int index, TraceEvent.Reply reply, LabRequest request) {
-    List<String> strings = Records.texts(request.body());
+    List<String> strings = Records.stringFields(request.body());
     int from = groupOf(reply.to());
     int to = groupOf(reply.from());
     if (from < 0 || from == to || strings.isEmpty() || !topic.all().contains(strings.get(0))) {
       return;
     }
     RequestedOperation.id(request.body())
-        .flatMap(Operations.of(timeline)::named)
+        .flatMap(Operations.of(timeline)::withId)
         .filter(ClientOperation::isPending)
         .filter(operation -> waits.stream().noneMatch(wait -> wait.operation().equals(operation)))
         .ifPresent(operation -> waits.add(new Wait(operation, from, to, index, strings.get(0))));

@@ -17,7 +17,7 @@ import paxoslab.wire.Value;
  * as "accepts x in slot 2". An {@code index} is an event's position in the timeline, and a {@code
  * lane} is a server's number.
  */
-final class SlotLog extends ServerLog {
+final class SlotLog extends LogHistory {
   /** A label lists up to this many slots; with more, it gives only their count. */
   private static final int MAX_LISTED_SLOTS = 2;
 
@@ -50,20 +50,20 @@ final class SlotLog extends ServerLog {
   }
 
   @Override
-  public Update update(int index, int lane) {
+  public Update updateAt(int index, int lane) {
     SlotChange change = changes.get(index);
     return change != null && change.lane() == lane ? change.update() : Update.NONE;
   }
 
   /** The entry of a server in a slot, which may be a hole. */
-  Entry in(int index, int lane, int slot) {
+  Entry entryInSlot(int index, int lane, int slot) {
     List<Entry> log = at(index, lane);
     return slot <= log.size() ? log.get(slot - 1) : Entry.HOLE;
   }
 
   /** A server proposes or accepts a value. It replaces that slot's entry, and no other. */
   void accept(int index, int lane, int slot, Value value, int ballot, String verb) {
-    Entry old = in(index, lane, slot);
+    Entry old = entryInSlot(index, lane, slot);
     boolean sameValue = !old.isHole() && old.value().equals(value);
     Entry entry = new Entry(Records.label(value), ballot, value, sameValue && old.chosen());
     Action action = old.isHole() || sameValue ? Action.ADDS : Action.REPLACES;
@@ -72,15 +72,15 @@ final class SlotLog extends ServerLog {
 
   /** A server learns that a value is chosen, from a message or from a majority of votes. */
   void learn(int index, int lane, int slot, Value value, String verb) {
-    Entry old = in(index, lane, slot);
+    Entry old = entryInSlot(index, lane, slot);
     Entry entry =
-        new Entry(Records.label(value), old.value().equals(value) ? old.number() : -1, value, true);
+        new Entry(Records.label(value), old.value().equals(value) ? old.epoch() : -1, value, true);
     setSlot(index, lane, slot, entry, Action.COMMITS, verb);
   }
 
   private void setSlot(int index, int lane, int slot, Entry entry, Action action, String verb) {
-    if (slot > inSnapshot(index, lane) && !entry.equals(in(index, lane, slot))) {
-      List<Entry> log = padded(index, lane, slot);
+    if (slot > snapshotLength(index, lane) && !entry.equals(entryInSlot(index, lane, slot))) {
+      List<Entry> log = paddedCopy(index, lane, slot);
       log.set(slot - 1, entry);
       set(index, lane, log);
       recordChange(index, lane, action, verb, slot, entry.text());
@@ -100,7 +100,7 @@ final class SlotLog extends ServerLog {
   }
 
   /** Adds an unchanged slot to the event's label, if it already has a label with this verb. */
-  void mention(int index, String verb, int slot, Value value) {
+  void addToLabel(int index, String verb, int slot, Value value) {
     SlotChange change = changes.get(index);
     if (change != null && change.verb().equals(verb)) {
       change.slots().put(slot, Records.label(value));
@@ -108,9 +108,9 @@ final class SlotLog extends ServerLog {
   }
 
   @Override
-  void snapshot(int index, int lane, int count) {
-    int before = inSnapshot(index, lane);
-    List<Entry> log = padded(index, lane, count);
+  void recordSnapshot(int index, int lane, int count) {
+    int before = snapshotLength(index, lane);
+    List<Entry> log = paddedCopy(index, lane, count);
     // A crash may undo a snapshot; the slots that it covered stay until the disk shows otherwise.
     set(index, lane, log);
     setSnapshot(index, lane, Math.max(0, count));
@@ -121,22 +121,22 @@ final class SlotLog extends ServerLog {
 
   /** Keeps only the values that are on the server's disk, and forgets that they were chosen. */
   @Override
-  void crash(int index, int lane, List<Disks.Entry> disk) {
+  void recordCrash(int index, int lane, List<ReconstructedDisks.Entry> disk) {
     Set<Value> durableValues =
         disk.stream()
-            .flatMap(entry -> Records.within(entry.durable(), Value.class))
+            .flatMap(entry -> Records.findNested(entry.durable(), Value.class))
             .collect(Collectors.toSet());
     List<Entry> log = new ArrayList<>(at(index, lane));
-    int snapshotLength = inSnapshot(index, lane);
+    int snapshotLength = snapshotLength(index, lane);
     for (int position = log.size() - 1; position >= snapshotLength; position--) {
       Entry old = log.get(position);
       boolean stays = !old.isHole() && durableValues.contains(old.value());
       log.set(
-          position, stays ? new Entry(old.text(), old.number(), old.value(), false) : Entry.HOLE);
+          position, stays ? new Entry(old.text(), old.epoch(), old.value(), false) : Entry.HOLE);
       if (!stays && position == log.size() - 1) {
         log.remove(position);
       }
-      if (!stays && old.number() >= 0) {
+      if (!stays && old.epoch() >= 0) {
         recordChange(index, lane, Action.LOSES, "loses", position + 1, old.text());
       }
     }
@@ -146,7 +146,7 @@ final class SlotLog extends ServerLog {
   /** Turns into holes the unchosen entries that match a predicate on slot number and entry. */
   void remove(int index, int lane, BiPredicate<Integer, Entry> removed) {
     List<Entry> log = new ArrayList<>(at(index, lane));
-    for (int position = inSnapshot(index, lane); position < log.size(); position++) {
+    for (int position = snapshotLength(index, lane); position < log.size(); position++) {
       if (!log.get(position).chosen() && removed.test(position + 1, log.get(position))) {
         log.set(position, Entry.HOLE);
       }
@@ -156,6 +156,6 @@ final class SlotLog extends ServerLog {
 
   /** Does nothing, because a reply to a client doesn't show which slots are chosen. */
   @Override
-  void answer(
+  void inferCommitFromReply(
       int index, int lane, RequestedOperation.Id operation, List<Integer> servers, int term) {}
 }

@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import org.jspecify.annotations.Nullable;
-import paxoslab.lab.Sentences;
+import paxoslab.lab.LabelTemplates;
+import paxoslab.wire.RecordLabels;
 import paxoslab.wire.Value;
-import paxoslab.wire.Words;
 
 /**
  * A lab's declaration of how a message carries the slots of a Multi-Paxos log, such as {@code log
  * {command} at {slot} in {ballot}}. Each placeholder in braces names a field of the message, or a
- * field of each item in a list, as in {@code {entries.slot}}. {@link Sentences#SLOTS} defines the
- * syntax.
+ * field of each item in a list, as in {@code {entries.slot}}. {@link LabelTemplates#SLOTS} defines
+ * the syntax.
  *
  * @param logName the lab's word for the log
  * @param values the placeholder for the values
@@ -36,7 +36,7 @@ record SlotTemplate(
 
   /** Parses a declaration; empty if it isn't about slots. */
   static Optional<SlotTemplate> parse(String declaration) {
-    Matcher parts = Sentences.SLOTS.matcher(declaration);
+    Matcher parts = LabelTemplates.SLOTS.matcher(declaration);
     if (!parts.matches()) {
       return Optional.empty();
     }
@@ -59,7 +59,7 @@ record SlotTemplate(
   List<Slot> slotsIn(Value.Struct record, int maxNumber) {
     List<Integer> slotNumbers = integers(numbers, record);
     List<Integer> slotBallots = ballots == null ? List.of() : integers(ballots, record);
-    List<Value> slotValues = Words.values(values, record);
+    List<Value> slotValues = RecordLabels.values(values, record);
     if (slotNumbers.isEmpty()) {
       return List.of();
     }
@@ -83,7 +83,7 @@ record SlotTemplate(
 
   /** The values of a placeholder, with -1 for each that isn't a number. */
   private static List<Integer> integers(String placeholder, Value.Struct record) {
-    return Words.values(placeholder, record).stream()
+    return RecordLabels.values(placeholder, record).stream()
         .map(
             value ->
                 value instanceof Value.Scalar scalar && scalar.boxed() instanceof Number number

@@ -18,7 +18,7 @@ public sealed interface StateTable {
   String UNKNOWN = "?";
 
   /** The column headings. */
-  List<String> heads();
+  List<String> headings();
 
   /** Says how the values were inferred, because a trace doesn't record a server's memory. */
   String source();
@@ -42,7 +42,7 @@ public sealed interface StateTable {
   /** The promise and the vote of each acceptor in one instance. */
   record Votes(Timeline timeline, int instance) implements StateTable {
     @Override
-    public List<String> heads() {
+    public List<String> headings() {
       return hasBallots() ? List.of("promised", "accepted") : List.of();
     }
 
@@ -66,14 +66,14 @@ public sealed interface StateTable {
       }
       return column == 0
           ? String.valueOf(ballot)
-          : ValueLabel.of(state.va(), Wording.LABEL_VALUE, timeline) + " at " + ballot;
+          : ValueLabel.format(state.va(), Wording.LABEL_VALUE, timeline) + " at " + ballot;
     }
   }
 
   /** The vote of each acceptor in a protocol without ballots. */
   record PlainVotes(Timeline timeline, int instance) implements StateTable {
     @Override
-    public List<String> heads() {
+    public List<String> headings() {
       return List.of("accepted");
     }
 
@@ -85,14 +85,14 @@ public sealed interface StateTable {
     @Override
     public String at(int index, int lane, int column) {
       Object vote = Acceptors.of(timeline).at(index, instance, lane).va();
-      return vote == null ? NOTHING : ValueLabel.of(vote, Wording.LABEL_VALUE, timeline);
+      return vote == null ? NOTHING : ValueLabel.format(vote, Wording.LABEL_VALUE, timeline);
     }
   }
 
   /** Each Paxos peer's done() and min() values. */
   record DoneAndMin(Timeline timeline, int instance) implements StateTable {
     @Override
-    public List<String> heads() {
+    public List<String> headings() {
       return List.of("done", "min");
     }
 
@@ -118,7 +118,7 @@ public sealed interface StateTable {
     private static final int MAX_VALUE_LENGTH = 12;
 
     @Override
-    public List<String> heads() {
+    public List<String> headings() {
       return keys.stream().map(key -> key + ", from the log").toList();
     }
 
@@ -143,14 +143,14 @@ public sealed interface StateTable {
   /** The columns that a lab declares. */
   record Declared(Timeline timeline, int instance) implements StateTable {
     @Override
-    public List<String> heads() {
-      return ServerTable.of(timeline).heads();
+    public List<String> headings() {
+      return ServerTable.of(timeline).headings();
     }
 
     @Override
     public String source() {
       Roles roles = Roles.of(timeline);
-      return roles.time().isEmpty() ? "as last sent" : roles.source();
+      return roles.epochName().isEmpty() ? "as last sent" : roles.source();
     }
 
     @Override

@@ -28,8 +28,8 @@ public final class ValueLabel {
    *
    * @param limit the approximate maximum number of characters
    */
-  public static String of(@Nullable Object value, int limit, Timeline timeline) {
-    List<RequestedOperation> operations = Operations.of(timeline).ofValue(value);
+  public static String format(@Nullable Object value, int limit, Timeline timeline) {
+    List<RequestedOperation> operations = Operations.of(timeline).encodedIn(value);
     if (operations.isEmpty()) {
       return value instanceof Value.Text text && text.text().length() > limit
           ? Wording.quoted(ServerStores.of(timeline).abbreviate(text.text()), limit)

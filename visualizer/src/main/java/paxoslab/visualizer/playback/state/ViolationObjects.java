@@ -30,8 +30,8 @@ record ViolationObjects(String main, List<String> all, Set<ClientOperation> oper
 
   /** False if the violation is in the Paxos layer below the lab's servers. */
   static boolean areKnown(Timeline timeline) {
-    List<String> serviceRules = LabRules.ofEachLab().stream().map(rule -> rule.id()).toList();
-    return Findings.main(timeline.trace()).stream()
+    List<String> serviceRules = LabRules.commonRules().stream().map(rule -> rule.id()).toList();
+    return Findings.mainViolation(timeline.trace()).stream()
         .allMatch(finding -> finding.law() != null || serviceRules.contains(finding.rule()));
   }
 
@@ -39,7 +39,7 @@ record ViolationObjects(String main, List<String> all, Set<ClientOperation> oper
    * True if a client passes the object's name as an argument, unlike a name that the lab invents.
    */
   static boolean isKey(String object, Timeline timeline) {
-    return Operations.of(timeline).on(object).stream()
+    return Operations.of(timeline).onKey(object).stream()
         .map(operation -> (TraceEvent.Call) timeline.event(operation.call()))
         .anyMatch(call -> call.arguments().contains(new Value.Text(object)));
   }
@@ -52,7 +52,7 @@ record ViolationObjects(String main, List<String> all, Set<ClientOperation> oper
         .findings()
         .forEach(finding -> blamedOperation(finding, timeline).ifPresent(blamed::add));
     String main =
-        Findings.main(timeline.trace())
+        Findings.mainViolation(timeline.trace())
             .flatMap(finding -> blamedOperation(finding, timeline))
             .map(ClientOperation::key)
             .or(
@@ -91,8 +91,8 @@ record ViolationObjects(String main, List<String> all, Set<ClientOperation> oper
    */
   Map<String, String> valuesIn(@Nullable Value payload, ToIntFunction<String> shardOf) {
     Map<String, String> found = new HashMap<>();
-    for (Value.Struct record : Records.within(payload, Value.Struct.class).toList()) {
-      List<String> texts = Records.texts(record);
+    for (Value.Struct record : Records.findNested(payload, Value.Struct.class).toList()) {
+      List<String> texts = Records.stringFields(record);
       // Two strings are a key and its value. A record with more, such as a lock, is something else.
       if (texts.size() == 2 && all.contains(texts.get(0))) {
         found.put(texts.get(0), texts.get(1));

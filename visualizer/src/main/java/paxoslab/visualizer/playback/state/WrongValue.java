@@ -23,7 +23,7 @@ import paxoslab.wire.Value;
  * @param group the number of the group that has the value
  * @param client the lane of the client that got a wrong result; -1 for none
  * @param since the index of the event from which the group has the value
- * @param late the duplicate handover that brought the value, if any
+ * @param lateDuplicate the duplicate handover that brought the value, if any
  * @param caption a caption such as {@code g1b hands over "1", which lacks "2"}; "" for a reply
  */
 public record WrongValue(
@@ -33,15 +33,15 @@ public record WrongValue(
     String object,
     String value,
     int since,
-    Optional<Move> late,
+    Optional<Move> lateDuplicate,
     String caption) {
 
   /** The wrong value behind the run's main violation; empty for other kinds of violation. */
   public static Optional<WrongValue> of(Timeline run, ShardHistory history) {
-    Finding finding = Findings.main(run.trace()).orElse(null);
+    Finding finding = Findings.mainViolation(run.trace()).orElse(null);
     TraceEvent event = finding == null ? null : run.run().event(finding.at()).orElse(null);
     // If the history already shows a write taking effect twice, that explains the wrong result.
-    boolean hasRepeatedWrite = history.effects().stream().anyMatch(ShardHistory.Effect::again);
+    boolean hasRepeatedWrite = history.effects().stream().anyMatch(ShardHistory.Effect::isRepeat);
     if (event instanceof TraceEvent.Result result
         && finding != null
         && !(hasRepeatedWrite && finding.rule().equals(LabRules.ONCE.id()))
@@ -55,7 +55,7 @@ public record WrongValue(
           .filter(
               reply ->
                   reply.msg() instanceof LabReply labReply
-                      && Records.texts(labReply.body()).contains(returned.text()))
+                      && Records.stringFields(labReply.body()).contains(returned.text()))
           .map(reply -> fromReply(reply, result.peer(), returned.text(), run, history));
     }
     return event instanceof TraceEvent.Send send
@@ -67,15 +67,15 @@ public record WrongValue(
       TraceEvent.Reply reply, int client, String value, Timeline run, ShardHistory history) {
     int index = run.indexOf(reply.id());
     int group = history.groupOf(reply.from());
-    String object = history.object();
-    int part = history.part(object);
+    String object = history.mainObject();
+    int part = history.shardOf(object);
     Optional<Move> lastMove =
         Stream.concat(history.moves().stream(), history.duplicateMoves().stream())
-            .filter(move -> move.to() == group && move.parts().contains(part))
+            .filter(move -> move.to() == group && move.shards().contains(part))
             .filter(move -> move.arrives() < index)
             .max(Comparator.comparing(Move::arrives));
     // A move is to blame if it came after the last change, and carried the wrong value.
-    ShardHistory.Effect effect = history.latest(object, index - 1).orElse(null);
+    ShardHistory.Effect effect = history.lastEffect(object, index - 1).orElse(null);
     int contradictingWrite =
         effect == null || effect.value().equals(value) ? run.size() : effect.index();
     Optional<Move> blamed =
@@ -92,11 +92,14 @@ public record WrongValue(
   private static Optional<WrongValue> fromHandover(
       TraceEvent.Send send, Timeline run, ShardHistory history) {
     int index = run.indexOf(send.id());
-    String object = history.object();
-    String value = history.value(object, index - 1);
+    String object = history.mainObject();
+    String value = history.correctValue(object, index - 1);
     // The value may include unacknowledged writes, and a swap may have moved it away.
     String written =
-        history.latest(object, index - 1).map(effect -> effect.operation().written()).orElse("");
+        history
+            .lastEffect(object, index - 1)
+            .map(effect -> effect.operation().written())
+            .orElse("");
     Stream<Move> all = Stream.concat(history.duplicateMoves().stream(), history.moves().stream());
     Predicate<Move> lacksLastWrite =
         candidate -> !candidate.values().getOrDefault(object, written).contains(written);
@@ -112,7 +115,7 @@ public record WrongValue(
     String sender = run.laneName(send.from());
     String caption =
         "%s hands over \"%s\", which lacks \"%s\"".formatted(sender, staleValue, written);
-    int since = history.arrived(object, index - 1).map(Move::arrives).orElse(index);
+    int since = history.lastMove(object, index - 1).map(Move::arrives).orElse(index);
     return Optional.of(
         history.duplicateMoves().contains(move)
             ? new WrongValue(index, move.to(), -1, object, value, index, Optional.of(move), caption)

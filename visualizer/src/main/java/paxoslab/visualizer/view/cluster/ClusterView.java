@@ -10,9 +10,9 @@ import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 import paxoslab.visualizer.cluster.ClusterDrawing;
-import paxoslab.visualizer.cluster.Moment;
-import paxoslab.visualizer.cluster.live.ClusterAdvice;
+import paxoslab.visualizer.cluster.PlaybackMoment;
 import paxoslab.visualizer.cluster.live.ClusterCommands;
+import paxoslab.visualizer.cluster.live.ClusterHints;
 import paxoslab.visualizer.cluster.live.ClusterPlayer;
 import paxoslab.visualizer.cluster.live.FieldReader;
 import paxoslab.visualizer.cluster.live.OpenCards;
@@ -28,7 +28,7 @@ import paxoslab.visualizer.view.run.HeadlinePane;
 import paxoslab.visualizer.view.run.Playback;
 import paxoslab.visualizer.view.widgets.CanvasPainter;
 import paxoslab.visualizer.view.widgets.CanvasView;
-import paxoslab.visualizer.view.widgets.KeyEvents;
+import paxoslab.visualizer.view.widgets.KeyPresses;
 import paxoslab.visualizer.view.widgets.Styles;
 
 /**
@@ -63,7 +63,7 @@ public final class ClusterView extends BorderPane {
   private final CanvasView ring = new CanvasView("The servers and their messages");
   private final HeadlinePane headline = new HeadlinePane();
   private final KeyButtons buttonFactory = new KeyButtons(this::requestFocus);
-  private final Label caveatLabel = Styles.text("", "caveat");
+  private final Label caveatLabel = Styles.wrappingLabel("", "caveat");
 
   /** Null for a recorded run. */
   private final @Nullable CommandBar commandBar;
@@ -101,7 +101,7 @@ public final class ClusterView extends BorderPane {
    * If this view was opened from a lecture's unanswered question, the moment of that question; else
    * null.
    */
-  private @Nullable Moment openQuestionMoment;
+  private @Nullable PlaybackMoment openQuestionMoment;
 
   public ClusterView(ClusterPlayer player, ClusterWindow window) {
     this.player = player;
@@ -117,12 +117,12 @@ public final class ClusterView extends BorderPane {
     getStyleClass().add("cluster");
     setTop(new VBox(caveatLabel, headline));
     caveatLabel.setMaxWidth(Double.MAX_VALUE);
-    Styles.shown(caveatLabel, false);
+    Styles.setShown(caveatLabel, false);
     setCenter(ring);
     setBottom(commandBar);
     ring.setFocusTraversable(true);
     pointer.listenTo(ring);
-    ring.paint(this::draw);
+    ring.setPainter(this::draw);
     widthProperty().addListener((property, oldValue, newValue) -> Platform.runLater(this::update));
     // Pause when another screen replaces this one.
     parentProperty().addListener((property, oldValue, newValue) -> player.pause());
@@ -137,9 +137,9 @@ public final class ClusterView extends BorderPane {
    * Shows a permanent banner that says how this run differs from the lecture's slide that it
    * continues. An empty text hides it.
    */
-  public void caveat(String text) {
+  public void setCaveat(String text) {
     caveatLabel.setText(text);
-    Styles.shown(caveatLabel, !text.isEmpty());
+    Styles.setShown(caveatLabel, !text.isEmpty());
   }
 
   public String caveat() {
@@ -196,15 +196,15 @@ public final class ClusterView extends BorderPane {
     List<Object> inputs = List.of(caption, hint, getWidth());
     if (!inputs.equals(headlineInputs)) {
       headlineInputs = inputs;
-      player.cursor().ifPresent(cursor -> headline.reserveSentence(cursor.steps(), this));
-      headline.say(caption, hint);
+      player.cursor().ifPresent(cursor -> headline.reserveSentenceHeight(cursor.steps(), this));
+      headline.showText(caption, hint);
     }
   }
 
   private ClusterDrawing createDrawing(DrawingOptions frame) {
     ClusterDrawing drawing =
         new ClusterDrawing(player.run().timeline(), player.now(), frame, measure);
-    player.currentStep().ifPresent(drawing::describe);
+    player.currentStep().ifPresent(drawing::showStep);
     if (player.now().equals(openQuestionMoment)) {
       drawing.keepQuestionOpen();
     }
@@ -215,13 +215,13 @@ public final class ClusterView extends BorderPane {
     Snippet code = player.currentStep().map(Step::code).orElse(null);
     if (code != null) {
       pointer.targets = null;
-      return CodeDrawing.of(code, frame, measure);
+      return CodeDrawing.render(code, frame, measure);
     }
     ClusterDrawing drawing = createDrawing(frame);
     // A recorded run may refer to untrusted code, so don't execute it until the user opens a card.
     readsFields |= player.session().isPresent() || !cards.isEmpty();
     if (readsFields) {
-      drawing.inspect(fieldReader.fields(), cards.cards(), pointer.line());
+      drawing.withInspection(fieldReader.fields(), cards.cards(), pointer.line());
     }
     Drawing drawn = drawing.drawWithoutCaption(overlay());
     pointer.targets = drawing.targets();
@@ -229,7 +229,8 @@ public final class ClusterView extends BorderPane {
   }
 
   private ClusterDrawing.Overlay overlay() {
-    int selectedSendIndex = commands.message().map(flight -> flight.arrow().start()).orElse(-1);
+    int selectedSendIndex =
+        commands.selectedMessage().map(flight -> flight.arrow().start()).orElse(-1);
     return new ClusterDrawing.Overlay(
         selectedServer(), selectedSendIndex, player.run().violation());
   }
@@ -238,13 +239,13 @@ public final class ClusterView extends BorderPane {
    * Returns the index of the server that commands apply to, or -1 while no command can be given.
    */
   private int selectedServer() {
-    return player.takesCommands() ? commands.server() : -1;
+    return player.takesCommands() ? commands.selectedServer() : -1;
   }
 
   /** Suggests what to do next. */
   private String hint() {
     if (player.takesCommands()) {
-      return new ClusterAdvice(player, commands).line();
+      return new ClusterHints(player, commands).line();
     } else if (player.isAtStub()) {
       return STUB_HINT;
     } else if (player.isAtViolation()) {
@@ -263,7 +264,7 @@ public final class ClusterView extends BorderPane {
   }
 
   /** Switches to the debugger. */
-  public void showCode() {
+  public void showDebugger() {
     player.pause();
     player.whenComputed(() -> window.showDebugger(eventToDebug()));
   }
@@ -282,14 +283,14 @@ public final class ClusterView extends BorderPane {
   }
 
   /** Runs a key's action; false if it has none on this screen. */
-  public boolean press(KeyEvent key) {
-    if (commandBar != null && commandBar.press(key)) {
+  public boolean handleKey(KeyEvent key) {
+    if (commandBar != null && commandBar.handleKey(key)) {
       update();
       return true;
     } else if (handleCardKey(key)) {
       update();
       return true;
-    } else if (KeyEvents.hasControl(key) || key.isAltDown()) {
+    } else if (KeyPresses.hasControl(key) || key.isAltDown()) {
       return false;
     }
     switch (key.getCode()) {
@@ -300,9 +301,10 @@ public final class ClusterView extends BorderPane {
       case END -> playback().seek(1);
       case PLUS, ADD, EQUALS, CLOSE_BRACKET -> window.changeSpeed(1);
       case MINUS, SUBTRACT, OPEN_BRACKET -> window.changeSpeed(-1);
-      case V -> player.goTo(player.run().violation() == null ? player.micros() : player.seen());
+      case V ->
+          player.goTo(player.run().violation() == null ? player.micros() : player.watchedUntil());
       case K -> showDiagram();
-      case D -> showCode();
+      case D -> showDebugger();
       case M -> window.say(commands.selectNextMessage());
       case O -> window.runs().resume();
       case F5, P -> window.toggleFullScreen();
@@ -329,11 +331,11 @@ public final class ClusterView extends BorderPane {
    */
   private boolean handleCardKey(KeyEvent key) {
     if (key.getCode() == KeyCode.ENTER && key.getTarget() == ring) {
-      cards.openOrKeep(player.takesCommands() ? commands.server() : commands.firstRunning());
+      cards.openOrPin(player.takesCommands() ? commands.selectedServer() : commands.firstRunning());
       return true;
     } else if (key.getCode() == KeyCode.ESCAPE
-        && (!cards.isEmpty() || commands.message().isPresent())
-        && !window.showsKeys()) {
+        && (!cards.isEmpty() || commands.selectedMessage().isPresent())
+        && !window.isHelpShown()) {
       commands.deselectMessage();
       cards.closeAll();
       return true;

@@ -49,7 +49,7 @@ public interface ClusterWindow {
   /** Selects the next faster speed for 1, and the next slower one for -1. */
   void changeSpeed(int notches);
 
-  boolean showsKeys();
+  boolean isHelpShown();
 
   void toggleFullScreen();
 

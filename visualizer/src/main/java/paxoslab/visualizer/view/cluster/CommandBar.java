@@ -14,7 +14,7 @@ import paxoslab.visualizer.cluster.live.ClusterCommands;
 import paxoslab.visualizer.cluster.live.ClusterPlayer;
 import paxoslab.visualizer.cluster.live.LiveSession;
 import paxoslab.visualizer.cluster.live.OpenCards;
-import paxoslab.visualizer.view.widgets.KeyEvents;
+import paxoslab.visualizer.view.widgets.KeyPresses;
 import paxoslab.visualizer.view.widgets.Styles;
 
 /**
@@ -92,18 +92,18 @@ final class CommandBar extends StackPane {
         new HBox(
             requestButton,
             customRequestButton,
-            Styles.space(),
+            Styles.spacer(),
             crashButton,
             timeOutButton,
             isolateButton,
-            Styles.space(),
+            Styles.spacer(),
             partitionButton,
             healButton,
-            Styles.space(),
+            Styles.spacer(),
             messageButton,
             dropButton,
             delayButton,
-            Styles.space(),
+            Styles.spacer(),
             undoButton,
             saveButton);
     requestForm = createRequestForm();
@@ -115,7 +115,7 @@ final class CommandBar extends StackPane {
     widthProperty()
         .addListener(
             (property, oldValue, newValue) ->
-                Styles.toggle(this, "narrow", getWidth() < MIN_WIDTH_FOR_KEY_LABELS));
+                Styles.setStyleClass(this, "narrow", getWidth() < MIN_WIDTH_FOR_KEY_LABELS));
     closeForm();
   }
 
@@ -144,10 +144,10 @@ final class CommandBar extends StackPane {
   private HBox createRequestForm() {
     requestField.setAccessibleText("The request");
     requestField.setOnAction(e -> sendTypedRequest());
-    KeyEvents.on(requestField, KeyCode.ESCAPE, this::closeForm);
+    KeyPresses.bind(requestField, KeyCode.ESCAPE, this::closeForm);
     Label usage =
         Styles.label(
-            session().cluster().calls().map(ClientCalls::usage).orElse("any value"), "quiet");
+            session().cluster().clientCalls().map(ClientCalls::usage).orElse("any value"), "quiet");
     return new HBox(
         requestField,
         buttonFactory.button("Send", "Enter", "Send this request", this::sendTypedRequest),
@@ -158,13 +158,13 @@ final class CommandBar extends StackPane {
   private void closeForm() {
     requestForm.setVisible(false);
     commandRow.setVisible(true);
-    buttonFactory.focusRing().run();
+    buttonFactory.focusCanvas().run();
   }
 
   private void openForm() {
     if (player.takesCommands()) {
       player.pause();
-      requestField.setText(session().usualRequest(player.micros()));
+      requestField.setText(session().defaultRequest(player.micros()));
       // Defer, so that the key that opened the form isn't typed into the field.
       Platform.runLater(
           () -> {
@@ -176,7 +176,7 @@ final class CommandBar extends StackPane {
   }
 
   private void sendTypedRequest() {
-    commands.give(
+    commands.execute(
         () -> {
           String problem = commands.request(requestField.getText());
           if (problem.isEmpty()) {
@@ -188,39 +188,39 @@ final class CommandBar extends StackPane {
   }
 
   private void sendDefaultRequest() {
-    commands.give(() -> commands.request(session().usualRequest(player.micros())));
+    commands.execute(() -> commands.request(session().defaultRequest(player.micros())));
   }
 
   private void crashOrRestart() {
-    commands.give(commands::crashOrRestart);
+    commands.execute(commands::crashOrRestart);
   }
 
   private void isolateOrReconnect() {
-    commands.give(commands::isolateOrHeal);
+    commands.execute(commands::isolateOrHeal);
   }
 
   private void timeOut() {
-    commands.give(commands::timeOut);
+    commands.execute(commands::timeOut);
   }
 
   private void partition() {
-    commands.give(commands::partition);
+    commands.execute(commands::partition);
   }
 
   private void heal() {
-    commands.give(commands::heal);
+    commands.execute(commands::heal);
   }
 
   private void selectNextMessage() {
-    commands.give(commands::selectNextMessage);
+    commands.execute(commands::selectNextMessage);
   }
 
   private void dropMessage() {
-    commands.give(commands::dropSelectedMessage);
+    commands.execute(commands::dropSelectedMessage);
   }
 
   private void delayMessage() {
-    commands.give(commands::delaySelectedMessage);
+    commands.execute(commands::delaySelectedMessage);
   }
 
   /**
@@ -231,7 +231,7 @@ final class CommandBar extends StackPane {
         () -> {
           selection.run();
           if (!cards.isEmpty()) {
-            cards.open(commands.server());
+            cards.open(commands.selectedServer());
           }
         });
   }
@@ -241,19 +241,19 @@ final class CommandBar extends StackPane {
    */
   void update() {
     boolean disableAll = !player.takesCommands();
-    int server = commands.server();
-    String name = commands.name();
+    int server = commands.selectedServer();
+    String name = commands.selectedServerName();
     boolean canRestart = commands.isDown(server) && session().cluster().mayRestart(server);
-    requestButton.setText(commands.proposes() ? "Propose at " + name : "Request");
+    requestButton.setText(commands.proposesAtPeers() ? "Propose at " + name : "Request");
     crashButton.setText((canRestart ? "Restart " : "Crash ") + name);
     isolateButton.setText((commands.network().isolates(server) ? "Reconnect " : "Isolate ") + name);
     timeOutButton.setText("Time out " + name);
     timeOutButton.setDisable(disableAll || !commands.timeOutObstacle(server).isEmpty());
-    healButton.setDisable(disableAll || commands.network().isWhole());
+    healButton.setDisable(disableAll || commands.network().isConnected());
     List.of(requestButton, customRequestButton, isolateButton, partitionButton, messageButton)
         .forEach(button -> button.setDisable(disableAll));
     crashButton.setDisable(disableAll || !commands.crashObstacle(server).isEmpty());
-    boolean noMessageSelected = disableAll || commands.message().isEmpty();
+    boolean noMessageSelected = disableAll || commands.selectedMessage().isEmpty();
     dropButton.setDisable(noMessageSelected);
     delayButton.setDisable(noMessageSelected);
     undoButton.setDisable(!player.canUndo());
@@ -265,12 +265,12 @@ final class CommandBar extends StackPane {
    * Runs a key's command, and returns false if it has none. Z (undo) and S (save) work with or
    * without Ctrl.
    */
-  boolean press(KeyEvent key) {
+  boolean handleKey(KeyEvent key) {
     KeyCode code = key.getCode();
-    if (KeyEvents.hasControl(key) && code == KeyCode.R) {
+    if (KeyPresses.hasControl(key) && code == KeyCode.R) {
       window.runs().rerun();
       return true;
-    } else if (KeyEvents.hasControl(key) && code != KeyCode.Z && code != KeyCode.S) {
+    } else if (KeyPresses.hasControl(key) && code != KeyCode.Z && code != KeyCode.S) {
       return false;
     } else if (code == KeyCode.ENTER && player.isAtStub() && !(key.getTarget() instanceof Button)) {
       window.showLecture();
@@ -286,7 +286,7 @@ final class CommandBar extends StackPane {
       case DOWN -> changeSelection(() -> commands.selectNextServer(1));
       case R -> {
         if (key.isShiftDown()) {
-          commands.give(() -> commands.requestAt(commands.server()));
+          commands.execute(() -> commands.requestAt(commands.selectedServer()));
         } else {
           sendDefaultRequest();
         }

@@ -6,14 +6,14 @@ import paxoslab.visualizer.view.widgets.Styles;
 /**
  * Creates buttons that show their shortcut.
  *
- * @param focusRing returns the keyboard focus to the cluster view's canvas
+ * @param focusCanvas returns the keyboard focus to the cluster view's canvas
  */
-record KeyButtons(Runnable focusRing) {
+record KeyButtons(Runnable focusCanvas) {
   Button button(String text, String key, String purpose, Runnable action) {
     Button button = Styles.textButton(text, purpose + " (" + key + ")", action, "framed", "keyed");
     button.setGraphic(Styles.label(key, "quiet", "key"));
     // After a click, Enter must not repeat the command. A user who tabbed here keeps the focus.
-    button.setOnMouseClicked(e -> focusRing.run());
+    button.setOnMouseClicked(e -> focusCanvas.run());
     return button;
   }
 }

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import paxoslab.visualizer.cluster.ClusterHeadlines;
-import paxoslab.visualizer.cluster.Motion;
+import paxoslab.visualizer.cluster.RunAnimation;
 import paxoslab.visualizer.cluster.live.ClusterPlayer;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.steps.StepCursor;
 import paxoslab.visualizer.view.run.Playback;
-import paxoslab.visualizer.view.run.Track;
+import paxoslab.visualizer.view.run.SliderTrack;
 
 /**
  * Implements the player bar for the cluster view. For a recorded run, the slider shows its steps. A
@@ -18,13 +18,13 @@ import paxoslab.visualizer.view.run.Track;
  */
 record RingPlayback(ClusterPlayer player) implements Playback {
   @Override
-  public boolean playing() {
+  public boolean isPlaying() {
     return player.isPlaying();
   }
 
   @Override
   public void playOrPause() {
-    if (playing()) {
+    if (isPlaying()) {
       player.pause();
     } else {
       player.play();
@@ -41,43 +41,49 @@ record RingPlayback(ClusterPlayer player) implements Playback {
     player.pause();
     StepCursor cursor = player.cursor().orElse(null);
     if (cursor != null) {
-      player.goToStep(Track.stepAt(fraction, cursor.steps()));
+      player.goToStep(SliderTrack.stepAt(fraction, cursor.steps()));
     } else if (fraction >= 1) {
-      player.goTo(player.seen());
+      player.goTo(player.watchedUntil());
     } else {
       player.goTo(
-          player.run().motion().atSecond(fraction * animationSeconds(player.seen())).micros());
+          player
+              .run()
+              .motion()
+              .atSecond(fraction * animationSeconds(player.watchedUntil()))
+              .micros());
     }
   }
 
   @Override
-  public Track track() {
+  public SliderTrack track() {
     Timeline run = player.run().timeline();
     return player
         .cursor()
-        .map(cursor -> Track.of(cursor, run, Set.of()))
+        .map(cursor -> SliderTrack.of(cursor, run, Set.of()))
         .orElseGet(() -> liveTrack(run));
   }
 
-  private Track liveTrack(Timeline run) {
-    List<Track.Sign> faults =
-        ClusterHeadlines.of(run).stream()
-            .filter(headline -> headline.fault() && run.time(headline.index()) <= player.seen())
+  private SliderTrack liveTrack(Timeline run) {
+    List<SliderTrack.Sign> faults =
+        ClusterHeadlines.findAll(run).stream()
+            .filter(
+                headline -> headline.fault() && run.time(headline.index()) <= player.watchedUntil())
             .map(
                 headline ->
-                    new Track.Sign(sliderPosition(run.time(headline.index())), Track.Kind.TICK, 0))
+                    new SliderTrack.Sign(
+                        sliderPosition(run.time(headline.index())), SliderTrack.Kind.TICK, 0))
             .toList();
     double now = player.now().micros();
-    return new Track(
+    return new SliderTrack(
         sliderPosition(now), String.format(Locale.ROOT, "live · %,.1f ms", now / 1e3), faults);
   }
 
   private double sliderPosition(double micros) {
-    return animationSeconds(micros) / Math.max(1e-9, animationSeconds(player.seen()));
+    return animationSeconds(micros) / Math.max(1e-9, animationSeconds(player.watchedUntil()));
   }
 
   private double animationSeconds(double micros) {
-    Motion motion = player.run().motion();
+    RunAnimation motion = player.run().motion();
     return motion.secondsAt(motion.atTime(micros));
   }
 }

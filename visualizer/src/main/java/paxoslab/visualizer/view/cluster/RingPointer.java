@@ -9,7 +9,7 @@ import javafx.scene.input.MouseEvent;
 import javafx.scene.input.ScrollEvent;
 import org.jspecify.annotations.Nullable;
 import paxoslab.visualizer.cluster.ClusterTargets;
-import paxoslab.visualizer.cluster.Stroke;
+import paxoslab.visualizer.cluster.DragLine;
 import paxoslab.visualizer.cluster.live.ClusterCommands;
 import paxoslab.visualizer.cluster.live.ClusterPlayer;
 import paxoslab.visualizer.cluster.live.OpenCards;
@@ -37,7 +37,7 @@ final class RingPointer {
    */
   private @Nullable Point dragStart;
 
-  private @Nullable Stroke line;
+  private @Nullable DragLine line;
 
   RingPointer(ClusterPlayer player, ClusterCommands commands, OpenCards cards, Runnable onChanged) {
     this.player = player;
@@ -64,7 +64,7 @@ final class RingPointer {
   }
 
   /** The line that the user is drawing. */
-  @Nullable Stroke line() {
+  @Nullable DragLine line() {
     return line;
   }
 
@@ -87,7 +87,7 @@ final class RingPointer {
   private void drag(MouseEvent mouse) {
     if (dragStart != null) {
       boolean isLine = dragStart.distance(point(mouse)) >= MIN_DRAG_DISTANCE;
-      line = isLine ? new Stroke(dragStart, point(mouse)) : null;
+      line = isLine ? new DragLine(dragStart, point(mouse)) : null;
       onChanged.run();
     }
   }
@@ -95,7 +95,7 @@ final class RingPointer {
   private void release() {
     if (line != null && targets != null) {
       List<Integer> side = targets.leftOf(line);
-      commands.give(() -> commands.partition(side));
+      commands.execute(() -> commands.partition(side));
     } else if (dragStart != null) {
       linkActionAt(dragStart).ifPresent(Runnable::run);
     }
@@ -131,7 +131,7 @@ final class RingPointer {
     }
     return targets
         .linkAt(point)
-        .map(ends -> () -> commands.give(() -> commands.toggleLink(ends.get(0), ends.get(1))));
+        .map(ends -> () -> commands.execute(() -> commands.toggleLink(ends.get(0), ends.get(1))));
   }
 
   void select(int lane) {

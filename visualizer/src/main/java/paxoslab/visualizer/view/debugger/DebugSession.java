@@ -66,7 +66,7 @@ final class DebugSession {
    * The step to inspect first; starts the search if necessary. Empty until the search ends, and if
    * the run passed or the course's {@code hints} setting hides it.
    */
-  Optional<FailingStep> failing() {
+  Optional<FailingStep> failingStep() {
     if (!hasSearched) {
       debugger()
           .ifPresent(

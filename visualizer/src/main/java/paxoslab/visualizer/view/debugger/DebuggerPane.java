@@ -17,18 +17,18 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import org.jspecify.annotations.Nullable;
-import paxoslab.debug.Applied;
+import paxoslab.debug.AppliedOperation;
 import paxoslab.debug.DebugException;
 import paxoslab.debug.Debugger;
+import paxoslab.debug.NodeStep;
 import paxoslab.debug.Position;
 import paxoslab.debug.Recording;
-import paxoslab.debug.Step;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.view.run.LanesView;
-import paxoslab.visualizer.view.run.RunScreen;
+import paxoslab.visualizer.view.run.OpenRun;
 import paxoslab.visualizer.view.widgets.CanvasPainter;
 import paxoslab.visualizer.view.widgets.MoveDirection;
 import paxoslab.visualizer.view.widgets.Styles;
@@ -41,8 +41,8 @@ import paxoslab.wire.Place;
  *
  * <p>A <i>step</i> is the code that a node runs for one message, timer or call. The lines and
  * variables of all steps come from a <i>recording</i>, which {@link DebugSession} makes in the
- * background by replaying the node. {@link #moved} shows whatever is available, and runs again when
- * more arrives. Nothing is recorded before its first call.
+ * background by replaying the node. {@link #update} shows whatever is available, and runs again
+ * when more arrives. Nothing is recorded before its first call.
  */
 public final class DebuggerPane extends SplitPane {
   /** Finds a run's code, and opens a debugger on it. */
@@ -61,7 +61,7 @@ public final class DebuggerPane extends SplitPane {
   private final OutputList outputList = new OutputList(this::goTo);
   private final VariableList variableList =
       new VariableList(this::showLines, this::watchVariable, this::stopWatching);
-  private final Tabs tabs = new Tabs(this::moved);
+  private final DebuggerTabs tabs = new DebuggerTabs(this::update);
   private final ToggleButton linesTab = tabs.add("Lines", lineList);
   private final ToggleButton tasksTab = tabs.add("Waiting tasks", taskList);
   private final ToggleButton outputTab = tabs.add("Output", outputList);
@@ -69,11 +69,11 @@ public final class DebuggerPane extends SplitPane {
   private final MenuButton nodeMenu = Styles.styled(new MenuButton(), "strong");
   private final Label stepLabel = Styles.label("", "quiet");
   private final Label watchLabel = Styles.label("", "quiet");
-  private final Label statusLabel = Styles.text("", "notices");
+  private final Label statusLabel = Styles.wrappingLabel("", "notices");
   private final StepLinks links = new StepLinks(this);
   private final BorderPane leftPane = new BorderPane();
 
-  private RunScreen run = RunScreen.NONE;
+  private OpenRun run = OpenRun.NONE;
   private DebugSession session;
 
   /**
@@ -89,7 +89,7 @@ public final class DebuggerPane extends SplitPane {
   private @Nullable String openFile;
 
   /** The variable whose history is listed here and drawn in the diagram; null for none. */
-  private @Nullable Watch watch;
+  private @Nullable VariableWatch watch;
 
   /**
    * The recordings on screen. The session holds only soft references, so this also keeps them in
@@ -117,7 +117,7 @@ public final class DebuggerPane extends SplitPane {
     this.diagram = diagram;
     this.session = newSession();
     TextMeasure measure = CanvasPainter.measure();
-    diagram.overlay(
+    diagram.setOverlay(
         (layout, frame) ->
             watch == null || getScene() == null
                 ? layout.drawing().marks()
@@ -130,7 +130,7 @@ public final class DebuggerPane extends SplitPane {
     fileMenu.setOnShowing(e -> fillFileMenu());
     nodeMenu.setAccessibleText("The node whose lines and variables are shown");
     Stream.of(fileMenu, nodeMenu).forEach(menu -> menu.setMinWidth(USE_PREF_SIZE));
-    HBox header = new HBox(linesTab, tasksTab, outputTab, fileMenu, stepLabel, Styles.space());
+    HBox header = new HBox(linesTab, tasksTab, outputTab, fileMenu, stepLabel, Styles.spacer());
     header.getChildren().addAll(links.buttons());
     leftPane.setTop(Styles.styled(header, "debugger-head"));
     leftPane.setBottom(statusLabel);
@@ -151,19 +151,19 @@ public final class DebuggerPane extends SplitPane {
   }
 
   private DebugSession newSession() {
-    RunScreen sessionRun = run;
+    OpenRun sessionRun = run;
     return new DebugSession(
         () -> opener.open(sessionRun.timeline().trace()),
         background,
         () -> {
           if (run == sessionRun && getScene() != null) {
-            moved();
+            update();
           }
         });
   }
 
   /** Switches to another run, and forgets everything about the previous one. */
-  public void show(RunScreen newRun) {
+  public void show(OpenRun newRun) {
     run = newRun;
     session = newSession();
     Optional<Finding> failure = run.timeline().trace().failure();
@@ -182,7 +182,7 @@ public final class DebuggerPane extends SplitPane {
     for (int node = 0; node < run.timeline().laneNames().size(); node++) {
       int nodeIndex = node;
       Runnable showNode = () -> goTo(new Position(nodeIndex, position.event(), /* line= */ null));
-      nodeMenu.getItems().add(Styles.plainItem(run.timeline().laneName(node), showNode));
+      nodeMenu.getItems().add(Styles.verbatimMenuItem(run.timeline().laneName(node), showNode));
     }
   }
 
@@ -196,7 +196,7 @@ public final class DebuggerPane extends SplitPane {
   /**
    * Updates the pane for the playhead's event, and requests the recordings that are still missing.
    */
-  public void moved() {
+  public void update() {
     if (run.timeline().size() == 0) {
       return;
     }
@@ -208,7 +208,7 @@ public final class DebuggerPane extends SplitPane {
     NodeRecording node = session.recording(position.node()).orElse(null);
     shownRecordings =
         tasksTab.isSelected() ? recordingsOfAllNodes() : Stream.ofNullable(node).toList();
-    Step step =
+    NodeStep step =
         node == null
             ? null
             : node.stepWithLines(position.event())
@@ -248,7 +248,7 @@ public final class DebuggerPane extends SplitPane {
     return session.debugger().map(Debugger::sources).orElse(run.code().files());
   }
 
-  private void showStep(@Nullable NodeRecording node, @Nullable Step step) {
+  private void showStep(@Nullable NodeRecording node, @Nullable NodeStep step) {
     Place blamedLine =
         relatedSteps().isFailing(position, step)
             ? session.debugger().flatMap(Debugger::failingLine).orElse(null)
@@ -266,7 +266,7 @@ public final class DebuggerPane extends SplitPane {
       }
     }
     List<TraceEvent.Log> printed =
-        outputList.in(step == null ? List.of(position.event()) : step.events());
+        outputList.printedAt(step == null ? List.of(position.event()) : step.events());
     Recording recording = node == null ? null : node.recording();
     lineList.show(
         new LineList.Content(
@@ -281,10 +281,10 @@ public final class DebuggerPane extends SplitPane {
   private @Nullable Place sourceLineInTrace() {
     return run.code().changed()
         ? null
-        : Place.of(run.timeline().event(run.index()).at()).orElse(null);
+        : Place.parse(run.timeline().event(run.index()).at()).orElse(null);
   }
 
-  private void updateHeaders(TraceEvent event, @Nullable Step step) {
+  private void updateHeaders(TraceEvent event, @Nullable NodeStep step) {
     String name = run.timeline().laneName(position.node());
     linesTab.setText("Lines that " + name + " ran");
     stepLabel.setText(step == null || !linesTab.isSelected() ? "" : describeStep(step, event));
@@ -295,13 +295,13 @@ public final class DebuggerPane extends SplitPane {
       watchLabel.setText(
           "following " + watch.path() + " at " + run.timeline().laneName(watch.node()));
     }
-    Styles.shown(fileMenu, linesTab.isSelected() && !sources().isEmpty());
+    Styles.setShown(fileMenu, linesTab.isSelected() && !sources().isEmpty());
     links.update(relatedSteps(), position, step, event);
   }
 
   /** Says when the shown step ran or, if it is the playhead's own step, what grey lines mean. */
-  private String describeStep(Step step, TraceEvent playhead) {
-    if (step.event() == Step.TWIN_CHECK) {
+  private String describeStep(NodeStep step, TraceEvent playhead) {
+    if (step.event() == NodeStep.TWIN_CHECK) {
       // A pseudo step after the run, which compares a state machine with a restored copy.
       return "in the separate check";
     } else if (step.event() == playhead.id() || step.events().contains(playhead.id())) {
@@ -310,33 +310,34 @@ public final class DebuggerPane extends SplitPane {
     return "last at " + (step.event() < 0 ? "the start" : Row.eventName(step.event()));
   }
 
-  private void updateStatus(@Nullable NodeRecording node, @Nullable Step step) {
+  private void updateStatus(@Nullable NodeRecording node, @Nullable NodeStep step) {
     boolean hasAllRecordings =
         !tasksTab.isSelected() || shownRecordings.size() == run.timeline().laneNames().size();
-    Status status =
-        Status.of(session, run.timeline(), position, hasAllRecordings ? node : null, step);
+    DebuggerStatus status =
+        DebuggerStatus.of(session, run.timeline(), position, hasAllRecordings ? node : null, step);
     String text =
         linkFeedback == null ? status.text() : (linkFeedback + " " + status.text()).strip();
     boolean replacesLines = linesTab.isSelected() && lineList.getItems().isEmpty();
-    lineList.setPlaceholder(replacesLines ? Styles.text(text, "second", "instead") : null);
+    lineList.setPlaceholder(replacesLines ? Styles.wrappingLabel(text, "second", "instead") : null);
     statusLabel.setText(text);
     statusLabel.getTooltip().setText(text);
     statusLabel.setWrapText(!status.routine());
-    Styles.shown(statusLabel, !text.isEmpty() && !replacesLines);
+    Styles.setShown(statusLabel, !text.isEmpty() && !replacesLines);
   }
 
   private void fillFileMenu() {
     fileMenu
         .getItems()
-        .setAll(Styles.item("Only the lines of this step", () -> showFile(/* name= */ null)));
+        .setAll(Styles.menuItem("Only the lines of this step", () -> showFile(/* name= */ null)));
     sources()
         .keySet()
-        .forEach(name -> fileMenu.getItems().add(Styles.plainItem(name, () -> showFile(name))));
+        .forEach(
+            name -> fileMenu.getItems().add(Styles.verbatimMenuItem(name, () -> showFile(name))));
   }
 
   private void showFile(@Nullable String name) {
     openFile = name;
-    moved();
+    update();
   }
 
   // ---- navigation ----
@@ -389,17 +390,17 @@ public final class DebuggerPane extends SplitPane {
     Debugger debugger = session.debugger().orElse(null);
     if (debugger != null) {
       session.run(
-          () -> debugger.applied(origin.event()),
+          () -> debugger.findAppliedOperation(origin.event()),
           applied -> {
             if (session == requestSession && position.equals(origin)) {
               showApplied(applied.orElse(null));
             }
           });
     }
-    moved();
+    update();
   }
 
-  private void showApplied(@Nullable Applied applied) {
+  private void showApplied(@Nullable AppliedOperation applied) {
     if (applied == null) {
       linkFeedback = "No server applied this operation.";
       return;
@@ -416,7 +417,7 @@ public final class DebuggerPane extends SplitPane {
       return;
     }
     session.run(
-        () -> Watch.of(node.get().recording(), path),
+        () -> VariableWatch.of(node.get().recording(), path),
         newWatch -> {
           if (session == requestSession) {
             watch = newWatch;
@@ -428,6 +429,6 @@ public final class DebuggerPane extends SplitPane {
   private void stopWatching() {
     watch = null;
     diagram.repaint();
-    moved();
+    update();
   }
 }

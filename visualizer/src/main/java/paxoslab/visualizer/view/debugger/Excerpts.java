@@ -60,7 +60,7 @@ final class Excerpts {
       int last = line;
       while (last < source.size()
           && isCode(source.get(last))
-          && (last < line + CONTEXT_LINES_AFTER || continues(source.get(last - 1)))) {
+          && (last < line + CONTEXT_LINES_AFTER || continuesOnNextLine(source.get(last - 1)))) {
         last++;
       }
       int previous = excerpts.size() - 1;
@@ -87,7 +87,7 @@ final class Excerpts {
   }
 
   /** True if the statement on this line of Java continues on the next. */
-  static boolean continues(String line) {
+  static boolean continuesOnNextLine(String line) {
     String code = line.replaceFirst("(^|\\s)//.*", "").strip();
     return !code.isEmpty() && ";{}:".indexOf(code.charAt(code.length() - 1)) < 0;
   }

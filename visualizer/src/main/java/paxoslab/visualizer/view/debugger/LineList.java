@@ -11,12 +11,12 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import paxoslab.debug.Change;
-import paxoslab.debug.Line;
-import paxoslab.debug.Local;
+import paxoslab.debug.ExecutedLine;
+import paxoslab.debug.LineValue;
+import paxoslab.debug.NodeStep;
 import paxoslab.debug.Position;
 import paxoslab.debug.Recording;
-import paxoslab.debug.Step;
+import paxoslab.debug.VariableChange;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.view.debugger.Excerpts.Excerpt;
 import paxoslab.visualizer.view.debugger.Row.Span;
@@ -29,7 +29,8 @@ import paxoslab.wire.Place;
  * that it printed.
  *
  * <p>A click on a line expands it to list its executions throughout the run, like the hits of a
- * breakpoint. A {@link Place} is a line of source code, and a {@link Line} is one execution of it.
+ * breakpoint. A {@link Place} is a line of source code, and a {@link ExecutedLine} is one execution
+ * of it.
  */
 final class LineList extends RowList {
   /** The number of a line's executions shown on either side of the current one. */
@@ -49,21 +50,21 @@ final class LineList extends RowList {
   /**
    * The list's content.
    *
-   * @param at the node and event to show, and perhaps a line to point out
+   * @param position the node and event to show, and perhaps a line to point out
    * @param sources the lines of each source file, by file name
    * @param file the file to show in full; null for excerpts of the step
    * @param recording everything that the node executed in the run; null if that isn't available
    * @param step the step to show; null if no lines were recorded
-   * @param failing the line that the failure report blames, if the failure is in this step
+   * @param blamedLine the line that the failure report blames, if the failure is in this step
    * @param printed what the step printed
    */
   record Content(
-      Position at,
+      Position position,
       Map<String, List<String>> sources,
       @Nullable String file,
       @Nullable Recording recording,
-      @Nullable Step step,
-      @Nullable Place failing,
+      @Nullable NodeStep step,
+      @Nullable Place blamedLine,
       List<TraceEvent.Log> printed) {}
 
   /** Whether a source line ran. */
@@ -77,7 +78,7 @@ final class LineList extends RowList {
   private final Consumer<Position> goTo;
   private Content content =
       new Content(new Position(0, -1, null), Map.of(), null, null, null, null, List.of());
-  private Map<Place, List<Line>> executionsByLine = Map.of();
+  private Map<Place, List<ExecutedLine>> executionsByLine = Map.of();
 
   /** The line whose executions are listed; null for none. */
   private @Nullable Place expandedLine;
@@ -85,7 +86,7 @@ final class LineList extends RowList {
   private boolean showsAllExecutions;
 
   /** While the rows are built, the last long value shown for each local variable's name. */
-  private final Map<String, Local> lastLongValues = new HashMap<>();
+  private final Map<String, LineValue> lastLongValues = new HashMap<>();
 
   LineList(Consumer<Position> goTo) {
     super("code", "Lines that ran", VALUES_COLUMN_FRACTION);
@@ -99,7 +100,7 @@ final class LineList extends RowList {
     content = newContent;
     executionsByLine = new LinkedHashMap<>();
     if (newContent.step != null) {
-      Stream.concat(newContent.step.earlier().stream(), newContent.step.lines().stream())
+      Stream.concat(newContent.step.earlierLines().stream(), newContent.step.lines().stream())
           .forEach(
               line ->
                   executionsByLine
@@ -108,9 +109,10 @@ final class LineList extends RowList {
     }
     rebuildRows();
     // Scroll to the most relevant line, which is found by its style class.
-    first("pointed", "suspect")
+    firstRowWithStyle("pointed", "suspect")
         .ifPresentOrElse(
-            this::centre, () -> first("ran", "failing", "line").ifPresent(this::raise));
+            this::scrollToMiddle,
+            () -> firstRowWithStyle("ran", "failing", "line").ifPresent(this::scrollNearTop));
   }
 
   private void rebuildRows() {
@@ -120,7 +122,7 @@ final class LineList extends RowList {
     for (TraceEvent.Log log : content.printed) {
       // Output normally appears below its source line. If that line isn't shown, put it first.
       boolean isLineShown =
-          Place.of(log.at())
+          Place.parse(log.at())
               .filter(place -> excerpts.stream().anyMatch(excerpt -> excerpt.contains(place)))
               .isPresent();
       if (!isLineShown) {
@@ -141,7 +143,9 @@ final class LineList extends RowList {
       return List.of(new Excerpt(content.file, 1, source(content.file).size()));
     }
     List<Place> places = new ArrayList<>(executionsByLine.keySet());
-    Stream.of(content.failing, content.at.line()).filter(Objects::nonNull).forEach(places::add);
+    Stream.of(content.blamedLine, content.position.line())
+        .filter(Objects::nonNull)
+        .forEach(places::add);
     return Excerpts.around(places, content.sources);
   }
 
@@ -180,17 +184,19 @@ final class LineList extends RowList {
     Coverage inherited = Coverage.NOT_RUN;
     for (int i = 0; i < texts.size(); i++) {
       Place place = new Place(excerpt.file(), excerpt.first() + i);
-      List<Line> executions = executionsByLine.getOrDefault(place, List.of());
+      List<ExecutedLine> executions = executionsByLine.getOrDefault(place, List.of());
       Coverage coverage = inherited;
       if (!executions.isEmpty()) {
         coverage = isOfThisStep(executions) ? Coverage.RAN_IN_STEP : Coverage.RAN_EARLIER;
       }
       String text = texts.get(i);
       inherited =
-          coverage != Coverage.NOT_RUN && Excerpts.continues(text) ? coverage : Coverage.NOT_RUN;
+          coverage != Coverage.NOT_RUN && Excerpts.continuesOnNextLine(text)
+              ? coverage
+              : Coverage.NOT_RUN;
       rows.add(sourceRow(place, text, coverage, executions));
       content.printed.stream()
-          .filter(log -> Place.of(log.at()).equals(Optional.of(place)))
+          .filter(log -> Place.parse(log.at()).equals(Optional.of(place)))
           .forEach(log -> rows.add(outputRow(log)));
       if (place.equals(expandedLine) && content.recording != null) {
         rows.addAll(executionRows(place, content.recording));
@@ -198,20 +204,22 @@ final class LineList extends RowList {
     }
   }
 
-  private boolean isOfThisStep(List<Line> executions) {
+  private boolean isOfThisStep(List<ExecutedLine> executions) {
     return content.step != null
         && executions.get(executions.size() - 1).event() == content.step.event();
   }
 
-  private Row sourceRow(Place place, String text, Coverage coverage, List<Line> executions) {
+  private Row sourceRow(
+      Place place, String text, Coverage coverage, List<ExecutedLine> executions) {
     List<Span> notes = new ArrayList<>();
-    if (place.equals(content.failing) && coverage == Coverage.NOT_RUN) {
+    if (place.equals(content.blamedLine) && coverage == Coverage.NOT_RUN) {
       notes.add(new Span("named by the report", "quiet"));
     }
     if (!executions.isEmpty()) {
       addLocalValues(executions.get(executions.size() - 1), notes);
     }
-    List<Change> changes = executions.stream().flatMap(line -> line.changes().stream()).toList();
+    List<VariableChange> changes =
+        executions.stream().flatMap(line -> line.changes().stream()).toList();
     int hiddenChanges = Math.max(0, changes.size() - MAX_CHANGES);
     if (hiddenChanges > 0) {
       notes.add(new Span(hiddenChanges + " earlier changes", "quiet"));
@@ -219,18 +227,18 @@ final class LineList extends RowList {
     notes.addAll(changeSpans(changes.subList(hiddenChanges, changes.size())));
     String style = styleClasses(place, coverage, changes);
     Row row = Row.of(style, 0, "" + place.line(), List.of(new Span(text, "code")), notes);
-    return content.recording == null ? row : row.doing(() -> toggleExecutions(place));
+    return content.recording == null ? row : row.withAction(() -> toggleExecutions(place));
   }
 
   /**
    * Adds an execution's local values, except long ones already shown above. A result or exception
    * is always added.
    */
-  private void addLocalValues(Line execution, List<Span> notes) {
-    for (Local local : execution.locals()) {
+  private void addLocalValues(ExecutedLine execution, List<Span> notes) {
+    for (LineValue local : execution.locals()) {
       boolean isRepeated = false;
       if (local.text().length() > MAX_REPEATED_VALUE_CHARS) {
-        Local previous = lastLongValues.put(local.name(), local);
+        LineValue previous = lastLongValues.put(local.name(), local);
         isRepeated = local.equals(previous);
       }
       if (!isRepeated || local.isOutcome()) {
@@ -239,7 +247,7 @@ final class LineList extends RowList {
     }
   }
 
-  private String styleClasses(Place place, Coverage coverage, List<Change> changes) {
+  private String styleClasses(Place place, Coverage coverage, List<VariableChange> changes) {
     String coverageStyle =
         switch (coverage) {
           case RAN_IN_STEP -> changes.isEmpty() ? "ran" : "ran changes";
@@ -247,13 +255,13 @@ final class LineList extends RowList {
           case NOT_RUN -> content.step == null ? "" : "skipped";
         };
     boolean hasRun = coverage != Coverage.NOT_RUN;
-    boolean isBlamed = place.equals(content.failing);
+    boolean isBlamed = place.equals(content.blamedLine);
     boolean wraps = hasRun || content.step == null || place.equals(expandedLine);
     return "line "
         + coverageStyle
         + (isBlamed ? " failing" : "")
         + (isBlamed && hasRun ? " suspect" : "")
-        + (place.equals(content.at.line()) ? " pointed" : "")
+        + (place.equals(content.position.line()) ? " pointed" : "")
         + (wraps ? " wraps" : "");
   }
 
@@ -278,12 +286,12 @@ final class LineList extends RowList {
     if (!recording.hasCode(place)) {
       return List.of(Row.remark(DETAIL_DEPTH, "The compiler made no code for this line."));
     }
-    List<Line> executions = recording.executions(place);
+    List<ExecutedLine> executions = recording.executions(place);
     if (executions.isEmpty()) {
       return List.of(Row.remark(DETAIL_DEPTH, "This node never runs this line."));
     }
-    int currentEvent = content.step == null ? content.at.event() : content.step.event();
-    Function<Line, Row> toRow = execution -> executionRow(execution, currentEvent);
+    int currentEvent = content.step == null ? content.position.event() : content.step.event();
+    Function<ExecutedLine, Row> toRow = execution -> executionRow(execution, currentEvent);
     if (showsAllExecutions) {
       return executions.stream().map(toRow).toList();
     }
@@ -291,25 +299,26 @@ final class LineList extends RowList {
         (int) executions.stream().filter(line -> line.event() < currentEvent).count();
     int start = earlierCount - NEARBY_EXECUTIONS;
     int end = earlierCount + NEARBY_EXECUTIONS + 1;
-    return Row.around(executions, start, end, DETAIL_DEPTH, toRow, this::showAllExecutions);
+    return Row.forRange(executions, start, end, DETAIL_DEPTH, toRow, this::showAllExecutions);
   }
 
-  private Row executionRow(Line execution, int currentEvent) {
+  private Row executionRow(ExecutedLine execution, int currentEvent) {
     List<Span> values = new ArrayList<>();
     execution.locals().forEach(local -> values.add(valueSpan(local)));
     values.addAll(changeSpans(execution.changes()));
     String style = "detail wraps" + (execution.event() == currentEvent ? " here" : "");
     return Row.of(style, DETAIL_DEPTH, Row.eventName(execution.event()), values, List.of())
-        .doing(
+        .withAction(
             () ->
-                goTo.accept(new Position(content.at.node(), execution.event(), execution.place())));
+                goTo.accept(
+                    new Position(content.position.node(), execution.event(), execution.place())));
   }
 
-  private static List<Span> changeSpans(List<Change> changes) {
+  private static List<Span> changeSpans(List<VariableChange> changes) {
     return changes.stream().map(change -> new Span(change.text(), "changed")).toList();
   }
 
-  private static Span valueSpan(Local local) {
+  private static Span valueSpan(LineValue local) {
     return new Span(local.describe(), "local");
   }
 

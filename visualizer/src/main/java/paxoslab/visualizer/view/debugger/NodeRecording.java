@@ -5,8 +5,8 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import paxoslab.debug.NodeStep;
 import paxoslab.debug.Recording;
-import paxoslab.debug.Step;
 import paxoslab.debug.Variable;
 
 /**
@@ -14,16 +14,19 @@ import paxoslab.debug.Variable;
  * update of the pane needs them. A recording consists of steps. A step is the code that the node
  * ran for one message, timer or call, and is identified by the id of the event that triggered it.
  *
- * @param steps the ids of the steps that ran at least one line of the student's code
- * @param changing the paths of the node's top-level fields that change after construction, other
- *     than by a restart
+ * @param stepEvents the ids of the steps that ran at least one line of the student's code
+ * @param changingFields the paths of the node's top-level fields that change after construction,
+ *     other than by a restart
  */
-record NodeRecording(Recording recording, NavigableSet<Integer> steps, Set<String> changing) {
+record NodeRecording(
+    Recording recording, NavigableSet<Integer> stepEvents, Set<String> changingFields) {
   static NodeRecording of(Recording recording) {
     Set<String> changingFields = new HashSet<>();
     // Skip TWIN_CHECK, a pseudo step after the run that shows a copy of the state machine.
     int lastStepEvent =
-        recording.steps().stream().filter(step -> step != Step.TWIN_CHECK).reduce(-1, Math::max);
+        recording.steps().stream()
+            .filter(step -> step != NodeStep.TWIN_CHECK)
+            .reduce(-1, Math::max);
     for (Variable field : recording.fields(lastStepEvent)) {
       if (recording.history(field.path()).stream()
           .anyMatch(change -> change.event() >= 0 && !change.restart())) {
@@ -37,9 +40,9 @@ record NodeRecording(Recording recording, NavigableSet<Integer> steps, Set<Strin
    * Returns the step that contains an event. If that step ran none of the student's lines, returns
    * the latest earlier step that did, if any.
    */
-  Optional<Step> stepWithLines(int event) {
-    Optional<Step> step = recording.step(event);
-    Integer earlierStepEvent = steps.floor(event);
+  Optional<NodeStep> stepWithLines(int event) {
+    Optional<NodeStep> step = recording.step(event);
+    Integer earlierStepEvent = stepEvents.floor(event);
     return step.isPresent() && step.get().lines().isEmpty() && earlierStepEvent != null
         ? recording.step(earlierStepEvent)
         : step;

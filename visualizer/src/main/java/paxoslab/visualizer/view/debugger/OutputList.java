@@ -44,11 +44,11 @@ final class OutputList extends RowList {
   }
 
   private Row row(Timeline run, TraceEvent.Log log) {
-    Optional<Place> place = Place.of(log.at());
+    Optional<Place> place = Place.parse(log.at());
     List<Span> notes = List.of(new Span(place.map(Place::toString).orElse(""), "quiet"));
-    String head = VirtualTime.precise(log.t()) + "  " + run.laneName(log.peer());
+    String head = VirtualTime.formatPrecise(log.t()) + "  " + run.laneName(log.peer());
     return Row.of("printed wraps", 0, head, List.of(new Span(log.text(), "code")), notes)
-        .doing(() -> goTo.accept(new Position(log.peer(), log.id(), place.orElse(null))));
+        .withAction(() -> goTo.accept(new Position(log.peer(), log.id(), place.orElse(null))));
   }
 
   int count() {
@@ -56,7 +56,7 @@ final class OutputList extends RowList {
   }
 
   /** Returns the printed lines among the events with the given ids. */
-  List<TraceEvent.Log> in(Collection<Integer> events) {
+  List<TraceEvent.Log> printedAt(Collection<Integer> events) {
     Set<Integer> ids = new HashSet<>(events);
     return logs.stream().filter(log -> ids.contains(log.id())).toList();
   }

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import paxoslab.debug.FailingStep;
+import paxoslab.debug.NodeStep;
 import paxoslab.debug.Position;
-import paxoslab.debug.Step;
 import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
@@ -24,12 +24,12 @@ record RelatedSteps(Timeline run, DebugSession session) {
    * setting hides it.
    */
   Optional<Position> failing() {
-    return session.failing().map(FailingStep::at);
+    return session.failingStep().map(FailingStep::at);
   }
 
   /** The failing node's last restart or restore, where it may have lost state. */
   Optional<Position> restore() {
-    return session.failing().map(FailingStep::restore);
+    return session.failingStep().map(FailingStep::restore);
   }
 
   /**
@@ -48,13 +48,13 @@ record RelatedSteps(Timeline run, DebugSession session) {
             step ->
                 step.event() == event.id()
                     || (isViolation
-                        && (step.node() != event.peer() || step.event() == Step.TWIN_CHECK)));
+                        && (step.node() != event.peer() || step.event() == NodeStep.TWIN_CHECK)));
   }
 
   /** The fields that the failing line read, if this is its step. */
-  List<String> fieldsRead(Position position, @Nullable Step step) {
+  List<String> fieldsRead(Position position, @Nullable NodeStep step) {
     return session
-        .failing()
+        .failingStep()
         .filter(any -> isFailing(position, step))
         .map(FailingStep::fields)
         .orElse(List.of());
@@ -76,7 +76,7 @@ record RelatedSteps(Timeline run, DebugSession session) {
         .isPresent();
   }
 
-  boolean isFailing(Position position, @Nullable Step step) {
+  boolean isFailing(Position position, @Nullable NodeStep step) {
     return failing()
         .filter(failing -> failing.node() == position.node())
         .filter(
@@ -93,13 +93,13 @@ record RelatedSteps(Timeline run, DebugSession session) {
             .recording(position.node())
             .flatMap(node -> node.recording().step(position.event()))
             .filter(step -> step.events().contains(position.event()))
-            .map(Step::event)
+            .map(NodeStep::event)
             .orElse(position.event());
     return run.run()
         .event(triggerEvent)
         .flatMap(event -> run.run().event(event.send()))
         .filter(sent -> !TraceEvent.PLAYED.equals(sent.at()))
-        .map(sent -> new Position(sent.peer(), sent.id(), Place.of(sent.at()).orElse(null)));
+        .map(sent -> new Position(sent.peer(), sent.id(), Place.parse(sent.at()).orElse(null)));
   }
 
   /** The same node's next or previous step that ran a line. */
@@ -109,10 +109,12 @@ record RelatedSteps(Timeline run, DebugSession session) {
         .map(
             node -> {
               int currentStepEvent =
-                  node.stepWithLines(position.event()).map(Step::event).orElse(position.event());
+                  node.stepWithLines(position.event())
+                      .map(NodeStep::event)
+                      .orElse(position.event());
               return direction.isForwards()
-                  ? node.steps().higher(currentStepEvent)
-                  : node.steps().lower(currentStepEvent);
+                  ? node.stepEvents().higher(currentStepEvent)
+                  : node.stepEvents().lower(currentStepEvent);
             })
         .map(event -> new Position(position.node(), event, /* line= */ null));
   }

@@ -6,7 +6,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import paxoslab.debug.Step;
+import paxoslab.debug.NodeStep;
 
 /**
  * A row of one of the debugger's lists. Copying the row puts its {@code toString()} on the
@@ -41,7 +41,7 @@ record Row(
   }
 
   static String eventName(int event) {
-    if (event == Step.TWIN_CHECK) {
+    if (event == NodeStep.TWIN_CHECK) {
       return "check";
     }
     return event < 0 ? "start" : "event " + event;
@@ -52,26 +52,26 @@ record Row(
    * clamped to the list. The items omitted on either side are replaced by a row that counts them,
    * and that runs {@code showAll} when clicked.
    */
-  static <T> List<Row> around(
+  static <T> List<Row> forRange(
       List<T> items, int first, int end, int depth, Function<T, Row> toRow, Runnable showAll) {
     int from = Math.max(0, first);
     int to = Math.min(items.size(), end);
     List<Row> rows = new ArrayList<>();
     if (from > 0) {
-      rows.add(remark(depth, from + " earlier; click to show all").doing(showAll));
+      rows.add(remark(depth, from + " earlier; click to show all").withAction(showAll));
     }
     items.subList(from, to).forEach(item -> rows.add(toRow.apply(item)));
     if (to < items.size()) {
-      rows.add(remark(depth, items.size() - to + " later; click to show all").doing(showAll));
+      rows.add(remark(depth, items.size() - to + " later; click to show all").withAction(showAll));
     }
     return rows;
   }
 
-  Row doing(Runnable onClick) {
+  Row withAction(Runnable onClick) {
     return new Row(style, depth, head, body, notes, onClick, toggle);
   }
 
-  boolean is(String styleClass) {
+  boolean hasStyle(String styleClass) {
     return List.of(style.split(" ")).contains(styleClass);
   }
 

@@ -19,7 +19,7 @@ import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.HBox;
 import javafx.util.Duration;
 import org.jspecify.annotations.Nullable;
-import paxoslab.visualizer.view.widgets.KeyEvents;
+import paxoslab.visualizer.view.widgets.KeyPresses;
 import paxoslab.visualizer.view.widgets.Styles;
 
 /**
@@ -28,7 +28,7 @@ import paxoslab.visualizer.view.widgets.Styles;
  * list of indented rows, which the subclass rebuilds when a row is expanded. A row whose text is
  * cut off shows all of it in a tooltip.
  */
-class RowList extends ListView<Row> implements KeyEvents.Taker {
+class RowList extends ListView<Row> implements KeyPresses.KeyClaimer {
   /** The value of {@link #notesColumn} that aligns the notes with the right edge. */
   static final double RIGHT_ALIGNED = 1;
 
@@ -59,7 +59,7 @@ class RowList extends ListView<Row> implements KeyEvents.Taker {
    * through the run.
    */
   @Override
-  public boolean takes(KeyEvent key) {
+  public boolean claims(KeyEvent key) {
     boolean sideways = key.getCode() == KeyCode.RIGHT || key.getCode() == KeyCode.LEFT;
     return sideways && getItems().stream().anyMatch(row -> row.toggle() != null);
   }
@@ -69,7 +69,7 @@ class RowList extends ListView<Row> implements KeyEvents.Taker {
     int index = getFocusModel().getFocusedIndex();
     Row row = getFocusModel().getFocusedItem();
     Runnable action = row == null ? null : actionForKey(row, key);
-    if (takes(key)) {
+    if (claims(key)) {
       key.consume();
     }
     if (action != null) {
@@ -82,8 +82,8 @@ class RowList extends ListView<Row> implements KeyEvents.Taker {
   private static @Nullable Runnable actionForKey(Row row, KeyEvent key) {
     return switch (key.getCode()) {
       case ENTER -> key.isShiftDown() ? row.toggle() : row.action();
-      case RIGHT -> row.is("open") ? null : row.toggle();
-      case LEFT -> row.is("open") ? row.toggle() : null;
+      case RIGHT -> row.hasStyle("open") ? null : row.toggle();
+      case LEFT -> row.hasStyle("open") ? row.toggle() : null;
       default -> null;
     };
   }
@@ -103,10 +103,10 @@ class RowList extends ListView<Row> implements KeyEvents.Taker {
   }
 
   /** Tries the style classes in order, and returns the index of the first row that has one. */
-  final OptionalInt first(String... styles) {
+  final OptionalInt firstRowWithStyle(String... styles) {
     for (String style : styles) {
       for (int i = 0; i < getItems().size(); i++) {
-        if (getItems().get(i).is(style)) {
+        if (getItems().get(i).hasStyle(style)) {
           return OptionalInt.of(i);
         }
       }
@@ -115,12 +115,12 @@ class RowList extends ListView<Row> implements KeyEvents.Taker {
   }
 
   /** Scrolls a row to near the top. */
-  final void raise(int row) {
+  final void scrollNearTop(int row) {
     scrollToOffset(row, TOP_MARGIN);
   }
 
   /** Scrolls a row to the middle, so that the rows that led to it are visible. */
-  final void centre(int row) {
+  final void scrollToMiddle(int row) {
     scrollToOffset(row, Math.max(TOP_MARGIN, getHeight() / 2));
   }
 
@@ -137,8 +137,8 @@ class RowList extends ListView<Row> implements KeyEvents.Taker {
     }
   }
 
-  /** Like {@link #raise}, but only if the row is out of sight or at an edge. */
-  final void reveal(int row) {
+  /** Like {@link #scrollNearTop}, but only if the row is out of sight or at an edge. */
+  final void scrollIntoView(int row) {
     boolean visible =
         lookup(".virtual-flow") instanceof VirtualFlow<?> flow
             && flow.getFirstVisibleCell() != null
@@ -146,7 +146,7 @@ class RowList extends ListView<Row> implements KeyEvents.Taker {
             && flow.getFirstVisibleCell().getIndex() <= Math.max(0, row - 1)
             && row < flow.getLastVisibleCell().getIndex();
     if (!visible) {
-      raise(row);
+      scrollNearTop(row);
     }
   }
 
@@ -199,10 +199,10 @@ class RowList extends ListView<Row> implements KeyEvents.Taker {
       styles.addAll(List.of(row.style().split(" ")));
       setStyleClasses(styles);
       setCursor(row.action() == null ? null : Cursor.HAND);
-      String arrowSymbol = row.is("open") ? "▾" : "▸";
+      String arrowSymbol = row.hasStyle("open") ? "▾" : "▸";
       arrow.setText(row.toggle() == null ? "" : arrowSymbol);
       head.setText(row.head());
-      Styles.shown(head, !row.head().isEmpty());
+      Styles.setShown(head, !row.head().isEmpty());
       spans.show(row);
       box.setPadding(new Insets(0, 4, 0, INDENT_PER_LEVEL * row.depth()));
       box.setPrefWidth(Math.max(0, RowList.this.getWidth() - SCROLL_BAR_WIDTH));

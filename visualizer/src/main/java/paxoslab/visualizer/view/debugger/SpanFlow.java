@@ -37,11 +37,11 @@ final class SpanFlow extends Region {
     }
     for (int i = 0; i < labels.size(); i++) {
       Label label = label(i);
-      Styles.shown(label, i < spanCount);
+      Styles.setShown(label, i < spanCount);
       if (i < spanCount) {
         Span span = i < bodySpanCount ? row.body().get(i) : row.notes().get(i - bodySpanCount);
         label.setText(span.text());
-        label.setWrapText(row.is("wraps"));
+        label.setWrapText(row.hasStyle("wraps"));
         if (!label.getStyleClass().contains(span.style())) {
           label.getStyleClass().setAll("label", span.style());
         }

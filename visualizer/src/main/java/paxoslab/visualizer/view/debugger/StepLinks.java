@@ -6,8 +6,8 @@ import static paxoslab.visualizer.view.widgets.MoveDirection.FORWARDS;
 import java.util.List;
 import javafx.scene.control.Button;
 import org.jspecify.annotations.Nullable;
+import paxoslab.debug.NodeStep;
 import paxoslab.debug.Position;
-import paxoslab.debug.Step;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.view.widgets.Icon;
 import paxoslab.visualizer.view.widgets.Styles;
@@ -51,13 +51,14 @@ final class StepLinks {
 
   /** Offers only the buttons that lead somewhere from the shown position. */
   void update(
-      RelatedSteps related, Position position, @Nullable Step step, TraceEvent playheadEvent) {
-    Styles.shown(failingStep, related.failing().isPresent() && !related.isFailing(position, step));
-    Styles.shown(restore, related.restore().isPresent() && related.isFailing(position, step));
+      RelatedSteps related, Position position, @Nullable NodeStep step, TraceEvent playheadEvent) {
+    Styles.setShown(
+        failingStep, related.failing().isPresent() && !related.isFailing(position, step));
+    Styles.setShown(restore, related.restore().isPresent() && related.isFailing(position, step));
     boolean isClientEvent =
         playheadEvent.peer() == position.node() && related.run().isClient(position.node());
-    Styles.shown(whereApplied, isClientEvent && related.session().problem().isEmpty());
-    Styles.shown(sender, !isClientEvent && related.sender(position).isPresent());
+    Styles.setShown(whereApplied, isClientEvent && related.session().problem().isEmpty());
+    Styles.setShown(sender, !isClientEvent && related.sender(position).isPresent());
     previous.setDisable(related.adjacent(position, BACKWARDS).isEmpty());
     next.setDisable(related.adjacent(position, FORWARDS).isEmpty());
   }

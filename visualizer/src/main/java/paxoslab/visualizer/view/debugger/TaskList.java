@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import paxoslab.debug.Notice;
+import paxoslab.debug.DebugNotice;
 import paxoslab.debug.Position;
 import paxoslab.debug.Recording;
 import paxoslab.debug.Wait;
@@ -35,7 +35,7 @@ final class TaskList extends RowList {
         String reason =
             recording.covers(event)
                 ? "None of your tasks waits here."
-                : recording.notices().stream().map(Notice::text).findFirst().orElse("");
+                : recording.notices().stream().map(DebugNotice::text).findFirst().orElse("");
         idleRows.add(Row.of("task wraps", 0, name, List.of(new Span(reason, "quiet")), List.of()));
       }
       for (Wait wait : waits) {
@@ -43,7 +43,8 @@ final class TaskList extends RowList {
         for (Place frame : wait.stack()) {
           rows.add(
               frameRow(frame, sources)
-                  .doing(() -> goTo.accept(new Position(recording.node(), wait.since(), frame))));
+                  .withAction(
+                      () -> goTo.accept(new Position(recording.node(), wait.since(), frame))));
         }
       }
     }
@@ -57,7 +58,7 @@ final class TaskList extends RowList {
     Place topFrame = wait.stack().stream().findFirst().orElse(null);
     return Row.of(
             "task", 0, nodeName, List.of(description), List.of(new Span("since " + since, "quiet")))
-        .doing(() -> goTo.accept(new Position(node, wait.since(), topFrame)));
+        .withAction(() -> goTo.accept(new Position(node, wait.since(), topFrame)));
   }
 
   private static Row frameRow(Place frame, Map<String, List<String>> sources) {

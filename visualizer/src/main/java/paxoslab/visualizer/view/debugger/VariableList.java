@@ -10,11 +10,11 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import paxoslab.debug.Change;
-import paxoslab.debug.Notice;
+import paxoslab.debug.DebugNotice;
+import paxoslab.debug.NodeStep;
 import paxoslab.debug.Position;
-import paxoslab.debug.Step;
 import paxoslab.debug.Variable;
+import paxoslab.debug.VariableChange;
 import paxoslab.visualizer.view.debugger.Row.Span;
 import paxoslab.wire.Place;
 
@@ -53,7 +53,7 @@ final class VariableList extends RowList {
   /** The id of the event that triggered the shown step. */
   private int stepEvent;
 
-  private @Nullable Watch watch;
+  private @Nullable VariableWatch watch;
   private boolean showsWholeHistory;
 
   /**
@@ -75,7 +75,7 @@ final class VariableList extends RowList {
   void show(
       Position newPosition,
       @Nullable NodeRecording node,
-      @Nullable Watch newWatch,
+      @Nullable VariableWatch newWatch,
       List<String> fieldsRead) {
     boolean hasMoved = !newPosition.equals(position) || fields.isEmpty();
     boolean isSameWatch = Objects.equals(newWatch, watch);
@@ -89,30 +89,31 @@ final class VariableList extends RowList {
       // Constants come last. The order is the same at every step, so that nothing jumps.
       fields =
           node.recording().fields(position.event()).stream()
-              .sorted(Comparator.comparing(field -> !node.changing().contains(field.path())))
+              .sorted(Comparator.comparing(field -> !node.changingFields().contains(field.path())))
               .toList();
-      stepEvent = node.recording().step(position.event()).map(Step::event).orElse(position.event());
+      stepEvent =
+          node.recording().step(position.event()).map(NodeStep::event).orElse(position.event());
     }
     rebuildRows();
     // Scroll to the most relevant row, which is found by its style class.
     if (watch != null && (!isSameWatch || (hasMoved && !showsWholeHistory))) {
-      first("here", "latest", "followed").ifPresent(this::raise);
+      firstRowWithStyle("here", "latest", "followed").ifPresent(this::scrollNearTop);
     } else if (hasMoved) {
-      first("here", "followed", "read", "changes").ifPresent(this::reveal);
+      firstRowWithStyle("here", "followed", "read", "changes").ifPresent(this::scrollIntoView);
     }
   }
 
   private void rebuildRows() {
     List<Row> rows = new ArrayList<>();
     fields.forEach(field -> addRows(field, 0, rows));
-    if (watch != null && rows.stream().noneMatch(row -> row.is("followed"))) {
+    if (watch != null && rows.stream().noneMatch(row -> row.hasStyle("followed"))) {
       // The watched variable is hidden or belongs to another node, so show its history at the top.
       rows.addAll(0, historyRows(watch, 1));
       Span hint = new Span("click to stop following it", "quiet");
       rows.add(
           0,
           Row.of("variable followed", 0, watch.path(), List.of(hint), List.of())
-              .doing(stopWatching));
+              .withAction(stopWatching));
     }
     show(rows);
   }
@@ -123,12 +124,12 @@ final class VariableList extends RowList {
    */
   private void addRows(Variable variable, int depth, List<Row> rows) {
     String path = variable.path();
-    Watch ownWatch =
+    VariableWatch ownWatch =
         watch != null && watch.node() == position.node() && watch.path().equals(path)
             ? watch
             : null;
     List<Variable> children = variable.children();
-    Optional<Notice> notice = variable.notice();
+    Optional<DebugNotice> notice = variable.notice();
     boolean isExpanded = expandedPaths.contains(path);
     boolean changed = variable.changed();
     boolean isRead = readPaths.contains(path);
@@ -167,7 +168,7 @@ final class VariableList extends RowList {
    * one-line value would hide.
    */
   private List<Variable> notableChildren(Variable variable, List<Variable> children) {
-    if (stepEvent == Step.TWIN_CHECK && fields.contains(variable)) {
+    if (stepEvent == NodeStep.TWIN_CHECK && fields.contains(variable)) {
       // This pseudo step shows a copy of the state machine after a failed restore. List all
       // children, because the unchanged ones are those that the restore may have forgotten.
       return children;
@@ -219,8 +220,8 @@ final class VariableList extends RowList {
    * Lists the watched variable's changes around the current step, or all of them if the user has
    * asked for that.
    */
-  private List<Row> historyRows(Watch watched, int depth) {
-    List<Change> changes = watched.changes();
+  private List<Row> historyRows(VariableWatch watched, int depth) {
+    List<VariableChange> changes = watched.changes();
     if (changes.isEmpty()) {
       return List.of(Row.remark(depth, "It never changes."));
     }
@@ -228,14 +229,14 @@ final class VariableList extends RowList {
     // The current step's changes have the indexes from stepStart up to, but excluding, stepEnd.
     int stepStart = (int) changes.stream().filter(change -> change.event() < currentEvent).count();
     int stepEnd = (int) changes.stream().filter(change -> change.event() <= currentEvent).count();
-    Change latest = stepEnd > 0 ? changes.get(stepEnd - 1) : null;
-    Function<Change, Row> toRow =
+    VariableChange latest = stepEnd > 0 ? changes.get(stepEnd - 1) : null;
+    Function<VariableChange, Row> toRow =
         change -> changeRow(watched, change, currentEvent, change.equals(latest), depth);
     if (showsWholeHistory) {
       return changes.stream().map(toRow).toList();
     }
     int start = Math.max(stepStart, stepEnd - MAX_CHANGES_PER_STEP) - NEARBY_CHANGES;
-    return Row.around(
+    return Row.forRange(
         changes, start, stepEnd + NEARBY_CHANGES, depth, toRow, this::showWholeHistory);
   }
 
@@ -245,7 +246,7 @@ final class VariableList extends RowList {
   }
 
   private Row changeRow(
-      Watch watched, Change change, int currentEvent, boolean isLatest, int depth) {
+      VariableWatch watched, VariableChange change, int currentEvent, boolean isLatest, int depth) {
     boolean isInCurrentStep = change.event() == currentEvent;
     String style =
         "detail wraps"
@@ -257,14 +258,15 @@ final class VariableList extends RowList {
     Span origin = new Span(describeOrigin(change), "quiet");
     return Row.of(
             style, depth, Row.eventName(change.event()), List.of(description), List.of(origin))
-        .doing(() -> goTo.accept(new Position(watched.node(), change.event(), change.place())));
+        .withAction(
+            () -> goTo.accept(new Position(watched.node(), change.event(), change.place())));
   }
 
   /**
    * Says where a change was made, such as "line 40 from 12" for line 40 of a method that line 12
    * called.
    */
-  private static String describeOrigin(Change change) {
+  private static String describeOrigin(VariableChange change) {
     if (change.restart()) {
       return "after a restart";
     }

@@ -9,7 +9,7 @@
  *
  * <pre>{@code
  * debugger.show(run);
- * debugger.moved(); // after the playhead has moved
+ * debugger.update(); // after the playhead has moved
  * }</pre>
  */
 package paxoslab.visualizer.view.debugger;

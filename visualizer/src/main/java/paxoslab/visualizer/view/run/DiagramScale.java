@@ -57,7 +57,7 @@ public final class DiagramScale {
     }
     int servers = run.peerLanes().size();
     if (content instanceof Content.WhatIf whatIf) {
-      return whatIf.layout().isOneOfTwoClusters()
+      return whatIf.layout().isManualComparison()
           ? COMPARED_CLUSTER_HEIGHT
           : Math.max(MIN_WHAT_IF_HEIGHT, WHAT_IF_LANE_HEIGHT * servers);
     }
@@ -67,7 +67,7 @@ public final class DiagramScale {
 
   private static double neededWidth(Content content) {
     if (content instanceof Content.WhatIf whatIf) {
-      if (whatIf.layout().isOneOfTwoClusters()) {
+      if (whatIf.layout().isManualComparison()) {
         return DEFAULT_WIDTH - STATE_TABLE_WIDTH;
       } else if (whatIf.layout().isManual()) {
         return MANUAL_RUN_WIDTH;

@@ -32,8 +32,8 @@ public final class HeadlinePane extends VBox {
   private final Text uncolouredPrefix = Styles.styled(new Text(), "words", "condition");
   private final TextFlow sentence = new TextFlow(uncolouredPrefix, firstSpan);
   private final Node warningIcon = Icon.WRONG.node();
-  private final Label detail = Styles.text("", "rule", "second");
-  public final Boxes boxes = new Boxes();
+  private final Label detail = Styles.wrappingLabel("", "rule", "second");
+  public final BoxPane boxes = new BoxPane();
   private final VBox sentenceRow;
 
   /** The steps and the screen's size for which the sentence's height is reserved. */
@@ -46,17 +46,17 @@ public final class HeadlinePane extends VBox {
     // Keep the boxes next to the diagram, so that a shorter headline doesn't move them.
     getChildren().addAll(sentenceRow, detail, Styles.growing(boxes));
     setMinHeight(USE_PREF_SIZE);
-    forClass(0);
-    say(Slide.of(""), "");
+    setSlideScale(0);
+    showText(Slide.of(""), "");
   }
 
   /**
    * Styles the headline for a slide, given the screen's size as a fraction of 1920 by 1080. Zero
    * selects the normal style, for use outside a presentation.
    */
-  public void forClass(double screenScale) {
-    Styles.toggle(this, "slide", screenScale > 0);
-    Styles.toggle(this, "proof", screenScale == 0);
+  public void setSlideScale(double screenScale) {
+    Styles.setStyleClass(this, "slide", screenScale > 0);
+    Styles.setStyleClass(this, "proof", screenScale == 0);
     setStyle(
         screenScale > 0
             ? String.format(
@@ -75,15 +75,15 @@ public final class HeadlinePane extends VBox {
    * Moves the sentence to the top, and colours only its part after {@code prefix}. That part is
    * green if {@code good} is true.
    */
-  public void stress(String prefix, boolean good) {
+  public void emphasizeAfter(String prefix, boolean good) {
     uncolouredPrefix.setText(firstSpan.getText().substring(0, prefix.length()));
     firstSpan.setText(firstSpan.getText().substring(prefix.length()));
-    Styles.toggle(sentence, "well", good);
+    Styles.setStyleClass(sentence, "well", good);
     sentenceRow.toBack();
   }
 
   /** Shows a slide's sentence, in red for a violation, and a detail line. */
-  public void say(Slide slide, String detailText) {
+  public void showText(Slide slide, String detailText) {
     showSpans(slide.spans());
     int chars = slide.sentence().length();
     String lengthStyle = "short";
@@ -95,19 +95,20 @@ public final class HeadlinePane extends VBox {
     sentence
         .getStyleClass()
         .setAll("headline", slide.violation() == null ? "calm" : "wrong", lengthStyle);
-    Styles.shown(warningIcon, slide.violation() != null);
+    Styles.setShown(warningIcon, slide.violation() != null);
     uncolouredPrefix.setText("");
     getStyleClass().removeAll("hides", "good", "turn");
     sentenceRow.toBack();
     detail.setText(detailText);
-    Styles.shown(detail, !detailText.isEmpty());
+    Styles.setShown(detail, !detailText.isEmpty());
   }
 
   /**
    * Reserves the height of the tallest sentence of the steps, so that nothing below moves between
-   * them. Lectures reserve nothing here. Measuring overwrites the text, so call {@link #say} next.
+   * them. Lectures reserve nothing here. Measuring overwrites the text, so call {@link #showText}
+   * next.
    */
-  public void reserveSentence(Steps steps, Region screen) {
+  public void reserveSentenceHeight(Steps steps, Region screen) {
     List<Object> inputs = List.of(steps, screen.getWidth(), screen.getHeight());
     if (inputs.equals(reservedHeightInputs) || getScene() == null || screen.getWidth() == 0) {
       return;
@@ -115,7 +116,7 @@ public final class HeadlinePane extends VBox {
     reservedHeightInputs = inputs;
     double maxHeight = 0;
     for (Slide slide : steps.isLecture() ? List.<Slide>of() : steps.tallestTexts()) {
-      say(slide, "");
+      showText(slide, "");
       applyCss();
       maxHeight =
           Math.max(

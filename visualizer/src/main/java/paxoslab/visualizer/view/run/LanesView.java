@@ -29,7 +29,7 @@ import paxoslab.visualizer.drawing.panes.CodeDrawing;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.protocol.Protocol;
-import paxoslab.visualizer.playback.selection.Selection;
+import paxoslab.visualizer.playback.selection.EventSelection;
 import paxoslab.visualizer.playback.source.Snippet;
 import paxoslab.visualizer.steps.Step;
 import paxoslab.visualizer.steps.StepCursor;
@@ -74,7 +74,7 @@ public final class LanesView extends CanvasView {
 
   private double zoom = 1;
   private DoubleConsumer zoomListener = newZoom -> {};
-  private RunScreen run = RunScreen.NONE;
+  private OpenRun run = OpenRun.NONE;
 
   /** Supplies the last event that the diagram shows as having happened. */
   private IntSupplier currentIndex = () -> 0;
@@ -111,13 +111,13 @@ public final class LanesView extends CanvasView {
     setFocusTraversable(true);
     serverMessagesButton.setId("messages");
 
-    Styles.tooltip(serverMessagesButton, "The messages between the servers (A)");
+    Styles.setTooltip(serverMessagesButton, "The messages between the servers (A)");
     serverMessagesButton.setOnAction(
         e -> {
           updateServerMessages();
           repaint();
         });
-    Styles.shown(serverMessagesButton, false);
+    Styles.setShown(serverMessagesButton, false);
     getChildren().add(serverMessagesButton);
     setAlignment(serverMessagesButton, Pos.BOTTOM_RIGHT);
     setMargin(serverMessagesButton, new Insets(0, 16, 4, 0));
@@ -157,7 +157,7 @@ public final class LanesView extends CanvasView {
   }
 
   /** Switches to another run, and resets the zoom and the dragged offset. */
-  public void show(RunScreen newRun) {
+  public void show(OpenRun newRun) {
     // Keep the button's state for a longer or shorter version of the same run.
     if (!run.timeline().trace().header().equals(newRun.timeline().trace().header())) {
       serverMessagesButton.setSelected(false);
@@ -167,8 +167,8 @@ public final class LanesView extends CanvasView {
     content = Content.Run.PROOF;
     zoom = 1;
     pan = 0;
-    Optional<String> hiddenMessagesLabel = Protocol.of(newRun.timeline()).hiddenMessages();
-    Styles.shown(serverMessagesButton, hiddenMessagesLabel.isPresent());
+    Optional<String> hiddenMessagesLabel = Protocol.of(newRun.timeline()).hiddenMessagesName();
+    Styles.setShown(serverMessagesButton, hiddenMessagesLabel.isPresent());
     serverMessagesButton.setText(hiddenMessagesLabel.orElse(""));
     updateServerMessages();
   }
@@ -179,7 +179,7 @@ public final class LanesView extends CanvasView {
 
   private Drawing draw(DrawingOptions frame) {
     if (codeSnippet != null) {
-      return CodeDrawing.of(codeSnippet, frame, CanvasPainter.measure());
+      return CodeDrawing.render(codeSnippet, frame, CanvasPainter.measure());
     }
     DiagramLayout layout = currentLayout();
     Drawing drawing = layout.drawing();
@@ -191,7 +191,7 @@ public final class LanesView extends CanvasView {
     return new Drawing(drawing.width(), drawing.height(), drawing.ground(), marks);
   }
 
-  public void overlay(BiFunction<DiagramLayout, DrawingOptions, List<Mark>> marks) {
+  public void setOverlay(BiFunction<DiagramLayout, DrawingOptions, List<Mark>> marks) {
     overlay = marks;
   }
 
@@ -218,11 +218,11 @@ public final class LanesView extends CanvasView {
    * Draws a run up to the given event, regardless of its playhead. The what-if screen uses this
    * instead of steps.
    */
-  public void strip(RunScreen newRun, int lastIndex, Content newContent) {
+  public void showUpTo(OpenRun newRun, int lastIndex, Content newContent) {
     run = newRun;
     currentIndex = () -> lastIndex;
     content = newContent;
-    paint(this::draw);
+    setPainter(this::draw);
     setAccessibleText(ACCESSIBLE_NAME + ". " + newRun.captions().at(lastIndex));
   }
 
@@ -257,7 +257,7 @@ public final class LanesView extends CanvasView {
   }
 
   /** Reports each zoom that the user chooses with a key or a gesture. */
-  public void whenZoomed(DoubleConsumer listener) {
+  public void setZoomListener(DoubleConsumer listener) {
     zoomListener = listener;
   }
 
@@ -281,11 +281,11 @@ public final class LanesView extends CanvasView {
     return content instanceof Content.WhatIf;
   }
 
-  public @Nullable BitSet lit() {
+  public @Nullable BitSet highlightedEvents() {
     return highlightedEvents;
   }
 
-  public void light(@Nullable BitSet events) {
+  public void highlight(@Nullable BitSet events) {
     highlightedEvents = events;
     repaint();
   }
@@ -308,17 +308,17 @@ public final class LanesView extends CanvasView {
     } else if (!staysInProof) {
       content = step.diagram();
     }
-    paint(this::draw);
+    setPainter(this::draw);
   }
 
   /** True if a violation is detected at the event, or the event is one of those that prove it. */
   private boolean isInProof(int index) {
     Timeline timeline = run.timeline();
-    return Evidence.about(timeline, index)
+    return Evidence.violationToShow(timeline, index)
         .filter(
             violation ->
                 timeline.indexOf(violation.at()) == index
-                    || Selection.of(timeline).proof(violation).get(index))
+                    || EventSelection.of(timeline).forViolation(violation).get(index))
         .isPresent();
   }
 
@@ -349,7 +349,7 @@ public final class LanesView extends CanvasView {
   }
 
   private void onMouseMoved(double x, double y) {
-    String text = words(x, y);
+    String text = tooltipAt(x, y);
     setTooltipText(text);
     setCursor(text == null || isWhatIf() ? null : Cursor.HAND);
     setHoveredArrow(arrowAt(x, y).orElse(null));
@@ -373,7 +373,7 @@ public final class LanesView extends CanvasView {
    * Moves the playhead to an event through {@code goTo}. If the diagram was dragged, pans it so
    * that the event stays under the mouse.
    */
-  public void holding(int index, IntConsumer goTo) {
+  public void goToKeepingPosition(int index, IntConsumer goTo) {
     boolean dragged = currentLayout().pan() != 0;
     double oldX = currentLayout().x(index);
     goTo.accept(index);
@@ -395,7 +395,7 @@ public final class LanesView extends CanvasView {
   }
 
   /** The tooltip for a point; null if nothing is there. */
-  public @Nullable String words(double x, double y) {
+  public @Nullable String tooltipAt(double x, double y) {
     int event = eventAt(x, y).orElse(-1);
     if (event < 0) {
       return null;
@@ -408,7 +408,7 @@ public final class LanesView extends CanvasView {
     hoveredArrow = null;
     pan = pannedAtIndex == currentIndex.getAsInt() ? pan : 0;
     super.repaint();
-    if (run != RunScreen.NONE) {
+    if (run != OpenRun.NONE) {
       setAccessibleText(ACCESSIBLE_NAME + ". " + run.caption());
     }
   }

@@ -5,7 +5,7 @@ package paxoslab.visualizer.view.run;
  * what-if screen each have an implementation.
  */
 public interface Playback {
-  boolean playing();
+  boolean isPlaying();
 
   void playOrPause();
 
@@ -15,5 +15,5 @@ public interface Playback {
   /** Pauses at a position on the slider, from 0 to 1. */
   void seek(double fraction);
 
-  Track track();
+  SliderTrack track();
 }

@@ -16,14 +16,14 @@ public final class RunTitles {
   }
 
   /** A run's title without the id. */
-  public static String plain(Header header) {
+  public static String withoutId(Header header) {
     return header.title().isBlank() ? header.scenario() : header.title();
   }
 
   /** The title in a trace's header, or the file name if it can't be read. */
-  public static String of(Path trace) {
+  public static String read(Path trace) {
     try {
-      return plain(TraceFile.header(trace));
+      return withoutId(TraceFile.header(trace));
     } catch (IOException e) {
       return trace.getFileName().toString();
     }

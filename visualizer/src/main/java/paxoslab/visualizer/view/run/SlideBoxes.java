@@ -16,7 +16,7 @@ import paxoslab.visualizer.playback.source.Blame;
 import paxoslab.visualizer.view.widgets.Styles;
 
 /**
- * Creates the {@linkplain Boxes boxes} below a slide's sentence. A question, and the slide that
+ * Creates the {@linkplain BoxPane boxes} below a slide's sentence. A question, and the slide that
  * answers it, have a box for each choice. A statement has a numbered box for each event that it
  * refers to, such as the events that prove a violation. The box of the event that caused the
  * violation also names the blamed line of the student's code.
@@ -26,7 +26,7 @@ import paxoslab.visualizer.view.widgets.Styles;
  */
 public record SlideBoxes(
     Slide slide,
-    RunScreen run,
+    OpenRun run,
     SourceDetail sourceDetail,
     IntConsumer goToEvent,
     IntConsumer chooseAnswer) {
@@ -55,13 +55,13 @@ public record SlideBoxes(
     }
     Finding violation = slide.violation();
     Predicate<Integer> isPartOfBug =
-        violation == null ? index -> false : ProofPoint.wrong(violation, run.timeline());
+        violation == null ? index -> false : ProofPoint.wrongStepFilter(violation, run.timeline());
     ProofPoint cause =
         violation == null ? null : ProofPoint.cause(slide.boxes(), violation, run.timeline());
     List<Node> boxes = new ArrayList<>();
     for (ProofPoint point : slide.boxes()) {
       HBox box = eventBox(point, isPartOfBug.test(point.index()) ? "wrong" : "kept");
-      if (point == cause && violation != null && run.namesLine()) {
+      if (point == cause && violation != null && run.showsBlamedLine()) {
         box.getStyleClass().add("cause");
         Blame.of(violation, run.timeline(), run.code())
             .ifPresent(line -> addBlamedLine(box, point.caption(), line));
@@ -77,14 +77,14 @@ public record SlideBoxes(
     String style = "other";
     if (slide.kind() == Slide.Kind.QUESTION) {
       style = "open";
-    } else if (slide.right() == number) {
+    } else if (slide.correctChoice() == number) {
       style = "right";
       badge = "✓";
     }
-    HBox box = Boxes.choice(badge, choice.caption(), () -> chooseAnswer.accept(number), style);
-    String whyWrong = slide.why(choice);
+    HBox box = BoxPane.choiceBox(badge, choice.caption(), () -> chooseAnswer.accept(number), style);
+    String whyWrong = slide.whyWrong(choice);
     if (!whyWrong.isEmpty()) {
-      Boxes.textPane(box).getChildren().add(Styles.text(whyWrong, "why"));
+      BoxPane.textPane(box).getChildren().add(Styles.wrappingLabel(whyWrong, "why"));
       box.getStyleClass().add("explained");
       box.setAccessibleText(box.getAccessibleText() + ". Wrong: " + whyWrong);
     }
@@ -93,8 +93,8 @@ public record SlideBoxes(
 
   private HBox eventBox(ProofPoint point, String style) {
     Region badge = point.number() > 0 ? Styles.disc("" + point.number()) : new Region();
-    String text = Styles.unbroken(point.caption());
-    HBox box = Styles.styled(Boxes.createBox(badge, text), "mark");
+    String text = Styles.withNonBreakingSpaces(point.caption());
+    HBox box = Styles.styled(BoxPane.createBox(badge, text), "mark");
     Styles.clickable(box, point.caption(), () -> goToEvent.accept(point.index()), style);
     box.setUserData(point);
     setWidth(box, point.caption().length(), longestWordLength(text));
@@ -104,12 +104,12 @@ public record SlideBoxes(
   /** Adds the blamed source line below a box's caption, and widens the box to fit it. */
   private void addBlamedLine(HBox box, String caption, Blame line) {
     List<String> rows = sourceRows(line);
-    List<Label> labels = rows.stream().map(row -> Styles.text(row, "source")).toList();
-    Boxes.textPane(box).getChildren().addAll(labels);
+    List<Label> labels = rows.stream().map(row -> Styles.wrappingLabel(row, "source")).toList();
+    BoxPane.textPane(box).getChildren().addAll(labels);
     Label tag = Styles.label(line.tag(), "tag");
     tag.setMinWidth(Region.USE_PREF_SIZE);
     labels.get(0).setGraphic(tag);
-    Styles.toggle(box, "long", rows.size() > 1);
+    Styles.setStyleClass(box, "long", rows.size() > 1);
 
     // Code shouldn't wrap, so it needs as much width as a caption that is several times as long.
     int tagLength = line.tag().length();
@@ -117,19 +117,19 @@ public record SlideBoxes(
     int equivalentChars = Math.min(MAX_EQUIVALENT_CHARS, CAPTION_ROWS * widestRow);
     int longestWord =
         Math.max(
-            tagLength + longestWordLength(line.place()),
-            longestWordLength(Styles.unbroken(caption)));
+            tagLength + longestWordLength(line.location()),
+            longestWordLength(Styles.withNonBreakingSpaces(caption)));
     setWidth(box, Math.max(caption.length(), equivalentChars), longestWord);
   }
 
   private List<String> sourceRows(Blame line) {
     String code = sourceDetail == SourceDetail.LOCATION_AND_CODE ? line.text() : "";
-    String singleRow = (line.place() + "  " + code).strip();
+    String singleRow = (line.location() + "  " + code).strip();
     if (singleRow.length() <= MAX_SOURCE_ROW_CHARS || code.isEmpty()) {
       return List.of(singleRow);
     }
     // Long code takes room from the captions, so show it only if it is proved to be the cause.
-    return line.isCause() ? List.of(line.place(), code) : List.of(line.place());
+    return line.isCause() ? List.of(line.location(), code) : List.of(line.location());
   }
 
   private static int longestWordLength(String text) {
@@ -141,7 +141,7 @@ public record SlideBoxes(
    * whole row still fits.
    */
   private void setWidth(HBox box, int textChars, int longestWordChars) {
-    int boxesInRow = Math.min(Boxes.MAX_BOXES_PER_ROW, slide.boxes().size());
+    int boxesInRow = Math.min(BoxPane.MAX_BOXES_PER_ROW, slide.boxes().size());
     int wordWidth = (int) Math.ceil(EMPTY_BOX_WIDTH_EM + CHAR_WIDTH_EM * longestWordChars);
     int minForWord = Math.min(wordWidth, MIN_ROW_WIDTH_EM / boxesInRow);
     // From 12 to 17 em, growing with the text, but at most 54 em for the whole row.

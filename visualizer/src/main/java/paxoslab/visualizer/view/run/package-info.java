@@ -9,7 +9,7 @@
  * visualizer.playback.state}, {@code visualizer.steps}, {@code visualizer.view.widgets}.
  *
  * <pre>{@code
- * lanes.show(RunScreen.of(timeline));
+ * lanes.show(OpenRun.of(timeline));
  * }</pre>
  */
 package paxoslab.visualizer.view.run;

@@ -23,7 +23,7 @@ import paxoslab.store.Assignment;
 import paxoslab.store.LiveCluster;
 import paxoslab.visualizer.cluster.live.LiveSession;
 import paxoslab.visualizer.playback.file.TraceFile;
-import paxoslab.visualizer.view.whatif.Branches;
+import paxoslab.visualizer.view.whatif.WhatIfController;
 import paxoslab.visualizer.view.widgets.Styles;
 
 /**
@@ -34,13 +34,13 @@ import paxoslab.visualizer.view.widgets.Styles;
 record ClusterPage(Consumer<LiveSession.Setup> start, Executor background) {
   Node build() {
     Path root = ProjectRoot.ofProcess();
-    Map<String, String> solutions = Branches.solutions();
-    ChoiceBox<String> solutionChoice = Cards.choiceBox("Whose code", solutions.keySet());
+    Map<String, String> solutions = WhatIfController.solutions();
+    ChoiceBox<String> solutionChoice = CardGrid.choiceBox("Whose code", solutions.keySet());
     List<Node> cards = new ArrayList<>();
     List<Runnable> loadTasks = new ArrayList<>();
-    for (LabContents lab : Chapters.labs(root)) {
-      Label status = Styles.text(" ", "second");
-      VBox card = new VBox(Styles.text(lab.title(), "name"), status);
+    for (LabContents lab : CourseLectures.labs(root)) {
+      Label status = Styles.wrappingLabel(" ", "second");
+      VBox card = new VBox(Styles.wrappingLabel(lab.title(), "name"), status);
       Runnable begin = () -> startCluster(lab, solutions.get(solutionChoice.getValue()));
       cards.add(Styles.clickable(card, "Start a cluster of " + lab.title(), begin, "card"));
       loadTasks.add(() -> loadStatus(lab.name(), root, card, status));
@@ -50,7 +50,7 @@ record ClusterPage(Consumer<LiveSession.Setup> start, Executor background) {
         "Watch real servers exchange messages. You read their state, send requests, crash them,"
             + " and partition the network. The run stops if an invariant is violated.";
     HBox row = Styles.styled(new HBox(new Label("The servers run"), solutionChoice), "how");
-    return Cards.page("Run a live cluster", description, row, new Cards(cards));
+    return CardGrid.page("Run a live cluster", description, row, new CardGrid(cards));
   }
 
   /**
@@ -63,7 +63,7 @@ record ClusterPage(Consumer<LiveSession.Setup> start, Executor background) {
 
   /** The button that starts the lab with this title; none if its lectures have only one server. */
   Optional<Button> button(String title, List<Path> lectures) {
-    return Chapters.labs(ProjectRoot.ofProcess()).stream()
+    return CourseLectures.labs(ProjectRoot.ofProcess()).stream()
         .filter(lab -> lab.title().equals(title))
         .filter(lab -> lectures.stream().anyMatch(ClusterPage::hasSeveralServers))
         .findFirst()

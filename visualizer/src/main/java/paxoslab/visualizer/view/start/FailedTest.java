@@ -11,7 +11,7 @@ import paxoslab.visualizer.playback.file.TraceFile;
 /** A test that failed when it last ran, with the trace that shows it. */
 record FailedTest(Header header, Path trace) {
   /** The first failures in the tests' output folder, beginning with those of the latest report. */
-  static List<FailedTest> in(Path output, int limit) {
+  static List<FailedTest> readAll(Path output, int limit) {
     List<FailedTest> failures = new ArrayList<>();
     try {
       for (Path trace : FailedTests.in(output).traces().stream().limit(limit).toList()) {

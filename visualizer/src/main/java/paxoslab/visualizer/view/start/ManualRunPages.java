@@ -13,7 +13,7 @@ import paxoslab.explore.LiveRun;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
 import paxoslab.visualizer.branch.DisabledRule;
-import paxoslab.visualizer.view.whatif.Branches;
+import paxoslab.visualizer.view.whatif.WhatIfController;
 import paxoslab.visualizer.view.widgets.Styles;
 
 /**
@@ -26,18 +26,19 @@ final class ManualRunPages {
   private ManualRunPages() {}
 
   /** The page on which the user chooses the number of peers and the code that they run. */
-  static Node newRunPage(Branches controller) {
+  static Node newRunPage(WhatIfController controller) {
     ChoiceBox<Integer> peers =
-        Cards.choiceBox(
-            "How many peers", IntStream.rangeClosed(1, LiveRun.MOST_PEERS).boxed().toList());
+        CardGrid.choiceBox(
+            "How many peers", IntStream.rangeClosed(1, LiveRun.MAX_PEERS).boxed().toList());
     peers.setValue(DEFAULT_PEERS);
-    Map<String, String> solutions = Branches.solutions();
-    ChoiceBox<String> solution = Cards.choiceBox("Whose peers", solutions.keySet());
+    Map<String, String> solutions = WhatIfController.solutions();
+    ChoiceBox<String> solution = CardGrid.choiceBox("Whose peers", solutions.keySet());
     solution.setId("live-solution");
     Runnable begin =
         () ->
-            controller.begin(
-                solutions.getOrDefault(solution.getValue(), Branches.USUAL), peers.getValue());
+            controller.startManualRun(
+                solutions.getOrDefault(solution.getValue(), WhatIfController.DEFAULT_SOLUTION),
+                peers.getValue());
     String tooltip = "Start with new peers, and deliver each message yourself";
     Button start = Styles.textButton("Start ▸", tooltip, begin, "primary");
     start.setId("start-live");
@@ -46,27 +47,29 @@ final class ManualRunPages {
     String description =
         "You are the network between real peers, and decide whether each message arrives, is lost"
             + " or is late. Try to get two different values chosen: with correct peers, nobody can.";
-    return Cards.page("Play Paxos by hand", description, Styles.styled(row, "how"));
+    return CardGrid.page("Play Paxos by hand", description, Styles.styled(row, "how"));
   }
 
   /** The page that starts two clusters, one of which ignores a rule of Paxos. */
-  static Node disableRulePage(List<DisabledRule> rules, Branches controller) {
-    return Cards.page(
+  static Node disableRulePage(List<DisabledRule> rules, WhatIfController controller) {
+    return CardGrid.page(
         "Switch off a rule",
         "Two clusters get the same messages, but one lacks the rule that you choose here."
             + " Page Down shows how that cluster chooses two values, and then compares both.",
-        new Cards(rules.stream().map(rule -> ruleCard(rule, controller)).toList()));
+        new CardGrid(rules.stream().map(rule -> ruleCard(rule, controller)).toList()));
   }
 
-  private static Node ruleCard(DisabledRule disabled, Branches controller) {
+  private static Node ruleCard(DisabledRule disabled, WhatIfController controller) {
     RuleEntry rule = Rules.find(disabled.rule()).orElseThrow();
     VBox textPane =
-        new VBox(Styles.text(rule.title(), "name"), Styles.text(rule.sentence(), "second"));
+        new VBox(
+            Styles.wrappingLabel(rule.title(), "name"),
+            Styles.wrappingLabel(rule.sentence(), "second"));
     VBox card = new VBox(Styles.growing(textPane), Styles.label("Switch it off ▸", "strong"));
     return Styles.clickable(
         card,
         "Switch off: " + rule.title(),
-        () -> controller.without(rule.id()),
+        () -> controller.startWithoutRule(rule.id()),
         "card",
         "rule-card");
   }

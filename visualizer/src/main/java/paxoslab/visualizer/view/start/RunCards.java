@@ -21,8 +21,8 @@ import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.narration.Slide;
-import paxoslab.visualizer.playback.selection.Selection;
-import paxoslab.visualizer.view.run.RunScreen;
+import paxoslab.visualizer.playback.selection.EventSelection;
+import paxoslab.visualizer.view.run.OpenRun;
 import paxoslab.visualizer.view.run.RunTitles;
 import paxoslab.visualizer.view.widgets.CanvasView;
 import paxoslab.visualizer.view.widgets.Styles;
@@ -46,11 +46,14 @@ record RunCards(Consumer<Path> open, Executor background) {
     List<Node> cards = new ArrayList<>();
     List<Runnable> loadTasks = new ArrayList<>();
     for (Path trace : runs) {
-      String title = Styles.capital(RunTitles.of(trace));
+      String title = Styles.capitalize(RunTitles.read(trace));
       CanvasView thumbnail = new CanvasView("A diagram of " + title);
-      Label summary = Styles.text("Drawing the run …", "second");
-      VBox textPane = new VBox(Styles.text(title, "name"), summary);
-      Pane card = runs.size() > Cards.FEW ? tile(thumbnail, textPane) : banner(thumbnail, textPane);
+      Label summary = Styles.wrappingLabel("Drawing the run …", "second");
+      VBox textPane = new VBox(Styles.wrappingLabel(title, "name"), summary);
+      Pane card =
+          runs.size() > CardGrid.MAX_FULL_WIDTH_CARDS
+              ? tile(thumbnail, textPane)
+              : banner(thumbnail, textPane);
       cards.add(Styles.clickable(card, "Open " + title, () -> open.accept(trace), "card"));
       loadTasks.add(() -> load(trace, thumbnail, summary, CardKind.LECTURE));
     }
@@ -76,9 +79,9 @@ record RunCards(Consumer<Path> open, Executor background) {
 
   Node failureCard(FailedTest failure) {
     CanvasView thumbnail = new CanvasView("A diagram of " + RunTitles.withId(failure.header()));
-    Label verdict = Styles.text("Reading the run …", "verdict");
+    Label verdict = Styles.wrappingLabel("Reading the run …", "verdict");
     String test = "In the test \"" + failure.header().title() + '"';
-    VBox textPane = new VBox(verdict, Styles.text(test, "second"));
+    VBox textPane = new VBox(verdict, Styles.wrappingLabel(test, "second"));
     textPane.setMaxHeight(Region.USE_PREF_SIZE);
     Label openLabel = Styles.label("See why ▸", "primary");
     openLabel.setMinWidth(Region.USE_PREF_SIZE);
@@ -96,14 +99,14 @@ record RunCards(Consumer<Path> open, Executor background) {
     try {
       Trace recorded = TraceFile.open(trace).trace();
       Timeline run = new Timeline(recorded, isLecture ? Notes.of(trace, recorded) : null);
-      Diagram diagram = RunScreen.of(run).diagram();
-      Selection.of(run); // This is slow, so compute it off the UI thread.
+      Diagram diagram = OpenRun.of(run).diagram();
+      EventSelection.of(run); // This is slow, so compute it off the UI thread.
       List<Slide> slides = Slide.all(LectureStops.of(run), run);
       String summary = slides.isEmpty() ? Evidence.of(run).verdict() : slides.get(0).sentence();
       String bugPrefix = run.trace().failure().isPresent() ? "Buggy code. " : "";
       Platform.runLater(
           () -> {
-            thumbnail.paint(diagram::drawSmall);
+            thumbnail.setPainter(diagram::drawSmall);
             if (!summary.isEmpty()) {
               label.setText(isLecture ? bugPrefix + summary : summary);
             } else if (isLecture) {

@@ -28,7 +28,7 @@ import paxoslab.config.ProjectRoot;
 import paxoslab.visualizer.branch.DisabledRule;
 import paxoslab.visualizer.cluster.live.LiveSession;
 import paxoslab.visualizer.view.run.RunTitles;
-import paxoslab.visualizer.view.whatif.Branches;
+import paxoslab.visualizer.view.whatif.WhatIfController;
 import paxoslab.visualizer.view.widgets.Icon;
 import paxoslab.visualizer.view.widgets.MoveDirection;
 import paxoslab.visualizer.view.widgets.Styles;
@@ -80,17 +80,17 @@ public final class StartView extends BorderPane {
       Path output,
       List<Path> recent,
       Consumer<Path> open,
-      Branches manualRuns,
+      WhatIfController manualRuns,
       Consumer<LiveSession.Setup> startCluster,
       Executor background) {
     runCards = new RunCards(open, background);
     clusterPage = new ClusterPage(startCluster, background);
-    List<FailedTest> failures = FailedTest.in(output, MAX_FAILURES);
+    List<FailedTest> failures = FailedTest.readAll(output, MAX_FAILURES);
     addFailures(failures);
     List<Path> failedTraces =
-        failures.stream().map(FailedTest::trace).map(Chapters::normal).toList();
+        failures.stream().map(FailedTest::trace).map(CourseLectures::normalize).toList();
     Predicate<Path> isListedElsewhere =
-        run -> Chapters.holds(run, gallery) || failedTraces.contains(run);
+        run -> CourseLectures.contains(run, gallery) || failedTraces.contains(run);
     addRecentRuns(recent.stream().filter(isListedElsewhere.negate()).limit(MAX_RECENT).toList());
     if (!failures.isEmpty()) {
       setTop(userRunsPane);
@@ -100,11 +100,11 @@ public final class StartView extends BorderPane {
 
     menu.getChildren().add(Styles.label("Try it yourself", "group"));
     clusterEntry = addMenuEntry(Icon.CLUSTER.node(), "Run a live cluster", clusterPage::build);
-    if (Chapters.teachPaxos()) {
+    if (CourseLectures.teachesPaxos()) {
       addManualEntries(manualRuns);
     }
-    Map<String, List<Path>> labs = Chapters.in(gallery);
-    addLabEntries(labs, Chapters.current(labs, recent, failures).orElse(null));
+    Map<String, List<Path>> labs = CourseLectures.byLab(gallery);
+    addLabEntries(labs, CourseLectures.currentLabTitle(labs, recent, failures).orElse(null));
     ScrollPane side = new ScrollPane(menu);
     side.setFitToHeight(true);
     setLeft(side);
@@ -159,7 +159,7 @@ public final class StartView extends BorderPane {
    * @param coversRun true if a run is open behind this screen. F5 is then left to the caller, which
    *     presents that run, unless the remote has chosen a card
    */
-  public boolean press(KeyEvent key, boolean coversRun) {
+  public boolean handleKey(KeyEvent key, boolean coversRun) {
     if (key.getCode() == KeyCode.PAGE_DOWN || key.getCode() == KeyCode.PAGE_UP) {
       remoteHasChosen = true;
       moveFocus(key.getCode() == KeyCode.PAGE_DOWN ? FORWARDS : BACKWARDS);
@@ -184,7 +184,7 @@ public final class StartView extends BorderPane {
 
   private List<Node> pageCards() {
     applyCss();
-    if (page.getContent().lookup(".cards") instanceof Cards grid) {
+    if (page.getContent().lookup(".cards") instanceof CardGrid grid) {
       return grid.getChildren().stream().filter(card -> !card.isDisabled()).toList();
     }
     return List.of();
@@ -228,7 +228,7 @@ public final class StartView extends BorderPane {
 
   /** Lists the recent runs by title, adding the file name where two titles are equal. */
   private void addRecentRuns(List<Path> traces) {
-    List<String> titles = traces.stream().map(RunTitles::of).toList();
+    List<String> titles = traces.stream().map(RunTitles::read).toList();
     for (Path trace : traces) {
       String title = titles.get(traces.indexOf(trace));
       String filePrefix =
@@ -248,7 +248,7 @@ public final class StartView extends BorderPane {
   /** Adds a numbered entry for each lab, given the lectures by lab title. */
   private void addLabEntries(Map<String, List<Path>> labs, @Nullable String selectedTitle) {
     if (labs.isEmpty()) {
-      page.setContent(Cards.page("No runs yet", "Open a trace with Ctrl+O, or drop one here."));
+      page.setContent(CardGrid.page("No runs yet", "Open a trace with Ctrl+O, or drop one here."));
       return;
     }
     menu.getChildren().add(Styles.label("The labs of the course", "group"));
@@ -265,12 +265,12 @@ public final class StartView extends BorderPane {
   private Node labPage(String title, List<Path> runs) {
     String count = runs.size() == 1 ? "A short lecture" : runs.size() + " short lectures";
     String description = count + ". Click one, or choose with Page Down and start with F5.";
-    VBox labPage = Cards.page(title, description, new Cards(runCards.lectureCards(runs)));
-    clusterPage.button(title, runs).ifPresent(button -> Cards.putBesideTitle(labPage, button));
+    VBox labPage = CardGrid.page(title, description, new CardGrid(runCards.lectureCards(runs)));
+    clusterPage.button(title, runs).ifPresent(button -> CardGrid.putBesideTitle(labPage, button));
     return labPage;
   }
 
-  private void addManualEntries(Branches manualRuns) {
+  private void addManualEntries(WhatIfController manualRuns) {
     addMenuEntry(Icon.PLAY.node(), "Play by hand", () -> ManualRunPages.newRunPage(manualRuns));
     List<DisabledRule> rules = DisabledRule.all(ProjectRoot.ofProcess());
     if (!rules.isEmpty()) {

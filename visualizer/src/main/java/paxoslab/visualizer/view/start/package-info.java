@@ -9,7 +9,7 @@
  * visualizer.view.run}, {@code visualizer.view.whatif}, {@code visualizer.view.widgets}.
  *
  * <pre>{@code
- * Optional<Path> next = Chapters.after(file, gallery);
+ * Optional<Path> next = CourseLectures.after(file, gallery);
  * }</pre>
  */
 package paxoslab.visualizer.view.start;

@@ -12,10 +12,10 @@ import paxoslab.visualizer.view.widgets.SaveDialog;
 
 /** Saves the run that the user's choices on the what-if screen have produced as a trace file. */
 final class BranchSaver {
-  private final Branches controller;
+  private final WhatIfController controller;
   private @Nullable Branch lastSaved;
 
-  BranchSaver(Branches controller) {
+  BranchSaver(WhatIfController controller) {
     this.controller = controller;
   }
 
@@ -26,8 +26,8 @@ final class BranchSaver {
 
   /** Asks for a file and saves the shown branch to it, if that branch was newly simulated. */
   void askAndSave() {
-    if (controller.now().showsSimulatedBranch()) {
-      Branch branch = controller.now().shown();
+    if (controller.session().showsSimulatedBranch()) {
+      Branch branch = controller.session().shownBranch();
       Header header = branch.trace().header();
       String name = header.scenario() + "-" + header.seed() + "-" + branch.number();
       SaveDialog.ask(controller.view, "Save this run", name + ".jsonl").ifPresent(this::save);
@@ -38,16 +38,17 @@ final class BranchSaver {
   void save(Path file) {
     WhatIfHost window = controller.window;
     if (!file.toString().matches(".*\\.jsonl(\\.gz)?")) {
-      window.say("can't save " + file + ": use a name that ends in .jsonl or .jsonl.gz");
+      window.showNotice("can't save " + file + ": use a name that ends in .jsonl or .jsonl.gz");
       return;
     }
     try {
-      Branch branch = controller.now().shown();
+      Branch branch = controller.session().shownBranch();
       TraceWriter.write(file, branch.trace());
       lastSaved = branch;
-      window.say("saved " + file + "; " + Shell.ofProcess().launcher() + " replay reruns it");
+      window.showNotice(
+          "saved " + file + "; " + Shell.ofProcess().launcher() + " replay reruns it");
     } catch (IOException e) {
-      window.say("can't save " + file + ": " + FileErrors.inWords(e));
+      window.showNotice("can't save " + file + ": " + FileErrors.describe(e));
     }
   }
 }

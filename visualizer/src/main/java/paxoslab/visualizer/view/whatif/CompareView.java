@@ -11,22 +11,22 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
-import paxoslab.visualizer.branch.Change;
 import paxoslab.visualizer.branch.RunSummary;
+import paxoslab.visualizer.branch.WhatIfChange;
 import paxoslab.visualizer.branch.WhatIfDiagram;
 import paxoslab.visualizer.branch.WhatIfOutcome;
 import paxoslab.visualizer.drawing.layout.Axis;
-import paxoslab.visualizer.drawing.layout.Columns;
 import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.drawing.layout.WhatIfColumns;
 import paxoslab.visualizer.drawing.layout.WhatIfLayout;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.FirstDifference;
 import paxoslab.visualizer.playback.narration.Slide;
-import paxoslab.visualizer.view.run.Boxes;
+import paxoslab.visualizer.view.run.BoxPane;
 import paxoslab.visualizer.view.run.DiagramScale;
 import paxoslab.visualizer.view.run.HeadlinePane;
 import paxoslab.visualizer.view.run.LanesView;
-import paxoslab.visualizer.view.run.RunScreen;
+import paxoslab.visualizer.view.run.OpenRun;
 import paxoslab.visualizer.view.widgets.Styles;
 
 /**
@@ -52,23 +52,23 @@ final class CompareView extends BorderPane {
   private final RunSummaryView upperSummary = new RunSummaryView();
   private final RunSummaryView lowerSummary = new RunSummaryView();
   private final VBox summaries = new VBox(upperSummary, lowerSummary);
-  final LanesView upper = new LanesView();
-  final LanesView lower = new LanesView();
+  final LanesView upperDiagram = new LanesView();
+  final LanesView lowerDiagram = new LanesView();
 
   /** The row below the diagram, with captions of numbered events or the cards of ballots. */
-  final Boxes steps = Styles.styled(new Boxes(), "steps");
+  final BoxPane bottomBoxes = Styles.styled(new BoxPane(), "steps");
 
-  private final VBox diagrams = new VBox(upper, lower, steps);
+  private final VBox diagrams = new VBox(upperDiagram, lowerDiagram, bottomBoxes);
 
   /** True if the headline reports a violation. */
   private boolean showsViolation;
 
   Texts texts = new Texts("", "");
 
-  private RunScreen run = RunScreen.NONE;
+  private OpenRun run = OpenRun.NONE;
 
   /** Null unless there is a baseline that differs from the open run. */
-  private @Nullable RunScreen baselineRun;
+  private @Nullable OpenRun baselineRun;
 
   /** The index of the first event at which the open run and its baseline differ. */
   private int divergenceIndex;
@@ -91,21 +91,21 @@ final class CompareView extends BorderPane {
     setLeft(summaries);
     setCenter(diagrams);
     setBottom(tools);
-    steps.styleProperty().bind(headline.styleProperty());
+    bottomBoxes.styleProperty().bind(headline.styleProperty());
     summaries.prefWidthProperty().bind(widthProperty().multiply(SUMMARY_WIDTH_FRACTION));
-    for (Region half : List.of(upperSummary, lowerSummary, upper, lower)) {
+    for (Region half : List.of(upperSummary, lowerSummary, upperDiagram, lowerDiagram)) {
       half.setMinSize(0, 0);
       half.setPrefHeight(0);
       VBox.setVgrow(half, Priority.ALWAYS);
     }
-    lower.whenZoomed(upper::zoomTo);
-    upper.whenZoomed(lower::zoomTo);
+    lowerDiagram.setZoomListener(upperDiagram::zoomTo);
+    upperDiagram.setZoomListener(lowerDiagram::zoomTo);
     diagrams.layoutBoundsProperty().addListener((property, oldValue, newValue) -> fitSummaryFont());
   }
 
   @Override
   public void requestFocus() {
-    lower.requestFocus();
+    lowerDiagram.requestFocus();
   }
 
   /** Gives the summaries the largest font that fits. */
@@ -128,35 +128,35 @@ final class CompareView extends BorderPane {
   }
 
   /** Returns the baseline, or the open run if there is no different one. */
-  RunScreen compared() {
+  OpenRun baseline() {
     return baselineRun == null ? run : baselineRun;
   }
 
   /** Sets the runs that the drawing methods use. */
-  void show(RunScreen open, @Nullable RunScreen baseline) {
+  void setRuns(OpenRun open, @Nullable OpenRun baseline) {
     run = open;
     FirstDifference difference =
         FirstDifference.of((baseline == null ? open : baseline).timeline(), open.timeline());
     divergenceIndex = difference.index();
-    baselineRun = difference.same() ? null : baseline;
+    baselineRun = difference.runsAreEqual() ? null : baseline;
   }
 
   /** Shows the headline and summaries, with boxes for the choices or the proof steps. */
   void showTexts(Texts newTexts, @Nullable Finding violation, List<Node> boxes) {
     texts = newTexts;
     this.showsViolation = violation != null;
-    headline.say(
+    headline.showText(
         new Slide(newTexts.heading(), Slide.Kind.STATEMENT, violation, List.of(), 0),
         newTexts.detail());
     headline.boxes.show(boxes);
-    steps.show(List.of());
-    Styles.toggle(this, "result", false);
+    bottomBoxes.show(List.of());
+    Styles.setStyleClass(this, "result", false);
     upperSummary.show(newTexts.upper());
     lowerSummary.show(newTexts.lower());
-    Styles.shown(summaries, newTexts.hasSummaries());
-    Styles.shown(upperSummary, baselineRun != null && !newTexts.upper().equals(RunSummary.NONE));
-    Styles.toggle(diagrams, "two", summaries.isVisible());
-    Styles.shown(upper, upperSummary.isVisible());
+    Styles.setShown(summaries, newTexts.hasSummaries());
+    Styles.setShown(upperSummary, baselineRun != null && !newTexts.upper().equals(RunSummary.NONE));
+    Styles.setStyleClass(diagrams, "two", summaries.isVisible());
+    Styles.setShown(upperDiagram, upperSummary.isVisible());
     fitSummaryFont();
   }
 
@@ -170,27 +170,28 @@ final class CompareView extends BorderPane {
     WhatIfDiagram diagram =
         WhatIfDiagram.upTo(
             run.timeline(), run.index(), sendIndex, choice, maxSteps, showsViolation);
-    lower.strip(run, diagram.last(), diagram.content());
+    lowerDiagram.showUpTo(run, diagram.last(), diagram.content());
   }
 
   /** Draws two clusters that get the same messages, each with its captioned steps. */
   void drawClusters(WhatIfLayout.Choice choice) {
     Axis lowerAxis = axis(run.timeline(), texts.lower(), texts.upper(), choice);
-    Axis upperAxis = axis(compared().timeline(), texts.upper(), texts.lower(), choice);
+    Axis upperAxis = axis(baseline().timeline(), texts.upper(), texts.lower(), choice);
     double length = Math.max(lowerAxis.length(), upperAxis.length());
-    drawCluster(lower, run, texts.lower(), lowerAxis.until(length), choice);
-    drawCluster(upper, compared(), texts.upper(), upperAxis.until(length), choice);
+    drawCluster(lowerDiagram, run, texts.lower(), lowerAxis.withLength(length), choice);
+    drawCluster(upperDiagram, baseline(), texts.upper(), upperAxis.withLength(length), choice);
   }
 
   private void drawCluster(
       LanesView diagramView,
-      RunScreen clusterRun,
+      OpenRun clusterRun,
       RunSummary summary,
       Axis axis,
       WhatIfLayout.Choice choice) {
-    WhatIfLayout.Steps captionedSteps = new WhatIfLayout.Steps(summary.wrong(), Map.of(), Map.of());
+    WhatIfLayout.Steps captionedSteps =
+        new WhatIfLayout.Steps(summary.buggyEvents(), Map.of(), Map.of());
 
-    diagramView.strip(
+    diagramView.showUpTo(
         clusterRun,
         clusterRun.timeline().size() - 1,
         new Content.WhatIf(
@@ -201,18 +202,18 @@ final class CompareView extends BorderPane {
                 0,
                 NO_MARKED_MESSAGE,
                 choice,
-                WhatIfDiagram.fork(run.timeline(), divergenceIndex),
+                WhatIfDiagram.divergentStepStart(run.timeline(), divergenceIndex),
                 captionedSteps)));
   }
 
   /** Draws the run that a what-if choice leads to, or the run without it, with its steps. */
-  void drawOutcome(Change change, WhatIfOutcome outcome, boolean withoutChoice) {
+  void drawOutcome(WhatIfChange change, WhatIfOutcome outcome, boolean withoutChoice) {
     WhatIfDiagram diagram =
         WhatIfDiagram.outcome(
-            compared().timeline(), run.timeline(), change, outcome, withoutChoice);
-    lower.strip(withoutChoice ? compared() : run, diagram.last(), diagram.content());
-    steps.show(Boxes.forSummary(outcome.summary(withoutChoice)));
-    Styles.toggle(this, "result", true);
+            baseline().timeline(), run.timeline(), change, outcome, withoutChoice);
+    lowerDiagram.showUpTo(withoutChoice ? baseline() : run, diagram.last(), diagram.content());
+    bottomBoxes.show(BoxPane.forSummary(outcome.summary(withoutChoice)));
+    Styles.setStyleClass(this, "result", true);
   }
 
   /**
@@ -223,11 +224,12 @@ final class CompareView extends BorderPane {
       Timeline timeline, RunSummary summary, RunSummary otherSummary, WhatIfLayout.Choice choice) {
     Set<Integer> marked = new HashSet<>(summary.events());
     otherSummary.events().stream().filter(index -> index < divergenceIndex).forEach(marked::add);
-    return new Columns(timeline, WhatIfDiagram.manualRunEvents(timeline), marked, choice).axis();
+    return new WhatIfColumns(timeline, WhatIfDiagram.manualRunEvents(timeline), marked, choice)
+        .axis();
   }
 
   /** Zooms the lower diagram. A listener applies the same zoom to the upper one. */
   void zoom(int doublings) {
-    lower.zoom(doublings);
+    lowerDiagram.zoom(doublings);
   }
 }

@@ -7,10 +7,10 @@ import java.util.Map;
 import javafx.scene.Node;
 import javafx.scene.layout.HBox;
 import paxoslab.visualizer.branch.Branch;
-import paxoslab.visualizer.branch.Change;
+import paxoslab.visualizer.branch.WhatIfChange;
 import paxoslab.visualizer.branch.WhatIfOutcome;
-import paxoslab.visualizer.view.run.Boxes;
-import paxoslab.visualizer.view.run.RunScreen;
+import paxoslab.visualizer.view.run.BoxPane;
+import paxoslab.visualizer.view.run.OpenRun;
 import paxoslab.visualizer.view.whatif.CompareView.Texts;
 import paxoslab.visualizer.view.widgets.Styles;
 
@@ -23,23 +23,23 @@ import paxoslab.visualizer.view.widgets.Styles;
  */
 record OutcomeScreen(
     MessageFatePrompt prompt,
-    Branches controller,
-    Map<Branch, Map<Change, WhatIfOutcome>> triedOutcomes) {
+    WhatIfController controller,
+    Map<Branch, Map<WhatIfChange, WhatIfOutcome>> triedOutcomes) {
   /** Shows the run that a what-if choice leads to, or the one before that choice. */
-  void show(Branch branch, Change change, boolean withoutChoice) {
+  void show(Branch branch, WhatIfChange change, boolean withoutChoice) {
     CompareView view = controller.view;
     Branch parent = branch.parent().orElseThrow();
-    Map<Change, WhatIfOutcome> outcomesByFate =
+    Map<WhatIfChange, WhatIfOutcome> outcomesByFate =
         triedOutcomes.computeIfAbsent(parent, any -> new HashMap<>());
-    var code = controller.window.recorded().quotable();
-    WhatIfOutcome outcome = WhatIfOutcome.of(branch, view.compared().timeline(), code);
+    var code = controller.window.recorded().quotableSources();
+    WhatIfOutcome outcome = WhatIfOutcome.of(branch, view.baseline().timeline(), code);
     if (!withoutChoice) {
       outcomesByFate.put(change, outcome);
     }
     List<Node> boxes = new ArrayList<>();
-    for (Change fate : parent.message(change).fates()) {
+    for (WhatIfChange fate : parent.message(change).fates()) {
       boolean isOriginalFate = fate.isUnchanged();
-      Runnable action = () -> controller.instead(fate);
+      Runnable action = () -> controller.replaceLastChoice(fate);
       boolean isDrawn = false;
       if (isOriginalFate) {
         action = prompt::showBaseline;
@@ -48,28 +48,28 @@ record OutcomeScreen(
         action = prompt::hideBaseline;
         isDrawn = !withoutChoice;
       }
-      HBox box = prompt.answer(parent, fate, action);
+      HBox box = prompt.fateBox(parent, fate, action);
       WhatIfOutcome fateOutcome = isOriginalFate ? outcome : outcomesByFate.get(fate);
       if (fateOutcome != null) {
-        Boxes.addVerdict(
+        BoxPane.addVerdict(
             box, fateOutcome.summary(isOriginalFate), fateOutcome.shortVerdict(isOriginalFate));
-        Styles.toggle(box, "shown", isDrawn);
+        Styles.setStyleClass(box, "shown", isDrawn);
       }
       boxes.add(box);
     }
     Texts texts;
-    RunScreen run;
+    OpenRun run;
     if (withoutChoice) {
-      texts = new Texts(outcome.without(), "The other choices show what else can happen.");
-      run = view.compared();
+      texts = new Texts(outcome.parentHeading(), "The other choices show what else can happen.");
+      run = view.baseline();
     } else {
       texts = new Texts(outcome.heading(), outcome.detail());
       run = controller.window.run();
     }
     view.showTexts(texts, run.timeline().trace().failure().orElse(null), boxes);
-    boolean endsWell = outcome.summary(withoutChoice).outcome() >= 0;
-    view.headline.stress(withoutChoice ? "" : change.condition(), endsWell);
-    Styles.toggle(view.headline, "hides", outcome.summary(withoutChoice).isHidden());
+    boolean endsWell = outcome.summary(withoutChoice).outcomeIndex() >= 0;
+    view.headline.emphasizeAfter(withoutChoice ? "" : change.condition(), endsWell);
+    Styles.setStyleClass(view.headline, "hides", outcome.summary(withoutChoice).hasHiddenBug());
     view.drawOutcome(change, outcome, withoutChoice);
   }
 }

@@ -10,12 +10,12 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Branch;
-import paxoslab.visualizer.branch.InFlight;
+import paxoslab.visualizer.branch.InFlightMessage;
 import paxoslab.visualizer.branch.NamedMessage;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Milestone;
-import paxoslab.visualizer.playback.selection.Selection;
+import paxoslab.visualizer.playback.selection.EventSelection;
 import paxoslab.visualizer.playback.source.EventLines;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.view.widgets.MoveDirection;
@@ -47,7 +47,7 @@ final class QuestionPicker {
 
   QuestionPicker(WhatIfSession session) {
     this.session = session;
-    this.branch = session.shown();
+    this.branch = session.shownBranch();
     this.run = branch.timeline();
   }
 
@@ -57,16 +57,17 @@ final class QuestionPicker {
    * Returns the message that a note suggests, else the one that the session's prepared schedule
    * handles next, else the most instructive one.
    */
-  InFlight bestMessage(List<InFlight> inFlight) {
-    for (NamedMessage suggestion : session.named()) {
+  InFlightMessage bestMessage(List<InFlightMessage> inFlight) {
+    for (NamedMessage suggestion : session.suggestedMessages()) {
       if (inFlight.contains(suggestion.message())) {
         return suggestion.message();
       }
     }
-    Optional<InFlight> prepared =
+    Optional<InFlightMessage> prepared =
         session
-            .upcoming()
-            .flatMap(step -> inFlight.stream().filter(message -> message.has(step)).findFirst());
+            .nextPreparedStep()
+            .flatMap(
+                step -> inFlight.stream().filter(message -> message.hasFate(step)).findFirst());
     return prepared.orElseGet(
         () ->
             Collections.max(
@@ -77,16 +78,16 @@ final class QuestionPicker {
    * Orders the messages of a Paxos run in which the user delivers each one. The greatest is
    * preferred.
    */
-  private Comparator<InFlight> manualRunPreference() {
+  private Comparator<InFlightMessage> manualRunPreference() {
     int afterLastCall = run.where(TraceEvent.Call.class::isInstance).length();
-    int lastHandled = branch.change() == null ? -1 : run.indexOf(branch.change().message());
-    return Comparator.comparing(InFlight::isUrgent)
+    int lastHandled = branch.change() == null ? -1 : run.indexOf(branch.change().messageId());
+    return Comparator.comparing(InFlightMessage::isUrgent)
         // Stay with the ballot of the user's last choice, or else with the latest proposal.
         .thenComparing(
             message -> lastHandled >= 0 && message.ballot() == run.matter().ballot(lastHandled))
         .thenComparing(message -> sendIndex(message) >= afterLastCall)
         // Finish the oldest round first: its requests, and then promises that report a value.
-        .thenComparing(message -> -run.column(run.matter().sentAt(sendIndex(message))))
+        .thenComparing(message -> -run.column(run.matter().requestIndex(sendIndex(message))))
         .thenComparing(message -> run.event(sendIndex(message)) instanceof TraceEvent.Send)
         .thenComparing(message -> run.bringsValue(sendIndex(message)))
         // Prefer neighbouring peers, so that the arrows of replies don't cross in the diagram.
@@ -97,22 +98,22 @@ final class QuestionPicker {
    * Prefers a message that matters, then the next to arrive, then one that the run's outcome
    * depends on, and then the newest.
    */
-  private Comparator<InFlight> recordedRunPreference() {
+  private Comparator<InFlightMessage> recordedRunPreference() {
     return Comparator.comparing(this::matters)
-        .thenComparing(InFlight::comesNext)
-        .thenComparing(branch::needs)
+        .thenComparing(InFlightMessage::comesNext)
+        .thenComparing(branch::outcomeDependsOn)
         .thenComparingInt(message -> run.column(sendIndex(message)));
   }
 
-  private int sendIndex(InFlight message) {
-    return run.indexOf(message.message());
+  private int sendIndex(InFlightMessage message) {
+    return run.indexOf(message.sendId());
   }
 
   /**
    * True for a delivered message that is more than an acknowledgement. Outside Paxos, it must also
    * have an effect.
    */
-  private boolean matters(InFlight message) {
+  private boolean matters(InFlightMessage message) {
     int sendIndex = sendIndex(message);
     return !message.isIrrelevantReply()
         && run.arrows()
@@ -133,13 +134,13 @@ final class QuestionPicker {
    * True if the diagram of the whole run, which omits events without an effect, includes the event.
    */
   private boolean isDrawn(int index) {
-    return Selection.of(run).all().get(index);
+    return EventSelection.of(run).forWholeRun().get(index);
   }
 
   /**
    * True for a message between servers that keep logs, which teaches more than a reply to a client.
    */
-  private boolean isBetweenLogServers(InFlight message) {
+  private boolean isBetweenLogServers(InFlightMessage message) {
     return !ServerTable.of(run).log().isEmpty()
         && !run.isClient(message.from())
         && !run.isClient(message.to());
@@ -156,9 +157,10 @@ final class QuestionPicker {
   int choicePointNear(int index, boolean atLectureStop) {
     boolean noteSuggestsMessage =
         atLectureStop
-            && session.named().stream().anyMatch(suggestion -> suggestion.note() == index);
+            && session.suggestedMessages().stream()
+                .anyMatch(suggestion -> suggestion.note() == index);
     if (branch.isPrerecorded() || noteSuggestsMessage) {
-      return NamedMessage.offeredAt(index, session.named()).moment();
+      return NamedMessage.offeredAt(index, session.suggestedMessages()).decisionIndex();
     }
     int tooLateIndex = pointOfNoReturn(atLectureStop);
     // If a request has just arrived, go back to where it was still in flight.
@@ -174,9 +176,10 @@ final class QuestionPicker {
     // one that the run's outcome depends on, even if it isn't the nearest.
     boolean atViolation = index >= tooLateIndex;
     long oldestMicros = run.time(Math.min(nearest, start)) - MAX_MESSAGE_AGE_MICROS;
-    Predicate<InFlight> isEligible =
+    Predicate<InFlightMessage> isEligible =
         message -> atViolation || (atLectureStop && run.time(sendIndex(message)) > oldestMicros);
-    return findChoicePoint(start, BACKWARDS, isEligible.and(branch::needs)).orElse(nearest);
+    return findChoicePoint(start, BACKWARDS, isEligible.and(branch::outcomeDependsOn))
+        .orElse(nearest);
   }
 
   private boolean isArrivalFromOtherNode(int index) {
@@ -195,7 +198,7 @@ final class QuestionPicker {
       // The harm is done when a second value is chosen, although the peers report it only later.
       decisiveIndex = Milestone.decisions(run, 0).get(1).index();
     }
-    int causeIndex = run.trace().failure().map(new EventLines(run)::of).orElse(-1);
+    int causeIndex = run.trace().failure().map(new EventLines(run)::blamedEventIndex).orElse(-1);
     boolean isCausedByRequest =
         causeIndex >= 0 && run.event(causeIndex) instanceof TraceEvent.Deliver;
     if (isCausedByRequest && !atLectureStop && !run.isPaxos()) {
@@ -209,22 +212,23 @@ final class QuestionPicker {
    */
   Optional<Integer> adjacentChoicePoint(int start, MoveDirection direction, int currentMessageId) {
     if (branch.isPrerecorded()) {
-      Stream<Integer> points = session.named().stream().map(NamedMessage::moment);
+      Stream<Integer> points =
+          session.suggestedMessages().stream().map(NamedMessage::decisionIndex);
       return direction.isForwards()
           ? points.filter(point -> point > start).min(Comparator.naturalOrder())
           : points.filter(point -> point < start).max(Comparator.naturalOrder());
     }
-    Predicate<InFlight> isAnother = message -> message.message() != currentMessageId;
+    Predicate<InFlightMessage> isAnother = message -> message.sendId() != currentMessageId;
     return findChoicePoint(start, direction, isAnother.and(this::isBetweenLogServers))
         .or(() -> findChoicePoint(start, direction, isAnother));
   }
 
   /** Returns the nearest choice point whose best message meets the condition and matters. */
   private Optional<Integer> findChoicePoint(
-      int start, MoveDirection direction, Predicate<InFlight> condition) {
-    Predicate<InFlight> isSuitable = condition.and(this::matters);
+      int start, MoveDirection direction, Predicate<InFlightMessage> condition) {
+    Predicate<InFlightMessage> isSuitable = condition.and(this::matters);
     return choicePoints(start, direction)
-        .filter(point -> isSuitable.test(bestMessage(branch.at(point).waiting())))
+        .filter(point -> isSuitable.test(bestMessage(branch.optionsAt(point).waiting())))
         .findFirst();
   }
 
@@ -233,6 +237,6 @@ final class QuestionPicker {
         .map(run::lastOfStep)
         .distinct()
         .limit(MAX_SEARCHED_STEPS)
-        .filter(i -> !branch.at(i).waiting().isEmpty());
+        .filter(i -> !branch.optionsAt(i).waiting().isEmpty());
   }
 }

@@ -14,18 +14,18 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Sentence;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Branch;
-import paxoslab.visualizer.branch.Change;
 import paxoslab.visualizer.branch.DisabledRule;
-import paxoslab.visualizer.branch.InFlight;
+import paxoslab.visualizer.branch.InFlightMessage;
 import paxoslab.visualizer.branch.ManualRunCaptions;
 import paxoslab.visualizer.branch.RecordedWhatIfs;
 import paxoslab.visualizer.branch.RunSummary;
 import paxoslab.visualizer.branch.TwoClusters;
+import paxoslab.visualizer.branch.WhatIfChange;
 import paxoslab.visualizer.drawing.layout.WhatIfLayout;
 import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.narration.Slide;
-import paxoslab.visualizer.view.run.Boxes;
-import paxoslab.visualizer.view.run.RunScreen;
+import paxoslab.visualizer.view.run.BoxPane;
+import paxoslab.visualizer.view.run.OpenRun;
 import paxoslab.visualizer.view.run.SlideBoxes;
 import paxoslab.visualizer.view.run.SlideBoxes.SourceDetail;
 import paxoslab.visualizer.view.whatif.CompareView.Texts;
@@ -54,7 +54,7 @@ final class QuestionScreen {
   private static final int FIRST_CARD_KEY = 5;
 
   private final MessageFatePrompt prompt;
-  private final Branches controller;
+  private final WhatIfController controller;
   private final CompareView view;
   private final WhatIfSession session;
 
@@ -62,7 +62,7 @@ final class QuestionScreen {
   private final Branch branch;
 
   /** That branch's timeline and playhead. */
-  private final RunScreen run;
+  private final OpenRun run;
 
   private final boolean isAtEnd;
 
@@ -76,30 +76,34 @@ final class QuestionScreen {
   private final @Nullable String preparedStep;
 
   /** The message to ask about; null for none. */
-  private final @Nullable InFlight askedMessage;
+  private final @Nullable InFlightMessage askedMessage;
 
   QuestionScreen(
-      MessageFatePrompt prompt, Branches controller, WhatIfSession session, RunScreen run) {
+      MessageFatePrompt prompt, WhatIfController controller, WhatIfSession session, OpenRun run) {
     this.prompt = prompt;
     this.controller = controller;
     this.view = controller.view;
     this.session = session;
     this.run = run;
-    branch = session.shown();
+    branch = session.shownBranch();
     isAtEnd = run.index() >= branch.lastStep();
-    allHaveLearned = session.isManual() && ManualRunCaptions.isOver(run.timeline());
+    allHaveLearned = session.isManual() && ManualRunCaptions.allPeersHaveLearned(run.timeline());
     violation = isAtEnd ? branch.trace().failure().orElse(null) : null;
     preparedStep =
-        prompt.isSelectedByUser() || violation != null ? null : session.upcoming().orElse(null);
+        prompt.isSelectedByUser() || violation != null
+            ? null
+            : session.nextPreparedStep().orElse(null);
     askedMessage =
-        preparedStep == null ? prompt.asked().filter(this::isWorthAsking).orElse(null) : null;
+        preparedStep == null
+            ? prompt.selectedMessage().filter(this::isWorthAsking).orElse(null)
+            : null;
   }
 
   /**
    * A manual run skips delayed messages and those that no longer matter, unless the user selects
    * them.
    */
-  private boolean isWorthAsking(InFlight message) {
+  private boolean isWorthAsking(InFlightMessage message) {
     return prompt.isSelectedByUser()
         || !session.isManual()
         || (message.isUrgent() && !allHaveLearned);
@@ -112,13 +116,13 @@ final class QuestionScreen {
     view.showTexts(texts, violationInHeadline(texts), options);
     if (session.isManual() && branch.number() > 0) {
       emphasizeLastStep();
-      view.steps.show(texts.hasSummaries() ? List.of() : cards.all(FIRST_CARD_KEY));
+      view.bottomBoxes.show(texts.hasSummaries() ? List.of() : cards.build(FIRST_CARD_KEY));
     }
     boolean endedWell = allHaveLearned && isAtEnd && violation == null;
-    if (endedWell && session.two() == null && askedMessage == null) {
-      view.headline.stress(/* prefix= */ "", /* good= */ true);
+    if (endedWell && session.twoClusters() == null && askedMessage == null) {
+      view.headline.emphasizeAfter(/* prefix= */ "", /* good= */ true);
     }
-    controller.tools.show(branch, prompt.moment, askedMessage);
+    controller.toolbar.show(branch, prompt.choices, askedMessage);
     drawDiagram(texts);
   }
 
@@ -133,7 +137,7 @@ final class QuestionScreen {
   private boolean hasJustViolatedRule() {
     boolean wasCorrect =
         branch.parent().filter(parent -> parent.trace().findings().isEmpty()).isPresent();
-    return session.two() != null && wasCorrect && !branch.trace().findings().isEmpty();
+    return session.twoClusters() != null && wasCorrect && !branch.trace().findings().isEmpty();
   }
 
   /**
@@ -142,10 +146,13 @@ final class QuestionScreen {
    */
   private void emphasizeLastStep() {
     boolean isTurningPoint =
-        session.two() == null && ManualRunCaptions.turningPoint(branch).isPresent();
+        session.twoClusters() == null
+            && ManualRunCaptions.describeDecisionOrAdoption(branch).isPresent();
     view.headline.leadWithDetail();
-    Styles.toggle(
-        view.headline, ManualRunCaptions.chooses(branch) ? "good" : "turn", isTurningPoint);
+    Styles.setStyleClass(
+        view.headline,
+        ManualRunCaptions.lastStepChoosesValue(branch) ? "good" : "turn",
+        isTurningPoint);
   }
 
   /**
@@ -153,18 +160,19 @@ final class QuestionScreen {
    * chosen last.
    */
   private void drawDiagram(Texts texts) {
-    InFlight nextMessage = askedMessage;
+    InFlightMessage nextMessage = askedMessage;
     if (preparedStep != null) {
-      nextMessage = prompt.asked().filter(message -> message.has(preparedStep)).orElse(null);
+      nextMessage =
+          prompt.selectedMessage().filter(message -> message.hasFate(preparedStep)).orElse(null);
     }
     WhatIfLayout.Choice choice =
-        new WhatIfLayout.Choice(nextMessage != null, branch.isManual(), branch.delayed());
+        new WhatIfLayout.Choice(nextMessage != null, branch.isManual(), branch.delayedSends());
     if (texts.hasSummaries()) {
       view.drawClusters(choice);
       return;
     }
-    int lastMessageId = branch.change() == null ? TraceEvent.NONE : branch.change().message();
-    int markedMessageId = nextMessage != null ? nextMessage.message() : lastMessageId;
+    int lastMessageId = branch.change() == null ? TraceEvent.NONE : branch.change().messageId();
+    int markedMessageId = nextMessage != null ? nextMessage.sendId() : lastMessageId;
     view.draw(run.timeline().indexOf(markedMessageId), choice);
   }
 
@@ -173,16 +181,16 @@ final class QuestionScreen {
   private List<Node> optionBoxes(Texts texts, BallotCards cards) {
     if (askedMessage != null) {
       List<Node> boxes = new ArrayList<>();
-      for (Change fate : askedMessage.fates()) {
-        boxes.add(prompt.answer(branch, fate, () -> prompt.chooseFate(fate)));
+      for (WhatIfChange fate : askedMessage.fates()) {
+        boxes.add(prompt.fateBox(branch, fate, () -> prompt.chooseFate(fate)));
       }
       return boxes;
     }
     if (preparedStep != null) {
-      String progress = Objects.requireNonNull(session.two()).progress(branch);
+      String progress = Objects.requireNonNull(session.twoClusters()).progress(branch);
       return List.of(pageDownBox(progress + ": " + preparedStep));
     }
-    if (session.two() != null && texts.hasSummaries() && !prompt.compares) {
+    if (session.twoClusters() != null && texts.hasSummaries() && !prompt.showsBaseline) {
       return List.of(pageDownBox("Next: the same messages, for peers that keep the rule"));
     }
     if (violation != null && !texts.hasSummaries()) {
@@ -198,7 +206,8 @@ final class QuestionScreen {
   }
 
   private Node pageDownBox(String text) {
-    return Boxes.choice("▸", text + " (Page Down)", () -> controller.walk(FORWARDS), "open");
+    return BoxPane.choiceBox(
+        "▸", text + " (Page Down)", () -> controller.turnPage(FORWARDS), "open");
   }
 
   /** Returns the options of a manual run that has no message to ask about. */
@@ -206,19 +215,21 @@ final class QuestionScreen {
     // Use letter keys, so that a user who keeps pressing 1 to deliver messages stops here.
     Node restartOrWait =
         allHaveLearned
-            ? prompt.offer("R", "Start again", controller::restart)
-            : prompt.offer(
+            ? prompt.optionBox("R", "Start again", controller::restart)
+            : prompt.optionBox(
                 "J", "Let time pass, until a peer times out", controller::passToNextTimeout);
     boolean isNewRun = branch.number() == 0;
     List<Node> boxes =
-        new ArrayList<>(isNewRun ? cards.all(/* firstKey= */ 1) : List.of(restartOrWait));
+        new ArrayList<>(isNewRun ? cards.build(/* firstKey= */ 1) : List.of(restartOrWait));
     if (allHaveLearned) {
       String text = "Two values need a violated rule: switch one off";
       DisabledRule.all(ProjectRoot.ofProcess()).stream()
           .findFirst()
           .ifPresent(
               disabled ->
-                  boxes.add(prompt.offer("B", text, () -> controller.without(disabled.rule()))));
+                  boxes.add(
+                      prompt.optionBox(
+                          "B", text, () -> controller.startWithoutRule(disabled.rule()))));
     }
     return boxes;
   }
@@ -226,7 +237,7 @@ final class QuestionScreen {
   // ---- texts ----
 
   private Texts texts() {
-    TwoClusters clusters = session.two();
+    TwoClusters clusters = session.twoClusters();
     if (clusters != null) {
       return twoClustersTexts(clusters);
     }
@@ -241,7 +252,8 @@ final class QuestionScreen {
     String detail;
     if (branch.isPrerecorded()) {
       detail =
-          RecordedWhatIfs.INVITATION + (session.named().size() > 1 ? " " + ARROW_KEYS_HINT : "");
+          RecordedWhatIfs.INVITATION
+              + (session.suggestedMessages().size() > 1 ? " " + ARROW_KEYS_HINT : "");
     } else if (branch.number() > 0) {
       detail = "Your choice to " + branch.title() + " stays; Ctrl+Z takes it back.";
     } else {
@@ -253,7 +265,7 @@ final class QuestionScreen {
   private Texts manualRunTexts() {
     String question = askedMessage == null ? "" : askedMessage.question();
     ManualRunCaptions captions = ManualRunCaptions.of(branch, question);
-    String unavailableChoices = String.join(" ", prompt.moment.fixed());
+    String unavailableChoices = String.join(" ", prompt.choices.obstacles());
     String detail = (captions.detail() + " " + unavailableChoices).strip();
     if (violation != null) {
       return new Texts(verdict(violation), detail);
@@ -267,29 +279,32 @@ final class QuestionScreen {
 
   private Texts twoClustersTexts(TwoClusters clusters) {
     if (clusters.haveDiverged(branch) && askedMessage == null) {
-      boolean scheduleIsOver = violation != null || session.upcoming().isEmpty();
+      boolean scheduleIsOver = violation != null || session.nextPreparedStep().isEmpty();
       if (scheduleIsOver) {
-        RunSummary withoutRule = clusters.without(branch);
-        RunSummary withRule = prompt.compares ? clusters.with(branch) : RunSummary.NONE;
-        return new Texts(divergenceHeading(withoutRule), clusters.rule(), withRule, withoutRule);
+        RunSummary withoutRule = clusters.summaryWithoutRule(branch);
+        RunSummary withRule =
+            prompt.showsBaseline ? clusters.summaryWithRule(branch) : RunSummary.NONE;
+        return new Texts(
+            divergenceHeading(withoutRule), clusters.describeRule(), withRule, withoutRule);
       } else if (hasJustViolatedRule()) {
         // Leave out the summaries, so that the class keeps following one diagram.
-        return new Texts(divergenceHeading(clusters.without(branch)), clusters.rule());
+        return new Texts(
+            divergenceHeading(clusters.summaryWithoutRule(branch)), clusters.describeRule());
       }
     }
     if (branch.number() == 0) {
-      return new Texts(Sentence.of(clusters.rule()).words(), TWO_CLUSTERS_HINT);
+      return new Texts(Sentence.of(clusters.describeRule()).text(), TWO_CLUSTERS_HINT);
     }
     String heading =
         askedMessage == null ? ManualRunCaptions.lastStepResult(branch) : askedMessage.question();
-    return new Texts(heading, clusters.rule());
+    return new Texts(heading, clusters.describeRule());
   }
 
   private String divergenceHeading(RunSummary withoutRule) {
     if (!withoutRule.hasViolation()) {
       return "The clusters do different things";
     }
-    return prompt.compares
+    return prompt.showsBaseline
         ? withoutRule.verdict() + ", but only without the rule"
         : "Without the rule, " + withoutRule.verdict().toLowerCase(Locale.ROOT);
   }

@@ -4,7 +4,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import paxoslab.visualizer.branch.RunSummary;
 import paxoslab.visualizer.playback.narration.ProofPoint;
-import paxoslab.visualizer.view.run.Boxes;
+import paxoslab.visualizer.view.run.BoxPane;
 import paxoslab.visualizer.view.widgets.Styles;
 
 /** Shows one compared run's steps and verdict beside its diagram. */
@@ -16,13 +16,13 @@ final class RunSummaryView extends VBox {
 
   void show(RunSummary summary) {
     getStyleClass().setAll("tale", "above", summary.hasViolation() ? "wrong" : "kept");
-    getChildren().setAll(Styles.text(summary.title(), "heading"));
+    getChildren().setAll(Styles.wrappingLabel(summary.title(), "heading"));
     if (!summary.verdict().isEmpty()) {
-      getChildren().add(Boxes.verdict(summary, summary.verdict()));
+      getChildren().add(BoxPane.verdictLabel(summary, summary.verdict()));
     }
     for (ProofPoint step : summary.steps()) {
-      HBox line = Styles.step("" + step.number(), step.caption());
-      Styles.toggle(line, "proves", summary.wrong().contains(step.index()));
+      HBox line = Styles.numberedLine("" + step.number(), step.caption());
+      Styles.setStyleClass(line, "proves", summary.buggyEvents().contains(step.index()));
       getChildren().add(line);
     }
   }

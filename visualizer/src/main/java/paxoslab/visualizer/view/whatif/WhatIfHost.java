@@ -2,21 +2,21 @@ package paxoslab.visualizer.view.whatif;
 
 import javafx.scene.Node;
 import paxoslab.visualizer.branch.Branch;
-import paxoslab.visualizer.view.run.RunScreen;
+import paxoslab.visualizer.view.run.OpenRun;
 
-/** The services that {@link Branches} needs from the window that shows its runs. */
+/** The services that {@link WhatIfController} needs from the window that shows its runs. */
 public interface WhatIfHost {
   /** The run on the screen. */
-  RunScreen run();
+  OpenRun run();
 
   /** The run that was opened, of which the one on the screen may be a branch. */
-  RunScreen recorded();
+  OpenRun recorded();
 
   /** True if a run is open, and neither the start page nor the cluster view covers it. */
-  boolean watches();
+  boolean showsRun();
 
   /** True if a lecture stops at the current event. */
-  boolean isAtStop();
+  boolean isAtLectureStop();
 
   /**
    * Makes a branch the open run, at an event index, without switching screens. {@code byHand} is
@@ -29,26 +29,26 @@ public interface WhatIfHost {
   /** The screen that is shown. */
   Node screen();
 
-  void put(Node screen);
+  void switchTo(Node screen);
 
   /**
    * Returns to the run's main screen: the slides while presenting, and otherwise the default
    * screen.
    */
-  void back();
+  void showMainScreen();
 
-  boolean presents();
+  boolean isPresenting();
 
   /** Returns the focus to the screen. */
   void focus();
 
   /** Shows a notice that disappears by itself. */
-  void say(String text);
+  void showNotice(String text);
 
   default void clearNotice() {
-    say("");
+    showNotice("");
   }
 
   /** Shows a text until the next one replaces it. */
-  void progress(String text);
+  void showProgress(String text);
 }

@@ -23,12 +23,12 @@ import paxoslab.explore.LiveStep;
 import paxoslab.rules.Rules;
 import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.branch.DisabledRule;
-import paxoslab.visualizer.branch.InFlight;
-import paxoslab.visualizer.branch.Moment;
+import paxoslab.visualizer.branch.InFlightMessage;
+import paxoslab.visualizer.branch.WhatIfOptions;
 import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.view.widgets.CanvasView;
-import paxoslab.visualizer.view.widgets.KeyEvents;
+import paxoslab.visualizer.view.widgets.KeyPresses;
 import paxoslab.visualizer.view.widgets.Styles;
 
 /**
@@ -43,7 +43,7 @@ final class WhatIfToolbar extends VBox {
   /** The one-letter values that are suggested for successive proposals. */
   private static final String SUGGESTED_VALUES = "xyzuvwabc";
 
-  private final Branches controller;
+  private final WhatIfController controller;
   private final Button backButton;
   private final Button undoButton;
   private final MenuButton messagesMenu = Styles.styled(new MenuButton(), "framed");
@@ -60,7 +60,7 @@ final class WhatIfToolbar extends VBox {
   /** The branch for which the call form was opened. Showing another branch closes the form. */
   private @Nullable Branch callFormBranch;
 
-  WhatIfToolbar(Branches controller) {
+  WhatIfToolbar(WhatIfController controller) {
     this.controller = controller;
     backButton = button("Back to the run", "Esc", controller::toggle);
     undoButton = button("Undo", "Ctrl+Z", controller::undo);
@@ -99,8 +99,8 @@ final class WhatIfToolbar extends VBox {
             new Label("value"),
             valueField);
     form.getChildren().add(button("Do it", "Enter", this::submitCall));
-    KeyEvents.on(form, KeyCode.ESCAPE, this::closeCallForm);
-    Styles.shown(form, false);
+    KeyPresses.bind(form, KeyCode.ESCAPE, this::closeCallForm);
+    Styles.setShown(form, false);
     return form;
   }
 
@@ -122,7 +122,7 @@ final class WhatIfToolbar extends VBox {
   private List<MenuItem> ruleItems() {
     return DisabledRule.all(ProjectRoot.ofProcess()).stream()
         .map(disabled -> Rules.find(disabled.rule()).orElseThrow())
-        .map(rule -> Styles.item(rule.title(), () -> controller.without(rule.id())))
+        .map(rule -> Styles.menuItem(rule.title(), () -> controller.startWithoutRule(rule.id())))
         .toList();
   }
 
@@ -137,61 +137,67 @@ final class WhatIfToolbar extends VBox {
    *
    * @param askedMessage the message that the user is being asked about; null for none
    */
-  void show(Branch run, Moment moment, @Nullable InFlight askedMessage) {
-    boolean offersPreparedStep = askedMessage == null && controller.now().upcoming().isPresent();
+  void show(Branch run, WhatIfOptions moment, @Nullable InFlightMessage askedMessage) {
+    boolean offersPreparedStep =
+        askedMessage == null && controller.session().nextPreparedStep().isPresent();
     boolean isOngoingManualRun = run.isManual() && run.trace().failure().isEmpty();
     // Outside a presentation, the window's top bar already has a button that leads back.
-    Styles.shown(backButton, !run.isManual() && controller.window.presents());
-    Styles.shown(
-        rulesMenu, run.isManual() && controller.now().two() != null && !isOngoingManualRun);
+    Styles.setShown(backButton, !run.isManual() && controller.window.isPresenting());
+    Styles.setShown(
+        rulesMenu,
+        run.isManual() && controller.session().twoClusters() != null && !isOngoingManualRun);
     undoButton.setText(run.isManual() ? "Undo" : "Choose again");
-    Styles.shown(undoButton, run.parent().isPresent() || (askedMessage == null && !run.isManual()));
+    Styles.setShown(
+        undoButton, run.parent().isPresent() || (askedMessage == null && !run.isManual()));
     boolean hasOtherMessages =
         moment.waiting().stream()
             .anyMatch(message -> !message.equals(askedMessage) && !message.isIrrelevantReply());
-    Styles.shown(messagesMenu, hasOtherMessages);
-    Styles.shown(callForm, callForm.isVisible() && isOngoingManualRun && run == callFormBranch);
+    Styles.setShown(messagesMenu, hasOtherMessages);
+    Styles.setShown(callForm, callForm.isVisible() && isOngoingManualRun && run == callFormBranch);
     messagesMenu.setText(offersPreparedStep ? "Choose yourself…" : "Other messages…");
   }
 
   /** A menu of the in-flight messages. Each item opens the prompt for its message. */
   List<MenuItem> inFlightItems() {
     List<MenuItem> items = new ArrayList<>();
-    for (InFlight message : controller.prompt.moment.waiting()) {
-      String text = message.spoken() + (message.due() > 0 ? ", which is late" : "");
-      items.add(Styles.plainItem(text, () -> controller.prompt.about(message)));
+    for (InFlightMessage message : controller.prompt.choices.waiting()) {
+      String text = message.spoken() + (message.delayedUntil() > 0 ? ", which is late" : "");
+      items.add(Styles.verbatimMenuItem(text, () -> controller.prompt.askAbout(message)));
     }
-    if (controller.isByHand()) {
-      items.add(Styles.item("Deliver all of this ballot (Enter)", controller.prompt::deliverAll));
+    if (controller.isManual()) {
+      items.add(
+          Styles.menuItem("Deliver all of this ballot (Enter)", controller.prompt::deliverAll));
     }
     return items;
   }
 
   /** Returns the items of the "More" menu: further commands, and the tree of the runs so far. */
   List<MenuItem> moreItems() {
-    WhatIfSession session = controller.now();
+    WhatIfSession session = controller.session();
     List<MenuItem> items = new ArrayList<>();
     if (session.isManual()) {
-      items.add(Styles.item("Start any value or instance (S)", this::ask));
-      items.add(Styles.item("Let time pass (J)", controller::passToNextTimeout));
-      items.addAll(faultItems(session.shown()));
-    } else if (session.showsSimulatedBranch() && !controller.prompt.compares) {
+      items.add(Styles.menuItem("Start any value or instance (S)", this::openCallForm));
+      items.add(Styles.menuItem("Let time pass (J)", controller::passToNextTimeout));
+      items.addAll(faultItems(session.shownBranch()));
+    } else if (session.showsSimulatedBranch() && !controller.prompt.showsBaseline) {
       items.add(
-          Styles.item("Keep this choice, and make another (Tab)", controller.prompt::further));
+          Styles.menuItem(
+              "Keep this choice, and make another (Tab)", controller.prompt::askNextQuestion));
     }
     if (session.showsSimulatedBranch()) {
-      items.add(Styles.item("Save this run (Ctrl+S)", controller.saver::askAndSave));
+      items.add(Styles.menuItem("Save this run (Ctrl+S)", controller.saver::askAndSave));
     }
     items.add(new SeparatorMenuItem());
     for (Branch branch : session.tree().tree()) {
       String indentedTitle = "  ".repeat(branch.depth()) + branch.title();
-      items.add(Styles.plainItem(indentedTitle, () -> controller.showBranch(session, branch)));
+      items.add(
+          Styles.verbatimMenuItem(indentedTitle, () -> controller.showBranch(session, branch)));
     }
     return items;
   }
 
   /** Returns the indexes of the peers that haven't been killed. */
-  static Stream<Integer> living(Branch run) {
+  static Stream<Integer> livePeers(Branch run) {
     Timeline timeline = run.timeline();
     return timeline.peerLanes().stream().filter(lane -> timeline.killedAt(lane) == timeline.size());
   }
@@ -204,26 +210,26 @@ final class WhatIfToolbar extends VBox {
   }
 
   /** Opens the form in which the user calls a peer's {@code start} or {@code done}. */
-  void ask() {
-    Branch run = controller.now().shown();
+  void openCallForm() {
+    Branch run = controller.session().shownBranch();
     callFormBranch = run;
-    peerChoice.getItems().setAll(living(run).map(run.timeline()::laneName).toList());
+    peerChoice.getItems().setAll(livePeers(run).map(run.timeline()::laneName).toList());
     peerChoice.getSelectionModel().selectFirst();
     valueField.setText(nextValue(run));
-    Styles.shown(callForm, peerChoice.getValue() != null);
+    Styles.setShown(callForm, peerChoice.getValue() != null);
     // Defer, so that the key that opened the form isn't typed into the field.
     Platform.runLater(valueField::requestFocus);
   }
 
   private void closeCallForm() {
-    Styles.shown(callForm, false);
+    Styles.setShown(callForm, false);
     controller.window.focus();
   }
 
   private void submitCall() {
     String instanceText = instanceField.getText().strip();
     if (!instanceText.matches("\\d{1,9}")) {
-      controller.window.say(
+      controller.window.showNotice(
           "The instance is a whole number from 0 to 999999999, not \"" + instanceText + "\".");
       return;
     }
@@ -245,15 +251,15 @@ final class WhatIfToolbar extends VBox {
     List<LiveStep> steps = new ArrayList<>();
     controller
         .prompt
-        .asked()
+        .selectedMessage()
         .ifPresent(message -> steps.add(LiveStep.cut(message.from(), message.to())));
-    living(run).map(LiveStep::cutOff).forEach(steps::add);
+    livePeers(run).map(LiveStep::cutOff).forEach(steps::add);
     if (!Cut.after(run.timeline().size() - 1, run.timeline()).isEmpty()) {
       steps.add(LiveStep.heal());
     }
-    living(run).map(LiveStep::kill).forEach(steps::add);
+    livePeers(run).map(LiveStep::kill).forEach(steps::add);
     return steps.stream()
-        .map(step -> Styles.item(step.text(), () -> controller.advance(step)))
+        .map(step -> Styles.menuItem(step.description(), () -> controller.advance(step)))
         .toList();
   }
 }

@@ -1,6 +1,6 @@
 /**
  * The screens for what-if branches and manual runs. {@link
- * paxoslab.visualizer.view.whatif.Branches} is the entry point.
+ * paxoslab.visualizer.view.whatif.WhatIfController} is the entry point.
  *
  * <p>Imports {@code cli.common}, {@code config}, {@code explore}, {@code junit}, {@code report},
  * {@code rules}, {@code solution}, {@code trace}, {@code visualizer.branch}, {@code
@@ -10,7 +10,7 @@
  * visualizer.view.run}, {@code visualizer.view.widgets}.
  *
  * <pre>{@code
- * new Branches(solutions, window).toggle();
+ * new WhatIfController(solutions, window).toggle();
  * }</pre>
  */
 package paxoslab.visualizer.view.whatif;

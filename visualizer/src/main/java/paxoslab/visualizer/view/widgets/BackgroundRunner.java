@@ -24,13 +24,13 @@ public final class BackgroundRunner {
   private final Queue<Runnable> queuedActions = new ArrayDeque<>();
 
   /** Completes once the current job's result or failure has been shown. */
-  public CompletableFuture<Void> work = CompletableFuture.completedFuture(null);
+  public CompletableFuture<Void> currentJob = CompletableFuture.completedFuture(null);
 
   public BackgroundRunner(
       String threadName, Consumer<String> showProgress, Consumer<String> showError) {
     this.showProgress = showProgress;
     this.showError = showError;
-    this.background = new Background(threadName);
+    this.background = new BackgroundExecutor(threadName);
   }
 
   /** Runs an action as soon as no job is running, so that no key press is lost. */
@@ -42,24 +42,24 @@ public final class BackgroundRunner {
   }
 
   private void runQueued() {
-    while (work.isDone() && !queuedActions.isEmpty()) {
+    while (currentJob.isDone() && !queuedActions.isEmpty()) {
       queuedActions.remove().run();
     }
     if (!queuedActions.isEmpty()) {
-      work.thenRunAsync(this::runQueued, Platform::runLater);
+      currentJob.thenRunAsync(this::runQueued, Platform::runLater);
     }
   }
 
   /** Discards the current job's result and all queued actions. */
-  public void forget() {
+  public void discardAll() {
     queuedActions.clear();
-    work.cancel(false);
-    work = CompletableFuture.completedFuture(null);
+    currentJob.cancel(false);
+    currentJob = CompletableFuture.completedFuture(null);
   }
 
   /** Like {@link #submit(Callable, Consumer)}, but shows a progress text when the job starts. */
   public <T> void submit(String progressText, Callable<T> job, Consumer<T> onResult) {
-    if (!work.isDone()) {
+    if (!currentJob.isDone()) {
       whenIdle(() -> submit(progressText, job, onResult));
       return;
     }
@@ -71,12 +71,12 @@ public final class BackgroundRunner {
    * Runs a job after the current one, and passes its result to {@code onResult} on the UI thread.
    */
   public <T> void submit(Callable<T> job, Consumer<T> onResult) {
-    if (!work.isDone()) {
+    if (!currentJob.isDone()) {
       whenIdle(() -> submit(job, onResult));
       return;
     }
     FutureTask<T> task = new FutureTask<>(job);
-    work =
+    currentJob =
         CompletableFuture.runAsync(task, background)
             .thenRunAsync(() -> deliverResult(task, onResult), Platform::runLater);
   }

@@ -31,7 +31,7 @@ public class CanvasView extends StackPane {
     sceneProperty().addListener((property, oldValue, newValue) -> repaint());
   }
 
-  public void paint(Function<DrawingOptions, Drawing> newPainter) {
+  public void setPainter(Function<DrawingOptions, Drawing> newPainter) {
     painter = newPainter;
     repaint();
   }

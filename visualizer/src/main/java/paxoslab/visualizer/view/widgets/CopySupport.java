@@ -26,7 +26,7 @@ public final class CopySupport {
   private CopySupport() {}
 
   /** Gives every text in a window a context menu. Text fields have their own. */
-  public static void offerIn(Parent root) {
+  public static void installContextMenu(Parent root) {
     ContextMenu menu = new ContextMenu();
     root.addEventFilter(MouseEvent.MOUSE_PRESSED, e -> menu.hide());
     root.setOnContextMenuRequested(
@@ -49,8 +49,8 @@ public final class CopySupport {
           enclosing(clicked, TextFlow.class)
               .<Node>map(flow -> flow)
               .or(() -> enclosing(clicked, Label.class));
-      text.ifPresent(node -> items.add(Styles.item("Copy", () -> copy(visibleTexts(node)))));
-      items.add(Styles.item("Copy all text", () -> copy(visibleTexts(root))));
+      text.ifPresent(node -> items.add(Styles.menuItem("Copy", () -> copy(visibleTexts(node)))));
+      items.add(Styles.menuItem("Copy all text", () -> copy(visibleTexts(root))));
     }
     return items;
   }
@@ -58,7 +58,7 @@ public final class CopySupport {
   private static MenuItem copyRowsItem(String name, ListView<?> list, Stream<Integer> rows) {
     List<Integer> rowIndexes = rows.toList();
     MenuItem item =
-        Styles.item(name, () -> copy(rowIndexes.stream().map(row -> rowText(list, row))));
+        Styles.menuItem(name, () -> copy(rowIndexes.stream().map(row -> rowText(list, row))));
     item.setDisable(rowIndexes.isEmpty());
     return item;
   }

@@ -18,7 +18,7 @@ public final class FocusRing extends Region {
   private boolean on;
 
   /** Adds a ring to the pane that holds all controls. */
-  public static FocusRing over(Pane window) {
+  public static FocusRing addTo(Pane window) {
     FocusRing ring = new FocusRing();
     window.getChildren().add(ring);
     window.addEventFilter(
@@ -30,7 +30,7 @@ public final class FocusRing extends Region {
             Platform.requestNextPulse();
           }
         });
-    window.addEventFilter(MouseEvent.MOUSE_PRESSED, mouse -> ring.off());
+    window.addEventFilter(MouseEvent.MOUSE_PRESSED, mouse -> ring.turnOff());
     return ring;
   }
 
@@ -57,7 +57,7 @@ public final class FocusRing extends Region {
     return on;
   }
 
-  public void off() {
+  public void turnOff() {
     on = false;
     setVisible(false);
   }

@@ -69,7 +69,7 @@ public final class Styles {
   }
 
   /** Returns inline CSS that defines the style sheet's named colours for a theme. */
-  public static String of(Theme theme) {
+  public static String themeColours(Theme theme) {
     return cssColour("-ground", theme.ground())
         + cssColour("-side", theme.panel())
         + cssColour("-line", theme.border())
@@ -98,7 +98,7 @@ public final class Styles {
   }
 
   /** Adds or removes a style class. */
-  public static void toggle(Node node, String style, boolean on) {
+  public static void setStyleClass(Node node, String style, boolean on) {
     // Avoid needless changes, because each makes JavaFX restyle the node and all its children.
     if (!on) {
       node.getStyleClass().remove(style);
@@ -119,7 +119,7 @@ public final class Styles {
   }
 
   /** A label that wraps to as many lines as it needs. */
-  public static Label text(String text, String... styles) {
+  public static Label wrappingLabel(String text, String... styles) {
     Label label = label(text, styles);
     label.setWrapText(true);
     label.setMinHeight(Region.USE_PREF_SIZE);
@@ -144,7 +144,7 @@ public final class Styles {
       String text, String description, Runnable action, String... styles) {
     Button button = styled(new Button(text), styles);
     button.setAccessibleText(description);
-    tooltip(button, description);
+    setTooltip(button, description);
     button.setOnAction(e -> action.run());
     button.setMinWidth(Button.USE_PREF_SIZE);
     return button;
@@ -154,7 +154,7 @@ public final class Styles {
    * Gives a control a tooltip. It is created only when the mouse first enters, because tooltips are
    * slow to build.
    */
-  public static void tooltip(Control control, String text) {
+  public static void setTooltip(Control control, String text) {
     control.setOnMouseEntered(
         e -> {
           if (control.getTooltip() == null) {
@@ -178,23 +178,23 @@ public final class Styles {
             action.run();
           }
         });
-    KeyEvents.on(box, KeyCode.ENTER, action);
+    KeyPresses.bind(box, KeyCode.ENTER, action);
     return styled(box, styles);
   }
 
   /** A menu item with a capitalized text. */
-  public static MenuItem item(String text, Runnable action) {
-    return plainItem(capital(text), action);
+  public static MenuItem menuItem(String text, Runnable action) {
+    return verbatimMenuItem(capitalize(text), action);
   }
 
-  public static MenuItem plainItem(String text, Runnable action) {
+  public static MenuItem verbatimMenuItem(String text, Runnable action) {
     MenuItem item = new MenuItem(text);
     item.setMnemonicParsing(false);
     item.setOnAction(e -> action.run());
     return item;
   }
 
-  public static String capital(String text) {
+  public static String capitalize(String text) {
     return text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
   }
 
@@ -204,14 +204,14 @@ public final class Styles {
   }
 
   /** A line of a numbered list. */
-  public static HBox step(String number, String caption) {
+  public static HBox numberedLine(String number, String caption) {
     // Use a Text, because rounding errors can make a Label cut off its last line.
-    Text text = new Text(unbroken(caption));
+    Text text = new Text(withNonBreakingSpaces(caption));
     return styled(new HBox(disc(number), new TextFlow(styled(text, "words"))), "step");
   }
 
   /** Joins each number, value or unit to the preceding word with a non-breaking space. */
-  public static String unbroken(String text) {
+  public static String withNonBreakingSpaces(String text) {
     StringBuilder result = new StringBuilder();
     int joinedLength = 0;
     for (String word : text.split(" ", -1)) {
@@ -225,12 +225,12 @@ public final class Styles {
   }
 
   /** An empty, growing region, which pushes the nodes after it to the end of their row. */
-  public static Region space() {
+  public static Region spacer() {
     return growing(new Region());
   }
 
   /** Shows a node, or hides it and frees its space. */
-  public static void shown(Node node, boolean shown) {
+  public static void setShown(Node node, boolean shown) {
     node.setVisible(shown);
     node.setManaged(shown);
   }

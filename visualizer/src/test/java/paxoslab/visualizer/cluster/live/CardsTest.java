@@ -16,8 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import paxoslab.cli.run.Debuggers;
 import paxoslab.debug.NodeFields.Field;
-import paxoslab.visualizer.cluster.Card;
 import paxoslab.visualizer.cluster.ClusterDrawing;
+import paxoslab.visualizer.cluster.NodeCard;
 import paxoslab.visualizer.cluster.RunFields;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Mark;
@@ -36,10 +36,10 @@ class CardsTest {
   }
 
   private static List<String> texts(Classroom room, RunFields fields, OpenCards cards) {
-    int message = room.commands.message().map(flight -> flight.arrow().start()).orElse(-1);
+    int message = room.commands.selectedMessage().map(flight -> flight.arrow().start()).orElse(-1);
     DrawingOptions frame = new DrawingOptions(1280, 720, Theme.DARK, 1);
     return new ClusterDrawing(room.timeline(), room.player.now(), frame, ImagePainter.measure())
-            .inspect(fields, cards.cards(), null)
+            .withInspection(fields, cards.cards(), null)
             .draw(new ClusterDrawing.Overlay(-1, message, room.player.run().violation()))
             .marks(Mark.Words.class)
             .stream()
@@ -61,7 +61,8 @@ class CardsTest {
     room.request();
     room.passMillis(2_000);
     RunFields fields = fields(room, ROOT);
-    assertThat(fields.shown(server, room.player.now().index())).containsEntry(heading, value);
+    assertThat(fields.columnValues(server, room.player.now().index()))
+        .containsEntry(heading, value);
     assertThat(texts(room, fields, new OpenCards(room.player, room.commands)))
         .contains(heading, value)
         .noneMatch(text -> text.contains("$") || text.contains("Operation("));
@@ -76,7 +77,7 @@ class CardsTest {
     cards.open(follower);
     RunFields before = fields(room, ROOT);
     assertThat(texts(room, before, cards)).containsSequence("role", "FOLLOWER");
-    assertThat(before.of(follower, room.player.now().index(), Set.of()))
+    assertThat(before.fieldsAt(follower, room.player.now().index(), Set.of()))
         .extracting(Field::path)
         .containsSubsequence("currentTerm", "log", "role", "servers")
         .doesNotContain("env");
@@ -94,7 +95,7 @@ class CardsTest {
     press(cards.cards().get(0).controls(), "Keep open");
     cards.open(5);
     cards.open(6);
-    assertThat(cards.cards()).extracting(Card::lane).containsExactly(follower, 6);
+    assertThat(cards.cards()).extracting(NodeCard::lane).containsExactly(follower, 6);
   }
 
   @Test
@@ -109,7 +110,7 @@ class CardsTest {
           IntStream.range(0, room.timeline().size())
               .filter(
                   i ->
-                      fields.of(lane, i, Set.of()).stream()
+                      fields.fieldsAt(lane, i, Set.of()).stream()
                           .anyMatch(it -> it.path().equals("commitIndex") && it.text().equals("1")))
               .findFirst()
               .orElseThrow();
@@ -129,7 +130,7 @@ class CardsTest {
         new ClusterDrawing(room.timeline(), room.player.now(), frame, ImagePainter.measure());
     Point onCard =
         drawing
-            .inspect(fields(room, ROOT), cards.cards(), null)
+            .withInspection(fields(room, ROOT), cards.cards(), null)
             .draw(ClusterDrawing.Overlay.of(null))
             .marks(Mark.Words.class)
             .stream()
@@ -156,7 +157,7 @@ class CardsTest {
         .containsSequence("seq", "0", "n", "5");
   }
 
-  private static void press(List<Card.Button> buttons, String label) {
+  private static void press(List<NodeCard.Button> buttons, String label) {
     buttons.stream()
         .filter(it -> it.label().equals(label))
         .findFirst()
@@ -173,13 +174,13 @@ class CardsTest {
     room.request();
     room.passMillis(50);
     int now = room.player.now().index();
-    assertThat(fields(room, ROOT).of(1, now, Set.of()))
+    assertThat(fields(room, ROOT).fieldsAt(1, now, Set.of()))
         .extracting(Field::path)
         .contains("instances[0].acceptor.promised");
 
     RunFields hidden = fields(room, students);
-    assertThat(hidden.of(1, now, Set.of())).isEmpty();
-    assertThat(hidden.whyNone(1, now)).contains("private");
+    assertThat(hidden.fieldsAt(1, now, Set.of())).isEmpty();
+    assertThat(hidden.whyNoFields(1, now)).contains("private");
   }
 
   @Test

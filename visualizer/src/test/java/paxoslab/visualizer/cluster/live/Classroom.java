@@ -54,7 +54,7 @@ final class Classroom implements ClusterPlayer.Host {
   }
 
   void request() {
-    give(commands.request(session().usualRequest(player.micros())));
+    give(commands.request(session().defaultRequest(player.micros())));
   }
 
   void stepUntil(BooleanSupplier condition) {
@@ -76,8 +76,8 @@ final class Classroom implements ClusterPlayer.Host {
 
   /** Waits for a leader, and returns it. */
   int leader() {
-    stepUntil(() -> node(commands.server()).leads());
-    return commands.server();
+    stepUntil(() -> node(commands.selectedServer()).leads());
+    return commands.selectedServer();
   }
 
   LiveSession session() {
@@ -90,12 +90,12 @@ final class Classroom implements ClusterPlayer.Host {
 
   /** The run as it would be saved. */
   Trace saved() {
-    return session().run((long) player.seen());
+    return session().run((long) player.watchedUntil());
   }
 
   /** The headlines so far. */
   List<String> news() {
-    return ClusterHeadlines.of(timeline()).stream()
+    return ClusterHeadlines.findAll(timeline()).stream()
         .filter(item -> item.index() <= player.now().index())
         .map(ClusterHeadlines.Item::text)
         .toList();

@@ -63,7 +63,7 @@ class LiveClusterTest {
     for (int round = 0; round < 2; round++) {
       room.commands.selectServer(round);
       room.request();
-      room.stepUntil(() -> !room.commands.messages().isEmpty());
+      room.stepUntil(() -> !room.commands.messagesInFlight().isEmpty());
       room.give(room.commands.selectNextMessage());
       room.give(
           round == 0 ? room.commands.dropSelectedMessage() : room.commands.delaySelectedMessage());
@@ -71,7 +71,7 @@ class LiveClusterTest {
       room.commands.selectServer(2);
       room.give(room.commands.isolateOrHeal());
       room.commands.selectServer(room.session().cluster().servers() - 1);
-      if (room.commands.crashObstacle(room.commands.server()).isEmpty()) {
+      if (room.commands.crashObstacle(room.commands.selectedServer()).isEmpty()) {
         room.give(room.commands.crashOrRestart());
       }
       room.passMillis(300);
@@ -111,7 +111,8 @@ class LiveClusterTest {
   }
 
   private static NodeState selected(Classroom room) {
-    return Protocol.of(room.timeline()).node(room.player.now().index(), room.commands.server());
+    return Protocol.of(room.timeline())
+        .node(room.player.now().index(), room.commands.selectedServer());
   }
 
   private static Classroom withAcceptsInFlight() {
@@ -120,7 +121,7 @@ class LiveClusterTest {
     room.request();
     room.stepUntil(
         () ->
-            room.commands.messages().stream()
+            room.commands.messagesInFlight().stream()
                 .anyMatch(it -> Protocol.of(room.timeline()).phase(it.arrow()) == Phase.ACCEPT));
     return room;
   }
@@ -129,7 +130,7 @@ class LiveClusterTest {
   void aNewLeaderRecoversTheSlotOfTheCrashedOne() {
     Classroom room = withAcceptsInFlight();
     Protocol protocol = Protocol.of(room.timeline());
-    String label = protocol.label(room.commands.messages().get(0).arrow()).text();
+    String label = protocol.label(room.commands.messagesInFlight().get(0).arrow()).text();
     assertThat(texts(room)).filteredOn(label::equals).hasSize(4);
     room.give(room.commands.crashOrRestart());
     assertThat(selected(room).down()).isTrue();
@@ -145,7 +146,7 @@ class LiveClusterTest {
   void aMessageIsDroppedWhereItIsOrArrivesASecondLater() {
     Classroom room = withAcceptsInFlight();
     long now = room.player.micros();
-    List<Flight> accepts = room.commands.messages();
+    List<Flight> accepts = room.commands.messagesInFlight();
     room.commands.selectMessage(accepts.get(0));
     room.give(room.commands.dropSelectedMessage());
     room.commands.selectMessage(accepts.get(1));
@@ -233,12 +234,12 @@ class LiveClusterTest {
   void aViolationStopsTheRunAndRevealsOnlyWhatTheCourseAllows() throws Exception {
     InstalledLab raft = Labs.find("raft", ROOT);
     Solution buggy =
-        new FaultTrial(raft.referenceAsStudents(ROOT), List.of())
-            .broken(FaultFile.read(raft.faults().resolve("any-log-wins.fault")));
+        new FaultTrial(raft.referenceInStudentPackage(ROOT), List.of())
+            .broken(FaultFile.read(raft.seededBugFolder().resolve("any-log-wins.fault")));
     LiveCluster cluster = LiveCluster.of(new Assignment(null, raft), 3);
     Classroom room = new Classroom(new LiveSession(cluster, buggy, Map.of()));
     room.stepUntil(() -> selected(room).leads());
-    int leader = room.commands.server();
+    int leader = room.commands.selectedServer();
     room.commands.selectNextServer(1);
     room.give(room.commands.isolateOrHeal());
     room.request();

@@ -61,12 +61,12 @@ class LiveFaultsTest {
     Classroom room = new Classroom("raft");
     int leader = room.leader();
     room.passMillis(50);
-    int term = room.node(leader).number();
+    int term = room.node(leader).epoch();
     long now = room.player.micros();
     for (int other = 1; other < 5; other++) {
       room.commands.selectServer((leader + other) % 5);
       room.give(room.commands.timeOut());
-      assertThat(room.node(room.commands.server()).number()).isEqualTo(term + 1);
+      assertThat(room.node(room.commands.selectedServer()).epoch()).isEqualTo(term + 1);
     }
     assertThat(room.player.micros()).isEqualTo(now);
     room.passMillis(100);
@@ -77,7 +77,7 @@ class LiveFaultsTest {
     assertThat(tallies(room)).isEmpty();
     assertThat(IntStream.range(0, 5).mapToObj(room::node).filter(node -> node.leads()))
         .singleElement()
-        .matches(node -> node.number() > term + 1);
+        .matches(node -> node.epoch() > term + 1);
     assertThat(room.news()).filteredOn(line -> line.startsWith("Split vote")).hasSize(1);
   }
 
@@ -91,7 +91,7 @@ class LiveFaultsTest {
     room.passMillis(100);
     room.give(room.commands.toggleLink(follower, leader));
     room.passMillis(200);
-    assertThat(room.commands.network().isWhole()).isTrue();
+    assertThat(room.commands.network().isConnected()).isTrue();
     assertThat(room.timeline().arrows())
         .filteredOn(Arrow::isLost)
         .singleElement()
@@ -105,7 +105,8 @@ class LiveFaultsTest {
     room.give(room.commands.requestAt(3));
     room.passMillis(500);
     assertThat(
-            RunIndex.all(room.saved().events(), TraceEvent.Send.class).filter(it -> it.from() == 5))
+            RunIndex.eventsOfType(room.saved().events(), TraceEvent.Send.class)
+                .filter(it -> it.from() == 5))
         .first()
         .matches(send -> send.to() == 3);
     assertThat(completedBy(room)).containsExactly(5);
@@ -117,14 +118,14 @@ class LiveFaultsTest {
     Classroom room = new Classroom("raft");
     int first = room.leader();
     room.give(room.commands.crashOrRestart());
-    assertThat(room.commands.server()).isEqualTo(first);
+    assertThat(room.commands.selectedServer()).isEqualTo(first);
     int second = room.leader();
     assertThat(second).isNotEqualTo(first);
 
     room.commands.selectServer(first);
     room.give(room.commands.crashOrRestart());
     room.give(room.commands.crashOrRestart());
-    assertThat(room.commands.server()).as("a crashed follower").isEqualTo(first);
+    assertThat(room.commands.selectedServer()).as("a crashed follower").isEqualTo(first);
   }
 
   @Test

@@ -40,7 +40,7 @@ class ReenactmentTest {
   private static Timeline open(Path lecture) throws IOException {
     Path file = ROOT.resolve(lecture);
     Trace trace = TraceFile.open(file).trace();
-    Labs.use(trace.header(), ROOT);
+    Labs.tryLoad(trace.header(), ROOT);
     return new Timeline(trace, Notes.of(file, trace));
   }
 
@@ -49,7 +49,7 @@ class ReenactmentTest {
   }
 
   private static LectureCode code(Trace run) {
-    return GalleryRuns.code(run.header(), ROOT).orElseThrow();
+    return GalleryRuns.findLectureCode(run.header(), ROOT).orElseThrow();
   }
 
   private static Reenactment ofEnd(String lecture) throws IOException {
@@ -64,7 +64,7 @@ class ReenactmentTest {
     if (Boolean.getBoolean("lab.nightly")) {
       return LabContents.all(ROOT).stream()
           .filter(lab -> LiveCluster.replicates(Assignment.of(lab.name(), ROOT)))
-          .flatMap(lab -> lab.runs(ROOT).stream());
+          .flatMap(lab -> lab.galleryTraces(ROOT).stream());
     }
     return Stream.of(
             "docs/gallery/00a-one-server",
@@ -86,7 +86,7 @@ class ReenactmentTest {
         .forEach(
             (index, note) -> {
               slides.add(index);
-              slides.add(LectureStops.shown(note, index, false, recorded));
+              slides.add(LectureStops.lastShownIndex(note, index, false, recorded));
             });
     for (int index : slides) {
       Reenactment again = Reenactment.of(recorded, index, code, null, ROOT);
@@ -117,7 +117,7 @@ class ReenactmentTest {
     Reenactment again = ofEnd("docs/gallery/00a-one-server");
     Classroom room = new Classroom(again.session());
     room.player.goTo(again.micros());
-    assertThat(room.commands.isDown(room.commands.server())).isFalse();
+    assertThat(room.commands.isDown(room.commands.selectedServer())).isFalse();
 
     room.request();
     room.passMillis(2_000);
@@ -168,7 +168,7 @@ class ReenactmentTest {
   void lectureOnAFlawedProtocolNeverFallsBackToTheStudentsCode(
       String lecture, @TempDir Path students) throws IOException {
     Timeline run = open(lecture);
-    assertThat(GalleryRuns.code(run.trace().header(), students)).isEmpty();
+    assertThat(GalleryRuns.findLectureCode(run.trace().header(), students)).isEmpty();
     assertThatThrownBy(() -> Reenactment.of(run, 0, null, null, students))
         .hasMessageContaining("code that you don't have");
   }

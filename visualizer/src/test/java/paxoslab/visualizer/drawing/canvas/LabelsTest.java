@@ -16,7 +16,7 @@ class LabelsTest {
           (text, font) -> text.length() * font.size() * 0.6);
   private final Labels labels = new Labels(sketch, new Box(0, 0, SIDE, SIDE), true);
 
-  private Line line(double x1, double y1, double x2, double y2) {
+  private Polyline line(double x1, double y1, double x2, double y2) {
     return labels.line(List.of(new Point(x1, y1), new Point(x2, y2)));
   }
 
@@ -32,8 +32,8 @@ class LabelsTest {
 
   @Test
   void aLabelIsCentredOnItsArrowUnlessAnotherCrossesThere() {
-    Line free = line(0, 40, SIDE, 40);
-    Line crossed = line(0, 140, SIDE, 140);
+    Polyline free = line(0, 40, SIDE, 40);
+    Polyline crossed = line(0, 140, SIDE, 140);
     line(100, 100, 100, SIDE);
     labels.on(List.of(free), "prepare 3", FONT, 0, 1);
     labels.on(List.of(crossed), "accept 3", FONT, 0, 0);
@@ -45,7 +45,7 @@ class LabelsTest {
 
   @Test
   void bothRowsOfALabelBesideItsMessageAreNextToIt() {
-    Line message = line(115, 75, 155, 125);
+    Polyline message = line(115, 75, 155, 125);
     labels.on(List.of(message), "rejected, promised 594", FONT, 0, 0);
     labels.reserve(new Box(0, 0, 30, SIDE));
 
@@ -57,7 +57,7 @@ class LabelsTest {
 
   @Test
   void noLabelHidesItsArrowhead() {
-    Line message = line(20, 100, 180, 100);
+    Polyline message = line(20, 100, 180, 100);
     labels.reserve(new Box(0, 95, 125, 10));
     labels.on(List.of(message), "accept 3", FONT, 0, 0);
     assertThat(written())
@@ -67,7 +67,7 @@ class LabelsTest {
 
   @Test
   void aPartitionsLabelGoesBesideItsWallIfThereIsNoRoomOnIt() {
-    Line begins = line(0, 100, 60, 100);
+    Polyline begins = line(0, 100, 60, 100);
 
     labels.reserve(new Box(0, 0, 70, SIDE));
     labels.onWall(List.of(begins), List.of(new Point(130, 80)), "s0 is cut off", FONT, 0, 0);
@@ -87,18 +87,18 @@ class LabelsTest {
 
   @Test
   void aLabelWithoutRoomIsLeftOut() {
-    Line first = line(60, 100, 130, 100);
-    Line second = line(60, 104, 130, 104);
+    Polyline first = line(60, 100, 130, 100);
+    Polyline second = line(60, 104, 130, 104);
     labels.reserve(new Box(0, 0, SIDE, 90));
     labels.reserve(new Box(0, 114, SIDE, SIDE));
-    labels.at(new Point(95, 102), 2, Side.MIDDLE, "reply", FONT, 0, 10);
+    labels.at(new Point(95, 102), 2, LabelSide.ABOVE, "reply", FONT, 0, 10);
     labels.on(List.of(first, second), "request", FONT, 0, 20);
     assertThat(written()).isEmpty();
   }
 
   @Test
   void aProofLabelWithoutRoomGetsALeaderLineToAFreePartOfItsArrow() {
-    Line crowded = line(60, 100, 130, 100);
+    Polyline crowded = line(60, 100, 130, 100);
     labels.reserve(new Box(40, 80, 45, 40));
     labels.reserve(new Box(105, 80, 45, 40));
     labels.on(List.of(crowded), "accept 3", FONT, 0, Labels.PROOF);
@@ -114,7 +114,7 @@ class LabelsTest {
     line(0, 60, SIDE, 60);
     line(0, 140, SIDE, 140);
     labels.reserve(new Box(0, 62, SIDE, 76));
-    labels.at(new Point(95, 100), 6, Side.MIDDLE, "accepts 3", FONT, 0, 2 * Labels.PROOF);
+    labels.at(new Point(95, 100), 6, LabelSide.ABOVE, "accepts 3", FONT, 0, 2 * Labels.PROOF);
     assertThat(written()).as("there is room beyond the lanes only").isEmpty();
   }
 
@@ -130,14 +130,14 @@ class LabelsTest {
     labels.reserve(new Box(0, 35, 68, SIDE));
     labels.reserve(new Box(132, 35, 68, SIDE));
     labels.reserve(new Box(80, 76, 40, 48));
-    labels.at(new Point(100, 100), 5, Side.MIDDLE, "chosen \"v0\" x", FONT, 0, Labels.PROOF);
+    labels.at(new Point(100, 100), 5, LabelSide.ABOVE, "chosen \"v0\" x", FONT, 0, Labels.PROOF);
     assertThat(written()).extracting(Mark.Words::text).containsExactly("chosen", "\"v0\" x");
   }
 
   @Test
   void aSharedLabelGoesOnTheLongestArrow() {
-    Line near = line(10, 10, 60, 40);
-    Line far = line(10, 10, 60, 180);
+    Polyline near = line(10, 10, 60, 40);
+    Polyline far = line(10, 10, 60, 180);
     labels.on(List.of(near, far), "prepare 3", FONT, 0, 0);
     assertThat(written())
         .singleElement()
@@ -147,13 +147,13 @@ class LabelsTest {
   @Test
   void aStartCallIsLabelledOnItsLeft() {
     line(100, 100, SIDE, 20);
-    labels.at(new Point(100, 100), 5, Side.LEFT, "start x", FONT, 0, 0);
+    labels.at(new Point(100, 100), 5, LabelSide.LEFT, "start x", FONT, 0, 0);
     assertThat(box(written().get(0)).right()).isLessThanOrEqualTo(100);
   }
 
   @Test
   void aShortSlantedArrowIsLabelledAlongsideWithoutALeaderLine() {
-    Line slanted = line(88, 88, 112, 112);
+    Polyline slanted = line(88, 88, 112, 112);
     labels.on(List.of(slanted), "accept 3", FONT, 0, Labels.PROOF);
     assertThat(written())
         .singleElement()
@@ -163,7 +163,7 @@ class LabelsTest {
 
   @Test
   void aLabelAvoidsPlacesEquallyCloseToAnotherArrow() {
-    Line own = line(80, 60, 120, 140);
+    Polyline own = line(80, 60, 120, 140);
     line(120, 60, 80, 140);
     labels.on(List.of(own), "prepare 4", FONT, 0, 0);
     assertThat(written())
@@ -175,8 +175,9 @@ class LabelsTest {
 
   @Test
   void aSharedLabelGoesAboveTheLoopbackIfOtherArrowsHaveNoRoom() {
-    Line other = line(60, 100, 80, SIDE);
-    Line loop = labels.line(List.of(new Point(60, 100), new Point(100, 80), new Point(140, 100)));
+    Polyline other = line(60, 100, 80, SIDE);
+    Polyline loop =
+        labels.line(List.of(new Point(60, 100), new Point(100, 80), new Point(140, 100)));
     labels.reserve(new Box(0, 101, SIDE, SIDE));
     labels.on(List.of(other, loop), "prepare 4", FONT, 0, 0);
     assertThat(written())
@@ -200,9 +201,9 @@ class LabelsTest {
   @Test
   void aLabelThatReachesOverAnotherSymbolHasALineToItsOwn() {
     line(0, 100, SIDE, 100);
-    labels.at(new Point(60, 100), 4, Side.MIDDLE, "done 0", FONT, 0, 0);
-    labels.at(new Point(90, 100), 4, Side.LEFT, "start, long", FONT, 0, 1);
-    labels.at(new Point(150, 30), 4, Side.LEFT, "start, alone", FONT, 0, 1);
+    labels.at(new Point(60, 100), 4, LabelSide.ABOVE, "done 0", FONT, 0, 0);
+    labels.at(new Point(90, 100), 4, LabelSide.LEFT, "start, long", FONT, 0, 1);
+    labels.at(new Point(150, 30), 4, LabelSide.LEFT, "start, alone", FONT, 0, 1);
     labels.write(new Labels.Cache());
 
     assertThat(sketch.finish().marks(Mark.Line.class))
@@ -224,7 +225,7 @@ class LabelsTest {
   @Test
   void aSymbolMayHideItsOwnMessageAndALaneButNoOtherMessage() {
     Box symbol = new Box(95, 95, 10, 10);
-    Line own = line(50, 50, 150, 150);
+    Polyline own = line(50, 50, 150, 150);
     line(0, 100, SIDE, 100);
     line(0, 0, 20, 60);
     assertThat(labels.isClear(symbol, own)).isTrue();

@@ -17,7 +17,7 @@ class EventAnchorsTest {
     EventAnchors after = exchange(10);
 
     for (int id = 0; id < 5; id++) {
-      assertThat(after.find(before.of(id).orElseThrow()))
+      assertThat(after.find(before.anchorOf(id).orElseThrow()))
           .map(EventAnchors.Anchor::event)
           .contains(id + 10);
     }

@@ -50,7 +50,7 @@ class MovedNotesTest {
     on("aba").put(2, marking(1));
 
     assertThat(on("xabya").all()).isEqualTo(Map.of(4, marking(2)));
-    assertThat(on("xabya").doubts(run("xabya"))).isEmpty();
+    assertThat(on("xabya").warnings(run("xabya"))).isEmpty();
 
     on("xabya").put(1, new Note("more"));
     assertThat(on("aba").all()).isEqualTo(Map.of(0, new Note("more"), 2, marking(1)));
@@ -61,7 +61,7 @@ class MovedNotesTest {
     Trace run = Samples.brokenPromise();
     EventAnchors anchors = new EventAnchors(run);
     for (TraceEvent event : run.events()) {
-      EventAnchors.Anchor here = anchors.of(event.id()).orElseThrow();
+      EventAnchors.Anchor here = anchors.anchorOf(event.id()).orElseThrow();
       EventAnchors.Anchor elsewhere =
           new EventAnchors.Anchor(999, 0, here.checksum(), here.position(), here.count());
 
@@ -76,14 +76,14 @@ class MovedNotesTest {
     on("abc").put(2, marking(1));
     on(changed).put(0, new Note("other"));
 
-    assertThat(on(changed).doubts(run(changed)))
+    assertThat(on(changed).warnings(run(changed)))
         .singleElement()
         .asString()
         .contains("own-notes.json", "2 (\"mine\")")
         .doesNotContain("other");
 
     on(changed).put(2, marking(1));
-    assertThat(on(changed).doubts(run(changed))).isEmpty();
+    assertThat(on(changed).warnings(run(changed))).isEmpty();
   }
 
   @Test
@@ -92,7 +92,7 @@ class MovedNotesTest {
     on("ab").put(1, new Note("second"));
 
     assertThat(on("xa").all()).hasSize(2);
-    assertThat(on("xa").doubts(run("xa"))).singleElement().asString().contains("first", "second");
+    assertThat(on("xa").warnings(run("xa"))).singleElement().asString().contains("first", "second");
   }
 
   @Test
@@ -100,6 +100,6 @@ class MovedNotesTest {
     Files.writeString(on("ab").file(), "{\"notes\": [{\"event\": 1, \"text\": \"old\"}]}");
 
     assertThat(on("ab").all()).containsOnlyKeys(1);
-    assertThat(on("ab").doubts(run("ab"))).singleElement().asString().contains("1 (\"old\")");
+    assertThat(on("ab").warnings(run("ab"))).singleElement().asString().contains("1 (\"old\")");
   }
 }

@@ -93,7 +93,7 @@ class NotesTest {
             + "{\"event\":3,\"text\":\"p0 asks.\",\"ask\":\"Why?\",\"answer\":\"It must.\"}]}";
     Path file = Files.writeString(directory.resolve("run.jsonl.notes.json"), lecture);
     Notes notes = Notes.of(trace());
-    assertThat(notes.own(3)).isNull();
+    assertThat(notes.ownNote(3)).isNull();
 
     notes.put(3, new Note("Wait for questions."));
     notes.put(5, new Note("Mine."));
@@ -102,7 +102,7 @@ class NotesTest {
     Notes reopened = Notes.of(trace());
     assertThat(reopened.all().get(3))
         .isEqualTo(new Note("p0 asks. Wait for questions.", "Why?", List.of(), 0, "It must."));
-    assertThat(reopened.own(3)).isEqualTo(new Note("Wait for questions."));
+    assertThat(reopened.ownNote(3)).isEqualTo(new Note("Wait for questions."));
     assertThat(reopened.all().keySet()).containsExactly(3, 5);
 
     reopened.put(3, null);
@@ -147,7 +147,7 @@ class NotesTest {
     assertThat(notes.all().get(3)).isEqualTo(new Note("für alle"));
     assertThat(notes.all().get(7))
         .isEqualTo(new Note("", "Who?", List.of("p0", "p1"), 2, "", List.of(3)));
-    assertThat(notes.doubts(Samples.brokenPromise()))
+    assertThat(notes.warnings(Samples.brokenPromise()))
         .isEqualTo(
             charset.startsWith("UTF")
                 ? List.of()
@@ -201,7 +201,7 @@ class NotesTest {
   void notesOnMissingEventsCauseWarnings() throws IOException {
     Path file =
         write(WRITTEN.replace("7", "700").replace("[3]", "[3, 80]"), StandardCharsets.UTF_8);
-    assertThat(Notes.of(trace()).doubts(Samples.brokenPromise()))
+    assertThat(Notes.of(trace()).warnings(Samples.brokenPromise()))
         .containsExactly(
             file + ":4: marks event 80, but the run ends with 28",
             file + ":4: has a note on event 700, but the run ends with 28");
@@ -217,7 +217,7 @@ class NotesTest {
     write(example.group(1), StandardCharsets.UTF_8);
     Notes notes = Notes.of(trace());
     Trace run = TraceFile.open(root.resolve("docs/gallery/03-why-promises.jsonl")).trace();
-    assertThat(notes.doubts(run)).isEmpty();
+    assertThat(notes.warnings(run)).isEmpty();
     assertThat(notes.all().keySet()).containsExactly(30, 41, 62);
     assertThat(notes.all().get(41).right()).isEqualTo(2);
     assertThat(notes.all().get(62).marks()).containsExactly(30, 42);
@@ -227,9 +227,9 @@ class NotesTest {
   void editedQuestionKeepsItsChoicesAndMarks() {
     Note note = new Note("", "Woh?", List.of("p0", "p1"), 2, "", List.of(3));
 
-    assertThat(note.edited("", "Who?", "p1"))
+    assertThat(note.withWording("", "Who?", "p1"))
         .isEqualTo(new Note("", "Who?", List.of("p0", "p1"), 2, "p1", List.of(3)));
-    assertThat(note.edited("Look.", "", ""))
+    assertThat(note.withWording("Look.", "", ""))
         .isEqualTo(new Note("Look.", "", List.of(), 0, "", List.of(3)));
   }
 }

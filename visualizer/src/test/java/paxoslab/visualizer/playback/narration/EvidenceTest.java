@@ -101,7 +101,7 @@ class EvidenceTest {
 
   @Test
   void aDeadlockNumbersTheStalledCallButNoServerEvent() throws IOException {
-    Labs.use("shards", ProjectRoot.ofProcess());
+    Labs.tryLoad("shards", ProjectRoot.ofProcess());
     Path file = ProjectRoot.ofProcess().resolve("labs/shards/gallery/half-a-swap.jsonl");
     Trace trace = TraceFile.open(file).trace();
     int asked = 179;
@@ -119,7 +119,7 @@ class EvidenceTest {
 
   @Test
   void captionsUseTheDiagramsLabelsForOperations() throws IOException {
-    Labs.use("shards", ProjectRoot.ofProcess());
+    Labs.tryLoad("shards", ProjectRoot.ofProcess());
     Path file = ProjectRoot.ofProcess().resolve("labs/shards/gallery/half-a-swap.jsonl");
     Timeline run = new Timeline(TraceFile.open(file).trace());
     String text = "get(\"b\") returned \"1\".";
@@ -130,12 +130,12 @@ class EvidenceTest {
 
   @Test
   void interleavedSwapsAreExplainedByTheirReadsAndWrites() throws IOException {
-    Labs.use("shards", ProjectRoot.ofProcess());
+    Labs.tryLoad("shards", ProjectRoot.ofProcess());
     Path file = ProjectRoot.ofProcess().resolve("labs/shards/gallery/half-a-swap.jsonl");
     Timeline run = new Timeline(TraceFile.open(file).trace());
     Evidence proof = Evidence.of(run.trace().findings().get(0), run);
     assertThat(proof.verdict()).isEqualTo("c0's swap came between two requests of c1's swap(b, a)");
-    assertThat(ProofPoint.of(run.trace().findings().get(0), run))
+    assertThat(ProofPoint.listFor(run.trace().findings().get(0), run))
         .extracting(ProofPoint::caption)
         .containsExactly(
             "c1 read a = \"1\"",
@@ -149,7 +149,7 @@ class EvidenceTest {
     Path file = ProjectRoot.ofProcess().resolve("docs/gallery/09-forgetting.jsonl");
     Timeline run = new Timeline(TraceFile.open(file).trace());
     int waits = run.where(TraceEvent.Note.class::isInstance).length() - 1;
-    assertThat(ForgettingTracker.of(run).at(waits, 0)).isEqualTo("no done from p2");
+    assertThat(ForgettingTracker.of(run).describeStatus(waits, 0)).isEqualTo("no done from p2");
     assertThat(run.arrows())
         .as("a done that is about to arrive isn't missing")
         .filteredOn(arrow -> arrow.isHeard() && run.carries(arrow.start()) instanceof SeqArgs)
@@ -157,16 +157,18 @@ class EvidenceTest {
         .noneMatch(
             arrow ->
                 ForgettingTracker.of(run)
-                    .at(arrow.end() - 1, arrow.to())
+                    .describeStatus(arrow.end() - 1, arrow.to())
                     .contains(run.laneName(arrow.from())));
 
-    StateTable columns = Protocol.of(run).holdings(0, waits);
-    assertThat(columns.heads()).containsExactly("done", "min");
+    StateTable columns = Protocol.of(run).stateTable(0, waits);
+    assertThat(columns.headings()).containsExactly("done", "min");
     assertThat(run.peerLanes())
         .map(lane -> columns.at(waits, lane, 0) + columns.at(waits, lane, 1))
         .containsExactly("00", "00", "–0");
     assertThat(columns.at(run.size() - 1, 1, 1)).isEqualTo("1");
-    assertThat(Protocol.of(run).holdings(0, 0).hasBallots()).as("before anybody is done").isTrue();
+    assertThat(Protocol.of(run).stateTable(0, 0).hasBallots())
+        .as("before anybody is done")
+        .isTrue();
   }
 
   @Test
@@ -183,10 +185,10 @@ class EvidenceTest {
     Place lost = new Place("Acceptor.java", 36);
     Timeline run =
         run("It lost that (event 6).", "Acceptor.prepare, Acceptor.java:36", PROMISE, ANSWER);
-    assertThat(new EventLines(run).own(LOST)).contains(lost);
+    assertThat(new EventLines(run).ownLine(LOST)).contains(lost);
     Timeline changed = run("Its answer changed at this line.", "Acceptor.java:36", ANSWER);
-    assertThat(new EventLines(changed).own(ANSWER)).contains(lost);
-    assertThat(new EventLines(changed).own(LOST)).isNotEqualTo(Optional.of(lost));
+    assertThat(new EventLines(changed).ownLine(ANSWER)).contains(lost);
+    assertThat(new EventLines(changed).ownLine(LOST)).isNotEqualTo(Optional.of(lost));
   }
 
   @Test

@@ -23,13 +23,13 @@ class FirstDifferenceTest {
 
   @Test
   void runsThatDifferOnlyInTimingAreTheSame() {
-    assertThat(parting(run(1, "y"), run(900, "y")).same()).isTrue();
+    assertThat(parting(run(1, "y"), run(900, "y")).runsAreEqual()).isTrue();
   }
 
   @Test
   void runsDivergeAtTheFirstDifferentCaption() {
     FirstDifference parting = parting(run(1, "y"), run(1, "z"));
-    assertThat(parting.same()).isFalse();
+    assertThat(parting.runsAreEqual()).isFalse();
     assertThat(parting.index()).isEqualTo(2);
     assertThat(parting.left()).contains("\"y\"");
     assertThat(parting.right()).contains("\"z\"");

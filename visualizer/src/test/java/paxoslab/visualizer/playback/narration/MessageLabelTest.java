@@ -12,13 +12,13 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.sample.TraceBuilder;
 import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
+import paxoslab.wire.RecordLabels;
 import paxoslab.wire.Value;
-import paxoslab.wire.Words;
 
 class MessageLabelTest {
   @Test
   void theNameOfAMessageWithSeveralValuesIsPlural() {
-    Words.add("LabelTestArgs", "entry {words}");
+    RecordLabels.register("LabelTestArgs", "entry {words}");
 
     assertThat(MessageLabel.of(request("a")).name()).isEqualTo("entry");
     assertThat(MessageLabel.of(request("a", "b")).name()).isEqualTo("entries");
@@ -26,7 +26,7 @@ class MessageLabelTest {
 
   @Test
   void aLongLabelIsNotCutInsideANumber() {
-    Words.add("LabelTestSlots", "chosen: slots 26, 27, 28, {next}");
+    RecordLabels.register("LabelTestSlots", "chosen: slots 26, 27, 28, {next}");
     Value.Field next = new Value.Field("next", new Value.Scalar(2900));
     LabRequest request = new LabRequest(new Value.Struct("LabelTestSlots", List.of(next)));
 

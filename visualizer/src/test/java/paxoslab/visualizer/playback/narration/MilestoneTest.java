@@ -16,7 +16,7 @@ import paxoslab.lab.Labs;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.playback.protocol.Protocol;
-import paxoslab.visualizer.playback.state.ServerLog;
+import paxoslab.visualizer.playback.state.LogHistory;
 import paxoslab.visualizer.playback.state.ServerTable;
 
 /** A milestone claims no more about a log entry than the trace shows. */
@@ -28,7 +28,7 @@ class MilestoneTest {
   private Timeline edited(String run, UnaryOperator<String> edit) throws IOException {
     List<String> lines = Files.readAllLines(ROOT.resolve("labs/raft/gallery/" + run + ".jsonl"));
     Path file = Files.write(directory.resolve("run.jsonl"), lines.stream().map(edit).toList());
-    Labs.use(TraceFile.header(file), ROOT);
+    Labs.tryLoad(TraceFile.header(file), ROOT);
     return new Timeline(TraceFile.open(file).trace());
   }
 
@@ -48,7 +48,8 @@ class MilestoneTest {
         .hasSize(3)
         .noneMatch(
             milestone ->
-                milestone.sentence().contains("log") || milestone.never().contains("added"));
+                milestone.sentence().contains("log")
+                    || milestone.unreachedSentence().contains("added"));
   }
 
   /** Otherwise a server is said to lack an entry that came in a batch, or replaced another. */
@@ -58,11 +59,11 @@ class MilestoneTest {
     Timeline run = edited(name, line -> line);
 
     for (int lane : run.peerLanes()) {
-      List<ServerLog.Entry> log = ServerTable.of(run).log().at(run.size(), lane);
+      List<LogHistory.Entry> log = ServerTable.of(run).log().at(run.size(), lane);
       assertThat(entries(run))
-          .filteredOn(milestone -> milestone.question().lane() == lane)
-          .extracting(Milestone::answer)
-          .containsAll(log.stream().map(ServerLog.Entry::text).toList());
+          .filteredOn(milestone -> milestone.key().lane() == lane)
+          .extracting(Milestone::outcome)
+          .containsAll(log.stream().map(LogHistory.Entry::text).toList());
     }
   }
 }

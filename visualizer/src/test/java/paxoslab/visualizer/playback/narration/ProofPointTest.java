@@ -33,7 +33,7 @@ class ProofPointTest {
   private static List<String> said(String text, List<Step> steps, Integer... marks) {
     Timeline run = run(text, marks);
     Finding finding = run.trace().findings().get(0).marking(List.of(marks)).saying(text, steps);
-    return ProofPoint.of(finding, run).stream()
+    return ProofPoint.listFor(finding, run).stream()
         .map(point -> point.number() + " " + point.caption())
         .toList();
   }
@@ -74,7 +74,7 @@ class ProofPointTest {
             .extended(
                 "", new Step(FIRST, "p1 promises"), new Step(SECOND, "p1 forgets").blamed(true));
     assertThat(List.of(FIRST, SECOND, THIRD))
-        .filteredOn(ProofPoint.wrong(finding, run))
+        .filteredOn(ProofPoint.wrongStepFilter(finding, run))
         .containsExactly(SECOND, THIRD);
   }
 

@@ -16,7 +16,7 @@ class QuizTest {
   void theQuestionBeforeAReplyAsksForThatReply() {
     for (int i = 0; i + 1 < run.size(); i++) {
       if (run.event(i + 1) instanceof TraceEvent.Reply reply) {
-        assertThat(quiz.at(i)).isEqualTo("What will p" + reply.from() + " answer?");
+        assertThat(quiz.questionAt(i)).isEqualTo("What will p" + reply.from() + " answer?");
       }
     }
   }
@@ -25,13 +25,13 @@ class QuizTest {
   void aBroadcastGetsOnlyOneQuestion() {
     long asked =
         IntStream.range(0, run.size())
-            .filter(i -> quiz.at(i).equals("What will p0 do now?"))
+            .filter(i -> quiz.questionAt(i).equals("What will p0 do now?"))
             .count();
     assertThat(asked).as("prepare, accept and choose").isEqualTo(3);
   }
 
   @Test
   void theLastEventHasNoQuestion() {
-    assertThat(quiz.at(run.size() - 1)).isEmpty();
+    assertThat(quiz.questionAt(run.size() - 1)).isEmpty();
   }
 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import paxoslab.config.ProjectRoot;
 import paxoslab.lab.Labs;
 import paxoslab.trace.TraceEvent;
-import paxoslab.visualizer.drawing.canvas.Palette;
+import paxoslab.visualizer.drawing.canvas.RunPalette;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Notes;
@@ -24,7 +24,7 @@ import paxoslab.wire.Messages;
 class ProtocolTest {
   private static Timeline lecture(String name) throws IOException {
     Path file = ProjectRoot.ofProcess().resolve(name + ".jsonl");
-    Labs.use(TraceFile.header(file).lab(), ProjectRoot.ofProcess());
+    Labs.tryLoad(TraceFile.header(file).lab(), ProjectRoot.ofProcess());
     return new Timeline(TraceFile.open(file).trace(), Notes.of(file));
   }
 
@@ -96,7 +96,7 @@ class ProtocolTest {
             arrow ->
                 run.carries(arrow.start()) instanceof LabRequest request
                     && Messages.name(request).startsWith(type))
-        .map(new Palette(run, Theme.DARK)::arrow)
+        .map(new RunPalette(run, Theme.DARK)::arrowInk)
         .toList();
   }
 }

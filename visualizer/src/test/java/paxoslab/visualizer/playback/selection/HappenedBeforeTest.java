@@ -24,14 +24,14 @@ class HappenedBeforeTest {
   void aMessagesSendIsInItsArrivalsPast() {
     int arrival = first(TraceEvent.Deliver.class);
     int sent = run.indexOf(((TraceEvent.Deliver) run.event(arrival)).send());
-    assertThat(causality.around(arrival).get(sent)).isTrue();
-    assertThat(causality.around(sent).get(arrival)).isTrue();
+    assertThat(causality.pastAndFuture(arrival).get(sent)).isTrue();
+    assertThat(causality.pastAndFuture(sent).get(arrival)).isTrue();
   }
 
   @Test
   void allOfOnePeersEventsAreOrdered() {
     int arrival = first(TraceEvent.Deliver.class);
-    BitSet around = causality.around(arrival);
+    BitSet around = causality.pastAndFuture(arrival);
     assertThat(IntStream.range(0, run.size()).filter(i -> run.lane(i) == run.lane(arrival)))
         .filteredOn(i -> !(run.event(i) instanceof TraceEvent.Drop))
         .allMatch(around::get);
@@ -45,7 +45,7 @@ class HappenedBeforeTest {
             .filter(i -> run.event(i) instanceof TraceEvent.Call && run.lane(i) != run.lane(start))
             .findFirst()
             .orElseThrow();
-    assertThat(causality.around(start).get(rival)).isFalse();
+    assertThat(causality.pastAndFuture(start).get(rival)).isFalse();
   }
 
   @Test
@@ -57,7 +57,7 @@ class HappenedBeforeTest {
             .filter(i -> busy.event(i) instanceof TraceEvent.Drop)
             .findFirst()
             .orElseThrow();
-    BitSet around = lost.around(drop);
+    BitSet around = lost.pastAndFuture(drop);
     assertThat(around.length()).as("nothing follows from a loss").isEqualTo(drop + 1);
   }
 }

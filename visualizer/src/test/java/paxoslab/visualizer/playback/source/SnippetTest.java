@@ -14,10 +14,10 @@ class SnippetTest {
         List.of(
             "Reply vote(Args args) {", "  Reply reply = new Reply(true);", "  return reply;", "}");
     RunSources code = new RunSources(Map.of("Server.java", lines), false, false);
-    assertThat(Snippet.method(code, new Place("Server.java", 3)))
+    assertThat(Snippet.enclosingMethod(code, new Place("Server.java", 3)))
         .map(head -> head.name() + " " + head.first())
         .hasValue("vote 1");
-    assertThat(Snippet.method(code, new Place("Server.java", 2))).isEmpty();
+    assertThat(Snippet.enclosingMethod(code, new Place("Server.java", 2))).isEmpty();
   }
 
   @Test
@@ -41,8 +41,8 @@ class SnippetTest {
             "}");
     RunSources code = new RunSources(Map.of("P.java", lines), false, false);
 
-    assertThat(Snippet.end(code, new Place("P.java", 2))).isEqualTo(4);
-    assertThat(Snippet.end(code, new Place("P.java", 1))).isEqualTo(1);
+    assertThat(Snippet.callbackEnd(code, new Place("P.java", 2))).isEqualTo(4);
+    assertThat(Snippet.callbackEnd(code, new Place("P.java", 1))).isEqualTo(1);
   }
 
   @Test

@@ -187,7 +187,7 @@ class AcceptorsTest {
 
     assertThat(Acceptors.of(new Timeline(run)).at(promise, 0, 1).va()).isEqualTo(X);
     assertThat(Acceptors.of(new Timeline(forgets)).at(promise, 0, 1).va()).isNull();
-    assertThat(EventLabels.inShort(run.events().get(promise), new Timeline(run)))
+    assertThat(EventLabels.shortLabel(run.events().get(promise), new Timeline(run)))
         .isEqualTo("promises 8, reports nothing");
   }
 

@@ -17,7 +17,8 @@ class AwaitedDoneTest {
     int last = trace.done(1, 5);
     Timeline run = new Timeline(trace.build());
 
-    assertThat(ForgettingTracker.of(run).at(run.indexOf(last), 0)).isEqualTo("no done > 1 from p1");
+    assertThat(ForgettingTracker.of(run).describeStatus(run.indexOf(last), 0))
+        .isEqualTo("no done > 1 from p1");
   }
 
   @Test
@@ -27,7 +28,7 @@ class AwaitedDoneTest {
     int last = trace.done(0, 0);
     Timeline run = new Timeline(trace.build());
 
-    assertThat(ForgettingTracker.of(run).at(run.indexOf(last), 0))
+    assertThat(ForgettingTracker.of(run).describeStatus(run.indexOf(last), 0))
         .isEqualTo("no done > -1 from p1");
   }
 }

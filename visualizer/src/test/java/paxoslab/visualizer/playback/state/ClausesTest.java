@@ -23,7 +23,7 @@ class ClausesTest {
     Trace run = ShardRuns.toldToOne(folder);
     Finding finding = run.findings().get(0).saying("It is wrong: " + reason + ".");
     Trace told = new Trace(run.header(), List.of(), run.events(), List.of(finding));
-    return FindingText.told(new Timeline(Samples.adapted(told)), run.events().size());
+    return FindingText.captionsUpTo(new Timeline(Samples.adapted(told)), run.events().size());
   }
 
   @Test
@@ -43,15 +43,15 @@ class ClausesTest {
   void aServerThatKeepsRejectingAClientShowsNoValue() throws IOException {
     Timeline run = new Timeline(ShardRuns.toldToOne(folder));
     ShardCaptions words = new ShardCaptions(run, ShardHistory.of(run).orElseThrow());
-    assertThat(words.held("a", 2, 6, 8)).contains("\"\"?");
-    assertThat(words.held("a", 2, 7, 8)).isEmpty();
+    assertThat(words.valueLabel("a", 2, 6, 8)).contains("\"\"?");
+    assertThat(words.valueLabel("a", 2, 7, 8)).isEmpty();
   }
 
   @Test
   void callIsNotRelabelledInsideALongerName() throws IOException {
     Timeline run = new Timeline(ShardRuns.toldToOne(folder));
     ClientOperation one = Operations.of(run).all().get(0);
-    String call = OperationText.call(SerialReplay.call(run, one));
+    String call = OperationText.call(SerialReplay.toModelOperation(run, one));
     FindingText text = new FindingText(run.trace().findings().get(0), run);
 
     assertThat(one.label()).isNotEqualTo(call);

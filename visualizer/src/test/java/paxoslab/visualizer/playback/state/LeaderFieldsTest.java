@@ -30,6 +30,7 @@ class LeaderFieldsTest {
   }
 
   private static Role role(String server, Value.Struct heard) {
-    return new LeaderFields(Optional.empty()).after(Role.NONE, server, "", new LabRequest(heard));
+    return new LeaderFields(Optional.empty())
+        .roleAfter(Role.NONE, server, "", new LabRequest(heard));
   }
 }

@@ -22,7 +22,7 @@ class ObjectHistoryTest {
 
   @Test
   void aValueBeginsAtTheFirstReplyEvenIfThatReplyIsLost(@TempDir Path folder) throws IOException {
-    Labs.use("counter", ProjectRoot.ofProcess());
+    Labs.tryLoad("counter", ProjectRoot.ofProcess());
     Path known = ProjectRoot.ofProcess().resolve("labs/counter/gallery/late-copy.jsonl");
     String run =
         """
@@ -46,7 +46,7 @@ class ObjectHistoryTest {
     Timeline timeline = new Timeline(TraceFile.open(file).trace());
 
     assertThat(ObjectHistory.of(timeline).values())
-        .extracting(ObjectHistory.Held::value, ObjectHistory.Held::from)
+        .extracting(ObjectHistory.Version::value, ObjectHistory.Version::from)
         .endsWith(tuple("1", 3));
   }
 }

@@ -34,7 +34,7 @@ class OnlyProvenStateTest {
   private Timeline edited(String run, UnaryOperator<String> edit) throws IOException {
     List<String> lines = Files.readAllLines(ROOT.resolve("labs/" + run + ".jsonl"));
     Path file = Files.write(directory.resolve("run.jsonl"), lines.stream().map(edit).toList());
-    Labs.use(TraceFile.header(file), ROOT);
+    Labs.tryLoad(TraceFile.header(file), ROOT);
     return new Timeline(TraceFile.open(file).trace());
   }
 
@@ -75,8 +75,8 @@ class OnlyProvenStateTest {
                     ? withNumber(line, "term", 0)
                     : line);
     int lastReply = run.where(e -> e instanceof TraceEvent.Reply r && r.from() == 1).length() - 1;
-    assertThat(Roles.of(run).at(lastReply, 1).number()).isZero();
-    assertThat(Roles.of(run).at(lastReply, 2).number()).isEqualTo(1);
+    assertThat(Roles.of(run).at(lastReply, 1).epoch()).isZero();
+    assertThat(Roles.of(run).at(lastReply, 2).epoch()).isEqualTo(1);
   }
 
   @Test
@@ -90,8 +90,8 @@ class OnlyProvenStateTest {
                     : line);
     BitSet replies = run.where(e -> e instanceof TraceEvent.Reply r && r.from() == 1);
 
-    assertThat(Roles.of(run).at(replies.nextSetBit(0), 1).number()).as("its vote").isEqualTo(1);
-    assertThat(Roles.of(run).at(replies.length() - 1, 1).number()).isZero();
+    assertThat(Roles.of(run).at(replies.nextSetBit(0), 1).epoch()).as("its vote").isEqualTo(1);
+    assertThat(Roles.of(run).at(replies.length() - 1, 1).epoch()).isZero();
   }
 
   @Test
@@ -100,8 +100,8 @@ class OnlyProvenStateTest {
     int arrives = Roles.of(run).changes(1).get(0);
     int writes = run.where(e -> e instanceof TraceEvent.Disk d && d.peer() == 1).nextSetBit(0);
 
-    assertThat(Roles.of(until(run, arrives)).at(arrives, 1).number()).isNegative();
-    assertThat(Roles.of(until(run, writes)).at(arrives, 1).number()).isEqualTo(1);
+    assertThat(Roles.of(until(run, arrives)).at(arrives, 1).epoch()).isNegative();
+    assertThat(Roles.of(until(run, writes)).at(arrives, 1).epoch()).isEqualTo(1);
   }
 
   @Test
@@ -113,7 +113,7 @@ class OnlyProvenStateTest {
     int asks =
         IntStream.range(0, whole.size())
             .filter(ServerTable.of(whole)::asksForVote)
-            .filter(i -> Roles.of(whole).at(i, whole.lane(i)).number() == 2)
+            .filter(i -> Roles.of(whole).at(i, whole.lane(i)).epoch() == 2)
             .findFirst()
             .orElseThrow();
     int lane = whole.lane(asks);
@@ -140,7 +140,7 @@ class OnlyProvenStateTest {
         edited(
             ONE_WORD,
             line -> line.contains("\"EntriesReply\"") ? withNumber(line, "term", 7) : line);
-    int leader = run.lane(Roles.of(run).begins(run).findFirst().orElseThrow());
+    int leader = run.lane(Roles.of(run).leadershipStarts(run).findFirst().orElseThrow());
 
     assertThat(Roles.of(run).at(run.size(), leader).leads()).isTrue();
   }
@@ -151,7 +151,7 @@ class OnlyProvenStateTest {
         edited(
             ONE_WORD,
             line -> line.contains("\"EntriesReply\"") ? withNumber(line, "term", 7) : line);
-    int begins = Roles.of(real).begins(real).findFirst().orElseThrow();
+    int begins = Roles.of(real).leadershipStarts(real).findFirst().orElseThrow();
     int leader = real.lane(begins);
     List<TraceEvent> events = new ArrayList<>(real.trace().events());
     events.set(0, new TraceEvent.Note(real.event(0).id(), 0, Trace.PLAYS + real.laneName(leader)));
@@ -167,7 +167,8 @@ class OnlyProvenStateTest {
   void aScriptedStaleRequestDoesNotLowerTheCommitIndex() throws IOException {
     Timeline real = recorded(ONE_WORD);
     TraceEvent.Send stale =
-        (TraceEvent.Send) real.event(Roles.of(real).begins(real).findFirst().orElseThrow());
+        (TraceEvent.Send)
+            real.event(Roles.of(real).leadershipStarts(real).findFirst().orElseThrow());
     int last = real.size() - 1;
     int id = real.event(last).id() + 1;
     List<TraceEvent> events = new ArrayList<>(real.trace().events());
@@ -176,17 +177,17 @@ class OnlyProvenStateTest {
     events.add(
         new TraceEvent.Send(
             id, real.time(last), id, stale.from(), stale.to(), stale.msg(), -1, null));
-    ServerLog log =
+    LogHistory log =
         ServerTable.of(new Timeline(new Trace(real.trace().header(), List.of(), events, List.of())))
             .log();
 
-    assertThat(log.committed(last + 1, stale.from())).isPositive();
+    assertThat(log.commitIndex(last + 1, stale.from())).isPositive();
   }
 
   @Test
   void entriesThatAServerNeitherAcknowledgesNorWritesAreNotInItsLog() throws IOException {
     Timeline run = recorded(ONE_WORD);
-    ServerLog log = ServerTable.of(run).log();
+    LogHistory log = ServerTable.of(run).log();
     int arrives =
         IntStream.range(0, run.size())
             .filter(i -> !log.at(i, 1).isEmpty())
@@ -215,8 +216,8 @@ class OnlyProvenStateTest {
   @Test
   void aFollowerCommitsNothingBeyondTheEntriesOfTheRequest() throws IOException {
     Timeline run = edited(ONE_WORD, line -> withNumber(line, "leaderCommit", 9));
-    ServerLog log = ServerTable.of(run).log();
-    assertThat(log.committed(run.size(), 1)).isPositive().isEqualTo(log.at(run.size(), 1).size());
+    LogHistory log = ServerTable.of(run).log();
+    assertThat(log.commitIndex(run.size(), 1)).isPositive().isEqualTo(log.at(run.size(), 1).size());
   }
 
   @Test
@@ -228,11 +229,11 @@ class OnlyProvenStateTest {
                 line.replace(
                     "\"leaderCommit\":{\"type\":\"int\",\"value\":1",
                     "\"leaderCommit\":{\"type\":\"int\",\"value\":9"));
-    ServerLog log = ServerTable.of(run).log();
+    LogHistory log = ServerTable.of(run).log();
     BitSet sends = run.where(TraceEvent.Send.class::isInstance);
 
-    assertThat(sends.stream().mapToObj(i -> log.update(i, run.lane(i)).action()))
-        .doesNotContain(ServerLog.Action.COMMITS);
+    assertThat(sends.stream().mapToObj(i -> log.updateAt(i, run.lane(i)).action()))
+        .doesNotContain(LogHistory.Action.COMMITS);
   }
 
   @Test
@@ -251,7 +252,7 @@ class OnlyProvenStateTest {
     // Here "y" is executed, but its client gets no reply.
     assertThat(ObjectHistory.of(recorded("multipaxos/gallery/02-hole")).values()).isEmpty();
     assertThat(ObjectHistory.of(recorded("multipaxos/gallery/01-steady-state")).values())
-        .extracting(ObjectHistory.Held::value)
+        .extracting(ObjectHistory.Version::value)
         .containsExactly("", "\"a\"", "\"ab\"");
   }
 }

@@ -48,10 +48,10 @@ class OperationsTest {
 
   @Test
   void aProposedValueIsMatchedByClientAndNumberRegardlessOfFieldNames() {
-    assertThat(operations.ofValue(StoreSample.op("c1", 1, "append")))
+    assertThat(operations.encodedIn(StoreSample.op("c1", 1, "append")))
         .extracting(asked -> asked.operation().text(9))
         .containsExactly("append(k, \"b\")");
-    assertThat(operations.ofValue(StoreSample.op("c7", 1, "append"))).isEmpty();
+    assertThat(operations.encodedIn(StoreSample.op("c7", 1, "append"))).isEmpty();
   }
 
   @Test
@@ -67,7 +67,7 @@ class OperationsTest {
       b.completes(1, "put", seq, null, got);
     }
 
-    assertThat(Operations.of(new Timeline(b.build())).ofValue(values.get(1)))
+    assertThat(Operations.of(new Timeline(b.build())).encodedIn(values.get(1)))
         .extracting(asked -> asked.operation().written())
         .containsExactly("b");
   }
@@ -89,8 +89,8 @@ class OperationsTest {
     b.knows(0, 0, value, b.proposes(0, 0, value, got));
     Timeline timeline = new Timeline(b.build());
 
-    assertThat(ValueLabel.of(value, 40, timeline)).contains("put(k, \"ab\")");
-    assertThat(ValueLabel.of(value, 12, timeline)).contains("\"ab\"");
+    assertThat(ValueLabel.format(value, 40, timeline)).contains("put(k, \"ab\")");
+    assertThat(ValueLabel.format(value, 12, timeline)).contains("\"ab\"");
     assertThat(ServerStores.of(timeline).at(timeline.size() - 1, 0)).isEqualTo(Map.of("k", "ab"));
   }
 
@@ -104,8 +104,8 @@ class OperationsTest {
     b.proposes(0, 0, token, later);
     b.proposes(0, 1, new Value.Scalar(78), TraceEvent.NONE);
     Operations found = Operations.of(new Timeline(b.build()));
-    assertThat(found.ofValue(token)).extracting(a -> a.operation().key()).containsExactly("k");
-    assertThat(found.ofValue(new Value.Scalar(78))).as("nothing led to it").isEmpty();
+    assertThat(found.encodedIn(token)).extracting(a -> a.operation().key()).containsExactly("k");
+    assertThat(found.encodedIn(new Value.Scalar(78))).as("nothing led to it").isEmpty();
   }
 
   /** A server may propose one client's operation while it handles another's. */
@@ -123,7 +123,7 @@ class OperationsTest {
                 new Value.Field("clientId", new Value.Text("c0")),
                 new Value.Field("opId", new Value.Scalar(1L))));
     b.proposes(0, 0, first, last);
-    assertThat(Operations.of(new Timeline(b.build())).ofValue(first))
+    assertThat(Operations.of(new Timeline(b.build())).encodedIn(first))
         .extracting(asked -> asked.operation().written())
         .containsExactly("a");
   }
@@ -140,7 +140,7 @@ class OperationsTest {
         new Value.Sequence(List.of(StoreSample.op("c0", 1, "put"), StoreSample.op("c1", 1, "put")));
     b.knows(0, 0, both, b.proposes(0, 0, both, TraceEvent.NONE));
     Timeline timeline = new Timeline(b.build());
-    assertThat(Operations.of(timeline).ofValue(both)).hasSize(2);
+    assertThat(Operations.of(timeline).encodedIn(both)).hasSize(2);
     assertThat(ServerStores.of(timeline).at(timeline.size() - 1, 0)).isEqualTo(Map.of("k", "c1"));
   }
 
@@ -160,7 +160,7 @@ class OperationsTest {
 
     assertThat(ServerStores.of(timeline).at(timeline.size() - 1, 0)).containsEntry("k", "c1c0");
     assertThat(ObjectHistory.of(timeline).values())
-        .extracting(ObjectHistory.Held::value)
+        .extracting(ObjectHistory.Version::value)
         .endsWith("\"c1c0\"");
   }
 
@@ -185,9 +185,9 @@ class OperationsTest {
     int both = b.knows(0, 0, first, b.proposes(0, 0, first, TraceEvent.NONE));
     Timeline timeline = new Timeline(b.build());
 
-    List<ObjectHistory.Held> values = ObjectHistory.of(timeline).values();
+    List<ObjectHistory.Version> values = ObjectHistory.of(timeline).values();
     assertThat(values)
-        .extracting(ObjectHistory.Held::value)
+        .extracting(ObjectHistory.Version::value)
         .containsExactly("\"\"", "\"a1\"", "\"a1other\"");
     assertThat(values.get(2).from()).isEqualTo(timeline.indexOf(both));
   }

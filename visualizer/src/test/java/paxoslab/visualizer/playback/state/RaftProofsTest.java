@@ -21,9 +21,9 @@ import paxoslab.solution.Solution;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
-import paxoslab.visualizer.branch.Change;
 import paxoslab.visualizer.branch.Runs;
 import paxoslab.visualizer.branch.WhatIf;
+import paxoslab.visualizer.branch.WhatIfChange;
 import paxoslab.visualizer.branch.WhatIfOutcome;
 import paxoslab.visualizer.drawing.Diagram;
 import paxoslab.visualizer.drawing.canvas.Drawing;
@@ -33,7 +33,7 @@ import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.ProofPoint;
-import paxoslab.visualizer.playback.selection.Selection;
+import paxoslab.visualizer.playback.selection.EventSelection;
 import paxoslab.visualizer.playback.source.Blame;
 import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.wire.Value;
@@ -55,11 +55,11 @@ class RaftProofsTest {
   /** A relative path names one of the lab's own seeded bugs. */
   private void play(Path fault, String lesson, long seed) {
     Path root = ProjectRoot.ofProcess();
-    Labs.use("raft", root);
+    Labs.tryLoad("raft", root);
     InstalledLab lab = Labs.find("raft", root);
     wrong =
-        new FaultTrial(lab.referenceAsStudents(root), List.of())
-            .broken(FaultFile.read(lab.faults().resolve(fault)));
+        new FaultTrial(lab.referenceInStudentPackage(root), List.of())
+            .broken(FaultFile.read(lab.seededBugFolder().resolve(fault)));
     LessonMethod method =
         LessonMethod.of(lab).stream()
             .filter(candidate -> candidate.id().equals(lesson))
@@ -69,7 +69,7 @@ class RaftProofsTest {
       run = new Timeline(new LessonRunner(wrong, pool).run(method, seed).trace());
     }
     finding = run.trace().failure().orElseThrow();
-    steps = ProofPoint.of(finding, run);
+    steps = ProofPoint.listFor(finding, run);
   }
 
   private void playEdited(Path folder, String line, String replacement, String lesson)
@@ -94,11 +94,11 @@ class RaftProofsTest {
   /** Each server's log is the one that survives on its disk. */
   private void assertLogsMatchDisks(int at) {
     for (int lane : run.peerLanes()) {
-      Value.Struct disk = (Value.Struct) Disks.of(run).at(at, lane).get(0).durable();
+      Value.Struct disk = (Value.Struct) ReconstructedDisks.of(run).at(at, lane).get(0).durable();
       assertThat(ServerTable.of(run).log().at(at, lane))
           .as(run.laneName(lane))
-          .extracting(ServerLog.Entry::value)
-          .isEqualTo(((Value.Sequence) Records.part(disk, "log")).items());
+          .extracting(LogHistory.Entry::value)
+          .isEqualTo(((Value.Sequence) Records.field(disk, "log")).items());
     }
   }
 
@@ -107,12 +107,12 @@ class RaftProofsTest {
     play("late-votes-count", "T07", 6);
 
     assertThat(steps).hasSize(3);
-    assertThat(Selection.of(run).steps().orElseThrow().stream())
+    assertThat(EventSelection.of(run).proofSteps().orElseThrow().stream())
         .as("the votes of both terms, of which three are under way")
         .filteredOn(ServerTable.of(run)::isVote)
         .hasSize(4);
     assertThat(ProofPoint.cause(steps, finding, run).caption()).contains("late vote of term 1");
-    assertThat(Blame.of(finding, run, RunSources.NONE).orElseThrow().place())
+    assertThat(Blame.of(finding, run, RunSources.NONE).orElseThrow().location())
         .isEqualTo(run.event(steps.get(0).index()).at());
   }
 
@@ -122,7 +122,7 @@ class RaftProofsTest {
 
     assertThat(steps.get(2).caption()).isEqualTo("s1 crashed");
     assertThat(steps)
-        .map(step -> ProofPoint.wrong(finding, run).test(step.index()))
+        .map(step -> ProofPoint.wrongStepFilter(finding, run).test(step.index()))
         .containsExactly(false, true, false, true);
     assertThat(Blame.of(finding, run, RunSources.NONE).orElseThrow().isCause())
         .as("the write itself is right")
@@ -141,7 +141,7 @@ class RaftProofsTest {
   void aWhatIfReportsAStallWhileTheClientStillWaits() throws Exception {
     play("client-stays-with-its-server", "T09", 1);
     WhatIf tree = WhatIf.of(run.trace(), wrong);
-    Change other = Runs.changes(tree.original(), run.indexOf(finding.at())).get(0);
+    WhatIfChange other = Runs.changes(tree.original(), run.indexOf(finding.at())).get(0);
 
     WhatIfOutcome came =
         WhatIfOutcome.of(tree.branchFrom(tree.original(), other), run, RunSources.NONE);
@@ -168,14 +168,14 @@ class RaftProofsTest {
   void aLeaderHasNoVotesForATermInWhichItWasNeverACandidate() {
     play("old-leader-goes-on", "T04", 4);
 
-    assertThat(ServerTable.of(run).votes(run.indexOf(finding), finding.peer())).isEmpty();
+    assertThat(ServerTable.of(run).votesLabel(run.indexOf(finding), finding.peer())).isEmpty();
   }
 
   @Test
   void aLeaderThatIgnoresALaterTermKeepsItsTermInTheDiagram() {
     play("replys-term-is-ignored", "T22", 2);
 
-    assertThat(Roles.of(run).at(run.indexOf(finding), finding.peer()).words())
+    assertThat(Roles.of(run).at(run.indexOf(finding), finding.peer()).leaderTitle())
         .isEqualTo("leads term 1");
   }
 
@@ -184,7 +184,7 @@ class RaftProofsTest {
     play("conflicting-entries-stay", "T16", 3);
 
     assertThat(ServerTable.of(run).log().at(steps.get(1).index(), finding.peer()))
-        .map(ServerLog.Entry::number)
+        .map(LogHistory.Entry::epoch)
         .containsOnly(1);
   }
 
@@ -245,12 +245,13 @@ class RaftProofsTest {
       throws IOException {
     playEdited(folder, DELETION, "// Deletes nothing.", "T15");
     int at = run.indexOf(finding);
-    Value.Struct disk = (Value.Struct) Disks.of(run).at(at, finding.peer()).get(0).durable();
+    Value.Struct disk =
+        (Value.Struct) ReconstructedDisks.of(run).at(at, finding.peer()).get(0).durable();
     Diagram diagram = new Diagram(run, (text, font) -> text.length() * font.size() * 0.5);
 
     assertThat(ServerTable.of(run).log().at(at, finding.peer()))
-        .extracting(ServerLog.Entry::value)
-        .isEqualTo(((Value.Sequence) Records.part(disk, "log")).items());
+        .extracting(LogHistory.Entry::value)
+        .isEqualTo(((Value.Sequence) Records.field(disk, "log")).items());
     assertThat(diagram.draw(DrawingOptions.of(1920, 1080, Theme.DARK), at).marks(Mark.Path.class))
         .as("two entries have the word, so only the one at the violation's index is marked")
         .filteredOn(frame -> frame.ink() == Theme.DARK.violation())

@@ -76,7 +76,7 @@ class ServerTableTest {
   }
 
   private List<String> words(int index) {
-    return log().at(index, 0).stream().map(ServerLog.Entry::text).toList();
+    return log().at(index, 0).stream().map(LogHistory.Entry::text).toList();
   }
 
   @Test
@@ -144,12 +144,12 @@ class ServerTableTest {
         .noneMatch(words -> words.contains("leaderCommit"));
   }
 
-  private ServerLog log() {
+  private LogHistory log() {
     return ServerTable.of(run(List.of())).log();
   }
 
   private Timeline run(List<Finding> findings) {
-    Labs.use("raft", ProjectRoot.ofProcess());
+    Labs.tryLoad("raft", ProjectRoot.ofProcess());
     List<Header.Node> nodes =
         List.of(
             new Header.Node("s0", Header.Node.SERVER), new Header.Node("s1", Header.Node.SERVER));

@@ -18,7 +18,7 @@ import paxoslab.trace.TraceEvent.DiskOp;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
-import paxoslab.visualizer.playback.selection.Selection;
+import paxoslab.visualizer.playback.selection.EventSelection;
 import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
 import paxoslab.wire.Value;
@@ -64,11 +64,11 @@ class SlotLogTest {
     var nodes = Stream.of("s0", "s1", "s2").map(name -> new Header.Node(name, Header.Node.SERVER));
     Header header =
         new Header("T", "test", 1, Map.of("lab", "slots"), nodes.toList(), null, null, 500_000);
-    SlotColumns columns =
-        new SlotColumns(new Timeline(new Trace(header, List.of(), events, List.of())));
+    SlotInference columns =
+        new SlotInference(new Timeline(new Trace(header, List.of(), events, List.of())));
     Stream.of(forms).forEach(form -> assertThat(columns.declare("Propose", form)).isTrue());
     SlotLog log = new SlotLog("log", "ballot");
-    events.forEach(event -> columns.see(event.id(), log));
+    events.forEach(event -> columns.process(event.id(), log));
     return log;
   }
 
@@ -111,11 +111,11 @@ class SlotLogTest {
     events.add(new TraceEvent.Kill(id, id, 0));
     events.add(new TraceEvent.Restart(id + 1, id + 1, 0, false));
 
-    assertThat(log(AT, LISTED).in(id + 1, 0, 1).number()).isEqualTo(3);
+    assertThat(log(AT, LISTED).entryInSlot(id + 1, 0, 1).epoch()).isEqualTo(3);
   }
 
   /** A hole is "_", and a chosen value ends with "!". */
-  private static List<String> slots(ServerLog log, int lane) {
+  private static List<String> slots(LogHistory log, int lane) {
     List<String> slots = new ArrayList<>();
     for (var entry : log.at(Integer.MAX_VALUE, lane)) {
       String mark = entry.chosen() ? "!" : "";
@@ -134,8 +134,8 @@ class SlotLogTest {
     events.add(new TraceEvent.Disk(id, id, 1, DiskOp.WRITE, "slot-1", command, sent + 1, null));
     events.add(new TraceEvent.Disk(id + 1, id, 1, DiskOp.DELETE, "slot-1", null, sent + 1, null));
 
-    assertThat(log(AT).in(id, 1, 1).isHole()).isFalse();
-    assertThat(log(AT).in(id + 1, 1, 1).isHole()).isTrue();
+    assertThat(log(AT).entryInSlot(id, 1, 1).isHole()).isFalse();
+    assertThat(log(AT).entryInSlot(id + 1, 1, 1).isHole()).isTrue();
   }
 
   @Test
@@ -197,7 +197,8 @@ class SlotLogTest {
     roundTrip(send(1, 1, 1, 0, "a", "b", "c"), true);
     SlotLog log = log(FROM);
 
-    log.crash(events.size(), 0, List.of(new Disks.Entry("2", new Value.Text("b"), null, 0)));
+    log.recordCrash(
+        events.size(), 0, List.of(new ReconstructedDisks.Entry("2", new Value.Text("b"), null, 0)));
 
     assertThat(slots(log, 0)).containsExactly("_", "b");
   }
@@ -205,15 +206,16 @@ class SlotLogTest {
   @Test
   void theDiagramOfALeaderChangeHasAllOfPhase2() throws IOException {
     Path root = ProjectRoot.ofProcess();
-    Labs.use("multipaxos", root);
+    Labs.tryLoad("multipaxos", root);
     Path file = root.resolve("labs/multipaxos/gallery/03-deposed-leader.jsonl");
     Timeline run = new Timeline(TraceFile.open(file).trace());
     ServerTable table = ServerTable.of(run);
 
-    List<Arrow> phase2 = run.arrows().stream().filter(a -> table.isOfPhase2(a.start())).toList();
+    List<Arrow> phase2 =
+        run.arrows().stream().filter(a -> table.belongsToPhase2(a.start())).toList();
 
     assertThat(phase2).anyMatch(Arrow::rejected).anyMatch(Arrow::isLost);
-    assertThat(phase2).allMatch(arrow -> Selection.of(run).all().get(arrow.start()));
+    assertThat(phase2).allMatch(arrow -> EventSelection.of(run).forWholeRun().get(arrow.start()));
     assertThat(slots(table.log(), 2)).containsExactly("a!", "b!", "x!");
   }
 
@@ -223,7 +225,7 @@ class SlotLogTest {
     int again = send(1, 1, 1, 0, "a", "b", "c", "d", "e");
     roundTrip(again, true);
 
-    assertThat(log(FROM).update(again, 0).label()).contains("5");
-    assertThat(log(FROM).update(again + 1, 1).label()).contains("5");
+    assertThat(log(FROM).updateAt(again, 0).label()).contains("5");
+    assertThat(log(FROM).updateAt(again + 1, 1).label()).contains("5");
   }
 }

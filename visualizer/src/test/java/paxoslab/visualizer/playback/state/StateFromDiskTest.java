@@ -33,7 +33,7 @@ import paxoslab.wire.Value;
 class StateFromDiskTest {
   private static Timeline recorded(String lab, String name) throws IOException {
     Path root = ProjectRoot.ofProcess();
-    Labs.use(lab, root);
+    Labs.tryLoad(lab, root);
     return new Timeline(
         TraceFile.open(root.resolve("labs/%s/gallery/%s.jsonl".formatted(lab, name))).trace());
   }
@@ -61,9 +61,9 @@ class StateFromDiskTest {
 
     Timeline run = failsAfter(whole, whole.trace().events().subList(0, replied));
 
-    assertThat(Disks.of(run).unreported(replied - 1, vote.from()))
+    assertThat(ReconstructedDisks.of(run).describeUnsentChanges(replied - 1, vote.from()))
         .contains("voted for " + run.laneName(vote.to()));
-    assertThat(Disks.of(whole).unreported(replied, vote.from())).isEmpty();
+    assertThat(ReconstructedDisks.of(whole).describeUnsentChanges(replied, vote.from())).isEmpty();
   }
 
   @Test
@@ -74,7 +74,7 @@ class StateFromDiskTest {
             .where(
                 e ->
                     e instanceof TraceEvent.Disk disk
-                        && Records.within(disk.value(), Value.Sequence.class)
+                        && Records.findNested(disk.value(), Value.Sequence.class)
                             .anyMatch(list -> list.items().size() == 3))
             .nextSetBit(0);
     TraceEvent.Disk write = (TraceEvent.Disk) whole.event(full);
@@ -102,7 +102,7 @@ class StateFromDiskTest {
   @Test
   void aServerHasTheEntriesOfASnapshotThatItAccepts() {
     Path root = ProjectRoot.ofProcess();
-    Labs.use("snapshots", root);
+    Labs.tryLoad("snapshots", root);
     InstalledLab lab = Labs.find("snapshots", root);
     LessonMethod test =
         LessonMethod.of(lab).stream()
@@ -113,25 +113,25 @@ class StateFromDiskTest {
     try (CarrierPool pool = new CarrierPool()) {
       run =
           new Timeline(
-              new LessonRunner(SolutionCompiler.compile(lab.referenceAsStudents(root)), pool)
+              new LessonRunner(SolutionCompiler.compile(lab.referenceInStudentPackage(root)), pool)
                   .run(test, 1)
                   .trace());
     }
     ServerTable table = ServerTable.of(run);
     int accepted = 0;
     for (int i : run.where(TraceEvent.Reply.class::isInstance).stream().toArray()) {
-      Value.Struct asked = Records.body((Record) run.matter().asked(i));
-      if (Records.part(asked, "snapshot") instanceof Value.Struct snapshot
-          && Records.number(asked, "term")
-              .equals(Records.number(Records.body(run.carries(i)), "term"))) {
+      Value.Struct asked = Records.body((Record) run.matter().requestMessage(i));
+      if (Records.field(asked, "snapshot") instanceof Value.Struct snapshot
+          && Records.intField(asked, "term")
+              .equals(Records.intField(Records.body(run.carries(i)), "term"))) {
         accepted++;
-        int sent = run.matter().sentAt(i);
-        assertThat(table.log().inSnapshot(sent, run.lane(sent)))
+        int sent = run.matter().requestIndex(i);
+        assertThat(table.log().snapshotLength(sent, run.lane(sent)))
             .as("the sender's snapshot, from which the receiver's entries are known")
-            .isGreaterThanOrEqualTo(Records.number(snapshot, "lastIncludedIndex").orElseThrow());
+            .isGreaterThanOrEqualTo(Records.intField(snapshot, "lastIncludedIndex").orElseThrow());
         assertThat(table.log().at(i, run.lane(i)))
             .hasSizeGreaterThanOrEqualTo(
-                Records.number(snapshot, "lastIncludedIndex").orElseThrow());
+                Records.intField(snapshot, "lastIncludedIndex").orElseThrow());
       }
     }
     assertThat(accepted).isPositive();
@@ -143,7 +143,7 @@ class StateFromDiskTest {
     int asks =
         IntStream.range(0, whole.size())
             .filter(ServerTable.of(whole)::asksForVote)
-            .filter(i -> Roles.of(whole).at(i, whole.lane(i)).number() == 2)
+            .filter(i -> Roles.of(whole).at(i, whole.lane(i)).epoch() == 2)
             .findFirst()
             .orElseThrow();
     int synced = whole.cause(asks);
@@ -151,8 +151,7 @@ class StateFromDiskTest {
     List<TraceEvent> events = new ArrayList<>(whole.trace().events().subList(0, asks + 1));
     events.set(synced, new TraceEvent.Timer(old.id(), old.t(), old.peer(), TraceEvent.NONE));
 
-    assertThat(Roles.of(failsAfter(whole, events)).at(synced - 1, old.peer()).number())
-        .isEqualTo(2);
+    assertThat(Roles.of(failsAfter(whole, events)).at(synced - 1, old.peer()).epoch()).isEqualTo(2);
   }
 
   private static Value withoutLog(Value kept) {

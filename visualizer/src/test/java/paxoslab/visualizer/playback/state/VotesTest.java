@@ -14,7 +14,7 @@ import paxoslab.config.ProjectRoot;
 import paxoslab.lab.Labs;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
-import paxoslab.visualizer.playback.selection.Selection;
+import paxoslab.visualizer.playback.selection.EventSelection;
 
 /** Tests how the elections in a run of Raft are shown. */
 class VotesTest {
@@ -29,7 +29,7 @@ class VotesTest {
 
   @BeforeEach
   void open() throws IOException {
-    Labs.use("raft", ProjectRoot.ofProcess());
+    Labs.tryLoad("raft", ProjectRoot.ofProcess());
     run = new Timeline(TraceFile.open(ProjectRoot.ofProcess().resolve(RUN)).trace());
   }
 
@@ -37,8 +37,8 @@ class VotesTest {
   void aCandidatesTermBeginsWithItsTimeoutNotWithItsRequests() {
     assertThat(ServerTable.of(run).beginsElection(run.indexOf(TIMEOUT))).isTrue();
     assertThat(ServerTable.of(run).beginsElection(run.indexOf(REQUEST))).isFalse();
-    assertThat(Roles.of(run).at(run.indexOf(TIMEOUT), S2).number()).isEqualTo(1);
-    assertThat(Roles.of(run).at(run.indexOf(TIMEOUT) - 1, S2).number()).isNegative();
+    assertThat(Roles.of(run).at(run.indexOf(TIMEOUT), S2).epoch()).isEqualTo(1);
+    assertThat(Roles.of(run).at(run.indexOf(TIMEOUT) - 1, S2).epoch()).isNegative();
   }
 
   @Test
@@ -61,7 +61,7 @@ class VotesTest {
   /** Otherwise the candidate would seem to lead without a majority. */
   @Test
   void aVoteInAViolationsEvidenceIsShownArriving() {
-    assertThat(Selection.of(run).steps().orElseThrow().stream())
+    assertThat(EventSelection.of(run).proofSteps().orElseThrow().stream())
         .contains(run.indexOf(VOTE), run.indexOf(VOTE_ARRIVES));
   }
 }

@@ -8,17 +8,17 @@ import javafx.application.Platform;
 import javafx.scene.control.MenuItem;
 import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.branch.RunSummary;
-import paxoslab.visualizer.view.run.Boxes;
+import paxoslab.visualizer.view.run.BoxPane;
 import paxoslab.visualizer.view.run.HeadlinePane;
 import paxoslab.visualizer.view.run.LanesView;
-import paxoslab.visualizer.view.run.RunScreen;
+import paxoslab.visualizer.view.run.OpenRun;
 import paxoslab.visualizer.view.widgets.CanvasView;
 
 /** Gives tests in other packages access to the parts of the what-if screen. */
-public record WhatIfProbe(Branches branches) {
+public record WhatIfProbe(WhatIfController branches) {
   /** Waits until the run that is being simulated is shown. */
   public void await() throws Exception {
-    branches.runner.work.get(60, TimeUnit.SECONDS);
+    branches.runner.currentJob.get(60, TimeUnit.SECONDS);
   }
 
   /** Also waits for the key presses that are queued behind the present one. */
@@ -29,11 +29,11 @@ public record WhatIfProbe(Branches branches) {
   }
 
   public Branch shown() {
-    return branches.now().shown();
+    return branches.session().shownBranch();
   }
 
   public boolean hasTwoClusters() {
-    return branches.now().two() != null;
+    return branches.session().twoClusters() != null;
   }
 
   public String heading() {
@@ -52,32 +52,32 @@ public record WhatIfProbe(Branches branches) {
     return branches.view.headline;
   }
 
-  public Boxes steps() {
-    return branches.view.steps;
+  public BoxPane steps() {
+    return branches.view.bottomBoxes;
   }
 
   public LanesView upper() {
-    return branches.view.upper;
+    return branches.view.upperDiagram;
   }
 
   public LanesView lower() {
-    return branches.view.lower;
+    return branches.view.lowerDiagram;
   }
 
   public CanvasView legend() {
-    return branches.tools.legend;
+    return branches.toolbar.legend;
   }
 
-  public RunScreen compared() {
-    return branches.view.compared();
+  public OpenRun compared() {
+    return branches.view.baseline();
   }
 
   public List<MenuItem> offered() {
-    return branches.tools.moreItems();
+    return branches.toolbar.moreItems();
   }
 
   public List<MenuItem> underWay() {
-    return branches.tools.inFlightItems();
+    return branches.toolbar.inFlightItems();
   }
 
   public void undo() {

@@ -22,7 +22,7 @@ class BackgroundRunnerTest {
           playing.submit(() -> player.complete(Thread.currentThread()), any -> told.add("old"));
           // Its result now waits for the window's thread.
           player.get().join();
-          playing.forget();
+          playing.discardAll();
           playing.submit(() -> "new", told::add);
         });
     assertThat(told.poll(60, TimeUnit.SECONDS)).isEqualTo("new");

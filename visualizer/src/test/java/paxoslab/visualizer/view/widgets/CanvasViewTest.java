@@ -22,7 +22,7 @@ class CanvasViewTest {
           List<DrawingOptions> drawn = new ArrayList<>();
           CanvasView view = new CanvasView("a run");
           view.setPrefSize(640, 300);
-          view.paint(
+          view.setPainter(
               frame -> {
                 drawn.add(frame);
                 return new Drawing(
@@ -54,7 +54,7 @@ class CanvasViewTest {
           List<DrawingOptions> drawn = new ArrayList<>();
           CanvasView view = new CanvasView("a run");
           view.resize(640, 480);
-          view.paint(
+          view.setPainter(
               frame -> {
                 drawn.add(frame);
                 return new Drawing(

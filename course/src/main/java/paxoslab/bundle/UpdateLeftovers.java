@@ -1,0 +1,74 @@
+package paxoslab.bundle;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Deletes, at the next start, the files that an update leaves in a student's folder. These are the
+ * jars that ran the update, which Windows locks until that process ends, and the Maven output of
+ * older versions.
+ */
+public final class UpdateLeftovers {
+  /**
+   * The folders that were Maven modules in older versions. One that still has a pom is left alone.
+   */
+  private static final List<String> OLD_MODULES =
+      List.of("tests", "visualizer", "lab-skeleton", "lessons");
+
+  /** The files that older versions built in {@code target/lab}. */
+  private static final List<String> OLD_BUILD_FILES =
+      List.of("lib", "build.stamp", "build.log", "build.lock");
+
+  private UpdateLeftovers() {}
+
+  /** Deletes the leftovers in a writable packaged tree; files in use stay until a later start. */
+  public static void delete(Path root) throws IOException {
+    Path index = root.resolve(LabJars.INDEX);
+    if (!Files.exists(index) || !Files.isWritable(index)) {
+      return;
+    }
+    List<String> foldersInUse =
+        List.of(Files.readString(index, StandardCharsets.UTF_8).split("\\s+"));
+    try (DirectoryStream<Path> folders =
+        Files.newDirectoryStream(root.resolve(LabJars.LIB), "{lab,javafx}-*")) {
+      for (Path folder : folders) {
+        if (!foldersInUse.contains(folder.getFileName().toString())) {
+          // Delete only files that an update has recorded, and never the user's own.
+          Set<Path> changedByUpdates = UpdateBackup.changedFiles(root);
+          deleteMatching(
+              folder, path -> changedByUpdates.stream().anyMatch(file -> file.startsWith(path)));
+        }
+      }
+    }
+    for (String module : OLD_MODULES) {
+      Path folder = root.resolve(module);
+      if (Files.exists(folder.resolve("target")) && !Files.exists(folder.resolve("pom.xml"))) {
+        deleteMatching(folder.resolve("target"), path -> true);
+        deleteMatching(folder, Files::isDirectory);
+        for (String file : OLD_BUILD_FILES) {
+          deleteMatching(root.resolve("target/lab").resolve(file), path -> true);
+        }
+      }
+    }
+  }
+
+  /** Deletes the matching files and folders in {@code top}, including itself, deepest first. */
+  private static void deleteMatching(Path top, Predicate<Path> shouldDelete) throws IOException {
+    if (Files.exists(top)) {
+      try (Stream<Path> files = Files.walk(top)) {
+        for (Path file : files.filter(shouldDelete).sorted(Comparator.reverseOrder()).toList()) {
+          // This fails silently for a folder that isn't empty, and on Windows for an open file.
+          file.toFile().delete();
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,242 @@
+package paxoslab.course.people;
+
+import com.google.gson.annotations.SerializedName;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import paxoslab.course.RosterColumn;
+import paxoslab.course.Student;
+
+/**
+ * One mention of a person: a row in a roster or other table, or a submitter's name in a learning
+ * platform's download. {@link PersonGrouping} decides which mentions refer to the same person by
+ * comparing their names and {@link #identifiers}. Mentions are saved as JSON, and unknown strings
+ * are empty.
+ *
+ * @param isRow true for a table row, false for a name in a download
+ * @param id the id that the table or the learning platform gives the person
+ * @param submissionNumber the person's number in the submission's name, such as 12345 in {@code
+ *     Jane Doe_12345}
+ * @param hasStableIds true if the platform keeps those two ids for the whole term; Moodle assigns
+ *     new ones in each assignment
+ * @param sisId the id in the university's student information system
+ * @param submission the name of the person's submission, which may reveal who made it
+ * @param groups the cells of the row that may name the person's group. There are several if the
+ *     group column couldn't be recognized
+ * @param isIdFromStaff true if the id is a plain number from a table that the staff wrote
+ */
+record PersonMention(
+    boolean isRow,
+    String name,
+    String email,
+    String id,
+    @SerializedName("number") String submissionNumber,
+    @SerializedName("isLasting") boolean hasStableIds,
+    String sisId,
+    String login,
+    String section,
+    @SerializedName("folder") String submission,
+    List<String> groups,
+    @SerializedName("isStaffsId") boolean isIdFromStaff) {
+  /** A submission name such as {@code Jane Doe_12345}. */
+  private static final Pattern NAME_AND_NUMBER = Pattern.compile("(.+)_(\\d{3,})", Pattern.DOTALL);
+
+  /** An id such as u1234, whose letters are part of it, unlike the word in "Participant 17". */
+  private static final Pattern LETTERED_ID = Pattern.compile("[^\\s/\\d]*\\p{L}[^\\s/\\d]*\\d.*");
+
+  /** The kinds of identifiers that are unique to a person. */
+  enum Kind {
+    ID,
+    SIS_ID,
+    LOGIN,
+    EMAIL
+  }
+
+  /** An id, login or email. */
+  record Identifier(Kind kind, String text) {}
+
+  /** Creates a mention from a row of a table whose origin is unknown. */
+  static PersonMention fromStudent(Student row) {
+    return fromRow(new RosterEntry(row, List.of()), RosterFile.Source.STAFF);
+  }
+
+  /** Creates a mention from a table row. */
+  static PersonMention fromRow(RosterEntry row, RosterFile.Source source) {
+    Student student = row.student();
+    Matcher numbered = NAME_AND_NUMBER.matcher(student.submission());
+    boolean isNumbered =
+        numbered.matches() && PersonName.areAlike(numbered.group(1), student.name());
+    return new PersonMention(
+        /* isRow= */ true,
+        student.isNameless() ? "" : student.name(),
+        student.email(),
+        student.id(),
+        isNumbered ? numbered.group(2) : "",
+        source == RosterFile.Source.PLATFORM_WITH_STABLE_IDS,
+        student.sisId(),
+        student.login(),
+        student.section(),
+        student.submission(),
+        row.groups().stream().filter(group -> !group.isBlank()).toList(),
+        false);
+  }
+
+  /** This mention with its id, if that is a plain number, marked as written by the staff. */
+  PersonMention withIdFromStaff() {
+    return new PersonMention(
+        isRow,
+        name,
+        email,
+        id,
+        submissionNumber,
+        hasStableIds,
+        sisId,
+        login,
+        section,
+        submission,
+        groups,
+        id.matches("\\d+"));
+  }
+
+  /** Creates a mention from a student named in a download. */
+  static PersonMention fromDownload(Student student) {
+    boolean isFromMoodle = student.isFromMoodle();
+    Matcher numbered = NAME_AND_NUMBER.matcher(student.submission());
+    // Brightspace's id appears in no table, but it is in the file names of every lab.
+    boolean hasIdOnlyInName =
+        student.hasNoIdentifier() && !student.isNameless() && numbered.matches();
+    String parsedNumber = "";
+    if (isFromMoodle) {
+      parsedNumber = student.idNumber();
+    } else if (hasIdOnlyInName) {
+      parsedNumber = numbered.group(2);
+    }
+    return new PersonMention(
+        /* isRow= */ false,
+        student.isNameless() ? "" : student.name(),
+        student.email(),
+        isFromMoodle ? "" : student.id(),
+        parsedNumber,
+        !isFromMoodle,
+        student.sisId(),
+        student.login(),
+        student.section(),
+        student.submission(),
+        List.of(),
+        false);
+  }
+
+  /**
+   * This mention with a different name and number, for removing a group's name or number from it.
+   */
+  PersonMention withNameAndNumber(String newName, String newNumber) {
+    return new PersonMention(
+        isRow,
+        newName,
+        email,
+        id,
+        newNumber,
+        hasStableIds,
+        sisId,
+        login,
+        section,
+        submission,
+        groups,
+        isIdFromStaff);
+  }
+
+  /** All possible group names in these mentions, as a set that ignores letter case. */
+  static Set<String> groupNames(List<PersonMention> mentions) {
+    Set<String> names = new TreeSet<>(Comparator.comparing(RosterColumn::foldCase));
+    mentions.forEach(mention -> names.addAll(mention.groups));
+    return names;
+  }
+
+  /** The student as this mention alone describes them. */
+  Student toStudent() {
+    return mergeInto(Student.of(""), /* replacesName= */ true);
+  }
+
+  /**
+   * Updates what is known about a person with this mention's non-empty fields. The result has no
+   * dates.
+   *
+   * @param replacesName true if this mention's name and email replace the known ones too
+   */
+  Student mergeInto(Student student, boolean replacesName) {
+    // The number in the submission's name is not used as an id, because it may be a group's.
+    return Student.undated(
+        firstNonEmpty(submission, student.submission()),
+        replacesName ? name : student.name(),
+        replacesName && !email.isEmpty() ? email : firstNonEmpty(student.email(), email),
+        firstNonEmpty(id, student.id()),
+        firstNonEmpty(sisId, student.sisId()),
+        firstNonEmpty(login, student.login()),
+        firstNonEmpty(section, student.section()));
+  }
+
+  private static String firstNonEmpty(String text, String fallback) {
+    return text.isEmpty() ? fallback : text;
+  }
+
+  /** False if the name is missing, or an identifier stands in for it. */
+  boolean hasName() {
+    return !List.of("", email, login, id, sisId).contains(name);
+  }
+
+  /** False for a mention that has only the name of a submission. */
+  boolean identifiesPerson() {
+    return !name.isEmpty() || !identifiers().isEmpty();
+  }
+
+  /**
+   * The normalized ids, login and email. An id such as u1234 appears both with and without its
+   * letters.
+   */
+  List<Identifier> identifiers() {
+    return Stream.of(
+            new Identifier(Kind.ID, letteredId()),
+            new Identifier(Kind.ID, digitsOfId()),
+            new Identifier(Kind.ID, normalizeId(submissionNumber)),
+            new Identifier(Kind.SIS_ID, normalizeId(sisId)),
+            new Identifier(Kind.LOGIN, RosterColumn.foldCase(login)),
+            new Identifier(Kind.EMAIL, RosterColumn.foldCase(email)))
+        .filter(identifier -> !identifier.text.isEmpty())
+        .toList();
+  }
+
+  /** The whole id if it begins with letters; else empty. */
+  String letteredId() {
+    return LETTERED_ID.matcher(id).matches() ? normalizeId(id) : "";
+  }
+
+  /** The id from its first digit on, because another table may write u1234 as 1234. */
+  String digitsOfId() {
+    return normalizeId(id.replaceFirst("^\\D+(?=\\d)", ""));
+  }
+
+  /** True for an identifier that normally stays the same for the whole term. */
+  boolean isStable(Identifier identifier) {
+    return identifier.kind != Kind.ID || hasStableIds;
+  }
+
+  /** Normalizes an id, because spreadsheets drop leading zeros and change punctuation. */
+  static String normalizeId(String text) {
+    return RosterColumn.normalize(text).replaceFirst("^0+(?=\\d)", "");
+  }
+
+  /** True if two rows of one table may be the same person: no name, id or SIS id differs. */
+  boolean mayBeSamePerson(PersonMention other) {
+    return (name.isEmpty() || other.name.isEmpty() || PersonName.areAlike(name, other.name))
+        && mayEqual(id, other.id)
+        && mayEqual(sisId, other.sisId);
+  }
+
+  private static boolean mayEqual(String first, String second) {
+    return first.isEmpty() || second.isEmpty() || normalizeId(first).equals(normalizeId(second));
+  }
+}

@@ -1,0 +1,186 @@
+package paxoslab.course.versions;
+
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import paxoslab.course.RosterColumn;
+import paxoslab.course.people.CoursePeople;
+import paxoslab.course.people.SubmissionIndex.LabSubmission;
+import paxoslab.course.people.Worksheet;
+import paxoslab.course.rubric.CourseRubric;
+
+/**
+ * Decides which labs' points go to which assignment on a learning platform. Moodle has a worksheet
+ * per assignment, with its own student numbers, and Canvas has a column per assignment.
+ *
+ * @param course the course's name in gradebooks
+ * @param labs each lab's rubric, in course order
+ * @param maxTotal the maximum course total
+ */
+public record UploadPlanner(
+    CoursePeople people, String course, Map<String, CourseRubric> labs, BigDecimal maxTotal) {
+  /** Words in an assignment's name that don't identify a lab. */
+  private static final String FILLERS =
+      "\\b(lab|part|assignment|project|homework|paxos)\\d*\\b|\\d";
+
+  /**
+   * A platform assignment to fill in.
+   *
+   * @param labs the labs whose points it gets; empty for the course total
+   */
+  public record Upload(Worksheet sheet, List<String> labs) {
+    public boolean isTotal() {
+      return labs.isEmpty();
+    }
+
+    /** A label such as {@code counter}, {@code B+D} or {@code total}. */
+    public String purpose() {
+      return isTotal() ? "total" : String.join("+", labs);
+    }
+
+    /** The filled worksheet's path, relative to the course's folder and without an extension. */
+    public String file() {
+      String platform = sheet.platform().name().toLowerCase(Locale.ROOT);
+      if (labs.size() == 1) {
+        return "labs/" + purpose() + "/" + platform;
+      }
+      return isTotal() ? platform : platform + "-" + purpose();
+    }
+  }
+
+  /**
+   * Finds the assignments in these worksheets, keeping the newest for each purpose. The total comes
+   * last.
+   *
+   * @param sheets the worksheets, newest first
+   */
+  public List<Upload> plan(List<Worksheet> sheets) {
+    List<Upload> uploads = new ArrayList<>();
+    sheets.forEach(
+        sheet ->
+            uploads.addAll(sheet.isFromMoodle() ? moodleUploads(sheet) : canvasUploads(sheet)));
+    Set<String> files = new HashSet<>();
+    List<String> order = List.copyOf(labs.keySet());
+    return uploads.stream()
+        .filter(upload -> files.add(upload.file()))
+        .sorted(
+            Comparator.comparing(
+                upload -> upload.isTotal() ? order.size() : order.indexOf(upload.labs.get(0))))
+        .toList();
+  }
+
+  /**
+   * Assigns a worksheet to the labs that most of its submissions contain. Students often submit the
+   * whole project, and a few will have changed an earlier lab or started the next one.
+   */
+  private List<Upload> moodleUploads(Worksheet sheet) {
+    Map<String, Integer> totalCounts = countByLab(people.submissions().all());
+    Map<String, Integer> sheetCounts =
+        countByLab(people.submissions().inMoodleAssignment(sheet.studentIds()));
+    if (sheetCounts.isEmpty()) {
+      // An assignment for which nobody submits anything is meant for the course total.
+      return sheet.hasSubmissions() ? List.of() : List.of(new Upload(sheet, List.of()));
+    }
+    int highestCount = Collections.max(sheetCounts.values());
+    List<String> frequentLabs =
+        withoutEarlierLabs(
+            labs.keySet().stream()
+                .filter(lab -> 2 * sheetCounts.getOrDefault(lab, 0) > highestCount)
+                .toList(),
+            sheet);
+    List<String> labsMostlyHere =
+        frequentLabs.stream()
+            .filter(lab -> 2 * sheetCounts.getOrDefault(lab, 0) > totalCounts.getOrDefault(lab, 0))
+            .toList();
+    if (labsMostlyHere.size() == labs.size()) {
+      return List.of(new Upload(sheet, List.of()));
+    }
+    return List.of(
+        new Upload(sheet.withScaling(), labsMostlyHere.isEmpty() ? frequentLabs : labsMostlyHere));
+  }
+
+  /** Drops the labs that were merely included with a later one, long after their own due date. */
+  private List<String> withoutEarlierLabs(List<String> candidates, Worksheet sheet) {
+    List<CourseRubric> rubrics = candidates.stream().map(labs::get).toList();
+    List<Instant> times =
+        rubrics.stream()
+            .limit(1)
+            .flatMap(rubric -> sheet.rosterEntries(rubric.zone()).stream())
+            .flatMap(row -> Stream.ofNullable(row.student().submitted()))
+            .sorted()
+            .toList();
+    if (times.isEmpty()) {
+      return candidates;
+    }
+    Instant median = times.get(times.size() / 2);
+    return IntStream.range(0, candidates.size())
+        .filter(
+            i ->
+                rubrics.stream()
+                    .skip(i + 1L)
+                    .noneMatch(
+                        later -> LabSchedule.isNearer(later.due(), rubrics.get(i).due(), median)))
+        .mapToObj(candidates::get)
+        .toList();
+  }
+
+  /** Counts the submissions that have a result, by lab. */
+  private Map<String, Integer> countByLab(List<LabSubmission> submissions) {
+    Map<String, Integer> counts = new HashMap<>();
+    submissions.stream()
+        .filter(
+            submission -> !submission.resultName().isEmpty() && labs.containsKey(submission.lab()))
+        .forEach(submission -> counts.merge(submission.lab(), 1, Integer::sum));
+    return counts;
+  }
+
+  /** Matches Canvas columns by name, taking care not to overwrite others, such as a quiz's. */
+  private List<Upload> canvasUploads(Worksheet sheet) {
+    List<Upload> uploads = new ArrayList<>();
+    for (Map.Entry<String, CourseRubric> entry : labs.entrySet()) {
+      String lab = entry.getKey();
+      String assignment = entry.getValue().assignment();
+      Optional<String> column =
+          assignment.equals(course) ? Optional.empty() : sheet.columnNamed(assignment);
+      if (column.isEmpty()) {
+        column = sheet.uniqueColumn(name -> isNamedAfter(name, lab));
+      }
+      if (column.isPresent()) {
+        uploads.add(new Upload(sheet.withGradeColumn(column.get()).withScaling(), List.of(lab)));
+      }
+    }
+    sheet
+        .columnNamed(course)
+        .or(() -> sheet.uniqueColumn(column -> isNamedAfter(column, "total")))
+        .or(
+            () ->
+                sheet
+                    .guessColumn(course)
+                    .filter(
+                        column -> sheet.withGradeColumn(column).maximum().compareTo(maxTotal) == 0))
+        .filter(
+            column ->
+                uploads.stream().noneMatch(upload -> upload.sheet.gradeColumnName().equals(column)))
+        .ifPresent(column -> uploads.add(new Upload(sheet.withGradeColumn(column), List.of())));
+    return uploads;
+  }
+
+  /**
+   * True if a column names a lab, as {@code Lab 1: Counter (12)} or {@code Paxos, part A (13)} do.
+   */
+  private static boolean isNamedAfter(String column, String lab) {
+    String rest = Worksheet.title(column).toLowerCase(Locale.ROOT).replaceAll(FILLERS, "");
+    return RosterColumn.normalize(rest).equals(RosterColumn.normalize(lab));
+  }
+}

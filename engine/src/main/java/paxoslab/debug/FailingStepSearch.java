@@ -1,0 +1,218 @@
+package paxoslab.debug;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import paxoslab.rules.Cause;
+import paxoslab.rules.HostRules;
+import paxoslab.rules.LabRules;
+import paxoslab.trace.Finding;
+import paxoslab.trace.RunIndex;
+import paxoslab.trace.Trace;
+import paxoslab.trace.TraceEvent;
+import paxoslab.wire.Place;
+
+/**
+ * Finds the {@link NodeStep} of the student's code that the debugger opens for a failed run. It
+ * starts at the event that the report blames, and moves on if that event shows nothing useful: from
+ * a timeout to the last relevant event, from a client's wrong result to the server that produced
+ * it, and from a node that the test scripts to the student's node that sent it a message.
+ */
+final class FailingStepSearch {
+  private static final int MAX_FIELDS = 4;
+  private static final Set<String> LIMIT_RULES =
+      Set.of(HostRules.RUN_LIMITS.id(), HostRules.TASK_LEAK.id());
+
+  private final Debugger debugger;
+  private final Trace trace;
+  private final RunIndex run;
+  private final Finding failure;
+
+  FailingStepSearch(Debugger debugger, Trace trace) {
+    this.debugger = debugger;
+    this.trace = trace;
+    this.run = new RunIndex(trace.events());
+    this.failure = trace.failure().orElseThrow();
+  }
+
+  FailingStep searchFrom(int event) throws DebugException {
+    Position blamed = new Position(blamedNode(event), event, /* line= */ null);
+    if (debugger.failedTwinCheck(failure.peer())
+        && debugger.record(failure.peer()).hasTwinCheck()) {
+      Position twinCheck =
+          withLine(new Position(failure.peer(), NodeStep.TWIN_CHECK, /* line= */ null));
+      return new FailingStep(twinCheck, List.of(), /* restore= */ null, /* arbitrary= */ false);
+    }
+    Optional<Position> found =
+        isTimeUp(event) ? lastEvidence(blamed.node()) : Optional.of(traceResultToServer(blamed));
+    Position position = withLine(moveToStudentCode(found.orElse(blamed)));
+    Place line = position.line();
+    List<String> fields =
+        line == null
+            ? List.of()
+            : debugger
+                .record(position.node())
+                .fieldsRead(position.event(), line)
+                .limit(MAX_FIELDS)
+                .toList();
+    return new FailingStep(position, fields, lastRestore(position), found.isEmpty());
+  }
+
+  /**
+   * The node that the violation names, unless it blames a particular event at a node. Falls back to
+   * the event's node, and then to node 0.
+   */
+  private int blamedNode(int event) {
+    int eventNode = run.event(event).map(TraceEvent::peer).orElse(TraceEvent.NONE);
+    if (failure.peer() >= 0 && (failure.blamed().isEmpty() || eventNode < 0)) {
+      return failure.peer();
+    }
+    return Math.max(0, eventNode);
+  }
+
+  /** True if the event only happens to be the last one before a deadline or a limit. */
+  private boolean isTimeUp(int event) {
+    return (failure.facts().waited() > 0 || LIMIT_RULES.contains(failure.rule()))
+        && event == failure.at()
+        && failure.blamed().isEmpty()
+        && !failure.evidence().contains(event);
+  }
+
+  /**
+   * Finds the last event that the violation cites as evidence, at the violation's node if it names
+   * one. Without such an event, finds the node's last step that ran the failing line.
+   */
+  private Optional<Position> lastEvidence(int node) throws DebugException {
+    Optional<Position> last =
+        failure.evidence().stream()
+            .flatMap(id -> run.event(id).stream())
+            .filter(event -> failure.peer() < 0 ? event.peer() >= 0 : event.peer() == node)
+            .max(Comparator.comparingInt(TraceEvent::id))
+            .map(FailingStepSearch::positionOf);
+    Place place = debugger.failingLine().orElse(null);
+    return last.isPresent() || place == null
+        ? last
+        : debugger.record(node).executions(place).stream()
+            .filter(line -> line.event() >= 0)
+            .reduce((earlier, later) -> later)
+            .map(line -> new Position(node, line.event(), null));
+  }
+
+  /**
+   * Follows a client's wrong result back to the server that sent it. Returns the step in which that
+   * server applied the operation, or the step of its reply if it didn't apply it or has restarted
+   * since. Returns {@code blamed} for any other event, and for a result that the client invented.
+   */
+  private Position traceResultToServer(Position blamed) throws DebugException {
+    TraceEvent event = run.event(blamed.event()).orElse(null);
+    boolean isResult = event instanceof TraceEvent.Result && isClient(event.peer());
+    boolean isReplyToClient = event instanceof TraceEvent.Reply reply && isClient(reply.to());
+    if (event == null
+        || !(isResult || isReplyToClient)
+        || Cause.MADE_UP.id().equals(failure.cause())) {
+      return blamed;
+    }
+    TraceEvent.Reply serverReply =
+        run.event(isResult ? event.cause() : event.id())
+            .flatMap(run::reply)
+            .filter(reply -> !TraceEvent.PLAYED.equals(reply.at()))
+            .orElse(null);
+    if (blamed.node() != event.peer()
+        && (serverReply == null || blamed.node() != serverReply.from())) {
+      return blamed;
+    }
+    Optional<AppliedOperation> applied = debugger.findAppliedOperation(event.id());
+    if (serverReply != null
+        && applied.filter(application -> leadsTo(application, serverReply)).isEmpty()) {
+      applied = debugger.findAppliedOperation(serverReply.id());
+    }
+    return applied
+        .map(
+            application ->
+                new Position(application.node(), application.event(), application.place()))
+        .orElse(serverReply == null ? blamed : positionOf(serverReply));
+  }
+
+  /**
+   * True if the replying server applied the operation before its reply, with no restart between.
+   */
+  private boolean leadsTo(AppliedOperation applied, TraceEvent.Reply serverReply) {
+    return applied.node() == serverReply.from()
+        && applied.event() <= serverReply.id()
+        && trace.events().stream()
+            .filter(
+                event -> event instanceof TraceEvent.Restart && event.peer() == serverReply.from())
+            .noneMatch(
+                restart -> applied.event() < restart.id() && restart.id() < serverReply.id());
+  }
+
+  private boolean isClient(int node) {
+    return node >= trace.header().peers();
+  }
+
+  /**
+   * A scripted node runs none of the student's code, so this moves to the sender of the last
+   * message that it got from that code.
+   */
+  private Position moveToStudentCode(Position position) throws DebugException {
+    Recording recording = debugger.record(position.node());
+    if (recording.covers(position.event())
+        || recording.notices().get(0).kind() != DebugNotice.Kind.NO_CODE) {
+      return position;
+    }
+    return trace.events().stream()
+        .filter(event -> event.id() <= position.event() && event.peer() == position.node())
+        .flatMap(event -> run.event(event.send()).stream())
+        .filter(sent -> !TraceEvent.PLAYED.equals(sent.at()))
+        .reduce((earlier, later) -> later)
+        .map(FailingStepSearch::positionOf)
+        .orElse(position);
+  }
+
+  /** Chooses the line to point out: the report's, or else the position's, or else the event's. */
+  private Position withLine(Position position) throws DebugException {
+    Optional<NodeStep> step = debugger.record(position.node()).step(position.event());
+    Predicate<Place> ranInStep = place -> step.isPresent() && step.get().ran(place);
+    Place line = debugger.failingLine().filter(ranInStep).orElse(position.line());
+    if (line == null) {
+      line =
+          run.event(position.event())
+              .flatMap(event -> Place.parse(event.at()))
+              .filter(ranInStep)
+              .orElse(null);
+    }
+    return new Position(position.node(), position.event(), line);
+  }
+
+  /**
+   * The node's last restart or snapshot restore between the first evidence and the violation, other
+   * than in the failing step itself.
+   */
+  private @Nullable Position lastRestore(Position position) throws DebugException {
+    if (failure.rule().equals(LabRules.CLAIMS_AGREE.id())) {
+      return null; // Two claims can be far apart, so a restart between them proves nothing.
+    }
+    int firstEvidence = failure.evidence().stream().min(Integer::compare).orElse(Integer.MAX_VALUE);
+    Position last = null;
+    for (Turn turn : debugger.record(position.node()).turns()) {
+      if (firstEvidence <= turn.event && turn.event <= failure.at()) {
+        List<RecordedLine> restores =
+            turn.lines.stream().filter(RecordedLine::beginsRestore).toList();
+        if ((turn.constructsNode || !restores.isEmpty())
+            && !turn.events.contains(position.event())) {
+          last =
+              new Position(
+                  position.node(), turn.event, restores.isEmpty() ? null : restores.get(0).place());
+        }
+      }
+    }
+    return last;
+  }
+
+  private static Position positionOf(TraceEvent event) {
+    return new Position(event.peer(), event.id(), null);
+  }
+}

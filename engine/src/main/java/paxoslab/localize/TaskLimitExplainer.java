@@ -1,0 +1,140 @@
+package paxoslab.localize;
+
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import paxoslab.host.Host;
+import paxoslab.host.WaitingTask;
+import paxoslab.trace.Finding;
+import paxoslab.trace.Header;
+import paxoslab.trace.RunIndex;
+import paxoslab.trace.Summary;
+import paxoslab.trace.TraceEvent;
+import paxoslab.trace.TraceEvent.Deliver;
+import paxoslab.trace.TraceEvent.Send;
+import paxoslab.wire.Messages;
+
+/**
+ * Explains a run in which too many tasks wait. All nodes share that limit, so the node that reaches
+ * it need not be the one that used it up.
+ */
+final class TaskLimitExplainer {
+  private static final String TEXT_PREFIX =
+      "too many tasks wait at the same time for the simulator; ";
+
+  private TaskLimitExplainer() {}
+
+  /** Blames the node that floods others with requests, or else the one with the most tasks. */
+  static Finding explain(Finding violation, RunState run) {
+    List<List<WaitingTask>> tasks = run.hosts().stream().map(Host::waiting).toList();
+    int taskCount = tasks.stream().mapToInt(List::size).sum();
+    long handlers = tasks.stream().flatMap(List::stream).filter(WaitingTask::handler).count();
+    return largestRequestBacklog(run.events(), run.world().now())
+        // The requests must account for most tasks, and each must have a waiting handler, except
+        // perhaps the latest. Requests to a node that the test scripts have no handler task.
+        .filter(sent -> 2 * sent.size() > taskCount && sent.size() <= handlers + 1)
+        .map(sent -> blameSender(violation, sent, run))
+        .orElseGet(
+            () -> taskCount == 0 ? violation : blameNodeWithMostTasks(violation, tasks, run));
+  }
+
+  /**
+   * The largest group of requests of one sender and type whose handlers haven't returned. Old
+   * requests don't count, because then the slow handlers are at fault and not the sender.
+   */
+  private static Optional<List<Send>> largestRequestBacklog(List<TraceEvent> events, long now) {
+    Map<Integer, Deliver> unanswered = new TreeMap<>();
+    for (TraceEvent event : events) {
+      if (event instanceof Deliver arrival && now - arrival.t() < Header.RPC_TIMEOUT_MICROS) {
+        unanswered.put(arrival.id(), arrival);
+      } else if (event instanceof TraceEvent.Reply) {
+        unanswered.remove(event.cause());
+      } else if (event instanceof TraceEvent.Kill) {
+        unanswered.values().removeIf(arrival -> arrival.to() == event.peer());
+      }
+    }
+    RunIndex index = new RunIndex(events);
+    return unanswered.values().stream()
+        .flatMap(arrival -> index.request(arrival).stream())
+        .filter(send -> !TraceEvent.PLAYED.equals(send.at()))
+        .distinct()
+        .collect(
+            groupingBy(
+                send -> List.of(send.from(), Messages.name(send.msg())),
+                LinkedHashMap::new,
+                toList()))
+        .values()
+        .stream()
+        .max(Comparator.comparingInt(List::size));
+  }
+
+  private static Finding blameSender(Finding violation, List<Send> sent, RunState run) {
+    String line = RunIndex.mostCommonLine(sent);
+    Send last =
+        sent.stream()
+            .filter(send -> line == null || line.equals(send.at()))
+            .max(Comparator.comparingInt(Send::id))
+            .orElseThrow();
+    // Including its arrival makes a diagram draw this request among thousands.
+    List<Integer> evidence =
+        Stream.concat(
+                Stream.of(last),
+                new RunIndex(run.events()).eventsOfRequest(last, Deliver.class).limit(1))
+            .map(TraceEvent::id)
+            .toList();
+    String name = run.name(last.from());
+    String text = "%,d %s requests of %s arrived in the last %d ms and are still being handled";
+    long millis = Header.RPC_TIMEOUT_MICROS / 1_000;
+    return violation
+        .saying(
+            TEXT_PREFIX
+                + String.format(
+                    Locale.ROOT, text, sent.size(), Messages.name(last.msg()), name, millis))
+        .at(violation.at(), last.from())
+        .shownBy(evidence, last.at())
+        .with(Summary.NONE)
+        .headed(name + "'s requests pile up");
+  }
+
+  private static Finding blameNodeWithMostTasks(
+      Finding violation, List<List<WaitingTask>> tasks, RunState run) {
+    int node =
+        IntStream.range(0, tasks.size())
+            .boxed()
+            .max(Comparator.comparingInt(candidate -> tasks.get(candidate).size()))
+            .orElseThrow();
+    Optional<Map.Entry<String, Long>> commonestLine =
+        tasks.get(node).stream()
+            .map(WaitingTask::at)
+            .filter(Objects::nonNull)
+            .collect(groupingBy(line -> line, TreeMap::new, counting()))
+            .entrySet()
+            .stream()
+            .max(Map.Entry.comparingByValue());
+    String countClause =
+        String.format(Locale.ROOT, "%s has %,d", run.name(node), tasks.get(node).size());
+    String lineClause =
+        commonestLine
+            .map(
+                line ->
+                    String.format(
+                        Locale.ROOT, ", of which %,d wait at %s", line.getValue(), line.getKey()))
+            .orElse("");
+    return violation
+        .saying(TEXT_PREFIX + countClause + lineClause)
+        .with(Summary.NONE)
+        .at(violation.at(), node)
+        .shownBy(List.of(), commonestLine.map(Map.Entry::getKey).orElse(null));
+  }
+}

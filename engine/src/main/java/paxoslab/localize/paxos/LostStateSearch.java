@@ -1,0 +1,333 @@
+package paxoslab.localize.paxos;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import paxoslab.api.AcceptArgs;
+import paxoslab.api.PrepareArgs;
+import paxoslab.api.PrepareReply;
+import paxoslab.api.Request;
+import paxoslab.diagnose.EventText;
+import paxoslab.diagnose.TraceIndex;
+import paxoslab.host.IsolatedPeer;
+import paxoslab.host.Stimulus;
+import paxoslab.localize.replay.FailedRun;
+import paxoslab.localize.replay.PeerReplay;
+import paxoslab.localize.replay.PeerReplay.ReplyProbe;
+import paxoslab.rules.Cause;
+import paxoslab.rules.Rules;
+import paxoslab.trace.Finding;
+import paxoslab.trace.TraceEvent;
+import paxoslab.trace.TraceEvent.Reply;
+import paxoslab.trace.TraceEvent.Result;
+import paxoslab.trace.VirtualTime;
+import paxoslab.wire.Messages;
+import paxoslab.wire.Place;
+
+/**
+ * Finds where a Paxos peer lost state, such as a promise, an accepted proposal or a decision. The
+ * violation appears only when the peer later gives a wrong reply or result, often from correct
+ * code.
+ *
+ * <p>A <i>turn</i> is the peer's handling of one input. For a wrong reply, the peer is replayed
+ * alone up to an earlier turn, and is sent the same request there as a <i>probe</i>. One binary
+ * search finds the first turn after which the probe gets the wrong reply, and another finds the
+ * line within that turn. The search may also show that the state was never stored, or that it
+ * expired with time.
+ *
+ * <p>For a wrong result of {@code status}, {@code min} or {@code max}, {@link LostResultSearch}
+ * finds the loss. In both cases, this class adds its description to the violation.
+ */
+public final class LostStateSearch {
+  private final FailedRun run;
+  private final Finding finding;
+  private final TraceIndex index;
+  private final PeerReplay peer;
+
+  /**
+   * The point at which a peer's reply became wrong.
+   *
+   * @param turn the index among the peer's turns
+   * @param line the line that made it wrong, or null
+   * @param proved true if the reply was correct in a replay that changed only that line
+   * @param cause how the peer lost the state
+   * @param keptMicros how long it kept the state, if only time made it wrong; else 0
+   */
+  record Loss(int turn, @Nullable String line, boolean proved, Cause cause, long keptMicros) {
+    /**
+     * A loss at a line. It isn't proved to be the bug, because the line may have been given wrong
+     * data.
+     */
+    static Loss atLine(int turn, @Nullable String line) {
+      return new Loss(turn, line, /* proved= */ false, Cause.STATE_LOST, /* keptMicros= */ 0);
+    }
+  }
+
+  public LostStateSearch(FailedRun run) {
+    this.run = run;
+    this.finding = run.finding;
+    this.index = run.index;
+    this.peer = run.blamedNodeReplay();
+  }
+
+  // ---- a reply to a request ----
+
+  /**
+   * Returns the violation with the point of loss, if an acceptor lost a promise or an acceptance.
+   */
+  public Optional<Finding> explainWrongReply() {
+    return run.violatingEvent instanceof Reply reply
+        ? findLossBehindReply(reply).map(this::withLoss)
+        : Optional.empty();
+  }
+
+  private Optional<Loss> findLossBehindReply(Reply wrongReply) {
+    ReplyProbe probe = probeFor(wrongReply).orElse(null);
+    Reply earlierVote = isWrongRejection() ? null : contradictedVote(wrongReply).orElse(null);
+    int replyTurn = peer.turnStartedBy(wrongReply.cause());
+    int firstTurn = earlierVote == null ? 0 : peer.turnStartedBy(earlierVote.cause());
+    if (probe == null || firstTurn < 0 || firstTurn >= replyTurn) {
+      return Optional.empty();
+    }
+    IntPredicate wrongAfter = turn -> peer.replyMatches(probe, turn, PeerReplay.ALL_LINES);
+    if (wrongAfter.test(firstTurn)) {
+      // The state is missing right after the vote, so the peer may never have stored it.
+      return earlierVote != null && freshPeerKeepsVote(earlierVote, probe)
+          ? Optional.of(
+              new Loss(
+                  firstTurn,
+                  earlierVote.at(),
+                  /* proved= */ false,
+                  Cause.STATE_UNSTORED,
+                  /* keptMicros= */ 0))
+          : Optional.empty();
+    }
+    int lossTurn =
+        wrongAfter.test(replyTurn - 1)
+            ? PeerReplay.firstWrong(firstTurn, replyTurn - 1, wrongAfter)
+            : replyTurn;
+    // Send the probe at the time of that turn, but without running the turn.
+    boolean wrongByTimeAlone =
+        peer.replyMatches(probe, peer.turnsUpTo(lossTurn - 1), peer.inputOf(lossTurn).nowMicros());
+    if (wrongByTimeAlone) {
+      return Optional.of(findExpiry(probe, firstTurn, lossTurn));
+    } else if (lossTurn == replyTurn) {
+      return Optional.empty(); // No earlier turn lost the state.
+    } else if (isWrongRejection() && handlesBallotOfSameInstance(lossTurn, wrongReply)) {
+      return Optional.empty(); // The violation already says what the peer had promised.
+    }
+    String line =
+        peer.lineThatChanges(lossTurn, lines -> peer.replyMatches(probe, lossTurn, lines));
+    return Optional.of(Loss.atLine(lossTurn, line));
+  }
+
+  /**
+   * Finds the moment, in the idle time before {@code lossTurn}, at which the state from {@code
+   * storedTurn} expired.
+   */
+  private Loss findExpiry(ReplyProbe probe, int storedTurn, int lossTurn) {
+    List<IsolatedPeer.Turn> before = peer.turnsUpTo(lossTurn - 1);
+    long idleSince = peer.inputOf(lossTurn - 1).nowMicros();
+    int idleMicros =
+        (int) Math.min(Integer.MAX_VALUE, peer.inputOf(lossTurn).nowMicros() - idleSince);
+    int microsToExpiry =
+        PeerReplay.firstWrong(
+            0, idleMicros, micros -> peer.replyMatches(probe, before, idleSince + micros));
+    long keptMicros = idleSince + microsToExpiry - peer.inputOf(storedTurn).nowMicros();
+    // If the acceptor should have rejected, look for the condition that checked the time.
+    boolean shouldHaveRejected = !run.rule.equals(Rules.PROMISE_HONEST.id()) && !isWrongRejection();
+    String line =
+        shouldHaveRejected
+            ? new WrongConditionSearch(run)
+                .lineOfWrongReply()
+                .map(Place::withoutMethod)
+                .orElse(null)
+            : null;
+    return new Loss(storedTurn, line, /* proved= */ line != null, Cause.STATE_EXPIRED, keptMicros);
+  }
+
+  /**
+   * True if a fresh peer answers the probe correctly after a prepare and the request of this vote.
+   * Then the code that replies works, and the bug is in how the original peer handled the vote.
+   */
+  private boolean freshPeerKeepsVote(Reply earlierVote, ReplyProbe probe) {
+    Request<?> request = index.request(earlierVote).orElseThrow().msg();
+    List<IsolatedPeer.Turn> turns = peer.turnsUpTo(0);
+    PrepareArgs prepare = new PrepareArgs(Messages.seq(request), Messages.ballot(request));
+    turns.add(
+        new IsolatedPeer.Turn(0, new Stimulus.Deliver(PeerReplay.PROBE_DELIVERY_ID - 2, prepare)));
+    turns.add(
+        new IsolatedPeer.Turn(0, new Stimulus.Deliver(PeerReplay.PROBE_DELIVERY_ID - 1, request)));
+    return !peer.replyMatches(probe, turns, 0);
+  }
+
+  /**
+   * True if the peer handled an accept in the turn of the loss, and reports that ballot when it is
+   * sent a higher prepare.
+   */
+  private boolean storedAcceptance(Loss loss) {
+    if (!(peer.inputOf(loss.turn()).stimulus() instanceof Stimulus.Deliver request)
+        || !(request.request() instanceof AcceptArgs accept)) {
+      return false;
+    }
+    Request<?> next = new PrepareArgs(accept.seq(), accept.n() + 1);
+    return peer.replyMatches(
+        new ReplyProbe(
+            next, reply -> reply instanceof PrepareReply promise && promise.na() == accept.n()),
+        loss.turn(),
+        PeerReplay.ALL_LINES);
+  }
+
+  /** The acceptor's earlier reply that the violating one contradicts. */
+  private Optional<Reply> contradictedVote(Reply wrongReply) {
+    return finding.marks().stream()
+        .flatMap(id -> index.event(id).stream())
+        .filter(Reply.class::isInstance)
+        .map(Reply.class::cast)
+        .filter(earlier -> earlier.id() < wrongReply.id() && earlier.peer() == wrongReply.peer())
+        .findFirst();
+  }
+
+  /** True if the violation is that an acceptor rejected a ballot without a reason. */
+  private boolean isWrongRejection() {
+    return run.rule.equals(Rules.REFUSES_FRESH_BALLOT.id());
+  }
+
+  /** True if a peer handles a ballot of the same instance in this turn. */
+  private boolean handlesBallotOfSameInstance(int turn, Reply wrongReply) {
+    Request<?> rejected = index.request(wrongReply).orElseThrow().msg();
+    return peer.inputOf(turn).stimulus() instanceof Stimulus.Deliver handled
+        && Messages.ballot(handled.request()) >= 0
+        && Messages.seq(handled.request()) == Messages.seq(rejected);
+  }
+
+  /**
+   * Builds a probe that repeats the request of the wrong reply, and matches replies that are wrong
+   * in the same way.
+   */
+  private Optional<ReplyProbe> probeFor(Reply wrongReply) {
+    Request<?> request = index.request(wrongReply).map(TraceEvent.Send::msg).orElse(null);
+    Predicate<Record> isOk = Messages::isYes;
+    if (request == null) {
+      return Optional.empty();
+    } else if (run.rule.equals(Rules.PROMISE_HONEST.id())) {
+      return contradictedVote(wrongReply)
+          .flatMap(index::request)
+          .map(
+              accepted -> new ReplyProbe(request, reply -> omitsAcceptance(reply, accepted.msg())));
+    } else if (run.rule.equals(Rules.PROMISE_KEPT.id())
+        || run.rule.equals(Rules.PROMISE_RISES.id())) {
+      return Optional.of(new ReplyProbe(request, isOk));
+    } else if (isWrongRejection()) {
+      return Optional.of(new ReplyProbe(request, isOk.negate()));
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * True for a promise that reports a ballot below this accept's, or that ballot with another
+   * value.
+   */
+  private static boolean omitsAcceptance(Record reply, Request<?> accepted) {
+    int acceptedBallot = Messages.ballot(accepted);
+    return reply instanceof PrepareReply promise
+        && promise.ok()
+        && (promise.na() < acceptedBallot
+            || (promise.na() == acceptedBallot
+                && accepted instanceof AcceptArgs accept
+                && !accept.v().equals(promise.va())));
+  }
+
+  // ---- a result of status, max or min ----
+
+  /** Returns the violation with the point of loss, if the peer contradicts an earlier result. */
+  public Optional<Finding> explainWrongResult() {
+    return run.violatingEvent instanceof Result result
+        ? new LostResultSearch(run).find(result).map(this::withLoss)
+        : Optional.empty();
+  }
+
+  // ---- the report's text ----
+
+  /**
+   * Two descriptions of a loss: a sentence to append to the violation's text, and a caption for a
+   * diagram.
+   */
+  private record LossText(String sentence, String caption) {}
+
+  /** Returns the violation with the description, event and line of the loss. */
+  private Finding withLoss(Loss loss) {
+    int trigger = peer.inputOf(loss.turn()).event();
+    int event = immediateReplyTo(trigger).orElse(trigger);
+    LossText text = describe(loss, trigger, event);
+    // Mark only the promise, its loss and the wrong reply. Nothing between them matters.
+    List<Integer> marks =
+        finding.marks().stream().filter(id -> id < event || id == finding.at()).toList();
+    boolean hasLine = loss.line() != null;
+    Finding explained =
+        finding
+            .withSteps(
+                new Finding.Step(event, text.caption()).blamed(isWrongRejection() && hasLine))
+            .followedBy(text.sentence())
+            .shownBy(
+                FailedRun.mergeEventIds(finding.evidence(), event),
+                hasLine ? loss.line() : finding.where())
+            .marking(FailedRun.mergeEventIds(marks, event))
+            .because(isWrongRejection() ? finding.cause() : loss.cause().id());
+    if (explained.blamed().isPresent()) {
+      explained = explained.blaming(explained.where());
+    }
+    if (loss.cause() != Cause.STATE_EXPIRED) {
+      explained = hasLine ? explained.lineRanAt(event) : explained;
+      explained = explained.withAside(eventReference(event));
+    }
+    return loss.proved() ? explained.proved() : explained;
+  }
+
+  private LossText describe(Loss loss, int trigger, int event) {
+    String when =
+        index
+            .event(trigger)
+            .map(new EventText(index)::when)
+            .orElse("when the simulator queried it");
+    String name = index.name(finding.peer());
+    if (loss.cause() == Cause.STATE_EXPIRED) {
+      String kept = " kept that state for only %s".formatted(VirtualTime.format(loss.keptMicros()));
+      return new LossText("It" + kept, name + kept);
+    } else if (loss.cause() == Cause.STATE_UNSTORED && storedAcceptance(loss)) {
+      String caption =
+          "Accepting a ballot also promises that ballot, and %s had not stored that promise"
+              .formatted(name);
+      return new LossText(caption + eventReference(event), caption);
+    } else if (loss.cause() == Cause.STATE_UNSTORED) {
+      return new LossText(
+          "In a replay, it already replies this way right after event %d".formatted(event),
+          "In a replay, %s already gives the wrong reply right after this step".formatted(name));
+    } else if (isWrongRejection()) {
+      return new LossText(
+          "In a replay, %s begins to reject that request at event %d, %s"
+              .formatted(name, event, when),
+          "In a replay, %s begins to reject that request at this step, %s".formatted(name, when));
+    }
+    return new LossText(
+        "It lost that state " + when + eventReference(event),
+        "%s lost that state %s".formatted(name, when));
+  }
+
+  private static String eventReference(int event) {
+    return " (event %d)".formatted(event);
+  }
+
+  /**
+   * The id of the reply to a delivery, if it was sent in the same turn. The report has one row for
+   * both, under that id.
+   */
+  private Optional<Integer> immediateReplyTo(int delivery) {
+    return index
+        .replyToDelivery(delivery)
+        .map(TraceEvent::id)
+        .filter(id -> id < finding.at() && peer.turnBefore(id) == peer.turnStartedBy(delivery));
+  }
+}

@@ -1,0 +1,342 @@
+package paxoslab.net;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import paxoslab.host.Effect;
+import paxoslab.host.Stimulus;
+import paxoslab.rules.Severity;
+import paxoslab.sim.Journal;
+import paxoslab.trace.Finding;
+import paxoslab.trace.Header;
+import paxoslab.trace.Header.Node;
+import paxoslab.trace.Trace;
+import paxoslab.trace.TraceEvent;
+import paxoslab.trace.TraceEvent.DiskOp;
+
+/**
+ * Merges the logs of a run of real processes into one trace, like the trace of a simulated run.
+ *
+ * <p>Each log is a {@link TurnFile}. Its entries are dropped messages and <i>turns</i>. A turn is
+ * one stimulus, such as a request or a timer, that a <i>host</i> (the process's server or one of
+ * its clients) handled, with the effects that it caused.
+ *
+ * <p>The merge repeatedly takes the earliest of the logs' next entries and the next injected fault,
+ * and translates it into trace events. An entry about a message is held back until the sending of
+ * that message is in the trace, so no event precedes its cause.
+ */
+final class TraceMerger {
+  private final List<LogCursor> logs = new ArrayList<>();
+
+  /** The injected faults that are not yet in the trace, in time order. */
+  private final Deque<TimedFault> faults;
+
+  private final Map<CallId, RpcEvents> calls = new HashMap<>();
+  private final List<Node> nodes = new ArrayList<>();
+  private final List<TraceEvent> events = new ArrayList<>();
+
+  /** Appends to {@link #events}, and gives each event its id and its time. */
+  private final Journal journal = new Journal(events::add);
+
+  private final List<Finding> violations = new ArrayList<>();
+
+  /** A fault that the launcher injected or observed, with its time in microseconds. */
+  record TimedFault(long micros, Journal.Making<?> event) {}
+
+  /** An RPC's events in the trace. */
+  private static final class RpcEvents {
+    private final TraceEvent.Send request;
+
+    /** The id of the event that sent the reply; NONE until that is merged. */
+    private int replyEvent = TraceEvent.NONE;
+
+    RpcEvents(TraceEvent.Send request) {
+      this.request = request;
+    }
+  }
+
+  /** A delivered request, and the id of the event that delivered it. */
+  private record Delivery(CallId call, int event) {}
+
+  /** A host's node in the trace, and its pending timers, syncs and requests. */
+  private static final class HostState {
+    private final int node;
+
+    /** Maps a timer to the id of the event that the host was handling when it set the timer. */
+    private final Map<Integer, Integer> timerCauses = new HashMap<>();
+
+    /** Maps a timer that signals the end of a disk sync to the id of the sync's event. */
+    private final Map<Integer, Integer> syncEvents = new HashMap<>();
+
+    /** The requests that await the host's reply, by delivery number. */
+    private final Map<Integer, Delivery> deliveries = new HashMap<>();
+
+    /** A client's latest operation. */
+    private Stimulus.@Nullable Invoke operation;
+
+    HostState(int node) {
+      this.node = node;
+    }
+  }
+
+  /** A position in one log. {@code head} is the next entry to merge, or null at the end. */
+  private static final class LogCursor {
+    private final TurnFile.Reader reader;
+    private final Map<Integer, HostState> hosts = new HashMap<>();
+    private TurnFile.@Nullable Entry head;
+
+    LogCursor(TurnFile.Reader reader) throws IOException {
+      this.reader = reader;
+      advance();
+    }
+
+    void advance() throws IOException {
+      head = reader.nextEntry().orElse(null);
+    }
+  }
+
+  private TraceMerger(List<TimedFault> faults) {
+    this.faults = new ArrayDeque<>(faults);
+  }
+
+  /** Merges the turns of a run and its injected faults, in time order. */
+  static Trace merge(Path folder, List<TimedFault> faults, Function<List<Node>, Header> header)
+      throws IOException {
+    TraceMerger merger = new TraceMerger(faults);
+    for (Path file : RunFolder.turnFiles(folder)) {
+      merger.logs.add(new LogCursor(new TurnFile.Reader(file)));
+    }
+    merger.addServerNodes();
+    merger.mergeAll();
+    return new Trace(header.apply(merger.nodes), List.of(), merger.events, merger.violations);
+  }
+
+  private void addServerNodes() {
+    Incarnation first = logs.get(0).reader.incarnation;
+    for (String name : first.knownNodes(Incarnation.SERVER_HOST).names()) {
+      nodes.add(new Node(name, first.store() ? Node.SERVER : Node.PEER));
+    }
+  }
+
+  private void mergeAll() throws IOException {
+    for (LogCursor log = earliestReadyLog(); log != null; log = earliestReadyLog()) {
+      TurnFile.Entry entry = Objects.requireNonNull(log.head);
+      mergeFaultsUpTo(entry.t());
+      advanceClockTo(entry.t());
+      if (entry instanceof TurnFile.Turn turn) {
+        mergeTurn(log, turn);
+      } else {
+        mergeDrop((TurnFile.Dropped) entry);
+      }
+      log.advance();
+    }
+    mergeFaultsUpTo(Long.MAX_VALUE);
+  }
+
+  private void mergeFaultsUpTo(long micros) {
+    while (!faults.isEmpty() && faults.element().micros <= micros) {
+      TimedFault fault = faults.remove();
+      advanceClockTo(fault.micros);
+      journal.write(fault.event);
+    }
+  }
+
+  /** Sets the time of the next events. It never goes back, even for an entry that was held back. */
+  private void advanceClockTo(long micros) {
+    journal.now(Math.max(journal.now(), micros));
+  }
+
+  /** Among the logs whose next entry is ready, the one whose entry is earliest; null if none is. */
+  private @Nullable LogCursor earliestReadyLog() {
+    LogCursor earliest = null;
+    for (LogCursor log : logs) {
+      TurnFile.Entry head = log.head;
+      if (head != null
+          && isReady(head)
+          && (earliest == null || head.t() < Objects.requireNonNull(earliest.head).t())) {
+        earliest = log;
+      }
+    }
+    return earliest;
+  }
+
+  /** False if the entry refers to a message whose sending is not yet in the trace. */
+  private boolean isReady(TurnFile.Entry entry) {
+    if (entry instanceof TurnFile.Dropped dropped) {
+      return wasSent(dropped.call(), dropped.isReply());
+    }
+    TurnFile.Turn turn = (TurnFile.Turn) entry;
+    return turn.call() == null
+        || wasSent(turn.call(), turn.stimulus() instanceof Stimulus.ReplyArrived);
+  }
+
+  private boolean wasSent(CallId call, boolean isReply) {
+    RpcEvents rpcEvents = calls.get(call);
+    return rpcEvents != null && (!isReply || rpcEvents.replyEvent != TraceEvent.NONE);
+  }
+
+  private void mergeDrop(TurnFile.Dropped dropped) {
+    RpcEvents rpcEvents = eventsOf(dropped.call());
+    int message = dropped.isReply() ? rpcEvents.replyEvent : rpcEvents.request.id();
+    journal.write((id, t) -> new TraceEvent.Drop(id, t, message, dropped.why()));
+  }
+
+  private RpcEvents eventsOf(CallId call) {
+    return Objects.requireNonNull(calls.get(call), "a call is sent before it arrives");
+  }
+
+  // ---- turns ----
+
+  private void mergeTurn(LogCursor log, TurnFile.Turn turn) {
+    Stimulus stimulus = turn.stimulus();
+    Incarnation incarnation = log.reader.incarnation;
+    HostState host = log.hosts.computeIfAbsent(turn.host(), number -> addHost(incarnation, number));
+    CallId call = turn.call();
+    TraceEvent event =
+        call != null ? writeRpcStimulus(stimulus, call) : writeLocalStimulus(host, stimulus);
+    int cause = event == null ? TraceEvent.NONE : event.id();
+    if (stimulus instanceof Stimulus.Deliver deliver) {
+      host.deliveries.put(deliver.delivery(), new Delivery(Objects.requireNonNull(call), cause));
+    } else if (stimulus instanceof Stimulus.Invoke operation) {
+      host.operation = operation;
+    }
+    for (Effect effect : turn.effects()) {
+      if (effect instanceof Effect.SendRequest send) {
+        CallId newCall =
+            new CallId(incarnation.node(), incarnation.number(), turn.host(), send.call());
+        writeRequest(host, newCall, send, cause);
+      } else if (effect instanceof Effect.SendReply send) {
+        writeReply(host, send);
+      } else {
+        mergeLocalEffect(host, effect, cause);
+      }
+    }
+  }
+
+  /** Creates a host's state at its first turn. A client also becomes a new node of the trace. */
+  private HostState addHost(Incarnation incarnation, int hostNumber) {
+    if (hostNumber == Incarnation.SERVER_HOST) {
+      return new HostState(incarnation.node());
+    }
+    nodes.add(new Node(incarnation.clientId(hostNumber), Node.CLIENT));
+    return new HostState(nodes.size() - 1);
+  }
+
+  /** Writes the event for the arrival of an RPC's request or reply, or for its timeout. */
+  private TraceEvent writeRpcStimulus(Stimulus stimulus, CallId call) {
+    RpcEvents rpcEvents = eventsOf(call);
+    TraceEvent.Send send = rpcEvents.request;
+    if (stimulus instanceof Stimulus.Deliver) {
+      return journal.write(
+          (id, t) -> new TraceEvent.Deliver(id, t, send.rpc(), send.from(), send.to(), send.id()));
+    } else if (stimulus instanceof Stimulus.ReplyArrived) {
+      return journal.write(
+          (id, t) ->
+              new TraceEvent.DeliverReply(
+                  id, t, send.rpc(), send.to(), send.from(), rpcEvents.replyEvent));
+    }
+    return journal.write(
+        (id, t) -> new TraceEvent.Timeout(id, t, send.rpc(), send.from(), send.id()));
+  }
+
+  /**
+   * Writes the event for a timer or an application's call. Returns null for any other stimulus,
+   * such as a host's creation, because it has no event.
+   */
+  private @Nullable TraceEvent writeLocalStimulus(HostState host, Stimulus stimulus) {
+    int node = host.node;
+    if (stimulus instanceof Stimulus.TimerFired fired) {
+      Integer syncEvent = host.syncEvents.remove(fired.timer());
+      if (syncEvent != null) {
+        return journal.write(
+            (id, t) ->
+                new TraceEvent.Disk(id, t, node, DiskOp.SYNCED, null, null, syncEvent, null));
+      }
+      int setBy = Objects.requireNonNull(host.timerCauses.remove(fired.timer()));
+      return journal.write((id, t) -> new TraceEvent.Timer(id, t, node, setBy));
+    } else if (stimulus instanceof Stimulus.Start start) {
+      return journal.write(
+          (id, t) -> new TraceEvent.Call(id, t, node, "start", start.seq(), start.value()));
+    } else if (stimulus instanceof Stimulus.Invoke invoke) {
+      return journal.write(
+          (id, t) ->
+              new TraceEvent.Call(
+                  id,
+                  t,
+                  node,
+                  invoke.op(),
+                  invoke.call(),
+                  invoke.value(),
+                  invoke.key(),
+                  TraceEvent.NONE));
+    }
+    return null;
+  }
+
+  private void writeRequest(HostState host, CallId call, Effect.SendRequest send, int cause) {
+    int rpc = calls.size();
+    TraceEvent.Send event =
+        journal.write(
+            (id, t) ->
+                new TraceEvent.Send(
+                    id, t, rpc, host.node, send.to(), send.request(), cause, send.at()));
+    calls.put(call, new RpcEvents(event));
+  }
+
+  private void writeReply(HostState host, Effect.SendReply send) {
+    Delivery delivery = Objects.requireNonNull(host.deliveries.remove(send.delivery()));
+    RpcEvents rpcEvents = eventsOf(delivery.call);
+    TraceEvent.Send request = rpcEvents.request;
+    rpcEvents.replyEvent = journal.next();
+    journal.write(
+        (id, t) ->
+            new TraceEvent.Reply(
+                id,
+                t,
+                request.rpc(),
+                host.node,
+                request.from(),
+                send.reply(),
+                delivery.event,
+                send.at()));
+  }
+
+  /** Merges an effect that sends no message; {@code cause} is the event of the turn's stimulus. */
+  private void mergeLocalEffect(HostState host, Effect effect, int cause) {
+    int node = host.node;
+    if (effect instanceof Effect.SetTimer setTimer) {
+      host.timerCauses.put(setTimer.timer(), cause);
+    } else if (effect instanceof Effect.Completed completed) {
+      Stimulus.Invoke operation = Objects.requireNonNull(host.operation);
+      journal.write(
+          (id, t) ->
+              TraceEvent.Result.ofStore(
+                  id, t, node, operation.op(), operation.call(), completed.value(), cause));
+    } else if (effect instanceof Effect.Fault failure) {
+      int lastEvent = journal.next() - 1;
+      violations.add(
+          new Finding(
+                  failure.rule(),
+                  Severity.HARD,
+                  lastEvent,
+                  node,
+                  failure.text(),
+                  List.of(),
+                  failure.where())
+              .because(failure.cause()));
+    } else {
+      if (effect instanceof Effect.DiskSync sync) {
+        host.syncEvents.put(sync.timer(), journal.next());
+      }
+      journal.write(node, effect, cause);
+    }
+  }
+}

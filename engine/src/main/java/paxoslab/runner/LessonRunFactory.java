@@ -1,0 +1,70 @@
+package paxoslab.runner;
+
+import java.util.Map;
+import java.util.function.Supplier;
+import paxoslab.explore.RunResult;
+import paxoslab.explore.Shrinker.Experiment;
+import paxoslab.host.CarrierPool;
+import paxoslab.host.ClassCopy;
+import paxoslab.host.HostFactory;
+import paxoslab.sim.Choices;
+import paxoslab.sim.Shortcut;
+import paxoslab.solution.Solution;
+
+/**
+ * Creates the test runs of one solution.
+ *
+ * @param checkpoint called before each run; it may throw to cancel the work
+ */
+record LessonRunFactory(
+    Solution solution, CarrierPool pool, HostFactory factory, Runnable checkpoint) {
+  /** A complete run with random choices, which may take these shortcuts. */
+  LessonRun newSeededRun(
+      LessonMethod lesson, long seed, Map<Shortcut, Long> shortcuts, ClassCopy copy) {
+    return create(lesson, seed, Choices.seeded(seed, shortcuts), Integer.MAX_VALUE, copy);
+  }
+
+  /** Creates a {@link #newSeededRun} run and executes it. */
+  MeasuredRun executeSeeded(LessonMethod lesson, long seed, Map<Shortcut, Long> shortcuts) {
+    LessonRun run = newSeededRun(lesson, seed, shortcuts, ClassCopy.ANY);
+    return new MeasuredRun(
+        run.execute(), run.wasLongSleepNoticed(), run.hasWorked(), run.isRandomized());
+  }
+
+  /** A run with these choices, which is abandoned after {@code maxEvents} events. */
+  LessonRun newReplay(LessonMethod lesson, long seed, Map<String, Long> values, int maxEvents) {
+    return create(lesson, seed, Choices.recorded(values), maxEvents, ClassCopy.ANY);
+  }
+
+  LessonRun create(LessonMethod lesson, long seed, Choices choices, int maxEvents, ClassCopy copy) {
+    checkpoint.run();
+    return new LessonRun(this, lesson, seed, choices, maxEvents, copy);
+  }
+
+  /** Lets the shrinker rerun one seed of a test with different choices. */
+  Experiment experiment(LessonMethod lesson, long seed) {
+    return new Experiment() {
+      @Override
+      public RunResult run(Map<String, Long> choices, int maxEvents) {
+        return newReplay(lesson, seed, choices, maxEvents).executeForShrinking();
+      }
+
+      @Override
+      public RunResult redraw(Map<String, Long> choices, int maxEvents) {
+        Choices redrawn = Choices.redrawn(seed, choices);
+        return create(lesson, seed, redrawn, maxEvents, ClassCopy.ANY).executeForShrinking();
+      }
+    };
+  }
+
+  /** Executes a replay without showing the peers' output, which the first run has printed. */
+  <T> T quietly(Supplier<T> replay) {
+    boolean wasQuiet = pool.isQuiet();
+    pool.quiet(true);
+    try {
+      return replay.get();
+    } finally {
+      pool.quiet(wasQuiet);
+    }
+  }
+}

@@ -1,0 +1,224 @@
+package paxoslab.runner;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import paxoslab.host.CarrierPool;
+import paxoslab.host.Processors;
+import paxoslab.host.local.LocalHosts;
+import paxoslab.sim.Shortcut;
+import paxoslab.solution.Solution;
+import paxoslab.trace.Choice;
+import paxoslab.trace.Trace;
+import paxoslab.trace.TraceEvent;
+
+/**
+ * Executes test runs on parallel threads (jobs), before {@link LessonRunner} asks for them. When
+ * the runner asks for a run that isn't done, the jobs execute a batch: that run, and those that the
+ * {@link RunPlan} predicts after it. The runner's next requests are answered from the batch's
+ * results.
+ *
+ * <p>The results don't depend on the number of jobs, for three reasons:
+ *
+ * <ul>
+ *   <li>A run depends only on its test and its seed, and the runner still makes every decision, in
+ *       its own order.
+ *   <li>Jobs hand over only passing runs. The runner repeats a run that fails in a job, because
+ *       another job may have taken its memory or its threads.
+ *   <li>Jobs work in batches, during which the runner waits. So it has the heap to itself whenever
+ *       a test can lose points.
+ * </ul>
+ */
+final class ParallelJobs {
+  /**
+   * A batch begins only once consecutive passing runs have cost this much {@link Effort}. Each job
+   * loads its own classes, so jobs would slow down a short command, or a solution that fails most
+   * tests.
+   */
+  private static final long MIN_PASSED_EFFORT = 20_000;
+
+  /**
+   * A batch starts no new run after this time, so that results are reported and saved regularly.
+   */
+  private static final Duration MAX_BATCH_DURATION = Duration.ofSeconds(3);
+
+  private record RunKey(String test, long seed) {}
+
+  /** Creates the runs that are executed on the runner's own thread. */
+  private final LessonRunFactory mainRuns;
+
+  private final int jobCount;
+  private final RunPlan plan;
+
+  /** One solution per job, each with its own loaded copies of the student's classes. */
+  private final List<Solution> solutions = new ArrayList<>();
+
+  // During a batch, the jobs use the following fields under this object's lock.
+  private final Map<RunKey, MeasuredRun> passedRuns = new HashMap<>();
+  private final Set<RunKey> failedOrRunning = new HashSet<>();
+  private Iterator<RunPlan.Run> upcoming = Collections.emptyIterator();
+  private long batchDeadlineNanos;
+
+  /** The cost of the runs that have passed since the last failure. */
+  private long passedEffort;
+
+  /** True once a job has abandoned a stuck thread, which may occupy a processor forever. */
+  private boolean hasStuckThread;
+
+  ParallelJobs(LessonRunFactory mainRuns, int jobCount, RunPlan plan) {
+    this.mainRuns = mainRuns;
+    this.jobCount = jobCount;
+    this.plan = plan;
+    solutions.add(mainRuns.solution());
+    while (solutions.size() < jobCount) {
+      solutions.add(mainRuns.solution().withOwnClasses());
+    }
+  }
+
+  /** Returns a job's result if the run passed there; otherwise executes the run on this thread. */
+  MeasuredRun run(LessonMethod test, long seed) {
+    runBatchIfUseful(test, seed);
+    MeasuredRun result = passedRuns.remove(new RunKey(test.id(), seed));
+    if (result == null) {
+      result = ShortcutRunner.runConfirmed(mainRuns, test, seed);
+    }
+    passedEffort =
+        result.run().passed() ? passedEffort + Effort.runCost(test, result.run().events()) : 0;
+    return result;
+  }
+
+  /** Runs a batch that begins with this run, unless the run is done or jobs wouldn't help now. */
+  private void runBatchIfUseful(LessonMethod test, long seed) {
+    RunKey key = new RunKey(test.id(), seed);
+    if (failedOrRunning.remove(key)) {
+      passedEffort = 0;
+    }
+    boolean shortOfResources = hasStuckThread || mainRuns.pool().wasOverloaded();
+    if (passedEffort < MIN_PASSED_EFFORT || shortOfResources || passedRuns.containsKey(key)) {
+      return;
+    }
+    upcoming = plan.from(test, seed).iterator();
+    if (upcoming.hasNext()) {
+      passedRuns.clear();
+      failedOrRunning.clear();
+      batchDeadlineNanos = System.nanoTime() + MAX_BATCH_DURATION.toNanos();
+      runBatch();
+    }
+  }
+
+  /** True if a job has done this run. */
+  boolean hasDone(LessonMethod test, long seed) {
+    RunKey key = new RunKey(test.id(), seed);
+    return failedOrRunning.contains(key) || passedRuns.containsKey(key);
+  }
+
+  private void runBatch() {
+    List<Thread> threads = new ArrayList<>(jobCount);
+    // No job takes a run until all have started, so this thread needs no memory while they work.
+    synchronized (this) {
+      try {
+        while (threads.size() < jobCount) {
+          int job = threads.size();
+          Thread thread = new Thread(() -> runJob(job), "paxoslab-job-" + job);
+          thread.setDaemon(true);
+          thread.start();
+          threads.add(thread);
+        }
+      } catch (OutOfMemoryError e) {
+        // The system allows no more threads, so fewer jobs do the work.
+      }
+    }
+    for (int i = 0; i < threads.size(); i++) {
+      joinUninterruptibly(threads.get(i));
+    }
+  }
+
+  private void joinUninterruptibly(Thread job) {
+    boolean interrupted = false;
+    while (job.isAlive()) {
+      try {
+        job.join();
+      } catch (InterruptedException e) {
+        interrupted = true;
+        endBatch();
+      }
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void runJob(int job) {
+    Processors.pin(job);
+    Solution solution = solutions.get(job);
+    // Each batch has a new pool, because idle threads count against the system's limit.
+    CarrierPool pool = CarrierPool.oneOf(jobCount);
+    try (pool) {
+      LessonRunFactory runs =
+          new LessonRunFactory(solution, pool, new LocalHosts(solution), mainRuns.checkpoint());
+      for (RunPlan.Run run = takeNextRun(); run != null; run = takeNextRun()) {
+        recordResult(run, execute(runs, run));
+      }
+    } catch (RuntimeException | Error e) {
+      // The runner will repeat the run alone. If the error is the run's own, it recurs there.
+      endBatch();
+    }
+    synchronized (this) {
+      hasStuckThread |= pool.abandoned() > 0;
+    }
+  }
+
+  private synchronized RunPlan.@Nullable Run takeNextRun() {
+    if (System.nanoTime() - batchDeadlineNanos > 0 || !upcoming.hasNext()) {
+      return null;
+    }
+    RunPlan.Run run = upcoming.next();
+    failedOrRunning.add(new RunKey(run.test().id(), run.seed()));
+    plan.onRunStarted(run);
+    return run;
+  }
+
+  private synchronized void recordResult(RunPlan.Run run, MeasuredRun result) {
+    if (!result.run().passed()) {
+      endBatch();
+      return;
+    }
+    RunKey key = new RunKey(run.test().id(), run.seed());
+    passedRuns.put(key, result);
+    failedOrRunning.remove(key);
+  }
+
+  private synchronized void endBatch() {
+    upcoming = Collections.emptyIterator();
+  }
+
+  private MeasuredRun execute(LessonRunFactory runs, RunPlan.Run planned) {
+    MeasuredRun measured = ShortcutRunner.runUnconfirmed(runs, planned.test(), planned.seed());
+    SeedRun run = measured.run();
+    // The job checks determinism itself, because it drops the events that the runner would need.
+    if (run.passed() && planned.checksDeterminism()) {
+      run = DeterminismCheck.check(runs, planned.test(), run);
+    }
+    return measured.with(trimTrace(run));
+  }
+
+  /**
+   * Drops the events and choices that nobody reads, because a batch's traces would fill the heap.
+   */
+  private SeedRun trimTrace(SeedRun run) {
+    Trace trace = run.trace();
+    List<Choice> shortcuts =
+        trace.choices().stream()
+            .filter(choice -> Shortcut.withKey(choice.key()).isPresent())
+            .toList();
+    List<TraceEvent> keptEvents = trace.events().stream().filter(plan::keepsEvent).toList();
+    return run.with(new Trace(trace.header(), shortcuts, keptEvents, trace.findings()));
+  }
+}

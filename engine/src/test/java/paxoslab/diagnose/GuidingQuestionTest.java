@@ -1,0 +1,82 @@
+package paxoslab.diagnose;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import paxoslab.check.TraceBuilder;
+import paxoslab.rules.Cause;
+import paxoslab.rules.RuleEntry;
+import paxoslab.rules.Rules;
+import paxoslab.trace.Finding;
+import paxoslab.trace.Header;
+import paxoslab.trace.Trace;
+import paxoslab.trace.TraceEvent;
+
+/** Tests the guiding question that a report asks about a violation. */
+class GuidingQuestionTest {
+  private final TraceBuilder run = TraceBuilder.peers(3).start(0, "a").prepare(0, 1, 3);
+
+  static List<RuleEntry> rules() {
+    return Rules.ALL;
+  }
+
+  @ParameterizedTest
+  @MethodSource("rules")
+  void everyRuleHasAQuestionThatUsesTheRunsNames(RuleEntry rule) {
+    assertThat(question(rule, run.last(), null)).contains("?").doesNotContain("{", "}");
+    assertThat(question(rule, -1, null)).contains("?").doesNotContain("{", "}");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void everyCauseLeadsToAQuestion(Cause cause) {
+    assertThat(question(Rules.LESSON, run.last(), cause.id()))
+        .contains("?")
+        .doesNotContain("{", "}");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"EQUAL_BALLOT", "WRITTEN_LATE", "STATE_LOST"})
+  void causeThatOnlySuspectsABugUsesTheRulesQuestion(Cause cause) {
+    assertThat(question(Rules.PROMISE_RISES, run.last(), cause.id()))
+        .isEqualTo(question(Rules.PROMISE_RISES, run.last(), null));
+  }
+
+  @Test
+  void causeThatIsAnotherRuleUsesThatRulesQuestion() {
+    assertThat(question(Rules.DECIDES_AFTER_HEAL, run.last(), Rules.REFUSES_FRESH_BALLOT.id()))
+        .isEqualTo(question(Rules.REFUSES_FRESH_BALLOT, run.last(), null));
+  }
+
+  @Test
+  void unknownCauseUsesTheRulesQuestion() {
+    assertThat(question(Rules.AGREEMENT, run.last(), "not-known-yet"))
+        .isEqualTo(question(Rules.AGREEMENT, run.last(), null));
+  }
+
+  @Test
+  void retainedValueInAStoreGetsTheStoresWordingNotThePeers() {
+    List<Header.Node> nodes =
+        List.of(
+            new Header.Node("s0", Header.Node.SERVER), new Header.Node("c0", Header.Node.CLIENT));
+    Header header = new Header("O02", "", 1, Map.of(), nodes, null, null, 500_000);
+    Trace store = new Trace(header, List.of(), List.of(), List.of());
+    Finding held = Finding.of(Rules.VALUES_RELEASED, "x".repeat(100)).at(TraceEvent.NONE, 0);
+
+    assertThat(GuidingQuestion.compose(held, new TraceIndex(store))).contains("put");
+    assertThat(ViolationHeadline.shortText(held, store)).contains("put");
+    assertThat(ViolationHeadline.shortText(held, run.trace())).doesNotContain("put");
+  }
+
+  private String question(RuleEntry rule, int at, @Nullable String cause) {
+    Finding finding =
+        new Finding(rule.id(), rule.severity(), at, 1, "Broken.", List.of(), null).because(cause);
+    return GuidingQuestion.compose(finding, new TraceIndex(run.trace()));
+  }
+}

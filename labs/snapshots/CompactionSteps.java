@@ -1,0 +1,83 @@
+package snapshots;
+
+import static paxoslab.graded.Durations.millis;
+import static raft.Steps.cutOff;
+import static raft.Steps.leader;
+import static raft.Steps.leaderAfter;
+import static raft.Steps.term;
+
+import java.util.List;
+import paxoslab.junit.Service;
+import raft.api.EntriesArgs;
+import raft.api.Entry;
+import raft.api.Snapshot;
+import raft.api.Writer;
+
+/** Steps that several tests share, and the check that a log has been compacted. */
+final class CompactionSteps {
+  /** Enough writes to make each server compact its log. */
+  static final int MANY_WRITES = Snapshot.MOST_ENTRIES + 5;
+
+  private CompactionSteps() {}
+
+  /** A client writes this many strings, such as a7 and a8, and the test waits for them. */
+  static void writeAndWait(Service<Writer> raft, int client, int count) {
+    for (int number = 0; number < count; number++) {
+      String text = "%c%d".formatted('a' + client, number);
+      raft.client(client).ask(c -> c.write(text));
+    }
+    raft.await(List.of(raft.client(client)));
+  }
+
+  /**
+   * Waits a second, and expects every server to have compacted its log. Tests need this check,
+   * because keeping the whole log violates no invariant.
+   */
+  static void expectCompacted(Service<Writer> raft) {
+    raft.run(millis(1_000));
+    for (int server = 0; server < raft.servers(); server++) {
+      expectCompacted(raft, server);
+    }
+  }
+
+  static void expectCompacted(Service<Writer> raft, int server) {
+    String name = raft.name(server);
+    int commitIndex = raft.latest(EntriesArgs.class).map(EntriesArgs::leaderCommit).orElse(0);
+    int snapshotIndex =
+        raft.onDisk(server, Snapshot.class).stream()
+            .mapToInt(Snapshot::lastIncludedIndex)
+            .max()
+            .orElse(0);
+    String snapshot =
+        snapshotIndex == 0 ? "no Snapshot" : "a snapshot up to entry " + snapshotIndex;
+    raft.expect(
+        commitIndex - snapshotIndex <= Snapshot.MOST_ENTRIES,
+        "%s's disk has %s, although the latest commit index is %d; a snapshot may lag by at most %d entries"
+            .formatted(name, snapshot, commitIndex, Snapshot.MOST_ENTRIES),
+        "When does a server create or install a snapshot, as a leader and as a follower, and where does it store it?");
+    int entries = raft.onDisk(server, Entry.class).size();
+    raft.expect(
+        entries <= Snapshot.MOST_ENTRIES,
+        "%s's disk has %d entries and %s; the limit is %d entries"
+            .formatted(name, entries, snapshot, Snapshot.MOST_ENTRIES),
+        "When does a server create a snapshot, and what does it then delete from its disk?");
+  }
+
+  /**
+   * Makes this one of three servers the leader: the third misses a write, and the old leader is
+   * then cut off.
+   */
+  static void makeLeader(Service<Writer> raft, int server) {
+    int oldLeader = leader(raft);
+    if (oldLeader != server) {
+      int thirdServer = 3 - server - oldLeader; // The three indexes add up to 3.
+      cutOff(raft, thirdServer);
+      writeAndWait(raft, raft.clients() - 1, 1);
+    }
+    if (leader(raft) == oldLeader && oldLeader != server) {
+      cutOff(raft, oldLeader);
+      leaderAfter(term(raft), raft);
+    }
+    raft.heal();
+  }
+}

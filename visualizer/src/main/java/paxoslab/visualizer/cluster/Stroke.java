@@ -1,6 +1,0 @@
-package paxoslab.visualizer.cluster;
-
-import paxoslab.visualizer.drawing.canvas.Point;
-
-/** A line that the user drags across the ring, in pixels of the frame. */
-public record Stroke(Point from, Point to) {}

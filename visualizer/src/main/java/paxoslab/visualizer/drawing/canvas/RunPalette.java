@@ -1,0 +1,48 @@
+package paxoslab.visualizer.drawing.canvas;
+
+import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Phase;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.protocol.NodeState;
+import paxoslab.visualizer.playback.protocol.Protocol;
+import paxoslab.visualizer.playback.state.Roles;
+
+/** The colours of a run's messages, log entries and terms, the same in every view. */
+public record RunPalette(Timeline run, Theme theme) {
+  /**
+   * Returns an arrow's colour. Rejections have their own; others have that of their Paxos phase or
+   * their term.
+   */
+  public int arrowInk(Arrow arrow) {
+    Protocol protocol = Protocol.of(run);
+    Phase phase = protocol.phase(arrow);
+    if (arrow.rejected()) {
+      return theme.reject();
+    } else if (phase != Phase.OTHER) {
+      return theme.phase(phase);
+    }
+    int term = Roles.of(run).epochOfMessage(arrow.start(), run);
+    if (term >= 0) {
+      return termInk(term);
+    }
+    // A protocol without phases leaves the accept colour free to highlight duplicates.
+    return arrow.copy() && !protocol.hasPhases() ? theme.accept() : theme.phase(phase);
+  }
+
+  public int cellInk(NodeState.Cell cell) {
+    if (!Protocol.of(run).hasPhases()) {
+      return termInk(cell.epoch());
+    }
+    return cell.decided() ? theme.decided() : theme.accept();
+  }
+
+  /**
+   * Returns the colour of a term, view or ballot. It is neutral if the run uses colours for phases.
+   */
+  public int termInk(int number) {
+    if (number < 0) {
+      return theme.muted();
+    }
+    return Protocol.of(run).hasPhases() ? theme.second() : TermColours.of(run).ink(number, theme);
+  }
+}

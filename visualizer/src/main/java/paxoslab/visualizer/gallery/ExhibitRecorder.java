@@ -1,0 +1,205 @@
+package paxoslab.visualizer.gallery;
+
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import paxoslab.check.Checks;
+import paxoslab.explore.ScheduleRunner;
+import paxoslab.explore.Scope;
+import paxoslab.faults.FaultFile;
+import paxoslab.faults.FaultTrial;
+import paxoslab.host.CarrierPool;
+import paxoslab.rules.Rules;
+import paxoslab.runner.LessonRunner;
+import paxoslab.solution.Solution;
+import paxoslab.solution.SolutionFinder;
+import paxoslab.solution.Sources;
+import paxoslab.trace.Choice;
+import paxoslab.trace.Finding;
+import paxoslab.trace.Header;
+import paxoslab.trace.Trace;
+import paxoslab.trace.TraceEvent;
+import paxoslab.trace.TraceEvent.Call;
+import paxoslab.trace.TraceEvent.Disk;
+import paxoslab.trace.TraceEvent.Log;
+import paxoslab.trace.TraceEvent.Reply;
+import paxoslab.trace.TraceEvent.Result;
+import paxoslab.trace.TraceEvent.Send;
+import paxoslab.trace.TraceReader;
+import paxoslab.visualizer.playback.Timeline;
+
+/**
+ * Runs the built-in Paxos lectures ({@link Exhibit}s), and removes the solution's name and source
+ * lines from traces, so that students may have them. Running needs the staff's checkout, which has
+ * the reference solution and the seeded bugs.
+ *
+ * <p>Most exhibits run a scenario from {@link ExhibitScenes}. The others are duels: runs found by a
+ * search, in which competing proposers with a seeded bug end up disagreeing.
+ */
+record ExhibitRecorder(Path root) {
+  /**
+   * The file that names each exhibit's seeded bug. It is kept with the bugs, which students must
+   * not see.
+   */
+  private static final String BUG_INDEX_FILE = "gallery.txt";
+
+  static final String SEEDED_BUGS_FOLDER = "reference-solution/src/faults";
+
+  /** The folder of the protocols that lead up to Paxos, and the file that they share. */
+  private static final String SIMPLER_PROTOCOLS_FOLDER = "reference-solution/src/gallery/";
+
+  private static final String SHARED_PEER_FILE = "FirstValuePeer.java";
+  static final Set<String> AGREEMENT_RULES = Set.of(Rules.AGREEMENT.id(), Rules.STABLE.id());
+  private static final long SEED = 1;
+
+  /** True if this tree has what the exhibits need. */
+  static boolean canRecord(Path root) {
+    return Files.isRegularFile(root.resolve(SEEDED_BUGS_FOLDER).resolve(BUG_INDEX_FILE));
+  }
+
+  /**
+   * Runs an exhibit and removes all references to the code. A duel replays the choices in its file,
+   * which a search once found.
+   */
+  Trace record(Exhibit exhibit, Path file) throws IOException {
+    Solution solution = SolutionFinder.compile(sources(exhibit), root);
+    if (exhibit.duel() != null) {
+      return anonymized(
+          exhibit, replayDuel(solution, exhibit.duel(), TraceReader.read(file).trace()));
+    }
+    try (CarrierPool pool = new CarrierPool()) {
+      return anonymized(
+          exhibit,
+          new LessonRunner(solution, pool).run(ExhibitScenes.forExhibit(exhibit), SEED).trace());
+    }
+  }
+
+  /** The code that runs an exhibit. */
+  Sources sources(Exhibit exhibit) throws IOException {
+    if (!exhibit.isPaxos()) {
+      Sources protocol =
+          SolutionFinder.sources(
+              root.resolve(SIMPLER_PROTOCOLS_FOLDER + exhibit.solutionName()).toString(), root);
+      Map<String, String> files = new TreeMap<>(protocol.files());
+      files.put(
+          SHARED_PEER_FILE,
+          Files.readString(root.resolve(SIMPLER_PROTOCOLS_FOLDER + SHARED_PEER_FILE)));
+      return protocol.with(exhibit.solutionName(), files);
+    } else if (!exhibit.hasSeededBug()) {
+      return SolutionFinder.sources(exhibit.solutionName(), root);
+    }
+    Map<String, String> sources = SolutionFinder.sources(exhibit.solutionName(), root).files();
+    Properties bugByExhibit = new Properties();
+    bugByExhibit.load(
+        new StringReader(
+            Files.readString(root.resolve(SEEDED_BUGS_FOLDER).resolve(BUG_INDEX_FILE))));
+    Path bugFile =
+        root.resolve(SEEDED_BUGS_FOLDER)
+            .resolve(bugByExhibit.getProperty(exhibit.name()) + ".fault");
+    return new FaultTrial(FaultTrial.student(sources), List.of())
+        .brokenSources(FaultFile.read(bugFile));
+  }
+
+  /**
+   * Replays a duel with a trace's choices and title. Like the search, the replay checks only that
+   * decisions agree and never change. If it finds no such violation, the run is checked against all
+   * rules.
+   */
+  static Trace replayDuel(Solution buggySolution, Scope duel, Trace recorded) {
+    try (CarrierPool pool = new CarrierPool()) {
+      ScheduleRunner schedules =
+          new ScheduleRunner(buggySolution, pool, duel, AGREEMENT_RULES::contains);
+      long seed = recorded.header().seed();
+      Trace original = schedules.replay(seed, recorded.choiceValues(), Integer.MAX_VALUE).trace();
+      Header header =
+          header(
+              original.header(), original.header().scenario(), recorded.header().title(), Map.of());
+      List<Finding> findings =
+          original.failure().isPresent()
+              ? original.findings()
+              : twoValuesFirst(Checks.run(original));
+      return new Trace(header, original.choices(), original.events(), findings);
+    }
+  }
+
+  /**
+   * Moves the violation "two values are chosen" to the front, because a lecture shows this effect
+   * before its cause.
+   */
+  private static List<Finding> twoValuesFirst(List<Finding> findings) {
+    return findings.stream()
+        .sorted(Comparator.comparing(finding -> !finding.rule().equals(Rules.ONE_CHOICE.id())))
+        .toList();
+  }
+
+  /** An exhibit's trace for publication, without any reference to the code that produced it. */
+  static Trace anonymized(Exhibit exhibit, Trace trace) {
+    // A bug may violate more rules than the one that the exhibit is about.
+    Predicate<Finding> isRelevant =
+        finding ->
+            exhibit.hasSeededBug()
+                ? finding.rule().equals(exhibit.violatedRule())
+                : exhibit.isPaxos();
+    List<Finding> findings = trace.findings().stream().filter(isRelevant).toList();
+    Header original = trace.header();
+    // Another lab's parameters hold its name and its groups.
+    Map<String, String> params = original.lab().isEmpty() ? Map.of() : original.params();
+    if (!exhibit.isPaxos()) {
+      params = Timeline.NO_BALLOTS;
+    }
+    Header header = header(original, exhibit.number(), exhibit.title(), params);
+    // A scene regenerates its choices, but a search's run can only be replayed from them.
+    List<Choice> choices = exhibit.duel() == null ? List.of() : trace.choices();
+    return anonymized(new Trace(header, choices, trace.events(), findings));
+  }
+
+  /** A trace for publication, without any reference to the code that produced it. */
+  static Trace anonymized(Trace run) {
+    return anonymized(run, run.header().title());
+  }
+
+  /** Like {@link #anonymized(Trace)}, but also sets the title unless the given one is empty. */
+  static Trace anonymized(Trace run, String title) {
+    Header original = run.header();
+    String newTitle = title.isEmpty() ? original.title() : title;
+    return new Trace(
+        header(original, original.scenario(), newTitle, original.params()),
+        run.choices(),
+        run.events().stream().map(ExhibitRecorder::withoutLine).toList(),
+        run.findings().stream().map(Finding::withoutLines).toList());
+  }
+
+  /** A header that doesn't name the solution. */
+  private static Header header(
+      Header original, String scenario, String title, Map<String, String> params) {
+    long timeout = original.rpcTimeoutMicros();
+    return new Header(
+        scenario, title, original.seed(), params, original.nodes(), null, null, timeout);
+  }
+
+  /** The event without its source line. */
+  private static TraceEvent withoutLine(TraceEvent event) {
+    if (event instanceof Send s) {
+      return new Send(s.id(), s.t(), s.rpc(), s.from(), s.to(), s.msg(), s.cause(), null);
+    } else if (event instanceof Reply r) {
+      return new Reply(r.id(), r.t(), r.rpc(), r.from(), r.to(), r.msg(), r.cause(), null);
+    } else if (event instanceof Disk d) {
+      return new Disk(d.id(), d.t(), d.peer(), d.op(), d.name(), d.value(), d.cause(), null);
+    } else if (event instanceof Log l) {
+      return new Log(l.id(), l.t(), l.peer(), l.text(), l.name(), l.value(), l.cause(), null);
+    } else if (event instanceof Result r) {
+      return r.answeredAt(null);
+    } else if (event instanceof Call c) {
+      return new Call(c.id(), c.t(), c.peer(), c.op(), c.seq(), c.value(), c.key(), c.cause());
+    }
+    return event;
+  }
+}

@@ -1,0 +1,50 @@
+package paxoslab.visualizer.playback.selection;
+
+import java.util.BitSet;
+import java.util.List;
+import java.util.stream.IntStream;
+import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.playback.Origins;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.protocol.Protocol;
+import paxoslab.visualizer.playback.protocol.Relevance;
+import paxoslab.visualizer.playback.state.Operations;
+
+/**
+ * Adds the events without which a diagram would show an effect but not its cause. It adapts the
+ * result of {@link Origins} to the run's protocol. All sets contain event indexes.
+ */
+final class DiagramCauses {
+  private final Timeline timeline;
+  private final Relevance relevance;
+  private final BitSet proofMessages;
+
+  /** The messages of the {@code proof} events will be part of every result. */
+  DiagramCauses(Timeline timeline, BitSet proof) {
+    this.timeline = timeline;
+    this.relevance = Protocol.of(timeline).relevance();
+    this.proofMessages = relevance.proofMessages(proof);
+  }
+
+  /**
+   * The given events and their causes.
+   *
+   * @param captioned the only Paxos events to keep when the diagram hides a store's Paxos messages
+   */
+  BitSet withCauses(BitSet events, BitSet captioned) {
+    IntStream shown = IntStream.concat(events.stream(), proofMessages.stream());
+    BitSet causes = Origins.withCauses(timeline, shown.boxed().toList());
+    // An operation is drawn as a bar that begins at its call, and its requests start from that bar.
+    List<Integer> clientEvents =
+        causes.stream().filter(i -> timeline.isClient(timeline.lane(i))).boxed().toList();
+    Operations.of(timeline).at(clientEvents).forEach(operation -> causes.set(operation.call()));
+    relevance.adjustCauses(causes, captioned);
+    // A reply to oneself arrives immediately, so its send event is enough.
+    BitSet selfReplies =
+        timeline.where(
+            event -> event instanceof TraceEvent.DeliverReply reply && reply.from() == reply.to());
+    selfReplies.andNot(events);
+    causes.andNot(selfReplies);
+    return causes;
+  }
+}

@@ -1,0 +1,260 @@
+package paxoslab.visualizer.playback.state;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import paxoslab.lab.LabelTemplates;
+import paxoslab.trace.RunIndex;
+import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.playback.Replies;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.wire.Value;
+
+/**
+ * Fills a {@link LogHistory} from the events of a run, for protocols such as Raft. A trace doesn't
+ * show a server's memory, so its log comes from one of two sources. If {@link SavedLogs} recognizes
+ * the log in the servers' disk writes, those are used. Otherwise a server is assumed to have the
+ * entries that it sends or acknowledges. Commit indexes always come from messages.
+ *
+ * <p>The lab declares which requests carry entries, with a template such as {@code log {entries}
+ * after {prevLogIndex}, {leaderCommit} committed}. A <i>scripted</i> server is one that the test
+ * controls. It has no disk, so its log always comes from messages.
+ *
+ * <p>An {@code index} is an event's position in the timeline, and a {@code lane} is a node's
+ * number.
+ */
+final class LogInference {
+  // The groups of Sentences.COLUMN that name a request's fields.
+  private static final int ENTRIES_GROUP = 2;
+  private static final int PREVIOUS_INDEX_GROUP = 4;
+  private static final int COMMIT_INDEX_GROUP = 5;
+
+  private final Timeline timeline;
+  private final LogHistory log;
+
+  /**
+   * For each type of request with entries, its template as matched by {@link
+   * LabelTemplates#COLUMN}.
+   */
+  private final Map<String, MatchResult> templates;
+
+  /** By the type of a snapshot record, the field that counts the entries it covers. */
+  private final Map<String, String> snapshotFields;
+
+  /** Reads logs from disk writes; null if the servers don't save them in a recognizable form. */
+  private final @Nullable SavedLogs savedLogs;
+
+  private final Set<String> scriptedServers = new HashSet<>();
+
+  /**
+   * The entries in a request.
+   *
+   * @param before how many entries come before them
+   * @param committed the sender's commit index; empty if the lab declares none
+   */
+  private record SentEntries(int before, List<Value> entries, Optional<Integer> committed) {
+    int end() {
+      return before + entries.size();
+    }
+  }
+
+  LogInference(
+      Timeline timeline,
+      LogHistory log,
+      Map<String, MatchResult> templates,
+      Map<String, String> snapshotFields,
+      Set<String> entryTypes) {
+    this.timeline = timeline;
+    this.log = log;
+    this.templates = templates;
+    this.snapshotFields = snapshotFields;
+    RunIndex.eventsOfType(timeline.trace().events(), TraceEvent.Note.class)
+        .forEach(note -> scriptedServers.addAll(note.scripted()));
+    Set<Value> sent = new HashSet<>();
+    RunIndex.eventsOfType(
+            templates.isEmpty() ? List.of() : timeline.trace().events(), TraceEvent.Send.class)
+        .flatMap(send -> Stream.ofNullable(entriesIn((Record) send.msg())))
+        .forEach(carried -> sent.addAll(carried.entries()));
+    this.savedLogs =
+        SavedLogs.of(
+                timeline, entryTypes, value -> snapshotLength(value).isPresent(), sent::contains)
+            .orElse(null);
+  }
+
+  /** True if a server's log comes from its disk writes. */
+  boolean isFromDisk(int lane) {
+    return savedLogs != null && !scriptedServers.contains(timeline.laneName(lane));
+  }
+
+  /** True if a log without slots comes only from messages, although its server isn't scripted. */
+  boolean isInferred(int lane) {
+    return savedLogs == null
+        && !log.hasSlots()
+        && !scriptedServers.contains(timeline.laneName(lane));
+  }
+
+  /** True for a request with an empty list of entries. */
+  boolean isHeartbeat(Record message) {
+    SentEntries carried = entriesIn(message);
+    return carried != null && carried.entries().isEmpty();
+  }
+
+  /** Updates the log for one event. Call this for all events, in order. */
+  void process(int index) {
+    TraceEvent event = timeline.event(index);
+    if (event instanceof TraceEvent.Send send) {
+      onSend(index, send);
+    } else if (event instanceof TraceEvent.Deliver delivery) {
+      onEntriesDelivered(index, delivery);
+      onSnapshotDelivered(index, delivery);
+    } else if (event instanceof TraceEvent.Reply reply && Replies.isOk(reply.msg())) {
+      onSuccessfulReply(index, reply);
+    } else if (event instanceof TraceEvent.Disk write && write.op() == TraceEvent.DiskOp.WRITE) {
+      onWrite(index, write);
+    } else if (event instanceof TraceEvent.Kill kill
+        && ReconstructedDisks.of(timeline).erasesMemory(index)) {
+      onCrash(index, kill);
+    }
+  }
+
+  private void onSend(int index, TraceEvent.Send send) {
+    int sender = send.from();
+    boolean isScripted = scriptedServers.contains(timeline.laneName(sender));
+    SentEntries sent = entriesIn((Record) send.msg());
+    if (sent != null && !timeline.isClient(sender)) {
+      inferEntries(index, sender, sender, sent);
+      // A scripted server sends stale requests on purpose, so they don't lower its commit index.
+      int minCommit = isScripted ? log.commitIndex(index, sender) : Integer.MIN_VALUE;
+      sent.committed()
+          .ifPresent(count -> log.announceCommit(index, sender, Math.max(minCommit, count)));
+    } else if (isScripted) {
+      // Record the sender's snapshot, so that the receiver's log can copy its entries.
+      snapshotLength(Records.body((Record) send.msg()))
+          .filter(count -> count > log.snapshotLength(index, sender))
+          .ifPresent(count -> log.recordSnapshot(index, sender, count));
+    }
+  }
+
+  /** A reply to a client may show that the operation's entry is committed. */
+  private void onSuccessfulReply(int index, TraceEvent.Reply reply) {
+    Value.Struct request = Records.body((Record) timeline.matter().requestMessage(index));
+    if (request != null && timeline.isClient(reply.to())) {
+      int term = Roles.of(timeline).at(index, reply.from()).epoch();
+      RequestedOperation.id(request)
+          .ifPresent(
+              id -> log.inferCommitFromReply(index, reply.from(), id, timeline.peerLanes(), term));
+    }
+  }
+
+  /**
+   * Adds the entries of a message from {@code source} to a log, unless that log comes from disk.
+   */
+  private void inferEntries(int index, int lane, int source, SentEntries carried) {
+    if (!isFromDisk(lane)) {
+      log.put(index, lane, source, carried.before(), carried.entries());
+    }
+  }
+
+  /**
+   * Applies a request that its receiver will acknowledge. The entries count from their arrival,
+   * because the server may reply to a client before it sends that acknowledgement.
+   */
+  private void onEntriesDelivered(int index, TraceEvent.Deliver delivery) {
+    SentEntries sent = entriesIn(timeline.carries(timeline.sent(index)));
+    if (sent != null && timeline.answer(index).filter(r -> Replies.isOk(r.msg())).isPresent()) {
+      inferEntries(index, delivery.to(), delivery.from(), sent);
+      // The server's entries beyond the request's last one may be stale.
+      sent.committed()
+          .ifPresent(count -> log.learnCommit(index, delivery.to(), Math.min(count, sent.end())));
+    }
+  }
+
+  /**
+   * Assumes that a scripted server installs a snapshot longer than its log, unless the term is old.
+   */
+  private void onSnapshotDelivered(int index, TraceEvent.Deliver delivery) {
+    int sent = timeline.sent(index);
+    if (scriptedServers.contains(timeline.laneName(delivery.to())) && sent >= 0) {
+      Roles roles = Roles.of(timeline);
+      boolean stale = roles.epochOfMessage(sent, timeline) < roles.at(index, delivery.to()).epoch();
+      snapshotLength(Records.body(timeline.carries(sent)))
+          .filter(count -> !stale && count > log.at(index, delivery.to()).size())
+          .ifPresent(count -> log.recordSnapshot(index, delivery.to(), count));
+    }
+  }
+
+  private void onWrite(int index, TraceEvent.Disk write) {
+    int lane = write.peer();
+    snapshotLength(write.value())
+        .filter(count -> count != log.snapshotLength(index, lane))
+        .ifPresent(count -> log.recordSnapshot(index, lane, count));
+    if (savedLogs != null && savedLogs.name().equals(write.name())) {
+      // Date a handler's first change back to the event that triggered it, where a diagram labels
+      // it.
+      int cause = timeline.cause(index);
+      boolean isFirstChange =
+          cause >= 0
+              && timeline.time(cause) == timeline.time(index)
+              && log.at(cause - 1, lane).equals(log.at(index, lane))
+              && log.snapshotLength(cause - 1, lane) == log.snapshotLength(index, lane);
+      log.replace(isFirstChange ? cause : index, lane, savedLogs.entries(write.value()));
+    }
+  }
+
+  /** Resets a crashed server's log and snapshot to what is durable on its disk. */
+  private void onCrash(int index, TraceEvent.Kill kill) {
+    List<ReconstructedDisks.Entry> disk = ReconstructedDisks.of(timeline).at(index, kill.peer());
+    if (!isFromDisk(kill.peer()) && !timeline.run().restartsLater(kill)) {
+      return; // Keep showing the last known log of a server that never restarts.
+    }
+    IntStream counts = disk.stream().mapToInt(entry -> snapshotLength(entry.durable()).orElse(0));
+    log.recordSnapshot(index, kill.peer(), counts.max().orElse(0));
+    if (savedLogs == null) {
+      log.recordCrash(index, kill.peer(), disk);
+    } else {
+      String name = savedLogs.name();
+      var file = disk.stream().filter(entry -> entry.name().equals(name)).findFirst();
+      log.replace(
+          index,
+          kill.peer(),
+          savedLogs.entries(file.map(ReconstructedDisks.Entry::durable).orElse(null)));
+    }
+  }
+
+  /** The entries in a message; null unless it continues a log. */
+  private @Nullable SentEntries entriesIn(@Nullable Record message) {
+    Value.Struct body = Records.body(message);
+    MatchResult template = body == null ? null : templates.get(Value.shortType(body.type()));
+    if (body == null
+        || template == null
+        || !(Records.field(body, template.group(ENTRIES_GROUP))
+            instanceof Value.Sequence entries)) {
+      return null;
+    }
+    return new SentEntries(
+        Math.max(0, Records.intField(body, template.group(PREVIOUS_INDEX_GROUP)).orElse(0)),
+        entries.items(),
+        Optional.ofNullable(template.group(COMMIT_INDEX_GROUP))
+            .flatMap(field -> Records.intField(body, field)));
+  }
+
+  /**
+   * The number of entries that the snapshot in a value covers; empty if it contains no snapshot.
+   */
+  private Optional<Integer> snapshotLength(@Nullable Value written) {
+    return Records.findNested(written, Value.Struct.class)
+        .map(
+            record ->
+                Records.intField(
+                    record, snapshotFields.getOrDefault(Value.shortType(record.type()), "")))
+        .flatMap(Optional::stream)
+        .filter(count -> count <= Math.max(LogHistory.MAX_ENTRIES, timeline.size()))
+        .max(Integer::compare);
+  }
+}

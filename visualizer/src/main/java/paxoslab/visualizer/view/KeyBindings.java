@@ -1,0 +1,135 @@
+package paxoslab.visualizer.view;
+
+import static paxoslab.visualizer.view.widgets.MoveDirection.BACKWARDS;
+import static paxoslab.visualizer.view.widgets.MoveDirection.FORWARDS;
+
+import javafx.scene.control.ButtonBase;
+import javafx.scene.control.Control;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import org.jspecify.annotations.Nullable;
+import paxoslab.visualizer.view.widgets.CopySupport;
+import paxoslab.visualizer.view.widgets.KeyPresses;
+import paxoslab.visualizer.view.widgets.MoveDirection;
+
+/**
+ * Maps the visualizer's keyboard shortcuts to actions. Each lookup method returns null for a key
+ * that has no action.
+ */
+final class KeyBindings {
+
+  private KeyBindings() {}
+
+  /** Runs a key's action; false if it has none. */
+  static boolean handleKey(KeyEvent key, LabPane window) {
+    Runnable plainAction = window.showsRun() ? actionInRun(key, window) : globalAction(key, window);
+    Runnable action = KeyPresses.hasControl(key) ? controlAction(key, window) : plainAction;
+    if (action != null) {
+      action.run();
+    }
+    return action != null;
+  }
+
+  private static @Nullable Runnable controlAction(KeyEvent key, LabPane window) {
+    return switch (key.getCode()) {
+      case O -> window.controls::chooseFile;
+      case E -> window.controls.files()::export;
+      case R -> window::reload;
+      case C -> () -> CopySupport.copySelectionOr(window.screens.current());
+      default -> null;
+    };
+  }
+
+  /** Looks up the keys that also work while no run is shown. */
+  private static @Nullable Runnable globalAction(KeyEvent key, LabPane window) {
+    if (types(key, "?", KeyCode.SLASH, /* shift= */ true)) {
+      return window.screens::toggleHelp;
+    }
+    return switch (key.getCode()) {
+      case ENTER -> key.getTarget() instanceof ButtonBase button ? button::fire : null;
+      case L -> window.controls::resumeInteractiveRun;
+      case W -> window.controls::toggleWhatIf;
+      case G -> window::toggleStart;
+      case T -> window::otherTheme;
+      case ESCAPE -> window::escape;
+      case F1 -> window.screens::toggleHelp;
+      case F5 -> window.controls::present;
+      case F11 -> window::toggleFullScreen;
+      default -> null;
+    };
+  }
+
+  /**
+   * Looks up a key while a run is shown: first by the character that it types, and then by its key
+   * code.
+   */
+  private static @Nullable Runnable actionInRun(KeyEvent key, LabPane window) {
+    if (types(key, "/", KeyCode.SLASH, /* shift= */ false)) {
+      return window.screens::openSearch;
+    } else if (types(key, "[", KeyCode.OPEN_BRACKET, /* shift= */ false)) {
+      return () -> window.bar.changeSpeed(-1);
+    } else if (types(key, "]", KeyCode.CLOSE_BRACKET, /* shift= */ false)) {
+      return () -> window.bar.changeSpeed(1);
+    }
+    int digit = KeyPresses.digit(key);
+    return digit > 0
+        ? () -> window.screens.slide.chooseAnswer(digit)
+        : keyCodeActionInRun(key, window);
+  }
+
+  private static @Nullable Runnable keyCodeActionInRun(KeyEvent key, LabPane window) {
+    boolean shift = key.isShiftDown();
+    MoveDirection direction = key.getCode() == KeyCode.RIGHT ? FORWARDS : BACKWARDS;
+    WindowCommands controls = window.controls;
+    ScreenSwitcher screens = window.screens;
+    PlaybackController player = window.player;
+
+    return switch (key.getCode()) {
+      case RIGHT, LEFT -> {
+        if (key.isAltDown()) {
+          yield () -> player.move(playhead -> playhead.stepOnLane(direction.sign()));
+        }
+        yield shift
+            ? () -> player.goTo(player.index() + direction.sign())
+            : () -> controls.handleArrowKey(direction);
+      }
+      case DOWN, UP ->
+          key.getTarget() instanceof Control || player.cursor().steps().instances().isEmpty()
+              ? null
+              : () -> player.stepByInstance(key.getCode() == KeyCode.DOWN ? FORWARDS : BACKWARDS);
+      case HOME -> player::goToStart;
+      case END -> player::goToEnd;
+      case PAGE_DOWN -> () -> controls.turnPage(FORWARDS);
+      case PAGE_UP -> () -> controls.turnPage(BACKWARDS);
+      case PLUS, ADD, EQUALS -> () -> screens.zoom(1);
+      case MINUS, SUBTRACT -> () -> screens.zoom(-1);
+      case DIGIT0, NUMPAD0 -> () -> screens.zoom(0);
+      // Space plays wherever the focus is; a button that has it is pressed with Enter.
+      case SPACE -> window.playback()::playOrPause;
+      case V -> () -> player.move(playhead -> playhead.toFinding(!shift));
+      case N -> () -> window.lecture.goToAdjacentNote(shift ? BACKWARDS : FORWARDS);
+      case F -> screens.spotlight::toggleCauses;
+
+      case D -> controls::toggleDebugger;
+      case E -> player::toggleAllSteps;
+      case R -> () -> screens.ifDeskShown(DeskView::showRule);
+      case A -> () -> screens.ifDeskShown(desk -> desk.diagram.toggleHiddenMessages());
+      case K -> window.cluster.slideClusters::showCluster;
+      case O -> controls::jumpToCounterpart;
+      case M -> window.notes::openEditor;
+      case P, PERIOD -> screens::togglePresent;
+      case Q -> screens::toggleQuiz;
+      default -> globalAction(key, window);
+    };
+  }
+
+  /**
+   * True if the key types a character, which needs Shift on some keyboards but not on others.
+   *
+   * @param code its key on an American keyboard, for toolkits that report no character
+   * @param shift whether it needs Shift there
+   */
+  private static boolean types(KeyEvent key, String character, KeyCode code, boolean shift) {
+    return character.equals(key.getText()) || (key.getCode() == code && key.isShiftDown() == shift);
+  }
+}

@@ -1,0 +1,189 @@
+package paxoslab.visualizer.view;
+
+import static paxoslab.visualizer.view.widgets.MoveDirection.BACKWARDS;
+import static paxoslab.visualizer.view.widgets.MoveDirection.FORWARDS;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import paxoslab.cli.common.FileErrors;
+import paxoslab.visualizer.playback.LectureStops;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.file.Note;
+import paxoslab.visualizer.playback.file.Notes;
+import paxoslab.visualizer.steps.Step;
+import paxoslab.visualizer.view.start.CourseLectures;
+import paxoslab.visualizer.view.widgets.MoveDirection;
+import paxoslab.visualizer.view.widgets.Toast;
+
+/**
+ * Loads, saves and navigates the lecturer's notes on the open run. Notes are stored beside the
+ * trace file, so an unsaved run has none.
+ *
+ * <p>A note with a text or a question is a <i>stop</i>, where a presentation pauses; a note with
+ * neither is a bookmark. A run with stops is a lecture. This class also moves between adjacent
+ * lectures of the gallery, the course's collection of recorded runs.
+ */
+final class LectureController {
+  private static final int MAX_ERROR_LINES = 3;
+  private static final String NO_FILE = "Notes are kept beside a trace's file; this run has none.";
+
+  private final PlaybackController player;
+  private final Toast notice;
+  private final Path gallery;
+  private final Consumer<Path> openTrace;
+  private @Nullable Path file;
+  private @Nullable Notes notes;
+  private String missingNotesReason = NO_FILE;
+  private @Nullable LectureSwitch pendingSwitch;
+  LectureStops stops = LectureStops.NONE;
+
+  /** A move to an adjacent lecture, which is remembered until that lecture's file has been read. */
+  private record LectureSwitch(Path target, MoveDirection direction) {}
+
+  LectureController(
+      PlaybackController player, Toast notice, Path gallery, Consumer<Path> openTrace) {
+    this.player = player;
+    this.notice = notice;
+    this.gallery = gallery;
+    this.openTrace = openTrace;
+  }
+
+  // ---- notes ----
+
+  /** Loads the notes of a trace, and reports any problem with them. */
+  void open(Path trace) {
+    Timeline run = player.run().timeline();
+    close();
+    file = trace;
+    try {
+      notes = Notes.of(trace.toAbsolutePath(), run.trace());
+      stops = LectureStops.of(notes, run);
+      player.useLectureStops(stops);
+      notes.warnings(run.trace()).stream()
+          .limit(MAX_ERROR_LINES)
+          .reduce((a, b) -> a + "\n" + b)
+          .ifPresent(notice::show);
+    } catch (IOException e) {
+      // Showing all errors of a long file would cover the run.
+      missingNotesReason =
+          String.valueOf(e.getMessage())
+              .lines()
+              .limit(MAX_ERROR_LINES)
+              .collect(Collectors.joining("\n"));
+      notice.show(missingNotesReason);
+    }
+  }
+
+  void close() {
+    file = null;
+    notes = null;
+    missingNotesReason = NO_FILE;
+    stops = LectureStops.NONE;
+  }
+
+  /** The notes to edit. If none can be saved, reports why and returns null. */
+  @Nullable Notes editableNotes() {
+    if (notes == null) {
+      notice.show(missingNotesReason);
+    }
+    return notes;
+  }
+
+  /**
+   * Saves the note on the event with the given id, or removes it if {@code note} is null. Reports
+   * any failure.
+   */
+  void saveNote(int event, @Nullable Note note) {
+    if (notes == null) {
+      return;
+    }
+    Timeline run = player.run().timeline();
+    try {
+      notes.put(event, note);
+    } catch (IOException e) {
+      notice.show("the note can't be kept in " + notes.file() + ": " + FileErrors.describe(e));
+    } finally {
+      stops = LectureStops.of(notes, run);
+      if (player.cursor().steps().isLecture()) {
+        player.useLectureStops(stops);
+      }
+    }
+  }
+
+  /** The note on the current event, or null. */
+  @Nullable Note currentNote() {
+    return stops.withBookmarks().get(player.index());
+  }
+
+  /** Goes to the next event with a note, or to the one before. */
+  void goToAdjacentNote(MoveDirection direction) {
+    Integer next =
+        direction.isForwards()
+            ? stops.withBookmarks().higherKey(player.index())
+            : stops.withBookmarks().lowerKey(player.index());
+    if (next != null) {
+      player.goTo(next);
+    }
+  }
+
+  // ---- stops ----
+
+  boolean hasNoStops() {
+    return stops.notes().isEmpty();
+  }
+
+  /** Opens the next or the previous run of the course, if this run is part of one. */
+  void openAdjacent(MoveDirection direction) {
+    Optional<Path> run = direction.isForwards() ? next() : previous();
+    run.ifPresent(
+        path -> {
+          pendingSwitch = new LectureSwitch(path, direction);
+          openTrace.accept(path);
+        });
+  }
+
+  /**
+   * Positions the playhead in a run that was just opened. If the lecturer paged backwards into the
+   * run, it starts at its last step. Otherwise a lecture or a presented run starts at its first
+   * step.
+   *
+   * @return true if the lecturer came from an adjacent run
+   */
+  boolean goToInitialStep(boolean isPresenting) {
+    MoveDirection arrival =
+        pendingSwitch != null && pendingSwitch.target.equals(file) ? pendingSwitch.direction : null;
+    pendingSwitch = null;
+    if (arrival == BACKWARDS) {
+      player.goToEnd();
+    } else if (arrival == FORWARDS || isPresenting || !hasNoStops()) {
+      player.goToStart();
+    }
+    return arrival != null;
+  }
+
+  Optional<Path> previous() {
+    return file == null ? Optional.empty() : CourseLectures.before(file, gallery);
+  }
+
+  /** The run that follows this one in the course, if it is part of one. */
+  Optional<Path> next() {
+    return file == null ? Optional.empty() : CourseLectures.after(file, gallery);
+  }
+
+  /** True if the run is a lecture and its last step is shown. */
+  boolean isAtLastStep() {
+    return !hasNoStops() && player.isAtEnd();
+  }
+
+  /** Reveals the answer, if a question is open and has a choice with this number. */
+  void chooseAnswer(int number) {
+    Step step = player.cursor().current();
+    if (step.asks() && number <= step.text().boxes().size()) {
+      player.step(FORWARDS);
+    }
+  }
+}

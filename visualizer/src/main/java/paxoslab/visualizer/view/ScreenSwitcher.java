@@ -1,0 +1,257 @@
+package paxoslab.visualizer.view;
+
+import java.util.OptionalInt;
+import java.util.function.Consumer;
+import javafx.scene.Node;
+import javafx.scene.input.MouseEvent;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.StackPane;
+import paxoslab.visualizer.playback.narration.Quiz;
+import paxoslab.visualizer.view.cluster.ClusterView;
+import paxoslab.visualizer.view.debugger.DebuggerPane;
+import paxoslab.visualizer.view.run.OpenRun;
+import paxoslab.visualizer.view.whatif.WhatIfController;
+import paxoslab.visualizer.view.widgets.Styles;
+import paxoslab.visualizer.view.widgets.Toast;
+
+/**
+ * The centre of the window, which shows one screen at a time. The screen is the first child of this
+ * pane. The other children are overlays: a presentation's mouse controls, the list of shortcuts,
+ * and a black cover that blanks the projector.
+ *
+ * <p>The open run has two main screens: {@link SlideView} in presentation mode, and {@link
+ * DeskView} otherwise. Callers can {@linkplain #switchTo show} another screen in their place, and
+ * {@linkplain #showMainScreen return} later. Those others are the start page, the cluster view, and
+ * the what-if screen, where the user changes what happens to a message.
+ */
+final class ScreenSwitcher extends StackPane {
+  final DeskView desk;
+  final SlideView slide;
+
+  final HelpPane help = new HelpPane();
+  private final Region blackCover = Styles.styled(new Region(), "blank");
+  private final SlideControls slideControls;
+  private final PlaybackController player;
+  private final Toast notice;
+  private final WhatIfController branches;
+  private final Runnable onSwitched;
+  final Spotlight spotlight;
+
+  /**
+   * True if the main screen is the slides. It stays true while another screen temporarily replaces
+   * them.
+   */
+  private boolean presentationMode;
+
+  /** True if opening a lecture turned presentation mode on, rather than the user. */
+  private boolean presentationStartedByLecture;
+
+  /**
+   * Creates the screens, with the desk in front.
+   *
+   * @param onSwitched runs after each switch of screen
+   */
+  ScreenSwitcher(
+      PlaybackController player,
+      LectureController lecture,
+      Toast notice,
+      Settings settings,
+      DebuggerPane.Opener debuggers,
+      WhatIfController branches,
+      SlideControls slideControls,
+      Runnable onSwitched) {
+    this.player = player;
+    this.notice = notice;
+    this.branches = branches;
+    this.slideControls = slideControls;
+    this.onSwitched = onSwitched;
+    this.slide = new SlideView(player, lecture);
+    this.desk = new DeskView(player, lecture, notice, settings, debuggers);
+    this.spotlight = new Spotlight(player, desk.diagram, slide);
+    getChildren().setAll(desk, slideControls, help, blackCover);
+    blackCover.setVisible(false);
+    blackCover.setOnMouseClicked(e -> unblank());
+    addEventFilter(
+        MouseEvent.MOUSE_MOVED,
+        e -> {
+          if (isPresenting()) {
+            slideControls.reveal();
+          }
+        });
+  }
+
+  /** Called when another file is opened. Leaves presentation mode if a lecture had started it. */
+  void onRunOpened() {
+    if (presentationStartedByLecture) {
+      presentationMode = false;
+    }
+    presentationStartedByLecture = false;
+  }
+
+  /** Loads a run into both main screens, without switching screens. */
+  void show(OpenRun run) {
+    desk.show(run);
+    slide.show(run);
+    spotlight.clear();
+  }
+
+  // ---- switching ----
+
+  Node current() {
+    return getChildren().get(0);
+  }
+
+  /** Replaces the current screen. */
+  void switchTo(Node screen) {
+    blackCover.setVisible(isBlank() && presentationMode);
+    slideControls.setVisible(false);
+    // Setting the same screen again would make JavaFX restyle all of its nodes.
+    if (current() != screen) {
+      getChildren().set(0, screen);
+    }
+    onSwitched.run();
+  }
+
+  /** Returns to the slides when presenting, and otherwise to the desk. */
+  void showMainScreen() {
+    switchTo(presentationMode ? slide : desk);
+  }
+
+  /** True if {@link #showMainScreen} leads to the slides. */
+  boolean isPresentationMode() {
+    return presentationMode;
+  }
+
+  boolean showsWhatIf() {
+    return current() == branches.screen();
+  }
+
+  /**
+   * Toggles presentation mode. The what-if screen stays if it is shown; any other gives way to the
+   * new main screen.
+   */
+  void togglePresent() {
+    presentationMode = !presentationMode;
+    presentationStartedByLecture = false;
+    slide.endQuiz();
+    if (showsWhatIf()) {
+      switchTo(current());
+    } else {
+      showMainScreen();
+    }
+  }
+
+  /** True while slides or a what-if are being presented, so that the window hides its toolbars. */
+  boolean isPresenting() {
+    return presentationMode && (showsWhatIf() || current() == slide);
+  }
+
+  /** The index of the next event with a quiz question, wrapping around; empty if there is none. */
+  OptionalInt nextQuizEvent() {
+    return new Quiz(player.run().timeline()).next(player.index());
+  }
+
+  /**
+   * Starts or ends a quiz, in which the class guesses the next event. Starting one turns
+   * presentation mode on.
+   */
+  void toggleQuiz() {
+    if (presentationMode && slide.quizQuestion() != null) {
+      slide.endQuiz();
+      return;
+    }
+    OptionalInt questionIndex = nextQuizEvent();
+    if (questionIndex.isEmpty()) {
+      notice.show("There is nothing to guess in this run.");
+      return;
+    }
+    player.goTo(questionIndex.getAsInt());
+    presentationMode = true;
+    presentationStartedByLecture = false;
+    showMainScreen();
+    slide.startQuiz();
+  }
+
+  /** Shows a newly opened lecture as slides. */
+  void presentLecture() {
+    if (!presentationMode) {
+      togglePresent();
+      presentationStartedByLecture = true;
+      slideControls.reveal();
+    }
+  }
+
+  /** Covers the screen with black, and pauses the run. */
+  void blank() {
+    blackCover.setVisible(true);
+    player.pause();
+    notice.clear();
+  }
+
+  void unblank() {
+    blackCover.setVisible(false);
+  }
+
+  boolean isBlank() {
+    return blackCover.isVisible();
+  }
+
+  void toggleHelp() {
+    help.setClusterShortcuts(current() instanceof ClusterView);
+    help.setVisible(!help.isVisible());
+  }
+
+  /** Gives the focus to the current screen. */
+  @Override
+  public void requestFocus() {
+    // The content of a split or scroll pane joins the scene only when CSS is applied, and can't
+    // take the focus before that.
+    if (!showsWhatIf() && current() != slide) {
+      applyCss();
+    }
+    current().requestFocus();
+  }
+
+  // ---- display options ----
+
+  /** Runs an action on the {@link DeskView}, if that screen is shown. */
+  void ifDeskShown(Consumer<DeskView> action) {
+    if (current() == desk) {
+      action.accept(desk);
+    }
+  }
+
+  void openSearch() {
+    if (!presentationMode && !showsWhatIf()) {
+      desk.openSearch();
+    }
+  }
+
+  /** Zooms the diagram in for 1 and out for -1. Zero resets the zoom. */
+  void zoom(int doublings) {
+    if (showsWhatIf()) {
+      branches.zoom(doublings);
+    } else {
+      desk.diagram.zoom(doublings);
+    }
+  }
+
+  void offerWhatIf(boolean available) {
+    slide.offerWhatIf(available);
+    slideControls.offerWhatIf(available);
+  }
+
+  /** Updates the current screen after the playhead has moved. */
+  void update() {
+    if (showsWhatIf()) {
+      branches.setScreenScale(SlideView.screenScale(this));
+    } else if (presentationMode) {
+      if (!slideControls.isHover()) {
+        slideControls.setVisible(false); // Uncover the slide when a key is used.
+      }
+      slide.repaint();
+    } else {
+      desk.update();
+    }
+  }
+}

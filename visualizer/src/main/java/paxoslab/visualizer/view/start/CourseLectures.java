@@ -1,0 +1,127 @@
+package paxoslab.visualizer.view.start;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import paxoslab.cli.common.LabContents;
+import paxoslab.cli.common.TaughtLabs;
+import paxoslab.config.ProjectRoot;
+import paxoslab.course.CourseException;
+import paxoslab.visualizer.playback.file.TraceFile;
+
+/**
+ * Lists the gallery, which is the collection of recorded runs that serve as a course's lectures.
+ * The runs are grouped by lab, in teaching order.
+ */
+public final class CourseLectures {
+  private static final String COURSE_RUNS_TITLE = "Your course";
+  private static final String PAXOS_TITLE = "Paxos";
+
+  private CourseLectures() {}
+
+  /**
+   * The runs of each lab, by the lab's title. Labs without runs are omitted.
+   *
+   * @param gallery the folder of the built-in runs
+   */
+  static Map<String, List<Path>> byLab(Path gallery) {
+    Path root = ProjectRoot.ofProcess();
+    Map<String, List<Path>> runsByLab = new LinkedHashMap<>();
+    runsByLab.put(COURSE_RUNS_TITLE, tracesIn(gallery.resolve("yours")));
+    labs(root).forEach(lab -> runsByLab.put(lab.title(), lab.galleryTraces(root)));
+    runsByLab.values().removeIf(List::isEmpty);
+    return runsByLab;
+  }
+
+  /**
+   * The title of the user's current lab: the lab of the lecture opened last, else the lab of their
+   * first failed test, else the course's own runs, else Paxos, else the first lab.
+   */
+  static Optional<String> currentLabTitle(
+      Map<String, List<Path>> labs, List<Path> recent, List<FailedTest> failures) {
+    Optional<String> failedLab = failures.stream().findFirst().map(test -> labOf(test.trace()));
+    Predicate<List<Path>> hasLastOpenedRun =
+        runs ->
+            !recent.isEmpty()
+                && runs.stream().map(CourseLectures::normalize).anyMatch(recent.get(0)::equals);
+    Predicate<List<Path>> isFailedLab = runs -> failedLab.equals(Optional.of(labOf(runs.get(0))));
+    return firstTitle(labs, hasLastOpenedRun)
+        .or(() -> firstTitle(labs, isFailedLab))
+        .or(() -> Stream.of(COURSE_RUNS_TITLE, PAXOS_TITLE).filter(labs::containsKey).findFirst())
+        .or(() -> labs.keySet().stream().findFirst());
+  }
+
+  private static Optional<String> firstTitle(
+      Map<String, List<Path>> labs, Predicate<List<Path>> condition) {
+    return labs.keySet().stream().filter(title -> condition.test(labs.get(title))).findFirst();
+  }
+
+  private static String labOf(Path trace) {
+    try {
+      return TraceFile.header(trace).lab();
+    } catch (IOException e) {
+      return ""; // Opening the trace reports the error.
+    }
+  }
+
+  static List<LabContents> labs(Path root) {
+    try {
+      return TaughtLabs.listedOrAll(root);
+    } catch (IOException | CourseException e) {
+      return LabContents.all(root); // The window reports the error in the course file.
+    }
+  }
+
+  /** True if the course teaches Paxos itself, whose peers support manual runs. */
+  public static boolean teachesPaxos() {
+    return labs(ProjectRoot.ofProcess()).stream().anyMatch(lab -> lab.name().equals("A"));
+  }
+
+  public static boolean contains(Path run, Path gallery) {
+    return allRuns(gallery).contains(normalize(run));
+  }
+
+  private static List<Path> allRuns(Path gallery) {
+    return byLab(gallery).values().stream()
+        .flatMap(List::stream)
+        .map(CourseLectures::normalize)
+        .toList();
+  }
+
+  /** Normalizes a path as the list of recent runs does. */
+  static Path normalize(Path run) {
+    return run.toAbsolutePath().normalize();
+  }
+
+  /**
+   * The run that follows one in the lecture; empty after the last, and for a run outside the
+   * gallery.
+   */
+  public static Optional<Path> after(Path run, Path gallery) {
+    return allRuns(gallery).stream()
+        .dropWhile(candidate -> !candidate.equals(normalize(run)))
+        .skip(1)
+        .findFirst();
+  }
+
+  /** The run that precedes one in the lecture; empty for the first, and for any other run. */
+  public static Optional<Path> before(Path run, Path gallery) {
+    List<Path> runs = allRuns(gallery);
+    int index = runs.indexOf(normalize(run));
+    return index > 0 ? Optional.of(runs.get(index - 1)) : Optional.empty();
+  }
+
+  private static List<Path> tracesIn(Path folder) {
+    try (Stream<Path> files = Files.list(folder)) {
+      return files.filter(file -> file.toString().endsWith(".jsonl")).sorted().toList();
+    } catch (IOException e) {
+      return List.of(); // Most courses have recorded none.
+    }
+  }
+}

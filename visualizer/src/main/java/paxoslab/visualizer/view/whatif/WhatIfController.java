@@ -1,0 +1,417 @@
+package paxoslab.visualizer.view.whatif;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import javafx.scene.Node;
+import javafx.scene.input.KeyEvent;
+import org.jspecify.annotations.Nullable;
+import paxoslab.config.ProjectRoot;
+import paxoslab.explore.LiveRun;
+import paxoslab.explore.LiveStep;
+import paxoslab.solution.SolutionFinder;
+import paxoslab.trace.Header;
+import paxoslab.trace.Trace;
+import paxoslab.trace.TraceWriter;
+import paxoslab.visualizer.branch.Branch;
+import paxoslab.visualizer.branch.DisabledRule;
+import paxoslab.visualizer.branch.NamedMessage;
+import paxoslab.visualizer.branch.NoWhatIfException;
+import paxoslab.visualizer.branch.RecordedWhatIfs;
+import paxoslab.visualizer.branch.TwoClusters;
+import paxoslab.visualizer.branch.WhatIf;
+import paxoslab.visualizer.branch.WhatIfChange;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.steps.Steps;
+import paxoslab.visualizer.view.run.Playback;
+import paxoslab.visualizer.view.widgets.BackgroundRunner;
+import paxoslab.visualizer.view.widgets.KeyPresses;
+import paxoslab.visualizer.view.widgets.MoveDirection;
+
+/**
+ * Controls the what-if screen, on which the user decides how a run continues. It has three modes:
+ *
+ * <ul>
+ *   <li>In a <i>what-if</i>, the user changes the fate of a message in a recorded run, for example
+ *       by dropping it, and sees how the run then ends.
+ *   <li>In a <i>manual run</i>, the user starts new Paxos peers and decides about every message.
+ *   <li>A manual run with {@link TwoClusters} gives the same messages to correct peers and to peers
+ *       that ignore a rule. It has a prepared schedule that leads the latter to a violation.
+ * </ul>
+ *
+ * <p>Each decision is simulated in the background, and adds a {@link Branch} to a tree of runs
+ * whose root has number 0. Undoing it shows the parent again. A {@link WhatIfSession} holds the
+ * tree and the shown branch, and {@link MessageFatePrompt} asks for the next decision.
+ */
+public final class WhatIfController {
+  /** The default solution for manual runs, which is the student's own code. */
+  public static final String DEFAULT_SOLUTION = "skeleton";
+
+  private final WhatIfFactory opener;
+  final WhatIfHost window;
+  final WhatIfToolbar toolbar = new WhatIfToolbar(this);
+  final CompareView view = new CompareView(toolbar);
+  final MessageFatePrompt prompt = new MessageFatePrompt(this, view);
+  final BranchSaver saver = new BranchSaver(this);
+  final BackgroundRunner runner;
+
+  /** The open run's session; null until the user starts a what-if. */
+  private @Nullable WhatIfSession session;
+
+  /** The last manual session, which is kept while the user looks at something else. */
+  private @Nullable WhatIfSession lastManualSession;
+
+  /** The event index at which the user left the recorded run, and will return to it. */
+  private int returnIndex;
+
+  /** Finds solutions, and prepares their runs for branching. */
+  @FunctionalInterface
+  public interface WhatIfFactory {
+    /** Prepares a recorded run for branching. */
+    WhatIf open(Trace trace) throws NoWhatIfException, IOException;
+
+    /** Starts a manual run of a solution, named as for {@link SolutionFinder#find}. */
+    default WhatIf begin(String solution, int peers) throws NoWhatIfException {
+      return WhatIf.startManualRun(SolutionFinder.find(solution, ProjectRoot.ofProcess()), peers);
+    }
+  }
+
+  public WhatIfController(WhatIfFactory opener, WhatIfHost window) {
+    this.opener = opener;
+    this.window = window;
+    this.runner = new BackgroundRunner("branches", window::showProgress, window::showNotice);
+  }
+
+  /** The screen of what-ifs and manual runs. */
+  public Node screen() {
+    return view;
+  }
+
+  /** Zooms the diagram in for 1 and out for -1. Zero resets the zoom. */
+  public void zoom(int doublings) {
+    view.zoom(doublings);
+  }
+
+  /** Scales the headline, given the screen's size as a fraction of 1920 by 1080. */
+  public void setScreenScale(double screenScale) {
+    view.headline.setSlideScale(screenScale);
+  }
+
+  /** True while a what-if or a manual run is on screen. */
+  public boolean isShown() {
+    return session != null && window.screen() == view;
+  }
+
+  public boolean isManual() {
+    return session != null && session.isManual();
+  }
+
+  /** True if the shown run results from the user's decisions, rather than being the recording. */
+  public boolean hasChosen() {
+    return session != null && (session.isManual() || session.shownBranch().number() > 0);
+  }
+
+  /** The current session, which must exist. */
+  WhatIfSession session() {
+    return Objects.requireNonNull(session);
+  }
+
+  // ---- starting, leaving and resuming ----
+
+  /**
+   * Maps the display name of each available solution to its id. The reference, if present, comes
+   * first.
+   */
+  public static Map<String, String> solutions() {
+    Map<String, String> solutions = new LinkedHashMap<>();
+    if (Files.isDirectory(ProjectRoot.ofProcess().resolve(SolutionFinder.REFERENCE_SOURCES))) {
+      solutions.put("the reference", "reference");
+    }
+    solutions.put("your code", DEFAULT_SOLUTION);
+    return solutions;
+  }
+
+  /** Discards the branches when another trace is opened. The manual session is kept. */
+  public void onRunOpened() {
+    session = null;
+    runner.discardAll();
+  }
+
+  /**
+   * Enters the what-if screen at the current event, or leaves it. Leaving a what-if restores the
+   * recorded run.
+   */
+  public void toggle() {
+    if (isShown()) {
+      if (!isManual()) {
+        loadIntoWindow(session().withBranch(session().tree().original()), returnIndex);
+      }
+      window.showMainScreen();
+    } else if (session != null) {
+      returnIndex = window.run().index();
+      show(
+          session,
+          session.shownBranch(),
+          session.isManual() ? returnIndex : choicePointNearPlayhead(session));
+    } else if (window.showsRun() && runner.currentJob.isDone()) {
+      openRecordedRun();
+    }
+  }
+
+  /** Returns to the diagram, if a what-if or a manual run is on screen. */
+  public void leave() {
+    if (isShown()) {
+      toggle();
+    }
+  }
+
+  /** Creates the playback controls of a what-if from those of the recorded run. */
+  public Playback playback(Steps recordedSteps, Playback recordedPlayback) {
+    return new WhatIfPlayback(this, recordedSteps, recordedPlayback);
+  }
+
+  /** Undoes all decisions, and asks about a message near an event of the recorded run. */
+  void askNear(int index) {
+    WhatIfSession original = session().withBranch(session().tree().original());
+    int choicePoint =
+        new QuestionPicker(original).choicePointNear(index, /* atLectureStop= */ false);
+    show(original, original.shownBranch(), choicePoint);
+  }
+
+  private void openRecordedRun() {
+    Timeline run = window.recorded().timeline();
+    returnIndex = window.run().index();
+    runner.submit("What if: replaying the run …", () -> createTree(run), this::startSession);
+  }
+
+  /**
+   * Prepares a run for branching. If its code can't be run, falls back on branches that were
+   * recorded in advance.
+   */
+  private WhatIf createTree(Timeline run) throws NoWhatIfException, IOException {
+    try {
+      return opener.open(run.trace());
+    } catch (NoWhatIfException e) {
+      return RecordedWhatIfs.of(run).tree().orElseThrow(() -> e);
+    }
+  }
+
+  private void startSession(WhatIf tree) {
+    startSession(tree, /* clusters= */ null);
+  }
+
+  /**
+   * Shows a new session. A manual run continues from its end, and a recorded one near the playhead.
+   */
+  private void startSession(WhatIf tree, @Nullable TwoClusters clusters) {
+    Branch original = tree.original();
+    List<NamedMessage> suggestedMessages =
+        original.isManual()
+            ? List.of()
+            : NamedMessage.allIn(window.recorded().timeline(), original);
+    WhatIfSession newSession = new WhatIfSession(tree, clusters, original, suggestedMessages);
+    show(
+        newSession,
+        original,
+        original.isManual() ? original.lastStep() : choicePointNearPlayhead(newSession));
+    window.clearNotice();
+  }
+
+  private int choicePointNearPlayhead(WhatIfSession target) {
+    return new QuestionPicker(target)
+        .choicePointNear(window.run().index(), window.isAtLectureStop());
+  }
+
+  public void startManualRun(String solution, int peers) {
+    String progressText = "Creating " + peers + " peers of " + solution + " …";
+    runner.submit(progressText, () -> opener.begin(solution, peers), this::startSession);
+  }
+
+  /** Starts a manual run of two clusters, one of which ignores the rule with the given id. */
+  public void startWithoutRule(String rule) {
+    Path root = ProjectRoot.ofProcess();
+    runner.submit(
+        "Creating two clusters, one without " + rule + " …",
+        () -> new TwoClusters(DisabledRule.find(rule, root), root),
+        clusters -> startSession(clusters.buggyCluster(), clusters));
+  }
+
+  /**
+   * Resumes the open trace if it is a saved manual run, or else the last manual session. Returns
+   * false if there is neither.
+   *
+   * @param onStartPage true if the start page covers the open trace, which is then ignored
+   */
+  public boolean resumeManualRun(boolean onStartPage) {
+    Header recorded = window.recorded().timeline().trace().header();
+    if (!onStartPage && recorded.scenario().equals(LiveRun.SCENARIO)) {
+      if (!isShown()) {
+        toggle();
+      }
+    } else if (lastManualSession != null) {
+      show(
+          lastManualSession,
+          lastManualSession.shownBranch(),
+          lastManualSession.shownBranch().lastStep());
+    } else {
+      return false;
+    }
+    return true;
+  }
+
+  /** Saves the last manual run; false if it has no unsaved steps. */
+  public boolean saveUnsavedManualRun(Path file) throws IOException {
+    if (lastManualSession == null || !saver.hasUnsavedChoices(lastManualSession.shownBranch())) {
+      return false;
+    }
+    TraceWriter.write(file, lastManualSession.shownBranch().trace());
+    return true;
+  }
+
+  /** Makes a session current, and shows one of its branches at an event index. */
+  private void show(WhatIfSession target, Branch branch, int index) {
+    WhatIfSession current = target.withBranch(branch);
+    if (current.isManual()) {
+      lastManualSession = current;
+    }
+    loadIntoWindow(current, index);
+    view.setRuns(window.run(), current.baseline(window.recorded().timeline()));
+    window.switchTo(view);
+  }
+
+  /** Makes a session's branch the window's open run, without switching screens. */
+  private void loadIntoWindow(WhatIfSession next, int index) {
+    session = null; // Ignore the window's update requests while it loads the run.
+    window.show(next.shownBranch(), index, next.isManual());
+    session = next;
+  }
+
+  /** Shows the choices at the current event. */
+  public void update() {
+    if (session != null && isShown()) {
+      prompt.update(session, window.run());
+    }
+  }
+
+  /** Queues a key's action after the running job; false if the key has none here. */
+  public boolean handleKey(KeyEvent key) {
+    Runnable action = null;
+    if (isShown()) {
+      action = prompt.actionForKey(key);
+    } else if (KeyPresses.digit(key) > 0 && !runner.currentJob.isDone()) {
+      // The user has answered while the what-if is still loading, so retry the key afterwards.
+      action = () -> handleKey(key);
+    }
+    if (action != null) {
+      runner.whenIdle(action);
+    }
+    return action != null;
+  }
+
+  // ---- making and undoing decisions ----
+
+  /**
+   * Computes the next branch in the background, and shows its end. {@code move} returns empty if
+   * nothing can happen.
+   */
+  private void advance(Function<WhatIfSession, Optional<Branch>> move) {
+    WhatIfSession current = session();
+    Runnable reportIdle =
+        () -> window.showNotice("Nothing is due: no timer runs, and nobody waits for a reply.");
+    Consumer<Branch> showNext = next -> show(current, next, next.lastStep());
+    runner.submit(() -> move.apply(current), next -> next.ifPresentOrElse(showNext, reportIdle));
+  }
+
+  void advance(WhatIfChange change) {
+    advance(current -> Optional.of(current.tree().branchFrom(current.shownBranch(), change)));
+  }
+
+  /** Replaces the last choice with another. */
+  void replaceLastChoice(WhatIfChange change) {
+    advance(
+        current ->
+            current
+                .shownBranch()
+                .parent()
+                .map(parent -> current.tree().branchFrom(parent, change)));
+  }
+
+  void advance(LiveStep step) {
+    advance(current -> Optional.of(current.tree().branchFrom(current.shownBranch(), step)));
+  }
+
+  void passToNextTimeout() {
+    advance(current -> current.tree().waitForNextEvent(current.shownBranch()));
+  }
+
+  /**
+   * Handles Page Down or Page Up, and returns false if they have no special meaning now. In a
+   * what-if, they leave it or undo the last decision. With two clusters, they follow the prepared
+   * schedule.
+   */
+  public boolean turnPage(MoveDirection direction) {
+    if (!isShown()) {
+      return false;
+    }
+    if (!isManual()) {
+      runner.whenIdle(direction.isForwards() ? this::toggle : this::undo);
+      return true;
+    }
+    TwoClusters clusters = session().twoClusters();
+    if (clusters == null) {
+      return false;
+    }
+    runner.whenIdle(
+        direction.isForwards() ? () -> nextPreparedStep(clusters) : this::previousPreparedStep);
+    return true;
+  }
+
+  /**
+   * Executes the next prepared step. After the last one, shows the correct cluster for comparison.
+   */
+  private void nextPreparedStep(TwoClusters clusters) {
+    if (session().nextPreparedStep().isEmpty()
+        || session().shownBranch().trace().failure().isPresent()) {
+      prompt.showBaseline();
+    } else {
+      advance(current -> clusters.takeScheduledStep(current.shownBranch()));
+    }
+  }
+
+  private void previousPreparedStep() {
+    if (prompt.showsBaseline) {
+      prompt.hideBaseline();
+    } else {
+      undo();
+    }
+  }
+
+  void restart() {
+    show(session(), session().tree().original(), 0);
+  }
+
+  /**
+   * Undoes the last decision. If there is none, goes back to an event at which the user can make
+   * one.
+   */
+  void undo() {
+    Optional<Branch> parent = session().shownBranch().parent();
+    if (parent.isPresent()) {
+      show(session(), parent.get(), session().lastChoiceIndex());
+    } else {
+      window.goTo(isManual() ? 0 : choicePointNearPlayhead(session()));
+    }
+  }
+
+  /** Shows the end of any branch of a session. */
+  void showBranch(WhatIfSession target, Branch branch) {
+    show(target, branch, branch.lastStep());
+  }
+}

@@ -1,0 +1,17 @@
+package paxoslab.visualizer.view.widgets;
+
+import java.util.concurrent.Executor;
+
+/**
+ * Runs each task on its own daemon thread, so that the UI doesn't block.
+ *
+ * @param threadName the threads' name
+ */
+public record BackgroundExecutor(String threadName) implements Executor {
+  @Override
+  public void execute(Runnable work) {
+    Thread started = new Thread(work, threadName);
+    started.setDaemon(true);
+    started.start();
+  }
+}
