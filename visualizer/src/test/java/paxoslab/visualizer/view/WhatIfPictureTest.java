@@ -1,8 +1,8 @@
 package paxoslab.visualizer.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static paxoslab.visualizer.view.BranchesTest.press;
 import static paxoslab.visualizer.view.Toolkit.whatIf;
+import static paxoslab.visualizer.view.WhatIfControllerTest.press;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
