@@ -21,9 +21,11 @@ import paxoslab.host.Stimulus;
  * be confirmed by a run without it.
  *
  * <p>A <em>tick</em> is one sleep of a polling loop, of at least {@link
- * NodeLimits#MIN_TICK_MICROS}. With {@link Shortcut#LATE_TICKS}, the loop runs all the ticks that
- * it missed when a lengthened sleep ends, so it acts late by at most that sleep. Once any task has
- * acted late, only ticks are lengthened, to at most half of the time that their peer has been idle.
+ * NodeLimits#MIN_TICK_MICROS}. If the run also takes {@link Shortcut#LATE_TICKS}, such a loop makes
+ * up for all missed ticks when a lengthened sleep ends, so its count stays right.
+ *
+ * <p>A task <em>acts late</em> if it does more than sleep again after a lengthened sleep. Once any
+ * task has, only ticks are lengthened, to at most half of the time that their peer has been idle.
  */
 final class IdleTasks {
   /** Idle wake-ups in a run before sleeps are lengthened; fewer cost too little to matter. */
@@ -112,6 +114,7 @@ final class IdleTasks {
    * Inspects a peer's effects for one stimulus. If a task only woke and slept again, this may
    * lengthen that sleep.
    *
+   * @param cause the id of the event that caused the stimulus
    * @return true if the only effect is a timer, and this method has scheduled it
    */
   boolean lengthenSleepIfIdle(int peer, Stimulus stimulus, List<Effect> effects, int cause) {
@@ -119,7 +122,10 @@ final class IdleTasks {
       return onWakeUp(peer, fired.timer(), effects, cause);
     } else if (stimulus instanceof Stimulus.LateTick tick) {
       return onWakeUp(peer, tick.timer(), effects, cause);
-    } else if (!(stimulus instanceof Stimulus.Ask && effects.isEmpty())) {
+    }
+    // Any other stimulus may change what tasks poll, unless the simulator only queried the state.
+    boolean isQueryWithoutEffects = stimulus instanceof Stimulus.Ask && effects.isEmpty();
+    if (!isQueryWithoutEffects) {
       wakeOnTime(peer);
     }
     return false;
@@ -159,6 +165,7 @@ final class IdleTasks {
     if (!makesUpTicks && isTick(requestedMicros)) {
       makesUpTicks = world.choices.take(Shortcut.LATE_TICKS);
     }
+    // Round down to a multiple of the requested sleep, so that the task keeps its rhythm.
     long actualMicros = maxSleepMicros(peer, requestedMicros) / requestedMicros * requestedMicros;
     if (actualMicros <= requestedMicros) {
       return false;

@@ -161,6 +161,7 @@ final class RunLoop implements Conductor {
   void drain() {
     if (!busy) {
       BooleanSupplier outerCondition = endCondition;
+      // This holds whenever the loop checks it, so nothing is taken from the agenda.
       endCondition = immediateStimuli::isEmpty;
       world.stage.run(this);
       endCondition = outerCondition;
@@ -204,9 +205,11 @@ final class RunLoop implements Conductor {
           continue;
         }
         world.agenda.take(due);
-        world.journal.now(due.time());
-        world.traffic.chain(due.chain());
-        if (due.chain() > MAX_CHAIN_LENGTH) {
+        advanceTimeTo(due.time());
+        int chainLength = due.chain();
+        world.traffic.chain(
+            chainLength); // Items that this one causes without delay continue its chain.
+        if (chainLength > MAX_CHAIN_LENGTH) {
           fault = PeerFault.timeStandsStill(due.item().peer(), world.journal.latest());
           stopped = true;
           return null;
@@ -222,13 +225,17 @@ final class RunLoop implements Conductor {
     }
   }
 
+  private void advanceTimeTo(long micros) {
+    world.journal.now(micros);
+  }
+
   /** Queues the queries of the peers' state, and makes the loop pause once they are answered. */
   private void endStep(boolean conditionHolds) {
     queryPending = false;
     conditionWasMet = conditionHolds;
     endCondition = immediateStimuli::isEmpty;
     if (!conditionHolds) {
-      world.journal.now(deadline);
+      advanceTimeTo(deadline);
     }
     enqueueForAll(new Stimulus.Ask(queryScope));
   }
@@ -242,6 +249,7 @@ final class RunLoop implements Conductor {
     listener.accept(new RecordedStimulus(turnNode, clock, pending.stimulus(), turnCause));
     TurnBreakpoint breakpoint = world.stage.breakpoint();
     if (breakpoint != null) {
+      // A breakpoint numbers events without printed output, which may differ in a replay.
       int position =
           turnCause == TraceEvent.NONE ? turnCause : world.journal.withoutOutput(turnCause);
       breakpoint.turnBegins(turnNode, position, world.journal.now());
@@ -293,6 +301,7 @@ final class RunLoop implements Conductor {
       fault = PeerFault.inTurn(node, error, cause, world.journal.latest());
       stopped = true;
     } else {
+      // Record the effect in the trace. If it reports a Paxos peer's state, keep that for the test.
       world.journal.write(node, effect, cause);
       world.knowledge.heard(node, effect);
     }

@@ -17,7 +17,11 @@ import paxoslab.wire.Value;
 /**
  * Simulates the nodes' disks. A write becomes durable when a later sync ends, and a crash may lose
  * the writes that aren't durable yet. A test can also inject slow syncs, random crashes after
- * writes, and a crash at a chosen write. In the random choices, {@code u} is uniform in [0, 1).
+ * writes, and a crash at a chosen write.
+ *
+ * <p>{@code choices.drawn(key, u -> …)} makes a random choice from a {@code u} that is uniform in
+ * [0, 1), and records it under the key for replays. A {@code cause} is the id of the trace event
+ * that led to an action.
  */
 final class SimulatedDisks {
   /** A sync takes about as long as a message on a fast link, so that either can finish first. */
@@ -77,15 +81,18 @@ final class SimulatedDisks {
   }
 
   void write(int node, Effect.DiskWrite write, int cause) {
-    int event = world.journal.next();
+    int eventId = world.journal.next();
     world.journal.write(node, write, cause);
-    disks.get(node).write(new DiskImage.Write(event, write.name(), write.value()));
+    disks.get(node).write(new DiskImage.Write(eventId, write.name(), write.value()));
     if (mayCrashAfterWrite.test(node)) {
       maybeScheduleCrash(node);
     }
   }
 
-  /** See {@link World#crashAfterWrites}. */
+  /**
+   * From now on, each write crashes one of these nodes with this probability. The node restarts
+   * within the given time.
+   */
   void crashAfterWrites(IntPredicate nodes, double probability, long withinMicros) {
     mayCrashAfterWrite = nodes;
     crashProbability = probability;
@@ -110,7 +117,7 @@ final class SimulatedDisks {
   }
 
   void sync(int node, Effect.DiskSync sync, int cause) {
-    int event = world.journal.next();
+    int eventId = world.journal.next();
     world.journal.write(node, sync, cause);
     long upTo = disks.get(node).writeCount();
     long syncMicros = SYNC_MICROS + drawExtraSyncMicros(node);
@@ -120,7 +127,8 @@ final class SimulatedDisks {
       world.noteTimingFault(
           node, "has a slow disk: its sync takes " + VirtualTime.format(microsUntilDone));
     }
-    world.traffic.schedule(microsUntilDone, new Agenda.DiskSynced(node, sync.timer(), upTo, event));
+    world.traffic.schedule(
+        microsUntilDone, new Agenda.DiskSynced(node, sync.timer(), upTo, eventId));
   }
 
   long writeCount(int node) {
@@ -138,11 +146,12 @@ final class SimulatedDisks {
     world.run(STALL_MICROS);
     stall = null;
     if (!world.loop.isStopped()) {
-      world.crash(node, (int) Math.max(0, writes - disks.get(node).settledCount()));
+      int survivingUnsyncedWrites = (int) Math.max(0, writes - disks.get(node).settledCount());
+      world.crash(node, survivingUnsyncedWrites);
     }
   }
 
-  /** See {@link World#slowSyncs}. */
+  /** From now on, a sync may take up to this long. */
   void setMaxSyncMicros(long maxMicros) {
     maxSyncMicros = maxMicros;
   }
@@ -162,9 +171,13 @@ final class SimulatedDisks {
     return disks.get(node).unsyncedCount() > 0;
   }
 
-  /** Completes a sync and returns its stimulus; null if the peer has crashed meanwhile. */
+  /**
+   * Completes a sync and returns the stimulus that wakes its node; null if the node has crashed
+   * meanwhile, or its disk is stalled.
+   */
   @Nullable PendingStimulus completeSync(Agenda.DiskSynced sync) {
-    if (world.dead[sync.peer()] || world.lifetimes.precedesRestart(sync.peer(), sync.sync())) {
+    int requestEventId = sync.sync();
+    if (world.dead[sync.peer()] || world.lifetimes.precedesRestart(sync.peer(), requestEventId)) {
       return null;
     } else if (stall != null && stall.node == sync.peer() && sync.upTo() > stall.writes) {
       stall.began = true;
@@ -172,11 +185,12 @@ final class SimulatedDisks {
     }
     disks.get(sync.peer()).syncUpTo(sync.upTo());
     TraceEvent event =
-        recordEvent(sync.peer(), DiskOp.SYNCED, /* name= */ null, /* value= */ null, sync.sync());
+        recordEvent(
+            sync.peer(), DiskOp.SYNCED, /* name= */ null, /* value= */ null, requestEventId);
     return new PendingStimulus(sync.peer(), new Stimulus.TimerFired(sync.timer()), event.id());
   }
 
-  /** Randomly chooses how many unsynced writes survive a crash now; by default none. */
+  /** Randomly chooses how many unsynced writes survive a crash now. */
   int drawSurvivingWrites(int node) {
     int unsynced = disks.get(node).unsyncedCount();
     String key = "disk/" + node + '/' + crashCounts[node]++;
@@ -204,6 +218,6 @@ final class SimulatedDisks {
   private TraceEvent recordEvent(
       int node, DiskOp op, @Nullable String name, @Nullable Value value, int cause) {
     return world.journal.write(
-        (id, t) -> new TraceEvent.Disk(id, t, node, op, name, value, cause, null));
+        (id, t) -> new TraceEvent.Disk(id, t, node, op, name, value, cause, /* at= */ null));
   }
 }

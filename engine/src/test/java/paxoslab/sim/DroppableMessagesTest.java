@@ -40,10 +40,10 @@ class DroppableMessagesTest {
         .extracting(DroppableMessages.Loss::key)
         .doesNotHaveDuplicates();
     for (DroppableMessages.Loss loss : losses) {
-      Rig again = with(first, new Choice(loss.key(), 1));
+      Rig replayed = with(first, new Choice(loss.key(), 1));
       int id = loss.event();
-      assertThat(again.events().subList(0, id + 1)).isEqualTo(first.events().subList(0, id + 1));
-      TraceEvent next = again.events().get(id + 1);
+      assertThat(replayed.events().subList(0, id + 1)).isEqualTo(first.events().subList(0, id + 1));
+      TraceEvent next = replayed.events().get(id + 1);
       assertThat(next).as(loss.key()).isInstanceOf(TraceEvent.Drop.class);
       assertThat(((TraceEvent.Drop) next).send()).isEqualTo(id);
     }
@@ -53,20 +53,20 @@ class DroppableMessagesTest {
   void choiceCanDropAMessageInFlight() {
     Rig first = play(new Rig(3, PEER, 4));
     TraceEvent.Deliver arrival = firstBetweenPeers(first);
-    Rig again = with(first, new Choice(loss(first, arrival).key(), 501));
-    TraceEvent.Drop drop = again.events(TraceEvent.Drop.class).get(0);
+    Rig replayed = with(first, new Choice(loss(first, arrival).key(), 501));
+    TraceEvent.Drop drop = replayed.events(TraceEvent.Drop.class).get(0);
     assertThat(drop.send()).isEqualTo(arrival.send());
     assertThat(drop.t()).isEqualTo(500);
-    assertThat(again.events(TraceEvent.Deliver.class)).noneMatch(d -> d.rpc() == arrival.rpc());
-    assertThat(again.choices()).contains(new Choice(loss(first, arrival).key(), 501));
+    assertThat(replayed.events(TraceEvent.Deliver.class)).noneMatch(d -> d.rpc() == arrival.rpc());
+    assertThat(replayed.choices()).contains(new Choice(loss(first, arrival).key(), 501));
   }
 
   @Test
   void choiceCanSetTheLatencyOfOneMessage() {
     Rig first = play(new Rig(3, PEER, 4));
     TraceEvent.Deliver arrival = firstBetweenPeers(first);
-    Rig again = with(first, new Choice(loss(first, arrival).latencyKey(), 1_700_000));
-    assertThat(again.events(TraceEvent.Deliver.class))
+    Rig replayed = with(first, new Choice(loss(first, arrival).latencyKey(), 1_700_000));
+    assertThat(replayed.events(TraceEvent.Deliver.class))
         .filteredOn(d -> d.rpc() == arrival.rpc())
         .singleElement()
         .satisfies(d -> assertThat(d.t()).isEqualTo(1_700_000));
@@ -82,8 +82,8 @@ class DroppableMessagesTest {
             .findFirst()
             .orElseThrow();
     String key = loss(first, lost.send()).latencyKey();
-    Rig again = with(first, new Choice(key, 7));
-    assertThat(again.events(TraceEvent.Deliver.class))
+    Rig replayed = with(first, new Choice(key, 7));
+    assertThat(replayed.events(TraceEvent.Deliver.class))
         .filteredOn(d -> d.send() == lost.send())
         .singleElement()
         .satisfies(d -> assertThat(d.t()).isEqualTo(lost.t() + 7));
@@ -100,15 +100,15 @@ class DroppableMessagesTest {
     List<Choice> choices = new ArrayList<>(first.choices());
     choices.add(new Choice("held/all", 1_000_001));
     choices.add(new Choice(loss(first, chosen.id()).latencyKey(), 3));
-    Rig again = play(Rig.replay(3, PEER, 4, choices));
-    assertThat(again.events(TraceEvent.Deliver.class))
+    Rig replayed = play(Rig.replay(3, PEER, 4, choices));
+    assertThat(replayed.events(TraceEvent.Deliver.class))
         .filteredOn(d -> d.from() != d.to() && d.t() >= 1_000_000)
         .singleElement()
         .satisfies(d -> assertThat(d.send()).isEqualTo(chosen.id()))
         .satisfies(d -> assertThat(d.t()).isEqualTo(1_000_003));
-    assertThat(again.events(TraceEvent.Deliver.class))
+    assertThat(replayed.events(TraceEvent.Deliver.class))
         .anyMatch(d -> d.from() != d.to() && d.t() < 1_000_000);
-    assertThat(again.choices()).contains(new Choice("held/all", 1_000_001));
+    assertThat(replayed.choices()).contains(new Choice("held/all", 1_000_001));
   }
 
   private static TraceEvent.Deliver firstBetweenPeers(Rig rig) {
@@ -132,11 +132,12 @@ class DroppableMessagesTest {
   @Test
   void messagesOfASilencedPeerAreDropped() {
     Rig first = play(new Rig(3, PEER, 4));
-    Rig again = with(first, new Choice("silent/0", 1_000_001));
+    Rig replayed = with(first, new Choice("silent/0", 1_000_001));
     List<TraceEvent.Send> spoken =
-        again.events(TraceEvent.Send.class).stream().filter(s -> s.from() == 0).toList();
+        replayed.events(TraceEvent.Send.class).stream().filter(s -> s.from() == 0).toList();
     assertThat(spoken).anyMatch(s -> s.t() < 1_000_000).anyMatch(s -> s.t() >= 1_000_000);
-    List<Integer> lost = again.events(TraceEvent.Drop.class).stream().map(d -> d.send()).toList();
+    List<Integer> lost =
+        replayed.events(TraceEvent.Drop.class).stream().map(d -> d.send()).toList();
     assertThat(spoken)
         .filteredOn(s -> s.to() != 0 && s.t() >= 1_000_000)
         .allSatisfy(s -> assertThat(lost).contains(s.id()));
@@ -148,7 +149,7 @@ class DroppableMessagesTest {
   @Test
   void forcedLossesAreCountedWithoutThoseOfTheNetwork() {
     Rig first = play(new Rig(3, PEER, 4));
-    Rig one = with(first, new Choice(loss(first, firstBetweenPeers(first)).key(), 1));
+    Rig withOneLoss = with(first, new Choice(loss(first, firstBetweenPeers(first)).key(), 1));
     Rig silent = with(first, new Choice("silent/0", 1_000_001));
     Rig tooLate = with(first, new Choice("silent/0", 9_000_001));
     long unheard =
@@ -158,7 +159,8 @@ class DroppableMessagesTest {
 
     assertThat(first.events(TraceEvent.Drop.class)).anyMatch(d -> d.why() == TraceEvent.Why.LOSS);
     assertThat(DroppableMessages.countForcedDrops(first.events(), first.choices())).isZero();
-    assertThat(DroppableMessages.countForcedDrops(one.events(), one.choices())).isOne();
+    assertThat(DroppableMessages.countForcedDrops(withOneLoss.events(), withOneLoss.choices()))
+        .isOne();
     assertThat(DroppableMessages.countForcedDrops(silent.events(), silent.choices()))
         .isPositive()
         .isEqualTo(unheard);

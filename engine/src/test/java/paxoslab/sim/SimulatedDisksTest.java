@@ -195,10 +195,10 @@ class SimulatedDisksTest {
       assertThat(rig.logs())
           .hasSizeGreaterThan(10)
           .doesNotContainSequence("finds 0", "finds 0", "finds 0", "finds 0", "finds 0");
-      try (Rig again = Rig.replay(2, steady, 1, rig.choices())) {
-        again.world().rule(Rule.crash(0.05, 3_000));
-        again.run(Duration.ofSeconds(1));
-        assertThat(again.events()).isEqualTo(rig.events());
+      try (Rig replayed = Rig.replay(2, steady, 1, rig.choices())) {
+        replayed.world().rule(Rule.crash(0.05, 3_000));
+        replayed.run(Duration.ofSeconds(1));
+        assertThat(replayed.events()).isEqualTo(rig.events());
       }
     }
   }
