@@ -112,7 +112,7 @@ final class LessonRun implements ReplayableRun {
     this.pool = runs.pool();
     this.factory = runs.factory();
     this.checkpoint = runs.checkpoint();
-    this.lesson = lesson.under(seed);
+    this.lesson = lesson.under(seed); // The seed selects one of the test's cluster sizes.
     this.header = RunHeaders.create(solution, this.lesson, seed);
     this.choices = choices;
     this.maxEvents = maxEvents;
@@ -126,10 +126,13 @@ final class LessonRun implements ReplayableRun {
     return invocation != null && invocation.hasWorked();
   }
 
-  /** Executes the run, and also returns the test's steps and parts, which the shrinker may omit. */
+  /**
+   * Executes the run for the shrinker, which shortens a failing run. The result lists what it may
+   * omit: the test's steps, and larger parts such as fault cycles.
+   */
   RunResult executeForShrinking() {
     Trace trace = execute().trace();
-    return new RunResult(trace, steps, parts, null);
+    return new RunResult(trace, steps, parts, /* coverage= */ null);
   }
 
   /** True if the test generates a different scenario for each seed. */
@@ -167,8 +170,8 @@ final class LessonRun implements ReplayableRun {
   }
 
   /** Executes the run with one mutation of the student's code, such as an inverted condition. */
-  SeedRun runMutated(int step) {
-    mutations.add(new Stimulus.Change(step));
+  SeedRun runMutated(int mutationPoint) {
+    mutations.add(new Stimulus.Change(mutationPoint));
     return execute();
   }
 
@@ -177,6 +180,7 @@ final class LessonRun implements ReplayableRun {
       int node, Function<List<List<Effect>>, Iterator<IsolatedPeer.Turn>> turnSource) {
     checkpoint.run();
     Stage stage = new Stage(pool);
+    // STOPPING is the copy of the classes whose code a replay can stop at a chosen point.
     List<Host> hosts = createHosts(stage, ClassCopy.STOPPING);
     try {
       List<List<Effect>> turns = IsolatedPeer.replay(stage, hosts.get(node), turnSource);
@@ -200,7 +204,9 @@ final class LessonRun implements ReplayableRun {
 
   /** The result of a run that is skipped for this reason. */
   SeedRun skippedResult(Finding reason) {
-    return new SeedRun(new Trace(header, List.of(), List.of(), List.of(reason)), 0, 0);
+    Trace trace =
+        new Trace(header, /* choices= */ List.of(), /* events= */ List.of(), List.of(reason));
+    return new SeedRun(trace, /* events= */ 0, /* remoteCalls= */ 0);
   }
 
   /** Executes the run, or fails it immediately if the solution can't run this test. */
@@ -211,18 +217,22 @@ final class LessonRun implements ReplayableRun {
     }
     Stage stage = new Stage(pool);
     List<Host> hosts = createHosts(stage, classCopy);
+    var rulesThatOnlyWarn = lesson.noted();
     Supervisor supervisor =
         new Supervisor(
-            header, hosts, maxEvents, factory.keepsPeersApart(), lesson.noted(), lesson.lab());
-    int peers = lesson.cast().names().size();
+            header, hosts, maxEvents, factory.keepsPeersApart(), rulesThatOnlyWarn, lesson.lab());
+    int serverCount = lesson.cast().names().size();
+    // Each host gets the mutations at time 0, before its node is constructed.
     for (Stimulus mutation : mutations) {
       hosts.forEach(
           host -> IsolatedPeer.replay(stage, host, List.of(new IsolatedPeer.Turn(0, mutation))));
     }
-    try (World world = new World(stage, hosts, peers, choices, supervisor, /* picker= */ null)) {
+    try (World world =
+        new World(stage, hosts, serverCount, choices, supervisor, /* picker= */ null)) {
       supervisor.watch(world);
       if (lesson.points() == 0) {
-        supervisor.failOnClaims(); // A student's own invariants must never cost points.
+        // Conflicting env.claim calls are the student's own check, so they must never cost points.
+        supervisor.failOnClaims();
       }
       ObjIntConsumer<RecordedStimulus> stimulusListener = listener;
       if (stimulusListener != null) {
@@ -246,16 +256,18 @@ final class LessonRun implements ReplayableRun {
           HostRules.NOT_IMPLEMENTED,
           "not implemented yet: %s is no solution of this lab".formatted(solution.name()));
     }
-    if (lesson.isStore() && !solution.hasStore()) {
+    boolean needsServerAndClient = lesson.isStore();
+    if (needsServerAndClient && !solution.hasStore()) {
       String missing = String.join(", and no class ", solution.missing());
       return Finding.of(
           HostRules.NOT_IMPLEMENTED, "not implemented yet: there is no class " + missing);
     }
     if (!solution.refusals().isEmpty()) {
       List<String> reasons = solution.refusals().stream().map(Object::toString).toList();
+      String firstForbiddenLine = solution.refusals().get(0).at();
       return Finding.of(HostRules.REFUSED, String.join("; ", reasons))
-          .with(Facts.NONE.withValues(reasons, List.of()))
-          .shownBy(List.of(), solution.refusals().get(0).at());
+          .with(Facts.NONE.withValues(reasons, /* newExpected= */ List.of()))
+          .shownBy(/* events= */ List.of(), firstForbiddenLine);
     }
     return null;
   }
@@ -271,7 +283,8 @@ final class LessonRun implements ReplayableRun {
     if (lesson.lab() != null) {
       findings = lesson.lab().withCauses(findings, header, supervisor.events());
     }
-    // Add the evidence last, so that it can't affect which invariant explains a failure.
+    // Add the event that the test last looked at, and what stalled tasks wait for. This comes last,
+    // so that it can't affect which invariant explains a failure.
     return findings.stream()
         .map(finding -> supervisor.lastRead().addEvidenceTo(finding, world))
         .map(supervisor::withTasks)
@@ -280,7 +293,7 @@ final class LessonRun implements ReplayableRun {
 
   private SeedRun buildResult(World world, Supervisor supervisor, List<Finding> findings) {
     Trace trace = new Trace(header, choices.made(), supervisor.events(), findings);
-    boolean hasOutput = world.nextEvent() != world.length();
+    boolean hasOutput = world.nextEvent() != world.length(); // length() doesn't count output.
     int printed = hasOutput ? printedLines(supervisor.events()) : 0;
     return new SeedRun(
         ReplayExplainer.withSources(TruncatedTrace.truncateIfRunTooLong(trace), solution),
@@ -341,7 +354,8 @@ final class LessonRun implements ReplayableRun {
       return e.finding();
     } catch (StuckTaskException e) {
       Finding stuck = supervisor.finding(e.why().rule(), e.why().text(), hosts.indexOf(e.host()));
-      return stuck.shownBy(List.of(), e.why().where()).because(e.why().cause());
+      String sourceLine = e.why().where();
+      return stuck.shownBy(/* events= */ List.of(), sourceLine).because(e.why().cause());
     } catch (ThreadRefusedException e) {
       throw e.withWaitingTasks(
           hosts.stream()

@@ -1,10 +1,14 @@
 package paxoslab.runner;
 
 /**
- * A finished run, with observations that its trace doesn't record.
+ * A finished run of one test with one seed, together with observations that the runner needs and
+ * that the trace doesn't record.
  *
- * @param longSleepNoticed true if lengthening an idle task's sleep may have changed the run
- * @param worked true if the run showed that a lab's service does something
+ * @param longSleepNoticed true if a task acted late because the simulator had lengthened its idle
+ *     sleeps to save time. {@link ShortcutRunner} may then repeat the run with exact sleeps
+ * @param worked true if the student's service did something useful, such as completing an
+ *     operation. {@link LessonScorer} uses it to recognize a solution that passes only by doing
+ *     nothing
  * @param randomized true if the test generates a different scenario for each seed
  */
 record MeasuredRun(SeedRun run, boolean longSleepNoticed, boolean worked, boolean randomized) {

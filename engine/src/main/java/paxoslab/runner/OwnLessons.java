@@ -25,6 +25,10 @@ import paxoslab.solution.bytecode.LoopInstrumenter;
 /**
  * Compiles and loads the tests that students and instructors write in {@code lessons/src}, for any
  * lab. They are compiled on demand, so an error in them doesn't block other tests.
+ *
+ * <p>It also resolves clashes of ids, which arise when a new release adds a test whose id a user
+ * has already taken. The user's test wins. An added test gets its points from an older one, which
+ * its {@code splitFrom} names, so dropping it returns the points to that test.
  */
 public final class OwnLessons {
   /** The directory of their sources, below the project's. */
@@ -79,31 +83,33 @@ public final class OwnLessons {
    * Returns the built-in tests followed by the user's. If two have the same id, the user's test
    * wins, because an upgrade may have added the built-in test after the user chose that id.
    */
-  public static List<LessonMethod> merge(List<LessonMethod> builtIn, List<LessonMethod> own) {
+  public static List<LessonMethod> merge(List<LessonMethod> builtIn, List<LessonMethod> userTests) {
     List<LessonMethod> all =
         without(
             builtIn,
-            test -> own.stream().anyMatch(other -> other.id().equalsIgnoreCase(test.id())));
-    all.addAll(own);
+            test -> userTests.stream().anyMatch(other -> other.id().equalsIgnoreCase(test.id())));
+    all.addAll(userTests);
     return List.copyOf(all);
   }
 
-  /** A lab's tests, without the shipped tests whose ids a course uses in the lab's folder. */
+  /**
+   * A lab's tests, without each shipped test whose id is also that of a test that the instructors
+   * have added to the lab's folder.
+   */
   static List<LessonMethod> withoutReplaced(List<LessonMethod> tests) {
     return List.copyOf(
         without(tests, test -> tests.stream().anyMatch(other -> replaces(other, test))));
   }
 
   /**
-   * True if a course's test has the id of a test that an upgrade added. An added test is recognized
-   * by its {@code splitFrom}, which names the older test whose points it shares. Hidden tests
-   * always belong to the course.
+   * True if two tests have the same id, and the first is the instructors' and the second was added
+   * by a release. Only the latter kind has a {@code splitFrom} and isn't hidden from students.
    */
-  private static boolean replaces(LessonMethod own, LessonMethod shipped) {
-    return own.id().equals(shipped.id())
+  private static boolean replaces(LessonMethod courseTest, LessonMethod shipped) {
+    return courseTest.id().equals(shipped.id())
         && !shipped.splitFrom().isEmpty()
         && !isHidden(shipped)
-        && (own.splitFrom().isEmpty() || isHidden(own));
+        && (courseTest.splitFrom().isEmpty() || isHidden(courseTest));
   }
 
   private static boolean isHidden(LessonMethod test) {
@@ -185,6 +191,7 @@ public final class OwnLessons {
 
     @Override
     protected byte[] rewrite(byte[] compiled) {
+      // Each loop iteration calls the hook, so that an endless loop in a test can be stopped.
       return LoopInstrumenter.instrument(TestLoopHook.class, "iterate", compiled);
     }
 

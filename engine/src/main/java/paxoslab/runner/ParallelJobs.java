@@ -98,6 +98,7 @@ final class ParallelJobs {
   private void runBatchIfUseful(LessonMethod test, long seed) {
     RunKey key = new RunKey(test.id(), seed);
     if (failedOrRunning.remove(key)) {
+      // No job runs between batches, so the run has failed in one.
       passedEffort = 0;
     }
     boolean shortOfResources = hasStuckThread || mainRuns.pool().wasOverloaded();
@@ -113,7 +114,7 @@ final class ParallelJobs {
     }
   }
 
-  /** True if a job has done this run. */
+  /** True if a job has executed this run, whether it passed or failed. */
   boolean hasDone(LessonMethod test, long seed) {
     RunKey key = new RunKey(test.id(), seed);
     return failedOrRunning.contains(key) || passedRuns.containsKey(key);
@@ -210,7 +211,8 @@ final class ParallelJobs {
   }
 
   /**
-   * Drops the events and choices that nobody reads, because a batch's traces would fill the heap.
+   * Keeps only the events that the plan needs, and the choices that record the simulator's {@link
+   * Shortcut}s, because a batch's whole traces would fill the heap.
    */
   private SeedRun trimTrace(SeedRun run) {
     Trace trace = run.trace();

@@ -77,10 +77,10 @@ class EventBreakpointTest {
     assertThat(steps(recorded)).hasSize(7);
     for (TraceEvent event : steps(recorded)) {
       EventBreakpoint stop = EventBreakpoint.forTrace(recorded, event.id(), null).orElseThrow();
-      Trace again = replay(recorded, louder, stop);
+      Trace replayed = replay(recorded, louder, stop);
 
       assertThat(stop.reasonIfMissed()).as("%s", event).isEmpty();
-      assertThat(TraceDiff.first(recorded, again)).isEmpty();
+      assertThat(TraceDiff.first(recorded, replayed)).isEmpty();
     }
   }
 

@@ -129,9 +129,9 @@ class OutputTest {
   @Test
   void comparisonMarksOnlyAddedLines() {
     SeedRun recorded = run("if (me == 0) env.log(\"old\");");
-    SeedRun again = run("if (me == 0) { env.log(\"new\"); env.log(\"old\"); env.log(\"old\"); }");
+    SeedRun rerun = run("if (me == 0) { env.log(\"new\"); env.log(\"old\"); env.log(\"old\"); }");
 
-    assertThat(new PrintedLines(again.trace()).linesComparedWith(recorded.trace()))
+    assertThat(new PrintedLines(rerun.trace()).linesComparedWith(recorded.trace()))
         .extracting(line -> line.startsWith("+"))
         .containsExactly(true, false, true);
   }

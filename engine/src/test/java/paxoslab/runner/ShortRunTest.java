@@ -97,17 +97,17 @@ class ShortRunTest {
   @Test
   void shrunkRunCanBeReplayed() {
     ShrinkResult shrunk = runner.shrink(lesson("noise"), failing(lesson("noise")));
-    Trace again = runner.replay(lesson("noise"), shrunk.trace()).trace();
-    assertThat(TraceHash.of(again)).isEqualTo(TraceHash.of(shrunk.trace()));
-    assertThat(again.findings()).isEqualTo(shrunk.trace().findings());
+    Trace replayed = runner.replay(lesson("noise"), shrunk.trace()).trace();
+    assertThat(TraceHash.of(replayed)).isEqualTo(TraceHash.of(shrunk.trace()));
+    assertThat(replayed.findings()).isEqualTo(shrunk.trace().findings());
   }
 
   @Test
   void expectationsAreIgnoredWhenStepsAreOmitted() {
     Solution good = GoodPeer.solution();
     ShrinkResult shrunk = runner.shrink(lesson("noise"), failing(lesson("noise")));
-    SeedRun again = new LessonRunner(good, pool).replay(lesson("noise"), shrunk.trace());
-    assertThat(again.failure()).isEmpty();
+    SeedRun replayed = new LessonRunner(good, pool).replay(lesson("noise"), shrunk.trace());
+    assertThat(replayed.failure()).isEmpty();
   }
 
   @Test

@@ -45,7 +45,8 @@ class ShortSwarmTest {
           runner.shrink(swarm, failing, new EventBudget(15L * failing.events())).trace();
 
       assertThat(shortened.length()).isLessThan(failing.events());
-      assertThat(shortened.choices()).anyMatch(one -> one.key().startsWith(Choices.SKIP + '/'));
+      assertThat(shortened.choices())
+          .anyMatch(choice -> choice.key().startsWith(Choices.SKIP + '/'));
       SeedRun replayed = runner.replay(swarm, shortened);
       assertThat(TraceDiff.first(shortened, replayed.trace())).isEmpty();
       assertThat(replayed.failure().orElseThrow().rule())
