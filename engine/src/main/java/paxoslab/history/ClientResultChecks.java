@@ -154,8 +154,9 @@ public abstract class ClientResultChecks {
     List<ClientOperation> proof = lookUp(failure.subHistory(), byOperation);
 
     // An operation that was never sent is a certain cause, whereas a repetition is only a guess.
-    // The Paxos store, whose header names no lab, has a separate rule for unsent operations.
-    boolean hasCertainCause = !header.lab().isEmpty() && hasUnsentOperation(proof, wrongOperation);
+    // But the built-in Paxos store has a separate rule for unsent operations.
+    boolean isPaxosStore = header.lab().isEmpty();
+    boolean hasCertainCause = !isPaxosStore && hasUnsentOperation(proof, wrongOperation);
     if (!hasCertainCause) {
       Optional<Finding> repetition = explainAsRepetition(wrongOperation);
       if (repetition.isPresent()) {
@@ -165,6 +166,7 @@ public abstract class ClientResultChecks {
 
     Finding violation =
         addCause(linearizabilityViolation(failure, wrongOperation, proof), wrongOperation);
+    // A proof with only the wrong operation doesn't show why another result was expected.
     boolean needsContext = proof.size() <= 1 && violation.cause() == null;
     return needsContext
         ? withBasis(violation, wrongOperation, lookUp(failure.basis(), byOperation))
@@ -212,7 +214,10 @@ public abstract class ClientResultChecks {
         .orElse(violation);
   }
 
-  /** Adds to the evidence the latest of the operations that determine the correct result. */
+  /**
+   * Adds to the evidence the latest operations of the basis, which are those that determine the
+   * correct result.
+   */
   private static Finding withBasis(
       Finding finding, ClientOperation wrongOperation, List<ClientOperation> basis) {
     Stream<Integer> basisEvents =
@@ -221,8 +226,10 @@ public abstract class ClientResultChecks {
             .sorted(Comparator.comparingInt(operation -> -operation.result().id()))
             .limit(MAX_BASIS_OPERATIONS)
             .flatMap(operation -> Stream.of(operation.call().id(), operation.result().id()));
-    return finding.shownBy(
-        Stream.concat(finding.evidence().stream(), basisEvents).sorted().toList(), finding.where());
+    List<Integer> evidence =
+        Stream.concat(finding.evidence().stream(), basisEvents).sorted().toList();
+    String sourceLine = finding.where();
+    return finding.shownBy(evidence, sourceLine);
   }
 
   /** Returns a violation of the exactly-once rule if a repetition explains the wrong result. */
@@ -337,9 +344,9 @@ public abstract class ClientResultChecks {
             .toList();
     TraceEvent blamedEvent = blamedRequest == null ? reply : blamedRequest;
     int peer = blamedRequest == null ? result.peer() : blamedRequest.from();
-    String where = blamedEvent == null ? null : blamedEvent.at();
-    return new Finding(rule.id(), rule.severity(), result.id(), peer, text, evidenceIds, where)
-        .with(Facts.NONE.withValues(stringValues(evidence, result), List.of()));
+    String sourceLine = blamedEvent == null ? null : blamedEvent.at();
+    return new Finding(rule.id(), rule.severity(), result.id(), peer, text, evidenceIds, sourceLine)
+        .with(Facts.NONE.withValues(stringValues(evidence, result), /* newExpected= */ List.of()));
   }
 
   /** The non-empty strings in the arguments of the evidence's calls, and in the result. */

@@ -101,14 +101,16 @@ public final class HistoryReader {
       throws TraceFormatException {
     Method op = findOperation(line, List.of(client.getMethods()), Method::getName);
     Class<?>[] types = op.getParameterTypes();
-    List<JsonValue> given = line.has("arguments") ? line.get("arguments").items() : List.of();
-    if (given.size() != types.length) {
+    List<JsonValue> jsonArguments =
+        line.has("arguments") ? line.get("arguments").items() : List.of();
+    if (jsonArguments.size() != types.length) {
       throw line.error(
-          "arguments", "%s takes %d, found %d".formatted(op.getName(), types.length, given.size()));
+          "arguments",
+          "%s takes %d, found %d".formatted(op.getName(), types.length, jsonArguments.size()));
     }
     List<Value> arguments = new ArrayList<>();
     for (int i = 0; i < types.length; i++) {
-      arguments.add(given.get(i).toValue(types[i]));
+      arguments.add(jsonArguments.get(i).toValue(types[i]));
     }
     long invoked = line.longValue("invoked");
     long completed = completed(line, invoked);

@@ -23,9 +23,14 @@ import paxoslab.history.Timetable.Entry;
  * the search tries each open write in turn, depth first, and skips configurations that it has
  * visited before.
  *
- * <p>If the model can tell which writes a result reflects, the search also prunes. It merges all
- * states that no later read can observe, and it backtracks as soon as some read can no longer get
- * its result. A <em>put</em> here is any write that replaces the whole state.
+ * <p>The built-in key-value model can tell which writes a result reflects, so with it the search
+ * also prunes. It merges all states that no later read can observe, and it backtracks as soon as
+ * some read can no longer get its result. A model that a lab defines can't tell that. A
+ * <em>put</em> here is any write that replaces the whole state.
+ *
+ * <p>A <em>required</em> operation has completed, and must be in the order. An <em>optional</em>
+ * write is still pending, and may be left out. A <em>free</em> write may take effect at any time,
+ * and any number of times; it stands for the writes that a {@link SubHistory} omits.
  *
  * <p>Sets of open operations are bit masks; see {@link Entry#bit}.
  */
@@ -44,8 +49,13 @@ final class LinearizationSearch {
   /** A configuration with the choices not tried there yet. */
   private static final class Branch {
     final Configuration configuration;
+
+    /** The length of the order at this point, to which backtracking cuts it. */
     final int orderSize;
+
     long untriedWrites;
+
+    /** The index of the first free write that hasn't been tried here. */
     int nextFreeIndex;
 
     Branch(Configuration configuration, int orderSize, long untriedWrites) {
@@ -57,7 +67,6 @@ final class LinearizationSearch {
 
   final Timetable timetable;
 
-  /** The writes that may take effect at any time, and any number of times. */
   private final List<Entry> freeWrites;
 
   private final boolean hasFreePut;
@@ -124,7 +133,8 @@ final class LinearizationSearch {
     }
     Outcome outcome = search();
     // A lab's model copies its whole state at each step, and that state grows with the history.
-    long weight = unobservedState == null ? 1 + timetable.size() / EVENTS_PER_WEIGHT : 1;
+    boolean isLabModel = unobservedState == null;
+    long weight = isLabModel ? 1 + timetable.size() / EVENTS_PER_WEIGHT : 1;
     limits.spend(weight * configurations);
     return outcome;
   }
@@ -132,10 +142,10 @@ final class LinearizationSearch {
   private Outcome search() {
     advance();
     while (position < timetable.size()) {
-      if (unobservedState != null && !isUnobserved() && !mayBeObserved()) {
+      if (unobservedState != null && !isStateUnobserved() && !mayStateBeObserved()) {
         state = unobservedState;
       }
-      if (isUnobserved() && linearizeUnobservedWrites()) {
+      if (isStateUnobserved() && linearizeUnobservedWrites()) {
         advance();
         continue;
       }
@@ -154,7 +164,7 @@ final class LinearizationSearch {
   }
 
   @SuppressWarnings("ReferenceEquality") // the unobserved state is a singleton
-  private boolean isUnobserved() {
+  private boolean isStateUnobserved() {
     return state == unobservedState;
   }
 
@@ -166,9 +176,8 @@ final class LinearizationSearch {
     Entry due = timetable.events[position];
     for (long bits = open & ~linearized & ~openReads; bits != 0; bits &= bits - 1) {
       Entry write = firstOf(bits);
-      if (write.completionIndex < timetable.size()
-          && isReady(write)
-          && !timetable.mayBeObserved(write)) {
+      boolean isRequired = write.completionIndex < timetable.size();
+      if (isRequired && isReady(write) && !timetable.mayBeObserved(write)) {
         linearized |= write.bit;
         order.add(write.call);
       }
@@ -272,6 +281,7 @@ final class LinearizationSearch {
   }
 
   private boolean isLinearized(Entry entry) {
+    // Bits are reused, so a set bit counts only if it belongs to this entry now.
     return entry.completionIndex < position
         || ((linearized & entry.bit) != 0 && firstOf(entry.bit) == entry);
   }
@@ -289,7 +299,7 @@ final class LinearizationSearch {
   /** True if an open read, or the next read to complete, can no longer get its result. */
   private boolean isDeadEnd() {
     if (hasFreePut) {
-      return false;
+      return false; // It could replace the state at any time.
     }
     for (long bits = openReads & ~linearized; bits != 0; bits &= bits - 1) {
       if (!canStillReturn(firstOf(bits))) {
@@ -329,7 +339,7 @@ final class LinearizationSearch {
   }
 
   /** True if some read may observe this state, or an extension of it, before a put replaces it. */
-  private boolean mayBeObserved() {
+  private boolean mayStateBeObserved() {
     for (long bits = openReads & ~linearized; bits != 0; bits &= bits - 1) {
       if (state.mayLeadTo(firstOf(bits).operation)) {
         return true;
@@ -406,7 +416,8 @@ final class LinearizationSearch {
       mayUnblockOthers = false;
       for (long bits = openReads & ~linearized; bits != 0; bits &= bits - 1) {
         Entry read = firstOf(bits);
-        if (state.after(read.operation) != null && isReady(read)) {
+        boolean resultMatches = state.after(read.operation) != null;
+        if (resultMatches && isReady(read)) {
           linearized |= read.bit;
           order.add(read.call);
           mayUnblockOthers = timetable.hasPredecessors;

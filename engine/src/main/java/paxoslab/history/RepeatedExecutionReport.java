@@ -26,9 +26,16 @@ import paxoslab.wire.Value;
  * <p>The text says "as if", because a lost write or a stale read may give the same results. It
  * blames the client if the operation's id changed between retries, since no server can detect such
  * a duplicate. Otherwise it blames the servers.
+ *
+ * <p>The violation is an immutable {@link Finding} that is built up in copies: {@code saying} sets
+ * its text and the diagram's captions, {@code headed} its headline, {@code shownBy} its evidence
+ * and source line, {@code because} its cause, and {@code marking} the events to highlight.
  */
 final class RepeatedExecutionReport {
-  /** Retries over this long are mentioned, because a server may have forgotten the operation. */
+  /**
+   * If the retries took at least this long, the text says so, because a server may have forgotten
+   * the operation.
+   */
   private static final int MIN_MENTIONED_RETRY_SECONDS = 10;
 
   /** In a proof with more operations besides the wrong one, no single operation stands out. */

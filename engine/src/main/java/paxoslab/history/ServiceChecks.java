@@ -74,6 +74,7 @@ public final class ServiceChecks extends ClientResultChecks {
     this.state = model.initial();
   }
 
+  /** Checks the run's next event. */
   public void on(TraceEvent event) {
     if (event instanceof Kill crash) {
       crashes.add(crash);
@@ -87,14 +88,17 @@ public final class ServiceChecks extends ClientResultChecks {
     if (state != null) {
       return;
     }
-    Outcome outcome = search();
+    Outcome outcome = searchAndUpdateState();
     if (outcome != Outcome.LINEARIZABLE) {
       reported = true;
       diagnose(completed, outcome).ifPresent(sink);
     }
   }
 
-  /** Runs the full check, which also explains the result, after {@link #search} found no order. */
+  /**
+   * Runs the full check, which also explains the result, after {@link #searchAndUpdateState} found
+   * no order.
+   */
   private Optional<Finding> diagnose(ClientOperation completed, Outcome searchOutcome) {
     Optional<Finding> verdict = checkResults();
     boolean decided = verdict.isPresent() && !verdict.get().rule().equals(LabRules.UNDECIDED.id());
@@ -106,14 +110,15 @@ public final class ServiceChecks extends ClientResultChecks {
   }
 
   /** Searches for a valid order of all operations so far, and updates {@link #state} from it. */
-  private Outcome search() {
+  private Outcome searchAndUpdateState() {
     List<Operation> all = operations().stream().map(this::historyEntry).toList();
     LinearizationSearch search =
         new LinearizationSearch(
             LinearizationProblem.whole(model, Call.all(new History(model, all))), limits);
     Outcome outcome = search.run();
-    state =
-        search.order.stream().anyMatch(call -> call.operation().isPending()) ? null : search.state;
+    boolean orderHasPendingOperation =
+        search.order.stream().anyMatch(call -> call.operation().isPending());
+    state = orderHasPendingOperation ? null : search.state;
     return outcome;
   }
 
@@ -121,8 +126,9 @@ public final class ServiceChecks extends ClientResultChecks {
   protected Operation historyEntry(ClientOperation operation, int event) {
     boolean pending = !operation.isCompleteBy(event);
     Value result = pending ? null : operation.result().value();
+    int clientNumber = operation.call().peer() - servers;
     return new Operation(
-            operation.call().peer() - servers,
+            clientNumber,
             operation.call().op(),
             Operation.NO_KEY,
             operation.call().arguments(),
@@ -207,7 +213,10 @@ public final class ServiceChecks extends ClientResultChecks {
         .orElse(operation.result().id());
   }
 
-  /** Says that two replica groups acknowledged the operation, or that a duplicate arrived late. */
+  /**
+   * Says that two replica groups acknowledged the operation, or that a duplicate arrived late, and
+   * adds the events that show it to {@code evidence}. Returns "" if neither happened.
+   */
   @Override
   protected String describeServerHandling(ClientOperation repeated, List<TraceEvent> evidence) {
     evidence.addAll(executionEvidence(repeated));
@@ -331,10 +340,13 @@ public final class ServiceChecks extends ClientResultChecks {
         operation == wrongOperation
             ? "%s completed although %s; %s"
             : "%s completed although %s. Then %s";
+    int eventId = finding.at();
+    int blamedClient = operation.call().peer();
+    String sourceLine = lastRequest == null ? null : lastRequest.at();
     return finding
         .saying(template.formatted(describe(operation), reason, finding.text()))
-        .at(finding.at(), operation.call().peer())
-        .shownBy(finding.evidence(), lastRequest == null ? null : lastRequest.at())
+        .at(eventId, blamedClient)
+        .shownBy(finding.evidence(), sourceLine)
         .because(Cause.MADE_UP.id());
   }
 

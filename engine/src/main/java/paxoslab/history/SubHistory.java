@@ -11,10 +11,16 @@ import paxoslab.history.HistoryVerdict.Outcome;
 import paxoslab.wire.Value;
 
 /**
- * Finds the fewest operations that prove that a history isn't linearizable. A get that is left out
- * counts as never requested; a write that is left out may have taken effect at any time and any
- * number of times. So the remaining operations can't be put in order whatever the others did, and a
- * reader can ignore the others.
+ * Finds a <em>proof</em> that a history isn't linearizable: as few operations as possible that have
+ * no valid order together with the one whose result is wrong.
+ *
+ * <p>A read that is left out counts as never requested. A write that is left out becomes
+ * <em>free</em>: it may have taken effect at any time and any number of times. So the proof holds
+ * whatever the other operations did, and a student can ignore them.
+ *
+ * <p>The constructor does the work. It removes ever smaller chunks of operations while a search
+ * still shows that the rest has no order, and then tries proofs of only one or two operations. The
+ * cost of a search is the number of states, or <em>configurations</em>, that it examines.
  */
 final class SubHistory {
   /**
@@ -50,7 +56,8 @@ final class SubHistory {
    * Finds the operations.
    *
    * @param wrongCall the first operation whose result no order explains
-   * @param calls all operations on its key; on several keys if their orders don't agree
+   * @param calls all operations on its key, or on several keys if each key by itself is
+   *     linearizable
    */
   SubHistory(Call wrongCall, List<Call> calls, SearchLimits limits) {
     this.wrongCall = wrongCall;
@@ -65,7 +72,8 @@ final class SubHistory {
   }
 
   /**
-   * Lists reads before writes, and early before late, because the first are most likely removed.
+   * Lists the operations that may be in the proof, in the order in which their removal is tried:
+   * reads, pending writes, and then completed writes.
    */
   private static List<Call> candidates(Call wrongCall, List<Call> calls) {
     LinearizationProblem known = LinearizationProblem.upToAndIncluding(wrongCall, calls);

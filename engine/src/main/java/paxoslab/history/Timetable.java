@@ -11,8 +11,8 @@ import paxoslab.history.LinearizationProblem.Precedence;
 /**
  * The input of a {@link LinearizationSearch}: the invocations and completions of one key's
  * operations, sorted by time. Both are called <em>events</em> here, and are identified by their
- * index in {@link #events}. A required operation has two events, but an optional write has no
- * completion.
+ * index in {@link #events}. A <em>required</em> operation has two events. An <em>optional</em> one
+ * is a pending write, which may never take effect, and has no completion.
  *
  * <p>Several arrays let the search jump from any event to the next one of some kind. They hold
  * {@link #size} where there is no such event. A <em>put</em> is any write that replaces the whole
@@ -21,7 +21,8 @@ import paxoslab.history.LinearizationProblem.Precedence;
 final class Timetable {
   /** An operation with the indexes of its events. */
   static final class Entry {
-    private static final Entry[] NONE = {};
+    private static final Entry[] NO_ENTRIES = {};
+    private static final int NO_COMPLETION = Integer.MAX_VALUE;
 
     final Call call;
     final boolean isRead;
@@ -37,11 +38,11 @@ final class Timetable {
     /** The index of its invocation. */
     int invocationIndex;
 
-    /** The index of its completion, by which it must take effect; the maximum if it has none. */
-    int completionIndex = Integer.MAX_VALUE;
+    /** The index of its completion, by which it must take effect. */
+    int completionIndex = NO_COMPLETION;
 
     /** The operations that must precede this one, although the events show them as concurrent. */
-    Entry[] predecessors = NONE;
+    Entry[] predecessors = NO_ENTRIES;
 
     /** Caches {@link Timetable#mayBeObserved}; null until it is computed. */
     private @Nullable Boolean observed;
@@ -231,7 +232,7 @@ final class Timetable {
   private int overwrittenAt(Entry write) {
     int put =
         write.completionIndex < events.length ? nextPut[write.completionIndex] : events.length;
-    while (put < events.length && events[put].completionIndex > events.length) {
+    while (put < events.length && events[put].completionIndex == Entry.NO_COMPLETION) {
       put = nextPut[put + 1];
     }
     return put < events.length ? events[put].completionIndex : events.length;

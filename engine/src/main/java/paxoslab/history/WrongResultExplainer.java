@@ -26,6 +26,9 @@ final class WrongResultExplainer {
   /** Moving an operation to this client frees it from the order of its real client's operations. */
   private static final int FICTITIOUS_CLIENT = Integer.MAX_VALUE;
 
+  /** The history index of a duplicate, which differs from that of every real operation. */
+  private static final int FICTITIOUS_INDEX = Integer.MAX_VALUE;
+
   /** The operation with the wrong result. */
   private final Call wrongCall;
 
@@ -42,7 +45,7 @@ final class WrongResultExplainer {
 
   private final CorrectResults correctResults;
 
-  /** The times that the sentence names. */
+  /** The times that the sentence names, collected while it is composed. */
   private final Set<Long> mentionedTimes = new HashSet<>();
 
   private boolean useExactTimes;
@@ -82,11 +85,12 @@ final class WrongResultExplainer {
         .formatted(
             OperationText.call(wrong),
             OperationText.value(wrong.answer()),
-            formatTime(wrong.completed()),
+            mentionTime(wrong.completed()),
             reason());
   }
 
-  private String formatTime(long micros) {
+  /** Formats a time, and adds it to {@link #mentionedTimes}. */
+  private String mentionTime(long micros) {
     mentionedTimes.add(micros);
     return VirtualTime.formatExact(useExactTimes ? micros : OperationText.roundToMillis(micros));
   }
@@ -118,7 +122,7 @@ final class WrongResultExplainer {
   private Optional<String> explainMissingWrite() {
     return writes(otherProofCalls)
         .filter(write -> write.precedes(wrongCall) && !isReflectedInResult(write))
-        // If only its result conflicts, it may be a read that the model can't tell from a write.
+        // An opaque model may list a read as a write. So skip one whose result alone conflicts.
         .filter(write -> resultsRevealWrites || !isLinearizableIgnoringResult(write))
         .max(Call.BY_COMPLETION)
         .map(this::describeMissingWrite);
@@ -127,7 +131,8 @@ final class WrongResultExplainer {
   private String describeMissingWrite(Call write) {
     StringBuilder text = new StringBuilder(describeCompletion(write));
     // A long result is shortened, so the reader can't see that an append is missing from it.
-    if (resultsRevealWrites && !write.isReset() && !OperationText.isShownInFull(wrongValue())) {
+    boolean isAppend = resultsRevealWrites && !write.isReset();
+    if (isAppend && !OperationText.isShownInFull(wrongValue())) {
       text.append(" and is missing from that result");
     }
     lastReadThatSaw(write).ifPresent(read -> text.append(", and ").append(describeResult(read)));
@@ -152,7 +157,9 @@ final class WrongResultExplainer {
 
   private String describeCompletion(Call write) {
     Operation operation = write.operation();
-    return OperationText.call(operation) + " had completed at " + formatTime(operation.completed());
+    return OperationText.call(operation)
+        + " had completed at "
+        + mentionTime(operation.completed());
   }
 
   /** The last read that observed this write, and completed before the wrong operation began. */
@@ -173,7 +180,7 @@ final class WrongResultExplainer {
             other.isRead() ? "read" : "got",
             OperationText.value(operation.answer()),
             other.isRead() ? "" : " from " + OperationText.call(operation),
-            formatTime(operation.completed()));
+            mentionTime(operation.completed()));
   }
 
   /**
@@ -220,7 +227,7 @@ final class WrongResultExplainer {
   }
 
   private boolean isLinearizableIfRepeated(Call write) {
-    Call duplicate = new Call(Integer.MAX_VALUE, write.operation(), write.model());
+    Call duplicate = new Call(FICTITIOUS_INDEX, write.operation(), write.model());
     if (!resultsRevealWrites) {
       // The proof alone would allow other writes to be omitted, so too many results would fit.
       LinearizationProblem all = upToWrongResult(calls);
@@ -271,7 +278,7 @@ final class WrongResultExplainer {
         .formatted(
             describeCompletion(first),
             OperationText.call(second.operation()),
-            formatTime(second.operation().invoked()));
+            mentionTime(second.operation().invoked()));
   }
 
   /** The string that the wrong get returned. */
@@ -295,7 +302,7 @@ final class WrongResultExplainer {
           Linearizability.firstIndexWhere(
               later.size(), i -> isProducibleWith(later.subList(0, i + 1)));
       Operation write = later.get(last).operation();
-      return OperationText.call(write) + " was called only at " + formatTime(write.invoked());
+      return OperationText.call(write) + " was called only at " + mentionTime(write.invoked());
     }
     int length = producibleLength();
     return length == 0
@@ -323,7 +330,7 @@ final class WrongResultExplainer {
         longest = length;
         int from = length;
         writes(callsInvokedBeforeResult())
-            .filter(call -> from == 0 || !call.isReset())
+            .filter(call -> from == 0 || !call.isReset()) // A put can only begin the value.
             .map(call -> KeyValueStore.text(call.operation()))
             .filter(text -> value.startsWith(text, from))
             .forEach(text -> producible[from + text.length()] = true);

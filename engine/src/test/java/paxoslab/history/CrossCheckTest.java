@@ -136,11 +136,11 @@ class CrossCheckTest {
   }
 
   /** True for an operation whose result may not have arrived yet. */
-  private static boolean isSame(Operation one, Operation other) {
-    return one.client() == other.client()
-        && one.op().equals(other.op())
-        && one.arguments().equals(other.arguments())
-        && one.invoked() == other.invoked();
+  private static boolean isSame(Operation first, Operation second) {
+    return first.client() == second.client()
+        && first.op().equals(second.op())
+        && first.arguments().equals(second.arguments())
+        && first.invoked() == second.invoked();
   }
 
   private static Operation pending(Operation o) {

@@ -497,13 +497,13 @@ class LinearizabilityTest {
 
   @Test
   void progressIsReportedForEachKey() {
-    List<String> told = new ArrayList<>();
+    List<String> progress = new ArrayList<>();
 
     Linearizability.check(
         store(List.of(get(1, "x", "", 0, 1), get(1, "y", "", 2, 3))),
         SearchLimits.DEFAULT,
-        (done, keys) -> told.add(done + " of " + keys));
+        (done, keys) -> progress.add(done + " of " + keys));
 
-    assertThat(told).containsExactly("0 of 2", "1 of 2");
+    assertThat(progress).containsExactly("0 of 2", "1 of 2");
   }
 }
