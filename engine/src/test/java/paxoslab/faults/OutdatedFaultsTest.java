@@ -37,7 +37,7 @@ class OutdatedFaultsTest {
     List<FaultFile.Edit> edits =
         FaultFile.read(lab.seededBugFolder().resolve(bug + ".fault")).edits();
     List<LessonMethod> lesson =
-        LessonMethod.of(lab).stream().filter(one -> one.id().equals(id)).toList();
+        LessonMethod.of(lab).stream().filter(candidate -> candidate.id().equals(id)).toList();
 
     FaultVerdict verdict =
         new FaultTrial(lab.referenceInStudentPackage(root), lesson)
