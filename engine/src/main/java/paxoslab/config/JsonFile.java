@@ -60,7 +60,9 @@ public final class JsonFile {
    */
   public static <T> T read(String file, String text, Function<Fields, T> parser) {
     JsonFile json = new JsonFile(file);
-    T parsed = parser.apply(json.new Fields(json.source.parse(text), "$", "the file", null));
+    Fields top =
+        json.new Fields(json.source.parse(text), /* path= */ "$", "the file", /* fallback= */ null);
+    T parsed = parser.apply(top);
     json.source.throwIfInvalid();
     return parsed;
   }
