@@ -176,7 +176,8 @@ final class NodeExecutor {
 
   /**
    * Runs a server's call of its own Paxos peer as inline code, so that the peer can't wait in it.
-   * Probes are aimed at the server, so the guard doesn't count the peer's conditions meanwhile.
+   * Probes stop or alter only the server's code, so the peer's branches are hidden from them
+   * meanwhile.
    */
   void runPeerCall(String description, Runnable body) {
     LocalTask caller = currentTask;
@@ -219,9 +220,8 @@ final class NodeExecutor {
     if (tracer != null) {
       tracer.begins(task.request == null ? null : Messages.name(task.request));
     }
-    guard.depth(0);
-    // Discard the previous task's line, because a body that is a method reference wouldn't replace
-    // it.
+    guard.depth(0); // Resets the call depth.
+    // Discard the previous task's source line; a method reference as the body wouldn't replace it.
     guard.takeLine();
     try {
       if (!task.stopping) {
@@ -252,7 +252,7 @@ final class NodeExecutor {
    * Another thread may call this.
    */
   void unwindAtOnce() {
-    guard.refuel(0);
+    guard.refuel(/* iterations= */ 0);
   }
 
   // ---- operations that the student's code triggers ----
@@ -283,26 +283,27 @@ final class NodeExecutor {
   }
 
   /** Requests a disk sync, whose completion arrives as a timer stimulus. */
-  void requestSync(Runnable action, @Nullable String at) {
+  void requestSync(Runnable action, @Nullable String sourceLine) {
     int timer = nextTimer++;
     timers.put(timer, action);
-    effects.add(new Effect.DiskSync(timer, at));
+    effects.add(new Effect.DiskSync(timer, sourceLine));
   }
 
   /**
    * Suspends the current task, and returns when it has been resumed.
    *
-   * @param at the student's line that waits, if known
+   * @param sourceLine the student's line that waits, if known
    * @param micros the length of the sleep or timeout; 0 if there is none
    */
-  void pause(LocalTask task, TaskTracer.Wait waitsFor, @Nullable String at, long micros) {
+  void pause(LocalTask task, TaskTracer.Wait waitsFor, @Nullable String sourceLine, long micros) {
     task.depth = guard.depth();
     task.waitsFor = waitsFor;
     if (task.request != null && task.history.requestType == null) {
       task.history.requestType = Messages.name(task.request);
     }
-    task.history.recordWait(at, now, micros);
+    task.history.recordWait(sourceLine, now, micros);
     task.waitNumber = ++waitCount;
+    // If Paxos.status() spawned the task, only its actions until now count as part of that call.
     task.spawnedByStatus = false;
     currentTask = null;
     Runnable traceResume = tracer == null ? null : tracer.waits(waitsFor);
@@ -337,7 +338,7 @@ final class NodeExecutor {
   /** Fails the test with an exception from the student's code, unless it is an {@link Unwind}. */
   void reportEscaped(Throwable thrown, String from) {
     if (!(thrown instanceof Unwind)) {
-      stage.makeRoomAfter(thrown);
+      stage.makeRoomAfter(thrown); // Frees reserved memory if the heap is full.
       if (tracer != null) {
         tracer.escaped(thrown);
       }

@@ -52,8 +52,8 @@ final class NodeOutput {
   }
 
   /**
-   * Returns true if the caller must drop its output, because the peer is being polled. The first
-   * dropped line is replaced by a notice.
+   * Call this before each output. While the peer is being polled, it counts the output as discarded
+   * and returns true, and the caller must then drop it. The first time, it logs a notice instead.
    */
   boolean discards() {
     if (!polled) {
@@ -67,17 +67,17 @@ final class NodeOutput {
   }
 
   /** A line of {@code env.log}. */
-  void log(String text, @Nullable String at) {
+  void log(String text, @Nullable String sourceLine) {
     flush();
     node.effects.countPrinted(Math.min(text.length(), NodeLimits.MAX_LINE_LENGTH));
-    add(text, text.length(), at);
+    add(text, text.length(), sourceLine);
   }
 
   /**
    * Records a call of {@code env.claim}, by which a node states a value that others must agree
    * with. A bad value never fails the test.
    */
-  void claim(String key, @Nullable Object claimed, @Nullable String at) {
+  void claim(String key, @Nullable Object claimed, @Nullable String sourceLine) {
     if (full) {
       return;
     }
@@ -91,13 +91,14 @@ final class NodeOutput {
       String reason = e instanceof Encoder.UnsendableException ? e.getMessage() : e.toString();
       String text =
           "makes a claim about %s that can't be checked, because %s".formatted(subject, reason);
-      addToTrace(new Effect.LogLine(text, name, null, at), text.length() + name.length());
+      addToTrace(new Effect.LogLine(text, name, null, sourceLine), text.length() + name.length());
       return;
     }
     String text =
         "claims that " + subject + " is " + Brief.fit(Brief.plain(value), MAX_CLAIM_LENGTH);
     addToTrace(
-        new Effect.LogLine(text, name, value, at), text.length() + name.length() + value.letters());
+        new Effect.LogLine(text, name, value, sourceLine),
+        text.length() + name.length() + value.letters());
   }
 
   /** Text of {@code System.out} or {@code System.err}: any number of lines, or a part of one. */
@@ -138,11 +139,11 @@ final class NodeOutput {
     partialLength = 0;
   }
 
-  private void add(String text, long length, @Nullable String at) {
+  private void add(String text, long length, @Nullable String sourceLine) {
     String line = length <= NodeLimits.MAX_LINE_LENGTH ? text : truncate(text, length);
     node.stage.print(PeerPrint.processOutput(), node.now, node.name(), line);
     if (!full) {
-      addToTrace(new Effect.LogLine(line, at), line.length());
+      addToTrace(new Effect.LogLine(line, sourceLine), line.length());
     }
   }
 

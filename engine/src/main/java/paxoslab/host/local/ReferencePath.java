@@ -56,15 +56,15 @@ record ReferencePath(
   String describe() {
     ArrayDeque<String> edges = new ArrayDeque<>();
     for (ReferencePath step = this;
-        step.from() != null && !step.isGroupField();
+        step.from() != null && !step.isReplicationField();
         step = step.from()) {
       edges.push(step.edge());
     }
     return edges.isEmpty() ? edge : String.join(" → ", edges);
   }
 
-  /** True for a reference by which the simulator's replica group reaches a student's object. */
-  private boolean isGroupField() {
+  /** True for a field of the simulator's replication code, which is in NodeEnv's package. */
+  private boolean isReplicationField() {
     return field != null
         && field.getDeclaringClass().getPackageName().equals(NodeEnv.class.getPackageName());
   }
@@ -77,7 +77,9 @@ record ReferencePath(
    */
   @Nullable String line(FieldLineFinder lineFinder, boolean preferAdding) {
     Field holder = null;
-    for (ReferencePath step = this; step != null && !step.isGroupField(); step = step.from()) {
+    for (ReferencePath step = this;
+        step != null && !step.isReplicationField();
+        step = step.from()) {
       Field link = step.field();
       if (link != null && !belongsToJdk(link.getDeclaringClass())) {
         holder = link;
@@ -93,14 +95,14 @@ record ReferencePath(
         : lineFinder.line(holder.getDeclaringClass(), holder.getName(), preferAdding).orElse(null);
   }
 
-  /** Searches breadth first from the peer: the shortest path is the easiest to read. */
+  /** Searches breadth first from the roots, because the shortest path is the easiest to read. */
   private static final class Search {
     private final ArrayDeque<ReferencePath> queue = new ArrayDeque<>();
     private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
 
     Optional<ReferencePath> find(List<Object> roots, Predicate<Object> wanted) {
       for (Object root : roots) {
-        queue.add(new ReferencePath(root, null, simpleName(root), null));
+        queue.add(new ReferencePath(root, /* from= */ null, simpleName(root), /* field= */ null));
         seen.add(root);
       }
       while (!queue.isEmpty() && seen.size() < MAX_VISITED) {
@@ -162,7 +164,7 @@ record ReferencePath(
     }
 
     private void visit(@Nullable Object next, ReferencePath from, String edge) {
-      visit(next, from, edge, null);
+      visit(next, from, edge, /* field= */ null);
     }
 
     private void visit(
@@ -208,7 +210,7 @@ record ReferencePath(
   }
 
   private static String simpleName(Object object) {
-    // The simulator makes every HashMap and HashSet a linked one.
+    // The simulator replaces HashMap and HashSet by linked ones, so show the student's name.
     String name = object.getClass().getName().replace("java.util.LinkedHash", "java.util.Hash");
     // A lambda's name ends in a number and an address, which differ from run to run.
     name = name.replaceFirst("\\$\\$Lambda.*", "\\$lambda");

@@ -57,12 +57,12 @@ final class UsageMeter {
         : null;
   }
 
-  private String tooMany(String what) {
+  private String tooMany(String activity) {
     return String.format(
         Locale.ROOT,
         "more than %,d %s while no time passed",
         NodeLimits.MAX_EFFECTS_PER_TURN,
-        what);
+        activity);
   }
 
   /** Counts one more effect, after the given number in this turn. */

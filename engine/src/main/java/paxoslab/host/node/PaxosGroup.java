@@ -53,7 +53,10 @@ final class PaxosGroup implements Group {
   /** The disk record that holds the list {@code [nextSeq, state]}. */
   private static final String SNAPSHOT_NAME = "saved";
 
-  /** A no-op, proposed to learn an instance that others may have decided. */
+  /**
+   * An entry with an empty id and no commands, proposed to learn an instance that others may have
+   * decided.
+   */
   private static final List<Object> NO_OP = List.of("");
 
   private final Paxos paxos;
@@ -192,8 +195,9 @@ final class PaxosGroup implements Group {
       for (Object command : entry.subList(1, entry.size())) {
         entryResults.add(machine().apply(command));
       }
-      if (pendingIds.remove(entry.get(0))) {
-        results.put(entry.get(0), entryResults);
+      Object id = entry.get(0);
+      if (pendingIds.remove(id)) {
+        results.put(id, entryResults);
       }
     }
   }

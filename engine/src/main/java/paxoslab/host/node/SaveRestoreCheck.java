@@ -23,6 +23,9 @@ import paxoslab.wire.Value;
  * state, as on a lagging server. Each twin applies the next few commands, and must produce the same
  * results and snapshots as the original.
  *
+ * <p>The recorded history consists of <i>segments</i>, which are checked separately. A segment has
+ * the commands that the server applied without a restore or a crash in between.
+ *
  * <p>The server's own machine is never touched, so the check doesn't change the run.
  */
 public final class SaveRestoreCheck {
@@ -108,13 +111,14 @@ public final class SaveRestoreCheck {
    * Whether the server has restored a snapshot, other than the initial state before any command.
    */
   private boolean hasRestored() {
-    boolean applied = false;
+    boolean hasAppliedCommands = false;
     for (Segment segment : env.history().segments()) {
-      Value start = segment.start();
-      if (start != null && (applied || !start.equals(snapshot(newMachine())))) {
+      Value restoredSnapshot = segment.start();
+      if (restoredSnapshot != null
+          && (hasAppliedCommands || !restoredSnapshot.equals(snapshot(newMachine())))) {
         return true;
       }
-      applied |= !segment.commands().isEmpty();
+      hasAppliedCommands |= !segment.commands().isEmpty();
     }
     return false;
   }
@@ -124,7 +128,7 @@ public final class SaveRestoreCheck {
     try {
       return replayWithDuplicates(segment);
     } catch (RuntimeException e) {
-      // A machine may rely on its commands never repeating. Any other exception is thrown again.
+      // The machine may rely on commands never repeating. If that isn't why, this throws too.
       return replayWithoutDuplicates(segment);
     }
   }
@@ -173,7 +177,7 @@ public final class SaveRestoreCheck {
       twins.add(newMachine());
       found = checkTwin(twins.get(i), TwinKind.NEW, steps, i);
     }
-    // Reuse the twins as lagging ones. Twin i - distance has stopped just before step i.
+    // Reuse the twins as lagging ones. The one at (i - distance) has applied up to step i - 1.
     int distance = COMMANDS_AFTER_RESTORE + 1;
     for (int i = distance; i < steps.size() && found.isEmpty(); i++) {
       if (steps.get(i).arrival() == Arrival.FIRST) {
@@ -290,7 +294,7 @@ public final class SaveRestoreCheck {
     return ValueDifference.describe(name, actual, expected);
   }
 
-  // The student's code is called through env.muted, which drops its output, tasks and timers.
+  // The student's code is called through env.runMuted, which drops its output, tasks and timers.
 
   private StateMachine<Object, Object, Object> newMachine() {
     return env.runMuted("the constructor", machineFactory);
