@@ -30,6 +30,9 @@ import paxoslab.wire.LabReply;
  * <p>A correct solution may compensate for such an action, so it isn't a violation by itself. It is
  * reported, in place of the symptom, only if its client operation later returns a wrong result or
  * stalls, or if its server throws an index-out-of-bounds exception.
+ *
+ * <p>Failures and violations are both {@link Finding}s, whose {@code at()} is an event's id, and
+ * whose {@code where()} is the student's source line.
  */
 final class CandidateCauses {
   private final RunIndex run;
@@ -57,7 +60,9 @@ final class CandidateCauses {
     this.run = run;
   }
 
+  /** Tracks which client operation each request belongs to. Receives every event of the run. */
   void on(TraceEvent event) {
+    // isStores() selects the calls and results of clients, as opposed to those of Paxos peers.
     if (event instanceof Call call && call.isStores()) {
       latestCalls.put(call.peer(), call);
     } else if (event instanceof Result result && result.isStores()) {
@@ -93,7 +98,14 @@ final class CandidateCauses {
         .orElse("");
   }
 
-  /** Keeps a suspected violation. It is built lazily, because few of thousands are reported. */
+  /**
+   * Keeps a suspected violation. It is built lazily, because few of thousands are reported.
+   *
+   * @param message the message that the action may have made wrong. If it belongs to no client
+   *     operation, the action can only explain an index exception
+   * @param node the node that acted
+   * @param other the node at the other end of the action's message
+   */
   void add(TraceEvent message, int node, int other, Supplier<Finding> violation) {
     Optional<Call> call = operation(message);
     if (call.isEmpty()) {
@@ -120,7 +132,9 @@ final class CandidateCauses {
       return failure; // The client returned a result that no reply had.
     }
     TraceEvent symptom = run.event(failure.at()).orElse(null);
-    int resultId = symptom instanceof Result ? failure.at() : -1;
+    int resultId = symptom instanceof Result ? failure.at() : TraceEvent.NONE;
+    // Take the operation's latest suspect that fits. Report it at the wrong result, if there is
+    // one.
     return failedOperation(failure, symptom).stream()
         .flatMap(call -> suspectReplies.getOrDefault(call, List.of()).stream())
         .filter(suspect -> suspect.reply() == null || canCause(suspect.reply(), symptom))
@@ -159,9 +173,10 @@ final class CandidateCauses {
     if (symptom instanceof Result) {
       return !isRejection(suspect) && reachedClientBefore(suspect, symptom);
     }
-    return symptom instanceof Reply reply && !isRejection(reply)
-        ? reply.msg().equals(suspect.msg())
-        : isRejection(suspect);
+    if (symptom instanceof Reply wrongReply && !isRejection(wrongReply)) {
+      return wrongReply.msg().equals(suspect.msg());
+    }
+    return isRejection(suspect);
   }
 
   /** Whether this reply, or an equal one, arrived at the client before it returned its result. */
@@ -185,7 +200,10 @@ final class CandidateCauses {
         .findFirst();
   }
 
-  /** Moves a violation to the given event, and adds that event to its evidence. */
+  /**
+   * Moves a violation to the given event, adds that event to its evidence, and highlights all the
+   * evidence.
+   */
   private static Finding reportedAt(Finding violation, int eventId, Severity severity) {
     List<Integer> proof =
         Stream.concat(violation.evidence().stream(), Stream.of(eventId))

@@ -9,8 +9,9 @@ import paxoslab.trace.TraceEvent.Result;
 import paxoslab.wire.Value;
 
 /**
- * Tracks the records that each node knows to be chosen. Reads each event only once, because
- * invariants query it often.
+ * Tracks which of a lab's records each node has seen in a chosen Paxos value, and in which
+ * instance. Invariants query this often, so each query indexes only the events since the previous
+ * one.
  */
 final class ChosenRecords {
   private record NodeAndRecord(int node, Value record) {}
@@ -24,8 +25,19 @@ final class ChosenRecords {
     this.run = run;
   }
 
-  /** The first instance whose value is or contains this record, whose types have no packages. */
+  /**
+   * The lowest instance that the node knows to be chosen with a value that is or contains this
+   * record.
+   *
+   * @param record must be {@linkplain Value#unqualified without package names}
+   */
   OptionalInt instance(int node, Value record) {
+    indexNewEvents();
+    Integer seq = firstInstance.get(new NodeAndRecord(node, record));
+    return seq == null ? OptionalInt.empty() : OptionalInt.of(seq);
+  }
+
+  private void indexNewEvents() {
     for (; eventsRead < run.size(); eventsRead++) {
       if (run.get(eventsRead) instanceof Result result
           && result.isChosen()
@@ -33,8 +45,6 @@ final class ChosenRecords {
         add(result, result.value().unqualified());
       }
     }
-    Integer seq = firstInstance.get(new NodeAndRecord(node, record));
-    return seq == null ? OptionalInt.empty() : OptionalInt.of(seq);
   }
 
   private void add(Result chosen, Value value) {

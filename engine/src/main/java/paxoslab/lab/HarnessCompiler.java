@@ -118,6 +118,7 @@ public final class HarnessCompiler {
       // Without a source path, javac would compile the sources that our jars hold for editors.
       files.setLocationFromPaths(StandardLocation.SOURCE_PATH, sourcePath);
       var units = files.getJavaFileObjectsFromPaths(sources);
+      // The nulls select javac's default writer, and no classes for annotation processing.
       if (!compiler.getTask(null, output, diagnostics, options, null, units).call()) {
         throw compileFailure(displayName, folder, diagnostics);
       }

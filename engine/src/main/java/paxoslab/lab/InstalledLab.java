@@ -197,7 +197,9 @@ public record InstalledLab(
    * again. Facts about rejected requests and about writes lost in a crash are added.
    */
   public List<Finding> withCauses(List<Finding> findings, Header header, List<TraceEvent> run) {
-    if (findings.stream().allMatch(finding -> finding.law() != null)) {
+    boolean allAreInvariantViolations =
+        findings.stream().allMatch(finding -> finding.law() != null);
+    if (allAreInvariantViolations) {
       return findings;
     }
     List<TraceEvent> eventsSoFar = new ArrayList<>();
@@ -249,12 +251,12 @@ public record InstalledLab(
 
   /** The folder in which the student writes this lab's classes. */
   public Path studentFolder(Path root) {
-    return root.resolve(SolutionFinder.SKELETON_SOURCES).resolve(kit.apiLab());
+    return root.resolve(SolutionFinder.SKELETON_SOURCES).resolve(originName());
   }
 
   /** The package of the student's own classes. */
   public String studentPackage() {
-    return "paxoslab.student." + kit.apiLab();
+    return "paxoslab.student." + originName();
   }
 
   /** The reference solution, moved into the package of the student's files. */
@@ -286,9 +288,10 @@ public record InstalledLab(
     if (!kit.needsPeers()) {
       return service;
     }
+    // service.on(base, together) adds the base's sources; "together" if one submission has both.
     Optional<Sources> referenceBase = Labs.referenceBase(this, root);
     if (referenceBase.isPresent()) {
-      return service.on(referenceBase.get(), false);
+      return service.on(referenceBase.get(), /* together= */ false);
     }
     boolean inSameSubmission = !List.of("skeleton", REFERENCE).contains(spec);
     if (baseLab != null) {
@@ -307,6 +310,7 @@ public record InstalledLab(
     if (baseLab == null) {
       return SolutionFinder.find(paxosSpec(spec, root), root);
     } else if (spec.equals(REFERENCE) && !Files.isDirectory(baseLab.folder.resolve(REFERENCE))) {
+      // The reference's sources aren't in this project, so use its precompiled classes.
       return ReferencePeers.loadLab(baseLab.kit, ConsensusProtocol.baseOf(this).title(), root);
     }
     return SolutionFinder.compile(baseLab.sourcesAsBase(spec, root), root);
@@ -338,7 +342,7 @@ public record InstalledLab(
           Files.isDirectory(studentFolder)
               ? SolutionFinder.read(spec, studentFolder, studentPackage(), kit)
               : SolutionFinder.read(
-                  spec, originFolder().resolve(STUB), kit.apiLab() + "." + STUB, kit);
+                  spec, originFolder().resolve(STUB), originName() + "." + STUB, kit);
       case "reference" -> readReference(folder);
       default -> SolutionFinder.read(spec, Path.of(spec), studentPackage(), kit);
     };
@@ -346,12 +350,16 @@ public record InstalledLab(
 
   /** The folder of this lab's origin, which holds the stubs and the API. */
   public Path originFolder() {
-    return folder.resolveSibling(kit.apiLab());
+    return folder.resolveSibling(originName());
+  }
+
+  private String originName() {
+    return kit.apiLab();
   }
 
   /** Reads a lab's reference solution. A continuing lab's files replace those of its origin. */
   private Sources readReference(Path labFolder) {
-    String originPackage = kit.apiLab() + "." + REFERENCE;
+    String originPackage = originName() + "." + REFERENCE;
     Sources originSources =
         SolutionFinder.read(REFERENCE, originFolder().resolve(REFERENCE), originPackage, kit);
     return labFolder.equals(originFolder())

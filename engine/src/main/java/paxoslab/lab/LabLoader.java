@@ -63,7 +63,7 @@ final class LabLoader {
     Map<String, byte[]> compiled = new LabClasses(folder).get(cache);
     Loader loader = new Loader(compiled);
     Lab lab = instantiateLab(displayPath, loader.loadAll());
-    // The tests of a lab that this one continues don't belong to it.
+    // Leave out the earlier lab's classes, so that its tests don't count as this lab's.
     List<Class<?>> classes =
         loader.loadAll().stream()
             .filter(type -> origin.equals(folder) || type.getName().startsWith(name + "."))
@@ -92,7 +92,7 @@ final class LabLoader {
         lab.client().type(),
         classes,
         lab,
-        Set.of(),
+        /* crashableServers= */ Set.of(),
         baseLab);
   }
 
@@ -164,8 +164,9 @@ final class LabLoader {
   }
 
   /**
-   * True for the old copy of a file that is now in a subfolder. An update never deletes a file that
-   * a student has edited, and the lab would not compile with both.
+   * True for the old copy of a file that a newer release has moved into a subfolder. Updating a
+   * student's project never deletes a file that they have edited, and the lab would not compile
+   * with both copies.
    */
   private static boolean hasMoved(Path folder, Path file) {
     return folder.equals(file.getParent())
@@ -175,7 +176,8 @@ final class LabLoader {
 
   /** The base that a lab's roles name; empty if none of its servers is replicated. */
   static Optional<String> declaredBase(Lab lab) {
-    // If the roles disagree, any lab wins over Paxos, which sorts first as the empty string.
+    // Role.below() names a role's base. If the roles disagree, any lab wins over Paxos, so Paxos is
+    // mapped to "" for the comparison.
     return lab.servers().stream()
         .filter(role -> role.replicas() > 0)
         .map(role -> role.below().equals(Role.PAXOS) ? "" : role.below())

@@ -36,7 +36,7 @@ public final class Labs {
   /** The directory of all labs, below the project's. */
   public static final String FOLDER = "labs";
 
-  /** A lab, and the bases that its course offers. */
+  /** A lab's folder, and the bases that its course offers. */
   private record CacheKey(Path folder, ConsensusChoice bases) {}
 
   /** The loaded labs; each is compiled once per process. */
@@ -109,8 +109,8 @@ public final class Labs {
       return find(lab, root).sources(spec, root);
     }
     Sources solution = SolutionFinder.sources(spec, root);
-    return referenceBase(null, root)
-        .map(referenceBase -> solution.on(referenceBase, false))
+    return referenceBase(/* lab= */ null, root)
+        .map(referenceBase -> solution.on(referenceBase, /* together= */ false))
         .orElse(solution);
   }
 
@@ -187,12 +187,13 @@ public final class Labs {
    * faster.
    */
   public static void tryLoadForDisplay(Header run, Path root) {
+    // Paxos, whether as the lab or as its base, has no folder, and is skipped.
     String baseName = run.params().getOrDefault(Header.ON, "");
     for (String name : List.of(run.lab(), baseName)) {
       Path folder = folders(root).get(name);
       if (folder != null && findLoaded(name).isEmpty()) {
         try {
-          OUTLINES.computeIfAbsent(name, any -> LabOutline.load(folder, OutputFolder.locate(root)));
+          OUTLINES.computeIfAbsent(name, key -> LabOutline.load(folder, OutputFolder.locate(root)));
         } catch (RuntimeException e) {
           // The lab may be laid out so that only all of its sources compile together.
           tryLoad(run, root);
@@ -201,7 +202,7 @@ public final class Labs {
     }
   }
 
-  /** A lab's declaration, if the lab has been loaded. */
+  /** A lab's declaration, if the lab has been loaded. Paxos, whose name is "", has none. */
   public static Optional<Lab> declaration(String name) {
     if (name.isEmpty()) {
       return Optional.empty();

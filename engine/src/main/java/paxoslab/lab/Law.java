@@ -113,7 +113,9 @@ public final class Law {
    * @param sentence what it requires, for the student
    */
   public static Law of(String id, String sentence) {
-    return new Law(RuleEntry.ofLab(Severity.HARD, id, sentence, "the lab's rules", ""));
+    return new Law(
+        RuleEntry.ofLab(
+            Severity.HARD, id, sentence, /* source= */ "the lab's rules", /* question= */ ""));
   }
 
   /** Makes a violation only a warning. The run continues, and loses no points. */
@@ -181,7 +183,8 @@ public final class Law {
    * faster for an invariant that learns nothing from them.
    */
   public <Q extends Request<?>> Law sendsNew(Class<Q> type, OfRequest<? super Q> check) {
-    clauses.add(new Clause(Send.class, type, /* skipsRepeats= */ true, check, null));
+    clauses.add(
+        new Clause(Send.class, type, /* skipsRepeats= */ true, check, /* replyCheck= */ null));
     return this;
   }
 
@@ -233,7 +236,12 @@ public final class Law {
         OfRequest<R> adapted =
             (now, request) -> clause.check(now, convertRequest.apply(request), /* reply= */ null);
         clauses.add(
-            new Clause(clause.eventType(), otherType, clause.skipsRepeats(), adapted, null));
+            new Clause(
+                clause.eventType(),
+                otherType,
+                clause.skipsRepeats(),
+                adapted,
+                /* replyCheck= */ null));
       } else {
         OfAnswer<R, B> adapted =
             (now, request, reply) ->
@@ -291,12 +299,12 @@ public final class Law {
   }
 
   private Law addClause(Class<? extends TraceEvent> when, Class<?> type, OfRequest<?> check) {
-    clauses.add(new Clause(when, type, /* skipsRepeats= */ false, check, null));
+    clauses.add(new Clause(when, type, /* skipsRepeats= */ false, check, /* replyCheck= */ null));
     return this;
   }
 
   private Law addClause(Class<? extends TraceEvent> when, Class<?> type, OfAnswer<?, ?> check) {
-    clauses.add(new Clause(when, type, /* skipsRepeats= */ false, null, check));
+    clauses.add(new Clause(when, type, /* skipsRepeats= */ false, /* requestCheck= */ null, check));
     return this;
   }
 

@@ -4,6 +4,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -40,72 +41,89 @@ record LawViolations(Header header, RunIndex index) {
             .sorted()
             .distinct()
             .toList();
-    String text = sentence.replace("{p}", header.nodes().get(violatingEvent.peer()).name());
     List<Finding.Step> steps =
         Stream.concat(others.stream(), Stream.of(violating))
             .flatMap(moment -> moment.asStep().stream())
             .toList();
-    Finding plain =
-        Finding.of(law.rule(), text)
-            .at(violatingEvent.id(), violatingEvent.peer())
-            .by(law.ruleWithQuestion(violating.question));
-    // If only other moments have steps, withSteps makes the sentence the violating event's step.
-    Finding described =
-        violating.asStep().isPresent() || steps.isEmpty()
-            ? plain.saying(text, steps)
-            : plain.withSteps(steps.toArray(Finding.Step[]::new));
+    Finding described = describe(law, violating, sentence, steps);
     // Use the line of the step that is marked as the cause, even if null: another would mislead.
-    TraceEvent cause =
-        described
-            .blamed()
-            .flatMap(step -> index.event(step.event()))
-            .map(event -> event instanceof DeliverReply ? request(event) : event)
-            .orElse(violatingEvent);
-    String line = line(cause);
-    return () ->
-        withFacts(described.shownBy(evidence, line).marking(evidence), law, violating, others);
+    String line = sourceLine(blamedEvent(described).orElse(violatingEvent));
+    return () -> {
+      Finding withHighlightedEvidence = described.shownBy(evidence, line).marking(evidence);
+      return withFacts(withHighlightedEvidence, law, violating, others);
+    };
+  }
+
+  /** Creates a violation with only its event, node, rule, text and steps. */
+  private Finding describe(Law law, Moment violating, String sentence, List<Finding.Step> steps) {
+    TraceEvent event = violating.event();
+    String text = sentence.replace("{p}", header.nodes().get(event.peer()).name());
+    Finding withoutSteps =
+        Finding.of(law.rule(), text)
+            .at(event.id(), event.peer())
+            .by(law.ruleWithQuestion(violating.question));
+    boolean onlyOthersHaveSteps = violating.asStep().isEmpty() && !steps.isEmpty();
+    // Both calls set the steps, but withSteps also adds the text as the violating event's step.
+    return onlyOthersHaveSteps
+        ? withoutSteps.withSteps(steps.toArray(Finding.Step[]::new))
+        : withoutSteps.saying(text, steps);
+  }
+
+  /**
+   * The event that the invariant marked with {@link Moment#cause}. For the arrival of a reply, it
+   * is the sending of the request.
+   */
+  private Optional<TraceEvent> blamedEvent(Finding violation) {
+    return violation
+        .blamed()
+        .flatMap(step -> index.event(step.event()))
+        .map(event -> event instanceof DeliverReply ? request(event) : event);
   }
 
   private Finding withFacts(Finding finding, Law law, Moment violating, List<Moment> others) {
     List<Moment> proof = Stream.concat(Stream.of(violating), others.stream()).toList();
-    Finding adapted =
+    Finding inferred =
         law.declaresFacts
             ? TextOnlyFindings.inferSummary(finding, header, index)
             : TextOnlyFindings.inferFactsAndSummary(finding, header, index);
-    return adapted.with(facts(law, proof, adapted.facts()));
+    return inferred.with(facts(law, proof, inferred.facts()));
   }
 
-  /** The facts that a law and the moments of its proof declare, added to any guessed ones. */
-  private Facts facts(Law law, List<Moment> proof, Facts guessed) {
+  /**
+   * Merges the facts that the invariant and its moments declare with those inferred from the
+   * violation's text. The first moment that names a bug or a log index determines it.
+   */
+  private Facts facts(Law law, List<Moment> proof, Facts inferred) {
     Set<String> commands = new LinkedHashSet<>();
-    Set<String> fields = new LinkedHashSet<>(guessed.fields());
+    Set<String> fields = new LinkedHashSet<>(inferred.fields());
     fields.addAll(law.shownFields);
     String bug = null;
-    int entry = 0;
+    int logIndex = 0; // Log indexes begin at 1, so this means none.
     for (Moment moment : proof) {
       commands.addAll(moment.commands);
       fields.addAll(moment.shownFields);
       bug = bug != null ? bug : moment.bug;
-      entry = entry > 0 ? entry : moment.logIndex;
+      logIndex = logIndex > 0 ? logIndex : moment.logIndex;
     }
-    commands.addAll(guessed.values());
+    commands.addAll(inferred.values());
     commands.removeIf(text -> Objects.toString(text, "").isEmpty()); // A solution may send null.
     return new Facts(
         bug != null ? bug : law.rule().id(),
-        law.declaresFacts ? nodes(proof) : guessed.nodes(),
+        law.declaresFacts ? nodes(proof) : inferred.nodes(),
         List.copyOf(commands),
-        guessed.expected(),
+        inferred.expected(),
         List.copyOf(fields),
-        entry > 0 ? entry : guessed.logIndex(),
-        guessed.waited(),
-        law.countsVotes || guessed.countsVotes(),
-        law.aboutDuplicates || guessed.duplicate());
+        logIndex > 0 ? logIndex : inferred.logIndex(),
+        inferred.waited(),
+        law.countsVotes || inferred.countsVotes(),
+        law.aboutDuplicates || inferred.duplicate());
   }
 
   /** The nodes that the steps refer to or, in a proof without steps, both ends of each message. */
   private List<Integer> nodes(List<Moment> proof) {
     boolean hasSteps = proof.stream().anyMatch(moment -> moment.asStep().isPresent());
-    Set<String> names = new HashSet<>(Set.of(proof.get(0).node()));
+    Moment violating = proof.get(0);
+    Set<String> names = new HashSet<>(Set.of(violating.node()));
     for (Moment moment : proof) {
       names.addAll(moment.involvedNodes);
       if (!hasSteps) {
@@ -123,8 +141,11 @@ record LawViolations(Header header, RunIndex index) {
         .toList();
   }
 
-  /** An event's source line. An unanswered request gets the line of the last reply to its type. */
-  private @Nullable String line(TraceEvent event) {
+  /**
+   * The student's source line for an event. For a request's arrival, that is the line that sent the
+   * reply. If there is none, it is the line of the node's last reply to a request of that type.
+   */
+  private @Nullable String sourceLine(TraceEvent event) {
     String ownLine = index.replyToDelivery(event.id()).map(Reply::at).orElse(event.at());
     if (ownLine != null || !(event instanceof Deliver)) {
       return ownLine;

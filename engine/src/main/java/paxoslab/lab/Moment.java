@@ -36,6 +36,9 @@ public final class Moment {
   /**
    * The data that all invariants' moments share at one event.
    *
+   * @param id the event's id
+   * @param micros the event's virtual time
+   * @param node the index of the node at which the event happens
    * @param other the node at the message's other end
    * @param startId for a reply that is sent, the id of its request's arrival; otherwise the event's
    *     own id
@@ -58,7 +61,7 @@ public final class Moment {
   @Nullable String bug;
   List<String> shownFields = List.of();
   List<String> commands = List.of();
-  int logIndex;
+  int logIndex; // 0 if there is none
   List<String> involvedNodes = List.of();
 
   Moment(Law law, Context context) {
@@ -135,7 +138,7 @@ public final class Moment {
    *     requires both words on one line
    */
   public Moment at(String... names) {
-    return withClue(new Finding.Clue(List.of(names), false));
+    return withClue(new Finding.Clue(List.of(names), /* decides= */ false));
   }
 
   /**
@@ -144,7 +147,7 @@ public final class Moment {
    * disk. If none contains one of the names, reports name the last of these conditions.
    */
   public Moment decidedAt(String... names) {
-    return withClue(new Finding.Clue(List.of(names), true));
+    return withClue(new Finding.Clue(List.of(names), /* decides= */ true));
   }
 
   private Moment withClue(Finding.Clue newClue) {
@@ -237,7 +240,9 @@ public final class Moment {
   Optional<Finding.Step> asStep() {
     return Optional.ofNullable(step)
         .map(
-            text -> new Finding.Step(context.id, render(text), render(label), isCause, clue, null));
+            text ->
+                new Finding.Step(
+                    context.id, render(text), render(label), isCause, clue, /* line= */ null));
   }
 
   /** This moment's request as reports show it, with the lab's {@linkplain Lab#words labels}. */

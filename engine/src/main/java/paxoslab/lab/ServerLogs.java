@@ -93,7 +93,8 @@ public final class ServerLogs<O> {
     }
   }
 
-  // The values of Held.how.
+  // The values of Held.how. COUNTED means that a leader answered a client about an entry that is on
+  // a majority only if its own copy is counted.
   private static final String SENT = "sent it to";
   private static final String ACKNOWLEDGED = "acknowledged it to";
   private static final String COUNTED = "answered";
@@ -218,14 +219,14 @@ public final class ServerLogs<O> {
   }
 
   private void countAsSeen(Moment now, Place place) {
-    timesSeen.computeIfAbsent(now.node(), any -> new HashMap<>()).merge(place, 1, Integer::sum);
+    timesSeen.computeIfAbsent(now.node(), key -> new HashMap<>()).merge(place, 1, Integer::sum);
   }
 
   /** Records that a server has stored none of the entries in a message. */
   public void refused(Moment now, Piece<O> piece) {
     Map<Place, Integer> counts = timesSeen.getOrDefault(now.node(), new HashMap<>());
     piece.places().stream()
-        .skip(1)
+        .skip(1) // The previous entry isn't in the message.
         .forEach(
             place -> counts.computeIfPresent(place, (key, times) -> times > 1 ? times - 1 : null));
   }
@@ -260,7 +261,11 @@ public final class ServerLogs<O> {
     }
     int term = last.leaderTerm();
     Place entry = firstEntryOnMajority(now, term, operation);
-    if (entry != null && entry.index() > acknowledged.upTo(term, now.majority())) {
+    if (entry == null) {
+      return;
+    }
+    boolean needsOwnCopy = entry.index() > acknowledged.upTo(term, now.majority());
+    if (needsOwnCopy) {
       lastCounted.put(now.node(), new Held(term, entry, COUNTED, now));
     }
   }
@@ -280,7 +285,7 @@ public final class ServerLogs<O> {
   }
 
   private Map<Place, Moment> arrivalsAt(String server) {
-    return arrivals.computeIfAbsent(server, any -> new HashMap<>());
+    return arrivals.computeIfAbsent(server, key -> new HashMap<>());
   }
 
   private Set<Place> entriesSeenBy(String server) {
@@ -300,7 +305,7 @@ public final class ServerLogs<O> {
 
   /** As {@link #hasSeen}, without the entries that it has received only in a snapshot. */
   public boolean gotAsEntry(String server, Place place) {
-    return place.index() == 0 || entriesSeenBy(server).contains(place);
+    return place.index() == Place.BEFORE_FIRST.index() || entriesSeenBy(server).contains(place);
   }
 
   /** The latest entry that a server may have. */
@@ -322,7 +327,8 @@ public final class ServerLogs<O> {
 
   /** The highest index of one leader's log that a majority has, counting the leader itself. */
   private int onMajority(Moment now, int leaderTerm) {
-    return (int) acknowledged.upTo(leaderTerm, now.majority() - 1);
+    int followersNeeded = now.majority() - 1;
+    return (int) acknowledged.upTo(leaderTerm, followersNeeded);
   }
 
   /**

@@ -55,7 +55,7 @@ class BlamedLineTest {
       SeedRun run =
           LongStream.rangeClosed(1, 20)
               .mapToObj(seed -> runner.run(method, seed))
-              .filter(one -> !one.passed())
+              .filter(outcome -> !outcome.passed())
               .findFirst()
               .orElseThrow();
       unsearched = run.failure().orElseThrow();
@@ -92,7 +92,7 @@ class BlamedLineTest {
     Pattern clue = Pattern.compile("\\.(?:at|decidedAt)\\(\\s*((?:\"[^\"]*\",?\\s*)+)\\)");
     List<String> names = new ArrayList<>();
     try (Stream<Path> files = Files.walk(ProjectRoot.ofProcess().resolve("labs"))) {
-      for (Path file : files.filter(one -> one.toString().endsWith(".java")).toList()) {
+      for (Path file : files.filter(path -> path.toString().endsWith(".java")).toList()) {
         clue.matcher(Files.readString(file))
             .results()
             .forEach(found -> names.addAll(List.of(found.group(1).split(",\\s*"))));

@@ -78,7 +78,10 @@ class BoundedLogTest {
     Solution servers =
         SolutionCompiler.compile(lab.sourcesWithoutBase(InstalledLab.REFERENCE, root));
     LessonMethod test =
-        LessonMethod.of(lab).stream().filter(one -> one.id().equals("Z01")).findAny().orElseThrow();
+        LessonMethod.of(lab).stream()
+            .filter(candidate -> candidate.id().equals("Z01"))
+            .findAny()
+            .orElseThrow();
     try (CarrierPool pool = new CarrierPool()) {
       SeedRun run = new LessonRunner(servers.onPeersOf(below), pool).run(test, 1);
       assertThat(run.failure()).isEmpty();

@@ -97,10 +97,10 @@ class CandidateCausesTest {
     causes.add(earlier, SERVER, CLIENT, () -> violation(EXPLAINED, earlier));
     TraceEvent later = add(new TraceEvent.Timer(events.size(), 0, SERVER, NONE));
 
-    Finding told = causes.causeOf(violation("exception", later).because(Cause.BAD_INDEX.id()));
+    Finding reported = causes.causeOf(violation("exception", later).because(Cause.BAD_INDEX.id()));
 
-    assertThat(told.rule()).isEqualTo(EXPLAINED);
-    assertThat(told.at()).isEqualTo(later.id());
-    assertThat(told.steps()).extracting(Finding.Step::event).endsWith(later.id());
+    assertThat(reported.rule()).isEqualTo(EXPLAINED);
+    assertThat(reported.at()).isEqualTo(later.id());
+    assertThat(reported.steps()).extracting(Finding.Step::event).endsWith(later.id());
   }
 }

@@ -95,7 +95,7 @@ class ClaimsTest {
 
     Path file = folder.resolve("run.jsonl");
     TraceWriter.write(file, run.trace());
-    List<Finding> again = Checks.run(TraceReader.read(file).trace());
-    assertThat(again).extracting(Finding::text).containsExactly(failure.text());
+    List<Finding> rechecked = Checks.run(TraceReader.read(file).trace());
+    assertThat(rechecked).extracting(Finding::text).containsExactly(failure.text());
   }
 }

@@ -35,9 +35,10 @@ class ConsensusClaimsTest {
 
   @Test
   void diskWithoutASnapshotIsNotSaidToHaveOne() throws IOException {
-    String told = "entries, commitIndex);";
+    String originalCode = "entries, commitIndex);";
     SeedRun run =
-        FaultyRun.mutated(folder, "snapshots", "RaftServer.java", told, "entries, 0);", "U01");
+        FaultyRun.mutated(
+            folder, "snapshots", "RaftServer.java", originalCode, "entries, 0);", "U01");
 
     assertThat(run.failure().orElseThrow().text()).contains("disk").doesNotContain("entry 0");
   }
@@ -60,9 +61,10 @@ class ConsensusClaimsTest {
 
   @Test
   void earlyAnnouncementShowsTheCommitIndexOnItsArrows() throws IOException {
-    String told = "entries, commitIndex);";
+    String originalCode = "entries, commitIndex);";
     SeedRun run =
-        FaultyRun.mutated(folder, "raft", "RaftServer.java", told, "entries, log.size());", "T09");
+        FaultyRun.mutated(
+            folder, "raft", "RaftServer.java", originalCode, "entries, log.size());", "T09");
     Finding failure = run.failure().orElseThrow();
 
     assertThat(failure.rule()).isEqualTo("majority-first");

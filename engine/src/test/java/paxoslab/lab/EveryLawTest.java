@@ -60,9 +60,10 @@ class EveryLawTest {
     List<String> named =
         Stream.of(lab, Labs.find(lab.kit().apiLab(), ROOT))
             .flatMap(
-                one ->
+                installed ->
                     Stream.concat(
-                        FaultFile.all(one.seededBugFolder()).stream(), bugsOf(one.name()).stream()))
+                        FaultFile.all(installed.seededBugFolder()).stream(),
+                        bugsOf(installed.name()).stream()))
             .map(FaultFile::rule)
             .toList();
 

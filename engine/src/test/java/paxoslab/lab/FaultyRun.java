@@ -61,7 +61,7 @@ public final class FaultyRun {
 
   static LessonMethod lesson(InstalledLab lab, String id) {
     return LessonMethod.of(lab).stream()
-        .filter(one -> one.id().equals(id))
+        .filter(candidate -> candidate.id().equals(id))
         .findFirst()
         .orElseThrow();
   }

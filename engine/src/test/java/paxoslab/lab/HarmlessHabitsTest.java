@@ -43,7 +43,10 @@ class HarmlessHabitsTest {
             "habit", habit, "", Severity.ADVICE, id, List.of(new FaultFile.Edit(file, find, put)));
     FaultTrial trial = new FaultTrial(lab.referenceInStudentPackage(root), List.of());
     LessonMethod lesson =
-        LessonMethod.of(lab).stream().filter(one -> one.id().equals(id)).findFirst().orElseThrow();
+        LessonMethod.of(lab).stream()
+            .filter(candidate -> candidate.id().equals(id))
+            .findFirst()
+            .orElseThrow();
     try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner = new LessonRunner(trial.broken(change), pool);
       assertThat(LongStream.rangeClosed(1, lesson.seeds()))

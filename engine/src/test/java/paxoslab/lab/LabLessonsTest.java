@@ -116,7 +116,10 @@ class LabLessonsTest {
     LessonRunner runner =
         new LessonRunner(SolutionCompiler.compile(lab.sources(solution, root)), pool);
     LessonMethod lesson =
-        LessonMethod.of(lab).stream().filter(one -> one.id().equals(id)).findFirst().orElseThrow();
+        LessonMethod.of(lab).stream()
+            .filter(candidate -> candidate.id().equals(id))
+            .findFirst()
+            .orElseThrow();
     return runner.run(lesson, RunOptions.defaults());
   }
 

@@ -229,9 +229,9 @@ class NewLabTest {
   @ParameterizedTest
   @CsvSource({"Coordinator, co0", "Participant, p0"})
   void serverIsNeverNamedLikeAClient(String kind, String name) {
-    SolutionRole one = SolutionRole.ofLab(kind, Runnable.class, 1, 0);
+    SolutionRole singleServer = SolutionRole.ofLab(kind, Runnable.class, 1, 0);
     SolutionRole others = SolutionRole.ofLab("Server", Runnable.class, 0, 0);
-    LabKit kit = new LabKit("lock", List.of(one, others), List.of(others), Map.of());
+    LabKit kit = new LabKit("lock", List.of(singleServer, others), List.of(others), Map.of());
     assertThat(kit.serverNames(3)).containsExactly(name, "s0", "s1");
   }
 

@@ -114,12 +114,12 @@ class OtherSolutionsTest {
     Trace stored = TraceReader.read(file).trace();
     InstalledLab lab = labOf(solution);
     try (CarrierPool pool = new CarrierPool()) {
-      SeedRun again =
+      SeedRun replayed =
           new LessonRunner(compile(solution, lab), pool)
               .replay(FaultyRun.lesson(lab, stored.header().scenario()), stored);
 
-      assertThat(again.failure()).isEmpty();
-      assertThat(again.trace().length()).isEqualTo(stored.length());
+      assertThat(replayed.failure()).isEmpty();
+      assertThat(replayed.trace().length()).isEqualTo(stored.length());
     }
   }
 }

@@ -97,7 +97,7 @@ class PlayedServersTest {
 
   private LessonMethod lesson(String id) {
     return LessonMethod.of(lab).stream()
-        .filter(one -> one.id().equals(id))
+        .filter(candidate -> candidate.id().equals(id))
         .findFirst()
         .orElseThrow();
   }

@@ -115,9 +115,10 @@ class RaftEvidenceTest {
 
   @Test
   void candidateThatLacksOnlyItsOwnYesIsShownWithAllOthers() {
-    String again = " || votedFor.equals(args.candidateId())";
+    String repeatedVoteClause = " || votedFor.equals(args.candidateId())";
 
     // Two votes and its own rejection.
-    assertThat(failed("raft", false, again, "", "T03", 5).finding.evidence()).hasSize(4);
+    assertThat(failed("raft", false, repeatedVoteClause, "", "T03", 5).finding.evidence())
+        .hasSize(4);
   }
 }

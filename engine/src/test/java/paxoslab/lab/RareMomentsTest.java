@@ -55,8 +55,8 @@ class RareMomentsTest {
               .findFirst();
 
       assertThat(failing).as("a default seed of %s that fails in %s", id, kind).isPresent();
-      Trace again = runner.replay(test, failing.orElseThrow(), (heard, next) -> {});
-      assertThat(TraceHash.of(again)).isEqualTo(TraceHash.of(failing.orElseThrow()));
+      Trace replayed = runner.replay(test, failing.orElseThrow(), (heard, next) -> {});
+      assertThat(TraceHash.of(replayed)).isEqualTo(TraceHash.of(failing.orElseThrow()));
     }
   }
 

@@ -44,9 +44,11 @@ class ReportFactsTest {
   @Test
   void serversAreNotBlamedForTheMessagesThatAnAnsweredClientCauses() throws IOException {
     String returns = "return reply.get().config().groups();";
-    String again = "change = new JoinArgs(me, ++operations, 2);";
+    String retryWithNewId = "change = new JoinArgs(me, ++operations, 2);";
     Finding failure =
-        mutated("shards", "ShardClient.java", returns, again, "W01").failure().orElseThrow();
+        mutated("shards", "ShardClient.java", returns, retryWithNewId, "W01")
+            .failure()
+            .orElseThrow();
 
     assertThat(failure.where()).startsWith("ShardClient.java");
   }
@@ -279,16 +281,16 @@ class ReportFactsTest {
   void repeatAfterAFailoverShowsTheFirstExecutionAndTheCrash() throws IOException {
     String restore = "args.done().forEach(done -> latest.put(done.clientId(), done));";
     SeedRun run = mutated("backup", "BankServer.java", restore, "{}", "V06");
-    Explanation told =
+    Explanation explanation =
         Explanation.of(run.failure().orElseThrow(), run.trace(), new Heading("V06", "", "", 1));
     RunIndex index = new RunIndex(run.trace().events());
 
     List<TraceEvent> rows =
-        told.story().stream().map(step -> index.event(step.id()).orElseThrow()).toList();
+        explanation.story().stream().map(step -> index.event(step.id()).orElseThrow()).toList();
 
     TraceEvent crash = RunIndex.eventsOfType(rows, TraceEvent.Kill.class).findFirst().orElseThrow();
     assertThat(rows).anyMatch(row -> row instanceof TraceEvent.Reply && row.peer() == crash.peer());
-    assertThat(told.text()).as("the first reply never arrived").contains("lost");
+    assertThat(explanation.text()).as("the first reply never arrived").contains("lost");
   }
 
   @Test

@@ -44,7 +44,10 @@ class SnapshotEvidenceTest {
     Map<String, String> files = new TreeMap<>(reference.files());
     files.compute("RaftServer.java", (name, text) -> text.replace("text.restore(snapshot);", ""));
     LessonMethod test =
-        LessonMethod.of(lab).stream().filter(one -> one.id().equals("U02")).findAny().orElseThrow();
+        LessonMethod.of(lab).stream()
+            .filter(candidate -> candidate.id().equals("U02"))
+            .findAny()
+            .orElseThrow();
 
     try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner =
@@ -71,7 +74,10 @@ class SnapshotEvidenceTest {
             PROJECT.resolve("engine/src/test/labs/snapshots/callbacks/RaftServer.java"));
     files.put("RaftServer.java", server.replace("machine.restore(state.snapshot().text());", ""));
     LessonMethod test =
-        LessonMethod.of(lab).stream().filter(one -> one.id().equals("U02")).findAny().orElseThrow();
+        LessonMethod.of(lab).stream()
+            .filter(candidate -> candidate.id().equals("U02"))
+            .findAny()
+            .orElseThrow();
 
     try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner =

@@ -26,7 +26,7 @@ class StallCreditTest {
     Decoder decoder = new Decoder(getClass().getClassLoader());
     LawChecks checks =
         new LawChecks(trace.header(), List.of(laws), decoder, false, trace.events(), any -> {});
-    Finding told = checks.causeOf(Finding.of(Rules.LESSON, "no leader"));
+    Finding reported = checks.causeOf(Finding.of(Rules.LESSON, "no leader"));
     LessonMethod lesson =
         new LessonMethod(
             "T01",
@@ -42,7 +42,7 @@ class StallCreditTest {
             Set.of(),
             Object.class.getMethod("toString"),
             null);
-    return new LessonResult(lesson, List.of(run(), run(told))).earned();
+    return new LessonResult(lesson, List.of(run(), run(reported))).earned();
   }
 
   private SeedRun run(Finding... findings) {

@@ -95,9 +95,9 @@ class SwarmTest {
             : FaultyRun.lesson(lab, stored.header().scenario());
     Solution reference = SolutionCompiler.compile(lab.sources("reference", ROOT));
 
-    SeedRun again = new LessonRunner(reference, pool).replay(test, stored);
+    SeedRun replayed = new LessonRunner(reference, pool).replay(test, stored);
 
-    assertThat(TraceHash.of(again.trace())).isEqualTo(TraceHash.of(stored));
+    assertThat(TraceHash.of(replayed.trace())).isEqualTo(TraceHash.of(stored));
   }
 
   @Test
