@@ -159,7 +159,7 @@ final class HandlerWaitAnalysis {
     String type = Type.getReturnType(lambda.desc).getInternalName();
     Handle body = body(lambda);
     if (isWait(body.getOwner(), body.getName())) {
-      callbacks.add(new Callback(type, lambda.name, null));
+      callbacks.add(new Callback(type, lambda.name, /* method= */ null));
     }
     for (MethodNode target :
         methodsBySignature.getOrDefault(body.getName() + body.getDesc(), List.of())) {
@@ -276,6 +276,7 @@ final class HandlerWaitAnalysis {
     return insn.bsm.getOwner().equals(LAMBDA_FACTORY);
   }
 
+  /** The method that implements a lambda, which is LambdaMetafactory's second argument. */
   private static Handle body(InvokeDynamicInsnNode lambda) {
     return (Handle) lambda.bsmArgs[1];
   }

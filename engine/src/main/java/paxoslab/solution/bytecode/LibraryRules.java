@@ -235,7 +235,8 @@ final class LibraryRules {
 
   /** Advice on what to use instead of a forbidden type; empty if the type is allowed. */
   static Optional<String> adviceOnType(String type) {
-    if (type.startsWith("[") || ALLOWED_TYPES.contains(type)) {
+    boolean isArray = type.startsWith("[");
+    if (isArray || ALLOWED_TYPES.contains(type)) {
       return Optional.empty();
     }
     Optional<String> advice = firstMatch(FORBIDDEN_TYPES, type);

@@ -24,6 +24,8 @@ import paxoslab.solution.bytecode.ClassScan.Found;
  */
 final class MessageScan {
   private static final String RECORD = "java/lang/Record";
+
+  /** Finds {@code p/Pong} in a class signature with {@code Lpaxoslab/api/Request<Lp/Pong;>;}. */
   private static final Pattern REPLY_TYPE =
       Pattern.compile("L" + StudentClasses.REQUEST + "<L([^;<]+)");
 
@@ -46,12 +48,14 @@ final class MessageScan {
     this.sources = sources;
   }
 
+  /** Scans all classes, and returns the problems. Call it only once. */
   List<Found> problems() {
     for (ClassNode node : student.all()) {
       if (student.isSubtype(node.name, StudentClasses.REQUEST) && !isInterface(node.name)) {
         checkRequest(node);
       }
-      if (student.isSubtype(node.name, StudentClasses.OWN_MESSAGES)) {
+      boolean isServerWithOwnMessages = student.isSubtype(node.name, StudentClasses.OWN_MESSAGES);
+      if (isServerWithOwnMessages) {
         checkHandlers(node);
       }
     }
@@ -91,7 +95,8 @@ final class MessageScan {
     for (MethodNode method : server.methods) {
       int modifiers =
           method.access & (Opcodes.ACC_PUBLIC | Opcodes.ACC_STATIC | Opcodes.ACC_BRIDGE);
-      if (modifiers != Opcodes.ACC_PUBLIC || !student.takesOwnRequest(method)) {
+      boolean isPublicInstanceMethod = modifiers == Opcodes.ACC_PUBLIC;
+      if (!isPublicInstanceMethod || !student.takesOwnRequest(method)) {
         continue;
       }
       int line = Lines.first(method);
@@ -199,6 +204,7 @@ final class MessageScan {
         .isPresent();
   }
 
+  /** Returns {@code Ping} for {@code p/Server$Ping} or {@code p.Ping}. */
   private static String simpleName(String type) {
     return type.replaceFirst(".*[/.$](?=.)", "");
   }

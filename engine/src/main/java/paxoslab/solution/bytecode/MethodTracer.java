@@ -35,6 +35,7 @@ import paxoslab.guard.Tracer;
 final class MethodTracer {
   private static final String TRACED = Type.getInternalName(Traced.class);
   private static final Type OBJECT = Type.getType(Object.class);
+  private static final int THIS_SLOT = 0;
 
   /**
    * The type of the value that each array store takes from the stack, for the opcodes IASTORE to
@@ -102,7 +103,8 @@ final class MethodTracer {
    */
   static void markEntry(MethodNode method) {
     method.instructions.insert(
-        new MethodInsnNode(Opcodes.INVOKESTATIC, TRACED, "enterUntraced", "()V", false));
+        new MethodInsnNode(
+            Opcodes.INVOKESTATIC, TRACED, "enterUntraced", "()V", /* isInterface= */ false));
   }
 
   /** Instruments the method in place. */
@@ -122,7 +124,7 @@ final class MethodTracer {
     if (isStatic || !isThisInitialized) {
       code.visitInsn(Opcodes.ACONST_NULL);
     } else {
-      snippet.visitVarInsn(Opcodes.ALOAD, 0);
+      snippet.visitVarInsn(Opcodes.ALOAD, THIS_SLOT);
     }
     code.push(site(Lines.first(method)));
     callHook(snippet, "enter", "(Ljava/lang/Object;I)V");
@@ -247,7 +249,7 @@ final class MethodTracer {
       code.valueOf(read.type());
       snippet.visitInsn(Opcodes.ACONST_NULL);
     }
-    code.push(nameIndex(read.name()));
+    code.push(internName(read.name()));
     code.push(storesOrReturnsValue(consumer));
     callHook(snippet, "read", "(Ljava/lang/Object;Ljava/lang/Object;IZ)V");
   }
@@ -279,11 +281,12 @@ final class MethodTracer {
 
   private void reportTopOfStack(MethodNode snippet, Type type, String name) {
     generator(snippet).valueOf(type);
-    generator(snippet).push(nameIndex(name));
+    generator(snippet).push(internName(name));
     callHook(snippet, "local", "(Ljava/lang/Object;I)V");
   }
 
-  private int nameIndex(String name) {
+  /** Returns a name's index in the table, after adding it if it is new. */
+  private int internName(String name) {
     if (!names.contains(name)) {
       names.add(name);
     }
@@ -321,7 +324,7 @@ final class MethodTracer {
     isThisInitialized = true;
     if (isStateRoot) {
       MethodNode snippet = snippetAt(codeAfter, call);
-      snippet.visitVarInsn(Opcodes.ALOAD, 0);
+      snippet.visitVarInsn(Opcodes.ALOAD, THIS_SLOT);
       callHook(snippet, "constructing", "(Ljava/lang/Object;)V");
     }
   }
@@ -394,6 +397,7 @@ final class MethodTracer {
   }
 
   private static void callHook(MethodNode snippet, String name, String descriptor) {
-    snippet.visitMethodInsn(Opcodes.INVOKESTATIC, TRACED, name, descriptor, false);
+    snippet.visitMethodInsn(
+        Opcodes.INVOKESTATIC, TRACED, name, descriptor, /* isInterface= */ false);
   }
 }

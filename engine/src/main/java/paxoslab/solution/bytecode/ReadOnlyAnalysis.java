@@ -131,7 +131,7 @@ final class ReadOnlyAnalysis {
           && index(jump.label) > index(jump)) {
         // The reference is the result of one branch of a ?: expression, so skip the other branch.
         insn = jump.label;
-      } else if (insn.getOpcode() >= 0 && operandSlots(insn) > slotsAbove) {
+      } else if (!isPseudoInstruction(insn) && operandSlots(insn) > slotsAbove) {
         return isReadOnlyUse(insn, slotsAbove, mutableLevels);
       }
     }
@@ -224,7 +224,7 @@ final class ReadOnlyAnalysis {
    */
   private List<AbstractInsnNode> successors(AbstractInsnNode insn) {
     List<AbstractInsnNode> next = new ArrayList<>();
-    boolean fallsThrough = insn.getOpcode() < 0 || stackHeights[index(insn) + 1] != NO_STACK;
+    boolean fallsThrough = isPseudoInstruction(insn) || stackHeights[index(insn) + 1] != NO_STACK;
     if (fallsThrough && insn.getNext() != null) {
       next.add(insn.getNext());
     }
@@ -247,6 +247,11 @@ final class ReadOnlyAnalysis {
 
   private int index(AbstractInsnNode insn) {
     return method.instructions.indexOf(insn);
+  }
+
+  /** True for a label, a line number or a frame. */
+  private static boolean isPseudoInstruction(AbstractInsnNode insn) {
+    return insn.getOpcode() < 0;
   }
 
   private static boolean isArrayLoad(int opcode) {

@@ -100,7 +100,10 @@ final class SourceExpressions {
         || (insn instanceof MethodInsnNode call && call.owner.equals(GUARD));
   }
 
-  /** The method's parameters and local variables, without those that the compiler added. */
+  /**
+   * The method's parameters and local variables, without {@code this} and the compiler's own, such
+   * as {@code i$}.
+   */
   Stream<LocalVariableNode> variables() {
     return Stream.ofNullable(method.localVariables)
         .flatMap(List::stream)
@@ -171,8 +174,8 @@ final class SourceExpressions {
   }
 
   /**
-   * True for a cast, a widening to long, boxing or unboxing. These leave an expression's text
-   * unchanged.
+   * True for a cast, a widening to long, boxing ({@code Integer.valueOf(int)}) or unboxing ({@code
+   * intValue()}). These leave an expression's text unchanged.
    */
   private static boolean isConversion(AbstractInsnNode insn) {
     return insn.getOpcode() == Opcodes.CHECKCAST

@@ -64,13 +64,13 @@ class RecordMethodsTest {
     }
     Constructor<?> jdk = All.class.getDeclaredConstructors()[0];
     Constructor<?> plain = rewritten(All.class);
-    for (Object[] one : samples) {
-      assertEquals(jdk.newInstance(one).hashCode(), plain.newInstance(one).hashCode());
-      assertFalse(plain.newInstance(one).equals(null) || plain.newInstance(one).equals("x"));
-      for (Object[] two : samples) {
+    for (Object[] left : samples) {
+      assertEquals(jdk.newInstance(left).hashCode(), plain.newInstance(left).hashCode());
+      assertFalse(plain.newInstance(left).equals(null) || plain.newInstance(left).equals("x"));
+      for (Object[] right : samples) {
         assertEquals(
-            jdk.newInstance(one).equals(jdk.newInstance(two)),
-            plain.newInstance(one).equals(plain.newInstance(two)));
+            jdk.newInstance(left).equals(jdk.newInstance(right)),
+            plain.newInstance(left).equals(plain.newInstance(right)));
       }
     }
   }

@@ -169,22 +169,22 @@ class StudentHabitsTest {
     for (int i = 0; i < habits.size(); i++) {
       Habit habit = habits.get(i);
       String at = "Code.java:" + (i + 2);
-      List<String> said =
+      List<String> messages =
           refusals.stream().filter(r -> r.at().equals(at)).map(Refusal::toString).toList();
       String classes = rewritten(student, "paxoslab/student/C" + i);
-      tests.add(DynamicTest.dynamicTest(habit.code, () -> judge(habit, at, said, classes)));
+      tests.add(DynamicTest.dynamicTest(habit.code, () -> judge(habit, at, messages, classes)));
     }
     return tests.stream();
   }
 
-  private static void judge(Habit habit, String at, List<String> said, String classes) {
+  private static void judge(Habit habit, String at, List<String> messages, String classes) {
     if (habit.outcome.startsWith(REWRITTEN)) {
-      assertThat(said).isEmpty();
+      assertThat(messages).isEmpty();
       assertThat(classes).contains(habit.outcome.substring(REWRITTEN.length()));
     } else if (habit.outcome.equals(ALLOWED)) {
-      assertThat(said).isEmpty();
+      assertThat(messages).isEmpty();
     } else {
-      assertThat(said).containsExactly(at + ": " + habit.outcome);
+      assertThat(messages).containsExactly(at + ": " + habit.outcome);
     }
   }
 
