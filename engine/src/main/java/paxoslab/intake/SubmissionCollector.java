@@ -160,6 +160,7 @@ final class SubmissionCollector {
     }
     countTowardsLimits(candidate, content.length);
     if (content.length > SubmissionLimits.MAX_SOURCE_BYTES) {
+      // With a package line, a source of this size would have been rejected just above.
       skip(path, "too big, and without a package line");
     } else if (!Printable.isPrintable(candidate.fileName())) {
       skip(path, "its name is too long, or can't be printed");
