@@ -44,7 +44,7 @@ public final class JsonLines implements Closeable {
    * True if {@link #format} has read ahead, so that {@link #next} must stay on the current line
    * once.
    */
-  private boolean repeatsLine;
+  private boolean hasReadAhead;
 
   private boolean isTruncated;
 
@@ -102,14 +102,15 @@ public final class JsonLines implements Closeable {
    */
   public Optional<String> format() throws IOException {
     readFirstLine();
-    repeatsLine = true;
+    hasReadAhead = true;
     return line.isString("format") ? Optional.of(line.string("format")) : Optional.empty();
   }
 
   /** Reads the first line, and throws if the file is empty. */
   JsonValue readFirstLine() throws IOException {
     if (!next()) {
-      throw new TraceFormatException(file, Math.max(1, lines.lineNumber()), 1, "the file is empty");
+      throw new TraceFormatException(
+          file, Math.max(1, lines.lineNumber()), /* column= */ 1, "the file is empty");
     }
     return line;
   }
@@ -120,8 +121,8 @@ public final class JsonLines implements Closeable {
    * @throws TraceFormatException if the line is not a complete object, or the file is truncated
    */
   public boolean next() throws IOException {
-    if (repeatsLine) {
-      repeatsLine = false;
+    if (hasReadAhead) {
+      hasReadAhead = false;
       return true;
     }
     TextLine text = lines.next();
@@ -132,7 +133,7 @@ public final class JsonLines implements Closeable {
       throw new TraceFormatException(
           file,
           lines.lineNumber() + 1,
-          1,
+          /* column= */ 1,
           "the file is cut short: its compressed data ends too soon");
     }
     return text != null;
@@ -169,7 +170,7 @@ public final class JsonLines implements Closeable {
       detail = detailForUser(String.valueOf(e.getMessage()));
     }
     if (characters.reachedEnd) {
-      isTruncated = isLastLine();
+      isTruncated = nextReadFindsEnd();
       return text.error(
           text.text().length() + 1,
           (isTruncated ? "the file is cut short: " : "") + "the line ends before its object does");
@@ -195,7 +196,8 @@ public final class JsonLines implements Closeable {
         : Optional.of(message.substring(0, end));
   }
 
-  private boolean isLastLine() throws IOException {
+  /** Consumes the next line, and returns true if there is none. */
+  private boolean nextReadFindsEnd() throws IOException {
     try {
       return lines.next() == null;
     } catch (TraceFormatException e) {

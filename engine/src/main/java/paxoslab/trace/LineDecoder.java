@@ -31,6 +31,7 @@ import paxoslab.wire.Value;
  * only to earlier events.
  */
 final class LineDecoder {
+  // The oldest and newest versions of the format. Header names each for what it added.
   private static final int MIN_VERSION = Header.SIMULATED;
   private static final int MAX_VERSION = Header.DISKS;
 
@@ -243,8 +244,8 @@ final class LineDecoder {
   }
 
   /**
-   * Reads the result of a peer's {@code min()}, {@code max()} or {@code status()}, or of a client's
-   * operation.
+   * Reads the result of a Paxos peer's {@code min()} or {@code max()} (a number), of its {@code
+   * status()} (a fate), or else of a client's operation.
    */
   private TraceEvent readResult(JsonValue line, int id, long time) throws TraceFormatException {
     int peer = readNodeIndex(line, "peer");
@@ -279,7 +280,8 @@ final class LineDecoder {
 
   /**
    * Reads a request. For Paxos and its store, {@code msg} names the type, and the components are
-   * further fields of the line. For other labs, {@code msg} is the whole message.
+   * further fields of the line. For other labs, {@code msg} is the whole message, and {@code own}
+   * is true if the student declared its type.
    */
   private static Object readRequest(JsonValue line) throws TraceFormatException {
     if (!line.isString("msg")) {

@@ -42,22 +42,32 @@ public final class TextOnlyFindings {
       Pattern.compile("(?:and )?((?:\\([^()]*\\)|\"[^\"]*\"|[^,\"().])++)(?:, |$)");
 
   private static final Pattern QUOTED = Pattern.compile("\"([^\"]*)\"");
+
+  /** Words that probably name a message's field, such as "prevLogIndex", "terms" or "voted". */
   private static final Pattern FIELD_NAME =
       Pattern.compile("\\b([a-z]+[A-Z]\\w*|term|committed|vote)(?:s|d)?\\b");
+
   private static final Pattern LOG_INDEX = Pattern.compile("(?i)entry (\\d{1,9})");
   private static final Pattern MENTIONS_VOTES = Pattern.compile("majority|votes|only");
 
   // The remaining patterns match the wording and rule ids of earlier versions.
 
+  /** Details that only the terminal shows, such as " (event 12)" or " A change at …". */
   private static final Pattern ASIDE =
       Pattern.compile(
           " \\(event \\d+\\)|(?<='s )operation \\d+, (?=.*, is still )"
               + "| (A change at|Its answer changed at|The lab ended the run there:) .*");
+
   private static final Pattern EVENT_ID = Pattern.compile("\\bevent (\\d{1,9})\\b");
   private static final Pattern WAITED = Pattern.compile(" after ([\\d.]+) (m?s) of virtual time");
+
+  /** Finds {@code 1 or 2} in {@code it would be 1 or 2, for example.} */
   private static final Pattern EXPECTED_RESULTS =
       Pattern.compile("it would be (.*?)(?:, for example)?(?:: |\\.$)" + OUTSIDE_QUOTES);
+
   private static final String NOTHING_ACCEPTED = " accepted nothing for instance ";
+
+  /** Ids of invariants about duplicates, such as "same-number", but not "swap-at-once". */
   private static final Pattern DUPLICATE_RULE_ID = Pattern.compile(".*(?<!-at)-(once|number)");
 
   private TextOnlyFindings() {}
@@ -80,7 +90,7 @@ public final class TextOnlyFindings {
             /* headline= */ "",
             /* brief= */ "",
             /* symptom= */ "",
-            distinctMatches(ASIDE, 0, text),
+            distinctMatches(ASIDE, /* group= */ 0, text),
             captions(finding, header, run));
     boolean isBuiltInRule = finding.law() == null;
     boolean hasStandardHeadline =
@@ -92,6 +102,7 @@ public final class TextOnlyFindings {
               : CLAUSE_END.split(headline, 2)[0];
       summary = summary.withHeadlines(headline, brief);
     } else if (headline.contains(NOTHING_ACCEPTED)) {
+      // The text's first word is the node's name.
       String falseReportHeadline = headline.split(" ")[0] + " reported what it hadn't accepted";
       summary = summary.withHeadlines(falseReportHeadline, falseReportHeadline);
     }
@@ -113,13 +124,19 @@ public final class TextOnlyFindings {
             .boxed()
             .toList();
     List<String> values =
-        distinctMatches(QUOTED, 1, text).stream().filter(value -> !value.isEmpty()).toList();
+        distinctMatches(QUOTED, /* group= */ 1, text).stream()
+            .filter(value -> !value.isEmpty())
+            .toList();
     List<String> expected =
-        distinctMatches(EXPECTED_RESULTS, 1, text).stream()
+        distinctMatches(EXPECTED_RESULTS, /* group= */ 1, text).stream()
             .flatMap(results -> Stream.of(results.split(" or " + OUTSIDE_QUOTES)))
             .toList();
-    List<String> fields = distinctMatches(FIELD_NAME, 1, explanation);
-    int logIndex = finding.blamed().flatMap(step -> lastNumber(LOG_INDEX, step.text())).orElse(0);
+    List<String> fields = distinctMatches(FIELD_NAME, /* group= */ 1, explanation);
+    int logIndex =
+        finding
+            .blamed()
+            .flatMap(step -> lastNumber(LOG_INDEX, step.text()))
+            .orElse(Facts.NONE.logIndex());
     boolean countsVotes = MENTIONS_VOTES.matcher(headline).find();
     boolean duplicate =
         finding.law() != null && DUPLICATE_RULE_ID.matcher(finding.rule()).matches();
@@ -149,6 +166,7 @@ public final class TextOnlyFindings {
     return labRule != null ? labRule.question() : maskNumbersAndValues(finding.text());
   }
 
+  /** Turns {@code got "a" after 1.5 s} into {@code got "" after # s}. */
   private static String maskNumbersAndValues(String text) {
     return QUOTED.matcher(text).replaceAll("\"\"").replaceAll("-?\\d+([.,]\\d+)*", "#");
   }

@@ -48,8 +48,8 @@ public final class TruncatedTrace {
   private static final long MAX_JSON_LENGTH = 10_000_000;
 
   /**
-   * Larger disk values are replaced. A placeholder is smaller than this, so it is never replaced
-   * again.
+   * Disk values with more characters ({@link Value#letters}) are replaced. A placeholder is shorter
+   * than this, so it is never replaced again.
    */
   private static final int MAX_DISK_VALUE_SIZE = 200;
 
@@ -112,7 +112,8 @@ public final class TruncatedTrace {
             .orElse(Math.min(finding.at(), lastKeptId));
     List<Integer> keptEvidence =
         finding.evidence().stream().filter(id -> id <= lastKeptId).toList();
-    return finding.at(eventId, finding.peer()).shownBy(keptEvidence, finding.where());
+    String sourceLine = finding.where();
+    return finding.at(eventId, finding.peer()).shownBy(keptEvidence, sourceLine);
   }
 
   /** Returns the candidate that is most similar to an event. In a tie, the latest one wins. */

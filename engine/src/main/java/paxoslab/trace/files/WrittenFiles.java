@@ -40,6 +40,8 @@ import paxoslab.os.HeldFiles;
 public final class WrittenFiles {
   private static final String MANIFEST_FOLDER = ".written";
   private static final String KEPT_SUFFIX = ".kept";
+
+  /** A checksum and a path, such as {@code 1c291ca3-512 html/a.html}. */
   private static final Pattern MANIFEST_LINE = Pattern.compile("(?s)([0-9a-f]+-\\d+) (.+)");
 
   /**
@@ -146,6 +148,7 @@ public final class WrittenFiles {
         if (hadManifest) {
           userFiles.rename(target);
         } else {
+          // Without a manifest, hundreds of files may be unknown, so they go to a separate folder.
           userFiles.setAside(target);
         }
       }
