@@ -260,6 +260,7 @@ public final class RecordLabels {
     return placeholderValues(placeholder, record).size() > 1 ? plural(word.strip()) + " " : word;
   }
 
+  /** Gives "shards" for "shard" and for "shards", and "entries" for "entry". */
   private static String plural(String noun) {
     return noun.replaceFirst("(?<![aeiou])y$", "ie").replaceFirst("s$", "") + "s";
   }

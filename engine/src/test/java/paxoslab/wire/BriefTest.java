@@ -49,10 +49,12 @@ class BriefTest {
               new Command(text, 1L),
               new Command(text, 2));
       List<Value> values = all.stream().map(Encoder::encode).toList();
-      for (Value one : values) {
+      for (Value value : values) {
         for (Value other : values) {
-          String shown = Brief.beside(one, other);
-          assertThat(shown.equals(Brief.beside(other, one))).as(shown).isEqualTo(one.equals(other));
+          String shown = Brief.beside(value, other);
+          assertThat(shown.equals(Brief.beside(other, value)))
+              .as(shown)
+              .isEqualTo(value.equals(other));
           assertThat(shown).hasSizeLessThan(62);
         }
       }

@@ -50,15 +50,15 @@ class RecordLabelsTest {
   void labelForReportsShowsZerosAndChangesOnlyIfAllItsListsAreEmpty() {
     RecordLabels.registerForReports("WordsTestState", "{keys} and {ids} after {index} | nothing");
     Value.Sequence none = new Value.Sequence(List.of());
-    Value.Sequence one = new Value.Sequence(List.of(new Value.Scalar(7)));
+    Value.Sequence singleItem = new Value.Sequence(List.of(new Value.Scalar(7)));
 
-    assertThat(RecordLabels.reportLabel(state(one, none))).hasValue("7 and [] after 0");
-    assertThat(RecordLabels.reportLabel(state(numbers(3, 4, 5, 6), one)))
+    assertThat(RecordLabels.reportLabel(state(singleItem, none))).hasValue("7 and [] after 0");
+    assertThat(RecordLabels.reportLabel(state(numbers(3, 4, 5, 6), singleItem)))
         .hasValue("3 to 6 and 7 after 0");
-    assertThat(RecordLabels.reportLabel(state(numbers(3, 4, 6, 7), one)).orElseThrow())
+    assertThat(RecordLabels.reportLabel(state(numbers(3, 4, 6, 7), singleItem)).orElseThrow())
         .startsWith("3, 4, 6");
     assertThat(RecordLabels.reportLabel(state(none, none))).hasValue("nothing");
-    assertThat(RecordLabels.label(state(one, none))).as("the label in diagrams").isEmpty();
+    assertThat(RecordLabels.label(state(singleItem, none))).as("the label in diagrams").isEmpty();
   }
 
   @Test
