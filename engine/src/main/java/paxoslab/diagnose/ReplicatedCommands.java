@@ -23,22 +23,34 @@ import paxoslab.wire.ValueText;
  * framework encodes the clients' commands as strings for the protocol to replicate. Students never
  * wrote those strings, so this class replaces them by the client's operation, such as {@code c2's
  * get(b)}.
+ *
+ * <p>The encoding depends on the protocol underneath:
+ *
+ * <ul>
+ *   <li>Paxos decides lists of an id and commands, such as {@code ["s0 5.1", Get(b)]}.
+ *   <li>A protocol that replicates one append-only string, the <i>log</i>, appends each command as
+ *       in {@code "0.250.1 Get(b);"}. Its replies may hold the whole log.
+ *   <li>Otherwise, a string holds a single command or result, such as {@code "Get(b)"}, or a batch
+ *       with one on each line.
+ * </ul>
  */
 final class ReplicatedCommands {
-  /** Matches a command, or a result preceded by the number of commands executed so far. */
-  private static final Pattern ENCODED = Pattern.compile("(?:\\d+ )?([\\w.$]+\\(.*\\))|\\d+ ");
+  /**
+   * Matches a command, as in {@code "Get(b)"}, or a result after the number of commands executed so
+   * far, as in {@code "7 Found(x)"}. Group 1 is the record. It is absent if the command has no
+   * result, as in {@code "7 "}.
+   */
+  private static final Pattern COMMAND_OR_RESULT =
+      Pattern.compile("(?:\\d+ )?([\\w.$]+\\(.*\\))|\\d+ ");
 
   /**
-   * Matches one command in a protocol that replicates a single append-only string. There, each
-   * command has an id before it and a semicolon after it.
+   * Matches one entry of a log, as in {@code "0.250.1 Get(b);"}. Group 1 is the command after the
+   * id.
    */
-  private static final Pattern APPENDED = Pattern.compile("\\d+\\.\\d+\\.\\d+ ([^;]*);");
+  private static final Pattern LOG_COMMAND = Pattern.compile("\\d+\\.\\d+\\.\\d+ ([^;]*);");
 
-  /**
-   * Matches the unique name of a Paxos proposal. The proposal is a list of that name and the
-   * commands.
-   */
-  private static final Pattern PROPOSAL = Pattern.compile("\\S+ \\d+\\.\\d+");
+  /** Matches the id at the head of a Paxos proposal, as in {@code "s0 5.1"}. */
+  private static final Pattern PROPOSAL_ID = Pattern.compile("\\S+ \\d+\\.\\d+");
 
   private enum MessageKind {
     REQUEST,
@@ -50,29 +62,31 @@ final class ReplicatedCommands {
    */
   private final boolean hasReplicaGroups;
 
-  private final int servers;
+  /** Nodes below this number are servers, and the others are clients. */
+  private final int serverCount;
 
   /**
    * Maps an encoded client request to the name of its operation, or to its fields if different
    * operations sent equal requests.
    */
-  private final Map<String, String> operations = new HashMap<>();
+  private final Map<String, String> operationByCommand = new HashMap<>();
 
   ReplicatedCommands(Trace trace) {
     this.hasReplicaGroups = !trace.header().groups().isEmpty();
-    this.servers = trace.header().peers();
+    this.serverCount = trace.header().peers();
     Map<Integer, Call> latestCallByClient = new HashMap<>();
     for (TraceEvent event : trace.events()) {
       if (event instanceof Call call && call.isStores()) {
+        // A client begins an operation, to which its following requests belong.
         latestCallByClient.put(call.peer(), call);
       } else if (hasReplicaGroups
           && event instanceof Send send
           && send.msg() instanceof LabRequest request
           && latestCallByClient.containsKey(send.from())) {
         String client = trace.header().nodes().get(send.from()).name();
-        String encoded = ValueText.encode(request.body().unqualified(), "");
+        String encoded = encode(request.body());
         String operation = client + "'s " + StoreText.call(latestCallByClient.get(send.from()));
-        operations.merge(
+        operationByCommand.merge(
             encoded,
             operation,
             (known, other) -> known.equals(other) ? known : ValueText.withoutEnumTypes(encoded));
@@ -80,7 +94,10 @@ final class ReplicatedCommands {
     }
   }
 
-  /** Returns a request's body for display. Clients' strings are left unchanged. */
+  /**
+   * Returns a request's body for display. A server's use of the log is shown as {@code ReadLog} or
+   * {@code Submit}, and a client's request is left unchanged.
+   */
   Value.Struct request(Send request, Value.Struct body) {
     if (!isEncoded(request)) {
       return body;
@@ -102,7 +119,7 @@ final class ReplicatedCommands {
     }
     boolean confirms =
         submittedCommand(Messages.body(request.msg())).isPresent()
-            && texts(body).anyMatch(log -> lastCommandMatcher(log).matches());
+            && stringFields(body).anyMatch(log -> lastCommandMatcher(log).matches());
     return confirms
         ? labelMessage("Submitted", "committed")
         : (Value.Struct) decode(body, MessageKind.REPLY);
@@ -113,21 +130,25 @@ final class ReplicatedCommands {
     if (hasReplicaGroups
         && value instanceof Value.Sequence list
         && list.items().size() > 1
-        && list.items().get(0) instanceof Value.Text name
-        && PROPOSAL.matcher(name.text()).matches()) {
-      return describeBatch(list.items().stream().skip(1).map(this::name).toList());
+        && list.items().get(0) instanceof Value.Text id
+        && PROPOSAL_ID.matcher(id.text()).matches()) {
+      return describeBatch(list.items().stream().skip(1).map(this::describeCommand).toList());
     }
     return Brief.of(value);
   }
 
+  /** True if a server sent the request, so that it and its reply may hold encoded commands. */
   private boolean isEncoded(Send request) {
-    return hasReplicaGroups && request.from() < servers;
+    return hasReplicaGroups && request.from() < serverCount;
   }
 
-  /** True for a request that reads the replicated log by submitting an empty string. */
+  /**
+   * True for a request that reads the log: an operation (it has an opId) that appends the empty
+   * string.
+   */
   private static boolean isRead(Value.Struct request) {
     return request.fields().stream().anyMatch(field -> field.name().equals("opId"))
-        && texts(request).toList().equals(List.of(""));
+        && stringFields(request).toList().equals(List.of(""));
   }
 
   /**
@@ -135,21 +156,28 @@ final class ReplicatedCommands {
    * their commands are nested in entries.
    */
   private Optional<String> submittedCommand(Value.Struct request) {
-    return texts(request)
+    return stringFields(request)
         .flatMap(text -> decodeText(text, MessageKind.REQUEST).stream())
         .findFirst();
   }
 
-  private static Stream<String> texts(Value.Struct body) {
+  private static Stream<String> stringFields(Value.Struct body) {
     return body.fields().stream()
         .flatMap(
             field -> field.value() instanceof Value.Text t ? Stream.of(t.text()) : Stream.empty());
   }
 
-  private static Value.Struct labelMessage(String type, String label) {
-    return new Value.Struct(type, List.of(new Value.Field("what", new Value.Constant("", label))));
+  /** Makes up a message for display, whose only field is this text. */
+  private static Value.Struct labelMessage(String type, String text) {
+    return new Value.Struct(type, List.of(new Value.Field("what", unquoted(text))));
   }
 
+  /** Wraps a text as an enum constant without a type, so that it is printed without quotes. */
+  private static Value unquoted(String text) {
+    return new Value.Constant(/* type= */ "", text);
+  }
+
+  /** Replaces each encoded string in a value, at any depth, by its description. */
   private Value decode(Value value, MessageKind messageKind) {
     if (value instanceof Value.Struct record) {
       return new Value.Struct(
@@ -161,9 +189,7 @@ final class ReplicatedCommands {
       return new Value.Sequence(
           list.items().stream().map(item -> decode(item, messageKind)).toList());
     } else if (value instanceof Value.Text text) {
-      return decodeText(text.text(), messageKind)
-          .<Value>map(name -> new Value.Constant("", name))
-          .orElse(text);
+      return decodeText(text.text(), messageKind).map(ReplicatedCommands::unquoted).orElse(text);
     }
     return value;
   }
@@ -182,18 +208,22 @@ final class ReplicatedCommands {
     }
     Matcher last = lastCommandMatcher(text);
     if (last.matches()) {
+      // A reply holds the whole log, even if that has only one command so far.
       boolean isSingleCommand = last.regionStart() == 0 && messageKind == MessageKind.REQUEST;
-      return Optional.of((isSingleCommand ? "" : "log ending in ") + name(last.group(1)));
+      return Optional.of(
+          (isSingleCommand ? "" : "log ending in ") + describeEncoded(last.group(1)));
     }
-    Matcher encoded = ENCODED.matcher(text);
+    Matcher encoded = COMMAND_OR_RESULT.matcher(text);
     if (!encoded.matches()) {
       return Optional.empty();
     }
-    return Optional.of(encoded.group(1) == null ? "ok" : name(encoded.group(1)));
+    return Optional.of(encoded.group(1) == null ? "ok" : describeEncoded(encoded.group(1)));
   }
 
+  /** Returns a matcher for the last entry of a log, which follows the last semicolon but one. */
   private static Matcher lastCommandMatcher(String log) {
-    return APPENDED.matcher(log).region(log.lastIndexOf(';', log.length() - 2) + 1, log.length());
+    int lastEntryStart = log.lastIndexOf(';', log.length() - 2) + 1;
+    return LOG_COMMAND.matcher(log).region(lastEntryStart, log.length());
   }
 
   /** A batch may have hundreds of commands, so this names only the first. */
@@ -201,11 +231,16 @@ final class ReplicatedCommands {
     return names.size() == 1 ? names.get(0) : names.get(0) + " and " + (names.size() - 1) + " more";
   }
 
-  private String name(Value command) {
-    return operations.getOrDefault(ValueText.encode(command.unqualified(), ""), Brief.of(command));
+  /** Names the client's operation behind a command, or else shows the command itself. */
+  private String describeCommand(Value command) {
+    return operationByCommand.getOrDefault(encode(command), Brief.of(command));
   }
 
-  private String name(String record) {
-    return operations.getOrDefault(record, ValueText.withoutEnumTypes(record));
+  private String describeEncoded(String encoded) {
+    return operationByCommand.getOrDefault(encoded, ValueText.withoutEnumTypes(encoded));
+  }
+
+  private static String encode(Value command) {
+    return ValueText.encode(command.unqualified(), /* defaultPackage= */ "");
   }
 }

@@ -20,7 +20,12 @@ import paxoslab.wire.Place;
 /**
  * One entry of the "Tasks" section in the report on a run that stopped making progress. It stands
  * for the tasks (threads of the student's code) of one node that wait at the same place, or that
- * ended there. It says what they wait for and how their latest calls ended.
+ * ended there. It says what they wait for and how their latest calls ended. For example:
+ *
+ * <pre>
+ * p0's task waits for a reply at Peer.java:27 from 20, since 4 s
+ * → p1 p2  prepare 3: lost, timed out (5 such calls)
+ * </pre>
  *
  * @param task the oldest of these tasks; null if the entry only lists calls whose task or callback
  *     has ended
@@ -96,6 +101,7 @@ public record StalledTask(
     }
     if (task != null && calls.isEmpty()) {
       long time = task.state() == State.ENDED ? task.since() : task.firstWait();
+      // The node's inputs at that time: timers, and the arrivals and timeouts of messages.
       List<TraceEvent> inputs =
           run.eventsBefore(Integer.MAX_VALUE, TraceEvent.class)
               .filter(event -> event.peer() == node && event.t() == time)
@@ -140,6 +146,7 @@ public record StalledTask(
     }
     String since =
         VirtualTime.format(task.state() == State.GROUP ? task.firstWait() : task.since());
+    // The length is the duration of a sleep or timer, or a wait's time limit; 0 if it has none.
     String limit = task.length() == 0 ? "" : " up to " + VirtualTime.format(task.length());
     String action =
         switch (task.state()) {

@@ -31,6 +31,14 @@ import paxoslab.wire.Messages;
  * calls ended. Tasks that wait at the same place share one entry.
  */
 public final class StalledTaskRanker {
+  /**
+   * Links a request to the task that handles it, whose snapshot has the same type and start time.
+   */
+  private record Arrival(String requestType, long micros) {}
+
+  /** Tasks with equal keys share an entry. */
+  private record EntryKey(Relevance relevance, State state, List<String> stack) {}
+
   private final int node;
   private final TraceIndex index;
   private final Predicate<Send> isAwaited;
@@ -38,8 +46,8 @@ public final class StalledTaskRanker {
   /** The node's calls since it last started. A task's snapshot refers to them by index. */
   private final List<Send> sent = new ArrayList<>();
 
-  /** The clients' requests that the node has received, by their type and time of arrival. */
-  private final Map<List<Object>, Send> received = new HashMap<>();
+  /** The clients' requests that the node has received. */
+  private final Map<Arrival, Send> clientRequests = new HashMap<>();
 
   /** The time of the node's latest call for the awaited work, or else the time when that began. */
   private long lastWorkMicros;
@@ -74,15 +82,17 @@ public final class StalledTaskRanker {
           .request(event)
           .filter(request -> request.from() >= index.header.peers())
           .ifPresent(
-              request -> received.put(List.of(Messages.name(request.msg()), event.t()), request));
+              request ->
+                  clientRequests.put(
+                      new Arrival(Messages.name(request.msg()), event.t()), request));
     }
   }
 
   /** The entries for these tasks of the node, the most relevant first. */
   public List<StalledTask> rank(List<TaskSnapshot> tasks) {
-    Map<List<Object>, List<TaskSnapshot>> groups = new LinkedHashMap<>();
+    Map<EntryKey, List<TaskSnapshot>> groups = new LinkedHashMap<>();
     Set<Integer> listedCalls = new HashSet<>();
-    Set<Integer> latestCalls = lastToEachReceiver();
+    Set<Integer> latestCalls = latestAwaitedCallIds();
     Set<String> occupiedLines =
         tasks.stream()
             .filter(task -> task.state() != State.ENDED)
@@ -94,7 +104,7 @@ public final class StalledTaskRanker {
           && (task.state() != State.ENDED || isNotableEnd(task, occupiedLines, latestCalls))) {
         groups
             .computeIfAbsent(
-                List.of(relevance(task), task.state(), task.stack()), key -> new ArrayList<>())
+                new EntryKey(relevance(task), task.state(), task.stack()), key -> new ArrayList<>())
             .add(task);
         callsOf(task).forEach(call -> listedCalls.add(call.id()));
       }
@@ -108,7 +118,9 @@ public final class StalledTaskRanker {
     unlisted.removeIf(
         series -> !latestCalls.contains(series.get(series.size() - 1).request().id()));
     if (!unlisted.isEmpty()) {
-      entries.add(new StalledTask(node, Relevance.ENDED_AFTER_WORK, null, 1, unlisted));
+      entries.add(
+          new StalledTask(
+              node, Relevance.ENDED_AFTER_WORK, /* task= */ null, /* count= */ 1, unlisted));
     }
     entries.sort(
         Comparator.comparing(StalledTask::relevance).thenComparing(StalledTask::hasOnlySucceeded));
@@ -116,7 +128,7 @@ public final class StalledTaskRanker {
   }
 
   /** The ids of the latest awaited call to each receiver. */
-  private Set<Integer> lastToEachReceiver() {
+  private Set<Integer> latestAwaitedCallIds() {
     Map<Integer, Integer> last = new HashMap<>();
     sent.stream().filter(isAwaited).forEach(call -> last.put(call.to(), call.id()));
     return Set.copyOf(last.values());
@@ -125,6 +137,9 @@ public final class StalledTaskRanker {
   /**
    * True if an ended task is worth reporting. It is normal for tasks to end, so this holds only if
    * no other task has taken over its work.
+   *
+   * @param occupiedLines the source lines on the stacks of the tasks that still wait
+   * @param latestCalls the ids of the latest awaited call to each receiver
    */
   private boolean isNotableEnd(
       TaskSnapshot ended, Set<String> occupiedLines, Set<Integer> latestCalls) {
@@ -132,21 +147,24 @@ public final class StalledTaskRanker {
       boolean nothingElseToShow = occupiedLines.isEmpty() && latestCalls.isEmpty();
       return nothingElseToShow || callsOf(ended).anyMatch(call -> latestCalls.contains(call.id()));
     }
-    return (ended.handles() == null || relevance(ended) == Relevance.SERVES_CLIENT)
-        && !occupiedLines.containsAll(ended.stack());
+    boolean isUnrelatedHandler =
+        ended.handles() != null && relevance(ended) != Relevance.SERVES_CLIENT;
+    boolean othersWaitThere = occupiedLines.containsAll(ended.stack());
+    return !isUnrelatedHandler && !othersWaitThere;
   }
 
   private Relevance relevance(TaskSnapshot task) {
-    Send request =
-        task.handles() == null ? null : received.get(List.of(task.handles(), task.began()));
+    String handledType = task.handles();
+    Send clientRequest =
+        handledType == null ? null : clientRequests.get(new Arrival(handledType, task.began()));
     boolean ended = task.state() == State.ENDED;
-    if (request != null && (!ended || isAwaited.test(request))) {
+    if (clientRequest != null && (!ended || isAwaited.test(clientRequest))) {
       return Relevance.SERVES_CLIENT;
     }
     // A task may leave its calls to other tasks or to callbacks.
-    boolean follows =
+    boolean waitsAfterWork =
         task.calls().isEmpty() && (followsWork(task.firstWait()) || followsWork(task.since()));
-    if (follows || callsOf(task).anyMatch(isAwaited)) {
+    if (waitsAfterWork || callsOf(task).anyMatch(isAwaited)) {
       return ended ? Relevance.ENDED_AFTER_WORK : Relevance.DOES_AWAITED_WORK;
     }
     return task.calls().isEmpty() ? Relevance.NO_CALLS : Relevance.UNRELATED_WORK;
@@ -177,7 +195,8 @@ public final class StalledTaskRanker {
   }
 
   /**
-   * Returns the latest series of calls to each receiver, as {@link StalledTask#calls} defines it.
+   * Returns the latest series of calls to each receiver: consecutive calls with the same request
+   * type and outcome, followed by those still in flight.
    */
   private List<List<CallOutcome>> latestSeriesPerReceiver(Stream<Send> calls) {
     List<List<CallOutcome>> allSeries = new ArrayList<>();

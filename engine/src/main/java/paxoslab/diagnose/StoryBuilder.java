@@ -29,6 +29,10 @@ import paxoslab.trace.TraceEvent.Timeout;
  * the reply was sent. Extra rows appear where that would hide the order of events. A reply's
  * arrival gets a row if its receiver did something else while it was in flight. A request's arrival
  * gets a row if its receiver sent something before replying.
+ *
+ * <p>Events refer to each other by ids, which rise with time. The {@code send()} of an arrival or
+ * drop is the id of its request or reply, and {@code finding.at()} is the id of the violating
+ * event.
  */
 final class StoryBuilder {
   private final Finding finding;
@@ -79,7 +83,8 @@ final class StoryBuilder {
   static List<Step> rowsForKeyEvents(
       Finding finding, List<TraceEvent> events, EventText eventText) {
     // A missed deadline also concerns the events after the last evidence.
-    int lastEventId = finding.facts().waited() > 0 ? Integer.MAX_VALUE : lastRelevantEvent(finding);
+    boolean missedDeadline = finding.facts().waited() > 0;
+    int lastEventId = missedDeadline ? Integer.MAX_VALUE : lastRelevantEvent(finding);
     StoryBuilder story =
         new StoryBuilder(
             finding, eventText, lastEventId, events.stream().map(TraceEvent::id).toList());
@@ -96,8 +101,9 @@ final class StoryBuilder {
   }
 
   /**
-   * Marks a reply as in flight if later rows precede its arrival. Otherwise a reader would assume
-   * that the receiver already had it.
+   * Marks a reply as in flight if another row precedes its arrival, and either that row is at the
+   * receiver or the arrival is shown too. Otherwise a reader would assume that the receiver already
+   * had the reply.
    */
   private void markIfOvertaken(int rowIndex, List<TraceEvent> shownEvents) {
     int replyId = rows.get(rowIndex).id();
@@ -121,10 +127,14 @@ final class StoryBuilder {
   }
 
   private void markInFlight(int rowIndex, DeliverReply arrival) {
-    Step reply = rows.get(rowIndex);
     rows.set(
         rowIndex,
-        reply.saying("%s (in flight until event %d)".formatted(reply.outcome(), arrival.id())));
+        withRemark(rows.get(rowIndex), "in flight until event %d".formatted(arrival.id())));
+  }
+
+  /** Appends a remark in parentheses to the row's outcome. */
+  private static Step withRemark(Step row, String remark) {
+    return row.saying(row.outcome() + " (" + remark + ")");
   }
 
   /** The id of the violating event or of the last evidence, whichever is later. */
@@ -153,7 +163,7 @@ final class StoryBuilder {
                 event ->
                     story.isIncluded(event) && (showsReplication || !isReplication.test(event)))
             .toList();
-    story.findBusyArrivals(shown);
+    story.collectBusyArrivals(shown);
     shown.forEach(story::addEvent);
     return story.rows;
   }
@@ -168,7 +178,8 @@ final class StoryBuilder {
     return event -> !groups.isEmpty() && index.request(event).filter(staysInGroup).isPresent();
   }
 
-  private void findBusyArrivals(List<TraceEvent> events) {
+  private void collectBusyArrivals(List<TraceEvent> events) {
+    // For each node, the ids of the request arrivals to which it has not replied yet.
     Map<Integer, Set<Integer>> unanswered = new HashMap<>();
     for (TraceEvent event : events) {
       Set<Integer> unansweredHere =
@@ -211,7 +222,8 @@ final class StoryBuilder {
     if (event instanceof TraceEvent.Call call) {
       return !hasNoEffect(call);
     } else if (event instanceof TraceEvent.Result result) {
-      return result.value() != null || result.isStores();
+      boolean completesClientOperation = result.isStores();
+      return result.value() != null || completesClientOperation;
     }
     boolean atClient = event.peer() >= eventText.index.header.peers();
     return event instanceof Timeout && atClient;
@@ -228,7 +240,7 @@ final class StoryBuilder {
         || eventText.index.request(event).filter(this::isLostWithoutOwnRow).isEmpty()) {
       return row;
     }
-    return row.saying(row.outcome() + (event instanceof Send ? " (lost)" : " (request lost)"));
+    return withRemark(row, event instanceof Send ? "lost" : "request lost");
   }
 
   /**
@@ -239,7 +251,7 @@ final class StoryBuilder {
         eventText
             .index
             .eventsOfRequest(request, Drop.class)
-            .filter(drop -> drop.send() == request.id() && isKnownByLastRow(drop))
+            .filter(drop -> drop.send() == request.id() && coversOutcome(drop))
             .toList();
     return drops.size()
             > eventText.index.eventsOfRequest(request, TraceEvent.Duplicate.class).count()
@@ -273,7 +285,7 @@ final class StoryBuilder {
                       case LOSS, PARTITION -> "reply lost";
                     })
             .orElse("reply in flight");
-    return row.saying("%s (%s)".formatted(row.outcome(), fate));
+    return withRemark(row, fate);
   }
 
   /**
@@ -282,7 +294,7 @@ final class StoryBuilder {
   private <E extends TraceEvent> Optional<E> findOutcome(TraceEvent.Reply reply, Class<E> type) {
     return eventText.index.request(reply).stream()
         .flatMap(send -> eventText.index.eventsOfRequest(send, type))
-        .filter(event -> event.send() == reply.id() && isKnownByLastRow(event))
+        .filter(event -> event.send() == reply.id() && coversOutcome(event))
         .findFirst();
   }
 
@@ -290,7 +302,7 @@ final class StoryBuilder {
    * True if the table covers this delivery or drop. A drop directly after the send counts even
    * beyond the last row, because that message was never in flight.
    */
-  private boolean isKnownByLastRow(TraceEvent outcome) {
+  private boolean coversOutcome(TraceEvent outcome) {
     return isIncluded(outcome) || (outcome instanceof Drop && outcome.id() == outcome.send() + 1);
   }
 
@@ -301,7 +313,8 @@ final class StoryBuilder {
 
   /**
    * Handles a reply's arrival, which gets a row only if the receiver did something while the reply
-   * was in flight, or if the report cites the arrival.
+   * was in flight, or if the report cites the arrival. A cited arrival directly after its reply
+   * shares that row, unless the violation is about how a task ran, such as an exception.
    */
   private void addReplyArrival(DeliverReply arrival) {
     Integer replyRow = rowByReply.get(arrival.send());
@@ -330,13 +343,18 @@ final class StoryBuilder {
   }
 
   private void addRow(Step row, TraceEvent event) {
-    rows.add(evidence.contains(event.id()) ? row.proving() : row);
-    lastRowByNode.put(event.peer(), rows.size() - 1);
+    rows.add(row);
+    int rowIndex = rows.size() - 1;
+    if (evidence.contains(event.id())) {
+      markAsEvidence(rowIndex);
+    }
+    lastRowByNode.put(event.peer(), rowIndex);
   }
 
   /** True for a call such as the done(-1) of a starting server, which has no effect. */
   private static boolean hasNoEffect(TraceEvent.Call call) {
-    return !call.isStores() && call.seq() < 0;
+    boolean isPaxosCall = !call.isStores();
+    return isPaxosCall && call.seq() < 0;
   }
 
   /**

@@ -215,6 +215,7 @@ public final class ViolationHeadline {
    */
   private static String fallbackHeadline(Finding finding, TraceIndex index) {
     String symptom = Sentence.of(finding.symptom()).text();
+    // The symptom is the text as it was before a cause was added to it.
     boolean missedDeadline = finding.facts().waited() != 0;
     if (fits(symptom) && !missedDeadline) {
       return symptom;

@@ -67,11 +67,12 @@ class GuidingQuestionTest {
             new Header.Node("s0", Header.Node.SERVER), new Header.Node("c0", Header.Node.CLIENT));
     Header header = new Header("O02", "", 1, Map.of(), nodes, null, null, 500_000);
     Trace store = new Trace(header, List.of(), List.of(), List.of());
-    Finding held = Finding.of(Rules.VALUES_RELEASED, "x".repeat(100)).at(TraceEvent.NONE, 0);
+    Finding retainedValue =
+        Finding.of(Rules.VALUES_RELEASED, "x".repeat(100)).at(TraceEvent.NONE, 0);
 
-    assertThat(GuidingQuestion.compose(held, new TraceIndex(store))).contains("put");
-    assertThat(ViolationHeadline.shortText(held, store)).contains("put");
-    assertThat(ViolationHeadline.shortText(held, run.trace())).doesNotContain("put");
+    assertThat(GuidingQuestion.compose(retainedValue, new TraceIndex(store))).contains("put");
+    assertThat(ViolationHeadline.shortText(retainedValue, store)).contains("put");
+    assertThat(ViolationHeadline.shortText(retainedValue, run.trace())).doesNotContain("put");
   }
 
   private String question(RuleEntry rule, int at, @Nullable String cause) {

@@ -26,7 +26,7 @@ class ReportRowsTest {
 
   private final TraceBuilder run = TraceBuilder.peers(3);
 
-  private Explanation explained(RuleEntry rule, String text, List<Integer> evidence) {
+  private Explanation explain(RuleEntry rule, String text, List<Integer> evidence) {
     Finding finding = Finding.of(rule, text).at(run.last(), 1).shownBy(evidence, "Peer.java:7");
     return Explanation.of(finding, run.trace(), HEADING);
   }
@@ -37,7 +37,7 @@ class ReportRowsTest {
     int arrival = run.deliver(outer).last();
     run.prepare(1, 2, 4).reply(outer, new PrepareReply(true, 3, -1, null));
 
-    List<Step> rows = explained(Rules.LESSON, "Broken.", List.of()).withWholeStory().story();
+    List<Step> rows = explain(Rules.LESSON, "Broken.", List.of()).withWholeStory().story();
 
     assertThat(rows).extracting(Step::who).containsExactly("p0 → p1", "p1 → p2", "p0 ← p1");
     assertThat(rows.get(0).id()).isEqualTo(arrival);
@@ -48,7 +48,7 @@ class ReportRowsTest {
     int prepare = run.sendPrepare(0, 1, 3);
     run.deliver(prepare).promise(prepare, -1, null).timeout(prepare).late(prepare);
 
-    assertThat(explained(Rules.LESSON, "Broken.", List.of()).withWholeStory().text())
+    assertThat(explain(Rules.LESSON, "Broken.", List.of()).withWholeStory().text())
         .contains("call had ended")
         .doesNotContain("lost");
   }
@@ -59,7 +59,7 @@ class ReportRowsTest {
     run.deliver(prepare).promise(prepare, -1, null).kill(0).unheard(prepare, Why.DEAD).tick(1);
 
     assertThat(
-            explained(Rules.LESSON, "Broken.", List.of()).withWholeStory().story().get(0).outcome())
+            explain(Rules.LESSON, "Broken.", List.of()).withWholeStory().story().get(0).outcome())
         .contains("crash");
   }
 
@@ -82,7 +82,7 @@ class ReportRowsTest {
     int healed = run.heal().last();
     run.heal();
 
-    assertThat(explained(Rules.LESSON, "Broken.", List.of()).withWholeStory().story())
+    assertThat(explain(Rules.LESSON, "Broken.", List.of()).withWholeStory().story())
         .extracting(Step::id)
         .containsExactly(cut, healed);
   }
@@ -93,10 +93,10 @@ class ReportRowsTest {
     int reply = run.deliver(prepare).promise(prepare, -1, null).last();
     int start = run.start(0, "b").last();
     int arrival = run.receive(prepare).last();
-    Explanation told = explained(Rules.LESSON, "Broken.", List.of(reply, start));
+    Explanation explanation = explain(Rules.LESSON, "Broken.", List.of(reply, start));
 
-    assertThat(told.story().get(0).outcome()).endsWith(" " + arrival + ")");
-    assertThat(told.withWholeStory().story().get(0).outcome()).endsWith(" " + arrival + ")");
+    assertThat(explanation.story().get(0).outcome()).endsWith(" " + arrival + ")");
+    assertThat(explanation.withWholeStory().story().get(0).outcome()).endsWith(" " + arrival + ")");
   }
 
   @Test
@@ -106,7 +106,7 @@ class ReportRowsTest {
     int arrival = run.receive(prepare).last();
 
     assertThat(
-            explained(Rules.LESSON, "Broken.", List.of(arrival))
+            explain(Rules.LESSON, "Broken.", List.of(arrival))
                 .withWholeStory()
                 .story()
                 .get(0)
@@ -122,9 +122,11 @@ class ReportRowsTest {
     run.tick(1);
 
     for (List<Integer> evidence : List.of(List.of(reply), List.of(reply, loss))) {
-      Explanation told = explained(Rules.LESSON, "Broken.", evidence);
-      assertThat(told.story()).singleElement().matches(row -> row.outcome().contains("ended"));
-      assertThat(told.withWholeStory().story()).extracting(Step::id).containsExactly(reply);
+      Explanation explanation = explain(Rules.LESSON, "Broken.", evidence);
+      assertThat(explanation.story())
+          .singleElement()
+          .matches(row -> row.outcome().contains("ended"));
+      assertThat(explanation.withWholeStory().story()).extracting(Step::id).containsExactly(reply);
     }
   }
 
@@ -136,11 +138,13 @@ class ReportRowsTest {
     int timeout = run.timeout(prepare).last();
 
     for (int row : List.of(send, timeout)) {
-      Explanation told = explained(Rules.LESSON, "Broken.", List.of(row));
-      assertThat(told.story()).singleElement().matches(ReportRowsTest::isLoss);
-      assertThat(told.withWholeStory().story()).singleElement().matches(ReportRowsTest::isLoss);
+      Explanation explanation = explain(Rules.LESSON, "Broken.", List.of(row));
+      assertThat(explanation.story()).singleElement().matches(ReportRowsTest::isLoss);
+      assertThat(explanation.withWholeStory().story())
+          .singleElement()
+          .matches(ReportRowsTest::isLoss);
     }
-    assertThat(explained(Rules.LESSON, "Broken.", List.of(send, loss, timeout)).story())
+    assertThat(explain(Rules.LESSON, "Broken.", List.of(send, loss, timeout)).story())
         .filteredOn(ReportRowsTest::isLoss)
         .extracting(Step::id)
         .containsExactly(loss);
@@ -152,7 +156,7 @@ class ReportRowsTest {
     int send = run.last();
     run.duplicate(prepare).lose(prepare).tick(0);
 
-    assertThat(explained(Rules.LESSON, "Broken.", List.of(send)).story())
+    assertThat(explain(Rules.LESSON, "Broken.", List.of(send)).story())
         .singleElement()
         .matches(row -> !isLoss(row));
   }
@@ -215,12 +219,13 @@ class ReportRowsTest {
   void checkWithoutEvidenceMarksNoRow() {
     run.prepare(0, 1, 3).tick(2);
 
-    Explanation told = explained(LabRules.SAVE_RESTORE, "Differs.", List.of()).withWholeStory();
+    Explanation explanation =
+        explain(LabRules.SAVE_RESTORE, "Differs.", List.of()).withWholeStory();
 
-    assertThat(told.story())
+    assertThat(explanation.story())
         .extracting(Step::who, Step::proves)
         .containsExactly(tuple("p0 → p1", false));
-    assertThat(told.where()).endsWith("after event " + run.last());
+    assertThat(explanation.where()).endsWith("after event " + run.last());
   }
 
   @Test
@@ -232,7 +237,7 @@ class ReportRowsTest {
     int accept = run.sendAccept(0, 1, 3, "a");
     int accepted = run.deliver(accept).accepted(accept).last();
 
-    assertThat(explained(Rules.PROMISE_KEPT, "Broken.", List.of(promise, accepted)).story())
+    assertThat(explain(Rules.PROMISE_KEPT, "Broken.", List.of(promise, accepted)).story())
         .extracting(Step::id)
         .containsExactly(promise, crash, restart, accepted);
   }
@@ -245,7 +250,7 @@ class ReportRowsTest {
     }
     int later = run.prepare(0, 1, 3).last() - 1;
 
-    assertThat(explained(Rules.PROMISE_KEPT, "Broken.", List.of(promise, later)).keyEvents())
+    assertThat(explain(Rules.PROMISE_KEPT, "Broken.", List.of(promise, later)).keyEvents())
         .contains(" 7 ");
   }
 
@@ -254,7 +259,7 @@ class ReportRowsTest {
     run.tick(1);
     String text = "p1 waits at Peer.run, Peer.java:12, and at Timer.java:3.";
 
-    assertThat(explained(HostRules.STUCK, text, List.of()).at(Hints.NONE).text())
+    assertThat(explain(HostRules.STUCK, text, List.of()).at(Hints.NONE).text())
         .contains("p1 waits at")
         .doesNotContain(".java", "Peer.run");
     assertThat(Hints.RULE.redact(HostRules.STUCK.id(), text)).isEqualTo(text);
@@ -298,7 +303,7 @@ class ReportRowsTest {
     int reply = run.promise(prepare, -1, null).last();
     int arrival = run.receive(prepare).last();
 
-    assertThat(explained(Rules.LESSON, "Broken.", List.of(request, reply, arrival)).story())
+    assertThat(explain(Rules.LESSON, "Broken.", List.of(request, reply, arrival)).story())
         .filteredOn(row -> !row.line().isEmpty())
         .extracting(Step::id)
         .containsExactly(reply);
@@ -310,9 +315,10 @@ class ReportRowsTest {
     for (int start = 0; start < 19; start++) {
       starts.add(run.start(1, "a").last());
     }
-    Explanation told = explained(Rules.LESSON, "Broken.", starts);
+    Explanation explanation = explain(Rules.LESSON, "Broken.", starts);
 
-    assertThat(told.keyEvents()).contains(" " + (starts.size() - told.story().size()) + " ");
+    assertThat(explanation.keyEvents())
+        .contains(" " + (starts.size() - explanation.story().size()) + " ");
   }
 
   @Test
@@ -323,17 +329,17 @@ class ReportRowsTest {
     int sent = run.last();
     int arrival = run.deliver(retry).promise(retry, -1, null).receive(retry).last();
 
-    assertThat(explained(Rules.LESSON, "Broken.", List.of(first, arrival)).story().get(1).outcome())
+    assertThat(explain(Rules.LESSON, "Broken.", List.of(first, arrival)).story().get(1).outcome())
         .endsWith(" " + sent + ")");
-    assertThat(explained(Rules.LESSON, "Broken.", List.of(first, sent, arrival)).story())
+    assertThat(explain(Rules.LESSON, "Broken.", List.of(first, sent, arrival)).story())
         .noneMatch(row -> row.outcome().endsWith(")"));
   }
 
   @Test
   void arrivalAtWhichATaskFailsHasItsOwnRow() {
     int arrival = run.prepare(1, 0, 4).last();
-    Explanation told = explained(HostRules.EXCEPTION_ESCAPED, "Thrown.", List.of(arrival));
+    Explanation explanation = explain(HostRules.EXCEPTION_ESCAPED, "Thrown.", List.of(arrival));
 
-    assertThat(told.withWholeStory().story()).extracting(Step::id).endsWith(arrival);
+    assertThat(explanation.withWholeStory().story()).extracting(Step::id).endsWith(arrival);
   }
 }

@@ -94,11 +94,12 @@ class ViolationHeadlineTest {
             "instance 0 is decided at only 1 of the 3 peers needed after 5 s of virtual time",
             List.of(),
             null);
-    Finding told = late.saying(late.text() + ": p0 learned the decision at 4 ms, but nobody has");
+    Finding withCause =
+        late.saying(late.text() + ": p0 learned the decision at 4 ms, but nobody has");
     Trace trace = TraceBuilder.peers(3).trace();
 
     assertThat(ViolationHeadline.shortText(late, trace)).isEqualTo("A peer still lacks a decision");
-    assertThat(ViolationHeadline.shortText(told.because(Cause.CHOOSE_UNSENT.id()), trace))
+    assertThat(ViolationHeadline.shortText(withCause.because(Cause.CHOOSE_UNSENT.id()), trace))
         .isEqualTo("p0 didn't send the decision to every peer");
   }
 

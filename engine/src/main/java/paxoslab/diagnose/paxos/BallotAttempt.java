@@ -61,7 +61,9 @@ final class BallotAttempt {
    * acceptor has already rejected the ballot, or is asked again after the accept phase began.
    */
   boolean isEndedBy(Send next) {
-    return firstRejectionByAcceptor.getOrDefault(next.to(), next.id()) < next.id()
+    Integer rejectionId = firstRejectionByAcceptor.get(next.to());
+    boolean alreadyRejected = rejectionId != null && rejectionId < next.id();
+    return alreadyRejected
         || (!accept.exchanges.isEmpty() && preparedAcceptors.contains(next.to()));
   }
 
@@ -140,14 +142,14 @@ final class BallotAttempt {
    */
   record Exchange(Send send, @Nullable Reply reply, @Nullable DeliverReply replyArrival) {
     static Exchange of(Send send, RunIndex run) {
-      DeliverReply heard = run.eventsOfRequest(send, DeliverReply.class).findFirst().orElse(null);
+      DeliverReply arrival = run.eventsOfRequest(send, DeliverReply.class).findFirst().orElse(null);
       return new Exchange(
           send,
           run.eventsOfRequest(send, Reply.class)
-              .filter(reply -> heard == null || reply.id() == heard.send())
+              .filter(reply -> arrival == null || reply.id() == arrival.send())
               .reduce((earlier, later) -> later)
               .orElse(null),
-          heard);
+          arrival);
     }
 
     int ballot() {

@@ -119,13 +119,13 @@ public final class DonePropagation {
       return Diagnosis.of(Cause.DONE_UNUSED, text, peer, null, Stream.of());
     }
     Deliver last = arrivals.stream().max(Comparator.comparingInt(Deliver::id)).orElseThrow();
-    boolean exactly =
+    boolean allEqualSeq =
         arrivals.stream()
             .flatMap(arrival -> run.request(arrival).stream())
             .allMatch(send -> Messages.seq(send.msg()) == seq);
     String text =
         "by event %d, %s had received a done number of %s%d from every other peer"
-            .formatted(last.id(), name, exactly ? "" : "at least ", seq);
+            .formatted(last.id(), name, allEqualSeq ? "" : "at least ", seq);
     if (ownDone.id() < last.id()) {
       return Diagnosis.of(Cause.DONE_UNUSED, text, peer, handlerLine(last), arrivals.stream());
     }

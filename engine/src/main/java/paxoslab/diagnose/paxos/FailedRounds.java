@@ -69,12 +69,12 @@ public final class FailedRounds {
   /** Detects rounds that send prepare to too few peers to get a majority. */
   public Optional<Diagnosis> tooFewAsked() {
     BallotAttempt last = currentRound();
-    Set<Integer> asked = new TreeSet<>();
+    Set<Integer> askedPeers = new TreeSet<>();
     recentRounds.forEach(
-        round -> round.prepare.exchanges.forEach(exchange -> asked.add(exchange.send().to())));
+        round -> round.prepare.exchanges.forEach(exchange -> askedPeers.add(exchange.send().to())));
     // The proposer may ask itself without a message.
-    asked.remove(last.proposer);
-    boolean askedMajority = asked.size() + 1 >= log.majority();
+    askedPeers.remove(last.proposer);
+    boolean askedMajority = askedPeers.size() + 1 >= log.majority();
     // A proposer that asks peers in sequence may stop at the first rejection.
     if (askedMajority || rejectionInEveryRound((round, rejection) -> true).isPresent()) {
       return Optional.empty();
@@ -83,7 +83,9 @@ public final class FailedRounds {
         "%s, but sent prepare to %s in the last %d of them; a majority is %d of %d"
             .formatted(
                 describeRoundCount(),
-                asked.isEmpty() ? "no other peer" : "no other peer than " + log.names(asked),
+                askedPeers.isEmpty()
+                    ? "no other peer"
+                    : "no other peer than " + log.names(askedPeers),
                 recentRounds.size(),
                 log.majority(),
                 log.peers);

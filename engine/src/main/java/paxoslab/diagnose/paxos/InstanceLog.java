@@ -99,15 +99,18 @@ public final class InstanceLog {
 
   private void recordEvent(TraceEvent event) {
     network.apply(event);
-    if (TraceEvent.PLAYED.equals(event.at())) {
+    boolean isScriptedByTest = TraceEvent.PLAYED.equals(event.at());
+    if (isScriptedByTest) {
       scripted.add(event.peer());
     }
     if (event instanceof TraceEvent.Call call) {
-      if (call.op().equals("start") && call.seq() == seq && !call.isStores()) {
+      boolean isPaxosCall = !call.isStores();
+      if (isPaxosCall && call.op().equals("start") && call.seq() == seq) {
         starts.putIfAbsent(call.peer(), call);
       }
     } else if (event instanceof Send send) {
-      if (!Messages.isOfStore(send.msg()) && Messages.seq(send.msg()) == seq) {
+      boolean isPaxosMessage = !Messages.isOfStore(send.msg());
+      if (isPaxosMessage && Messages.seq(send.msg()) == seq) {
         recordRequest(send);
       }
     } else if (event instanceof TraceEvent.Result result && result.seq() == seq) {
@@ -123,8 +126,8 @@ public final class InstanceLog {
   }
 
   /**
-   * Resets a restarted peer: the application calls start again, and the peer may have to relearn
-   * the decision.
+   * Resets a peer that restarted without its memory: the application calls start again, and the
+   * peer may have to relearn the decision.
    */
   private void recordRestart(int peer, int restart) {
     restarts.put(peer, restart);
@@ -139,6 +142,7 @@ public final class InstanceLog {
     if (send.msg() instanceof ChooseArgs) {
       chooseRequests.add(send);
     } else if (ballot >= 0) {
+      // Only prepares and accepts have a ballot.
       ProposerBallot key = new ProposerBallot(send.from(), ballot);
       BallotAttempt attempt = byBallot.get(key);
       if (attempt == null || (send.msg() instanceof PrepareArgs && attempt.isEndedBy(send))) {
@@ -202,7 +206,7 @@ public final class InstanceLog {
         .flatMap(
             exchange ->
                 run.eventsOfRequest(exchange.send(), TraceEvent.Reply.class)
-                    .map(reply -> new Exchange(exchange.send(), reply, null)))
+                    .map(reply -> new Exchange(exchange.send(), reply, /* replyArrival= */ null)))
         .filter(exchange -> BallotAttempt.isVote(exchange.reply()))
         .filter(exchange -> exchange.answeredAt() < rejection.answeredAt());
   }

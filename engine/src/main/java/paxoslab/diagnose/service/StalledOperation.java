@@ -48,7 +48,10 @@ public final class StalledOperation {
   private final RunIndex run;
   private final Reachability network;
 
-  /** The calls that the client has made since the operation began. */
+  /**
+   * The remote calls that the client has made since the operation began. A call's {@code end()} is
+   * its reply's arrival or its timeout, and null while it is in flight.
+   */
   private final List<CallOutcome> calls;
 
   /**
@@ -90,6 +93,7 @@ public final class StalledOperation {
         .map(call -> new StalledOperation(events, (Call) call, header, nowMicros));
   }
 
+  /** The event at which the operation began. */
   public Call call() {
     return operation;
   }
