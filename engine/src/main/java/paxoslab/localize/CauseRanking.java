@@ -251,7 +251,11 @@ final class CauseRanking {
     return firstExplanation(FINISHED_RUN_CANDIDATES, run.finding, run);
   }
 
-  /** Returns the violation for a run with too many events, most of them from this node. */
+  /**
+   * Returns the violation for a run with too many events, most of them from this node. If no
+   * candidate explains it, it points to a request that the node repeats without a pause, if there
+   * is one.
+   */
   static Finding eventLimitViolation(RunState run, BusiestNode busiest) {
     BusiestNode overWholeRun = busiest.recountIn(run.events());
     String text =
@@ -262,7 +266,13 @@ final class CauseRanking {
             .at(overWholeRun.latestActionOr(run.world().latestEvent()), busiest.node)
             .headed(overWholeRun.describeAction(run.name(busiest.node)));
     Finding explained =
-        explain(new StoppedRun(finding, run, TraceEvent.NONE, TraceEvent.NONE, TraceEvent.NONE));
+        explain(
+            new StoppedRun(
+                finding,
+                run,
+                /* instance= */ TraceEvent.NONE,
+                /* node= */ TraceEvent.NONE,
+                /* floodedSince= */ TraceEvent.NONE));
 
     return explained.equals(finding) ? run.withLoop(finding, busiest) : explained;
   }
@@ -338,6 +348,7 @@ final class CauseRanking {
         Rules.DECIDES_AFTER_HEAL, Rules.MIN_PROGRESS, StoreRules.KV_PROGRESS, LabRules.PROGRESS);
   }
 
+  /** Selects violations in which an instance stayed undecided after the network healed. */
   private static Predicate<Finding> undecided() {
     return violates(Rules.DECIDES_AFTER_HEAL);
   }

@@ -56,12 +56,12 @@ record RunState(
   }
 
   private Finding describeStuckTask(int peer, WaitingTask task) {
-    String who = (task.handler() ? "a handler of " : "a task of ") + name(peer);
+    String subject = (task.handler() ? "a handler of " : "a task of ") + name(peer);
     String where = task.at() == null ? "" : " at " + task.at();
     String text =
         world.isIdle()
-            ? who + " waits" + where + " for a future that will never complete"
-            : who
+            ? subject + " waits" + where + " for a future that will never complete"
+            : subject
                 + " has been waiting"
                 + where
                 + " for "

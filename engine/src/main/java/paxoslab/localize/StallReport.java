@@ -39,6 +39,10 @@ import paxoslab.wire.Messages;
  * where the tasks of that node and of the waiting client are blocked. Unless the stall is already
  * explained, the most relevant task also supplies a sentence, the events to show as evidence, and
  * the source line to report.
+ *
+ * <p>In a {@link Finding}, {@code peer()} is the blamed node, {@code where()} is the source line,
+ * and {@code law()} is set if the violated rule is a lab's own invariant. An event's {@code at()}
+ * is its line in the student's code, or null.
  */
 final class StallReport {
   private static final int MAX_TASKS_PER_NODE = 4;
@@ -90,7 +94,7 @@ final class StallReport {
    * The instance that blocks that node; null unless the node is a server whose own code calls a
    * Paxos peer.
    */
-  private final @Nullable UndecidedInstance undecided;
+  private final @Nullable UndecidedInstance blockingInstance;
 
   /** The instance that the test or that server waits for, or NONE. */
   private final int instance;
@@ -110,8 +114,8 @@ final class StallReport {
         finding.peer() != TraceEvent.NONE
             ? finding.peer()
             : stalled.flatMap(StalledOperation::slowestServer).orElse(awaitedNode);
-    undecided = isStalledServerOnPaxos() ? UndecidedInstance.find(node, index) : null;
-    instance = undecided == null ? awaitedInstance : undecided.seq();
+    blockingInstance = isStalledServerOnPaxos() ? UndecidedInstance.find(node, index) : null;
+    instance = blockingInstance == null ? awaitedInstance : blockingInstance.seq();
   }
 
   private static Set<String> ids(Cause... causes) {
@@ -120,9 +124,9 @@ final class StallReport {
 
   /** True for a missed deadline, a task that waits forever, and a lab's invariant about either. */
   static boolean isStall(Finding finding) {
-    return finding.facts().waited() > 0
-        || isStuck(finding)
-        || (finding.law() != null && finding.severity() == Severity.BOUND);
+    boolean missedDeadline = finding.facts().waited() > 0;
+    boolean exceededLimitOfLab = finding.law() != null && finding.severity() == Severity.BOUND;
+    return missedDeadline || isStuck(finding) || exceededLimitOfLab;
   }
 
   private static boolean isStuck(Finding finding) {
@@ -157,6 +161,7 @@ final class StallReport {
         || (cause != null && (MESSAGE_CAUSES.contains(cause) || Rules.find(cause).isPresent()));
   }
 
+  /** True for a live node that the test doesn't script. */
   private boolean runsStudentsCode(int candidate) {
     return candidate != TraceEvent.NONE
         && !run.world().isDead(candidate)
@@ -190,6 +195,7 @@ final class StallReport {
     if (!runsStudentsCode(owner)) {
       return List.of();
     }
+    // The work began with the application's last call to this node among the evidence.
     long workBeganMicros =
         finding.evidence().stream()
             .flatMap(id -> index.event(id).stream())
@@ -205,7 +211,7 @@ final class StallReport {
         tasks.stream().anyMatch(task -> task.relevance() == Relevance.DOES_AWAITED_WORK);
     return tasks.stream()
         .filter(task -> !hasWorker || task.relevance() != Relevance.UNRELATED_WORK)
-        .sorted(Comparator.comparing(task -> !sleepsTooLong(task)))
+        .sorted(Comparator.comparing(task -> !sleepsTooLong(task))) // Long sleepers come first.
         .limit(MAX_TASKS_PER_NODE)
         .toList();
   }
@@ -225,7 +231,7 @@ final class StallReport {
           .noneMatch(group -> group.nodes().containsAll(List.of(call.from(), call.to())));
     }
     boolean carriesDoneNumber = call.msg() instanceof SeqArgs;
-    if (undecided == null && finding.rule().equals(Rules.MIN_PROGRESS.id())) {
+    if (blockingInstance == null && finding.rule().equals(Rules.MIN_PROGRESS.id())) {
       return carriesDoneNumber; // The test waits for min() to rise.
     }
     return !carriesDoneNumber && Messages.seq(call.msg()) == instance;
@@ -253,10 +259,10 @@ final class StallReport {
         .limit(MAX_TASKS_IN_EVIDENCE)
         .flatMap(task -> task.evidence(index).stream())
         .forEach(event -> evidence.add(event.id()));
-    Finding result = withTaskList.at(finding.at(), node);
-    if (undecided != null) {
-      undecided.evidence().forEach(event -> evidence.add(event.id()));
-      result = result.followedBy(undecided.text());
+    Finding result = withTaskList.at(finding.at(), node); // Keep the event, and blame the node.
+    if (blockingInstance != null) {
+      blockingInstance.evidence().forEach(event -> evidence.add(event.id()));
+      result = result.followedBy(blockingInstance.text());
     }
     String line = finding.where();
     if (!tasks.isEmpty() && isInvolved(tasks.get(0)) && !alreadyHasBestLine()) {
@@ -289,7 +295,7 @@ final class StallReport {
    */
   private boolean alreadyHasBestLine() {
     return isStuck(finding)
-        || (Cause.SERVER_REFUSES.id().equals(finding.cause()) && undecided == null);
+        || (Cause.SERVER_REFUSES.id().equals(finding.cause()) && blockingInstance == null);
   }
 
   /**

@@ -32,7 +32,9 @@ import paxoslab.wire.Messages;
  * <p>Each method that returns an {@code Optional} tests one possible cause, and is empty if the run
  * doesn't show it. {@link CauseRanking} decides in which order they are tried. A method returns
  * either the explained violation, or a {@link Diagnosis} that {@link #withDiagnosis} merges into
- * the violation.
+ * the violation. A {@link Finding} is immutable: {@code saying} returns a copy with another text,
+ * {@code at} with another event and node, and {@code shownBy} with other evidence and another
+ * source line.
  *
  * <p>A run is <i>flooded</i> if the test's wait ended before its deadline because the nodes
  * produced too many events.
@@ -197,9 +199,10 @@ final class StoppedRun {
     }
     // A budget counts only the calls between peers, so a client can't be the one that exceeds it.
     boolean exceedsRpcBudget = finding.rule().equals(Rules.RPC_BUDGET.id());
+    int firstEvent = isFlooded() ? floodedSince : 0;
     return FloodDetector.detect(
         events,
-        Math.max(0, floodedSince),
+        firstEvent,
         send -> !exceedsRpcBudget || (send.from() < peers() && send.to() != send.from()),
         this::name);
   }
@@ -240,7 +243,7 @@ final class StoppedRun {
   /** The line of the task that most recently began to sleep or to wait for a reply. */
   private Optional<String> latestWaitLine() {
     return waitingTasks()
-        .filter(task -> !task.plain())
+        .filter(task -> !task.plain()) // A plain wait is for a future of the node's own code.
         .max(Comparator.comparingLong(WaitingTask::sinceMicros))
         .map(WaitingTask::at);
   }

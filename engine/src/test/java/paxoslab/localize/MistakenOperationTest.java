@@ -38,11 +38,11 @@ class MistakenOperationTest {
         new FaultTrial(lab.referenceInStudentPackage(ProjectRoot.ofProcess()), lessons);
     FaultFile mistake =
         FaultFile.all(lab.seededBugFolder()).stream()
-            .filter(one -> one.name().equals(fault))
+            .filter(candidate -> candidate.name().equals(fault))
             .findFirst()
             .orElseThrow();
     LessonMethod lesson =
-        lessons.stream().filter(one -> one.id().equals(id)).findFirst().orElseThrow();
+        lessons.stream().filter(candidate -> candidate.id().equals(id)).findFirst().orElseThrow();
     try (CarrierPool pool = new CarrierPool()) {
       Trace trace =
           new LessonRunner(trial.broken(mistake), pool)

@@ -69,14 +69,14 @@ final class ChosenOperations {
    * @param operations the clients' operations
    */
   ChosenOperations(ClientOperation get, List<ClientOperation> operations, List<TraceEvent> events) {
-    NavigableMap<Integer, Result> reports = new TreeMap<>();
+    NavigableMap<Integer, Result> firstDecisions = new TreeMap<>();
     RunIndex.eventsOfType(events, Result.class)
         .filter(result -> result.fate() == Fate.CHOSEN && result.value() != null)
-        .forEach(result -> reports.putIfAbsent(result.seq(), result));
+        .forEach(result -> firstDecisions.putIfAbsent(result.seq(), result));
     boolean isAmbiguous = false;
-    for (Result report : reports.values()) {
-      int seq = report.seq();
-      Value value = Objects.requireNonNull(report.value());
+    for (Result decision : firstDecisions.values()) {
+      int seq = decision.seq();
+      Value value = Objects.requireNonNull(decision.value());
       decisions.put(seq, value);
       for (List<ClientOperation> matches : matchOperations(value, operations)) {
         ClientOperation chosen = matches.get(0);
@@ -85,7 +85,7 @@ final class ChosenOperations {
         if (upToGet && StoreChecks.key(chosen).equals(StoreChecks.key(get))) {
           isAmbiguous |= matches.size() > 1;
           if (!StoreChecks.isRead(chosen)) {
-            writes.add(new Write(report, chosen, isRepeated));
+            writes.add(new Write(decision, chosen, isRepeated));
           }
         }
         firstInstance.putIfAbsent(chosen, seq);
@@ -146,7 +146,7 @@ final class ChosenOperations {
 
   /** The decisions up to an instance. */
   Map<Integer, Value> decisionsUpTo(int seq) {
-    return decisions.headMap(seq, true);
+    return decisions.headMap(seq, /* inclusive= */ true);
   }
 
   /** The writes that take effect. */

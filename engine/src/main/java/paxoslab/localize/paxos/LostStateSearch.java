@@ -87,6 +87,7 @@ public final class LostStateSearch {
     ReplyProbe probe = probeFor(wrongReply).orElse(null);
     Reply earlierVote = isWrongRejection() ? null : contradictedVote(wrongReply).orElse(null);
     int replyTurn = peer.turnStartedBy(wrongReply.cause());
+    // Search from the vote that the reply contradicts, or else from the peer's creation.
     int firstTurn = earlierVote == null ? 0 : peer.turnStartedBy(earlierVote.cause());
     if (probe == null || firstTurn < 0 || firstTurn >= replyTurn) {
       return Optional.empty();
@@ -109,9 +110,9 @@ public final class LostStateSearch {
             ? PeerReplay.firstWrong(firstTurn, replyTurn - 1, wrongAfter)
             : replyTurn;
     // Send the probe at the time of that turn, but without running the turn.
-    boolean wrongByTimeAlone =
+    boolean expiredBeforeTurn =
         peer.replyMatches(probe, peer.turnsUpTo(lossTurn - 1), peer.inputOf(lossTurn).nowMicros());
-    if (wrongByTimeAlone) {
+    if (expiredBeforeTurn) {
       return Optional.of(findExpiry(probe, firstTurn, lossTurn));
     } else if (lossTurn == replyTurn) {
       return Optional.empty(); // No earlier turn lost the state.
@@ -154,13 +155,14 @@ public final class LostStateSearch {
    */
   private boolean freshPeerKeepsVote(Reply earlierVote, ReplyProbe probe) {
     Request<?> request = index.request(earlierVote).orElseThrow().msg();
-    List<IsolatedPeer.Turn> turns = peer.turnsUpTo(0);
+    List<IsolatedPeer.Turn> turns = peer.turnsUpTo(0); // Turn 0 creates the peer.
     PrepareArgs prepare = new PrepareArgs(Messages.seq(request), Messages.ballot(request));
-    turns.add(
-        new IsolatedPeer.Turn(0, new Stimulus.Deliver(PeerReplay.PROBE_DELIVERY_ID - 2, prepare)));
-    turns.add(
-        new IsolatedPeer.Turn(0, new Stimulus.Deliver(PeerReplay.PROBE_DELIVERY_ID - 1, request)));
-    return !peer.replyMatches(probe, turns, 0);
+    int prepareDeliveryId = PeerReplay.PROBE_DELIVERY_ID - 2;
+    int voteDeliveryId = PeerReplay.PROBE_DELIVERY_ID - 1;
+    long nowMicros = 0;
+    turns.add(new IsolatedPeer.Turn(nowMicros, new Stimulus.Deliver(prepareDeliveryId, prepare)));
+    turns.add(new IsolatedPeer.Turn(nowMicros, new Stimulus.Deliver(voteDeliveryId, request)));
+    return !peer.replyMatches(probe, turns, nowMicros);
   }
 
   /**
@@ -180,7 +182,10 @@ public final class LostStateSearch {
         PeerReplay.ALL_LINES);
   }
 
-  /** The acceptor's earlier reply that the violating one contradicts. */
+  /**
+   * The acceptor's earlier reply that the violating one contradicts. It is among the violation's
+   * key events, its marks.
+   */
   private Optional<Reply> contradictedVote(Reply wrongReply) {
     return finding.marks().stream()
         .flatMap(id -> index.event(id).stream())
@@ -213,12 +218,14 @@ public final class LostStateSearch {
     if (request == null) {
       return Optional.empty();
     } else if (run.rule.equals(Rules.PROMISE_HONEST.id())) {
+      // The promise didn't report what the acceptor had accepted.
       return contradictedVote(wrongReply)
           .flatMap(index::request)
           .map(
               accepted -> new ReplyProbe(request, reply -> omitsAcceptance(reply, accepted.msg())));
     } else if (run.rule.equals(Rules.PROMISE_KEPT.id())
         || run.rule.equals(Rules.PROMISE_RISES.id())) {
+      // The acceptor replied ok to a ballot that its promise ruled out.
       return Optional.of(new ReplyProbe(request, isOk));
     } else if (isWrongRejection()) {
       return Optional.of(new ReplyProbe(request, isOk.negate()));
@@ -257,7 +264,11 @@ public final class LostStateSearch {
    */
   private record LossText(String sentence, String caption) {}
 
-  /** Returns the violation with the description, event and line of the loss. */
+  /**
+   * Returns the violation with the loss added as a step of its diagram, as a sentence, and as
+   * highlighted evidence. The loss's line, if known, replaces the violation's. A wrong rejection
+   * keeps its cause.
+   */
   private Finding withLoss(Loss loss) {
     int trigger = peer.inputOf(loss.turn()).event();
     int event = immediateReplyTo(trigger).orElse(trigger);
@@ -277,9 +288,11 @@ public final class LostStateSearch {
             .marking(FailedRun.mergeEventIds(marks, event))
             .because(isWrongRejection() ? finding.cause() : loss.cause().id());
     if (explained.blamed().isPresent()) {
+      // Reports take the line from a blamed step if there is one, so give it the same line.
       explained = explained.blaming(explained.where());
     }
     if (loss.cause() != Cause.STATE_EXPIRED) {
+      // The loss happened at this event. Its number is an aside, which diagrams omit.
       explained = hasLine ? explained.lineRanAt(event) : explained;
       explained = explained.withAside(eventReference(event));
     }

@@ -39,6 +39,9 @@ import paxoslab.wire.Value;
  *   <li>It applied the write with the wrong effect.
  * </ol>
  *
+ * <p>The expected values come from the log of decisions, {@code get.chosen()}. A write is
+ * <i>miscounted</i> if its text occurs too often or too seldom in the server's value.
+ *
  * @param get the get that returned a wrong value
  * @param suspect the write that may have been misapplied
  * @param server the replay of the server that answered the get
@@ -107,7 +110,7 @@ public record MisappliedOperation(
 
   /** Chooses the explanation by whether the server ever read the suspect's decision. */
   private Optional<Finding> explainSkippedOrDuplicate(Finding finding) {
-    int lastPendingTurn = -1;
+    int lastPendingTurn = -1; // The last turn in which it saw the instance undecided, if any.
     for (int turn = 1; turn < reads.size(); turn++) {
       List<PeerCalled> turnReads = reads.get(turn);
       if (turnReads.stream().anyMatch(this::readsSuspectsDecision)) {
@@ -219,12 +222,15 @@ public record MisappliedOperation(
     String value = valueAfter(turn);
     // The value may already include later writes that the server proposed itself.
     String expected = get.chosen().valueAfter(suspect.seq());
-    return value != null
-        && !value.startsWith(expected)
-        && get.chosen().effectiveWrites().stream()
+    if (value == null || value.startsWith(expected)) {
+      return false;
+    }
+    boolean beginsWithLaterWrite =
+        get.chosen().effectiveWrites().stream()
             .filter(later -> later.seq() > suspect.seq())
             .map(later -> StoreChecks.stringValue(later.operation()))
-            .noneMatch(text -> !text.isEmpty() && value.startsWith(text));
+            .anyMatch(text -> !text.isEmpty() && value.startsWith(text));
+    return !beginsWithLaterWrite;
   }
 
   /** Handles a write that was applied with the wrong effect, so that no condition is to blame. */
@@ -232,11 +238,13 @@ public record MisappliedOperation(
     int turn = firstTurnReadingDecision(suspect.seq());
     Value actual = new Value.Text(Objects.requireNonNull(valueAfter(turn)));
     Value expected = new Value.Text(get.chosen().valueAfter(suspect.seq()));
+    // Abbreviate each value so that its difference from the other stays visible.
     String actualText = Brief.beside(actual, expected);
     String expectedText = Brief.beside(expected, actual);
     String text =
         "In a replay, a get at %s returns %s instead of %s once %1$s has read the decision on %s."
             + " In the run, %s";
+    // This replaces the violation's text, and quotes the original (its symptom) at the end.
     Finding described =
         finding.saying(
             text.formatted(
@@ -299,12 +307,19 @@ public record MisappliedOperation(
         .followedBy(text);
   }
 
+  /**
+   * Returns a captioned event for the report's diagram. Its event is NONE if no recorded event
+   * began the turn.
+   */
   private Finding.Step readStep(int turn, int seq) {
     String text = "%s read the decision of instance %d".formatted(serverName(), seq);
     return new Finding.Step(server.inputOf(turn).event(), text);
   }
 
-  /** Returns the violation with a line, and the step in which that line ran. */
+  /**
+   * Returns the violation with the server as the blamed node, and with this cause and line. If the
+   * step has an event, it joins the evidence as the moment at which the line ran.
+   */
   private Finding withLine(Finding finding, Finding.Step step, @Nullable String line, Cause cause) {
     Finding explained =
         finding
@@ -353,14 +368,18 @@ public record MisappliedOperation(
     return ServerReplay.returnedFate(read, Fate.CHOSEN);
   }
 
-  /** The number of conditions that a turn evaluates before the server reads the instance. */
+  /**
+   * Finds by binary search how many conditions a turn evaluates before the server reads the
+   * instance.
+   */
   private int conditionsBeforeRead(int turn) {
     return PeerReplay.firstWrong(0, MAX_CONDITIONS, condition -> isAfterRead(condition, turn)) - 1;
   }
 
   /**
    * True if the server reads the suspect's decision before it reaches the turn's condition with
-   * this number. Inverting the condition marks its position among the effects.
+   * this number. Inverting the condition puts a {@code Located} effect at its position, and {@code
+   * Follow} makes the {@code status} calls appear among the effects.
    */
   private boolean isAfterRead(int condition, int turn) {
     List<IsolatedPeer.Turn> turns =

@@ -34,6 +34,11 @@ import paxoslab.wire.Messages;
  * a different condition of a suspect turn inverted. A condition whose inversion makes the peer
  * behave correctly is the line to report. Each public method handles one kind of violation: it
  * selects the suspect turns, and defines correct behaviour by the peer's outputs ({@link Effect}s).
+ *
+ * <p>A search takes the turn in which to invert, and the last turn to replay. The "InFirstMethod"
+ * variant tries only conditions in the same method as the turn's first one. With {@code
+ * Located::at} that is the innermost method, and with {@code Located::entry} the one that the
+ * simulator called.
  */
 public final class WrongConditionSearch {
   /** The most {@linkplain paxoslab.host.Host turns} that are tried. */
@@ -227,6 +232,7 @@ public final class WrongConditionSearch {
     // Drop any earlier guess that a vote for another request was counted; the replay disproves it.
     String violationText =
         Cause.MISCOUNTED.id().equals(finding.cause()) ? finding.symptom() : finding.text();
+    // Replace the text. Diagrams omit the "aside", which is the event's number.
     return run.withProvedLine(line)
         .saying(template.formatted(violationText, acceptor, response.id()))
         .withAside(" (event %d)".formatted(response.id()))
@@ -320,8 +326,9 @@ public final class WrongConditionSearch {
       Request<?> request = requestAnsweredIn(turn).orElseThrow();
       Record rejection =
           request instanceof PrepareArgs prepare
-              ? new PrepareReply(false, prepare.n() + 1, TraceEvent.NONE, null)
-              : new AcceptReply(false, Messages.ballot(request) + 1);
+              ? new PrepareReply(
+                  /* ok= */ false, prepare.n() + 1, /* na= */ TraceEvent.NONE, /* va= */ null)
+              : new AcceptReply(/* ok= */ false, Messages.ballot(request) + 1);
       swapped = new Stimulus.ReplyArrived(((Stimulus.NoReply) original).call(), rejection);
     }
     return avoidsViolation(peer.replayWithStimulus(swapped, turn, violationTurn));

@@ -30,6 +30,10 @@ import paxoslab.wire.Place;
  * returned without a successful reply (DONE), or a server sent DONE without justification. The line
  * that returned the result may be correct, so the client or the server is replayed alone with
  * changes until it behaves correctly.
+ *
+ * <p>A <i>turn</i> is a node's handling of one input, and {@link Effect}s are its outputs. An
+ * {@link Effect.Fault} means that its code failed, for example with an exception. A line is
+ * reported either as the <i>proved</i> cause, or merely as <i>related</i> code.
  */
 public final class WrongStoreResult {
   private final FailedRun run;
@@ -56,7 +60,7 @@ public final class WrongStoreResult {
     }
     Predicate<List<Effect>> keepsRetrying =
         effects -> effects.stream().noneMatch(WrongStoreResult::completesOrFails);
-    IntPredicate returns =
+    IntPredicate returnsWithin =
         lines ->
             client.lastTurnEffects(client.turnsUpTo(turn, lines)).stream()
                 .anyMatch(Effect.Completed.class::isInstance);
@@ -66,7 +70,7 @@ public final class WrongStoreResult {
         .map(run::withProvedLine)
         .or(
             () ->
-                Optional.ofNullable(client.lineThatChanges(turn, returns))
+                Optional.ofNullable(client.lineThatChanges(turn, returnsWithin))
                     .map(run::withRelatedLine));
   }
 
@@ -78,6 +82,7 @@ public final class WrongStoreResult {
 
   /** Blames the condition that let a server reply DONE too early, or to the wrong client. */
   public Optional<Finding> explainUnjustifiedDone() {
+    // The marks are the violation's key events, among which is that reply.
     return finding.marks().stream()
         .flatMap(id -> index.event(id).stream())
         .filter(Reply.class::isInstance)
@@ -87,8 +92,9 @@ public final class WrongStoreResult {
   }
 
   /**
-   * The first condition whose inversion keeps a server from replying DONE. The line may still be
-   * correct, such as a duplicate check whose table was filled wrongly.
+   * The first condition whose inversion keeps a server from replying DONE, while it still makes all
+   * its calls to Paxos. The line may still be correct, such as a duplicate check whose table was
+   * filled wrongly.
    */
   private Optional<String> conditionThatAllowsDone(Reply reply) {
     PeerReplay server = run.replay(reply.from());
@@ -98,14 +104,14 @@ public final class WrongStoreResult {
       return Optional.empty();
     }
     int turn = server.turnBefore(reply.id());
-    List<Effect> before = server.lastTurnEffects(server.turnsUpTo(turn));
+    List<Effect> originalEffects = server.lastTurnEffects(server.turnsUpTo(turn));
     return server
         .inversions()
         .firstFixingInversion(
             turn,
             turns -> {
               List<Effect> effects = server.lastTurnEffects(turns);
-              return ServerReplay.keepsPeerCalls(effects, before)
+              return ServerReplay.keepsPeerCalls(effects, originalEffects)
                   && effects.stream()
                       .noneMatch(
                           effect -> effect instanceof Effect.Fault || isDoneReply(effect, request));
@@ -134,6 +140,7 @@ public final class WrongStoreResult {
             .filter(write -> write.isCompleteBy(get.operation().call().id()))
             .filter(write -> !get.returned().contains(StoreChecks.stringValue(write)))
             .sorted(Comparator.comparing(write -> -write.result().id()));
+    // If none of a client's operations is recognized in the log, a missing one proves nothing.
     return Stream.concat(Stream.of(get.operation()), missingWrites)
         .filter(
             operation ->
@@ -169,7 +176,7 @@ public final class WrongStoreResult {
               : describeReusedOpId(request, other));
     }
     if (!get.chosen().lacks(operation)) {
-      return Optional.empty();
+      return Optional.empty(); // A decision matches it ambiguously, so it may have been chosen.
     }
     return conditionThatAllowsDone(done)
         .map(
@@ -203,6 +210,10 @@ public final class WrongStoreResult {
             .equals(OperationMatcher.idFields(other.msg()).subList(0, 2));
   }
 
+  /**
+   * Returns the violation with a new text, cause and line. It blames the node of {@code
+   * blamedEvent} and highlights that event. Both events join the evidence.
+   */
   private Finding blame(
       String text,
       TraceEvent blamedEvent,

@@ -19,9 +19,9 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Place;
 
 /**
- * Replays one node of a failed run in isolation, to find the line of the student's code that made
- * it misbehave. A node is a pure function of its inputs, so a replay with the recorded inputs
- * behaves exactly as the run did.
+ * Replays one node of a failed run (the <i>peer</i>, which may also be a server or a client) in
+ * isolation, to find the line of the student's code that made it misbehave. A node is a pure
+ * function of its inputs, so a replay with the recorded inputs behaves exactly as the run did.
  *
  * <p>A {@link Stimulus} is one input, such as a request, a reply or a timer. A <i>turn</i> is the
  * node's handling of one stimulus, until all its tasks wait. Turns are numbered from 0, and their
