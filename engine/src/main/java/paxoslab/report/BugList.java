@@ -13,7 +13,8 @@ import paxoslab.wire.Brief;
 
 /**
  * Formats the numbered list of bugs at the end of a test report. A {@link Mistake} is one bug with
- * all the tests that it fails. A full entry looks like this:
+ * all the tests that it fails. Its {@code told()} is the trace that the report describes, and
+ * {@code lost()} the points that it costs. A full entry looks like this:
  *
  * <pre>
  * 1  A07: p1 broke its promise
@@ -53,7 +54,7 @@ record BugList(
   private static final int TESTS_WIDTH = 54;
 
   /**
-   * Formats the headline and the bugs.
+   * Formats a summary sentence and the bugs.
    *
    * @param maxFull how many bugs to show in full
    * @param maxLines the most lines for each of their descriptions; a longer one is truncated
@@ -255,12 +256,12 @@ record BugList(
   private void appendEntry(
       StringBuilder out, int number, Mistake bug, int maxLines, String impact) {
     appendDescription(out.append('\n'), String.valueOf(number), bug, maxLines);
-    String cost = " ".repeat(MARGIN) + impact;
-    out.append(cost);
+    String impactText = " ".repeat(MARGIN) + impact;
+    out.append(impactText);
     if (!bug.isUnwritten()) {
       String label = "more: ";
       String command = commands.why() + " " + number;
-      int gap = Report.WIDTH - cost.length() - label.length() - command.length();
+      int gap = Report.WIDTH - impactText.length() - label.length() - command.length();
       out.append(" ".repeat(Math.max(MIN_GAP, gap)));
       out.append(palette.faint(label)).append(command);
     }

@@ -27,8 +27,9 @@ final class CostTable {
     return out.toString();
   }
 
-  private static String row(String name, String own, String reference) {
-    return ("%-" + NAME_WIDTH + "s%12s%12s").formatted(Brief.fit(name, NAME_WIDTH), own, reference);
+  private static String row(String name, String measured, String reference) {
+    return ("%-" + NAME_WIDTH + "s%12s%12s")
+        .formatted(Brief.fit(name, NAME_WIDTH), measured, reference);
   }
 
   private static String number(double value) {

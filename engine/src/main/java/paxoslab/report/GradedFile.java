@@ -119,8 +119,8 @@ record GradedFile(RunAgain paths, CodeLines code) {
       return paths.root().resolve("lab-skeleton");
     }
     try {
-      Path given = paths.directory().resolve(paths.solution()).normalize();
-      return Files.exists(given) ? given : null;
+      Path solutionPath = paths.directory().resolve(paths.solution()).normalize();
+      return Files.exists(solutionPath) ? solutionPath : null;
     } catch (InvalidPathException e) {
       return null;
     }

@@ -44,6 +44,7 @@ public record WhyFile(Path file) {
    *     SavedExplanation#testIds}
    * @param firstProblem a short description of problem 1, which is repeated if the report overflows
    *     the screen
+   * @param tested the solution that was graded
    */
   private record Content(
       @SerializedName("everything") String fullReport,
@@ -57,7 +58,15 @@ public record WhyFile(Path file) {
     static final Content EMPTY = withoutReport(null);
 
     static Content withoutReport(@Nullable Extent extent) {
-      return new Content("", List.of(), List.of(), extent, null, null, null, null);
+      return new Content(
+          /* fullReport= */ "",
+          /* bugs= */ List.of(),
+          /* failedTests= */ List.of(),
+          extent,
+          /* testIdsByName= */ null,
+          /* traceFiles= */ null,
+          /* firstProblem= */ null,
+          /* tested= */ null);
     }
 
     String resolveTestId(String name) {
@@ -117,11 +126,14 @@ public record WhyFile(Path file) {
 
   /** Clears the file when a grading begins, in case the grading ends without a report. */
   public void begin() throws IOException {
-    write(Content.withoutReport(new Extent(List.of(), 0, ProcessHandle.current().pid())));
+    write(
+        Content.withoutReport(
+            new Extent(List.of(), /* notRun= */ 0, ProcessHandle.current().pid())));
   }
 
   /**
-   * Writes the report.
+   * Writes the report. In a {@link Grading}, a test is called a lesson, and a bug a {@link
+   * Mistake}.
    *
    * @param hintsByTest the hints for each failed test, by id
    * @param running true if this process is still running the other tests
@@ -144,10 +156,12 @@ public record WhyFile(Path file) {
     }
     Map<String, String> traceFiles = traceFilesByTestIds(bugsAndFailedTests, report);
     String lab = ran.isEmpty() ? "" : grading.results().get(0).runs().get(0).trace().header().lab();
+    String fullReport = ran.isEmpty() ? "" : report.everything(grading);
+    Map<String, HintSeries> hintsByBug = report.steps(grading);
     write(
         new Content(
-            ran.isEmpty() ? "" : report.everything(grading),
-            explanations(report.steps(grading)),
+            fullReport,
+            explanations(hintsByBug),
             explanations(hintsByTest),
             new Extent(ran, grading.notRun(), process),
             testIdsByName,
@@ -156,6 +170,7 @@ public record WhyFile(Path file) {
             new TestedSolution(lab, grading.solution(), grading.sha256())));
   }
 
+  /** Returns the trace file of each bug whose failing step the student may see. */
   private static Map<String, String> traceFilesByTestIds(List<Mistake> bugs, Report report) {
     Map<String, String> traceFiles = new LinkedHashMap<>();
     for (Mistake bug : bugs) {

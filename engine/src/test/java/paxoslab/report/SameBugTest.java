@@ -27,13 +27,13 @@ class SameBugTest {
   @Test
   void violationsAreGroupedByInvariantAndBugKeyNotByText() {
     Finding index = violation("match-index", "s0 took s1 to have more.", "RaftServer.java:1");
-    Finding again = violation("match-index", "Quite other words.", "RaftServer.java:2");
+    Finding reworded = violation("match-index", "Quite other words.", "RaftServer.java:2");
     Finding early = violation("majority-first", "s0 took s1 to have more.", "RaftServer.java:3");
 
-    assertThat(SameBug.matches(index, again)).isTrue();
+    assertThat(SameBug.matches(index, reworded)).isTrue();
     assertThat(SameBug.matches(index, early)).isFalse();
     assertThat(SameBug.matches(ofBug("late", index), ofBug("late", early))).isTrue();
-    assertThat(SameBug.matches(ofBug("late", index), again)).isFalse();
+    assertThat(SameBug.matches(ofBug("late", index), reworded)).isFalse();
   }
 
   @Test

@@ -40,8 +40,9 @@ class WhyFileTest {
   }
 
   private void write(Hints hints, LessonResult... results) throws IOException {
-    RunAgain again = new RunAgain(ROOT, ROOT, "skeleton");
-    Report report = new Report(Palette.PLAIN, again, l -> Optional.empty(), hints, CodeLines.NONE);
+    RunAgain commands = new RunAgain(ROOT, ROOT, "skeleton");
+    Report report =
+        new Report(Palette.PLAIN, commands, l -> Optional.empty(), hints, CodeLines.NONE);
     Map<String, WhyFile.HintSeries> why = new LinkedHashMap<>();
     for (LessonResult result : results) {
       why.put(result.lesson().id(), report.steps(result));
@@ -62,14 +63,14 @@ class WhyFileTest {
 
   @Test
   void listNamesTheFailedTestsAndNoPassingOne() {
-    RunAgain again = new RunAgain(ROOT, ROOT, "skeleton");
+    RunAgain commands = new RunAgain(ROOT, ROOT, "skeleton");
     Grading grading =
         grading(
             failed(lesson("A01", "T", 1), finding("stable", "p1 changes.", "P.java:9")),
             Runs.passed(lesson("A02", "T", 1)),
             failed(lesson("A03", "T", 1), finding("stable", "p2 changes.", "P.java:9")));
 
-    assertThat(new Report(Palette.PLAIN, again, l -> Optional.empty()).everything(grading))
+    assertThat(new Report(Palette.PLAIN, commands, l -> Optional.empty()).everything(grading))
         .contains("A01 A03", "1 of 3 tests")
         .doesNotContain("A02");
   }
